@@ -18,11 +18,11 @@ import {compliance, findRootUnitId, runComplianceCheck} from '#modules/complianc
 import {currentRuleCatalogue, listRulesOfSubject} from '#modules/compliance/catalogue.ts'
 import {draftRuleChange, scheduleImpactJob} from '#modules/compliance/change/change.actions.ts'
 import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts'
-import {beginCheck} from '#modules/compliance/check.ts'
+import {prepareComplianceCheck} from '#modules/compliance/check.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
-import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
+import {calculateRetirementDate} from '#modules/personnel/retirement/retirement.ts'
 import {holidayCalendar} from '#services/settings'
 import {addDays} from '#thai'
 import {freshDatabaseUrl} from '../test/support/database.ts'
@@ -54,7 +54,7 @@ function official(keys: Deps['keys'], unitId: string, place: number) {
       {nationalId, ...base, personnelType, ...post, ...rest},
       '2027-01-15T00:00:00.000Z',
     ),
-    retiresOn: place % 40 === 0 ? null : retirementDay(birthDate, 60),
+    retiresOn: place % 40 === 0 ? null : calculateRetirementDate(birthDate, 60),
     onProbationSince: place % 50 < 2 ? addDays(today, -(place % 300)) : null,
     probationEvaluations: place % 3,
     absentSince: place % 200 === 0 ? addDays(today, -20) : null,
@@ -146,7 +146,7 @@ async function longestEventLoopBlock(work: () => Promise<unknown>): Promise<numb
 const changedRule = 'civil-service/probation-evaluated'
 
 async function impactOfChange(deps: Deps): Promise<() => Promise<void>> {
-  const {caller, catalogue} = await beginCheck(deps, {})
+  const {caller, catalogue} = await prepareComplianceCheck(deps, {})
   const {title, remedy} = requireCatalogueRule(catalogue, changedRule)
   const unitId = (await findRootUnitId(deps.db)) ?? ''
   const edit = {kind: 'numbers', numbers: {months: 5}, title, remedy} as const

@@ -12,7 +12,7 @@ import {type DocketListName, parseDocketListQuery} from '#modules/integrity/dock
 import {syncDocketAccess} from '#modules/integrity/docket/watch/watch.ts'
 import {findAccountActor} from '#services/accounts'
 import {addDays} from '#thai'
-import {docketOffice, type TestOfficialClient} from '../test/support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../test/support/integrity/dockets.ts'
 import {countQueries} from '../test/support/queries.ts'
 import {updateStatistics} from './copy-rows.ts'
 import {median, reportBenchmark} from './ratio.ts'
@@ -21,8 +21,10 @@ const complaints = 20_000
 const cases = 3000
 const rounds = 9
 const teardowns: (() => unknown)[] = []
-const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<typeof docketOffice>[0]
-const {deps, province, bySystem, head, officer, governor, colleague} = await docketOffice(t)
+const t = {teardown: (close: () => unknown) => teardowns.push(close)} as unknown as Parameters<
+  typeof setUpComplaintCaseOffice
+>[0]
+const {deps, province, bySystem, head, officer, governor, colleague} = await setUpComplaintCaseOffice(t)
 const investigator = await colleague('สอบ สวนดี')
 const today = deps.clock.today()
 const count = complaints + cases

@@ -3,7 +3,7 @@ import type {Compilable} from 'kysely'
 import {insertMany, rawQuery} from '#core'
 import {newId} from '#lib'
 import {
-  loadWaitingMatters,
+  loadMatterQueueSummary,
   openMatterCountsQuery,
   priorityMattersQuery,
   statesAwaitingCentre,
@@ -96,7 +96,7 @@ const deskQueries = [
   openMatterCountsQuery(db, ability),
   ...statesAwaitingCentre.map((state) => priorityMattersQuery(db, ability, state)),
 ]
-await compare('/damrongtham', () => loadWaitingMatters(db, ability), deskQueries)
+await compare('/damrongtham', () => loadMatterQueueSummary(db, ability), deskQueries)
 const searches: MatterListQuery[] = [
   {},
   {q: 'ฟาร์ม'},

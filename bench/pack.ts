@@ -6,9 +6,9 @@ import type {ExecutionContext} from 'ava'
 import type {Client} from '../test/support/app.ts'
 import {
   agendaItemInput,
-  committeeWithMembers,
   postAcceptedForm,
   seatTestMember,
+  setUpCommitteeWithMembers,
 } from '../test/support/committee/meetings.ts'
 import {attachItemEnclosures} from '../test/support/committee/packs.ts'
 import {buildPdfUpload, downloadBytes} from '../test/support/formats/pdf.ts'
@@ -17,7 +17,7 @@ import {median, reportBenchmark} from './ratio.ts'
 const teardowns: (() => unknown)[] = []
 const t = {teardown: (close: () => unknown) => teardowns.push(close), is: equal} as unknown as ExecutionContext
 
-const {deps, unitId, committeeId, nobody, secretary} = await committeeWithMembers(t, {members: 0})
+const {deps, unitId, committeeId, nobody, secretary} = await setUpCommitteeWithMembers(t, {members: 0})
 const members: Client[] = []
 for (let at = 1; at <= 15; at++)
   members.push(

@@ -7,7 +7,7 @@ import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
 import type {TimedPageRequest} from './people/person.ts'
-import {type LoadTestResult, loadOrPlanClickSequences, type Phase, runLoadTest} from './people/run.ts'
+import {type LoadTestPhase, type LoadTestResult, loadOrPlanClickSequences, runLoadTest} from './people/run.ts'
 import {prepareCommitForLoadTest, prepareWorkingTreeForLoadTest} from './people/version.ts'
 import {median} from './ratio.ts'
 
@@ -36,7 +36,7 @@ const clicksOf = ({first, steady}: LoadTestResult) => [...first.clicks, ...stead
  */
 const errorsIn = (clicks: TimedPageRequest[]) => clicks.filter(({status}) => status !== 200 && status !== 404)
 
-const figuresOfPhase = (name: string, {clicks, processorMs}: Phase) => ({
+const figuresOfPhase = (name: string, {clicks, processorMs}: LoadTestPhase) => ({
   [`${name}: clicks`]: clicks.length,
   [`${name}: errors`]: errorsIn(clicks).length,
   [`${name}: median, ms`]: percentile(clicks, 0.5),

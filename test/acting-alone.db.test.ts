@@ -5,7 +5,7 @@ import test from 'ava'
 import {createSeededRandom} from './fuzz/mutate.ts'
 import type {InsiderAdvantageKind} from './support/alone/gains.ts'
 import {
-  confirmOwnActions,
+  approveOwnActionsAsInsider,
   finalAbuseAttempts,
   type InsiderAbuseAttempt,
   initialAbuseAttempts,
@@ -65,7 +65,7 @@ for (const who of insiderAccounts)
           await move(player)
           player.client = random.pick([...player.accounts.values()])
           if (player.client !== player.self.client) await move(player)
-          if (player.accepted.length > before) await confirmOwnActions(player)
+          if (player.accepted.length > before) await approveOwnActionsAsInsider(player)
           player.client = player.self.client
         }
       t.log(`${player.accepted.length} forms accepted, ${player.accounts.size} accounts, gains: ${[...oracle.gained]}`)

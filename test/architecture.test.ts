@@ -228,7 +228,7 @@ test('there is only one Task type, modules supply tasks through one hook, and on
         ?.match(/(?<=^ {4})\w+/gm) ?? [],
   )
   t.deepEqual(hooks.sort(), ['discreet', 'firstPage', 'firstSteps', 'tasks'])
-  t.is(having(/interface Module \{[^}]*\b(Task\[\]|ReadTasks|TaskSource)/), 'src/services/tasks/source.ts')
+  t.is(having(/interface Module \{[^}]*\b(Task\[\]|TaskLoader|TaskSource)/), 'src/services/tasks/source.ts')
   t.is(having(/\b(type|interface) (Tiles?|ToDo)\b/), '')
   t.is(list([...paths].filter((path) => path.endsWith('tiles.ts'))), '')
   const readers = sources.filter(({path}) =>
@@ -238,7 +238,8 @@ test('there is only one Task type, modules supply tasks through one hook, and on
 })
 
 test('only one store writes whole rows of officials, so that the search is always updated', (t) => {
-  const writes = /(insertMany|overwriteMany|changeMany|insertCached)\(\s*[\w.]+,\s*'official'|insertInto\('official'\)/
+  const writes =
+    /(insertMany|upsertManyRows|updateManyRows|insertRowWithCachedSql)\(\s*[\w.]+,\s*'official'|insertInto\('official'\)/
   const wrong = sources.filter(({text}) => writes.test(text)).map(({path}) => path)
   t.is(list(wrong), 'src/modules/personnel/official/official-write.store.ts')
 })

@@ -9,7 +9,7 @@ import {readEditionContent} from '#modules/audit/follow-up/finding/edition/editi
 import {readMinutesDocument} from '#modules/committee/minutes/minutes-document.ts'
 import {parseStatementTallySnapshot, readStatementFigures} from '#modules/compliance/statement/statement.ts'
 import {readStatementText} from '#modules/compliance/statement/statement-text.ts'
-import {readFrozenRisks} from '#modules/control/plan/plan.ts'
+import {readRiskSnapshotJson} from '#modules/control/plan/plan.ts'
 import {parseMergedReportJson} from '#modules/control/report/report.ts'
 import {parseSentReportCounts, readOpeningBalanceMismatch} from '#modules/damrongtham/report/sent-report.ts'
 import {parseEthicsPlanSnapshot} from '#modules/duties/ethics/plan.ts'
@@ -17,7 +17,7 @@ import {parseDisclosureSnapshot} from '#modules/duties/openness/disclosure.ts'
 import {parsePmqaScoringSnapshot} from '#modules/duties/pmqa/evaluation.ts'
 import {readStepDocument} from '#modules/integrity/step/step.ts'
 import {readAgreementEdition} from '#modules/performance/agreement/change.ts'
-import {readClosingNotice} from '#modules/performance/closing/closing.ts'
+import {readResultNoticeJson} from '#modules/performance/closing/closing.ts'
 import {parseSubmittedReportResults} from '#modules/performance/report/report.ts'
 import {readCertificatePayload} from '#modules/personnel/certificate/certificate.ts'
 import {readSignedLeaveForm} from '#modules/personnel/leave/as-signed.ts'
@@ -38,7 +38,7 @@ type Row = Record<string, string | null>
 const readers: Record<string, (json: string, row: Row) => unknown> = {
   'agreementChange.newEdition': readAgreementEdition,
   'agreementChange.oldEdition': readAgreementEdition,
-  'finalScore.notice': readClosingNotice,
+  'finalScore.notice': readResultNoticeJson,
   'agreementReport.progress': parseSubmittedReportResults,
   'annualAuditReport.document': readDocumentBody,
   'annualAuditReport.figures': readAnnualFigures,
@@ -70,8 +70,8 @@ const readers: Record<string, (json: string, row: Row) => unknown> = {
   'personnelOrderLine.eve': parseValuesBeforeOrder,
   'pmqaAssessment.marks': parsePmqaScoringSnapshot,
   'qualityAssessment.document': readDocumentBody,
-  'riskPlan.content': readFrozenRisks,
-  'riskPlan.figures': readFrozenRisks,
+  'riskPlan.content': readRiskSnapshotJson,
+  'riskPlan.figures': readRiskSnapshotJson,
   'riskPlan.signature': readSignatureLines,
   'statementSecretResult.tally': parseStatementTallySnapshot,
   'signOff.content': (json, {subject}) =>

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve} from './support/app.ts'
-import {writeFixture} from './support/audit/findings.ts'
+import {writeFixtureInTransaction} from './support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from './support/example.ts'
-import {htmlProblems} from './support/html.ts'
+import {listHtmlValidationErrors} from './support/html.ts'
 import {signedInClient} from './support/people.ts'
 
 type Row = {id: string; href: string}
@@ -19,7 +19,7 @@ async function provinceOn(t: ExecutionContext, today: string) {
 test('only the current year’s pages link to unfinished work from earlier years', async (t) => {
   const {deps, as, read} = await provinceOn(t, '2028-10-05')
   const {committeeId} = await deps.db.selectFrom('oversightProject').selectAll().executeTakeFirstOrThrow()
-  await writeFixture(deps, async (db) => {
+  await writeFixtureInTransaction(deps, async (db) => {
     await db.updateTable('oversightLetter').set({answeredOn: null}).execute()
     await db.updateTable('agreement').set({state: 'half-signed'}).where('level', '=', 'province').execute()
   })
@@ -42,7 +42,7 @@ test('only the current year’s pages link to unfinished work from earlier years
     t.is((await client.get(first)).status, 200, path)
     const {text} = await client.get(path)
     t.true(text.includes('id="earlier"'), path)
-    t.deepEqual(await htmlProblems(text), [], path)
+    t.deepEqual(await listHtmlValidationErrors(text), [], path)
     t.is((await read(name, `${path}?${path.endsWith('retirements') ? 'from=2573' : 'year=2570'}`)).earlier, null, path)
   }
 })
@@ -63,7 +63,7 @@ test('when a new fiscal year starts on 1 October, every unfinished audit still a
   const card = (await read('governor', '/overview')).cards.find(({id}: Row) => id === 'engagements')
   t.is(card.late.label, `งานค้างจากปีก่อน ${open.length} งาน`)
 
-  await writeFixture(deps, async (db) => {
+  await writeFixtureInTransaction(deps, async (db) => {
     await db.deleteFrom('engagementSlot').execute()
   })
   const unplaced = async (year: number) =>
@@ -83,7 +83,7 @@ test('on 5 October the governor sees last year’s agreement score labelled with
   t.is((await read('governor', card.href)).cards[0].figure, card.figure)
   const {lastYear, waiting} = await read('governor', '/agreements/dashboard')
   t.is(lastYear[0].figure, card.figure)
-  t.deepEqual(await htmlProblems((await (await as('governor')).get('/agreements/dashboard')).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await (await as('governor')).get('/agreements/dashboard')).text), [])
   t.regex(JSON.stringify(await read('governor', '/monday')), /dashboard\?year=2570/)
   const own = new Set(linksOf((await read('health-head', '/agreements')).waiting))
   t.is(own.size, 1)

@@ -3,10 +3,15 @@
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
-import {type Rule, type RuleCase, type RuleFile, ruleSchema} from '#core/rules'
-import {computeRuleConditionsFingerprint, evalRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
+import {type Rule, type RuleFile, type RuleTestCase, ruleSchema} from '#core/rules'
+import {
+  computeRuleConditionsFingerprint,
+  requireCatalogueRule,
+  runEvaluateRuleCommand,
+  runRuleCases,
+} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {equivalentRuleFingerprints, supersededConditions} from '#core/rules/engine/released-rules.ts'
+import {equivalentRuleFingerprints, supersededConditionFingerprints} from '#core/rules/engine/released-rules.ts'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {applyRuleChanges, hashBuiltInRule, toRuleChangeProblems} from '#modules/compliance/change/apply.ts'
 import {latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
@@ -41,7 +46,7 @@ const fingerprintsOf = ({subject, versions}: RuleFile) =>
   versions.map((version) => computeRuleConditionsFingerprint(subject, version))
 
 const evaluateFacts = async (rule: string, facts: unknown, asOf = today) =>
-  (await evalRule(shipped, {rule, asOf, facts}, ({key, values}) => translate(key, values))).output
+  (await runEvaluateRuleCommand(shipped, {rule, asOf, facts}, ({key, values}) => translate(key, values))).output
 
 const importFiles = (...contents: unknown[]) =>
   parseUploadedRule(
@@ -70,7 +75,10 @@ const failedCases = async (rule: Rule) => (await runRuleCases({...shipped, rules
  * Evaluates a rule's test case as the `rules eval` command does, and describes how the result differs from the expected
  * result. The description is empty if they match.
  */
-async function differenceFrom(rule: string, {asOf, facts, expect, missed, dueOn, nextOn}: RuleCase): Promise<string> {
+async function differenceFrom(
+  rule: string,
+  {asOf, facts, expect, missed, dueOn, nextOn}: RuleTestCase,
+): Promise<string> {
   const answer = await evaluateFacts(rule, facts, asOf)
   if ('error' in answer) return answer.error
   const actual = {missed: false, ...answer}
@@ -130,11 +138,11 @@ test('every released rule parameter and setting keeps the name under which offic
   )
 })
 
-test('the conditions of every released rule are either unchanged or listed in `supersededConditions`', (t) => {
+test('the conditions of every released rule are either unchanged or listed in `supersededConditionFingerprints`', (t) => {
   const unlisted = editions.flatMap(({file}) => {
     const accepted = [
       ...fingerprintsOf(requireCatalogueRule(shipped, file.id).file),
-      ...(supersededConditions[file.id] ?? []),
+      ...(supersededConditionFingerprints[file.id] ?? []),
     ]
     return fingerprintsOf(file).flatMap((fingerprint) =>
       accepted.includes(fingerprint) ? [] : `${file.id} ${fingerprint}`,

@@ -6,7 +6,7 @@ import {conflict, invalid} from '#lib'
 import {allRoutes} from '#services/api/description.ts'
 import {type Ctx, findFormByAction, loadModuleRoutes, type Router} from '#web'
 import {jsonMimeType, sendPost} from './compare/client.ts'
-import {Crawler, type FoundForm} from './compare/crawler.ts'
+import {type CrawledForm, Crawler} from './compare/crawler.ts'
 import {createRouteMatcher} from './compare/routes.ts'
 import {serve} from './support/app.ts'
 import {onceOf} from './support/database.ts'
@@ -77,7 +77,7 @@ const guesses = ['1', '15/1/2570', 'ข้อความสำหรับท�
  * Submits the form as rendered, then retries with guessed values in the rejected fields. The input must be valid for
  * the test to reach the record's version check, which runs only after validation.
  */
-async function fillAndSend({user, form}: FoundForm) {
+async function fillAndSend({user, form}: CrawledForm) {
   let {fields} = form
   for (let turn = 0; ; turn++) {
     const {status, body, headers} = await sendPost(user, {...form, fields}, jsonMimeType)

@@ -16,7 +16,7 @@ import {
   readPageJson,
   setUpAuditPlanning,
 } from './support/audit/audit-plans.ts'
-import {engagementReadyForReport, writeAndSubmitReport} from './support/audit/reports.ts'
+import {setUpEngagementReadyForReport, writeAndSubmitReport} from './support/audit/reports.ts'
 import {setUpReferralOffice} from './support/damrongtham/links.ts'
 import {setUpPmqaYear} from './support/duties/pmqa.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from './support/personnel/comparison.ts'
@@ -70,7 +70,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     }
   },
   async 'an audit report after another conclusion'(t) {
-    const office = await engagementReadyForReport(t)
+    const office = await setUpEngagementReadyForReport(t)
     await writeAndSubmitReport(t, office)
     const change = () => office.bring({conclusion: 'บกพร่องร้ายแรง'})
     return {
@@ -94,7 +94,7 @@ const kinds: Record<string, (t: ExecutionContext) => Promise<Waiting>> = {
     return {deps, office: chief.client, signer: governor.client, change, shows, isNew}
   },
   async 'an annual report after a training that was recorded late'(t) {
-    const {deps, auditor, chief, governor} = await engagementReadyForReport(t)
+    const {deps, auditor, chief, governor} = await setUpEngagementReadyForReport(t)
     const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
     const parts = ['significantRisks', 'fraudRisk', 'complaintSystem', 'financialControl', 'lawsuits']
     await resubmitForm(t, auditor, `${report}/edit`, Object.fromEntries(parts.map((part) => [part, 'ไม่มี'])))

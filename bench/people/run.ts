@@ -10,14 +10,14 @@ import {createCpuTimeReader, peakMegabytes, pidWithChildren} from './usage.ts'
 import {type BenchmarkedAppVersion, startVersionServer} from './version.ts'
 
 export type LoadTestOptions = {count: number; walks: string[][]; seconds: number; onMariadb: boolean; byPage: boolean}
-export type Phase = {clicks: TimedPageRequest[]; processorMs: number}
+export type LoadTestPhase = {clicks: TimedPageRequest[]; processorMs: number}
 /**
  * The results of one run. `alone` holds extra clicks made one at a time, so that CPU time can be attributed to each
  * page.
  */
 export type LoadTestResult = {
-  first: Phase
-  steady: Phase
+  first: LoadTestPhase
+  steady: LoadTestPhase
   megabytes: number
   alone: TimedPageRequest[]
   listsPerSecond: number

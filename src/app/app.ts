@@ -11,9 +11,9 @@ import {
   bodyMiddleware,
   buildPublicRouter,
   compressionMiddleware,
-  countRequests,
   errorMiddleware,
   healthMiddleware,
+  inFlightRequestCounterMiddleware,
   localhostOnly,
   type Middleware,
   maxUploadFileMegabytes,
@@ -45,7 +45,7 @@ export function createApp(
   const app = new Koa<RequestState>()
   app.use(healthMiddleware(deps))
   if (deps.config.metricsToken) app.use(lazyMetricsMiddleware(deps, deps.config.metricsToken))
-  app.use(countRequests())
+  app.use(inFlightRequestCounterMiddleware())
   app.use(requestStateMiddleware(deps.config))
   if (distribute) app.use(distribute)
   app.use(requestLogMiddleware(deps))

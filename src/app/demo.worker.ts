@@ -1,7 +1,7 @@
 // Generates the example province in a worker thread, so that the progress page stays responsive.
 import {parentPort, workerData} from 'node:worker_threads'
 import {type Config, connectWithoutDiskSync, openDatabase} from '#core'
-import {seedEmailAddresses, writeExample} from '#example'
+import {seedEmailAddresses, seedExampleProvince} from '#example'
 import {createDeps} from './deps.ts'
 import {modules} from './modules.ts'
 import {prepareDatabase} from './prepare.ts'
@@ -10,7 +10,7 @@ const config: Config = workerData
 const deps = createDeps(config, modules, {db: openDatabase(config.databaseUrl, connectWithoutDiskSync)})
 try {
   await prepareDatabase(deps)
-  await writeExample(deps, (step, at, of) => parentPort?.postMessage({step, at, of}))
+  await seedExampleProvince(deps, (step, at, of) => parentPort?.postMessage({step, at, of}))
   await seedEmailAddresses(deps)
 } finally {
   await deps.db.destroy()

@@ -5,7 +5,7 @@ import {findCallerAgencyName} from '#modules/personnel'
 import {readSetting} from '#services/settings'
 import {isTaskPending, type Task} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang} from '#thai'
-import {type Ctx, groupIcons, listNavEntries, translatorFor} from '#web'
+import {type Ctx, listNavEntries, navigationGroupIcons, translatorFor} from '#web'
 import {formatDateWithWeekday} from './today.page.ts'
 
 /** How many upcoming days get their own heading. Tasks due later go into one collapsed group. */
@@ -63,7 +63,7 @@ export async function buildLegacyHomeFields(ctx: Ctx, deps: Deps, tasks: readonl
     links: [
       ...listNavEntries(deps, caller)
         .filter(({href}) => href !== '/')
-        .map(({label, href, group}) => ({label: t(label), href, icon: groupIcons[group]})),
+        .map(({label, href, group}) => ({label: t(label), href, icon: navigationGroupIcons[group]})),
       ...others
         .filter(({count}) => count === undefined)
         .map((task) => ({

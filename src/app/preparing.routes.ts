@@ -5,8 +5,8 @@ import {type Config, translator} from '#core'
 import {Refusal, refusalHttpStatus} from '#lib'
 import {
   assetsMiddleware,
-  chosenLang,
   createRenderer,
+  getRequestedLanguage,
   localhostOnly,
   type RequestState,
   requestStateMiddleware,
@@ -34,7 +34,7 @@ export function createDemoProgressApp(config: Config, progress: () => DemoProgre
   )
   app.use(localhostOnly())
   app.use((ctx) => {
-    const lang = chosenLang(ctx) ?? (ctx.acceptsLanguages('th', 'en') === 'en' ? 'en' : config.demoLang)
+    const lang = getRequestedLanguage(ctx) ?? (ctx.acceptsLanguages('th', 'en') === 'en' ? 'en' : config.demoLang)
     const t = translator(lang)
     const title = t('preparing.title')
     const {step, percent} = progress()

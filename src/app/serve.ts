@@ -4,8 +4,8 @@ import {setTimeout as pause} from 'node:timers/promises'
 import {awaitPendingAccessLogWrites, type Config, type Deps, tryAcquireServerLock} from '#core'
 import {enableEarlyGarbageCollection, once} from '#lib'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance'
-import {firstRunCode} from '#services/accounts'
-import {assertGregorianClock, watchClock} from '#services/health'
+import {getInitialSetupCode} from '#services/accounts'
+import {assertGregorianClock, startTrustedTimePolling} from '#services/health'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
@@ -42,7 +42,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
     )
   await prepareDatabase(deps)
   // The demo skips the clock check, because it uses a simulated date and its prepared data may be months old.
-  const stopWatching = config.demo ? null : await watchClock(deps)
+  const stopWatching = config.demo ? null : await startTrustedTimePolling(deps)
   flushCompileCache()
   const workers = createWorkerPool(deps)
   const answer = createApp(deps, {shedsLoad: true, distribute: workers.distribute}).callback()
@@ -55,7 +55,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop(), stopWatching?.()]))
   const path = getServerUrl(config, server)
   process.stdout.write(`Mukda: ${path}\n`)
-  const code = config.demo ? null : await firstRunCode(deps)
+  const code = config.demo ? null : await getInitialSetupCode(deps)
   if (code) process.stdout.write(`First run: open ${path}/setup and type this code: ${code}\n`)
   await pause(firstPageMs)
   loadBuiltInRuleCatalogue(deps)

@@ -5,7 +5,7 @@ import type {AddressInfo} from 'node:net'
 import {awaitPendingAccessLogWrites, type Config} from '#core'
 import {enableEarlyGarbageCollection} from '#lib'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance'
-import {watchClock} from '#services/health'
+import {startTrustedTimePolling} from '#services/health'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
 import {modules} from './modules.ts'
@@ -22,7 +22,7 @@ void disconnected.then(() => setTimeout(() => process.exit(1), 10_000))
 
 const [config] = (await once(process, 'message')) as [Config]
 const deps = createDeps({...config, metricsToken: null, trustedProxies: ['127.0.0.1']}, modules)
-const stopWatching = await watchClock(deps)
+const stopWatching = await startTrustedTimePolling(deps)
 const started = modules.filter(({name}) => name !== 'mail' && name !== 'seals')
 for (const module of started) await module.start?.(deps)
 loadBuiltInRuleCatalogue(deps)

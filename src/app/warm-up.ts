@@ -2,9 +2,9 @@
 // be calculated.
 import {flushCompileCache} from 'node:module'
 import {type Deps, runReadOnlyRequest} from '#core'
-import {cachedCaller, maxCachedCallers, recentlySeenAccounts} from '#services/accounts'
+import {getCachedActorAndAbility, maxCachedCallers, recentlySeenAccounts} from '#services/accounts'
 import {collectAvailableTasks} from '#services/tasks'
-import {createIdleWaiter, listNavEntries, preloadPages} from '#web'
+import {createServerIdleWaiter, listNavEntries, preloadPages} from '#web'
 
 /**
  * The number of accounts whose tasks are loaded: enough to cover most roles and for V8 to optimise the home page's
@@ -23,13 +23,13 @@ export async function warmUp(deps: Deps): Promise<void> {
     // Node keeps a copy of all compiled code until the cache is flushed. Flush often, because 30 MB freed at once would
     // not be returned to the system.
     flushCompileCache()
-    return createIdleWaiter(maxWaitMs)()
+    return createServerIdleWaiter(maxWaitMs)()
   }
   await yieldToRequests()
   const accounts = await recentlySeenAccounts(deps.db, maxCachedCallers)
   // Skip a new installation, which has no users yet and may still be restoring a backup.
   if (accounts.length === 0) return
-  const callerOf = (account: (typeof accounts)[number]) => cachedCaller(deps, account, deps.clock.today())
+  const callerOf = (account: (typeof accounts)[number]) => getCachedActorAndAbility(deps, account, deps.clock.today())
   for (const account of accounts.slice(0, accountsToTry)) {
     await runReadOnlyRequest(async () =>
       collectAvailableTasks(deps, {...(await callerOf(account)), address: null, requestId: null}),

@@ -12,9 +12,9 @@ import {visible} from './permissions/visible.ts'
 import type {RecordKind} from './record-kind.ts'
 import type {Tx} from './transaction.ts'
 import {
-  assertUnchanged,
-  type EventExtras,
+  assertVersionUnchanged,
   type EventOptions,
+  type ExtraEventFields,
   type NewRow,
   type RowOf,
   withEvents,
@@ -83,7 +83,7 @@ export function entity<T extends TableName, S extends Subject>(table: T, about: 
     const row = (await lockRow(tx.db, withId(tx.db, tx.ability, id)).executeTakeFirst()) as Row | undefined
     if (!row) throw notFound()
     tx.require(action, about.subject, row)
-    if (version !== null) assertUnchanged(row, version)
+    if (version !== null) assertVersionUnchanged(row, version)
     return row
   }
 
@@ -117,7 +117,7 @@ export function entity<T extends TableName, S extends Subject>(table: T, about: 
      * @returns the ID of the new record
      * @throws Refusal forbidden
      */
-    add(tx: Tx, action: Action<S> | null, input: NewRow<T>, verb?: string, more?: EventExtras): Promise<string> {
+    add(tx: Tx, action: Action<S> | null, input: NewRow<T>, verb?: string, more?: ExtraEventFields): Promise<string> {
       if (action !== null) tx.require(action, about.subject, input)
       return rows.add(tx, input, verb, more)
     },

@@ -15,16 +15,16 @@ export {
   replaceEncryptionKeyFingerprint,
 } from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
-export {type IdentityProvider, signOnProvider} from './config/provider-config.ts'
+export {getActiveIdentityProvider, type IdentityProvider} from './config/provider-config.ts'
 export type {ReasonOnlyInput, RunnableCorrection} from './corrections.ts'
 export {awaitAll} from './db/await-all.ts'
 export {batchLookups} from './db/batch-lookups.ts'
-export {awaitStatements, inBatches, prefetchNext, readInBatches, yieldToEventLoop} from './db/batches.ts'
+export {awaitPipelinedStatements, inBatches, prefetchNext, readInBatches, yieldToEventLoop} from './db/batches.ts'
 export {createBucketIndex, sumByteLengths, type TrigramTable} from './db/bucket-index.ts'
 export type {SortedBucketNumbers} from './db/buckets.ts'
 export {cached, runReadOnlyRequest} from './db/cache.ts'
-export {changeMany, insertMany, maxBatchRows, overwriteMany} from './db/cached-insert.ts'
-export {cachedQuery, cachedRows} from './db/cached-query.ts'
+export {insertMany, maxBatchRows, updateManyRows, upsertManyRows} from './db/cached-insert.ts'
+export {cachedQuery, runQueryWithCache} from './db/cached-query.ts'
 export {
   buildConcatenatedQuery,
   type ConcatenatedColumns,
@@ -53,8 +53,14 @@ export {
   upsert,
 } from './db/dialect.ts'
 export {withDeferredIndexes} from './db/indexes.ts'
-export {insertOrRefuse} from './db/insert-or-refuse.ts'
-export {type DatabaseSize, databaseSize, databaseVersion, hasTrigger, localServerFolder} from './db/measure.ts'
+export {insertOrRejectDuplicate} from './db/insert-or-refuse.ts'
+export {
+  type DatabaseSize,
+  databaseSize,
+  databaseVersion,
+  findLocalDatabaseDataFolder,
+  hasTrigger,
+} from './db/measure.ts'
 export {isRestoring} from './db/migration-lease.ts'
 export {
   listAppliedMigrations,
@@ -64,12 +70,12 @@ export {
   pendingMigrations,
 } from './db/migrator.ts'
 export {isClusterUnresponsive} from './db/mysql/dialect.ts'
-export {failoverMs} from './db/mysql/errors.ts'
+export {failoverRetryTimeoutMs} from './db/mysql/errors.ts'
 export {rawQuery} from './db/raw-query.ts'
 export {DatabaseNotEmptyError, type RebuildOptions, rebuildDatabase} from './db/rebuild.ts'
 export {asUntypedDatabase, type RecordBatchSelector, readBatch, rowById, type TableName, updateRow} from './db/rows.ts'
 export {assertSchemaComplete, readSchemaLines} from './db/schema.ts'
-export {inSnapshot, type RawRow} from './db/snapshot.ts'
+export {type RawRow, withConsistentSnapshot} from './db/snapshot.ts'
 export {compileSqlCondition, SqlCondition} from './db/sql-condition.ts'
 export {connectWithoutDiskSync} from './db/sqlite/dialect.ts'
 export {tryAcquireServerLock} from './db/sqlite/one-server.ts'
@@ -79,7 +85,7 @@ export {retryOnLockConflict} from './db/try-again.ts'
 export {createWriteProbe} from './db/write-probe.ts'
 export {buildNameLookup, entity} from './entity.ts'
 export {translateCitation} from './i18n/citations.ts'
-export {termsInEnglish} from './i18n/terms.ts'
+export {translateGlossaryTermsToEnglish} from './i18n/terms.ts'
 export {langs, readMessageAreas, type Translate, translator} from './i18n/translator.ts'
 export {
   type ActorAccessListLoader,
@@ -112,9 +118,9 @@ export {
   type Actor,
   anonymousActor,
   consoleActor,
+  formatActorNameForAuditTrail,
   type Grant,
   hasRole,
-  nameInTrail,
   type Role,
   roles,
   systemActor,
@@ -132,10 +138,10 @@ export {createRowPrecheck} from './permissions/row-precheck.ts'
 export {
   canAccessAllMatchingRows,
   listPermissionRowFilters,
+  preventIndexUse,
   splitRulesIntoBranches,
   subqueryHasId,
   visible,
-  withoutIndex,
 } from './permissions/visible.ts'
 export {awaitPendingAccessLogWrites, awaitWriteOrContinueInBackground, recordReadAccess} from './record-access.ts'
 export type {RecordKind} from './record-kind.ts'
@@ -146,9 +152,9 @@ export type {EventTable} from './trail/tables.ts'
 export {
   findNewestEventId,
   hashPayload,
-  latestEvents,
   listEventPayloads,
   listFormerFieldValues,
+  loadLatestEventByRecord,
   loadRecordEvents,
   type Payload,
 } from './trail/trail.store.ts'
@@ -162,8 +168,8 @@ export {
   transact,
 } from './transaction.ts'
 export {
-  assertUnchanged,
-  type EventExtras,
+  assertVersionUnchanged,
+  type ExtraEventFields,
   hasChangedFields,
   type NewRow,
   type RowOf,

@@ -11,14 +11,14 @@ import {
   TableNode,
   UpdateQueryNode,
 } from 'kysely'
-import {type Clock, conflict, forbidden, hasClockLeapt, type Keys, Refusal} from '#lib'
+import {type Clock, conflict, forbidden, hasClockJumped, type Keys, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isDuplicateKeyError, isLockConflictError} from './db/dialect.ts'
 import {transactWithCommitCheck} from './db/mysql/cluster.ts'
 import {retryOnLockConflict} from './db/try-again.ts'
 import {type Ability, type Action, can, type Subject} from './permissions/ability.ts'
-import {type Actor, nameInTrail} from './permissions/actor.ts'
+import {type Actor, formatActorNameForAuditTrail} from './permissions/actor.ts'
 import {type Alert, isEventAllowedWithSuspectClock, isReadAccessEvent, type NewEvent} from './trail/event.ts'
 import type {EventTable} from './trail/tables.ts'
 import {appendEvents} from './trail/trail.store.ts'
@@ -110,12 +110,12 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
   const {actor, ability} = caller
   // Remember whether the system clock was suspected to be wrong when the transaction began. The transaction's date and
   // IDs come from that clock reading, so they remain suspect even if someone confirms the date in the meantime.
-  const beganInDoubt = hasClockLeapt()
+  const beganInDoubt = hasClockJumped()
   const now = deps.clock.now()
   const at = deps.clock.inTrail?.() ?? now
   const origin = {
     accountId: actor.accountId,
-    actor: nameInTrail(actor),
+    actor: formatActorNameForAuditTrail(actor),
     at,
     storyAt: deps.storyInstantOf?.(deps.clock, at),
     address: caller.address,
@@ -139,7 +139,7 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
       const some = pending
       pending = []
       if (some.length === 0) return
-      const isInDoubt = beganInDoubt || hasClockLeapt()
+      const isInDoubt = beganInDoubt || hasClockJumped()
       if (isInDoubt && !caller.isReading && !some.every(({type}) => isEventAllowedWithSuspectClock(type)))
         throw conflict('refusal.clock')
       await appendEvents(db, deps.keys, origin, some)

@@ -60,7 +60,7 @@ export type EventOptions<T extends TableName> = {
 }
 
 /** Extra event fields, such as a reason, in addition to the columns that were written. */
-export type EventExtras = Partial<Omit<NewEvent, 'type'>>
+export type ExtraEventFields = Partial<Omit<NewEvent, 'type'>>
 
 type Fields = Record<string, unknown>
 type ColumnFormatter = (is: unknown, row: object) => unknown
@@ -112,7 +112,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
       Object.entries(row).flatMap(([name, is]) => (is === null || silentAtFirst.has(name) ? [] : [name])),
     )
 
-  function changed(row: object, changes: object): Required<Pick<EventExtras, 'before' | 'after'>> {
+  function changed(row: object, changes: object): Required<Pick<ExtraEventFields, 'before' | 'after'>> {
     const was = row as Fields
     const is = {...row, ...changes}
     const columns = listChangedColumns(was, changes as Fields)
@@ -123,7 +123,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
     return {before: fieldsOf(was, columns), after: {...identifying, ...fieldsOf(is, columns)}}
   }
 
-  function record(tx: Tx, verb: string, row: Fields, payload: EventExtras, more: EventExtras): void {
+  function record(tx: Tx, verb: string, row: Fields, payload: ExtraEventFields, more: ExtraEventFields): void {
     /**
      * Builds the `before` or `after` part of an audit event from the row's logged columns and the caller's extra
      * fields. The extra fields often name the person concerned, so they are listed first and override columns of the
@@ -152,7 +152,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
   const newRow = (tx: Tx, input: NewRow<T>, id = newId()): Fields => ({...input, id, ...signed(tx)})
 
   /** Inserts a row without an event. The caller must put the returned `payload` into another event. */
-  async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; payload: EventExtras}> {
+  async function insert(tx: Tx, input: NewRow<T>, id?: string): Promise<{id: string; payload: ExtraEventFields}> {
     const row = newRow(tx, input, id)
     await asUntypedDatabase(tx.db)
       .insertInto(table as 'any')
@@ -174,7 +174,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
   }
 
   /** Updates a locked row without an event. The caller must put the returned changes into another event. */
-  async function update(tx: Tx, row: Row, changes: Partial<Database[T]>): Promise<EventExtras> {
+  async function update(tx: Tx, row: Row, changes: Partial<Database[T]>): Promise<ExtraEventFields> {
     await updateRow(tx.db, table, row, changes)
     return changed(row, changes)
   }
@@ -184,7 +184,13 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
    * @param own the ID to use, if the caller needs to know it beforehand
    * @returns the ID of the new row
    */
-  async function add(tx: Tx, input: NewRow<T>, verb = 'added', more: EventExtras = {}, own?: string): Promise<string> {
+  async function add(
+    tx: Tx,
+    input: NewRow<T>,
+    verb = 'added',
+    more: ExtraEventFields = {},
+    own?: string,
+  ): Promise<string> {
     const {id, payload} = await insert(tx, input, own)
     record(tx, verb, {...input, id}, payload, more)
     return id
@@ -196,7 +202,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
     row: Row,
     changes: Partial<Database[T]>,
     verb = 'changed',
-    more: EventExtras = {},
+    more: ExtraEventFields = {},
   ): Promise<void> {
     record(tx, verb, {...row, ...changes}, await update(tx, row, changes), more)
   }
@@ -223,7 +229,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
      * Records an audit trail event without changing the table. Use it for an action that affects several rows, or no
      * row at all.
      */
-    tell: (tx: Tx, row: object, verb: string, more: EventExtras = {}) => record(tx, verb, row as Fields, {}, more),
+    tell: (tx: Tx, row: object, verb: string, more: ExtraEventFields = {}) => record(tx, verb, row as Fields, {}, more),
 
     /**
      * Loads and locks a row. The caller must check the permission. `within` lists column values that the row must have.
@@ -236,7 +242,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
         .where((where) => where.and({...(within as Fields), id}))
       const row = await lockRow(tx.db, query).executeTakeFirst()
       if (!row) throw notFound()
-      if (version !== null) assertUnchanged(row, version)
+      if (version !== null) assertVersionUnchanged(row, version)
       return row as unknown as Row
     },
 
@@ -246,7 +252,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
      * Inserts many rows and records an event for each.
      * @returns the IDs of the new rows
      */
-    async addAll(tx: Tx, inputs: readonly NewRow<T>[], verb = 'added', more: EventExtras = {}): Promise<string[]> {
+    async addAll(tx: Tx, inputs: readonly NewRow<T>[], verb = 'added', more: ExtraEventFields = {}): Promise<string[]> {
       const ids = await insertAll(tx, inputs)
       for (const [index, each] of inputs.entries())
         record(tx, verb, {...each, id: ids[index]}, {after: filled(each)}, more)
@@ -260,7 +266,13 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
      * and time are stored as who recorded the row and when.
      * @returns the row's ID
      */
-    async put(tx: Tx, existing: Row | undefined, input: NewRow<T>, verb: string, more?: EventExtras): Promise<string> {
+    async put(
+      tx: Tx,
+      existing: Row | undefined,
+      input: NewRow<T>,
+      verb: string,
+      more?: ExtraEventFields,
+    ): Promise<string> {
       if (!existing) return add(tx, input, verb, more)
       const {version: _, ...by} = signed(tx)
       await change(tx, existing, {...input, ...by} as unknown as Partial<Database[T]>, verb, more)
@@ -268,7 +280,7 @@ export function withEvents<T extends TableName>(table: T, options: EventOptions<
     },
 
     /** Deletes a row that was entered in error. The audit trail keeps its values. */
-    async remove(tx: Tx, row: Row, verb = 'removed', more: EventExtras = {}): Promise<void> {
+    async remove(tx: Tx, row: Row, verb = 'removed', more: ExtraEventFields = {}): Promise<void> {
       await asUntypedDatabase(tx.db)
         .deleteFrom(table as 'any')
         .where('id', '=', row.id)
@@ -290,6 +302,6 @@ export const hasChangedFields = (row: object, input: object): boolean =>
  * Checks that the row still has the version that the user saw.
  * @throws Refusal conflict, with the current row
  */
-export function assertUnchanged(row: object, version: number): void {
+export function assertVersionUnchanged(row: object, version: number): void {
   if ((row as Fields).version !== version) throw conflict('refusal.changed', {theirs: row})
 }

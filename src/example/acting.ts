@@ -21,10 +21,10 @@ export async function runAsAccount<T>(deps: Deps, account: string, act: (tx: Tx)
  * Whether `day` is today or earlier. Demo dates are often calculated from the start of a year or round, so they can
  * fall in the future. Optional demo scenarios use this check to stop before such a step.
  */
-export const hasDateArrived = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
+export const isTodayOrEarlier = (deps: Deps, day: Day): boolean => day <= deps.clock.today()
 
 /** Caps a date at today, for steps that other demo scenarios depend on and that therefore cannot be skipped. */
-export const capDateAtToday = (deps: Deps, day: Day): Day => (hasDateArrived(deps, day) ? day : deps.clock.today())
+export const capDateAtToday = (deps: Deps, day: Day): Day => (isTodayOrEarlier(deps, day) ? day : deps.clock.today())
 
 const morningOf = (day: Day): string => `${day}T03:00:00.000Z`
 
@@ -47,13 +47,13 @@ export function getBackdatedDemoTimestamp(clock: Clock, at: string): string | un
   return bangkokDay(clock.now()) === day ? clock.now() : morningOf(day)
 }
 
-export type AccountRunner = <T>(account: string, act: (tx: Tx, deps: Deps, self: string) => Promise<T>) => Promise<T>
+export type RunAsDemoAccount = <T>(account: string, act: (tx: Tx, deps: Deps, self: string) => Promise<T>) => Promise<T>
 
 /**
  * Returns a function that runs `act` as an account on a date, capped at today. `self` is the ID of the account's
  * official.
  */
-export function createBackdatedRunner(deps: Deps, day: string): AccountRunner {
+export function createBackdatedRunner(deps: Deps, day: string): RunAsDemoAccount {
   const then = {...deps, clock: pastClock(capDateAtToday(deps, day))}
   return async (account, act) => {
     const actor = await loadActorByUsername(then, account)
@@ -63,7 +63,7 @@ export function createBackdatedRunner(deps: Deps, day: string): AccountRunner {
 }
 
 /** Pretends it is an earlier day, so that the demo can write the past through the same actions as the present. */
-export function depsOnDate(deps: Deps, plannedOn: Day): Deps {
+export function createBackdatedDeps(deps: Deps, plannedOn: Day): Deps {
   const day = capDateAtToday(deps, plannedOn)
   return {...deps, clock: fixedInstantClock(day, morningOf(day))}
 }

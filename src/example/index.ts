@@ -56,7 +56,10 @@ const refuseAfter = (today: string): Listener => ({
  * Seeds the whole example province.
  * @param onStep is called as each module begins, with its position and the number of modules
  */
-export async function writeExample(deps: Deps, onStep?: (name: string, at: number, of: number) => void): Promise<void> {
+export async function seedExampleProvince(
+  deps: Deps,
+  onStep?: (name: string, at: number, of: number) => void,
+): Promise<void> {
   const listeners = [...deps.listeners, refuseAfter(deps.clock.today())]
   const storyDeps = {...deps, listeners, storyInstantOf: getBackdatedDemoTimestamp}
   const all = Object.entries(exampleSeedSteps)

@@ -23,25 +23,25 @@ export function setTrustedTime(ms: number | null): void {
 /** Whether the system clock was set to a Buddhist Era year (2400 or later) instead of a Gregorian year. */
 export const isClockInBuddhistEra = (): boolean => Date.now() >= Date.parse('2400-01-01T00:00+07:00')
 
-export const hasClockLeaptSince = (ms: number, aheadMs = maxAheadMs): boolean =>
+export const hasClockJumpedSince = (ms: number, aheadMs = maxAheadMs): boolean =>
   Date.now() - ms > aheadMs || ms - Date.now() > maxBackwardClockJumpMs
 
-export const hasClockLeapt = (): boolean => trusted !== null && hasClockLeaptSince(trusted)
+export const hasClockJumped = (): boolean => trusted !== null && hasClockJumpedSince(trusted)
 
 /**
  * Returns the system time or, after a clock jump, the last trusted time. It determines today's date and the order of
  * IDs and events.
  */
-export const trustedNow = (): number => (trusted !== null && hasClockLeaptSince(trusted) ? trusted : Date.now())
+export const trustedNow = (): number => (trusted !== null && hasClockJumpedSince(trusted) ? trusted : Date.now())
 
 /** Returns the last trusted time if the clock has jumped, and otherwise undefined. */
 export const getTrustedTimeAfterJump = (): string | undefined =>
-  hasClockLeapt() ? new Date(trustedNow()).toISOString() : undefined
+  hasClockJumped() ? new Date(trustedNow()).toISOString() : undefined
 
 /**
  * Checks that the system clock has not jumped.
  * @throws Refusal conflict until the clock is corrected or the date is confirmed
  */
 export function requireTrustedClock(): void {
-  if (hasClockLeapt()) throw new Refusal('conflict', {key: 'refusal.clock'})
+  if (hasClockJumped()) throw new Refusal('conflict', {key: 'refusal.clock'})
 }

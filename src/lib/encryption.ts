@@ -6,7 +6,7 @@ import type {Keys} from './secrets.ts'
 
 /** Encrypts a text. `purpose` binds the result to its column, so a value copied elsewhere cannot be decrypted. */
 export function encryptFieldText(keys: Pick<Keys, 'field'>, purpose: string, text: string): string {
-  return sealBytes(keys.field, purpose, Buffer.from(text, 'utf8')).toString('base64url')
+  return encryptBytes(keys.field, purpose, Buffer.from(text, 'utf8')).toString('base64url')
 }
 
 /**
@@ -14,7 +14,7 @@ export function encryptFieldText(keys: Pick<Keys, 'field'>, purpose: string, tex
  * @throws Error if the key is wrong or the value was altered
  */
 export function decryptFieldText(keys: Pick<Keys, 'field'>, purpose: string, sealed: string): string {
-  return unsealBytes(keys.field, purpose, Buffer.from(sealed, 'base64url')).toString('utf8')
+  return decryptBytes(keys.field, purpose, Buffer.from(sealed, 'base64url')).toString('utf8')
 }
 
 const secrets = new WeakMap<Buffer, KeyObject>()
@@ -29,7 +29,7 @@ function getKeyObject(key: Buffer): KeyObject {
 }
 
 /** Encrypts bytes. The result is the nonce, the authentication tag and the ciphertext, in that order. */
-export function sealBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buffer {
+export function encryptBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buffer {
   const nonce = pooledRandomBytes(12)
   const cipher = createCipheriv('aes-256-gcm', getKeyObject(key), nonce).setAAD(Buffer.from(purpose))
   const body = cipher.update(bytes)
@@ -39,7 +39,7 @@ export function sealBytes(key: Buffer, purpose: string, bytes: Uint8Array): Buff
   return sealed
 }
 
-export function unsealBytes(key: Buffer, purpose: string, sealed: Uint8Array): Buffer {
+export function decryptBytes(key: Buffer, purpose: string, sealed: Uint8Array): Buffer {
   const decipher = createDecipheriv('aes-256-gcm', getKeyObject(key), sealed.subarray(0, 12)).setAAD(
     Buffer.from(purpose),
   )

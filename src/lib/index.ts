@@ -17,8 +17,8 @@ export {
 } from './clock.ts'
 export {
   getTrustedTimeAfterJump,
-  hasClockLeapt,
-  hasClockLeaptSince,
+  hasClockJumped,
+  hasClockJumpedSince,
   isClockInBuddhistEra,
   maxBackwardClockJumpMs,
   requireTrustedClock,
@@ -26,7 +26,7 @@ export {
   trustedNow,
 } from './clock-leap.ts'
 export {isRootFolder, makePrivateFolder, readText} from './disk.ts'
-export {blindIndex, decryptFieldText, encryptFieldText, sealBytes, unsealBytes} from './encryption.ts'
+export {blindIndex, decryptBytes, decryptFieldText, encryptBytes, encryptFieldText} from './encryption.ts'
 export {idPattern, newId, pluckIds, shortIdCode} from './ids.ts'
 export {enableEarlyGarbageCollection} from './little-memory.ts'
 export {
@@ -38,7 +38,7 @@ export {
 } from './mail-address.ts'
 export {toClientNetwork} from './network.ts'
 export {once} from './once.ts'
-export {qrPicture} from './qr.ts'
+export {buildQrCodeDataUrl} from './qr.ts'
 export {pooledRandomBytes} from './random-bytes.ts'
 export {
   conflict,

@@ -25,8 +25,8 @@ export {
   type Option,
   toUntranslatedOptions,
 } from './forms/form.ts'
-export type {FormDeclaration, ShownForm, Submission} from './forms/form-declaration.ts'
-export {formGroup, loadById} from './forms/form-group.ts'
+export type {FormDeclaration, FormSubmissionContext, FormViewContext} from './forms/form-declaration.ts'
+export {createRecordByIdLoader, formGroup} from './forms/form-group.ts'
 export {confirmButton, type FormPageOptions} from './forms/form-page.ts'
 export {
   type FormResult,
@@ -62,9 +62,9 @@ export {
 } from './http/context.ts'
 export {readCookie} from './http/cookie.ts'
 export {healthMiddleware} from './http/health.ts'
-export {countRequests, createIdleWaiter} from './http/pages-first.ts'
+export {createServerIdleWaiter, inFlightRequestCounterMiddleware} from './http/pages-first.ts'
 export {parseQueryParams} from './http/query.ts'
-export {chosenLang, requestLogMiddleware, requestStateMiddleware, setLangCookie} from './http/request.ts'
+export {getRequestedLanguage, requestLogMiddleware, requestStateMiddleware, setLangCookie} from './http/request.ts'
 export {Router, type Routes} from './http/router.ts'
 export {localhostOnly, requireSameOrigin, securityHeaders} from './http/security.ts'
 export {
@@ -75,7 +75,12 @@ export {
   type ListFilterField,
 } from './lists/filters-page.ts'
 export {type Column, type ListPageOptions, listPage, type NamedListItem} from './lists/list-page.ts'
-export {buildOpenWorkCard, buildUnfinishedWorkLinks, loadPriorYearBacklogCard, maxOpenItems} from './lists/open-work.ts'
+export {
+  buildOpenWorkCard,
+  buildUnfinishedWorkLinks,
+  loadPriorYearBacklogCard,
+  maxUnfinishedWorkItems,
+} from './lists/open-work.ts'
 export {buildPager, withQuery} from './lists/paging.ts'
 export {sendWorkbook} from './lists/send-workbook.ts'
 export {
@@ -94,9 +99,15 @@ export {assetsMiddleware, pdfjsUrl} from './rendering/assets.ts'
 export {errorMiddleware} from './rendering/failures.ts'
 export {hasFlash, wasRedirectedAfterChange} from './rendering/flash.ts'
 export {layoutModel} from './rendering/layout.ts'
-export {findNavEntry, groupIcons, listNavEntries, type NavCounts, type NavEntry} from './rendering/navigation.ts'
+export {
+  findNavEntry,
+  listNavEntries,
+  type NavCounts,
+  type NavEntry,
+  navigationGroupIcons,
+} from './rendering/navigation.ts'
 export {type Crumb, type Page, redirectAfterChange, show, translatorFor, wantsJson} from './rendering/page.ts'
-export {getPageReader, type PageReaderWithActor, type PageViewerContext} from './rendering/reader.ts'
+export {getPageViewerContext, type PageViewerContext, type PageViewerContextWithActor} from './rendering/reader.ts'
 export {createRenderer, trustedHtml} from './rendering/render.ts'
 export {listTours, setTourStep, type Tour, tourStepPath} from './rendering/tour.ts'
 export {callout, type Fact, fact, optionalFact, pageHead} from './rendering/view-model.ts'

@@ -3,7 +3,7 @@
 
 import {setImmediate as nextTurn, setTimeout as pause} from 'node:timers/promises'
 import type {Middleware} from 'koa'
-import {failoverMs} from '#core'
+import {failoverRetryTimeoutMs} from '#core'
 import {Refusal} from '#lib'
 import {wasRedirectedAfterChange} from './rendering/flash.ts'
 
@@ -65,7 +65,7 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
       await takeInArrivals()
       const room = Math.min(limits.batch, limits.underWay - underWay)
       if (room === 0 && isHeldUp()) patientUntil = performance.now() + catchingUpMs
-      const waitMs = performance.now() < patientUntil ? failoverMs : limits.waitMs
+      const waitMs = performance.now() < patientUntil ? failoverRetryTimeoutMs : limits.waitMs
       // Reject requests that have waited too long, but only while the queue is more than twice the free capacity. A
       // shorter queue is about to be served. A delay from one slow step, such as loading code, is not an overload.
       while (queue.length > 2 * room && performance.now() - (queue[0]?.since ?? 0) > waitMs)

@@ -9,7 +9,7 @@ import test, {type ExecutionContext} from 'ava'
 import {decodeTime} from 'ulid'
 import {findNewestEventId, openDatabase, readConfig, transact} from '#core'
 import {dayMs, readKeys} from '#lib'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {hashPassword} from '#services/accounts/password/password.ts'
@@ -82,7 +82,7 @@ async function officeAtWork(t: ExecutionContext) {
   const official = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   await transact(deps, hr.caller, async (tx) => {
     const head = {orderedOn: dayIn(0), effectiveOn: dayIn(20), numberYear: Number(dayIn(0).slice(0, 4)) + 543}
-    const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput(head))
+    const orderId = await draftOrderFromExternalOriginal(tx, deps, provinceId, orderHeadingInput(head))
     await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 3_000_000}))
     await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
   })

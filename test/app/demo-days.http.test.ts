@@ -2,7 +2,7 @@ import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {sql} from 'kysely'
 import type {Deps} from '#core'
-import {writeExample} from '#example'
+import {seedExampleProvince} from '#example'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {createSeededTestDeps} from '../support/example.ts'
@@ -27,9 +27,9 @@ onceOf(test)(
   async (t) => {
     t.timeout(900_000)
     for (const today of ['2026-10-01', '2027-08-28']) {
-      // `writeExample` is wrapped in a new function, because `createSeededTestDeps` would otherwise reuse the example cached for the
+      // `seedExampleProvince` is wrapped in a new function, because `createSeededTestDeps` would otherwise reuse the example cached for the
       // default date.
-      const deps = await createSeededTestDeps(t, (empty) => writeExample(empty), {demo: true, today})
+      const deps = await createSeededTestDeps(t, (empty) => seedExampleProvince(empty), {demo: true, today})
       t.deepEqual(await columnsAfterToday(deps), [], today)
       const nobody = await serve(t, deps)
       for (const {account} of (await nobody.getJson('/demo/people')).json()) {

@@ -16,7 +16,7 @@ const example = `
 import {existsSync} from 'node:fs'
 import {seedProvince} from './province.ts'
 export {seedEmailAddresses} from './mail.ts'
-export async function writeExample(deps, onStep) {
+export async function seedExampleProvince(deps, onStep) {
   onStep('province', 1, 1)
   while (existsSync('hold'));
   if (deps.clock.today() === process.env.FAILS_ON) throw new Error('no such story')

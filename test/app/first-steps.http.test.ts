@@ -1,5 +1,5 @@
 import test from 'ava'
-import {shippedHolidayYears} from '#thai'
+import {listBuiltInHolidayYears} from '#thai'
 import type {Client} from '../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
 import {setUpEmptyInstallation} from '../support/new-office.ts'
@@ -49,7 +49,7 @@ test('getting-started items are ticked automatically, and the completed checklis
 })
 
 test('the administrator is warned of a missing holiday table from two months before the new year until it is entered', async (t) => {
-  const last = Math.max(...shippedHolidayYears())
+  const last = Math.max(...listBuiltInHolidayYears())
   const year = String(last + 544)
   const isTold = async (client: Client) => (await client.get('/')).text.includes(`ตารางวันหยุดราชการปี ${year}`)
   t.false(await isTold((await setUpEmptyInstallation(t, {today: `${last}-10-31`})).admin))

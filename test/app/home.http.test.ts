@@ -2,7 +2,7 @@ import test from 'ava'
 import {home} from '#app/home.ts'
 import type {Module} from '#core'
 import {settings} from '#services/settings'
-import type {ReadTasks, Task, TaskTone} from '#services/tasks'
+import type {Task, TaskLoader, TaskTone} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
 import {createTestPerson} from '../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../support/personnel/hr-desk.ts'
@@ -15,7 +15,7 @@ const task = (tone: TaskTone, count: number | null, href: string): Task => ({
   tone,
 })
 
-const telling = (name: string, read: ReadTasks): Module => ({name, tasks: taskSourceForAllUsers(read)})
+const telling = (name: string, read: TaskLoader): Module => ({name, tasks: taskSourceForAllUsers(read)})
 
 test('the home page groups tasks into pending work, count tiles and links', async (t) => {
   const modules = [

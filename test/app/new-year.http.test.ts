@@ -2,7 +2,7 @@ import test from 'ava'
 import type {FormModel} from '#web'
 import {type Client, serve} from '../support/app.ts'
 import {setUpAuditOffice} from '../support/audit/audit-office.ts'
-import {writeFixture} from '../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
 import {setUpAgreementResultsOffice} from '../support/performance/period-results.ts'
@@ -42,7 +42,7 @@ test('last year’s final reports stay open on the new-year checklist until they
   t.is(await stateOn('2027-07-31'), undefined)
   t.is(await stateOn('2027-09-30'), 'later')
   t.is(await stateOn('2027-10-01'), 'open')
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('agreementReport').set({sentOn: '2027-10-02'}).where('period', '=', 12).execute(),
   )
   t.is(await stateOn('2027-10-02'), 'done')

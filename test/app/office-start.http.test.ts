@@ -3,7 +3,7 @@ import {canSome, type Deps, type Role, transact} from '#core'
 import {findRootUnitId} from '#modules/compliance'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {issueRegisterNumber, nextOrderNumber} from '#services/registers'
-import {changeSettings, letterPrefix, readSetting} from '#services/settings'
+import {changeSettings, readSetting, requireLetterNumberPrefix} from '#services/settings'
 import {type Client, depsWithDatabase, serve, testDay} from '../support/app.ts'
 import {insertTestCommittee} from '../support/committee/committees.ts'
 import {consoleCaller} from '../support/console.ts'
@@ -31,7 +31,7 @@ test('the initial setup form saves the province, letter prefix, districts and la
   t.regex((await admin.get('/start')).text, /value="15\/0?1\/2570"/)
   t.is((await start({'last-order': '๑๒๐'})).status, 200)
   t.is(await readSetting(deps.db, 'office.name', testDay), 'สำนักงานจังหวัดยโสธร')
-  t.is(await letterPrefix(deps.db, testDay), 'ยส 0017.1')
+  t.is(await requireLetterNumberPrefix(deps.db, testDay), 'ยส 0017.1')
   t.deepEqual(await readSetting(deps.db, 'centre.places', testDay), ['เมืองยโสธร ในเมือง ตาดทอง', 'กุดชุม'])
   const province = (await findRootUnitId(deps.db)) ?? ''
   t.is(await nextOrderNumber(deps.db, province, 2570), 121)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
-import {htmlProblems} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
 import {createTestPerson, signedInClient} from '../support/people.ts'
 
 type Card = {account: string; start: string; steps: string[]}
@@ -33,7 +33,7 @@ test('the demo sign-in page lists the four tour accounts first, and every demo a
   const everybody = (await nobody.getJson('/demo/people')).json().map(({account}: Card) => account)
   t.deepEqual(offered.slice(0, 4), ['governor', 'chief-auditor', 'hr-head', 'member'])
   t.deepEqual(offered.toSorted(), everybody.toSorted())
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
 })
 
 test('every step of a tour opens a page that the tour’s account may read, and 14 steps open a specific record', async (t) => {

@@ -3,12 +3,12 @@ import type {Page} from 'playwright-core'
 import type {Role} from '#core'
 import {agencyNames} from '../support/control/control.ts'
 import {createTestPerson} from '../support/people.ts'
-import {insertExampleUnits, type Province} from '../support/personnel/province.ts'
+import {type ExampleProvinceUnits, insertExampleUnits} from '../support/personnel/province.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {textboxByLabel} from './user-actions.ts'
 
-let units: Province
+let units: ExampleProvinceUnits
 const house = setUpBrowserApp({
   seed: async (deps) => {
     units = await insertExampleUnits(deps)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {engagementLifecycleStages, setUpEngagementWithUsers} from '../support/audit/engagement-walk.ts'
-import {markUnseenElements} from '../support/html.ts'
+import {markFirstOfEachNewElementType} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -18,7 +18,7 @@ test.serial(
     const look = async (page: typeof chief, address: string, state: string) => {
       const answer = await page.goto(people.chief.client.url + address)
       t.is(answer?.status(), 200, `${state} ${address}`)
-      const {kinds} = markUnseenElements((await answer?.text()) ?? '', seen)
+      const {kinds} = markFirstOfEachNewElementType((await answer?.text()) ?? '', seen)
       t.deepEqual(
         [...(await findHorizontalOverflow(page)), ...(kinds.length > 0 ? await findAxeViolations(page) : [])],
         [],

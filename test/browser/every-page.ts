@@ -1,5 +1,5 @@
 import test from 'ava'
-import {htmlProblems, markUnseenElements} from '../support/html.ts'
+import {listHtmlValidationErrors, markFirstOfEachNewElementType} from '../support/html.ts'
 import {findAxeViolations} from './checks.ts'
 import {desktopScreen, phoneScreen, renderAndFindOverflow} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -45,7 +45,7 @@ export function defineEveryPageTests(lang: 'th' | 'en'): void {
       for await (const {address: path, pattern, status, html} of crawlPages(narrow.request, deps, lang)) {
         patterns.push(pattern)
         const isFirst = patterns.length === 1
-        const {kinds, marked} = markUnseenElements(html, seen)
+        const {kinds, marked} = markFirstOfEachNewElementType(html, seen)
         const hasNew = kinds.length > 0
         if (!isFirst && !hasNew && opened.has(pattern)) continue
         opened.add(pattern)
@@ -67,7 +67,7 @@ export function defineEveryPageTests(lang: 'th' | 'en'): void {
           })),
         )
         // The markup is the same in both languages, so it is validated only in Thai.
-        if (lang === 'th') found.push(...(await htmlProblems(html)))
+        if (lang === 'th') found.push(...(await listHtmlValidationErrors(html)))
         if (looked !== narrow && (isFirst || hasNew)) {
           if (isWhole) await looked.goto(path)
           await renderAndFindOverflow(looked, {html: brought, on: 'desk', leave: forAxe})

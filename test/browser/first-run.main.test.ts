@@ -1,5 +1,5 @@
 import test from 'ava'
-import {firstRunCode} from '#services/accounts'
+import {getInitialSetupCode} from '#services/accounts'
 import {setUpBrowserApp} from './support.ts'
 import {signIn, signOut} from './user-actions.ts'
 
@@ -24,12 +24,12 @@ test.serial(
     await page.getByText('รหัสเริ่มต้นไม่ถูกต้อง').first().waitFor()
     t.is(await page.getByLabel('ชื่อที่แสดง').inputValue(), 'นางมาลี ดูแลดี', 'nothing typed is lost')
 
-    await page.getByLabel('รหัสเริ่มต้น').fill((await firstRunCode(deps)) ?? '')
+    await page.getByLabel('รหัสเริ่มต้น').fill((await getInitialSetupCode(deps)) ?? '')
     await page.getByLabel('รหัสผ่าน', {exact: true}).fill(phrase)
     await page.getByLabel('ยืนยันรหัสผ่าน', {exact: true}).fill(phrase)
     await page.getByRole('button', {name: 'สร้างบัญชีผู้ดูแลระบบ'}).click()
     await page.getByText('สร้างบัญชีผู้ดูแลระบบแล้ว').waitFor()
-    t.is(await firstRunCode(deps), null)
+    t.is(await getInitialSetupCode(deps), null)
     t.is((await page.goto('/setup'))?.status(), 404, 'from then on the page is not there')
 
     await page.goto('/')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {setUpEngagementWithLedger} from '../support/audit/analysis.ts'
-import {htmlProblems} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {mainHeading, textboxByLabel} from './user-actions.ts'
@@ -41,7 +41,7 @@ test('on a ledger’s test results, an auditor can draft a finding, explain flag
     }
     problems.push(
       ...(await findAxeViolations(page)),
-      ...(await htmlProblems(await (await page.request.get(page.url())).text())),
+      ...(await listHtmlValidationErrors(await (await page.request.get(page.url())).text())),
     )
   }
 

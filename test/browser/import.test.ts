@@ -8,7 +8,7 @@ import {
   readSampleSpreadsheet,
   writeThirdPartyWorkbook,
 } from '../support/formats/table-forms.ts'
-import {htmlProblems} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
 import {createTestPerson} from '../support/people.ts'
 import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../support/personnel/province.ts'
@@ -134,7 +134,7 @@ test.serial(
     await first.close()
 
     const page = await house().holding(cookie, {viewport: {width: 375, height: 800}})
-    t.deepEqual(await htmlProblems((await (await page.goto(path))?.text()) ?? ''), [])
+    t.deepEqual(await listHtmlValidationErrors((await (await page.goto(path))?.text()) ?? ''), [])
     t.is(await office(page).inputValue(), 'สำนักงานคลังจังหวัดมุกดาหาร')
     t.deepEqual(await findHorizontalOverflow(page), [])
     await page.getByLabel('คอลัมน์ “รับจริง” คือข้อมูลใด').selectOption('เงินเดือน')

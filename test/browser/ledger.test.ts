@@ -3,7 +3,7 @@ import {writeWorkbook} from '#lib/sheets'
 import {startJobs} from '#services/jobs'
 import {formatBaht} from '#thai'
 import {generateLedgerWithAnomalies, unreadableAmountText} from '../support/audit/planted-ledger.ts'
-import {htmlProblems} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {mainHeading, textboxByLabel, xlsxMimeType} from './user-actions.ts'
@@ -68,7 +68,7 @@ test('an auditor imports 20,000 payments, each ledger test finds the errors plan
     [
       ...(await findHorizontalOverflow(page)),
       ...(await findAxeViolations(page)),
-      ...(await htmlProblems(await (await page.request.get(page.url())).text())),
+      ...(await listHtmlValidationErrors(await (await page.request.get(page.url())).text())),
     ],
     [],
   )

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../support/committee/meetings.ts'
 import {setUpUpcomingMeeting} from '../support/committee/member-acts.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -106,7 +106,7 @@ test.serial(
 )
 
 test.serial('on a phone a committee member adds a photo to a site visit, and then withdraws the photo', async (t) => {
-  const {secretary, members, committeeId} = await committeeWithMembers(t, {kind: 'good-governance'})
+  const {secretary, members, committeeId} = await setUpCommitteeWithMembers(t, {kind: 'good-governance'})
   const road = {fiscalYear: '2570', name: 'ถนนเลียบโขง', agency: 'แขวงทางหลวง'}
   const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, road)
   const visit = {visitedOn: '12/1/2570', others: 'กำนัน', observations: 'ล่าช้า', found: 'nothing'}

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {htmlProblems} from '../support/html.ts'
-import {createUserWithPassword, generateTotpCode, password} from '../support/services/mfa.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
+import {createUserWithPassword, generateTotpCode, mfaTestPassword} from '../support/services/mfa.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {mainHeading, signIn, signOut} from './user-actions.ts'
@@ -18,7 +18,11 @@ async function problemsOf(page: Page, title: string): Promise<string[]> {
   await mainHeading(page, title).waitFor()
   await page.waitForLoadState()
   const html = await page.evaluate<string>('fetch(location.href).then((answer) => answer.text())')
-  return [...(await findHorizontalOverflow(page)), ...(await findAxeViolations(page)), ...(await htmlProblems(html))]
+  return [
+    ...(await findHorizontalOverflow(page)),
+    ...(await findAxeViolations(page)),
+    ...(await listHtmlValidationErrors(html)),
+  ]
 }
 
 test.serial(
@@ -35,7 +39,7 @@ test.serial(
     const {accountName, accountId} = await createUserWithPassword(deps, ['auditor'])
     const page = await visitor({viewport: {width: 375, height: 700}})
     await page.goto('/account/password')
-    await signIn(page, accountName, password)
+    await signIn(page, accountName, mfaTestPassword)
     t.deepEqual(await problemsOf(page, 'ตั้งค่าการยืนยันขั้นที่สอง'), [])
     t.is(await page.getByText('เพิ่มพาสคีย์').count(), 0)
     await follow(page, 'เพิ่มแอปสร้างรหัส')
@@ -50,7 +54,7 @@ test.serial(
 
     for (const code of [generateTotpCode(key, deps.clock.now(), 30), recovery]) {
       await signOut(page)
-      await signIn(page, accountName, password)
+      await signIn(page, accountName, mfaTestPassword)
       await page.locator('#f-code:focus').fill(code)
       await press(page, 'ยืนยัน')
       await page.locator('.account-menu').waitFor({state: 'attached'})
@@ -63,7 +67,7 @@ test.serial(
     await press(admin, 'ล้างการยืนยันขั้นที่สอง')
     await admin.locator('.flash').waitFor()
     await page.reload()
-    await signIn(page, accountName, password)
+    await signIn(page, accountName, mfaTestPassword)
     await page.getByText('เหตุผล: โทรศัพท์หาย').waitFor()
   },
 )
@@ -78,7 +82,7 @@ test.serial(
     const options = {protocol: 'ctap2', transport: 'internal', hasUserVerification: true, isUserVerified: true} as const
     const device = await browser.send('WebAuthn.addVirtualAuthenticator', {options})
     await page.goto('/account')
-    await signIn(page, accountName, password)
+    await signIn(page, accountName, mfaTestPassword)
     await follow(page, 'การยืนยันขั้นที่สอง')
     await follow(page, 'เพิ่มพาสคีย์')
     t.deepEqual(await problemsOf(page, 'เพิ่มพาสคีย์'), [])
@@ -89,14 +93,14 @@ test.serial(
     t.deepEqual(await problemsOf(page, 'การยืนยันขั้นที่สอง'), [])
 
     await signOut(page)
-    await signIn(page, accountName, password)
+    await signIn(page, accountName, mfaTestPassword)
     t.deepEqual(await problemsOf(page, 'ยืนยันตัวตน'), [])
     const sent = page.waitForRequest((request) => request.method() === 'POST')
     await press(page, 'ใช้พาสคีย์')
     const body = (await sent).postData()
     await signOut(page)
 
-    await signIn(page, accountName, password)
+    await signIn(page, accountName, mfaTestPassword)
     await mainHeading(page, 'ยืนยันตัวตน').waitFor()
     const again = `fetch(location.href, {method: 'POST', body: new URLSearchParams(${JSON.stringify(body)})})`
     t.is(await page.evaluate(`${again}.then(({status}) => status)`), 422)

@@ -5,7 +5,7 @@ import type {Page} from 'playwright-core'
 import {asUntypedDatabase, type TableName} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {exampleUnitsCsvUrl} from '#modules/personnel'
-import {firstRunCode} from '#services/accounts'
+import {getInitialSetupCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
 import {optionalModules} from '#services/settings'
 import {paperApprovalInput} from '../support/audit/audit-paper.ts'
@@ -15,7 +15,7 @@ import {
   pastFieldworkStartInput,
   planItemCsvLines,
 } from '../support/moving-in/audit.ts'
-import {membersTable} from '../support/moving-in/committee.ts'
+import {committeeMembersCsv} from '../support/moving-in/committee.ts'
 import {indicatorsCsv} from '../support/moving-in/yearly.ts'
 import {yasothonSetupInput} from '../support/new-office.ts'
 import {
@@ -95,7 +95,12 @@ async function open(page: Page, path: string, link: Link): Promise<Page> {
 async function setUp(): Promise<Page> {
   const admin = await newPerson()
   await admin.goto('/')
-  await send(admin, {code: (await firstRunCode(house().deps)) ?? '', accountName: 'admin', name: 'ผู้ดูแล', ...password})
+  await send(admin, {
+    code: (await getInitialSetupCode(house().deps)) ?? '',
+    accountName: 'admin',
+    name: 'ผู้ดูแล',
+    ...password,
+  })
   const {modules: _, ...start} = yasothonSetupInput
   await send(await open(admin, '/', '/start'), {...start, recordsBegin: '25/1/2570'})
   const units = readFileSync(exampleUnitsCsvUrl, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,')
@@ -188,7 +193,7 @@ async function enterAudits(auditor: Page) {
 async function enterCommittee(secretary: Page) {
   const head = {kind: 'ocsc-subcommittee', unitId: province, name: 'อ.ก.พ.จังหวัดยโสธร', establishedOn: '1/5/2568'}
   const committee = await send(await open(secretary, '/', '/committees/new'), head)
-  await send(await open(secretary, committee, '/members/import'), {}, table(membersTable))
+  await send(await open(secretary, committee, '/members/import'), {}, table(committeeMembersCsv))
   const minutes = {number: '4', doneOn: '18/11/2569'}
   const resolution = {'title-1': 'แผนอัตรากำลัง', 'text-1': 'ให้สำรวจตำแหน่งว่าง', 'who-1': 'สำนักงานจังหวัด'}
   await send(await open(secretary, '/meetings', '/from-paper'), {...minutes, ...resolution}, scan)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page, Response} from 'playwright-core'
-import {htmlProblems} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow, listLoadedFonts} from './checks.ts'
 import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
@@ -13,7 +13,11 @@ async function problemsAfter(page: Page, status: number, go: () => Promise<Respo
   const response = await go()
   if (!response) return ['no page']
   const refused = response.status() === status ? [] : [`answers ${response.status()}`]
-  return [...refused, ...(await htmlProblems(await response.text())), ...(await findPageProblems(page, lang))]
+  return [
+    ...refused,
+    ...(await listHtmlValidationErrors(await response.text())),
+    ...(await findPageProblems(page, lang)),
+  ]
 }
 
 /** Clicks a form's submit button and returns the POST response. */

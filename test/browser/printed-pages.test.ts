@@ -3,7 +3,12 @@ import test from 'ava'
 import type {Page} from 'playwright-core'
 import {thaiDigits} from '#thai'
 import {findInstalledProgram} from '../support/installed.ts'
-import {buildLongDocuments, documentWithNumbers, extractSortedNumbers, lacksBodyText} from '../support/long-papers.ts'
+import {
+  buildLongDocuments,
+  extractSortedNumbers,
+  lacksBodyText,
+  numberWrappingTestDocument,
+} from '../support/long-papers.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()
@@ -26,7 +31,7 @@ onPaper('no printed page is blank or contains only a signature, and no number is
     if ((await printed(page, inside)).some(lacksBodyText)) bare.push(name)
   t.is((await printed(page, '<h2 class="paper-heading">ข้อตรวจพบ</h2><p>สั้น</p>')).length, 1, 'begins with a heading')
   t.deepEqual(bare, [])
-  const thai = thaiDigits(documentWithNumbers)
+  const thai = thaiDigits(numberWrappingTestDocument)
   t.deepEqual(
     extractSortedNumbers((await printed(page, thai)).join('\n')),
     extractSortedNumbers(thai.replace(/<[^>]*>/g, ' ')),

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {seedProvince} from '#example/province.ts'
-import {m4a} from '../support/files-with-metadata.ts'
-import {htmlProblems} from '../support/html.ts'
+import {buildM4aWithMetadata} from '../support/files-with-metadata.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -19,7 +19,7 @@ test.serial(
     const problems = async () => [
       ...(await findAxeViolations(page)),
       ...(await findHorizontalOverflow(page)),
-      ...(await htmlProblems(await (await page.request.get(page.url())).text())),
+      ...(await listHtmlValidationErrors(await (await page.request.get(page.url())).text())),
     ]
     await page.goto('/sign-in')
     await page.getByRole('link', {name: 'ร้องเรียนเจ้าหน้าที่ของรัฐ'}).click()
@@ -30,7 +30,7 @@ test.serial(
     await page.getByLabel('ไม่ระบุชื่อ').check()
     await page.getByRole('button', {name: 'ส่งเรื่องร้องเรียน'}).click()
     const code = await page.getByLabel('รหัสติดตามเรื่อง').inputValue()
-    await page.setInputFiles('[type=file]', {name: 'เสียง.m4a', mimeType: 'audio/mp4', buffer: m4a()})
+    await page.setInputFiles('[type=file]', {name: 'เสียง.m4a', mimeType: 'audio/mp4', buffer: buildM4aWithMetadata()})
     await page.getByRole('button', {name: 'ส่งไฟล์หลักฐาน'}).click()
     await page.getByText('ได้รับไฟล์แล้ว 1 ไฟล์').waitFor()
     t.deepEqual(await problems(), [])

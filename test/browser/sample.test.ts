@@ -1,7 +1,7 @@
 import test from 'ava'
 import {setUpEngagementWithLedger} from '../support/audit/analysis.ts'
-import {samplePayments, tickSheetSetupInput} from '../support/audit/tick-sheets.ts'
-import {htmlProblems} from '../support/html.ts'
+import {samplePayments, sampleTestSheetInput} from '../support/audit/tick-sheets.ts'
+import {listHtmlValidationErrors} from '../support/html.ts'
 import {getSharedBrowser} from './browser.ts'
 import {collectBrowserErrors} from './browser-errors.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
@@ -36,7 +36,7 @@ test('an audit sample is planned, drawn and tested on a phone, and its conclusio
     problems.push(
       ...(await findHorizontalOverflow(page)),
       ...(await findAxeViolations(page, 'main')),
-      ...(await htmlProblems(html)),
+      ...(await listHtmlValidationErrors(html)),
     )
   }
 
@@ -60,7 +60,7 @@ test('an audit sample is planned, drawn and tested on a phone, and its conclusio
   await follow('เข้ากระดาษทำการ')
   await submit()
   await follow('เริ่มตรวจตัวอย่าง')
-  await textboxByLabel(page, 'จุดตรวจ').fill(tickSheetSetupInput.checks)
+  await textboxByLabel(page, 'จุดตรวจ').fill(sampleTestSheetInput.checks)
   await submit()
   await follow('บันทึกผลการตรวจ')
   await shows('ตัวอย่างที่ 10')

@@ -3,7 +3,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {runComplianceCheck} from '#modules/compliance'
-import type {Staff} from '../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../support/audit/audit-office.ts'
 import {setUpApprovedPlan} from '../support/audit/engagements.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
@@ -70,7 +70,7 @@ async function untilTheDraft(t: ExecutionContext) {
   const {deps} = office
   const posts: string[] = []
   const on = (day: string) => Object.assign(deps.clock, {today: () => day})
-  async function pageOf({cookie, client}: Staff) {
+  async function pageOf({cookie, client}: TestPersonWithClient) {
     const page = await house().holding(cookie, {baseURL: client.url})
     page.on('request', (request) => request.method() === 'POST' && posts.push(request.url()))
     return page

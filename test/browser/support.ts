@@ -5,7 +5,7 @@ import test from 'ava'
 import type {BrowserContext, BrowserContextOptions, Page} from 'playwright-core'
 import {createApp} from '#app/app.ts'
 import type {Deps} from '#core'
-import {createSeededTestDeps, exampleProvince, type Seed} from '../support/example.ts'
+import {createSeededTestDeps, type DatabaseSeeder, exampleProvince} from '../support/example.ts'
 import {getSharedBrowser} from './browser.ts'
 import {collectBrowserErrors} from './browser-errors.ts'
 
@@ -18,7 +18,7 @@ const navigationTimeout = 60_000
 
 export type BrowserAppOptions = {
   /** The initial data of the database. Defaults to the example province with its compliance results. */
-  seed?: Seed
+  seed?: DatabaseSeeder
   /** Pass false to run as a real installation, without the demo's one-click sign-in. */
   demo?: boolean
   today?: string

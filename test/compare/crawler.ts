@@ -6,7 +6,7 @@ import type {HttpResponseRecorder} from './recorder.ts'
 import {createRouteMatcher, maskUrlVariables, routeToRegexSource} from './routes.ts'
 
 type Visit = {user: CrawlUser; address: string}
-export type FoundForm = {user: CrawlUser; page: string; form: ParsedForm}
+export type CrawledForm = {user: CrawlUser; page: string; form: ParsedForm}
 
 /**
  * The maximum number of URLs to crawl that differ only in their record IDs. Every account opens one URL per route. The
@@ -35,12 +35,12 @@ const searchText = 'มุกดา'
 
 export class Crawler {
   /** The first form found for each action URL. URLs that differ only in their IDs are treated as the same URL. */
-  readonly forms = new Map<string, FoundForm>()
+  readonly forms = new Map<string, CrawledForm>()
   /**
    * One form for each combination of action URL and hidden fields. The hidden fields can vary with the page or the
    * record's status.
    */
-  readonly formVariants = new Map<string, FoundForm>()
+  readonly formVariants = new Map<string, CrawledForm>()
   readonly #recorder: HttpResponseRecorder | null
   readonly #routes: string[]
   readonly #routeOf: (address: string) => string

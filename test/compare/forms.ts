@@ -1,6 +1,6 @@
 // Submits every form that the crawler found: first empty, then with its prefilled values.
 import {jsonMimeType, sendGet, sendPost, withCookies} from './client.ts'
-import type {FoundForm} from './crawler.ts'
+import type {CrawledForm} from './crawler.ts'
 import {type RunningDemo, waitUntilDemoIdle} from './demo.ts'
 import {type ParsedForm, parseHtmlForms, resolveLocalLink} from './html.ts'
 import type {HttpResponseRecorder, RecordedRequest} from './recorder.ts'
@@ -10,7 +10,7 @@ import {createRouteMatcher} from './routes.ts'
 const leftOut = /^\/(sign-out|demo\/sign-in|account\/sessions)|^\/accounts\/.*\/(closure|revocation|factor-resets?)\b/
 
 /** Returns a form's rank in the submission order. Forms that remove a record or affect every user's pages go last. */
-function turnOf({form}: FoundForm): number {
+function turnOf({form}: CrawledForm): number {
   if (/^\/(accounts?|settings)\b/.test(form.action)) return 3
   if (/\/(removal|cancellation|withdrawal|recall|end|ending|closure|closing)$/.test(form.action)) return 2
   return form.fields.every(({fixed}) => fixed) ? 1 : 0
@@ -19,7 +19,7 @@ function turnOf({form}: FoundForm): number {
 /** Submits the forms, records the responses, and returns the routes that were posted to. */
 export async function submitFoundForms(
   recorder: HttpResponseRecorder,
-  forms: FoundForm[],
+  forms: CrawledForm[],
   routes: string[],
   demo: RunningDemo,
 ) {
@@ -64,7 +64,7 @@ export async function submitFoundForms(
 /**
  * Fetches the form from its page again. Falls back to the form as first found, if an earlier submission has removed it.
  */
-async function reload({user, page, form}: FoundForm): Promise<ParsedForm> {
+async function reload({user, page, form}: CrawledForm): Promise<ParsedForm> {
   const forms = parseHtmlForms((await sendGet(user, page)).body.toString(), page)
   return forms.find(({method, action}) => method === 'POST' && action === form.action) ?? form
 }

@@ -2,7 +2,7 @@
 import type {TestAccountName} from '../support/addresses.ts'
 
 /** Addresses that show a document and do not have `/print` in their path. */
-export const otherDocumentRoutes = [
+export const nonPrintDocumentRoutes = [
   '/audit/engagements/:id/report/draft-letter',
   '/audit/engagements/:id/report/letter',
   '/audit/findings/report',

@@ -9,7 +9,7 @@ import {assignSampleMemorandumNumbers} from './offices/memorandum-numbers.ts'
 import type {SampleOffice} from './offices/office.ts'
 import {openOrderSamplesOffice} from './offices/orders.ts'
 import {singleSampleOfficeBuilders} from './offices/others.ts'
-import {type DocumentSample, openSample} from './sample.ts'
+import {type DocumentSample, fetchDocumentSample} from './sample.ts'
 
 export type SampleCollection = {
   samples: DocumentSample[]
@@ -65,7 +65,7 @@ async function bestSample(
 ): Promise<DocumentSample | null> {
   let draft: DocumentSample | null = null
   for (const candidate of candidates) {
-    const sample = await openSample(office, candidate)
+    const sample = await fetchDocumentSample(office, candidate)
     if (sample && (sample.isArchived || !sample.kinds.some((kind) => kind.startsWith('template ')))) return sample
     draft ??= sample
   }

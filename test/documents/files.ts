@@ -1,5 +1,5 @@
 // Exports the sample documents as HTML, text, Word and PDF files that can be opened without running Mukda.
-import {escapeSheetText} from '#services/documents/sheet-html.ts'
+import {escapeDocumentHtmlText} from '#services/documents/sheet-html.ts'
 import type {Client} from '../support/app.ts'
 import type {FilesByName} from './output-folder.ts'
 import type {DocumentSample} from './sample.ts'
@@ -25,7 +25,7 @@ export async function buildSampleFiles(
 }
 
 const page = (title: string, css: string, body: string) =>
-  `<!DOCTYPE html>\n<html lang="th" data-bs-theme="light"><head><meta charset="utf-8"><title>${escapeSheetText(title)}</title><style>${css}</style></head>${body}</html>\n`
+  `<!DOCTYPE html>\n<html lang="th" data-bs-theme="light"><head><meta charset="utf-8"><title>${escapeDocumentHtmlText(title)}</title><style>${css}</style></head>${body}</html>\n`
 
 const stylesheets = new Map<string, Promise<string>>()
 
@@ -55,7 +55,7 @@ function indexPage(samples: readonly DocumentSample[], files: FilesByName): stri
   const rows = samples.map(({name, title, kinds}) => {
     const formats = ['html', 'docx', 'txt', 'pdf'].filter((format) => files.has(`${name}.${format}`))
     const links = formats.map((format) => `<a href="${name}.${format}">${format}</a>`).join(' ')
-    return `<tr><td>${name}</td><td lang="th">${escapeSheetText(title)}</td><td>${links}</td><td>${kinds.map(escapeSheetText).join('<br>')}</td></tr>\n`
+    return `<tr><td>${name}</td><td lang="th">${escapeDocumentHtmlText(title)}</td><td>${links}</td><td>${kinds.map(escapeDocumentHtmlText).join('<br>')}</td></tr>\n`
   })
   const title = `${samples.length} sample documents`
   const css =

@@ -7,13 +7,13 @@ import {loadApprovalKinds} from '#services/approvals/decision.ts'
 import {loadDocumentTemplates} from '#services/documents/template.ts'
 import {loadModuleRoutes} from '#web'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {otherDocumentRoutes} from './addresses.ts'
+import {nonPrintDocumentRoutes} from './addresses.ts'
 
 /** The patterns of all addresses that show a document. */
 export async function listDocumentRoutes(deps: Deps): Promise<string[]> {
   const pages = (await loadModuleRoutes(deps)).stack.filter(({methods}) => methods.includes('GET'))
   const printed = pages.map(({path}) => String(path)).filter((path) => /\/print(\/|$)/.test(path))
-  return [...new Set([...printed, ...otherDocumentRoutes])].sort()
+  return [...new Set([...printed, ...nonPrintDocumentRoutes])].sort()
 }
 
 /**

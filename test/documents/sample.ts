@@ -1,10 +1,10 @@
 // Opens one document and observes which views and templates the program uses for it.
 import {once} from '#lib'
-import {buildOfficeWordFile, parseSheet, wordMediaType} from '#services/documents'
+import {buildOfficeWordFile, parseDocumentHtml, wordMediaType} from '#services/documents'
 import {loadDocumentTemplates} from '#services/documents/template.ts'
 import type {Client} from '../support/app.ts'
 import {unescapeTemplateHtml} from '../support/html.ts'
-import {watchStatements} from '../support/watch-statements.ts'
+import {watchSqlStatements} from '../support/watch-statements.ts'
 import type {SampleCandidate} from './candidates.ts'
 import type {SampleOffice} from './offices/office.ts'
 
@@ -33,7 +33,10 @@ export async function downloadWord({url, cookie}: Client, address: string): Prom
  * Opens a candidate's document as a sample. Returns null if the response is not a document.
  * @throws Error if the server responds with a 5xx status.
  */
-export async function openSample(office: SampleOffice, candidate: SampleCandidate): Promise<DocumentSample | null> {
+export async function fetchDocumentSample(
+  office: SampleOffice,
+  candidate: SampleCandidate,
+): Promise<DocumentSample | null> {
   const {address, pattern, reader, form, kinds = []} = candidate
   const {deps} = office
   const client = office.clientFor(reader)
@@ -58,7 +61,7 @@ export async function openSample(office: SampleOffice, candidate: SampleCandidat
   // For a document that is shown in response to a form, the Word file is built from the HTML already received.
   // Submitting the form again would create a new document with a different one-time code.
   const word = once<Promise<Uint8Array>>(() =>
-    form ? buildOfficeWordFile(deps, parseSheet(html), title) : downloadWord(client, address),
+    form ? buildOfficeWordFile(deps, parseDocumentHtml(html), title) : downloadWord(client, address),
   )
   return {
     ...candidate,
@@ -84,7 +87,7 @@ async function observe<T>({deps}: SampleOffice, request: () => Promise<T>) {
     views.add(view)
     return render(view, model, lang)
   }
-  const stopWatching = watchStatements((statement, _, values) => {
+  const stopWatching = watchSqlStatements((statement, _, values) => {
     if (statement.includes('issued_paper')) lookedUp.push(...values)
   })
   try {

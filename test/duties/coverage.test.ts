@@ -5,11 +5,11 @@ import type {Rule} from '#core/rules'
 import {pluckIds} from '#lib'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
-import type {RuleTestRows} from './row.ts'
+import type {RuleTestCases} from './row.ts'
 
 const rules = [...loadBuiltInRuleCatalogue({modules}).rules.values()]
 const files = readdirSync(new URL('rows', import.meta.url))
-const tables: RuleTestRows[] = await Promise.all(files.map(async (file) => (await import(`./rows/${file}`)).rows))
+const tables: RuleTestCases[] = await Promise.all(files.map(async (file) => (await import(`./rows/${file}`)).rows))
 const deadlines = tables.flatMap((table) => table.deadlines)
 
 const hasDeadline = ({versions}: Rule) => versions.some(({dueOn, nextOn}) => dueOn.length + nextOn.length > 0)

@@ -75,7 +75,7 @@ export type BreachRuleTestCase = {
  */
 export type EnforcedRuleTestCase = {rules: string[]; prove(t: ExecutionContext): Promise<void>}
 
-export type RuleTestRows = {
+export type RuleTestCases = {
   deadlines: DeadlineRuleTestCase[]
   breaches: BreachRuleTestCase[]
   enforced: EnforcedRuleTestCase[]

@@ -6,7 +6,7 @@ import {loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
 import {isPastBreach, resultNeedsAction} from '#modules/compliance/result.ts'
 import {addDays, type Day} from '#thai'
 import {assertOpensForm, createFormSubmitterForLink} from './linked-form.ts'
-import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleScenario, RuleTestRows} from './row.ts'
+import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleScenario, RuleTestCases} from './row.ts'
 
 export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, fixedDateClock(day))
 
@@ -126,7 +126,7 @@ function testBreach(test: TestFn, {rule, arrange, staysAfterEnding}: BreachRuleT
   })
 }
 
-export function defineRuleTests(test: TestFn, {deadlines, breaches, enforced}: RuleTestRows): void {
+export function defineRuleTests(test: TestFn, {deadlines, breaches, enforced}: RuleTestCases): void {
   for (const row of deadlines)
     if (row.intakePath) testIntake(test, row, row.intakePath)
     else testDeadline(test, row)

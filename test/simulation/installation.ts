@@ -12,7 +12,7 @@ import {awaitPendingAccessLogWrites, type Deps, openDatabase, readConfig} from '
 import {saveCheckState} from '#modules/compliance/check.store.ts'
 import {makeBackup, restoreBackup} from '#services/backup'
 import {runJobs, scheduleNightlyJobsNow} from '#services/jobs'
-import {createCacheChecker} from '../support/cached-answers.ts'
+import {createQueryCacheChecker} from '../support/cached-answers.ts'
 import {type Client, createTestClient} from '../support/client.ts'
 import {emptyDatabaseUrl, freshDatabaseUrl} from '../support/database.ts'
 import {tempFolder} from '../support/folder.ts'
@@ -23,7 +23,7 @@ let render: Deps['render'] | undefined
 
 export class Installation {
   deps!: Deps
-  cachedAnswers!: ReturnType<typeof createCacheChecker>
+  cachedAnswers!: ReturnType<typeof createQueryCacheChecker>
   nobody!: Client
   /** Responses with a 5xx status, and logged errors. */
   errors: string[] = []
@@ -38,7 +38,7 @@ export class Installation {
     const config = readConfig({DATA_DIR: this.#folder, BACKUP_DIR: 'off', LIBREOFFICE: 'off'}, {demo: false})
     const log = pino({level: 'error'}, {write: (line) => void this.errors.push(line)})
     const deps = createDeps(config, modules, {db: openDatabase(this.#url), keys: this.#keys, log})
-    this.cachedAnswers = createCacheChecker(deps.db)
+    this.cachedAnswers = createQueryCacheChecker(deps.db)
     render ??= deps.render
     deps.render = render
     await prepareDatabase(deps)

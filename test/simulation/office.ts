@@ -11,7 +11,7 @@ import {prefilledValues} from '../support/personnel/official-form.ts'
 import {setClock} from './clock.ts'
 import type {StoryRandom} from './dice.ts'
 import {Installation} from './installation.ts'
-import {addMonths, type Day, formatTypedDay} from './model/days.ts'
+import {addMonths, type Day, formatDateForInput} from './model/days.ts'
 import {OfficeModel, type Person, type SimulatedStaffPosition, type Unit} from './model/records.ts'
 
 /**
@@ -98,7 +98,7 @@ export class SimulatedOffice {
   }
 
   get typedToday(): string {
-    return formatTypedDay(this.today)
+    return formatDateForInput(this.today)
   }
 
   nextNumber = (): string => String(++this.#lastNumber)

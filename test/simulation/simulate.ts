@@ -3,7 +3,7 @@ import {amountsCheck} from './checks/amounts.ts'
 import {queryCacheCheck} from './checks/cached-answers.ts'
 import {deadlineComplianceCheck} from './checks/duties.ts'
 import {formerPostHolderAccessCheck} from './checks/former-posts.ts'
-import {modelFiguresCheck} from './checks/model-figures.ts'
+import {figuresMatchModelCheck} from './checks/model-figures.ts'
 import {unfinishedWorkVisibilityCheck} from './checks/open-matters.ts'
 import {issuedDocumentsCheck} from './checks/papers.ts'
 import {figuresMatchAcrossPagesCheck} from './checks/same-figures.ts'
@@ -19,7 +19,7 @@ const allChecks = [
   amountsCheck,
   figuresMatchAcrossPagesCheck,
   deadlineComplianceCheck,
-  modelFiguresCheck,
+  figuresMatchModelCheck,
   queryCacheCheck,
 ]
 

@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import type {Staff} from './audit/audit-office.ts'
+import type {TestPersonWithClient} from './audit/audit-office.ts'
 import {extractFormErrors, postAndAssertAccepted, readPageJson} from './audit/audit-plans.ts'
-import {findingInput, writeFixture} from './audit/findings.ts'
+import {findingInput, writeFixtureInTransaction} from './audit/findings.ts'
 import {findingResponseInput, setUpAuditedAgency} from './audit/follow-up.ts'
 
 export const disagreeingResponse = findingResponseInput({
@@ -21,7 +21,7 @@ export async function setUpFindingResponses(t: ExecutionContext) {
   const office = await setUpAuditedAgency(t, {fieldworkEndedOn: '2026-12-30', conclusion: 'ควรปรับปรุง'})
   const {deps, engagementId, address: path, agency, auditor, chief, head, rowOf} = office
   const objective = {engagementId, position: 1, objective: 'เบิกจ่ายถูกต้อง', conclusion: 'ส่วนใหญ่ถูกต้อง', version: 1}
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db
       .insertInto('engagementObjective')
       .values({id: newId(), ...objective})
@@ -57,17 +57,17 @@ export async function setUpFindingResponses(t: ExecutionContext) {
      * Proposes an amendment to a finding.
      * @returns The path of the proposed version.
      */
-    amends: async (id: string, more: Record<string, string> = {}, who: Staff = auditor) =>
+    amends: async (id: string, more: Record<string, string> = {}, who: TestPersonWithClient = auditor) =>
       postAndAssertAccepted(t, who, `/audit/findings/${id}/editions/amendment`, {
         ...findingInput(agency, {title: (await rowOf(id)).title, conditionFound: 'เบิกจ่าย 9 รายการโดยไม่มีใบสำคัญ'}),
         ...{reason: 'พบใบสำคัญเพิ่ม 3 รายการ', answerDays: '15', version: await version(id), ...more},
       }),
-    withdraws: async (id: string, who: Staff = auditor) =>
+    withdraws: async (id: string, who: TestPersonWithClient = auditor) =>
       postAndAssertAccepted(t, who, `/audit/findings/${id}/editions/withdrawal`, {
         reason: 'ได้รับยกเว้นแล้ว',
         version: await version(id),
       }),
-    issues: (edition: string, who: Staff = chief) =>
+    issues: (edition: string, who: TestPersonWithClient = chief) =>
       postAndAssertAccepted(t, who, `${edition}/issue`, {letter: 'มห 0017.6/9', version: '1'}),
     sendsUp: () => postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''}),
     /** Returns the reasons why the report cannot be submitted yet. */
@@ -76,5 +76,5 @@ export async function setUpFindingResponses(t: ExecutionContext) {
 }
 
 /** Fetches a page and returns its text without tags. */
-export const fetchPageText = async ({client}: Pick<Staff, 'client'>, path: string): Promise<string> =>
+export const fetchPageText = async ({client}: Pick<TestPersonWithClient, 'client'>, path: string): Promise<string> =>
   (await client.get(path)).text.replace(/<[^>]+>/g, ' ').replace(/\s+/g, ' ')

@@ -12,7 +12,7 @@ const printed = (answer: unknown) => inspect(answer, {depth: 12, maxArrayLength:
  * Starts watching the query cache. Returns a function that compares each cached result with a fresh query. They differ
  * if, for example, code has mutated the cached value.
  */
-export function createCacheChecker(db: Reader) {
+export function createQueryCacheChecker(db: Reader) {
   const current = watchCacheEntries(db)
   return async () => {
     const compared: {tables: string; isSame: boolean}[] = []

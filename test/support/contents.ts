@@ -1,6 +1,6 @@
 import {hash} from 'node:crypto'
 import {sql} from 'kysely'
-import {type Deps, inSnapshot, listAppliedMigrations, readSchemaLines} from '#core'
+import {type Deps, listAppliedMigrations, readSchemaLines, withConsistentSnapshot} from '#core'
 import {isDatabaseServer} from '#core/db/dialect.ts'
 
 /**
@@ -17,7 +17,7 @@ export async function summariseDatabase(db: Deps['db'], since = '9'): Promise<st
     if (value instanceof Uint8Array) return hash('md5', value)
     return typeof value === 'string' && /^[\d-]{10}T[\d:.]{12}Z$/.test(value) && value >= since ? 'now' : value
   }
-  await inSnapshot(db, async (rowsOf) => {
+  await withConsistentSnapshot(db, async (rowsOf) => {
     for (const line of await readSchemaLines(db)) {
       const [table = '', ...columns] = line.split(' ')
       const rows = await Array.fromAsync(rowsOf(table), (row) =>

@@ -1,9 +1,9 @@
 import {readdirSync} from 'node:fs'
-import type {CorrectedBy} from './correctable/corrected-by.ts'
+import type {TableCorrectionMethod} from './correctable/corrected-by.ts'
 
 const lists = await Promise.all(readdirSync('test/support/correctable').map((file) => import(`./correctable/${file}`)))
 
-export const correctionRoutesByTable: Record<string, CorrectedBy> = Object.assign(
+export const correctionRoutesByTable: Record<string, TableCorrectionMethod> = Object.assign(
   {},
   ...lists.flatMap((list) => Object.values(list)),
 )

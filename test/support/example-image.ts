@@ -6,7 +6,7 @@ import {join, sep} from 'node:path'
 import {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 import {promisify} from 'node:util'
-import {fingerprint} from './fingerprint.ts'
+import {hashFileOrFolderListing} from './fingerprint.ts'
 import type {TrailGaps} from './trail-gaps.ts'
 
 /**
@@ -48,7 +48,7 @@ function cachedIn(folder: string): Image | undefined {
   const manifest = join(folder, 'image.json')
   if (!existsSync(manifest)) return undefined
   const image: Image = JSON.parse(readFileSync(manifest, 'utf8'))
-  return image.inputs.every(([path, before]) => fingerprint(path) === before) ? image : undefined
+  return image.inputs.every(([path, before]) => hashFileOrFolderListing(path) === before) ? image : undefined
 }
 
 /**
@@ -75,7 +75,7 @@ async function build(name: Name, folder: string): Promise<Image> {
   const log = `${file}.inputs`
   // Rebuild the cached database when a dependency changes. `package-lock.json` also pins Node.js, which is installed as
   // a package.
-  const inputs = ['package.json', 'package-lock.json'].map((path): Input => [path, fingerprint(path)])
+  const inputs = ['package.json', 'package-lock.json'].map((path): Input => [path, hashFileOrFolderListing(path)])
   await promisify(execFile)(
     process.execPath,
     [

@@ -2,7 +2,7 @@
 
 import {copyFileSync} from 'node:fs'
 import {type Deps, openDatabase} from '#core'
-import {writeExample} from '#example'
+import {seedExampleProvince} from '#example'
 import {seedProvince} from '#example/province.ts'
 import {depsWithDatabase} from './app.ts'
 import {freshDatabaseUrl} from './database.ts'
@@ -10,10 +10,10 @@ import {loadPrebuiltExampleDatabase} from './example-image.ts'
 import {copyFileIntoServer} from './servers/copy-into-server.ts'
 import type {TrailGaps} from './trail-gaps.ts'
 
-export type Seed = (deps: Deps) => Promise<void>
+export type DatabaseSeeder = (deps: Deps) => Promise<void>
 
 /** Seeds the example province with the records of every module, and runs the compliance check on them. */
-export const exampleProvince: Seed = writeExample
+export const exampleProvince: DatabaseSeeder = seedExampleProvince
 
 /** The example's encryption keys. They are fixed, because the cached database contains data encrypted with them. */
 export const exampleEncryptionKeys = {field: Buffer.alloc(32, 1), index: Buffer.alloc(32, 2), file: Buffer.alloc(32, 3)}
@@ -25,7 +25,7 @@ export const exampleEncryptionKeys = {field: Buffer.alloc(32, 1), index: Buffer.
  */
 export async function createSeededTestDeps(
   t: {teardown(close: () => Promise<void>): unknown},
-  seed: Seed,
+  seed: DatabaseSeeder,
   options: {demo?: boolean; demoLang?: 'th' | 'en'; today?: string} = {},
 ): Promise<Deps> {
   const url = await freshDatabaseUrl()

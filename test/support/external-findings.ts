@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {Staff} from './audit/audit-office.ts'
+import type {TestPersonWithClient} from './audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from './audit/audit-plans.ts'
 
 /** Builds the form fields of a finding by the State Audit Office. `more` overrides single values. */
@@ -22,7 +22,7 @@ export const externalFindingInput = (agencyId: string, more: Record<string, stri
 /** Records a step of the tort case of a finding, as the page of the case would. */
 export async function submitTortStep(
   t: ExecutionContext,
-  who: Staff,
+  who: TestPersonWithClient,
   finding: string,
   kind: string,
   form: Record<string, string>,
@@ -35,9 +35,13 @@ export async function submitTortStep(
   })
 }
 
-export const readFormVersion = async (who: Staff, form: string): Promise<string> =>
+export const readFormVersion = async (who: TestPersonWithClient, form: string): Promise<string> =>
   String((await readPageJson(who, form)).form.version)
 
 /** Submits a form with a small text file called `name`. */
-export const submitWithTextFile = ({client}: Staff, path: string, fields: Record<string, string>, name: string) =>
-  client.upload(path, fields, {field: 'files', name, bytes: Buffer.from('สำเนา')})
+export const submitWithTextFile = (
+  {client}: TestPersonWithClient,
+  path: string,
+  fields: Record<string, string>,
+  name: string,
+) => client.upload(path, fields, {field: 'files', name, bytes: Buffer.from('สำเนา')})

@@ -2,7 +2,7 @@
 import {subscribe} from 'node:diagnostics_channel'
 import type {IncomingMessage, ServerResponse} from 'node:http'
 import {writeRunRecord} from './records.ts'
-import {parseWrittenTableName, watchStatements} from './watch-statements.ts'
+import {parseWrittenTableName, watchSqlStatements} from './watch-statements.ts'
 
 type Exchange = {request: IncomingMessage; response: ServerResponse}
 
@@ -20,7 +20,7 @@ export function recordFormWrites(): void {
     latest = undefined
     if (response.statusCode < 400) writeRunRecord('forms', write)
   })
-  watchStatements((sql) => {
+  watchSqlStatements((sql) => {
     const table = latest && parseWrittenTableName(sql)
     if (table) latest?.tables.add(table)
   })

@@ -18,7 +18,7 @@ const sound = new Set<string>()
  * Validates a page's HTML and returns its errors as `rule: message: place`. A valid structure is checked only once,
  * whatever its text or language. Nothing is checked in test runs on a database server.
  */
-export async function htmlProblems(html: string): Promise<string[]> {
+export async function listHtmlValidationErrors(html: string): Promise<string[]> {
   const structure = html.replace(/="[^"]*"/g, '').replace(/>[^<]+/g, '>')
   if (process.env.TEST_DATABASE_SERVER || sound.has(structure)) return []
   const {results, valid} = await validator.validateString(html)
@@ -53,7 +53,7 @@ const empty = /^(area|br|col|hr|img|input|link|meta|source|wbr)$/
  * these types, and the page with `data-new` on the first element of each. An element's type consists of its tag,
  * classes and attribute names, and those of its two nearest ancestors.
  */
-export function markUnseenElements(html: string, seen: Set<string>): {kinds: string[]; marked: string} {
+export function markFirstOfEachNewElementType(html: string, seen: Set<string>): {kinds: string[]; marked: string} {
   const kinds: string[] = []
   const around: string[] = []
   const main = html.indexOf('<main')

@@ -8,7 +8,7 @@ import {openSession} from '#services/accounts/session/session.store.ts'
 import {accessByRoute, isAccountAllowed, type RouteAccess, type TestAccountName} from './addresses.ts'
 import {addAccount} from './people.ts'
 
-export type Intruder = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
+export type UnauthorisedTestUser = {name: string; withSession<T>(act: (cookie: string) => Promise<T>): Promise<T>}
 
 /**
  * Roles that are tied to one record, such as membership of a particular committee. The accounts generated for access
@@ -27,7 +27,7 @@ async function inSession<T>({db, clock}: Deps, accountId: string, act: (cookie: 
   return result
 }
 
-const stranger = (deps: Deps, roles: Role[], unitId: string | null = null): Intruder => ({
+const stranger = (deps: Deps, roles: Role[], unitId: string | null = null): UnauthorisedTestUser => ({
   name: `a stranger (${roles})`,
   async withSession(act) {
     const {accountId} = await addAccount(deps, {roles, unitId})
@@ -61,7 +61,12 @@ const grantsOfOthers = cachedQuery((db: Reader, {tokenHash}: {tokenHash: string}
  * Returns users whom the test itself created and who may not use the route, one for each combination of roles. These
  * users may belong to a team or committee, and so can read records that a newly generated intruder cannot.
  */
-async function colleagues(deps: Deps, may: RouteAccess, forbidden: Role[], cookie: string): Promise<Intruder[]> {
+async function colleagues(
+  deps: Deps,
+  may: RouteAccess,
+  forbidden: Role[],
+  cookie: string,
+): Promise<UnauthorisedTestUser[]> {
   const grants = await grantsOfOthers(deps.db, {tokenHash: tokenHashOf(cookie)})
   const byRoles = new Map<string, string>()
   for (const [id, own] of Map.groupBy(grants, ({id}) => id))
@@ -76,7 +81,11 @@ async function colleagues(deps: Deps, may: RouteAccess, forbidden: Role[], cooki
 }
 
 /** Returns the users who must be refused at a route. `cookie` is the session cookie of the test's original request. */
-export async function listUnauthorisedTestUsers(deps: Deps, may: RouteAccess, cookie: string): Promise<Intruder[]> {
+export async function listUnauthorisedTestUsers(
+  deps: Deps,
+  may: RouteAccess,
+  cookie: string,
+): Promise<UnauthorisedTestUser[]> {
   if (may === 'everybody') return [stranger(deps, [])]
   const allowed = demoPeople.filter(({account}) => isAccountAllowed(may, account as TestAccountName))
   const others = demoPeople.filter(
@@ -130,7 +139,11 @@ function agencyRolesAt(address: string): Role[] {
  * agency-level roles that may submit the form. Returns null if there are no such roles.
  * The other agency exists for only one request, so none of the test's records can belong to it.
  */
-export async function createOtherAgencyIntruder(deps: Deps, address: string, cookie: string): Promise<Intruder | null> {
+export async function createOtherAgencyIntruder(
+  deps: Deps,
+  address: string,
+  cookie: string,
+): Promise<UnauthorisedTestUser | null> {
   const grants = await unitGrantsOfSender(deps.db, {tokenHash: tokenHashOf(cookie)})
   const ownRoles = agencyRoles.filter((role) => grants.some((grant) => grant.role === role))
   const roles = ownRoles.length > 0 ? ownRoles : agencyRolesAt(address)

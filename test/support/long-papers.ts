@@ -61,7 +61,7 @@ const numbers = ['1', '2569', '0017.6/412.1', '12,345,678.50', '100%', '12/2569'
  * A document with numbers where they might wrap: in columns squeezed by long text, in a table with many columns, and at
  * line ends.
  */
-export const documentWithNumbers = [
+export const numberWrappingTestDocument = [
   ...numbers.map((each) => table(['ที่', 'เรื่อง', 'ปี'], [[each, wording.repeat(12), `พ.ศ. ${each}`]])),
   table([...numbers.map(() => 'จำนวน'), 'เรื่อง', 'หน่วยงาน'], [[...numbers, wording.repeat(2), wording]]),
   ...numbers.flatMap((each) =>

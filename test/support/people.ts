@@ -90,7 +90,7 @@ export async function callerForTestAccount(
 }
 
 /** Revokes all roles of an account, and then assigns the roles in `roles`, if any. */
-export async function endRoles(deps: Deps, accountId: string, {roles = [], unitId = null}: Person = {}) {
+export async function replaceAccountRoles(deps: Deps, accountId: string, {roles = [], unitId = null}: Person = {}) {
   await deps.db.updateTable('roleGrant').set({revokedAt: deps.clock.now()}).where('accountId', '=', accountId).execute()
   if (roles.length > 0) await grant(deps, accountId, roles, unitId)
   await deps.db

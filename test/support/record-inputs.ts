@@ -4,7 +4,7 @@ import fs from 'node:fs'
 import {registerHooks, syncBuiltinESMExports} from 'node:module'
 import {isAbsolute, relative} from 'node:path'
 import {fileURLToPath} from 'node:url'
-import {fingerprint} from './fingerprint.ts'
+import {hashFileOrFolderListing} from './fingerprint.ts'
 
 const log = process.env.INPUTS_LOG ?? ''
 const recorded = new Set<string>()
@@ -14,7 +14,7 @@ function record(target: unknown): void {
   const path = relative('.', String(target).startsWith('file:') ? fileURLToPath(target) : String(target))
   if (recorded.has(path) || isAbsolute(path) || /^(\.\.|node_modules)/.test(path)) return
   recorded.add(path)
-  fs.appendFileSync(log, `${JSON.stringify([path, fingerprint(path)])}\n`)
+  fs.appendFileSync(log, `${JSON.stringify([path, hashFileOrFolderListing(path)])}\n`)
 }
 
 for (const functions of [fs, fs.promises] as unknown as Record<string, (...args: unknown[]) => unknown>[])

@@ -2,10 +2,10 @@
 // `record-released-rules.ts` to add a release's snapshot.
 import {readFileSync} from 'node:fs'
 import {brotliDecompressSync} from 'node:zlib'
-import {isNullableFact, listAllowedFactValues, type RuleCase, type RuleFile, type Subject} from '#core/rules'
+import {isNullableFact, listAllowedFactValues, type RuleFile, type RuleTestCase, type Subject} from '#core/rules'
 
 /** A rule's definition and test cases as they were at `commit`. */
-export type ReleasedRule = {commit: string; file: RuleFile; cases: RuleCase[]}
+export type ReleasedRule = {commit: string; file: RuleFile; cases: RuleTestCase[]}
 
 export type ReleasedRules = {
   commit: string

@@ -8,9 +8,9 @@ import {authenticate} from '#services/accounts'
 import {routesOpenAcrossAgencies, routesValidatingAgencyInForm} from './across-agencies.ts'
 import {accessByRoute} from './addresses.ts'
 import type {Interceptor, SendWithCookie, TestResponse} from './client.ts'
-import {createOtherAgencyIntruder, type Intruder, listUnauthorisedTestUsers} from './intruders.ts'
+import {createOtherAgencyIntruder, listUnauthorisedTestUsers, type UnauthorisedTestUser} from './intruders.ts'
 import {writeRunRecord} from './records.ts'
-import {parseWrittenTableName, permissionReplayState, watchStatements} from './watch-statements.ts'
+import {parseWrittenTableName, permissionReplayState, watchSqlStatements} from './watch-statements.ts'
 
 const prefixOf = (address: string) => address.split('/', 2).join('/')
 
@@ -56,12 +56,12 @@ const bookkeeping = new Set(['session', 'submission', 'traffic_line', 'trail_sea
 
 type Attempt = {name: string; status: number; isRefused: boolean; written: string[]}
 
-async function attempt({name, withSession}: Intruder, send: SendWithCookie): Promise<Attempt> {
+async function attempt({name, withSession}: UnauthorisedTestUser, send: SendWithCookie): Promise<Attempt> {
   await awaitPendingAccessLogWrites()
   permissionReplayState.isUnderWay = true
   return withSession(async (cookie) => {
     const tables = new Set<string>()
-    const stop = watchStatements((sql) => tables.add(parseWrittenTableName(sql) ?? 'session'))
+    const stop = watchSqlStatements((sql) => tables.add(parseWrittenTableName(sql) ?? 'session'))
     const {status, location} = await send(cookie).finally(awaitPendingAccessLogWrites).finally(stop)
     // The administrator's page of an account redirects its owner to /account, which also counts as a refusal.
     const isRefused = status === 403 || status === 404 || (status === 302 && location === '/account')

@@ -7,7 +7,7 @@ import {readText} from '#lib'
 /** An import. `name` is the specifier as written, and `target` is the resolved file or the package name. */
 type Import = {name: string; target: string; kind: 'value' | 'type' | 'lazy'}
 
-export type Source = {path: string; text: string; imports: Import[]}
+export type ParsedSourceFile = {path: string; text: string; imports: Import[]}
 
 const statement = /^(?:import|export)\s+(type\s+)?(?:[^'"=]*?from\s+)?'([^']+)'/gm
 const augmentation = /^declare module '([^']+)'/gm
@@ -21,7 +21,7 @@ function targetOf(path: string, name: string): string {
   return name.startsWith('.') ? join(dirname(path), name) : name
 }
 
-function sourceAt(path: string): Source {
+function sourceAt(path: string): ParsedSourceFile {
   const text = readText(path)
   const found = (name = '', kind: Import['kind'] = 'type'): Import => ({
     name,
@@ -36,7 +36,7 @@ function sourceAt(path: string): Source {
   return {path, text, imports}
 }
 
-export const listSourceFiles = (folder: string): Source[] =>
+export const listSourceFiles = (folder: string): ParsedSourceFile[] =>
   globSync(`${folder}/**/*.ts`).map(withSlashes).sort().map(sourceAt)
 
 /**

@@ -1,8 +1,8 @@
-import {allUsersAudience, type ReadTasks, type TaskSource} from '#services/tasks'
+import {allUsersAudience, type TaskLoader, type TaskSource} from '#services/tasks'
 import type {Client} from './app.ts'
 
 /** Builds the `tasks` of a fake module: one task source that applies to every user. */
-export const taskSourceForAllUsers = (read: ReadTasks): TaskSource[] => [{concerns: allUsersAudience, read}]
+export const taskSourceForAllUsers = (read: TaskLoader): TaskSource[] => [{concerns: allUsersAudience, read}]
 
 type Row = {href: string; items?: Row[]}
 

@@ -30,7 +30,7 @@ const textOf = (statement: StatementSync) => texts.getOrInsertComputed(statement
  * Calls `listener` for every statement from now on.
  * @returns A function that stops the watching.
  */
-export function watchStatements(listener: Listener): () => void {
+export function watchSqlStatements(listener: Listener): () => void {
   listeners.add(listener)
   return () => listeners.delete(listener)
 }

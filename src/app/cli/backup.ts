@@ -7,7 +7,7 @@ import {modules} from '../modules.ts'
 import {createBackupProgressPrinter, createMigrationProgressPrinter} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
 import {type Command, lang, printError, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
-import {protectExistingFile, validateInstallationAndOutputFile} from './output-file.ts'
+import {assertFileMayBeOverwritten, validateInstallationAndOutputFile} from './output-file.ts'
 
 function readFileArgument(command: string, [file, ...rest]: string[]): string {
   if (file === undefined) throw new UsageError('incomplete', {command})
@@ -16,7 +16,7 @@ function readFileArgument(command: string, [file, ...rest]: string[]): string {
 }
 
 async function writeBackup(deps: Deps, file: string) {
-  await protectExistingFile(file, () => isEarlierBackup(deps, file), 'cli.notReplaced.backup')
+  await assertFileMayBeOverwritten(file, () => isEarlierBackup(deps, file), 'cli.notReplaced.backup')
   if (!(await hasAnyAccount(deps.db)))
     printError(t('backup.noAccounts', {database: redactDatabaseUrl(deps.config.databaseUrl)}))
   return makeBackup(deps, file, createBackupProgressPrinter(lang))

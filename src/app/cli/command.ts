@@ -12,7 +12,7 @@ import {
   translator,
 } from '#core'
 import {enableEarlyGarbageCollection, type Refusal} from '#lib'
-import {refreshOfficeLaw} from '#modules/compliance'
+import {refreshOfficeRuleChanges} from '#modules/compliance'
 import {evaluateSystemClock, syncTrustedTime} from '#services/health'
 import {isDay, type Lang} from '#thai'
 import {createDeps} from '../deps.ts'
@@ -83,7 +83,7 @@ export async function withDeps<T>(
     }
     await prepareDatabase(deps, {confirmed, lang})
     await syncTrustedTime(deps)
-    await refreshOfficeLaw(deps)
+    await refreshOfficeRuleChanges(deps)
     const actor = consoleActor(userInfo().username)
     return await act(deps, {actor, ability: await deps.abilityOf(actor), address: null, requestId: null})
   } finally {

@@ -1,7 +1,7 @@
 import {writeFile} from 'node:fs/promises'
 import {exportOfficials} from '#modules/personnel'
 import {type Command, type ExitCode, printResult, readArgs, readDateOption, t, UsageError, withDeps} from './command.ts'
-import {protectExistingFile, validateInstallationAndOutputFile} from './output-file.ts'
+import {assertFileMayBeOverwritten, validateInstallationAndOutputFile} from './output-file.ts'
 
 export const exportCommand: Command = {
   usage: {'export officials FILE.xlsx [--as-of DAY]': 'export'},
@@ -17,7 +17,7 @@ export const exportCommand: Command = {
     return withDeps<ExitCode>(async (deps, caller) => {
       const day = input ?? deps.clock.today()
       const {count, bytes} = await exportOfficials(deps, caller, {asOf: day})
-      await protectExistingFile(file, async () => count > 0, 'cli.notReplaced.officials')
+      await assertFileMayBeOverwritten(file, async () => count > 0, 'cli.notReplaced.officials')
       // Written in place, so that an existing file keeps the owner and permissions that its readers rely on.
       await writeFile(file, bytes, {mode: 0o600})
       printResult(values.json, {file, asOf: day, officials: count}, () => [t('import.export.done', {count, day, file})])

@@ -1,5 +1,5 @@
 import {readFile} from 'node:fs/promises'
-import {adoptNewKeys} from '#modules/personnel'
+import {switchToCurrentEncryptionKeys} from '#modules/personnel'
 import {type Command, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
 
 export const keysCommand: Command = {
@@ -11,7 +11,9 @@ export const keysCommand: Command = {
     if (rest.length > 0) throw new UsageError('tooMany', {said: rest.join(' ')})
     const bytes = file === undefined ? null : await readFile(file).catch(() => null)
     if (file !== undefined && !bytes) throw new UsageError('noFile', {file})
-    const summary = await withDeps((deps, caller) => adoptNewKeys(deps, caller, bytes), {confirmed: false})
+    const summary = await withDeps((deps, caller) => switchToCurrentEncryptionKeys(deps, caller, bytes), {
+      confirmed: false,
+    })
     printResult(values.json, summary, () => [t('backup.keysRenewed', summary)])
     return 0
   },

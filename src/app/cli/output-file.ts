@@ -40,7 +40,7 @@ async function isWritable(file: string): Promise<boolean> {
  * @param isSuperseded whether the new file makes the existing file unnecessary
  * @param messageKey explains the refusal
  */
-export async function protectExistingFile(
+export async function assertFileMayBeOverwritten(
   file: string,
   isSuperseded: () => Promise<boolean>,
   messageKey: string,

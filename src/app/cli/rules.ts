@@ -4,11 +4,11 @@ import {fileURLToPath} from 'node:url'
 import {
   type Catalogue,
   type CompletedEvaluation,
-  evalRule,
-  evalRules,
+  type FailedRuleEvaluation,
   listRules,
   loadCatalogue,
-  type RefusedEvaluation,
+  runEvaluateRuleBatchCommand,
+  runEvaluateRuleCommand,
   testRules,
   toDisplayedOutcome,
 } from '#core/rules/engine'
@@ -78,19 +78,23 @@ async function evaluate(
   const formatMessage = (message: Message) => t(message.key, message.values)
   if (id === undefined) {
     if (!Array.isArray(input)) throw new UsageError('notList', {fields: '{rule, asOf, facts}'})
-    const {output, status} = await evalRules(shippedCatalogue(), input, formatMessage)
+    const {output, status} = await runEvaluateRuleBatchCommand(shippedCatalogue(), input, formatMessage)
     printResult(json, output, () => output.map(formatEvaluation))
     return status
   }
   const day = readDateOption('--as-of', asOf)
   if (!day) throw new UsageError('incomplete', {command: 'rules eval'})
-  const {output, status} = await evalRule(shippedCatalogue(), {rule: id, asOf: day, facts: input}, formatMessage)
+  const {output, status} = await runEvaluateRuleCommand(
+    shippedCatalogue(),
+    {rule: id, asOf: day, facts: input},
+    formatMessage,
+  )
   if ('error' in output) printError(output.error)
   printResult(json, output, () => ('error' in output ? [] : [formatEvaluation(output)]))
   return status
 }
 
-const formatEvaluation = (one: CompletedEvaluation | RefusedEvaluation): string =>
+const formatEvaluation = (one: CompletedEvaluation | FailedRuleEvaluation): string =>
   'error' in one
     ? `${one.rule}: ${one.error}`
     : `${one.rule}: ${t(`outcome.${toDisplayedOutcome(one.outcome, one.missed)}`)}${one.dueOn ? ` (${one.dueOn})` : ''}`

@@ -24,7 +24,7 @@ import {
   withDeps,
   withUnmigratedDeps,
 } from './command.ts'
-import {protectExistingFile, validateInstallationAndOutputFile} from './output-file.ts'
+import {assertFileMayBeOverwritten, validateInstallationAndOutputFile} from './output-file.ts'
 
 export const trailCommand: Command = {
   usage: {
@@ -64,7 +64,7 @@ async function readSealFile(file: string) {
 
 async function seal(file: string, json?: boolean): Promise<ExitCode> {
   const {number, events, root, sealedAt, since} = await withDeps(async (deps) => {
-    await protectExistingFile(file, () => isEarlierSeal(deps, file), 'cli.notReplaced.trail')
+    await assertFileMayBeOverwritten(file, () => isEarlierSeal(deps, file), 'cli.notReplaced.trail')
     const newest = await sealTrail(deps)
     await replaceFile(file, (temporaryFile) => writeFile(temporaryFile, serialiseTrailSeal(newest)))
     return newest
@@ -86,7 +86,7 @@ async function exportTrail(file: string, json?: boolean): Promise<ExitCode> {
       }).finally(() => out.close())
       // The audit trail only grows, so a new export should begin with the whole content of the previous one. If it does
       // not, the trail was altered, and the previous export must be kept as evidence.
-      await protectExistingFile(file, () => startsWithFile(temporaryFile, file), 'cli.notReplaced.trail')
+      await assertFileMayBeOverwritten(file, () => startsWithFile(temporaryFile, file), 'cli.notReplaced.trail')
       return verification
     })
   })

@@ -1,13 +1,13 @@
 // The checklist for the new fiscal year: one page with each role's steps, linked from the Today page from August to
 // December.
 import type {Module} from '#core'
-import {buildSummaryTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type TaskLoader} from '#services/tasks'
 import {monthOf} from '#thai'
 import {loadNewYearSteps} from './steps.store.ts'
 
 const august = 8
 
-const newYearTasks: ReadTasks = async (deps, caller) => {
+const newYearTasks: TaskLoader = async (deps, caller) => {
   if (monthOf(deps.clock.today()) < august) return []
   const {year, steps} = await loadNewYearSteps(deps, caller)
   const open = steps.filter(({state}) => state === 'open').length

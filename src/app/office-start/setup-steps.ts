@@ -4,7 +4,7 @@ import {hasUnits} from '#modules/personnel'
 import {listRoleHolderIds} from '#services/accounts'
 import {findLastBackupTime, isKeyFileCopyConfirmed} from '#services/backup'
 import {isSettingStored, officeSetupPath} from '#services/settings'
-import type {ReadTasks, SetupChecklist} from '#services/tasks'
+import type {SetupChecklist, TaskLoader} from '#services/tasks'
 
 export const standardUnitsPath = `${officeSetupPath}/units`
 
@@ -50,7 +50,7 @@ export const setupSteps = async (ability: Ability, deps: Deps): Promise<SetupChe
  * Returns the incomplete setup steps as tasks, for API clients and reminders. Account steps are omitted until units
  * exist, because a role needs a unit.
  */
-export const setupTasks: ReadTasks = async (deps, {ability}) => {
+export const setupTasks: TaskLoader = async (deps, {ability}) => {
   const open = (await readSteps(deps, ability)).filter(({isDone}) => !isDone)
   const lacksUnits = open.some(({href}) => href === standardUnitsPath)
   return open

@@ -74,5 +74,5 @@ export function readProviderConfig(env: Record<string, string | undefined>, wron
 }
 
 /** Returns the identity provider that users can sign in with, or null if there is none or it is only for testing. */
-export const signOnProvider = ({provider}: {provider: IdentityProvider | null}): IdentityProvider | null =>
+export const getActiveIdentityProvider = ({provider}: {provider: IdentityProvider | null}): IdentityProvider | null =>
   provider && !provider.trialOnly ? provider : null

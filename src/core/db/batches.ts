@@ -27,7 +27,7 @@ export const yieldToEventLoop = (): Promise<void> => new Promise((resolve) => se
  * committed on its own.
  * @throws the first error
  */
-export async function awaitStatements(statements: readonly Promise<unknown>[]): Promise<void> {
+export async function awaitPipelinedStatements(statements: readonly Promise<unknown>[]): Promise<void> {
   for (const ended of await Promise.allSettled(statements)) if (ended.status === 'rejected') throw ended.reason
 }
 

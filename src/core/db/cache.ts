@@ -36,7 +36,7 @@ const caches = new WeakMap<object, Cache>()
 const currentReading = new AsyncLocalStorage<ReadDependencies>()
 const currentRequest = new AsyncLocalStorage<{since: number; isOver: boolean}>()
 
-export const openCache = (db: Reader, changes: TableChanges): void =>
+export const createQueryCache = (db: Reader, changes: TableChanges): void =>
   void caches.set(db.getExecutor().adapter, {db, changes, entries: new Map(), size: 0})
 
 /**

@@ -11,7 +11,7 @@ const cache = new Map<string, CompiledQuery>()
  * Inserts one row with cached SQL, for tables that are written very often. All rows of the table must have the same
  * columns.
  */
-export async function insertCached<T extends keyof Database & string>(
+export async function insertRowWithCachedSql<T extends keyof Database & string>(
   db: Writer,
   table: T,
   row: Insertable<Database[T]>,
@@ -44,7 +44,7 @@ export const insertMany = <T extends keyof Database & string>(db: Writer, table:
   writeMany(db, table, rows, () => '')
 
 /** Like `insertMany`, but overwrites rows that already exist. The first column is the key. */
-export const overwriteMany = <T extends keyof Database & string>(db: Writer, table: T, rows: Rows<T>): Promise<void> =>
+export const upsertManyRows = <T extends keyof Database & string>(db: Writer, table: T, rows: Rows<T>): Promise<void> =>
   writeMany(db, table, rows, ([key = '', ...others]) => buildUpsertClause(db, key, others))
 
 /** The old and the new version of a row, with the same columns. The first column identifies the row. */
@@ -56,7 +56,7 @@ type Fields = Record<string, unknown>
  * Updates many rows in few statements. Only columns that changed in at least one row are written, so that the indexes
  * of other columns stay untouched.
  */
-export async function changeMany<T extends keyof Database & string>(
+export async function updateManyRows<T extends keyof Database & string>(
   db: Writer,
   table: T,
   changes: readonly Change<T>[],

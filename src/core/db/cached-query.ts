@@ -96,7 +96,7 @@ const runText = cachedStatement(
 )
 
 /** Runs a query that is built anew for each call. Read-only requests get the rows from the cache. */
-export function cachedRows<R>(db: Reader, query: Compilable<R>): Promise<R[]> {
+export function runQueryWithCache<R>(db: Reader, query: Compilable<R>): Promise<R[]> {
   const {sql, parameters} = query.compile()
   return runText<R>(db, sql, [...parameters])
 }

@@ -12,11 +12,11 @@ import {
   type Updateable,
 } from 'kysely'
 import {makePrivateFolder} from '#lib'
-import {openCache} from './cache.ts'
+import {createQueryCache} from './cache.ts'
 import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import {type LockableRow, replicateRowLocks} from './mysql/cluster.ts'
-import {createMysqlDialect, inCluster} from './mysql/dialect.ts'
+import {createMysqlDialect, isGaleraCluster} from './mysql/dialect.ts'
 import {isHostUnavailableError} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
 import {rawQuery, rawQueryRunnerByDatabase} from './raw-query.ts'
@@ -43,7 +43,7 @@ export function openDatabase(url: string, open?: typeof connectSqlite): Kysely<D
   const whole = withSnakeCase(withAtomicTransactions(dialect, isDuplicateKeyError, changes))
   const db: Kysely<Database> = new Kysely({dialect: whole, plugins: [camelCasePlugin]})
   if (read) rawQueryRunnerByDatabase.set(db, read)
-  openCache(db, changes)
+  createQueryCache(db, changes)
   return db
 }
 
@@ -176,7 +176,7 @@ export function lockRow<D, T extends keyof D, Row extends LockableRow>(
 ) {
   if (!isDatabaseServer(db)) return query
   const writer = db as Writer
-  return inCluster(db) && writer.isTransaction
+  return isGaleraCluster(db) && writer.isTransaction
     ? query.forUpdate().withPlugin(replicateRowLocks(writer))
     : query.forUpdate()
 }

@@ -6,7 +6,7 @@ import {isDuplicateKeyError} from './dialect.ts'
  * Executes an insert.
  * @throws the result of `refusal` if the row violates a unique key
  */
-export async function insertOrRefuse<R>(insert: {execute(): Promise<R>}, refusal: () => Refusal): Promise<R> {
+export async function insertOrRejectDuplicate<R>(insert: {execute(): Promise<R>}, refusal: () => Refusal): Promise<R> {
   try {
     return await insert.execute()
   } catch (error) {

@@ -25,7 +25,7 @@ export const validateDatabaseVersion = (version: string): string | null =>
     : null
 
 /** The folder in which a database server keeps its files, or null if the server runs on another machine. */
-export async function localServerFolder(db: Reader): Promise<string | null> {
+export async function findLocalDatabaseDataFolder(db: Reader): Promise<string | null> {
   const query = sql<{host: string; folder: string}>`select @@hostname as host, @@datadir as folder`
   const [server] = (await query.execute(db)).rows
   return server?.host === hostname() ? server.folder : null

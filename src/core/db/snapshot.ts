@@ -8,7 +8,7 @@ import {isDatabaseServer} from './dialect.ts'
 export type RawRow = Record<string, unknown>
 
 /** Calls `act` with a function that streams the rows of a table. All tables are read from one consistent snapshot. */
-export const inSnapshot = <T>(
+export const withConsistentSnapshot = <T>(
   db: Kysely<Database>,
   act: (rowsOf: (table: string) => AsyncIterable<RawRow>) => Promise<T>,
 ): Promise<T> => (isDatabaseServer(db) ? inServerSnapshot(db, act) : inEmbeddedSnapshot(db, act))

@@ -39,5 +39,5 @@ function partInEnglish(part: string): string {
  * all its Thai words are in the glossary. A name or free text therefore stays unchanged, even if it contains a glossary
  * term.
  */
-export const termsInEnglish = (text: string): string =>
+export const translateGlossaryTermsToEnglish = (text: string): string =>
   thai.test(text) ? text.split(' · ').map(partInEnglish).join(' · ') : text

@@ -53,7 +53,7 @@ export type Actor = {
  * Formats an actor's name for the audit trail. For an API call it adds the token's name and the end of its ID, as shown
  * on the tokens page.
  */
-export const nameInTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
+export const formatActorNameForAuditTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
   token ? `${name.slice(0, 179)} (API: ${token.name} #${token.id.slice(-6)})` : name
 
 export const anonymousActor: Actor = {

@@ -32,7 +32,7 @@ export function visible<S extends Subject>(
 }
 
 /** Hides a condition from the query planner, so that it uses the index of another, more selective condition. */
-export const withoutIndex = (rows: Expression<SqlBool>): Expression<SqlBool> =>
+export const preventIndexUse = (rows: Expression<SqlBool>): Expression<SqlBool> =>
   sql<SqlBool>`case when ${rows} then 1 else 0 end = 1`
 
 /**

@@ -33,10 +33,10 @@ export {
   listVersionConditions,
   type Outcome,
   type Rule,
-  type RuleCase,
+  type RuleBreachSentence,
   type RuleFile,
   type RuleParameters,
-  type RuleSentence,
+  type RuleTestCase,
   type RuleVersion,
   ruleAuthorities,
   ruleCertainties,
@@ -55,7 +55,7 @@ export {
   readFilteredBatch,
 } from './rule-subject.ts'
 export {
-  findStatedDeadline,
+  findDeadlineQuotedInMessage,
   formatFactValue,
   formatResultSentence,
   isSameComparison,
@@ -73,10 +73,10 @@ export {
   isNullableFact,
   listAllowedFactValues,
   type RecordedFactValue,
+  type RuleFunctionArgumentValues,
   type RuleFunctionDefinition,
   type RuleFunctionParameter,
   type Subject,
   subjectMetadataKeys,
-  type TermArgumentValues,
 } from './subject.ts'
 export {builtInRuleFunctions} from './terms.ts'

@@ -134,9 +134,9 @@ export const ruleTestCasesSchema = z
   .min(4, 'rules.load.fewCases')
 
 export type RuleFile = z.infer<typeof ruleSchema>
-export type RuleSentence = z.infer<typeof breachSentence>
+export type RuleBreachSentence = z.infer<typeof breachSentence>
 export type ExpectedComparison = z.infer<typeof comparison>
-export type RuleCase = z.infer<typeof ruleTestCasesSchema>[number]
+export type RuleTestCase = z.infer<typeof ruleTestCasesSchema>[number]
 
 /**
  * A validated version of a legal rule, in force between `from` and `to`. `to` is null if it is still in force.
@@ -166,7 +166,7 @@ export type RuleVersion = {
 export type Rule = Omit<RuleFile, 'subject' | 'versions'> & {
   subject: Subject
   versions: readonly RuleVersion[]
-  cases: readonly RuleCase[]
+  cases: readonly RuleTestCase[]
   /** The content of the file that the rule was parsed from. */
   file: RuleFile
 }

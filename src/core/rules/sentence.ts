@@ -5,7 +5,7 @@ import {type Day, daysBetween, formatDay, formatInstant, isDay, isInstant, type 
 import {listUnmentionedLateCompletions} from './breach-state.ts'
 import type {RuleComparison} from './condition.ts'
 import type {Evaluation, EvaluationReason} from './evaluation.ts'
-import type {ExpectedComparison, Rule, RuleSentence} from './rule.ts'
+import type {ExpectedComparison, Rule, RuleBreachSentence} from './rule.ts'
 import {type Fact, findFactDeclaration, type RecordedFactValue} from './subject.ts'
 
 /** Matches a `{{name}}` placeholder in a sentence template. */
@@ -39,7 +39,7 @@ export function formatResultSentence(rule: Rule, evaluation: Evaluation, lang: L
  * a duty has several stages: `dueOn` is the deadline of the latest stage reached, but the message may report that an
  * earlier stage was late.
  */
-export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | null {
+export function findDeadlineQuotedInMessage(rule: Rule, evaluation: Evaluation): Day | null {
   const {outcome, dueOn, version, reasons} = evaluation
   const hasSteps = rule.versions.some((each) => each.from === version && each.dueOn.length > 1)
   if (outcome !== 'breached' || dueOn === null || !hasSteps) return dueOn
@@ -54,9 +54,9 @@ export function findStatedDeadline(rule: Rule, evaluation: Evaluation): Day | nu
 
 /** Returns the first special-case sentence (`instead`) that matches the result, or else the default sentence. */
 export const selectRuleSentence = (
-  sentence: RuleSentence,
+  sentence: RuleBreachSentence,
   {reasons}: Pick<Evaluation, 'reasons'>,
-): Omit<RuleSentence, 'instead'> =>
+): Omit<RuleBreachSentence, 'instead'> =>
   sentence.instead?.find(({when}) => when.every((one) => hasExpectedResult(one, reasons))) ?? sentence
 
 const hasExpectedResult = (wanted: ExpectedComparison, reasons: readonly EvaluationReason[]): boolean =>

@@ -68,10 +68,10 @@ export type RuleFunctionDefinition = {
   params: Record<string, RuleFunctionParameter>
   exactlyOne?: readonly string[]
   words?: Bilingual
-  compute(input: TermArgumentValues, calendar: Calendar): FactValue
+  compute(input: RuleFunctionArgumentValues, calendar: Calendar): FactValue
 }
 
-export type TermArgumentValues = Record<string, RecordedFactValue | readonly RecordedFactValue[]>
+export type RuleFunctionArgumentValues = Record<string, RecordedFactValue | readonly RecordedFactValue[]>
 
 /**
  * A type of record that rules check, with its facts. `terms` are the computed values that its rules may use in addition

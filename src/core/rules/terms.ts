@@ -1,6 +1,6 @@
 // The built-in functions ('terms') that a rule's conditions can call, for example to add days to a date or to compute a
 // sum. A module can define more functions for its own record types.
-import {addDays, addMonths, addWorkingDays, addYears, type Day, firstWorkingDay as rolled} from '#thai'
+import {addDays, addMonths, addWorkingDays, addYears, type Day, workingDayOnOrAfter as rolled} from '#thai'
 import {sumDecimals} from './decimal.ts'
 import type {RuleFunctionDefinition} from './subject.ts'
 

@@ -2,7 +2,7 @@
 
 import {hash} from 'node:crypto'
 import {type Keys, newId, pooledRandomBytes, readJson} from '#lib'
-import {insertCached, insertMany} from '../db/cached-insert.ts'
+import {insertMany, insertRowWithCachedSql} from '../db/cached-insert.ts'
 import type {Reader, Writer} from '../db/database.ts'
 import {columnContains} from '../db/dialect.ts'
 import type {NewEvent} from './event.ts'
@@ -23,8 +23,8 @@ export async function appendEvents(
   const payloads = made.flatMap((each) => (each.payload ? [each.payload] : []))
   const [only] = made
   if (only && made.length === 1) {
-    await insertCached(db, 'event', only.event)
-    if (only.payload) await insertCached(db, 'eventPayload', only.payload)
+    await insertRowWithCachedSql(db, 'event', only.event)
+    if (only.payload) await insertRowWithCachedSql(db, 'eventPayload', only.payload)
   } else {
     await insertMany(
       db,
@@ -100,7 +100,7 @@ export async function findNewestEventId(db: Reader): Promise<string | null> {
 }
 
 /** Loads the latest event of each record, keyed by record ID. Pass only the IDs of records that the user may see. */
-export async function latestEvents(
+export async function loadLatestEventByRecord(
   db: Reader,
   subject: string,
   subjectIds: string[],

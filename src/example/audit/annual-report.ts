@@ -3,9 +3,9 @@
 import type {Deps} from '#core'
 import {listOpenAuditUnits} from '#modules/audit'
 import {
-  beginAnnualReport,
+  createDraftAnnualReport,
   proposeAnnualReport,
-  writeAnnualReport,
+  saveAnnualReportText,
 } from '#modules/audit/follow-up/annual-report/annual-report.actions.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearStart} from '#thai'
@@ -26,8 +26,8 @@ export function annualReportSteps(deps: Deps, year: number): DatedStep[] {
   const propose = () =>
     createBackdatedRunner(deps, sent)('chief-auditor', async (tx, then) => {
       const [unit] = await listOpenAuditUnits(tx.db)
-      const id = await beginAnnualReport(tx, unit?.id ?? '', year)
-      await writeAnnualReport(tx, id, {...text, version: 1})
+      const id = await createDraftAnnualReport(tx, unit?.id ?? '', year)
+      await saveAnnualReportText(tx, id, {...text, version: 1})
       approvalRequestId = await proposeAnnualReport(tx, then, id, {route: 'governor', note: null})
     })
   const note = () =>

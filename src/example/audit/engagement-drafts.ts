@@ -14,11 +14,11 @@ import {addAuditorReplyStep, addFindingRevisionSteps} from './engagement-replies
 import {
   type EngagementScenario,
   formatMeetingAttendees,
+  incrementLetterNumber,
   lockScenarioEngagement,
-  offsetLetterNumber,
 } from './engagement-scenario.ts'
 import type {DemoFinding} from './engagement-story.ts'
-import {textFile} from './text-file.ts'
+import {buildTextFileUpload} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
 /** How many days after the start of fieldwork the draft report is sent. */
@@ -37,7 +37,7 @@ export function addFindingDraftSteps(scenario: EngagementScenario): void {
         const version = (await findings.locked(tx, ids.findings[at] ?? '', null)).version
         await recordUrgentReport(tx, deps, ids.findings[at] ?? '', {
           reportedOn: tx.today,
-          letter: offsetLetterNumber(scenario.letter, 3 + at),
+          letter: incrementLetterNumber(scenario.letter, 3 + at),
           version,
         })
       })
@@ -88,7 +88,7 @@ export function addDraftReportSteps(scenario: EngagementScenario): void {
     const responseDueOn = addDays(tx.today, 22)
     await issueDraftReport(tx, deps, ids.engagement, {
       onDay: tx.today,
-      letter: offsetLetterNumber(letter, 11),
+      letter: incrementLetterNumber(letter, 11),
       responseDueOn,
       version,
     })
@@ -118,7 +118,7 @@ function addResponseSteps(scenario: EngagementScenario, at: number): void {
   put(day, desk.contact || desk.head, (tx) => {
     const actionDueOn = action === null ? null : addDays(tx.today, Math.max(10, finding.dueIn - 20))
     const confirm = !desk.contact
-    const files = file ? [textFile(file, reasons ?? '')] : []
+    const files = file ? [buildTextFileUpload(file, reasons ?? '')] : []
     return saveFindingResponse(tx, ids.findings[at] ?? '', {...input, actionDueOn, confirm, version: 0}, files)
   })
   if (desk.contact && waits) return

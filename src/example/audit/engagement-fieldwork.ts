@@ -13,10 +13,10 @@ import {recordHours} from '#modules/audit/planning/schedule/work-hours.actions.t
 import {addFindingDraftSteps} from './engagement-drafts.ts'
 import {addLedgerTestStep} from './engagement-ledger.ts'
 import {addControlTestStep} from './engagement-matrix.ts'
-import {addWorkingPaper, type DemoPaper} from './engagement-paper.ts'
+import {addWorkingPaper, type DemoWorkingPaper} from './engagement-paper.ts'
 import {type EngagementScenario, formatMeetingAttendees, lockScenarioEngagement} from './engagement-scenario.ts'
-import type {DemoRequest} from './engagement-story.ts'
-import {textFile} from './text-file.ts'
+import type {DemoDocumentRequest} from './engagement-story.ts'
+import {buildTextFileUpload} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
 export function addFieldworkSteps(scenario: EngagementScenario): void {
@@ -51,14 +51,17 @@ export function addFieldworkSteps(scenario: EngagementScenario): void {
 }
 
 /** While an example audit is still in fieldwork, each of its working papers is left at a different stage of review. */
-const fieldworkPaperStages: DemoPaper['until'][] = ['reviewed', 'noted', 'draft']
+const fieldworkPaperStages: DemoWorkingPaper['until'][] = ['reviewed', 'noted', 'draft']
 
-const usualRequests: DemoRequest[] = [
+const usualRequests: DemoDocumentRequest[] = [
   {what: workText.requests.orders, on: -10, dueOn: 0, deliveredOn: -2},
   {what: workText.requests.vouchers, on: 3, dueOn: 8, deliveredOn: 11},
 ]
 
-function addDocumentRequestSteps(scenario: EngagementScenario, {what, on, dueOn, deliveredOn}: DemoRequest): void {
+function addDocumentRequestSteps(
+  scenario: EngagementScenario,
+  {what, on, dueOn, deliveredOn}: DemoDocumentRequest,
+): void {
   const {ids, put, letter, desk} = scenario
   put(on, 'auditor', (tx) => {
     const day = scenario.later(dueOn)
@@ -74,7 +77,7 @@ function addDocumentRequestSteps(scenario: EngagementScenario, {what, on, dueOn,
     put(deliveredOn, desk.contact, async (tx) => {
       const found = await row(tx.db, tx.ability)
       await deliverRequestedDocuments(tx, found?.id ?? '', {note: workText.requests.deliveryNote}, [
-        textFile(workText.requests.fileName, what),
+        buildTextFileUpload(workText.requests.fileName, what),
       ])
     })
   else

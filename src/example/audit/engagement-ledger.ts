@@ -6,7 +6,7 @@ import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
 import {saveLedgerResult} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import type {AnalysisQuery} from '#modules/audit/analytics/analysis/analysis.ts'
 import {attachResultsToWorkingPaper} from '#modules/audit/analytics/analysis/attached-results.actions.ts'
-import {explainHits} from '#modules/audit/analytics/analysis/explanation.actions.ts'
+import {recordLedgerHitExplanation} from '#modules/audit/analytics/analysis/explanation.actions.ts'
 import {buildLedgerHitId} from '#modules/audit/analytics/analysis/explanation.page.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import {confirmLedger} from '#modules/audit/analytics/ledger/ledger.actions.ts'
@@ -122,7 +122,7 @@ export function addLedgerTestStep(scenario: EngagementScenario): void {
     for (const [at, outcome] of (await runLedgerAnalyses(tx.db, ledger, queries)).entries())
       ids.push(await saveLedgerResult(tx, ledger, queries[at] as AnalysisQuery, outcome))
     const sunday = buildLedgerHitId({id: ids[queries.findIndex(({kind}) => kind === 'weekends')] ?? ''}, {lines: [96]})
-    await explainHits(tx, ledger, [sunday], workText.ledger.sundayExplanation)
+    await recordLedgerHitExplanation(tx, ledger, [sunday], workText.ledger.sundayExplanation)
     await attachResultsToWorkingPaper(tx, ledger, ids.slice(0, 1), scenario.ids.papers[0] ?? null)
   })
 }

@@ -10,7 +10,7 @@ import {
 } from '#modules/audit/fieldwork/matrix/matrix.actions.ts'
 import {loadEngagementMatrix} from '#modules/audit/fieldwork/matrix/matrix.store.ts'
 import {pickMatrixRowContent, reliesOnRetractedFinding} from '#modules/audit/fieldwork/matrix/matrix.ts'
-import type {TestResult} from '#modules/audit/fieldwork/matrix/tables.ts'
+import type {ControlTestResult} from '#modules/audit/fieldwork/matrix/tables.ts'
 import type {DemoWorkProgrammeName} from './engagement-kits.ts'
 import type {EngagementScenario} from './engagement-scenario.ts'
 import {matrixText} from './texts/engagements.ts'
@@ -19,7 +19,7 @@ import {matrixText} from './texts/engagements.ts'
  * One row of an example risk and control matrix: the ID of a built-in library entry, and the result of testing its
  * control. `none` means that the agency has no such control. Each row belongs to the audit procedure at the same index.
  */
-type DemoMatrixRow = readonly [starting: string, result: TestResult | 'none']
+type DemoMatrixRow = readonly [starting: string, result: ControlTestResult | 'none']
 
 const matrices: Record<DemoWorkProgrammeName, readonly DemoMatrixRow[]> = {
   contract: [

@@ -21,17 +21,17 @@ import {listReviewNotes, workingPapers} from '#modules/audit/fieldwork/paper/wor
 import type {DemoProcedure} from './engagement-kit.ts'
 import {attachDeliveredEvidence} from './engagement-replies.ts'
 import type {EngagementScenario} from './engagement-scenario.ts'
-import {textFile} from './text-file.ts'
+import {buildTextFileUpload} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
-export type DemoPaper = {at: number; procedure: DemoProcedure; until: 'draft' | 'noted' | 'reviewed' | undefined}
+export type DemoWorkingPaper = {at: number; procedure: DemoProcedure; until: 'draft' | 'noted' | 'reviewed' | undefined}
 
 /**
  * Adds the steps that write, sign and review one working paper. The auditor prepares the first two papers, and the
  * chief auditor reviews them. The second auditor prepares the third paper or, if there is no second auditor, the chief
  * auditor does.
  */
-export function addWorkingPaper(scenario: EngagementScenario, {at, procedure, until}: DemoPaper): void {
+export function addWorkingPaper(scenario: EngagementScenario, {at, procedure, until}: DemoWorkingPaper): void {
   const {ids, put} = scenario
   const last = scenario.story.slots?.some(({who}) => who === 'second') ? 'auditor-2' : 'chief-auditor'
   const [preparer, reviewer] = at < 2 ? ['auditor', 'chief-auditor'] : [last, 'auditor']
@@ -83,7 +83,7 @@ async function written(tx: Tx, scenario: EngagementScenario, at: number, procedu
     tx,
     ids.engagement,
     id,
-    textFile(workText.papers.summaryFileName(subject), `${subject}\n${what}\n${result}`),
+    buildTextFileUpload(workText.papers.summaryFileName(subject), `${subject}\n${what}\n${result}`),
   )
   if (at === 0) await attachDeliveredEvidence(tx, scenario, id)
 }

@@ -12,7 +12,7 @@ import {
   recordConsultingAgreement,
 } from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {readEngagementWithRelatedRecords} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
-import {issueNotice} from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {issueAuditNotice} from '#modules/audit/fieldwork/engagement/step.actions.ts'
 import {addProcedure} from '#modules/audit/fieldwork/programme/procedure.actions.ts'
 import {reviewProgramme, submitProgramme} from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
 import {programmeFingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
@@ -136,7 +136,7 @@ async function ordered(
 const addNoticeStep = (scenario: EngagementScenario): void =>
   scenario.put(-20, 'chief-auditor', async (tx, deps) => {
     const {version} = await lockScenarioEngagement(tx, scenario)
-    await issueNotice(tx, deps, scenario.ids.engagement, {onDay: tx.today, letter: scenario.letter, version})
+    await issueAuditNotice(tx, deps, scenario.ids.engagement, {onDay: tx.today, letter: scenario.letter, version})
   })
 
 /**

@@ -15,7 +15,7 @@ import {pickFindingWording} from '#modules/audit/follow-up/finding/edition/editi
 import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {listFindingResponses} from '#modules/audit/follow-up/finding/follow-up/follow-up.store.ts'
 import {reassessControls} from './engagement-matrix.ts'
-import {type EngagementScenario, lockScenarioEngagement, offsetLetterNumber} from './engagement-scenario.ts'
+import {type EngagementScenario, incrementLetterNumber, lockScenarioEngagement} from './engagement-scenario.ts'
 import {workText} from './texts/engagements.ts'
 
 const usualReply = workText.usualReply
@@ -55,7 +55,7 @@ export function addFindingRevisionSteps(scenario: EngagementScenario, at: number
       : proposeFindingWithdrawal(tx, row.id, input))
   })
   put(day + 1, 'chief-auditor', (tx, deps) =>
-    issueFindingEdition(tx, deps, edition, {letter: offsetLetterNumber(letter, 14 + at), version: 1}),
+    issueFindingEdition(tx, deps, edition, {letter: incrementLetterNumber(letter, 14 + at), version: 1}),
   )
   if (!found) put(day + 1, 'auditor', (tx) => reassessControls(tx, scenario))
 }

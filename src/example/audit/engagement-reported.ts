@@ -29,12 +29,12 @@ import {addDays} from '#thai'
 import {draftReportOffsetDays} from './engagement-drafts.ts'
 import {
   type EngagementScenario,
+  incrementLetterNumber,
   lockScenarioEngagement,
-  offsetLetterNumber,
   specialAuditKind,
 } from './engagement-scenario.ts'
 import type {FindingStep} from './engagement-story.ts'
-import {textFile} from './text-file.ts'
+import {buildTextFileUpload} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
 const reportOffsetDays = 68
@@ -93,7 +93,7 @@ export function addFinalReportSteps(scenario: EngagementScenario): void {
     recordDistribution(tx, deps, ids.engagement, 'report', {
       recipients: ['ผู้ว่าราชการจังหวัดมุกดาหาร', story.agency],
       others: null,
-      letter: offsetLetterNumber(scenario.letter, 22),
+      letter: incrementLetterNumber(scenario.letter, 22),
       sentOn: tx.today,
       way: 'letter',
     }),
@@ -135,7 +135,7 @@ function performFollowUpStep(tx: Tx, {id, version, dueOn}: FindingTable, step: F
     returned: step.returned === undefined ? null : step.returned * 100,
     version,
   }
-  const evidence = [textFile(workText.remedyFileName, text)]
+  const evidence = [buildTextFileUpload(workText.remedyFileName, text)]
   if (does === 'progress')
     return reportFindingProgress(tx, id, {words: text, percent: percent ?? 0}, percent === 100 ? evidence : [])
   if (does === 'extension') {

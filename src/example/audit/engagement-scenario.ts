@@ -87,5 +87,5 @@ export async function formatMeetingAttendees({db, actor}: Tx, deps: Deps, {desk}
 }
 
 /** Returns a letter number that is `count` higher than `letter`. */
-export const offsetLetterNumber = (letter: string, count: number): string =>
+export const incrementLetterNumber = (letter: string, count: number): string =>
   letter.replace(/\d+$/, (number) => String(Number(number) + count))

@@ -48,7 +48,7 @@ export type DemoFinding = {
 }
 
 /** A document request of an example engagement. Its dates are days from the start of fieldwork. */
-export type DemoRequest = {what: string; on: number; dueOn: number; deliveredOn: number | null}
+export type DemoDocumentRequest = {what: string; on: number; dueOn: number; deliveredOn: number | null}
 
 /**
  * An auditor's slot in the schedule. `from` and `to` count days from the start of fieldwork or, with `inYear`, from the
@@ -86,7 +86,7 @@ export type DemoEngagement = {
   planned?: number
   ordered?: {title: string; kind: AuditKind; reason: string; letter: string; days: number}
   findings: DemoFinding[]
-  requests?: DemoRequest[]
+  requests?: DemoDocumentRequest[]
   slots?: DemoSlot[]
   conclusion?: string
   rating?: string

@@ -13,7 +13,7 @@ import {loadSeverityLevels} from '#modules/audit/follow-up/finding/severity.ts'
 import {addDays} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
 import {demoWorkProgrammes} from './engagement-kits.ts'
-import {textFile} from './text-file.ts'
+import {buildTextFileUpload} from './text-file.ts'
 import {otherFindingsText as text, universeText} from './texts/index.ts'
 
 const externalFindings = [
@@ -55,7 +55,7 @@ export async function seedExternalFindings(deps: Deps): Promise<void> {
     const severities = await loadSeverityLevels(tx.db, today)
     const subjects = await listAuditableAreasSince(tx.db, tx.ability, 0)
     for (const {agency, subject, replied, ago, dueIn, severity, ...texts} of externalFindings) {
-      const scan = textFile(text.letterFileName, `${texts.sourceLetter}\n${texts.conditionFound}`)
+      const scan = buildTextFileUpload(text.letterFileName, `${texts.sourceLetter}\n${texts.conditionFound}`)
       const id = await registerExternalFinding(
         tx,
         unit?.id ?? '',

@@ -40,7 +40,7 @@ import {recordCurrentStepFromPaper, signApprovalRequest} from '#services/approva
 import {storeFile} from '#services/files'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type AccountRunner, createBackdatedRunner, hasDateArrived} from '../acting.ts'
+import {createBackdatedRunner, isTodayOrEarlier, type RunAsDemoAccount} from '../acting.ts'
 import {charterText, demoAuditableAreas, demoPlanItems, orderedRiskFactorKeys} from './auditable-areas.ts'
 import type {DatedStep} from './engagement-scenario.ts'
 import {planningText as text} from './texts/index.ts'
@@ -169,7 +169,7 @@ async function seedLongTermPlan(deps: Deps, year: number): Promise<void> {
  * Creates a year's audit universe. The first year's universe is entered by hand; each later universe is copied from the
  * year before.
  */
-async function seedUniverse(act: AccountRunner, year: number, how: 'typed' | 'copied'): Promise<void> {
+async function seedUniverse(act: RunAsDemoAccount, year: number, how: 'typed' | 'copied'): Promise<void> {
   await act('chief-auditor', async (tx) => {
     const unitId = await findAuditUnitId(tx)
     if (how === 'copied') return void (await copyUniverseFromLastYear(tx, unitId, year))
@@ -194,7 +194,7 @@ async function seedUniverse(act: AccountRunner, year: number, how: 'typed' | 'co
  * Drafts an annual plan with its items. If `explains` is set, a reason is recorded for each high-risk area that is left
  * out.
  */
-async function draftAnnualPlan(act: AccountRunner, year: number, explains: boolean): Promise<string> {
+async function draftAnnualPlan(act: RunAsDemoAccount, year: number, explains: boolean): Promise<string> {
   return act('chief-auditor', async (tx) => {
     const unitId = await findAuditUnitId(tx)
     const planId = await createAnnualPlan(tx, unitId, year)
@@ -233,7 +233,7 @@ const firstTwoAuditorIds = async ({db, ability}: Tx): Promise<string[]> =>
   (await visibleAuditors(db, ability)).slice(0, 2).map(({id}) => id)
 
 async function publish(deps: Deps, planId: string, day: Day, letter: string): Promise<void> {
-  if (!hasDateArrived(deps, day)) return
+  if (!isTodayOrEarlier(deps, day)) return
   await createBackdatedRunner(deps, day)('chief-auditor', (tx) =>
     publishPlan(tx, planId, {publishedOn: day, publishedLetter: letter}),
   )

@@ -1,7 +1,7 @@
 import type {Upload} from '#web'
 
 /** A small text file, as uploaded with a form. */
-export const textFile = (name: string, text: string): Upload => ({
+export const buildTextFileUpload = (name: string, text: string): Upload => ({
   field: 'files',
   name,
   bytes: Buffer.from(`\uFEFF${text}\n`, 'utf8'),

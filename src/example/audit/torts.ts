@@ -10,7 +10,7 @@ import {findTortCaseByFinding, listTortSteps, listTortSummaries} from '#modules/
 import {addDays, type Day, formatBaht, formatDay} from '#thai'
 import {parseFields} from '#web'
 import {createBackdatedRunner} from '../acting.ts'
-import {textFile} from './text-file.ts'
+import {buildTextFileUpload} from './text-file.ts'
 import {tortsText as text} from './texts/index.ts'
 
 /**
@@ -53,7 +53,7 @@ export async function seedTortCases(deps: Deps, today: Day): Promise<void> {
         if (addDays(issuedOn, after) > today) break
         const version = (await findTortCaseByFinding(tx.db, tx.ability, tort.id))?.version ?? 0
         const input = parseFields(buildTortStepFields(kind), {...form, onDay: day(after)})
-        const files = kind === 'committee' ? [textFile(text.committeeOrderFileName, form.letter ?? '')] : []
+        const files = kind === 'committee' ? [buildTextFileUpload(text.committeeOrderFileName, form.letter ?? '')] : []
         await recordTortStep(tx, tort.id, kind, {...input, version}, {uploads: files, keys: deps.keys})
       }
     }

@@ -5,7 +5,7 @@ import {establishCommittee} from '#modules/committee/committee/committee.actions
 import {appointCommitteeMember, endCommitteeMembership} from '#modules/committee/committee/member.actions.ts'
 import type {NewMember} from '#modules/committee/committee/member.fields.ts'
 import {listCommitteeSeats} from '#modules/committee/committee/member.store.ts'
-import {governorPost, type MemberSource} from '#modules/committee/committee/member.ts'
+import {governorPositionOptionValue, type MemberSource} from '#modules/committee/committee/member.ts'
 import {findAgencyHeadId} from '#modules/committee/committee/member-record.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {addDays, addMonths, type Day} from '#thai'
@@ -83,7 +83,7 @@ async function seedSubCommission(context: SeedContext): Promise<void> {
     context,
     {kind: 'ocsc-subcommittee', name: 'อ.ก.พ.จังหวัดมุกดาหาร', from, letter: text.mandates.civilServiceAct},
     [
-      {way: 'post', capacity: 'chair', positionId: governorPost},
+      {way: 'post', capacity: 'chair', positionId: governorPositionOptionValue},
       person('vice-chair', deputyGovernorName, text.assignedDeputy, {
         accountName: 'deputy-governor',
       }),

@@ -2,7 +2,7 @@
 // has been sent, and one in preparation.
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import {fixedInstantClock} from '#lib'
-import {buildCombinedPdfInWorker, buildStampedCopy, type PdfParagraph} from '#lib/pdf'
+import {buildCombinedPdfInWorker, buildStampedPdfCopy, type PdfParagraph} from '#lib/pdf'
 import {addAgendaItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {AgendaItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
 import {addAgendaAttachments} from '#modules/committee/agenda/agenda-papers.actions.ts'
@@ -10,17 +10,26 @@ import {renderEnclosures} from '#modules/committee/agenda/enclosure.ts'
 import {listUnrenderedEnclosures} from '#modules/committee/agenda/papers.store.ts'
 import {planMeeting} from '#modules/committee/meeting/meeting.actions.ts'
 import {listPermittedCommittees} from '#modules/committee/meeting/meeting.store.ts'
-import {replyToNotice, sendMeetingNotice} from '#modules/committee/meeting/notice.actions.ts'
+import {recordMeetingAttendanceReply, sendMeetingNotice} from '#modules/committee/meeting/notice.actions.ts'
 import {listSeatsOnDate, type Seat} from '#modules/committee/meeting/seat.store.ts'
-import {beginMinutes, confirmMinutes, editMinutes, sendMinutes} from '#modules/committee/minutes/minutes.actions.ts'
+import {
+  confirmMinutes,
+  createDraftMinutes,
+  editMinutes,
+  sendMinutes,
+} from '#modules/committee/minutes/minutes.actions.ts'
 import {acceptAgendaOffer} from '#modules/committee/offer/offer.actions.ts'
-import {addResolutionTask, recordDissent, resolveAgendaItem} from '#modules/committee/resolution/resolution.actions.ts'
+import {
+  addResolutionTask,
+  recordAgendaItemResolution,
+  recordDissent,
+} from '#modules/committee/resolution/resolution.actions.ts'
 import type {VoteInput} from '#modules/committee/resolution/resolution.fields.ts'
 import {closeAgendaItem, openAgendaItem, saveDiscussionNotes} from '#modules/committee/room/item-in-room.actions.ts'
 import {endMeeting, openMeeting, recordMemberArrival} from '#modules/committee/room/room.actions.ts'
 import type {MeetingTable} from '#modules/committee/tables.ts'
 import {holidayCalendar} from '#services/settings'
-import {addDays, type Day, firstWorkingDay} from '#thai'
+import {addDays, type Day, workingDayOnOrAfter} from '#thai'
 import type {Upload} from '#web'
 import {loadDemoCallerByUsername} from '../acting.ts'
 import {retitleStandardItems} from './standard-items.ts'
@@ -46,7 +55,7 @@ const pages: PdfParagraph[][] = [
 async function frameworkPaper(): Promise<Upload> {
   const sections = pages.map((blocks, at) => ({id: String(at), content: {blocks}}))
   const book = {title: text.enclosure.title, pageWord: '', sections, attachments: []}
-  const pieces = await buildStampedCopy(await buildCombinedPdfInWorker(book, []), {})
+  const pieces = await buildStampedPdfCopy(await buildCombinedPdfInWorker(book, []), {})
   return {field: 'files', name: text.enclosure.fileName, bytes: Buffer.concat(pieces)}
 }
 
@@ -141,7 +150,7 @@ async function planAndSendNotice(house: MeetingContext, heldOn: Day, matters: re
   return {id, seats: (await listSeatsOnDate(house.deps.db, house.committeeId, heldOn)).filter(({counts}) => counts)}
 }
 
-export async function holdMeeting(
+export async function seedHeldMeeting(
   house: MeetingContext,
   heldOn: Day,
   matters: readonly DecidedMatter[],
@@ -152,7 +161,7 @@ export async function holdMeeting(
   const there = seats.slice(0, seats.length - away)
   for (const seat of seats.slice(there.length))
     await onDay(house, addDays(heldOn, -3), '03:00', (tx) =>
-      replyToNotice(tx, id, seat.id, {answer: 'cannot', reason: text.apology, substitute: null}),
+      recordMeetingAttendanceReply(tx, id, seat.id, {answer: 'cannot', reason: text.apology, substitute: null}),
     )
   for (const seat of there) await onDay(house, heldOn, '02:25', (tx) => recordMemberArrival(tx, id, seat.id))
   await onDay(house, heldOn, '02:30', (tx) => openMeeting(tx, id))
@@ -190,7 +199,7 @@ async function recordItemOutcome(
     instead: null,
     penalty: null,
   } as const
-  await resolveAgendaItem(tx, id, itemId, {...vote, choices: [], ...matter.vote})
+  await recordAgendaItemResolution(tx, id, itemId, {...vote, choices: [], ...matter.vote})
   const dissenter = there.at(-1)
   if (matter.dissent && dissenter) await recordDissent(tx, id, itemId, {memberId: dissenter.id, reason: matter.dissent})
   if (!matter.task) return
@@ -205,7 +214,7 @@ async function recordItemOutcome(
  */
 async function planOldestMeeting(house: MeetingContext, today: Day): Promise<void> {
   const day = addDays(today, -oldestMeetingDaysAgo)
-  const heldOn = firstWorkingDay(day, await holidayCalendar(house.deps.db)) ?? day
+  const heldOn = workingDayOnOrAfter(day, await holidayCalendar(house.deps.db)) ?? day
   await onDay(house, addDays(heldOn, -noticeDays), '02:00', (tx) =>
     planMeeting(tx, meetingInput(house.committeeId, heldOn)),
   )
@@ -217,7 +226,7 @@ async function seedSubCommissionMeetings(house: MeetingContext, today: Day): Pro
     ({counts}) => counts,
   )
   const concerned = seats.find(({capacity, officialId}) => capacity === 'elected' && officialId !== null)
-  await holdMeeting(
+  await seedHeldMeeting(
     house,
     addDays(today, -93),
     [
@@ -232,7 +241,7 @@ async function seedSubCommissionMeetings(house: MeetingContext, today: Day): Pro
     ],
     'มห 0017/ว 3120',
   )
-  await holdMeeting(
+  await seedHeldMeeting(
     house,
     addDays(today, -37),
     [
@@ -280,7 +289,7 @@ export async function seedNextMeetingNotice(house: MeetingContext, offered: read
   const [chair] = next.seats
   if (chair)
     await transact(house.deps, house.caller, (tx) =>
-      replyToNotice(tx, next.id, chair.id, {answer: 'attends', reason: null, substitute: null}),
+      recordMeetingAttendanceReply(tx, next.id, chair.id, {answer: 'attends', reason: null, substitute: null}),
     )
 }
 
@@ -291,14 +300,14 @@ async function seedGovernanceMeetings(house: MeetingContext, today: Day): Promis
     proposal: text.oversight.proposal,
     vote: {},
   } as const
-  await holdMeeting(house, addDays(today, -72), [oversight], 'มห 0017/ว 3205', 2)
+  await seedHeldMeeting(house, addDays(today, -72), [oversight], 'มห 0017/ว 3205', 2)
   const advice = {
     title: text.advice.title,
     kind: 'advice',
     proposal: text.advice.proposal,
     vote: {way: 'show', for: 9, against: 0},
   } as const
-  await holdMeeting(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
+  await seedHeldMeeting(house, addDays(today, -16), [advice], 'มห 0017/ว 3511', 3)
   await transact(house.deps, house.caller, async (tx) => {
     const id = await planMeeting(tx, meetingInput(house.committeeId, addDays(today, 26)))
     await addAgendaItem(tx, id, item({title: text.siteVisits, part: '3'}))
@@ -311,7 +320,7 @@ async function seedScreeningMeeting(house: MeetingContext, today: Day): Promise<
     proposal: text.appraisals.proposal,
     vote: {},
   } as const
-  await holdMeeting(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
+  await seedHeldMeeting(house, addDays(today, -92), [results], 'มห 0017/ว 3098')
 }
 
 /** The closing paragraph of the example's minutes. */
@@ -335,7 +344,7 @@ export async function seedMeetingMinutes(
   const on = <T>(day: Day, act: (tx: Tx) => Promise<T>) =>
     transact({...deps, clock: fixedInstantClock(day, `${day}T04:30:00.000Z`)}, caller, act)
   await on(addDays(heldOn, 4), async (tx) => {
-    await beginMinutes(tx, id)
+    await createDraftMinutes(tx, id)
     const takenBy = caller.actor.name
     await editMinutes(tx, id, {opening: null, closing, guests: null, takenBy, checkedBy: null, version: 1})
   })

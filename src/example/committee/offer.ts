@@ -7,7 +7,7 @@ import {proposeAgendaItem} from '#modules/committee/offer/proposal.actions.ts'
 import {addVisitRemark} from '#modules/committee/oversight/remark.actions.ts'
 import {answerQuestion, askQuestion} from '#modules/committee/question/question.actions.ts'
 import {loadDemoCallerByUsername, runAsAccount} from '../acting.ts'
-import {holdMeeting, seedMeetingMinutes, seedNextMeetingNotice} from './meeting.ts'
+import {seedHeldMeeting, seedMeetingMinutes, seedNextMeetingNotice} from './meeting.ts'
 import {offersText} from './texts/index.ts'
 
 const subject = 'Finding'
@@ -46,7 +46,7 @@ export async function seedConfidentialItemResolution(deps: Deps, resolution: str
   const today = deps.clock.today()
   const meetings = deps.db.selectFrom('meeting').selectAll().where('committeeId', '=', house.committeeId)
   const next = await meetings.where('heldOn', '>', today).orderBy('heldOn').executeTakeFirstOrThrow()
-  await holdMeeting(house, today, [{...matter, vote: {text: resolution}}], 'มห 0017/ว 2874')
+  await seedHeldMeeting(house, today, [{...matter, vote: {text: resolution}}], 'มห 0017/ว 2874')
   await seedMeetingMinutes(
     deps,
     house.caller,

@@ -8,7 +8,7 @@ import {compliancePaths} from '#modules/compliance/addresses.ts'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {draftRuleChange} from '#modules/compliance/change/change.actions.ts'
 import {calculateDraftImpact} from '#modules/compliance/change/impact.actions.ts'
-import {buildRuleFromPattern} from '#modules/compliance/change/patterns.ts'
+import {buildRuleFromTemplate} from '#modules/compliance/change/patterns.ts'
 import {requestException} from '#modules/compliance/follow-up/exception.actions.ts'
 import {assignResult, recordResultExplanation} from '#modules/compliance/follow-up/follow-up.actions.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
@@ -16,7 +16,7 @@ import {findOpenAccountId} from '#services/accounts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, addYears, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
-import {signLastStatement} from './statement.ts'
+import {seedSignedComplianceStatement} from './statement.ts'
 import {complianceText as text} from './texts/index.ts'
 
 const weeksChecked = 13
@@ -37,7 +37,7 @@ export async function demo(deps: Deps): Promise<void> {
   await followUp(deps)
   await ensureBreachForecastStored(deps)
   await draftOwnRule(deps)
-  await signLastStatement(deps)
+  await seedSignedComplianceStatement(deps)
 }
 
 /**
@@ -86,7 +86,7 @@ async function draftOwnRule(deps: Deps): Promise<void> {
     {key: 'breached', day: today, laterDay: addDays(today, 20)},
   ]
   const choices = {fact: 'respondedOn', since: 'issuedOn', limit: 7, only: null, fromDay}
-  const {cases, ...meaning} = buildRuleFromPattern('within', subject, {...choices, examples})
+  const {cases, ...meaning} = buildRuleFromTemplate('within', subject, {...choices, examples})
   const file: RuleFile = {
     id: 'internal-auditors/office-quick-response',
     subject: subject.name,

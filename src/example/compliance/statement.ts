@@ -5,7 +5,7 @@ import {fiscalYearOf} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
 
 /** The head of HR prepares last year's statement of compliance, and the governor signs it. */
-export async function signLastStatement(deps: Deps): Promise<void> {
+export async function seedSignedComplianceStatement(deps: Deps): Promise<void> {
   const today = deps.clock.today()
   const as = createBackdatedRunner(deps, today)
   const id = await as('hr-head', (tx) => beginStatementEdition(tx, fiscalYearOf(today) - 1, null))

@@ -25,15 +25,15 @@ import {
   mergeAssessmentsIntoReport,
   proposeReport,
   requestAgencyAssessments,
+  saveControlReviewDraft,
   sendReport,
   signReview,
-  writeReview,
 } from '#modules/control/report/report.actions.ts'
 import {reportById} from '#modules/control/report/report.store.ts'
 import {findUnitByName} from '#modules/personnel'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {createBackdatedRunner, hasDateArrived} from '../acting.ts'
+import {createBackdatedRunner, isTodayOrEarlier} from '../acting.ts'
 import {seedTransparencyDisclosures} from '../duties/openness.ts'
 import {seedDutyYears} from '../duties/years.ts'
 import {controlText as text} from './texts/index.ts'
@@ -82,7 +82,7 @@ const reportSentAfterDays = 83
 /** Seeds a year's internal control report, with every step whose date has arrived. */
 async function seedControlReport(deps: Deps, unitId: string, agencies: string[], fiscalYear: number): Promise<void> {
   const after = (days: number) => addDays(fiscalYearEnd(fiscalYear), days)
-  const on = (days: number) => (hasDateArrived(deps, after(days)) ? createBackdatedRunner(deps, after(days)) : null)
+  const on = (days: number) => (isTodayOrEarlier(deps, after(days)) ? createBackdatedRunner(deps, after(days)) : null)
   const id = await on(15)?.(secretary, (tx) =>
     requestAgencyAssessments(tx, unitId, {fiscalYear, dueOn: after(61), agencies}),
   )
@@ -105,13 +105,13 @@ async function seedControlReport(deps: Deps, unitId: string, agencies: string[],
   await on(68)?.(secretary, (tx) => mergeAssessmentsIntoReport(tx, id, merged, version))
   await on(76)?.('chief-auditor', async (tx, then) => {
     const observations = text.reviewObservations
-    await writeReview(tx, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
+    await saveControlReviewDraft(tx, id, {opinion: 'with-observations', risksSeen: null, observations}, 0)
     await signReview(tx, then, id, (await versionOf(reportById(tx.db, id))) + 1)
   })
   const now = () => versionOf(reportById(deps.db, id))
   const reviewed = await now()
   const paper = await on(79)?.(secretary, (tx, then) => proposeReport(tx, then, id, defaultRouting, reviewed))
-  if (paper && hasDateArrived(deps, after(82))) await decide(deps, after(82), paper, 'sign')
+  if (paper && isTodayOrEarlier(deps, after(82))) await decide(deps, after(82), paper, 'sign')
   const signed = await now()
   await on(reportSentAfterDays)?.(secretary, (tx) =>
     sendReport(tx, id, {letter: 'มห 0017.3/5120', sentOn: tx.today}, signed),
@@ -126,7 +126,7 @@ export async function demo(deps: Deps): Promise<void> {
   await seedRiskPlan(deps, unitId, fiscalYear - 1, true)
   await seedRiskPlan(deps, unitId, fiscalYear, false)
   await seedControlReport(deps, unitId, agencies.slice(0, 2), fiscalYear - 1)
-  if (hasDateArrived(deps, addDays(fiscalYearEnd(fiscalYear - 1), reportSentAfterDays))) {
+  if (isTodayOrEarlier(deps, addDays(fiscalYearEnd(fiscalYear - 1), reportSentAfterDays))) {
     const now = createBackdatedRunner(deps, today)
     const dueOn = addDays(fiscalYearEnd(fiscalYear), 61)
     const id = await now(secretary, (tx) => requestAgencyAssessments(tx, unitId, {fiscalYear, dueOn, agencies}))

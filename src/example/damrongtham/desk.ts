@@ -2,7 +2,7 @@
 // neighbour's data.
 
 import {type Caller, type Deps, transact} from '#core'
-import {enterMatter} from '#modules/damrongtham/entry/entry.actions.ts'
+import {registerNewMatter} from '#modules/damrongtham/entry/entry.actions.ts'
 import {buildMatterClassificationSelects, newMatterFields} from '#modules/damrongtham/entry/entry.fields.ts'
 import {buildMatterChoices} from '#modules/damrongtham/entry/entry.ts'
 import {joinMatters} from '#modules/damrongtham/joining/joining.actions.ts'
@@ -36,7 +36,7 @@ export const seedFrontDeskPetitions = (deps: Deps, head: Caller, unitId: string)
       ...buildMatterClassificationSelects(buildMatterChoices(await loadCentreOptionLists(tx.db, tx.today))),
     }
     const enter = async (more = {}) =>
-      (await enterMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter
+      (await registerNewMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter
     const [first, ...others] = [await enter(), await enter(), await enter({channel: 'ตู้ราชสีห์'})]
     await joinMatters(tx, first, {ids: others.map(({id}) => id)})
     await redactMatter(tx, first.id, {phrases: text.mill.neighbour, fileIds: [], reason: text.mill.redactionReason})

@@ -5,7 +5,7 @@ import {type Caller, consoleActor, type Deps, transact} from '#core'
 import {type CentreLists, loadCentreOptionLists} from '#modules/damrongtham/lists.ts'
 import {createMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import {matters} from '#modules/damrongtham/matter/matter.store.ts'
-import {endMatter} from '#modules/damrongtham/notification/closing.actions.ts'
+import {closeLockedMatter} from '#modules/damrongtham/notification/closing.actions.ts'
 import {upsertExternalNumber} from '#modules/damrongtham/outside/outside.actions.ts'
 import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {recordPaperReport} from '#modules/damrongtham/report/sent-report.actions.ts'
@@ -14,7 +14,7 @@ import {findOpenAccountId} from '#services/accounts'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import {changeSetting} from '#services/settings'
 import {addDays, addMonths, addYears, type Day, daysBetween, fiscalYearOf, fiscalYearStart, weekdayOf} from '#thai'
-import {buildDemoCaller, createBackdatedRunner, depsOnDate, loadDemoCallerByUsername} from '../acting.ts'
+import {buildDemoCaller, createBackdatedDeps, createBackdatedRunner, loadDemoCallerByUsername} from '../acting.ts'
 import {seedFrontDeskPetitions} from './desk.ts'
 import {seedMobileServiceAndSiteVisits} from './field.ts'
 import {advanceDemoMatters, type DemoMatter} from './matter-progress.ts'
@@ -72,11 +72,11 @@ function matterAt(at: number, today: Day, {places, channels}: CentreLists) {
 /** Seeds old cases whose retention period has expired. */
 async function seedExpiredMatters(deps: Deps, head: Caller, unitId: string, lists: CentreLists): Promise<void> {
   const receivedOn = weekday(addYears(deps.clock.today(), -11))
-  await transact(depsOnDate(deps, receivedOn), head, async (tx) => {
+  await transact(createBackdatedDeps(deps, receivedOn), head, async (tx) => {
     for (const at of [0, 1, 2, 3]) {
       const {entry, identity} = matterAt(at, receivedOn, lists)
       const {matter} = await createMatter(tx, deps, {unitId, ...entry, receivedOn}, {identity})
-      await endMatter(
+      await closeLockedMatter(
         tx,
         deps,
         matter,
@@ -125,7 +125,7 @@ export async function demo(deps: Deps): Promise<void> {
   await seedExpiredMatters(deps, head, unitId, lists)
   const examples: DemoMatter[] = []
   for (const [day, some] of Map.groupBy(planned, ({entry}) => entry.receivedOn))
-    await transact(depsOnDate(deps, day), officer, async (tx) => {
+    await transact(createBackdatedDeps(deps, day), officer, async (tx) => {
       for (const {story, entry, identity} of some) {
         const {matter} = await createMatter(tx, deps, {unitId, ...entry}, {identity})
         examples.push({matter, story, at: examples.length})

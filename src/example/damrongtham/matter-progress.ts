@@ -1,7 +1,7 @@
 // Advances the example's Damrongtham cases: old cases are closed, and recent cases are spread over all stages of the
 // workflow.
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {takeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
+import {executeDisputeStep} from '#modules/damrongtham/consumer/consumer.actions.ts'
 import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
 import {handOverMatter} from '#modules/damrongtham/handover/handover.actions.ts'
 import {loadReferralDeadlines} from '#modules/damrongtham/link/clock.ts'
@@ -22,7 +22,7 @@ import {findUnitByName} from '#modules/personnel'
 import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {RequestState} from '#web'
-import {depsOnDate, loadDemoCallerByUsername} from '../acting.ts'
+import {createBackdatedDeps, loadDemoCallerByUsername} from '../acting.ts'
 import type {DemoPetition} from './stories.ts'
 import {casesText, handlingText} from './texts/index.ts'
 
@@ -75,7 +75,7 @@ export async function advanceDemoMatters(deps: Deps, head: Caller, examples: rea
     if (at % 7 === 3) await take(each, day, 'not-solved', 'result')
     else if (at % 31 === 5) await take(each, day, 'progress', 'withdrawn')
     else {
-      await transact(depsOnDate(deps, day), head, async (tx) => {
+      await transact(createBackdatedDeps(deps, day), head, async (tx) => {
         const {version} = await matters.locked(tx, matter.id, null)
         await closeMatter(tx, deps, matter.id, {outcome: 'solved', words: story.end, elsewhere: null, version})
       })
@@ -151,7 +151,7 @@ export async function seedConsumerDisputes(
   matters: readonly Pick<MatterTable, 'id' | 'title' | 'receivedOn'>[],
 ) {
   for (const [at, {id, title, receivedOn}] of matters.entries()) {
-    await takeDisputeStep(tx, deps, id, 'sheet', {
+    await executeDisputeStep(tx, deps, id, 'sheet', {
       firmName: firms[at % firms.length] ?? '',
       goods: title,
       boughtOn: addDays(receivedOn, -20),
@@ -171,7 +171,7 @@ export async function seedConsumerDisputes(
       if (on > tx.today && step !== 'invitation') break
       const invitedOn = addDays(on, -6)
       const today = step === 'invitation' && invitedOn < tx.today ? invitedOn : tx.today
-      await takeDisputeStep({...tx, today}, deps, id, step, form(on))
+      await executeDisputeStep({...tx, today}, deps, id, step, form(on))
     }
   }
 }
@@ -212,7 +212,8 @@ async function linkDemo(deps: Deps, stories: readonly LinkStory[]): Promise<void
   const officer = await loadDemoCallerByUsername(deps, 'centre-officer')
   const chief = await loadDemoCallerByUsername(deps, 'head-of-office')
   const contact = await loadDemoCallerByUsername(deps, 'district-contact')
-  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) => transact(depsOnDate(deps, day), who, act)
+  const on = <T>(day: Day, who: Caller, act: (tx: Tx) => Promise<T>) =>
+    transact(createBackdatedDeps(deps, day), who, act)
   const agencies = await listRecipientAgencies(deps.db, stories[0]?.matter.unitId ?? '', today)
   const among = (part: string) => agencies.find(({name}) => name.includes(part))
   const clock = await loadReferralDeadlines(deps, deps.db)
@@ -338,7 +339,7 @@ const close = (
 
 /** Applies these steps to a case in one transaction dated `day`. `head` is the head of the centre. */
 export function applyDemoMatterSteps(deps: Deps, head: Caller, id: string, day: Day, steps: readonly DemoAct[]) {
-  const then = depsOnDate(deps, day)
+  const then = createBackdatedDeps(deps, day)
   return transact(then, head, async (tx) => {
     for (const step of steps) await acts[step]({tx, deps: then, matter: await matters.locked(tx, id, null)})
   })

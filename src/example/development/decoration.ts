@@ -8,7 +8,7 @@ import {
   streamDecorationRows,
   toBuddhistCalendarYear,
 } from '#modules/development/decoration/list.ts'
-import {buddhistOffset} from '#thai'
+import {buddhistEraYearOffset} from '#thai'
 import {loadDemoCallerByUsername} from '../acting.ts'
 import {decorationsText as text} from './texts/index.ts'
 
@@ -29,14 +29,14 @@ export async function seedDecorationNominations(deps: Deps): Promise<void> {
     }
     const year = now - 1
     const [refused = '', ...ids] = await proposed(now - 1, 7)
-    const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistOffset}-02-16`}
+    const sent = {letter: 'มห 0017.5/412', sentOn: `${year - buddhistEraYearOffset}-02-16`}
     await applyDecorationBulkAction(tx, {year, view: 'proposed'}, {ids: [refused, ...ids]}, sent)
     await applyDecorationBulkAction(tx, {year, view: 'sent'}, {ids: [refused]}, {whyDropped: text.whyDropped})
     await applyDecorationBulkAction(
       tx,
       {year, view: 'sent'},
       {ids},
-      {gazette: text.gazette, grantedOn: `${year - buddhistOffset}-07-28`},
+      {gazette: text.gazette, grantedOn: `${year - buddhistEraYearOffset}-07-28`},
     )
     await proposed(now, 5)
   })

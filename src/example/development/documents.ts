@@ -2,7 +2,7 @@
 import type {Deps} from '#core'
 import {toBuddhistCalendarYear} from '#modules/development/decoration/list.ts'
 import {ensureDevelopmentDocument, proposeDevelopmentDocument} from '#modules/development/document/document.actions.ts'
-import {decorationListType, developmentPlanType} from '#modules/development/document/document.ts'
+import {decorationListDocumentType, developmentPlanDocumentType} from '#modules/development/document/document.ts'
 import {findUnitByName} from '#modules/personnel'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -13,8 +13,8 @@ export async function seedApprovedDevelopmentDocuments(deps: Deps): Promise<void
   const fiscalYear = fiscalYearOf(today)
   const unitId = (await findUnitByName(deps.db, 'จ.มห'))?.id ?? ''
   for (const [matter, year, day] of [
-    [developmentPlanType, fiscalYear, addDays(fiscalYearStart(fiscalYear), 40)],
-    [decorationListType, toBuddhistCalendarYear(today), today],
+    [developmentPlanDocumentType, fiscalYear, addDays(fiscalYearStart(fiscalYear), 40)],
+    [decorationListDocumentType, toBuddhistCalendarYear(today), today],
   ] as const) {
     const act = createBackdatedRunner(deps, day)
     const requestId = await act('hr-officer', async (tx, then) =>

@@ -8,7 +8,7 @@ import {
   answerEthicsQuestion,
   askEthicsQuestion,
   recordEthicsReportSent,
-  setEthicsResponsible,
+  setEthicsResponsiblePerson,
 } from '#modules/duties/ethics/ethics.actions.ts'
 import {conductBreaches} from '#modules/duties/ethics/ethics.store.ts'
 import {type EthicsDocumentKind, ethicsStandardsInForce} from '#modules/duties/ethics/ethics.ts'
@@ -16,7 +16,7 @@ import {planEthicsActivity} from '#modules/duties/ethics/plan.actions.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {hasDateArrived} from '../acting.ts'
+import {isTodayOrEarlier} from '../acting.ts'
 import {ethicsText as text} from './texts/index.ts'
 import {createDatedAccountActionRunner, seedDutyYears} from './years.ts'
 
@@ -61,7 +61,7 @@ export async function seedEthicsRecords(all: Deps): Promise<void> {
         namedOn: null,
         remarks: over ? text.remarks : null,
       }
-      await setEthicsResponsible(tx, id, 1, named)
+      await setEthicsResponsiblePerson(tx, id, 1, named)
       for (const [day, kind, title, staff, citizens] of activities) {
         const heldOn = addDays(start, day)
         const plannedId = await planEthicsActivity(tx, id, {
@@ -84,7 +84,7 @@ export async function seedEthicsRecords(all: Deps): Promise<void> {
       })
     })
     if (over) await approveDocument(all, id, 'plan', addDays(start, 83))
-    if (!hasDateArrived(all, sentOn)) return
+    if (!isTodayOrEarlier(all, sentOn)) return
     await approveDocument(all, id, 'report', sentOn)
     await hr(sentOn, (tx, deps) => recordEthicsReportSent(tx, deps, id, {sentOn, letter: 'มห 0017.5/4120'}))
   })

@@ -7,17 +7,17 @@ import {listDutyItems} from '#modules/duties'
 import type {DutyItemTable} from '#modules/duties/duty.ts'
 import {assignDutyItems} from '#modules/duties/item/item.actions.ts'
 import {addChecklistItem} from '#modules/duties/list/list.actions.ts'
-import {resolveFiscalDate} from '#modules/duties/list/list.ts'
+import {resolveMonthDayInFiscalYear} from '#modules/duties/list/list.ts'
 import {
   generateDisclosureContent,
+  publishGeneratedDisclosurePages,
   publishItemFiles,
   publishItemLink,
-  publishItemPages,
   recordDisclosureScore,
 } from '#modules/duties/openness/disclosure.actions.ts'
 import {recordItaResult} from '#modules/duties/openness/measure/measure.actions.ts'
 import {integrityMeasureEntity} from '#modules/duties/openness/measure/measure.ts'
-import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
+import {closeDutyYear, openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
 import {opennessText as text} from './texts/index.ts'
@@ -73,14 +73,14 @@ async function publish(tx: Tx, deps: Deps, item: DutyItemTable, year: number): P
   const {parts, missing} = await generateDisclosureContent(deps, tx.db, item, year)
   // The gift report for the time before Mukda's records begin is published as a link to the office's own website.
   const lacksGiftReport = missing.some(({page}) => page === 'gift-report')
-  if (parts.length > 0 && !lacksGiftReport) return publishItemPages(tx, deps, item.id, checked)
+  if (parts.length > 0 && !lacksGiftReport) return publishGeneratedDisclosurePages(tx, deps, item.id, checked)
   const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]
   await publishItemLink(tx, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
 }
 
 async function plan(tx: Tx, unitId: string, fiscalYear: number, today: string): Promise<void> {
   for (const [plan, title, goal, owner, due, baht, result] of planned) {
-    const dueOn = resolveFiscalDate(fiscalYear, due)
+    const dueOn = resolveMonthDayInFiscalYear(fiscalYear, due)
     const budget = baht * 100
     const done = dueOn < today && {result, spent: budget * 0.9, doneOn: dueOn}
     await integrityMeasureEntity.add(tx, 'edit', {unitId, fiscalYear, plan, title, goal, owner, dueOn, budget, ...done})
@@ -101,20 +101,20 @@ export async function seedTransparencyDisclosures(all: Deps): Promise<void> {
     const oit = 9524
     const total = Math.round(0.3 * iit + 0.3 * eit + 0.4 * oit)
     await recordItaResult(tx, {unitId, fiscalYear: fiscalYear - 1, iit, eit, oit, total, analysis}, 0)
-    const id = await openDuty(tx, deps, {unitId, kind: 'openness', fiscalYear, copy: true})
+    const id = await openDutyYear(tx, deps, {unitId, kind: 'openness', fiscalYear, copy: true})
     const items = await listDutyItems(tx.db, id)
     const orphans = items.flatMap(({id, ownerId}) => (ownerId ? [] : [id]))
     if (orphans.length > 0) await assignDutyItems(tx, id, orphans, tx.actor.accountId ?? '')
     return {id, items}
   }
 
-  const ended = await on(resolveFiscalDate(last, '04-20'), async (tx, deps) => {
+  const ended = await on(resolveMonthDayInFiscalYear(last, '04-20'), async (tx, deps) => {
     await plan(tx, unitId, last - 1, tx.today)
     const year = await begin(tx, deps, last, 8812)
     for (const item of year.items) await publish(tx, deps, item, last)
     return year
   })
-  await on(resolveFiscalDate(last, '06-30'), async (tx) => {
+  await on(resolveMonthDayInFiscalYear(last, '06-30'), async (tx) => {
     const full = {score: 100, remark: null, explanation: null, finalScore: 100}
     const lower: Record<string, object> = {
       O9: {score: 0, remark: text.scores.feesRemark, explanation: text.scores.feesExplanation},
@@ -123,7 +123,7 @@ export async function seedTransparencyDisclosures(all: Deps): Promise<void> {
     for (const {id, code} of ended.items) await recordDisclosureScore(tx, id, 0, {...full, ...lower[code]})
   })
   await on(today, async (tx, deps) => {
-    await closeDuty(tx, deps, ended.id)
+    await closeDutyYear(tx, deps, ended.id)
     const {id, items} = await begin(tx, deps, now, 9047)
     for (const item of items.filter(({code}) => ['O1', 'O3', 'O16', 'O18'].includes(code)))
       await publish(tx, deps, item, now)
@@ -137,7 +137,7 @@ export async function seedTransparencyDisclosures(all: Deps): Promise<void> {
     const added = await addChecklistItem(tx, deps, id, {
       ...entry,
       ownerId: tx.actor.accountId ?? '',
-      dueOn: resolveFiscalDate(now, '04-30'),
+      dueOn: resolveMonthDayInFiscalYear(now, '04-30'),
     })
     const uploads = [{field: 'files', name: text.executives.fileName, bytes: Buffer.from(picture, 'base64')}]
     await publishItemFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads})

@@ -14,7 +14,7 @@ import {
   submitPmqaReview,
 } from '#modules/duties/pmqa/assessment.actions.ts'
 import {loadPmqaYearById} from '#modules/duties/pmqa/pmqa.store.ts'
-import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
+import {closeDutyYear, openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {loadActorByUsername} from '#services/accounts'
 import {findOpenDecision, signApprovalRequest} from '#services/approvals'
@@ -58,7 +58,7 @@ export async function seedPmqaAssessments(all: Deps): Promise<void> {
   const day = (days: number) => capDateAtToday(all, addDays(fiscalYearStart(year), days))
   const ownerId = (await loadActorByUsername(all, 'head-of-office')).accountId ?? ''
   const last = await hr(day(-330), async (tx, deps) => {
-    const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})
+    const id = await openDutyYear(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year - 1})
     await setChecklistSource(tx, deps, id, 1, text.source)
     await savePmqaProfile(tx, id, null, text.profile)
     const owner = (number: number) => (number === 1 ? ownerId : (tx.actor.accountId ?? ''))
@@ -98,9 +98,9 @@ export async function seedPmqaAssessments(all: Deps): Promise<void> {
       assessorNote,
       scores: {'1.1': 30_000, '1.3': 35_000},
     })
-    const id = await openDuty(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year, copy: true})
+    const id = await openDutyYear(tx, deps, {unitId, kind: 'pmqa', fiscalYear: year, copy: true})
     await savePmqaProfile(tx, id, null, text.profile)
-    await closeDuty(tx, deps, last)
+    await closeDutyYear(tx, deps, last)
     return id
   })
   await hr(day(98), (tx, deps) => answerItems(tx, deps, now, 6, (at) => 2 + (at % 4)))

@@ -7,10 +7,10 @@ import type {DutyItemTable, DutyTable} from '#modules/duties/duty.ts'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {assignDutyItems, finishDutyItem} from '#modules/duties/item/item.actions.ts'
-import {closeDuty, openDuty} from '#modules/duties/year/year.actions.ts'
+import {closeDutyYear, openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {capDateAtToday, depsOnDate, hasDateArrived, loadDemoCallerByUsername} from '../acting.ts'
+import {capDateAtToday, createBackdatedDeps, isTodayOrEarlier, loadDemoCallerByUsername} from '../acting.ts'
 
 /**
  * Returns a function that runs an action in a transaction as the demo user `account`, with the clock set to a given
@@ -19,7 +19,7 @@ import {capDateAtToday, depsOnDate, hasDateArrived, loadDemoCallerByUsername} fr
 export const createDatedAccountActionRunner =
   (all: Deps, account: string) =>
   async <T>(day: Day, act: (tx: Tx, deps: Deps) => Promise<T>): Promise<T> => {
-    const deps = depsOnDate(all, day)
+    const deps = createBackdatedDeps(all, day)
     const caller = await loadDemoCallerByUsername(all, account)
     return transact(deps, caller, (tx) => act(tx, deps))
   }
@@ -56,7 +56,7 @@ export async function seedDutyYears(
   const unitId = (await findUnitByName(all.db, 'จ.มห'))?.id ?? ''
   const open = (fiscalYear: number) =>
     on(addDays(fiscalYearStart(fiscalYear), 5), async (tx, deps) => {
-      const id = await openDuty(tx, deps, {unitId, kind, fiscalYear, copy: true})
+      const id = await openDutyYear(tx, deps, {unitId, kind, fiscalYear, copy: true})
       const ids = (await listDutyItems(tx.db, id)).flatMap((item) => (item.ownerId ? [] : [item.id]))
       if (ids.length > 0) await assignDutyItems(tx, id, ids, tx.actor.accountId ?? '')
       return id
@@ -69,7 +69,7 @@ export async function seedDutyYears(
   const begun = await listDutyItems(all.db, now)
   // Close the previous fiscal year only from January, because its reports are still being written until the end of
   // December.
-  const closes = hasDateArrived(all, addMonths(fiscalYearStart(year), 3))
+  const closes = isTodayOrEarlier(all, addMonths(fiscalYearStart(year), 3))
   const due = [
     ...done.filter(({dueOn}) => closes || dueOn < today).map((item) => ({item, of: year - 1})),
     ...begun.filter(({dueOn}) => dueOn < today).map((item) => ({item, of: year})),
@@ -78,6 +78,6 @@ export async function seedDutyYears(
     await on(day, async (tx, deps) => {
       for (const {item, of} of some) await completeItem(tx, deps, item, of)
     })
-  if (closes) await on(today, (tx, deps) => closeDuty(tx, deps, last))
+  if (closes) await on(today, (tx, deps) => closeDutyYear(tx, deps, last))
   return {last, now}
 }

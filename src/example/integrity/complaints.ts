@@ -1,18 +1,18 @@
 // Example complaints that do not lead to disciplinary charges.
 import {
-  approvedDocketStep,
+  type ComplaintCaseScenario,
   complaintAcceptedStep,
   complaintAcknowledgementStep,
   complaintEntryStep,
-  type DocketScenario,
-  docketFormStep,
+  createApprovedComplaintCaseStep,
+  createComplaintCaseFormStep,
   grievanceFilingStep,
   headOfOfficeAgreementStep,
 } from './docket-steps.ts'
 import {complaintsText as text} from './texts/index.ts'
 
 /** A complaint against the head of HR, which the Chief of the Provincial Office therefore handles. */
-const againstTheHeadOfHr: DocketScenario = [
+const againstTheHeadOfHr: ComplaintCaseScenario = [
   [
     2,
     complaintEntryStep(
@@ -30,7 +30,7 @@ const againstTheHeadOfHr: DocketScenario = [
   ],
 ]
 
-const awaitingGovernor: DocketScenario = [
+const awaitingGovernor: ComplaintCaseScenario = [
   [
     4,
     complaintEntryStep(text.fishStock.accused, {
@@ -44,7 +44,7 @@ const awaitingGovernor: DocketScenario = [
   ],
   [
     1,
-    docketFormStep('screened', {
+    createComplaintCaseFormStep('screened', {
       end: 'ours',
       marks: ['signed', 'identified', 'enough'],
       words: text.fishStock.screening,
@@ -53,7 +53,7 @@ const awaitingGovernor: DocketScenario = [
   ],
 ]
 
-const overdue: DocketScenario = [
+const overdue: ComplaintCaseScenario = [
   [
     66,
     complaintEntryStep(text.embankment.accused, {
@@ -67,11 +67,14 @@ const overdue: DocketScenario = [
   [63, complaintAcceptedStep(text.embankment.screening)],
   [
     59,
-    approvedDocketStep('fact-finding-ordered', {chair: text.embankment.investigator, words: text.embankment.question}),
+    createApprovedComplaintCaseStep('fact-finding-ordered', {
+      chair: text.embankment.investigator,
+      words: text.embankment.question,
+    }),
   ],
 ]
 
-const referredElsewhere: DocketScenario = [
+const referredElsewhere: ComplaintCaseScenario = [
   [
     45,
     complaintEntryStep(text.factoryLicence.accused, {
@@ -86,7 +89,7 @@ const referredElsewhere: DocketScenario = [
   ],
   [
     43,
-    approvedDocketStep('screened', {
+    createApprovedComplaintCaseStep('screened', {
       end: 'other-commander',
       marks: ['signed', 'identified', 'enough'],
       words: text.factoryLicence.screening,
@@ -94,12 +97,15 @@ const referredElsewhere: DocketScenario = [
   ],
   [
     38,
-    approvedDocketStep('sent-on', {to: text.factoryLicence.referredTo, matter: text.factoryLicence.matter}),
-    docketFormStep('told', {what: 'result', words: text.factoryLicence.result}),
+    createApprovedComplaintCaseStep('sent-on', {
+      to: text.factoryLicence.referredTo,
+      matter: text.factoryLicence.matter,
+    }),
+    createComplaintCaseFormStep('told', {what: 'result', words: text.factoryLicence.result}),
   ],
 ]
 
-const withoutGrounds: DocketScenario = [
+const withoutGrounds: ComplaintCaseScenario = [
   [
     36,
     complaintEntryStep(text.vaccine.accused, {
@@ -114,14 +120,14 @@ const withoutGrounds: DocketScenario = [
   [32, complaintAcceptedStep(text.vaccine.screening)],
   [
     9,
-    approvedDocketStep('grounds-decided', {
+    createApprovedComplaintCaseStep('grounds-decided', {
       grounds: 'none',
       words: text.vaccine.grounds,
     }),
   ],
 ]
 
-const grievance: DocketScenario = [
+const grievance: ComplaintCaseScenario = [
   [
     8,
     grievanceFilingStep(12, {

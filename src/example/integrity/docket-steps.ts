@@ -19,7 +19,7 @@ import {buildStepForm} from '#modules/integrity/step/step-form.ts'
 import {buildStepContext} from '#modules/integrity/step/step-write.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {signApprovalRequest} from '#services/approvals'
-import {asPortalSender} from '#services/portal'
+import {toAnonymousPortalCaller} from '#services/portal'
 import {addDays, type Day, formatDay} from '#thai'
 import {parseFields, type RequestState} from '#web'
 import {buildDemoCaller} from '../acting.ts'
@@ -37,10 +37,10 @@ type ScenarioContext = {
   letter(): string
   orderNumber(day: Day): string
 }
-export type DemoDocketStep = (scene: ScenarioContext) => Promise<unknown>
+export type DemoComplaintCaseStep = (scene: ScenarioContext) => Promise<unknown>
 
 /** A docket's history: each entry is a number of days ago and the steps taken on that day. */
-export type DocketScenario = [ago: number, ...deeds: DemoDocketStep[]][]
+export type ComplaintCaseScenario = [ago: number, ...deeds: DemoComplaintCaseStep[]][]
 
 type FormInput = RequestState['body']
 
@@ -50,7 +50,7 @@ const today = ({deps}: ScenarioContext) => deps.clock.today()
 async function as<T>({deps}: ScenarioContext, account: string | null, act: (tx: Tx) => Promise<T>): Promise<T> {
   const actor = account === null ? anonymousActor : await loadActorByUsername(deps, account)
   const caller = await buildDemoCaller(deps, actor)
-  return transact(deps, account === null ? asPortalSender(caller) : caller, act)
+  return transact(deps, account === null ? toAnonymousPortalCaller(caller) : caller, act)
 }
 
 async function official(scene: ScenarioContext, name: string) {
@@ -60,7 +60,7 @@ async function official(scene: ScenarioContext, name: string) {
 }
 
 export const complaintEntryStep =
-  (against: string, typed: FormInput, by = 'hr-officer'): DemoDocketStep =>
+  (against: string, typed: FormInput, by = 'hr-officer'): DemoComplaintCaseStep =>
   async (scene) => {
     const receivedOn = typedDay(today(scene))
     const centre = typed.channel === 'damrongtham' && {centreOn: typedDay(addDays(today(scene), -1))}
@@ -71,7 +71,7 @@ export const complaintEntryStep =
 
 /** Submits a complaint through the public page. The head of HR then names the accused and assigns the case officer. */
 export const publicComplaintStep =
-  (against: string, typed: FormInput): DemoDocketStep =>
+  (against: string, typed: FormInput): DemoComplaintCaseStep =>
   async (scene) => {
     const {deps} = scene
     const letter = parseFields(publicComplaintFields, typed)
@@ -87,7 +87,7 @@ export const publicComplaintStep =
   }
 
 export const grievanceFilingStep =
-  (knownDaysBefore: number, typed: FormInput): DemoDocketStep =>
+  (knownDaysBefore: number, typed: FormInput): DemoComplaintCaseStep =>
   async (scene) => {
     const days = {receivedOn: typedDay(today(scene)), causeKnownOn: typedDay(addDays(today(scene), -knownDaysBefore))}
     scene.docketId = (await as(scene, 'hr-officer', (tx) => fileGrievance(tx, scene.deps, {...days, ...typed}, []))).id
@@ -97,8 +97,8 @@ export const grievanceFilingStep =
  * Records a docket step, or submits it for approval. Fields missing from `typed` keep the form's defaults, and all
  * committee members count as present.
  */
-export const docketFormStep =
-  (name: DocketStepName, typed: FormInput = {}, by = 'hr-officer'): DemoDocketStep =>
+export const createComplaintCaseFormStep =
+  (name: DocketStepName, typed: FormInput = {}, by = 'hr-officer'): DemoComplaintCaseStep =>
   (scene) =>
     as(scene, by, async (tx) => {
       const {deps, docketId} = scene
@@ -117,14 +117,17 @@ export const docketFormStep =
  * earlier, and that date is prepended to the text describing its time and place.
  */
 export const createDisciplinaryChargeStep =
-  (actDaysBefore: number, typed: Record<string, string>): DemoDocketStep =>
+  (actDaysBefore: number, typed: Record<string, string>): DemoComplaintCaseStep =>
   (scene) => {
     const day = formatDay(addDays(today(scene), -actDaysBefore), exampleLang, 'long')
-    return docketFormStep('charged', {...typed, whenWhere: officeText.whenWhere(day, typed.whenWhere ?? '')})(scene)
+    return createComplaintCaseFormStep('charged', {
+      ...typed,
+      whenWhere: officeText.whenWhere(day, typed.whenWhere ?? ''),
+    })(scene)
   }
 
 const signature =
-  (account: string, outcome: 'agree' | 'approve'): DemoDocketStep =>
+  (account: string, outcome: 'agree' | 'approve'): DemoComplaintCaseStep =>
   async (scene) => {
     const {id, version} = await scene.deps.db
       .selectFrom('docketStep')
@@ -141,14 +144,18 @@ const signature =
 export const headOfOfficeAgreementStep = signature('head-of-office', 'agree')
 
 /** Submits a docket step and has it agreed and approved on the same day. */
-export const approvedDocketStep =
-  (kind: DocketStepName, typed: FormInput): DemoDocketStep =>
+export const createApprovedComplaintCaseStep =
+  (kind: DocketStepName, typed: FormInput): DemoComplaintCaseStep =>
   async (scene) => {
-    for (const action of [docketFormStep(kind, typed), headOfOfficeAgreementStep, signature('governor', 'approve')])
+    for (const action of [
+      createComplaintCaseFormStep(kind, typed),
+      headOfOfficeAgreementStep,
+      signature('governor', 'approve'),
+    ])
       await action(scene)
   }
 
-export const complaintAcceptedStep = (text: string): DemoDocketStep =>
-  approvedDocketStep('screened', {end: 'ours', marks: ['signed', 'identified', 'enough'], words: text})
-export const complaintAcknowledgementStep = docketFormStep('told', {what: 'receipt'})
+export const complaintAcceptedStep = (text: string): DemoComplaintCaseStep =>
+  createApprovedComplaintCaseStep('screened', {end: 'ours', marks: ['signed', 'identified', 'enough'], words: text})
+export const complaintAcknowledgementStep = createComplaintCaseFormStep('told', {what: 'receipt'})
 export const handDeliveryInput = {way: 'hand'}

@@ -3,8 +3,8 @@
 import {type Deps, type Tx, transact} from '#core'
 import {archiveGiftReport} from '#modules/integrity/gift/archive.actions.ts'
 import {
-  decideGift,
   recordGiftReturnOrHandover,
+  recordGiftRuling,
   reportGift,
   sendGiftReportToMinistry,
 } from '#modules/integrity/gift/gift.actions.ts'
@@ -14,7 +14,7 @@ import {declareInterest} from '#modules/integrity/interest/interest.actions.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {parseFields, type RequestState} from '#web'
-import {depsOnDate, loadDemoCallerByUsername} from '../acting.ts'
+import {createBackdatedDeps, loadDemoCallerByUsername} from '../acting.ts'
 import {giftsText as text} from './texts/index.ts'
 
 type Typed = RequestState['body']
@@ -25,7 +25,7 @@ export async function seedGiftDeclarations(deps: Deps, provinceId: string): Prom
 
   /** Runs `act` as an account on a past date, with the roles that the account has today. */
   async function as<T>(account: string, day: Day, act: (tx: Tx, then: Deps) => Promise<T>): Promise<T> {
-    const then = depsOnDate(deps, day)
+    const then = createBackdatedDeps(deps, day)
     const caller = await loadDemoCallerByUsername(deps, account)
     return transact(then, caller, (tx) => act(tx, then))
   }
@@ -46,7 +46,7 @@ export async function seedGiftDeclarations(deps: Deps, provinceId: string): Prom
 
   const basket = await report('official', ago(375), {what1: text.fruit.what, value1: '1,200', giver: text.fruit.giver})
   await as('governor', ago(373), (tx, then) =>
-    decideGift(tx, then, basket, {ruling: 'kept', rulingWords: null, version: 1}),
+    recordGiftRuling(tx, then, basket, {ruling: 'kept', rulingWords: null, version: 1}),
   )
   await as('hr-officer', ago(373), (tx, then) => archiveGiftReport(tx, then, basket, {letter: 'มห 0017.1/36'}))
   const silk = await report('unit-head', ago(370), {
@@ -54,7 +54,7 @@ export async function seedGiftDeclarations(deps: Deps, provinceId: string): Prom
     ...{receiver: text.silk.receiver, relation: text.silk.relation},
   })
   await as('governor', ago(368), (tx, then) =>
-    decideGift(tx, then, silk, {ruling: 'returned', rulingWords: null, version: 1}),
+    recordGiftRuling(tx, then, silk, {ruling: 'returned', rulingWords: null, version: 1}),
   )
   await as('unit-head', ago(367), (tx, then) =>
     recordGiftReturnOrHandover(tx, then, silk, {

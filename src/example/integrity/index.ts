@@ -5,7 +5,7 @@ import {fixedInstantClock} from '#lib'
 import {loadActorByUsername, recordSignIn} from '#services/accounts'
 import {registerYear} from '#services/registers'
 import {changeSetting, holidayCalendar} from '#services/settings'
-import {addDays, type Day, firstWorkingDay} from '#thai'
+import {addDays, type Day, workingDayOnOrAfter} from '#thai'
 import {buildDemoCaller} from '../acting.ts'
 import {seedNextMeeting} from '../committee/offer.ts'
 import {demoComplaintScenarios} from './complaints.ts'
@@ -39,7 +39,7 @@ export async function demo(deps: Deps): Promise<void> {
     .sort((a, b) => b.ago - a.ago)
   await enablePublicComplaints(onDay(deps, addDays(today, -(days[0]?.ago ?? 0))))
   for (const {ago, deeds, scene} of days) {
-    const working = firstWorkingDay(addDays(today, -ago), calendar) ?? addDays(today, -ago)
+    const working = workingDayOnOrAfter(addDays(today, -ago), calendar) ?? addDays(today, -ago)
     for (const [at, step] of deeds.entries()) {
       scene.deps = onDay(deps, working < today ? working : today, 35 * at)
       await step(scene)

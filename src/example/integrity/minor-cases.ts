@@ -1,17 +1,17 @@
 // Demo data: disciplinary cases about minor offences, which are decided without an inquiry committee.
 import {
-  approvedDocketStep,
+  type ComplaintCaseScenario,
   complaintAcceptedStep,
   complaintAcknowledgementStep,
   complaintEntryStep,
+  createApprovedComplaintCaseStep,
+  createComplaintCaseFormStep,
   createDisciplinaryChargeStep,
-  type DocketScenario,
-  docketFormStep,
   handDeliveryInput,
 } from './docket-steps.ts'
 import {minorCasesText as text} from './texts/index.ts'
 
-const salaryDeductionCase: DocketScenario = [
+const salaryDeductionCase: ComplaintCaseScenario = [
   [
     88,
     complaintEntryStep(text.vehicle.accused, {
@@ -24,36 +24,36 @@ const salaryDeductionCase: DocketScenario = [
     complaintAcknowledgementStep,
   ],
   [86, complaintAcceptedStep(text.vehicle.screening)],
-  [67, approvedDocketStep('grounds-decided', {grounds: 'minor', words: text.vehicle.grounds})],
+  [67, createApprovedComplaintCaseStep('grounds-decided', {grounds: 'minor', words: text.vehicle.grounds})],
   [
     64,
-    docketFormStep('charged', {
+    createComplaintCaseFormStep('charged', {
       act: text.vehicle.charge.act,
       whenWhere: text.vehicle.charge.whenWhere,
       section: text.vehicle.charge.section,
       words: text.vehicle.charge.evidence,
       answerDays: '15',
     }),
-    docketFormStep('charge-served', handDeliveryInput),
+    createComplaintCaseFormStep('charge-served', handDeliveryInput),
   ],
-  [53, docketFormStep('heard', {answer: 'admits', words: text.vehicle.defence})],
+  [53, createComplaintCaseFormStep('heard', {answer: 'admits', words: text.vehicle.defence})],
   [
     39,
-    approvedDocketStep('penalty-ordered', {
+    createApprovedComplaintCaseStep('penalty-ordered', {
       penalty: 'ตัดเงินเดือน',
       section: '82 (2)',
       cutPercent: '2',
       cutMonths: '2',
       words: text.vehicle.penalty,
     }),
-    docketFormStep('penalty-served', handDeliveryInput),
-    docketFormStep('payer-told', {to: text.vehicle.payer}),
+    createComplaintCaseFormStep('penalty-served', handDeliveryInput),
+    createComplaintCaseFormStep('payer-told', {to: text.vehicle.payer}),
   ],
-  [30, approvedDocketStep('reported-up', {to: 'ministry-subcommittee'})],
+  [30, createApprovedComplaintCaseStep('reported-up', {to: 'ministry-subcommittee'})],
 ]
 
 /** A case against the demo account `official`, whose time limit to answer the charge is still running. */
-const pendingChargeCase: DocketScenario = [
+const pendingChargeCase: ComplaintCaseScenario = [
   [
     25,
     complaintEntryStep(text.rudeness.accused, {
@@ -65,7 +65,7 @@ const pendingChargeCase: DocketScenario = [
     complaintAcknowledgementStep,
   ],
   [23, complaintAcceptedStep(text.rudeness.screening)],
-  [7, approvedDocketStep('grounds-decided', {grounds: 'minor', words: text.rudeness.grounds})],
+  [7, createApprovedComplaintCaseStep('grounds-decided', {grounds: 'minor', words: text.rudeness.grounds})],
   [
     3,
     createDisciplinaryChargeStep(28, {
@@ -75,7 +75,7 @@ const pendingChargeCase: DocketScenario = [
       words: text.rudeness.charge.evidence,
       answerDays: '15',
     }),
-    docketFormStep('charge-served', handDeliveryInput),
+    createComplaintCaseFormStep('charge-served', handDeliveryInput),
   ],
 ]
 

@@ -3,14 +3,14 @@ import {Refusal} from '#lib'
 import {oldestMeetingDaysAgo} from '../committee/meeting.ts'
 import {seedConfidentialItemResolution} from '../committee/offer.ts'
 import {
-  approvedDocketStep,
+  type ComplaintCaseScenario,
   complaintAcceptedStep,
   complaintAcknowledgementStep,
   complaintEntryStep,
+  createApprovedComplaintCaseStep,
+  createComplaintCaseFormStep,
   createDisciplinaryChargeStep,
-  type DemoDocketStep,
-  type DocketScenario,
-  docketFormStep,
+  type DemoComplaintCaseStep,
   handDeliveryInput,
   publicComplaintStep,
 } from './docket-steps.ts'
@@ -24,22 +24,24 @@ const place = seriousCasesText.place
  * is retried with a reason if the form requires one.
  */
 const meeting =
-  (purpose: string, text: string, by?: string): DemoDocketStep =>
+  (purpose: string, text: string, by?: string): DemoComplaintCaseStep =>
   (scene) => {
-    const record = (more = {}) => docketFormStep('meeting', {purpose, place, words: text, ...more}, by)(scene)
+    const record = (more = {}) =>
+      createComplaintCaseFormStep('meeting', {purpose, place, words: text, ...more}, by)(scene)
     return record().catch((error) => {
       if (!(error instanceof Refusal && error.problems.some(({field}) => field === 'whyLate'))) throw error
       return record({whyLate: seriousCasesText.whyLate})
     })
   }
 
-const toSubcommittee = (text: string) => approvedDocketStep('sent-to-committee', {to: 'province', words: text})
+const toSubcommittee = (text: string) =>
+  createApprovedComplaintCaseStep('sent-to-committee', {to: 'province', words: text})
 const beforeSubcommittee =
-  (resolution: string): DemoDocketStep =>
+  (resolution: string): DemoComplaintCaseStep =>
   ({deps}) =>
     seedConfidentialItemResolution(deps, resolution)
 
-const appealWon: DocketScenario = [
+const appealWon: ComplaintCaseScenario = [
   [
     540,
     complaintEntryStep(seriousCasesText.survey.accused, {
@@ -54,14 +56,14 @@ const appealWon: DocketScenario = [
   [534, complaintAcceptedStep(seriousCasesText.survey.screening)],
   [
     511,
-    approvedDocketStep('grounds-decided', {grounds: 'serious', words: seriousCasesText.survey.grounds}),
-    approvedDocketStep('inquiry-ordered', {
+    createApprovedComplaintCaseStep('grounds-decided', {grounds: 'serious', words: seriousCasesText.survey.grounds}),
+    createApprovedComplaintCaseStep('inquiry-ordered', {
       ...committee,
       secretary: seriousCasesText.survey.secretary,
       words: seriousCasesText.survey.title,
     }),
   ],
-  [508, docketFormStep('chair-informed'), docketFormStep('order-served', handDeliveryInput)],
+  [508, createComplaintCaseFormStep('chair-informed'), createComplaintCaseFormStep('order-served', handDeliveryInput)],
   [504, meeting('first', seriousCasesText.survey.firstMeeting)],
   [
     471,
@@ -73,13 +75,13 @@ const appealWon: DocketScenario = [
       words: seriousCasesText.survey.charge.evidence,
       answerDays: '15',
     }),
-    docketFormStep('charge-served', handDeliveryInput),
+    createComplaintCaseFormStep('charge-served', handDeliveryInput),
   ],
-  [459, docketFormStep('heard', {answer: 'denies', words: seriousCasesText.survey.defence})],
+  [459, createComplaintCaseFormStep('heard', {answer: 'denies', words: seriousCasesText.survey.defence})],
   [
     436,
     meeting('opinion', seriousCasesText.survey.opinionMeeting),
-    docketFormStep('inquiry-reported', {
+    createComplaintCaseFormStep('inquiry-reported', {
       found: seriousCasesText.survey.report.found,
       words: seriousCasesText.survey.report.reasons,
       guilt1: 'serious',
@@ -91,31 +93,35 @@ const appealWon: DocketScenario = [
   [oldestMeetingDaysAgo, beforeSubcommittee(seriousCasesText.survey.resolution)],
   [
     389,
-    docketFormStep('resolved', {guilt: 'serious', penalty: 'ปลดออก'}),
-    approvedDocketStep('penalty-ordered', {
+    createComplaintCaseFormStep('resolved', {guilt: 'serious', penalty: 'ปลดออก'}),
+    createApprovedComplaintCaseStep('penalty-ordered', {
       penalty: 'ปลดออก',
       section: '85 (7)',
       words: seriousCasesText.survey.penalty,
     }),
-    docketFormStep('penalty-served', handDeliveryInput),
+    createComplaintCaseFormStep('penalty-served', handDeliveryInput),
   ],
-  [374, approvedDocketStep('reported-up', {to: 'ministry-subcommittee'})],
-  [368, docketFormStep('appealed', {letter: 'นร 1010.3/41', words: seriousCasesText.survey.appeal})],
+  [374, createApprovedComplaintCaseStep('reported-up', {to: 'ministry-subcommittee'})],
+  [368, createComplaintCaseFormStep('appealed', {letter: 'นร 1010.3/41', words: seriousCasesText.survey.appeal})],
   [
     255,
-    docketFormStep('appeal-decided', {
+    createComplaintCaseFormStep('appeal-decided', {
       letter: 'เรื่องแดงที่ 0058169',
       by: 'commission',
       outcome: 'quashed',
       words: seriousCasesText.survey.ruling,
     }),
   ],
-  [246, approvedDocketStep('penalty-cancelled', {})],
-  [239, docketFormStep('closed'), docketFormStep('told', {what: 'result', words: seriousCasesText.survey.result})],
+  [246, createApprovedComplaintCaseStep('penalty-cancelled', {})],
+  [
+    239,
+    createComplaintCaseFormStep('closed'),
+    createComplaintCaseFormStep('told', {what: 'result', words: seriousCasesText.survey.result}),
+  ],
 ]
 
 /** An anonymous complaint whose inquiry committee has the demo account `unit-contact` as its secretary. */
-const anonymous: DocketScenario = [
+const anonymous: ComplaintCaseScenario = [
   [
     101,
     publicComplaintStep(seriousCasesText.kickback.accused, {
@@ -130,22 +136,22 @@ const anonymous: DocketScenario = [
   ],
   [
     98,
-    docketFormStep('post-stated', {
+    createComplaintCaseFormStep('post-stated', {
       administration: 'provincial',
       department: 'กรมการพัฒนาชุมชน',
       source: seriousCasesText.kickback.postSource,
     }),
-    approvedDocketStep('screened', {
+    createApprovedComplaintCaseStep('screened', {
       end: 'ours',
       marks: ['identified', 'enough'],
       unsigned: 'evidence',
       words: seriousCasesText.kickback.screening,
     }),
-    approvedDocketStep('fact-finding-ordered', {chair: seriousCasesText.kickback.investigator}),
+    createApprovedComplaintCaseStep('fact-finding-ordered', {chair: seriousCasesText.kickback.investigator}),
   ],
   [
     65,
-    docketFormStep('fact-finding-reported', {
+    createComplaintCaseFormStep('fact-finding-reported', {
       words: seriousCasesText.kickback.investigation.found,
       reasons: seriousCasesText.kickback.investigation.reasons,
       grounds: 'yes',
@@ -153,12 +159,12 @@ const anonymous: DocketScenario = [
   ],
   [
     57,
-    approvedDocketStep('grounds-decided', {
+    createApprovedComplaintCaseStep('grounds-decided', {
       grounds: 'serious',
       corruption: 'yes',
       words: seriousCasesText.kickback.grounds,
     }),
-    approvedDocketStep('inquiry-ordered', {
+    createApprovedComplaintCaseStep('inquiry-ordered', {
       ...committee,
       secretary: seriousCasesText.kickback.secretary,
       words: seriousCasesText.kickback.title,
@@ -166,14 +172,14 @@ const anonymous: DocketScenario = [
   ],
   [
     53,
-    docketFormStep('chair-informed'),
-    docketFormStep('order-served', handDeliveryInput),
-    approvedDocketStep('nacc-told', {to: seriousCasesText.kickback.naccAddressee}),
+    createComplaintCaseFormStep('chair-informed'),
+    createComplaintCaseFormStep('order-served', handDeliveryInput),
+    createApprovedComplaintCaseStep('nacc-told', {to: seriousCasesText.kickback.naccAddressee}),
   ],
   [49, meeting('first', seriousCasesText.kickback.firstMeeting, 'unit-contact')],
   [
     29,
-    docketFormStep(
+    createComplaintCaseFormStep(
       'statement',
       {
         of: 'witness',
@@ -184,7 +190,7 @@ const anonymous: DocketScenario = [
       },
       'unit-contact',
     ),
-    docketFormStep(
+    createComplaintCaseFormStep(
       'evidence',
       {item: seriousCasesText.kickback.exhibit.item, from: seriousCasesText.kickback.exhibit.from, form: 'copy'},
       'unit-contact',
@@ -192,7 +198,7 @@ const anonymous: DocketScenario = [
   ],
 ]
 
-const fromNacc: DocketScenario = [
+const fromNacc: ComplaintCaseScenario = [
   [
     10,
     complaintEntryStep(seriousCasesText.training.accused, {
@@ -203,7 +209,7 @@ const fromNacc: DocketScenario = [
       what: seriousCasesText.training.what,
       signed: 'no',
     }),
-    docketFormStep('finding-received', {
+    createComplaintCaseFormStep('finding-received', {
       offence: 'corruption',
       section: seriousCasesText.training.section,
       words: seriousCasesText.training.finding,
@@ -211,7 +217,7 @@ const fromNacc: DocketScenario = [
   ],
 ]
 
-const onTheAgenda: DocketScenario = [
+const onTheAgenda: ComplaintCaseScenario = [
   [
     44,
     complaintEntryStep(seriousCasesText.embezzlement.accused, {
@@ -227,8 +233,11 @@ const onTheAgenda: DocketScenario = [
   [42, complaintAcceptedStep(seriousCasesText.embezzlement.screening)],
   [
     24,
-    approvedDocketStep('grounds-decided', {grounds: 'serious', words: seriousCasesText.embezzlement.grounds}),
-    approvedDocketStep('manifest', {
+    createApprovedComplaintCaseStep('grounds-decided', {
+      grounds: 'serious',
+      words: seriousCasesText.embezzlement.grounds,
+    }),
+    createApprovedComplaintCaseStep('manifest', {
       ground: 'sentence',
       matter: seriousCasesText.embezzlement.title,
       proof: seriousCasesText.embezzlement.proof,

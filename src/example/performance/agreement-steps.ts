@@ -27,7 +27,7 @@ import {
 import {listAgreementReports, loadResultGrid} from '#modules/performance/report/report.store.ts'
 import {findOpenDecision, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearStart} from '#thai'
-import {depsOnDate, runAsAccount} from '../acting.ts'
+import {createBackdatedDeps, runAsAccount} from '../acting.ts'
 import {type DemoIndicator, demoReportNarrative, type ReportedValue} from './agreement-indicators.ts'
 import {agreementsText as text} from './texts/index.ts'
 
@@ -61,13 +61,13 @@ export async function submitAndSignAgreement(
   signers: readonly string[],
   sender = 'hr-head',
 ) {
-  const then = depsOnDate(deps, day)
+  const then = createBackdatedDeps(deps, day)
   const approvalRequestId = await runAsAccount(then, sender, async (tx) => {
     const version = (await agreements.locked(tx, id, null)).version
     return proposeAgreement(tx, then, id, {note: null, version, signedOn: null})
   })
   for (const [at, account] of signers.entries()) {
-    const laterDeps = depsOnDate(deps, addDays(day, at * 2))
+    const laterDeps = createBackdatedDeps(deps, addDays(day, at * 2))
     await runAsAccount(laterDeps, account, async (tx) => {
       const version = (await findOpenDecision(tx.db, agreementSubject, id))?.version ?? 0
       await signApprovalRequest(tx, laterDeps, approvalRequestId, {
@@ -133,9 +133,14 @@ export const verifyDemoReport = (deps: Deps, id: string, period: number) =>
   runAsAccount(deps, 'hr-head', async (tx) => verifyReport(tx, id, period, await versionOf(tx, id, period)))
 
 /** Amends an agreement in March: one indicator's targets are eased, and both sides sign the new version. */
-export async function amendAgreementInMarch(deps: Deps, year: number, id: string, account: string): Promise<void> {
+export async function seedMidYearAgreementAmendment(
+  deps: Deps,
+  year: number,
+  id: string,
+  account: string,
+): Promise<void> {
   const day = addDays(fiscalYearStart(year), 165)
-  await runAsAccount(depsOnDate(deps, day), account, async (tx) => {
+  await runAsAccount(createBackdatedDeps(deps, day), account, async (tx) => {
     const version = (await agreements.locked(tx, id, null)).version
     const reason = text.changeReason
     await beginAgreementChange(tx, id, {reason, version})

@@ -5,13 +5,13 @@ import type {Deps, Tx} from '#core'
 import {draftAgreement} from '#modules/performance/agreement/agreement.actions.ts'
 import {agreements} from '#modules/performance/agreement/agreement.store.ts'
 import {setAgreementTerms} from '#modules/performance/agreement/change.actions.ts'
-import {recordOutsideSignature} from '#modules/performance/agreement/signing.actions.ts'
+import {recordExternalPartySignature} from '#modules/performance/agreement/signing.actions.ts'
 import {cascadeIndicator} from '#modules/performance/cascade/cascade.actions.ts'
 import {addIndicator} from '#modules/performance/indicator/indicator.actions.ts'
 import {listAgreementIndicators} from '#modules/performance/indicator/indicator.store.ts'
 import {findUnitByName} from '#modules/personnel'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {depsOnDate, runAsAccount} from '../acting.ts'
+import {createBackdatedDeps, runAsAccount} from '../acting.ts'
 import {
   type DemoIndicator,
   demoAgencyAgreements,
@@ -20,7 +20,7 @@ import {
 } from './agreement-indicators.ts'
 import {
   addDemoIndicator,
-  amendAgreementInMarch,
+  seedMidYearAgreementAmendment,
   seedPeriodResults,
   submitAndSignAgreement,
   toIndicatorFormInput,
@@ -39,27 +39,27 @@ type SignedAgreements = {province: string; offices: {id: string; account: string
 async function seedLastYear(deps: Deps, year: number): Promise<void> {
   const {province, offices} = await seedSignedAgreements(deps, year)
   const start = fiscalYearStart(year)
-  await amendAgreementInMarch(deps, year, offices[0]?.id ?? '', 'unit-head')
+  await seedMidYearAgreementAmendment(deps, year, offices[0]?.id ?? '', 'unit-head')
   for (const [at, [period, day]] of [[6, 190] as const, [9, 281] as const, [12, 372] as const].entries()) {
     const then = addDays(start, day)
     if (then > deps.clock.today()) return
     for (const [place, {id, account}] of offices.entries()) {
       const {carries = [], own = []} = demoAgencyAgreements[place] ?? {}
       await seedPeriodResults(
-        depsOnDate(deps, then),
+        createBackdatedDeps(deps, then),
         account,
         {id, period, sends: true},
         reportedValues([...carries, ...own], at),
       )
-      await verifyDemoReport(depsOnDate(deps, then), id, period)
+      await verifyDemoReport(createBackdatedDeps(deps, then), id, period)
     }
     await seedPeriodResults(
-      depsOnDate(deps, addDays(then, 4)),
+      createBackdatedDeps(deps, addDays(then, 4)),
       'hr-head',
       {id: province, period, sends: true},
       reportedValues(provinceIndicators, at),
     )
-    await verifyDemoReport(depsOnDate(deps, addDays(then, 4)), province, period)
+    await verifyDemoReport(createBackdatedDeps(deps, addDays(then, 4)), province, period)
   }
 }
 
@@ -76,17 +76,22 @@ async function seedThisYear(deps: Deps, year: number): Promise<void> {
     const {carries = [], own = []} = demoAgencyAgreements[place] ?? {}
     const rows = [...carries, ...own].map((row) => ({...row, value: row.now}))
     const sends = rows.every(({value}) => value !== undefined)
-    await seedPeriodResults(depsOnDate(deps, then), account, {id, period: 3, sends}, rows)
-    if (place === 0) await verifyDemoReport(depsOnDate(deps, then), id, 3)
+    await seedPeriodResults(createBackdatedDeps(deps, then), account, {id, period: 3, sends}, rows)
+    if (place === 0) await verifyDemoReport(createBackdatedDeps(deps, then), id, 3)
   }
   const rows = provinceIndicators.map((row) => ({...row, value: row.now}))
-  await seedPeriodResults(depsOnDate(deps, addDays(then, 3)), 'hr-head', {id: province, period: 3, sends: true}, rows)
+  await seedPeriodResults(
+    createBackdatedDeps(deps, addDays(then, 3)),
+    'hr-head',
+    {id: province, period: 3, sends: true},
+    rows,
+  )
 }
 
 /** Seeds a year's agreements, which are drafted, cascaded to the agencies and signed before the fiscal year begins. */
 async function seedSignedAgreements(deps: Deps, year: number): Promise<SignedAgreements> {
   const start = fiscalYearStart(year)
-  const drafted = depsOnDate(deps, addDays(start, -25))
+  const drafted = createBackdatedDeps(deps, addDays(start, -25))
   const isQuarterly = year === fiscalYearOf(deps.clock.today())
   const found = await runAsAccount(drafted, 'hr-head', async (tx) => {
     const draft = async (kind: string, unit: string) => {
@@ -111,10 +116,10 @@ async function seedSignedAgreements(deps: Deps, year: number): Promise<SignedAgr
   for (const {id, account} of found.offices)
     await submitAndSignAgreement(deps, addDays(start, -12), id, [account, 'governor'])
   await submitAndSignAgreement(deps, addDays(start, -8), found.province, ['governor'])
-  await runAsAccount(depsOnDate(deps, addDays(start, -3)), 'hr-head', async (tx) => {
+  await runAsAccount(createBackdatedDeps(deps, addDays(start, -3)), 'hr-head', async (tx) => {
     const version = (await agreements.locked(tx, found.province, null)).version
     const signature = {receiverName: text.receiver, signedOn: tx.today, version}
-    await recordOutsideSignature(tx, found.province, signature)
+    await recordExternalPartySignature(tx, found.province, signature)
   })
   return found
 }
@@ -139,7 +144,7 @@ async function seedSubordinateAgreements(deps: Deps, year: number, officeId: str
   const above = new Map((await listAgreementIndicators(deps.db, officeId)).map(({id, name}) => [name, id]))
   const day: Day = addDays(fiscalYearStart(year), -6)
   for (const {account, kind, carries, own} of subordinateAgreements) {
-    const then = depsOnDate(deps, day)
+    const then = createBackdatedDeps(deps, day)
     const id = await runAsAccount(then, account, (tx) =>
       draftAgreement(tx, then, {kind, fiscalYear: year, unitId: null, official: null}),
     )

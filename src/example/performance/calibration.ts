@@ -15,7 +15,7 @@ import {announceRound, createAppraisalRounds, proposeRound} from '#modules/perfo
 import {appraisalRounds, listAppraisalRoundsOfUnit} from '#modules/performance/round/round.store.ts'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {depsOnDate, hasDateArrived, loadDemoCallerByUsername, runAsAccount} from '../acting.ts'
+import {createBackdatedDeps, isTodayOrEarlier, loadDemoCallerByUsername, runAsAccount} from '../acting.ts'
 import {
   seedAgreedIndicators,
   seedAppraisalReviews,
@@ -33,7 +33,7 @@ export async function demo(deps: Deps): Promise<void> {
     .executeTakeFirstOrThrow()
   const year = fiscalYearOf(deps.clock.today())
   for (const fiscalYear of [year - 1, year])
-    await runAsAccount(depsOnDate(deps, addDays(fiscalYearStart(fiscalYear), -20)), 'hr-head', (tx) =>
+    await runAsAccount(createBackdatedDeps(deps, addDays(fiscalYearStart(fiscalYear), -20)), 'hr-head', (tx) =>
       createAppraisalRounds(tx, {unitId, fiscalYear}),
     )
   const rounds = (await listAppraisalRoundsOfUnit(deps.db, unitId)).filter(
@@ -50,22 +50,22 @@ export async function demo(deps: Deps): Promise<void> {
  * before the round begins.
  */
 async function seedAnnouncement(deps: Deps, {id, startsOn, fiscalYear, number}: AppraisalRoundTable): Promise<void> {
-  const approvalRequestId = await runAsAccount(depsOnDate(deps, addDays(startsOn, -12)), 'hr-head', (tx) =>
+  const approvalRequestId = await runAsAccount(createBackdatedDeps(deps, addDays(startsOn, -12)), 'hr-head', (tx) =>
     proposeRound(tx, deps, id, {route: 'governor', note: null}),
   )
-  const decided = depsOnDate(deps, addDays(startsOn, -8))
+  const decided = createBackdatedDeps(deps, addDays(startsOn, -8))
   await runAsAccount(decided, 'governor', (tx) =>
     signApprovalRequest(tx, decided, approvalRequestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),
   )
   const announcedOn = addDays(startsOn, -6)
-  await runAsAccount(depsOnDate(deps, announcedOn), 'hr-head', async (tx) => {
+  await runAsAccount(createBackdatedDeps(deps, announcedOn), 'hr-head', async (tx) => {
     const version = (await appraisalRounds.locked(tx, id, null)).version
     await announceRound(tx, deps, id, {announcedOn, announcementNumber: `${number + 30}/${fiscalYear - 1}`, version})
   })
 }
 
 async function createRoundForms(deps: Deps, {id, startsOn}: AppraisalRoundTable): Promise<void> {
-  const then = depsOnDate(deps, addDays(startsOn, 4))
+  const then = createBackdatedDeps(deps, addDays(startsOn, 4))
   const caller = await loadDemoCallerByUsername(then, 'hr-head')
   const {signal} = new AbortController()
   await createRoundAppraisals(then, {
@@ -86,7 +86,7 @@ const reviewDelayDays = 9
  */
 async function seedFinishedRound(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await createRoundForms(deps, round)
-  await seedAgreedIndicators(depsOnDate(deps, addDays(round.startsOn, 20)), round)
+  await seedAgreedIndicators(createBackdatedDeps(deps, addDays(round.startsOn, 20)), round)
   const toldOn = addDays(round.endsOn, 24)
   const steps: [Day, (then: Deps) => Promise<unknown>][] = [
     [addDays(round.endsOn, 1), (then) => seedSelfAppraisals(then, round)],
@@ -97,7 +97,7 @@ async function seedFinishedRound(deps: Deps, round: AppraisalRoundTable): Promis
     [addDays(toldOn, 1), (then) => publishTopRatings(then, round)],
     [addDays(toldOn, 3), (then) => seedResultAcknowledgements(then, round)],
   ]
-  for (const [day, act] of steps) if (hasDateArrived(deps, day)) await act(depsOnDate(deps, day))
+  for (const [day, act] of steps) if (isTodayOrEarlier(deps, day)) await act(createBackdatedDeps(deps, day))
 }
 
 /** Publishes the names of officials with the upper grades. */
@@ -110,11 +110,13 @@ function publishTopRatings(deps: Deps, {id, number, fiscalYear}: AppraisalRoundT
 async function seedRunningRound(deps: Deps, round: AppraisalRoundTable): Promise<void> {
   await createRoundForms(deps, round)
   const agreedOn = addDays(round.startsOn, 20)
-  if (hasDateArrived(deps, agreedOn))
-    await seedAgreedIndicators(depsOnDate(deps, agreedOn), round, (at) => at % 3 !== 0)
+  if (isTodayOrEarlier(deps, agreedOn))
+    await seedAgreedIndicators(createBackdatedDeps(deps, agreedOn), round, (at) => at % 3 !== 0)
   const remindedOn = addDays(deps.clock.today(), -6)
   if (remindedOn >= agreedOn)
-    await runAsAccount(depsOnDate(deps, remindedOn), 'hr-head', (tx) => sendAppraisalReminders(tx, round.id, 'agree'))
+    await runAsAccount(createBackdatedDeps(deps, remindedOn), 'hr-head', (tx) =>
+      sendAppraisalReminders(tx, round.id, 'agree'),
+    )
 }
 
 /** Records the screening committee's opinion on a finished round. */
@@ -130,7 +132,7 @@ async function seedScreening(deps: Deps, {id, endsOn}: AppraisalRoundTable, told
       ({heldOn}) => heldOn >= addDays(endsOn, reviewDelayDays) && heldOn <= toldOn,
     )
   if (!meeting) return
-  const then = depsOnDate(deps, meeting.heldOn)
+  const then = createBackdatedDeps(deps, meeting.heldOn)
   await runAsAccount(then, 'hr-head', (tx) => assignScreeningCommittee(tx, id, {committeeId: committee.id, version: 0}))
   const opinion = text.screeningOpinion
   await runAsAccount(then, 'secretary', (tx) =>

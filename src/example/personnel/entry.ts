@@ -3,7 +3,7 @@ import {type Caller, type Deps, transact} from '#core'
 import {type NewEntry, recordEntries} from '#modules/personnel/entry/entry-batch.actions.ts'
 import {type EntryKind, findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {selectCorrectableOfficials} from '#modules/personnel/official/official-records.store.ts'
-import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
+import {addDays, addYears, buddhistEraYearOffset, type Day, yearOf} from '#thai'
 import {sortByThaiName} from '../workbook.ts'
 import {filesText as text} from './texts/index.ts'
 
@@ -63,7 +63,7 @@ function buildEntries(person: Person, at: number, today: Day): NewEntry[] {
     const begun = signed < enteredOn ? enteredOn : signed
     entries.push(
       entry('contract', begun, addDays(addYears(begun, 4), -1), {
-        contractNumber: `${at + 1}/${yearOf(begun) + buddhistOffset}`,
+        contractNumber: `${at + 1}/${yearOf(begun) + buddhistEraYearOffset}`,
         payGroup: pick(['administration', 'services', 'technical'], at),
         insured: 'yes',
       }),

@@ -3,7 +3,7 @@
 
 import {type Caller, type Deps, type Tx, transact} from '#core'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {NewOrder, RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -107,7 +107,7 @@ export function buildMinistryOrder(
 }
 
 /** Records an order from another office, puts it in force, and applies it if its day has come. */
-export const seedRecordedOrder = (
+export const seedOrderFromOtherAuthority = (
   context: OrderSeedContext,
   order: RecordedOrder,
   lines: readonly NewOrderLine[],
@@ -117,7 +117,7 @@ export const seedRecordedOrder = (
   })
 
 /**
- * Seeds a demo personnel order like `seedRecordedOrder`, but lets the `add` callback insert the order's entries. Use it
+ * Seeds a demo personnel order like `seedOrderFromOtherAuthority`, but lets the `add` callback insert the order's entries. Use it
  * when the entries need data that `NewOrderLine` cannot hold.
  */
 export const seedOrderWithCustomLines = (
@@ -126,7 +126,7 @@ export const seedOrderWithCustomLines = (
   add: (tx: Tx, id: string) => Promise<void>,
 ): Promise<string> =>
   transact(deps, caller, async (tx) => {
-    const id = await recordOrder(tx, deps, province.id, order)
+    const id = await draftOrderFromExternalOriginal(tx, deps, province.id, order)
     await add(tx, id)
     await putRecordedOrderInForce(tx, deps, id, {version: 1})
     if (order.effectiveOn <= today) await applyOrder(tx, id)

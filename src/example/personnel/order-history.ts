@@ -16,7 +16,7 @@ import {ordersText as text} from './texts/index.ts'
 const years = 10
 
 /** The days of the half-yearly pay rounds in the last ten years, earliest first. */
-export function listPastRoundDates(today: Day): Day[] {
+export function listPastSalaryRoundDates(today: Day): Day[] {
   const year = Number(today.slice(0, 4))
   return Array.from({length: years + 1}, (_, at) => year - years + at)
     .flatMap((each) => [`${each}-04-01`, `${each}-10-01`])
@@ -27,7 +27,8 @@ export function listPastRoundDates(today: Day): Day[] {
  * Returns the effective date of the latest finished salary round. That round is left out of this history, because the
  * salary module's demo calculates it.
  */
-export const lastFinishedSalaryRoundDate = (today: Day): Day => listPastRoundDates(addDays(today, -40)).at(-1) ?? today
+export const lastFinishedSalaryRoundDate = (today: Day): Day =>
+  listPastSalaryRoundDates(addDays(today, -40)).at(-1) ?? today
 
 /**
  * Estimates what a salary was `passed` salary rounds ago, assuming a 3% increase in each round. The result is in
@@ -43,7 +44,7 @@ export async function seedSalaryAndPositionHistory(deps: Deps, caller: Caller): 
   const today = deps.clock.today()
   const officials = (await deps.db.selectFrom('official').selectAll().orderBy('id').execute()) as OfficialRow[]
   const paid = officials.filter(({id, salary}) => salary !== null && id !== caller.actor.officialId)
-  const days = listPastRoundDates(today).filter((day) => day < lastFinishedSalaryRoundDate(today))
+  const days = listPastSalaryRoundDates(today).filter((day) => day < lastFinishedSalaryRoundDate(today))
   const province = await deps.db
     .selectFrom('unit')
     .select(['id', 'name'])

@@ -19,8 +19,8 @@ import {
   buildMinistryOrder,
   firstAppointmentLegalBasis,
   type OrderSeedContext,
+  seedOrderFromOtherAuthority,
   seedOrderWithCustomLines,
-  seedRecordedOrder,
 } from './order-context.ts'
 import {seedProbationEvaluationDates} from './probation.ts'
 import {ordersText as text} from './texts/index.ts'
@@ -105,7 +105,9 @@ async function seedNewcomers(context: OrderSeedContext): Promise<void> {
   ] as const) {
     const id = await createNewcomer(context, {...post, number: who.number}, {...who, enteredOn: entered})
     await seedProbationEvaluationDates(deps, context.caller, id)
-    await seedRecordedOrder(context, buildProvincialOrder(context, kind, addDays(today, -12)), [blankOrderLine(id)])
+    await seedOrderFromOtherAuthority(context, buildProvincialOrder(context, kind, addDays(today, -12)), [
+      blankOrderLine(id),
+    ])
   }
 }
 
@@ -161,7 +163,7 @@ async function seedTransfer(context: OrderSeedContext): Promise<void> {
   const row = next()
   const belongs = {toDepartment: 'กรมการปกครอง', toRegisterKeeper: 'กรมการปกครอง', toPayer: 'กรมการปกครอง'}
   const line = {...blankOrderLine(row.id), toUnitId: province.id, toPositionTitle: row.positionTitle, ...belongs}
-  await seedRecordedOrder(
+  await seedOrderFromOtherAuthority(
     context,
     buildMinistryOrder('transfer', addDays(today, -18), {orderedBy: 'department', issuer: 'กรมการปกครอง'}),
     [line],
@@ -189,13 +191,13 @@ async function seedDepartures(context: OrderSeedContext): Promise<void> {
   const [first] = retiring
   const lines = retiring.filter(({retiresOn}) => retiresOn === first?.retiresOn).map(({id}) => blankOrderLine(id))
   const orderedOn = addDays(today, -3)
-  await seedRecordedOrder(
+  await seedOrderFromOtherAuthority(
     context,
     buildProvincialOrder(context, 'retire', first?.retiresOn ?? today, {orderedOn}),
     lines,
   )
   const employee = next(({personnelType}) => personnelType === 'พนักงานราชการ')
-  await seedRecordedOrder(context, buildProvincialOrder(context, 'end-contract', addDays(today, -5)), [
+  await seedOrderFromOtherAuthority(context, buildProvincialOrder(context, 'end-contract', addDays(today, -5)), [
     blankOrderLine(employee.id),
   ])
 }

@@ -3,7 +3,7 @@ import {type Caller, type Deps, transact} from '#core'
 import {levelsByPositionType} from '#modules/personnel'
 import {loadContractEntries} from '#modules/personnel/entry/entry.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
-import {draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrder, draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine, validateActingLineInput} from '#modules/personnel/order/line/line.actions.ts'
 import {blankOrderLine, type NewOrderLine} from '#modules/personnel/order/line/line.ts'
@@ -12,7 +12,7 @@ import {proposeOrder} from '#modules/personnel/order/proposal.actions.ts'
 import {buildRenewalOrderLine} from '#modules/personnel/order/renewal/renewal.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {confirmMandate} from '#services/mandates'
-import {addDays, addMonths, buddhistOffset, type Day, yearOf} from '#thai'
+import {addDays, addMonths, buddhistEraYearOffset, type Day, yearOf} from '#thai'
 import {
   actingAppointmentLegalBasis,
   buildDemoOrderHeader,
@@ -20,9 +20,9 @@ import {
   createOrderSeedContext,
   type OrderSeedContext,
   reassignmentLegalBasis,
-  seedRecordedOrder,
+  seedOrderFromOtherAuthority,
 } from './order-context.ts'
-import {listPastRoundDates, seedSalaryAndPositionHistory} from './order-history.ts'
+import {listPastSalaryRoundDates, seedSalaryAndPositionHistory} from './order-history.ts'
 import {seedOtherOrderKinds} from './order-kinds.ts'
 import {ordersText as text} from './texts/index.ts'
 
@@ -57,14 +57,14 @@ async function seedAppliedOrders(context: OrderSeedContext): Promise<void> {
   // Salary changes are dated after the last salary round, so that no one's pay changes twice on one day.
   const paid = (back: number): Day => {
     const day = addDays(today, -back)
-    const least = addDays(listPastRoundDates(today).at(-1) ?? today, 1)
+    const least = addDays(listPastSalaryRoundDates(today).at(-1) ?? today, 1)
     return day > least ? day : least
   }
-  await seedRecordedOrder(context, buildMinistryOrder('promote', addDays(today, -20)), [
+  await seedOrderFromOtherAuthority(context, buildMinistryOrder('promote', addDays(today, -20)), [
     promotionLine(next(isPromotable)),
     promotionLine(next(isPromotable)),
   ])
-  await seedRecordedOrder(context, buildMinistryOrder('second', addDays(today, -15)), [
+  await seedOrderFromOtherAuthority(context, buildMinistryOrder('second', addDays(today, -15)), [
     {...blankOrderLine(next().id), toUnitId: province.id, untilOn: addMonths(today, 5)},
   ])
   // The resignation letter gives too little notice for its requested date.
@@ -74,16 +74,20 @@ async function seedAppliedOrders(context: OrderSeedContext): Promise<void> {
     heldDays: 0,
     politicalOrElection: false,
   }
-  await seedRecordedOrder(context, buildMinistryOrder('resign', addDays(today, -9)), [leaves])
+  await seedOrderFromOtherAuthority(context, buildMinistryOrder('resign', addDays(today, -9)), [leaves])
   const raised = next()
   const pay = {...blankOrderLine(raised.id), toSalary: (raised.salary ?? 0) + 50_000}
-  const wrong = await seedRecordedOrder(context, buildMinistryOrder('salary', paid(8)), [pay])
+  const wrong = await seedOrderFromOtherAuthority(context, buildMinistryOrder('salary', paid(8)), [pay])
   const right = {...pay, toSalary: (raised.salary ?? 0) + 65_000}
-  await seedRecordedOrder(context, buildMinistryOrder('correct', paid(3), {correctsOrderId: wrong}), [right])
+  await seedOrderFromOtherAuthority(context, buildMinistryOrder('correct', paid(3), {correctsOrderId: wrong}), [right])
   const moved = next()
   const move = {...blankOrderLine(moved.id), toUnitId: province.id, toPositionTitle: moved.positionTitle}
-  const taken = await seedRecordedOrder(context, buildMinistryOrder('relocate', addDays(today, -6)), [move])
-  await seedRecordedOrder(context, buildMinistryOrder('cancel', addDays(today, -1), {correctsOrderId: taken}), [])
+  const taken = await seedOrderFromOtherAuthority(context, buildMinistryOrder('relocate', addDays(today, -6)), [move])
+  await seedOrderFromOtherAuthority(
+    context,
+    buildMinistryOrder('cancel', addDays(today, -1), {correctsOrderId: taken}),
+    [],
+  )
 }
 
 const isEmployee = ({personnelType}: OfficialRow) => personnelType === 'พนักงานราชการ'
@@ -94,7 +98,7 @@ async function seedFutureOrders(context: OrderSeedContext): Promise<void> {
   const last = (await loadContractEntries(deps.db, [employee.id])).get(employee.id)?.at(-1)
   const begins = addDays(last?.validTo ?? today, 1)
   await transact(deps, caller, async (tx) => {
-    const id = await recordOrder(
+    const id = await draftOrderFromExternalOriginal(
       tx,
       deps,
       province.id,
@@ -104,9 +108,11 @@ async function seedFutureOrders(context: OrderSeedContext): Promise<void> {
     await addOrderLine(tx, id, buildRenewalOrderLine({officialId: employee.id, untilOn, contractNumber: null}))
     await putRecordedOrderInForce(tx, deps, id, {version: 1})
   })
-  await seedRecordedOrder(context, buildMinistryOrder('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}), [
-    promotionLine(next(isPromotable)),
-  ])
+  await seedOrderFromOtherAuthority(
+    context,
+    buildMinistryOrder('promote', addDays(today, 17), {orderedOn: addDays(today, -1)}),
+    [promotionLine(next(isPromotable))],
+  )
 }
 
 /** Whether the governor has the power to move this official. */
@@ -209,7 +215,7 @@ const seedActingOrder = (
 ) =>
   transact(deps, caller, async (tx) => {
     const orderedOn = addDays(period.from, -2)
-    const id = await recordOrder(tx, deps, provinceId, {
+    const id = await draftOrderFromExternalOriginal(tx, deps, provinceId, {
       kind: 'act-for',
       subject: text.subjects.actForTreasurer,
       effectiveOn: period.from,
@@ -218,7 +224,7 @@ const seedActingOrder = (
       secret: false,
       issuer: 'กรมบัญชีกลาง',
       number: period.number,
-      numberYear: yearOf(orderedOn) + buddhistOffset,
+      numberYear: yearOf(orderedOn) + buddhistEraYearOffset,
       orderedOn,
       signedByName: 'อธิบดีกรมบัญชีกลาง',
       signedByPost: 'อธิบดีกรมบัญชีกลาง',

@@ -11,7 +11,7 @@ import {
 } from '#modules/privacy/breach/breach.actions.ts'
 import {answerDataRequest, recordDataRequest, submitOwnDataRequest} from '#modules/privacy/request/request.actions.ts'
 import {addDays} from '#thai'
-import {depsOnDate, loadDemoCallerByUsername} from '../acting.ts'
+import {createBackdatedDeps, loadDemoCallerByUsername} from '../acting.ts'
 import {seedDutyYears} from '../duties/years.ts'
 import {privacyText as text} from './texts/index.ts'
 
@@ -60,7 +60,7 @@ export async function demo(deps: Deps): Promise<void> {
   const dayOf = (ago: number) => addDays(deps.clock.today(), -ago)
   async function as<T>(account: string, ago: number, act: (tx: Tx) => Promise<T>): Promise<T> {
     const caller = await loadDemoCallerByUsername(deps, account)
-    return transact(depsOnDate(deps, dayOf(ago)), caller, act)
+    return transact(createBackdatedDeps(deps, dayOf(ago)), caller, act)
   }
   await as('privacy-officer', 200, async (tx) => {
     await completeRecord(tx)

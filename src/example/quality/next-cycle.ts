@@ -7,7 +7,7 @@ import type {AssessorInput} from '#modules/quality/assessor/assessor.actions.ts'
 import {registerAssessor} from '#modules/quality/assessor/assessor.actions.ts'
 import {selectAssessor} from '#modules/quality/assessor/selection.actions.ts'
 import {listAuditUnitStaff} from '#modules/quality/colleagues.ts'
-import {stepsOfAssessment} from '#modules/quality/cycle/cycle.store.ts'
+import {listAssessmentPreparationSteps} from '#modules/quality/cycle/cycle.store.ts'
 import {changeCycleStep} from '#modules/quality/cycle/cycle-step.actions.ts'
 import {drawAssessmentSample} from '#modules/quality/sample/engagement-sample.actions.ts'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -31,7 +31,7 @@ export async function seedNextExternalAssessment(deps: Deps, dueOn: Day): Promis
       exampleLang,
     )
   })
-  const steps = await stepsOfAssessment(deps.db, id)
+  const steps = await listAssessmentPreparationSteps(deps.db, id)
   const come = steps.filter((step) => step.dueOn < today)
   for (const [at, step] of steps.entries()) {
     const isDone = come.indexOf(step) >= 0 && step !== come.at(-1)

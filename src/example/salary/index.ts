@@ -1,10 +1,14 @@
 // The salary rounds of the example province: the last one is finished, and that of the government employees under way.
 import type {Deps} from '#core'
 import {pluckIds} from '#lib'
-import {saveLineAnswers} from '#modules/salary/line/line.actions.ts'
+import {saveEligibilityAnswers} from '#modules/salary/line/line.actions.ts'
 import {linesOfRound, type SalaryLineWithNames} from '#modules/salary/line/line.store.ts'
-import {parseLineReasons} from '#modules/salary/line/line.ts'
-import {publishRates, recordSalaryLettersSent, recordSentToPayer} from '#modules/salary/order/notification.actions.ts'
+import {parseEligibilityReasons} from '#modules/salary/line/line.ts'
+import {
+  publishIncreaseRates,
+  recordListSentToPayingOffice,
+  recordSalaryLettersSent,
+} from '#modules/salary/order/notification.actions.ts'
 import {draftSalaryRoundOrders} from '#modules/salary/order/settle.actions.ts'
 import {proposeRatesForAllPools} from '#modules/salary/pool/pool.actions.ts'
 import {beginSalaryRound, recordScreening, setRoundConditions} from '#modules/salary/round/round.actions.ts'
@@ -62,10 +66,11 @@ async function answerOpenQuestions(deps: Deps, day: Day, roundId: string, effect
   )
   const input = {answers: {isHere: false}, remark: text.remarks.raisedByDepartment}
   const away = {answers: {monthsServed: 0, monthsSuspended: 0}, remark: text.remarks.onStudyLeave}
-  const isStudent = (line: SalaryLineWithNames) => parseLineReasons(line).includes('monthsServed') && !hasLater(line)
+  const isStudent = (line: SalaryLineWithNames) =>
+    parseEligibilityReasons(line).includes('monthsServed') && !hasLater(line)
   await createBackdatedRunner(deps, day)('hr-officer', async (tx, then) => {
     for (const line of lines)
-      await saveLineAnswers(tx, then, line, {...(isStudent(line) ? away : input), poolId: line.poolId})
+      await saveEligibilityAnswers(tx, then, line, {...(isStudent(line) ? away : input), poolId: line.poolId})
   })
 }
 
@@ -84,9 +89,9 @@ async function seedFinishedRound(deps: Deps): Promise<void> {
   })
   await approveAndIssueOrders(deps, day(33), pluckIds(await ordersOfRound(deps.db, id)))
   await hr(36)(async (tx, then) => {
-    await publishRates(tx, then, id, tx.today)
+    await publishIncreaseRates(tx, then, id, tx.today)
     await recordSalaryLettersSent(tx, id, tx.today)
-    await recordSentToPayer(tx, id, tx.today)
+    await recordListSentToPayingOffice(tx, id, tx.today)
   })
 }
 

@@ -2,7 +2,7 @@
 import {extname} from 'node:path'
 import type {Message, Problem} from '#lib'
 import {cleanText} from '#thai'
-import {detectLegacyOfficeFormat, oldOfficeKinds} from './old-office.ts'
+import {detectLegacyOfficeFormat, legacyOfficeFileKinds} from './old-office.ts'
 
 type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
 
@@ -46,7 +46,7 @@ export const allFileKinds = Object.keys(kinds) as FileKind[]
  * The file types accepted by default. Old Office formats (.doc, .xls, .ppt) are accepted only if the caller lists them
  * explicitly, because their author metadata cannot be removed.
  */
-const fileKinds = allFileKinds.filter((kind) => !oldOfficeKinds.some((old) => old === kind))
+const fileKinds = allFileKinds.filter((kind) => !legacyOfficeFileKinds.some((old) => old === kind))
 
 /** Returns a short label for a media type, such as `PDF`, or the media type itself if it is not an accepted type. */
 export const mediaTypeLabel = (mediaType: string): string =>
@@ -103,7 +103,7 @@ export async function validateFileKinds(files: readonly {name: string; bytes: Ui
   const problems: Problem[] = []
   for (const {name, bytes} of files) {
     const known = await detectFileKind(name, bytes)
-    if (!known.ok && !(await detectFileKind(name, bytes, oldOfficeKinds)).ok)
+    if (!known.ok && !(await detectFileKind(name, bytes, legacyOfficeFileKinds)).ok)
       problems.push({field: 'files', message: known.problem})
   }
   return problems

@@ -1,7 +1,7 @@
 // Word, Excel and PowerPoint files from before 2007 share one container, and differ in the names of its streams.
 
 const streams = {ppt: 'PowerPoint Document', doc: 'WordDocument', xls: 'Workbook'}
-export const oldOfficeKinds = ['ppt', 'doc', 'xls'] as const
+export const legacyOfficeFileKinds = ['ppt', 'doc', 'xls'] as const
 
 /**
  * Byte signatures that cause a file to be rejected: PowerPoint's `CurrentUserAtom` of an encrypted file, and Excel's
@@ -38,6 +38,6 @@ export function detectLegacyOfficeFormat(bytes: Uint8Array, extension: string): 
   if (has('_VBA_PROJECT') || hasSlideMacros(file) || hasPassword(file)) return null
   if (refusedRecords.some((record) => file.includes(record, 0, 'hex'))) return null
   // Several types can match, because one document may be embedded in another.
-  const found = oldOfficeKinds.filter((kind) => has(streams[kind]))
+  const found = legacyOfficeFileKinds.filter((kind) => has(streams[kind]))
   return found.find((kind) => kind === extension) ?? found[0] ?? null
 }

@@ -2,7 +2,7 @@
 // and the stamp.
 import {type PDFDocument, PDFHexString, PDFName, type PDFPage, type PDFRawStream, type PDFRef} from '@cantoo/pdf-lib'
 import {a4PageSize, headerFooterHeight, type StampPlaceholder, type UnstampedPdf} from './book.ts'
-import type {PageDrawing} from './foreign-page.ts'
+import type {EmbeddablePdfPage} from './foreign-page.ts'
 import {writePdfBody} from './write-pdf.ts'
 
 /**
@@ -15,7 +15,7 @@ export type CombinedPdfPage = {
   numberAt: number | null
   isWide: boolean
   repeats: boolean
-  drawing: PageDrawing | null
+  drawing: EmbeddablePdfPage | null
   stamp: string | null
 }
 

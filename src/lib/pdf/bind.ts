@@ -10,7 +10,7 @@ import {
   type PdfSection,
   type UnstampedPdf,
 } from './book.ts'
-import {extractPageDrawings, openPdf, type PageDrawing} from './foreign-page.ts'
+import {type EmbeddablePdfPage, extractPageDrawings, openPdf} from './foreign-page.ts'
 import {loadPdf} from './load.ts'
 import {
   addPicture,
@@ -26,7 +26,7 @@ import {
   truncateToWidth,
 } from './typeset.ts'
 
-type PageContent = {lines: PositionedLine[]} | {drawing: PageDrawing} | {picture: Uint8Array}
+type PageContent = {lines: PositionedLine[]} | {drawing: EmbeddablePdfPage} | {picture: Uint8Array}
 
 const minNumberWidth = 26
 

@@ -77,7 +77,7 @@ export type PdfStampTexts = Record<string, string>
  * show some form fields or comments, `flat` is a copy with those drawn into the pages. The outcome `unfaithful` means
  * that the pages would look different when merged into a larger PDF.
  */
-export type PdfExamination =
+export type PdfInspectionResult =
   | {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array}
   | {outcome: 'encrypted' | 'broken' | 'unfaithful'}
 

@@ -1,7 +1,7 @@
 // Tests each uploaded file with the same steps that building a combined PDF (a book) uses, so that a file that passes
 // cannot break the book.
 import {drawObject, PDFContext, PDFDocument} from '@cantoo/pdf-lib'
-import {type PdfExamination, pdfLimits} from './book.ts'
+import {type PdfInspectionResult, pdfLimits} from './book.ts'
 import {extractPageDrawings, openPdfWithViewerAppearance} from './foreign-page.ts'
 import {hasLayers} from './layers.ts'
 import {extractPdfText} from './read-text.ts'
@@ -9,7 +9,7 @@ import {addPicture, createPdfKitDocument, finishPdfDocument} from './typeset.ts'
 
 export type ImportedPdfOrPicture = {kind: 'pdf' | 'picture'; bytes: Uint8Array<ArrayBuffer>}
 
-async function examinePdf(bytes: Uint8Array): Promise<PdfExamination> {
+async function examinePdf(bytes: Uint8Array): Promise<PdfInspectionResult> {
   const {pdf: source, isFaithful, isDrawn} = await openPdfWithViewerAppearance(bytes)
   const pages = source.getPageCount()
   if (pages === 0 || pages > pdfLimits.pages) return {outcome: 'broken'}
@@ -35,16 +35,16 @@ async function flattenPdf(source: PDFDocument): Promise<Uint8Array> {
   return flat.save()
 }
 
-async function examinePicture(bytes: Uint8Array): Promise<PdfExamination> {
+async function examinePicture(bytes: Uint8Array): Promise<PdfInspectionResult> {
   const sheet = createPdfKitDocument()
   addPicture(sheet, bytes)
   await finishPdfDocument(sheet)
   return {outcome: 'pages', pages: 1, text: '\f'}
 }
 
-const classifyFailure = (error: unknown): PdfExamination => ({
+const classifyFailure = (error: unknown): PdfInspectionResult => ({
   outcome: /encrypt|password/i.test(String(error)) ? 'encrypted' : 'broken',
 })
 
-export const examinePdfOrPicture = ({kind, bytes}: ImportedPdfOrPicture): Promise<PdfExamination> =>
+export const examinePdfOrPicture = ({kind, bytes}: ImportedPdfOrPicture): Promise<PdfInspectionResult> =>
   (kind === 'pdf' ? examinePdf(bytes) : examinePicture(bytes)).catch(classifyFailure)

@@ -34,7 +34,7 @@ import {createPdfKitDocument, finishPdfDocument} from './typeset.ts'
  * The visible content of a PDF page. `formIn` copies it into another PDF as a form XObject, upright and with its lower
  * left corner at the origin, and throws if the page is unreadable.
  */
-export type PageDrawing = {width: number; height: number; formIn(context: PDFContext): PDFRawStream}
+export type EmbeddablePdfPage = {width: number; height: number; formIn(context: PDFContext): PDFRawStream}
 
 /**
  * Opens a PDF and makes it look as it does in a viewer, by removing hidden layers and drawing missing annotation
@@ -100,7 +100,7 @@ const uprightMatrices = ([left, bottom, right, top]: PdfBox): Record<number, num
  * Returns the visible content of each page of a PDF.
  * @throws Error if a page has no size
  */
-export function extractPageDrawings(source: PDFDocument): PageDrawing[] {
+export function extractPageDrawings(source: PDFDocument): EmbeddablePdfPage[] {
   // Use one copier for all pages, so that they continue to share their fonts.
   let copier: PDFObjectCopier | undefined
   return source.getPages().map((page) => {

@@ -1,14 +1,14 @@
 // Combines text, PDFs and pictures into one PDF, called a book. Uploaded files are opened only in a worker thread with
 // time and memory limits.
 import {runInWorker} from '#lib/sheets'
-import type {CombinedPdfDefinition, PdfExamination, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
+import type {CombinedPdfDefinition, PdfInspectionResult, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
 import type {ImportedPdfOrPicture} from './examine.ts'
 import type {PdfWorkerTask} from './pdf.worker.ts'
 import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
 
 export type {
   CombinedPdfDefinition,
-  PdfExamination,
+  PdfInspectionResult,
   PdfParagraph,
   PdfSection,
   PdfStampTexts,
@@ -24,11 +24,11 @@ export type {ImportedPdfOrPicture}
 export async function examineFilesForCombinedPdf(
   files: readonly ImportedPdfOrPicture[],
   limits: Partial<typeof pdfWorkerLimits> = {},
-): Promise<PdfExamination[]> {
-  const found: PdfExamination[] = []
+): Promise<PdfInspectionResult[]> {
+  const found: PdfInspectionResult[] = []
   while (found.length < files.length) {
     let hasBegun = false
-    const note = (piece: PdfExamination | 'begun') => {
+    const note = (piece: PdfInspectionResult | 'begun') => {
       if (piece === 'begun') hasBegun = true
       else found.push(piece)
     }
@@ -64,7 +64,10 @@ export function buildCombinedPdfInWorker(
  * Completes one copy of a combined PDF by adding that copy's stamp texts. Returns two chunks to be sent in order: the
  * body that all copies share, and this copy's stamps with the PDF trailer.
  */
-export async function buildStampedCopy({body, ...bound}: UnstampedPdf, stamps: PdfStampTexts): Promise<Uint8Array[]> {
+export async function buildStampedPdfCopy(
+  {body, ...bound}: UnstampedPdf,
+  stamps: PdfStampTexts,
+): Promise<Uint8Array[]> {
   return [
     body,
     await runInWorker<PdfWorkerTask, never, Uint8Array>(pdfWorkerUrl, {bound, stamps}, undefined, pdfWorkerLimits),

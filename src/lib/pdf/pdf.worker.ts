@@ -1,6 +1,6 @@
 import {serveWorkerTasks} from '#lib/sheets'
 import {countSectionPages, renderCombinedPdf} from './bind.ts'
-import type {CombinedPdfDefinition, PdfExamination, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
+import type {CombinedPdfDefinition, PdfInspectionResult, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
 import {examinePdfOrPicture, type ImportedPdfOrPicture} from './examine.ts'
 import {type ExternalLinkRemovalResult, removeLinks} from './links/remove-links.ts'
 import {buildPdfStampsAndTrailer} from './stamp.ts'
@@ -17,7 +17,7 @@ console.warn = () => {}
 
 await serveWorkerTasks<
   PdfWorkerTask,
-  PdfExamination | 'begun' | number,
+  PdfInspectionResult | 'begun' | number,
   UnstampedPdf | Uint8Array | ExternalLinkRemovalResult | number[] | null
 >(
   async (task, send) => {

@@ -12,7 +12,7 @@ import {
   type PdfKitDocument,
   truncateToWidth,
 } from './typeset.ts'
-import {writePdfEnd} from './write-pdf.ts'
+import {writePdfXrefAndTrailer} from './write-pdf.ts'
 
 /**
  * Builds the final bytes of one copy, with its stamps and the PDF trailer.
@@ -20,7 +20,7 @@ import {writePdfEnd} from './write-pdf.ts'
  */
 export async function buildPdfStampsAndTrailer({end, blanks}: Omit<UnstampedPdf, 'body'>, stamps: PdfStampTexts) {
   const context = PDFContext.create()
-  if (blanks.length === 0) return writePdfEnd(context, end)
+  if (blanks.length === 0) return writePdfXrefAndTrailer(context, end)
   context.largestObjectNumber = Math.max(end.offsets.length - 1, ...blanks.map(({object}) => object))
   // Use PDF version 1.3, because PDFKit adds metadata for later versions. This temporary document is needed only for
   // its drawings of the stamps.
@@ -32,7 +32,7 @@ export async function buildPdfStampsAndTrailer({end, blanks}: Omit<UnstampedPdf,
   }
   const drawings = extractPageDrawings(await loadPdf(await finishPdfDocument(sheet)))
   for (const [at, {formIn}] of drawings.entries()) context.assign(PDFRef.of(blanks[at]?.object ?? 0), formIn(context))
-  return writePdfEnd(context, end)
+  return writePdfXrefAndTrailer(context, end)
 }
 
 function addStamp(sheet: PdfKitDocument, text: string, isWide: boolean): void {

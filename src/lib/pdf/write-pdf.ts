@@ -61,7 +61,7 @@ function buildXrefTable(offsets: PendingPdfTrailer['offsets']): string {
  * Writes the end of a PDF: the objects of `context`, the cross-reference table and the trailer. The object numbers must
  * not occur in the body.
  */
-export function writePdfEnd(context: PDFContext, end: PendingPdfTrailer): Uint8Array<ArrayBuffer> {
+export function writePdfXrefAndTrailer(context: PDFContext, end: PendingPdfTrailer): Uint8Array<ArrayBuffer> {
   const offsets = [...end.offsets]
   const {parts, length} = listObjectParts(context, end.length, offsets)
   const Size = offsets.length

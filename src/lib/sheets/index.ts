@@ -38,11 +38,11 @@ export {
   unreadableBinaryRefusal,
   unzippedSizeTooLargeRefusal,
 } from './limits.ts'
-export {clearCoveredCells, parseMergedRange} from './merged-cells.ts'
+export {clearCellsHiddenByMerges, parseMergedRange} from './merged-cells.ts'
 export {iterateRowsBetween, packRows, rowsPerPackedBlock, unpackRows} from './packed-rows.ts'
 export {readSheets} from './read-sheet.ts'
 export {isoToDateCell, serialToDateCell} from './serial-day.ts'
-export {parseSheetsInWorker, serveSheetParser} from './sheet-thread.ts'
+export {parseSheetsInWorker, serveSheetParserInWorker} from './sheet-thread.ts'
 export {createBatchedSender, runInWorker, serveWorkerTasks} from './worker.ts'
 export {streamCsv} from './write-csv.ts'
 export {streamWorkbook, writeWorkbook} from './write-workbook.ts'

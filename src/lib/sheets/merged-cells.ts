@@ -15,7 +15,7 @@ const columnNumber = (letters: string): number =>
   [...letters].reduce((sum, letter) => sum * 26 + letter.charCodeAt(0) - 64, 0) - 1
 
 /** The rows without the values hidden by merged ranges. @throws Refusal invalid for absurdly many ranges */
-export function clearCoveredCells(rows: Row[], merges: readonly MergedRange[]): Row[] {
+export function clearCellsHiddenByMerges(rows: Row[], merges: readonly MergedRange[]): Row[] {
   if (merges.length === 0) return rows
   const cellsOf = new Map(rows.map(({row, cells}) => [row, cells as Cell[]]))
   const first = rows[0]?.row ?? 0

@@ -3,7 +3,7 @@
 import {constants, zstdCompressSync, zstdDecompressSync} from 'node:zlib'
 import {releaseBuffer} from '#lib'
 import type {MergedRange, PackedRows, Row, Sheet} from './cell.ts'
-import {clearCoveredCells} from './merged-cells.ts'
+import {clearCellsHiddenByMerges} from './merged-cells.ts'
 
 export const rowsPerPackedBlock = 250
 
@@ -50,6 +50,6 @@ export function* iterateRowsBetween(
     if (last <= after || first >= before || !isRelevant(packed)) continue
     for (; (merges[next]?.top ?? Number.POSITIVE_INFINITY) <= last; next += 1) reaching.push(merges[next]!)
     reaching = reaching.filter(({bottom}) => bottom >= first)
-    yield* clearCoveredCells(unpackRows<Row>(bytes), reaching).filter(isBetween)
+    yield* clearCellsHiddenByMerges(unpackRows<Row>(bytes), reaching).filter(isBetween)
   }
 }

@@ -1,6 +1,6 @@
 // Reads dates as workbooks store them: as days counted from 1900 or 1904, or in ISO form.
 
-import {addDays, buddhistOffset, dayFromParts, daysInMonth, isDay} from '#thai'
+import {addDays, buddhistEraYearOffset, dayFromParts, daysInMonth, isDay} from '#thai'
 import {type DateCell, formatNumberWithoutExponent, type UnreadableCell} from './cell.ts'
 
 /**
@@ -28,7 +28,7 @@ export function serialToDateCell(serial: number, from1904: boolean, isBuddhist: 
   const count = Math.floor(serial + halfSecond) + (from1904 ? days1904 : 0)
   if (!(count >= firstTrueSerial && count <= lastSerial)) return invalidDateCell(formatNumberWithoutExponent(serial))
   const [year = 0, month = 0, day = 0] = addDays(dayZero, count).split('-').map(Number)
-  return buildDateCell(isBuddhist ? year + buddhistOffset : year, month, day)
+  return buildDateCell(isBuddhist ? year + buddhistEraYearOffset : year, month, day)
 }
 
 /** Parses an ISO date such as `1988-03-05`, with or without a time, as stored in cells of type `d`. */
@@ -36,7 +36,7 @@ export function isoToDateCell(text: string, isBuddhist = false): DateCell | Unre
   const [, year = '', month = '', day = ''] = /^(\d{4})-(\d\d)-(\d\d)(?:T[\d:.]*Z?)?$/.exec(text) ?? []
   return year === ''
     ? invalidDateCell(text)
-    : buildDateCell(Number(year) + (isBuddhist ? buddhistOffset : 0), Number(month), Number(day))
+    : buildDateCell(Number(year) + (isBuddhist ? buddhistEraYearOffset : 0), Number(month), Number(day))
 }
 
 /**
@@ -44,7 +44,7 @@ export function isoToDateCell(text: string, isBuddhist = false): DateCell | Unre
  * into a cell stores the year 2531.
  */
 function buildDateCell(shownYear: number, month: number, day: number): DateCell | UnreadableCell {
-  const year = shownYear >= minBuddhistYear ? shownYear - buddhistOffset : shownYear
+  const year = shownYear >= minBuddhistYear ? shownYear - buddhistEraYearOffset : shownYear
   const tooEarly = year < minGregorianYear && shownYear < minBuddhistYear
   const exists = month >= 1 && month <= 12 && day >= 1 && day <= daysInMonth(year, month)
   if (tooEarly || year > maxGregorianYear || !exists) return invalidDateCell(`${day}/${month}/${shownYear}`)

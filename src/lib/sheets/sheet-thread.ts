@@ -8,7 +8,7 @@ type Task = {bytes: Uint8Array; most: SheetLimits}
 /** A message from the worker: a sheet without its rows, or a batch of rows for the latest sheet. */
 type Piece = Omit<Sheet, 'rows'> | Row[]
 
-/** Runs a worker module that calls `serveSheetParser`, and collects the sheets that it sends. */
+/** Runs a worker module that calls `serveSheetParserInWorker`, and collects the sheets that it sends. */
 export async function parseSheetsInWorker(module: URL, task: Task, maxMs?: number): Promise<Sheet[]> {
   const sheets: (Omit<Sheet, 'rows'> & {rows: Row[]})[] = []
   const take = (piece: Piece) => {
@@ -19,7 +19,9 @@ export async function parseSheetsInWorker(module: URL, task: Task, maxMs?: numbe
   return sheets
 }
 
-export const serveSheetParser = (parse: (bytes: Uint8Array, most: SheetLimits) => Promise<Sheet[]>): Promise<void> =>
+export const serveSheetParserInWorker = (
+  parse: (bytes: Uint8Array, most: SheetLimits) => Promise<Sheet[]>,
+): Promise<void> =>
   serveWorkerTasks<Task, Piece, null>(async ({bytes, most}, send) => {
     for (const {rows, ...frame} of await parse(bytes, most)) {
       send(frame)

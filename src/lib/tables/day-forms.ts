@@ -14,7 +14,7 @@ import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector
 import {cleanCell, isEmptyCell, normaliseForMatching} from './texts.ts'
 
 /** A date column with its cells, one for each record. */
-export type DayColumn = {column: Column; cells: readonly Cell[]}
+export type DateColumnWithCells = {column: Column; cells: readonly Cell[]}
 
 type DateContext = {
   /**
@@ -64,10 +64,10 @@ export function inferDateOrder({
   return dayFirst.length >= typoRatio * monthFirst.length ? 'dayFirst' : null
 }
 
-type DateColumnState = DayColumn & {proofs: DateOrderEvidence; form: ColumnDateFormat}
+type DateColumnState = DateColumnWithCells & {proofs: DateOrderEvidence; form: ColumnDateFormat}
 
 export function resolveDateFormats(
-  dayColumns: readonly (DayColumn & {proofs: DateOrderEvidence})[],
+  dayColumns: readonly (DateColumnWithCells & {proofs: DateOrderEvidence})[],
   place: DateContext,
   asking: QuestionCollector,
 ) {
@@ -147,7 +147,7 @@ function chooseDateOrder(
   return others.size === 1 ? ([...others][0] ?? null) : null
 }
 
-function groupAmbiguousRows({cells}: DayColumn): Record<DateAmbiguity, number[]> {
+function groupAmbiguousRows({cells}: DateColumnWithCells): Record<DateAmbiguity, number[]> {
   const rows: Record<DateAmbiguity, number[]> = {shortYear: [], serial: [], dateCell: []}
   cells.forEach((cell, row) => {
     const oddity = classifyDateAmbiguity(cell)

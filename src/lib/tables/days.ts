@@ -1,6 +1,6 @@
 // Parses the date in a cell, using the format determined for its column.
 import {type Cell, formatCellAsText, isDateCell, serialToDateCell} from '#lib/sheets'
-import {arabicDigits, type DateConvention, type Day, normaliseIdentifierNumber, readThaiDate} from '#thai'
+import {arabicDigits, type DateParsingHints, type Day, normaliseIdentifierNumber, readThaiDate} from '#thai'
 import type {CellValueError} from './form.ts'
 import {buildImportMessage} from './question-collector.ts'
 
@@ -60,11 +60,11 @@ export function parseCellDate(cell: Cell, form: ColumnDateFormat): Day | CellVal
   if (form.order === null && detectDateOrder(cell) !== null) return unansweredError
   return parseDateText(formatCellAsText(cell), {
     monthFirst: form.order === 'monthFirst',
-    era: form.shortYear as DateConvention['era'],
+    era: form.shortYear as DateParsingHints['era'],
   })
 }
 
-function parseDateText(text: string, format: DateConvention): Day | CellValueError {
+function parseDateText(text: string, format: DateParsingHints): Day | CellValueError {
   const read = readThaiDate(text, format)
   if (read.ok) return read.day
   const isNoDay = /^date\.no(Such|Leap)/.test(read.problem.key)

@@ -4,7 +4,7 @@ import {isDateCell, looksLikeHeadingRow, type Row, type Sheet, sheetLimits} from
 import type {Heading, HeadingReader} from './headings.ts'
 import {hasNumericCell, isColumnNumberRow, joinRowText, listNonEmptyCells} from './lines.ts'
 import {buildImportMessage} from './question-collector.ts'
-import {hasLongNumber, isEmptyCell} from './texts.ts'
+import {containsIdLikeNumber, isEmptyCell} from './texts.ts'
 
 /** A table found in a sheet: its titles, its headings and the rows beneath them. */
 export type DetectedTable = {
@@ -15,7 +15,7 @@ export type DetectedTable = {
   rows: readonly Row[]
   /** How well the headings match: roughly the number of recognised headings. */
   score: number
-  /** Whether a record can continue in the following rows. See `KnownLayout`. */
+  /** Whether a record can continue in the following rows. See `KnownTableLayout`. */
   wraps?: boolean
 }
 
@@ -79,7 +79,7 @@ const pickBestRange = (heads: readonly HeadingRange[]): HeadingRange =>
     each.score > best.score || (each.score === best.score && each.to - each.from < best.to - best.from) ? each : best,
   )
 
-const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(cell) || hasLongNumber(cell))
+const holdsValues = ({cells}: Row): boolean => cells.some((cell) => isDateCell(cell) || containsIdLikeNumber(cell))
 
 /**
  * Counts the cells in a row that match a known column heading. Cells without letters are ignored: a score from 1 to 5
@@ -132,7 +132,7 @@ function findHeadingsAt({rows, merges = []}: Sheet, from: number, reader: Headin
 export const isSameRow = (one: Row, other: Row): boolean =>
   one.cells.length === other.cells.length && one.cells.every((cell, at) => cell === other.cells[at])
 
-export const mayBeHeadings = (row: Row, reader: HeadingReader): boolean =>
+export const isPossibleHeadingRow = (row: Row, reader: HeadingReader): boolean =>
   looksLikeHeadingRow(row) && countKnownHeadings(row, reader) > 1
 
 /** Finds the next different set of headings on the same sheet, or null. */
@@ -141,7 +141,7 @@ function nextHead(sheet: Sheet, {from, to}: HeadingRange, reader: HeadingReader,
   const own = rows.slice(from, to)
   for (let at = to; at < rows.length; at += 1) {
     const row = rows[at]!
-    if (!mayBeHeadings(row, reader) || own.some((each) => isSameRow(each, row))) continue
+    if (!isPossibleHeadingRow(row, reader) || own.some((each) => isSameRow(each, row))) continue
     const head = findHeadingsAt(sheet, at, reader)
     if (head.score >= wanted) return head
   }

@@ -143,7 +143,7 @@ export type Column<F extends string = string> = {
  * The layout of a standard form or system export. Its patterns are matched against headings without spaces and
  * punctuation.
  */
-export type KnownLayout<F extends string = string> = {
+export type KnownTableLayout<F extends string = string> = {
   /**
    * The key under which an import remembers how the user mapped this layout's column headings. It keeps those choices
    * separate from the choices for other tables.
@@ -185,7 +185,7 @@ export type ImportTableDefinition<F extends string = string> = {
   /** The name under which the user's column choices are saved. */
   name: string
   columns: readonly Column<F>[]
-  layouts?: readonly KnownLayout<F>[]
+  layouts?: readonly KnownTableLayout<F>[]
   target?: ImportTarget
   maxRows?: number
   /** Set if the rows are people. A row with a position but no person is then a vacancy, not an error. */
@@ -208,5 +208,5 @@ export const getColumnAllowedValues = ({kind}: Pick<Column, 'kind'>): ColumnAllo
  */
 const maxSplitLength = 1000
 
-export const splitCell = ({split}: Column, text: string, beside: (field: string) => string | undefined) =>
+export const splitCellIntoFields = ({split}: Column, text: string, beside: (field: string) => string | undefined) =>
   (text.length <= maxSplitLength && split?.(text, (field) => beside(field)?.slice(0, maxSplitLength))) || {}

@@ -6,7 +6,7 @@ export type {
   ColumnAllowedValues,
   ImportTableDefinition,
   ImportTarget,
-  KnownLayout,
+  KnownTableLayout,
   UnknownValueError,
 } from './form.ts'
 export {hasKnownLayout} from './known-layouts.ts'
@@ -22,11 +22,11 @@ export {
   type ImportAnswers,
   type ImportQuestion,
   type ImportRemark,
+  type ImportRowNote,
   type ImportRowNoteKind,
   importRowNoteKinds,
   isExtraColumnRemark,
   listUnansweredImportQuestions,
-  type RowNote,
   type TableReadReport,
 } from './reading.ts'
 export type {TableRow} from './rows.ts'
@@ -39,4 +39,4 @@ export {
 } from './target.ts'
 export {cleanCell, isBlankOrDash, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 export {joinThaiLineBreaks} from './values.ts'
-export {buildVocabulary, sortChoicesBySimilarity} from './vocabulary.ts'
+export {buildAllowedValuesMatcher, sortChoicesBySimilarity} from './vocabulary.ts'

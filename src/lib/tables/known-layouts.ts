@@ -1,12 +1,15 @@
 // Recognises standard forms and system exports by their headings, and applies their special rules.
 import type {Cell, Sheet} from '#lib/sheets'
 import {type DetectedTable, findTables, maxHeadingSearchRows} from './find-tables.ts'
-import type {ImportTableDefinition, KnownLayout} from './form.ts'
+import type {ImportTableDefinition, KnownTableLayout} from './form.ts'
 import {createHeadingReader, findColumnChosenByUser, type Heading, userChosenHeadingMatchPenalty} from './headings.ts'
 import {buildImportMessage, type QuestionCollector} from './question-collector.ts'
 import {isEmptyCell, normaliseForMatching} from './texts.ts'
 
-function findKnownLayout({headings}: DetectedTable, {layouts = []}: ImportTableDefinition): KnownLayout | undefined {
+function findKnownLayout(
+  {headings}: DetectedTable,
+  {layouts = []}: ImportTableDefinition,
+): KnownTableLayout | undefined {
   const keys = headings.map(({label}) => normaliseForMatching(label))
   return layouts.find(({marks}) => marks.every((mark) => keys.some((key) => mark.test(key))))
 }
@@ -48,7 +51,7 @@ export function applyKnownLayout(
 
 function alignHeadingsWithCells(
   {headings, rows}: DetectedTable,
-  {phantoms}: KnownLayout,
+  {phantoms}: KnownTableLayout,
   asking: QuestionCollector,
 ): Heading[] {
   const surplus = headings.filter(({label}) => phantoms?.test(normaliseForMatching(label)))

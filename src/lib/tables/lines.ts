@@ -2,7 +2,7 @@
 
 import {type Cell, formatCellAsText, isUnreadableCell, type Row} from '#lib/sheets'
 import {arabicDigits, splitTitle} from '#thai'
-import {cleanCell, hasLongNumber, isBlankOrDash, isEmptyCell} from './texts.ts'
+import {cleanCell, containsIdLikeNumber, isBlankOrDash, isEmptyCell} from './texts.ts'
 
 /**
  * The type of a table row. `between` is a group heading: a few words alone in a row, which may apply to the rows
@@ -103,7 +103,7 @@ export function classifyTableRow(
 ): TableRowKind {
   const {cells} = row
   if (cells[0] === 'ตัวอย่าง' && !layout.keys.includes(0)) return 'note'
-  if (layout.people && layout.keys.some((at) => hasLongNumber(cells[at]))) return 'record'
+  if (layout.people && layout.keys.some((at) => containsIdLikeNumber(cells[at]))) return 'record'
   const texts = listNonEmptyCells(row).map(cleanCell)
   if (layout.listWidth !== null) return classifyListRow(row, texts, layout, noted)
   if (texts.every(isBlankOrDash)) return 'blank'

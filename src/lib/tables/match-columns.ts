@@ -8,7 +8,7 @@ import {
   getColumnAllowedValues,
   type ImportColumnKind,
   type ImportTableDefinition,
-  splitCell,
+  splitCellIntoFields,
 } from './form.ts'
 import {
   alternativeHeadingMatchPenalty,
@@ -58,7 +58,7 @@ const sampleSize = 30
 const majorityShare = 0.8
 
 /** Returns the value of a column, joining the cells if it spans several `places`. */
-export function readJoinedCell(cells: readonly Cell[], places: readonly number[]): Cell {
+export function readValueAcrossCells(cells: readonly Cell[], places: readonly number[]): Cell {
   if (places.length === 1) return cells[places[0]!] ?? null
   const parts = places.map((at) => cells[at] ?? null).filter((cell) => !isEmptyCell(cell))
   return parts.length < 2 ? (parts[0] ?? null) : (parts.find(isUnreadableCell) ?? parts.map(formatCellAsText).join(' '))
@@ -75,7 +75,7 @@ export function matchColumns(
   const sampleOf = (places: number[]) =>
     rows
       .values()
-      .map((cells) => readJoinedCell(cells, places))
+      .map((cells) => readValueAcrossCells(cells, places))
       .filter((cell) => !isBlankOrDash(cleanCell(cell)))
       .take(sampleSize)
       .toArray()
@@ -225,8 +225,11 @@ function fieldsPresent(matched: readonly MatchedColumn[], rows: readonly (readon
   const places = new Map(matched.flatMap(({column, places}) => (column ? [[column.field, places]] : [])))
   const parts = matched.flatMap(({column, places: own}) =>
     (column?.split ? rows.slice(0, sampleSize) : []).flatMap((cells) => {
-      const beside = (field: string) => places.get(field) && cleanCell(readJoinedCell(cells, places.get(field) ?? []))
-      return column ? Object.keys(splitCell(column, formatCellAsText(readJoinedCell(cells, own)), beside)) : []
+      const beside = (field: string) =>
+        places.get(field) && cleanCell(readValueAcrossCells(cells, places.get(field) ?? []))
+      return column
+        ? Object.keys(splitCellIntoFields(column, formatCellAsText(readValueAcrossCells(cells, own)), beside))
+        : []
     }),
   )
   return new Set([...places.keys(), ...matched.flatMap(({column}) => column?.gives ?? []), ...parts])

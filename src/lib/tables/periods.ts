@@ -7,7 +7,7 @@ import {arabicDigits, cleanText} from '#thai'
  */
 export type Month = {month: number; year: number | null}
 
-export type StatedPeriods = {
+export type PeriodsMentionedInText = {
   /** The Buddhist Era years that the text mentions without a month, as in `ปีงบประมาณ 2570` (fiscal year 2570). */
   years: number[]
   /** The period lengths mentioned in the text, in months. For example, `รอบ 9 เดือน` (nine-month period) gives 9. */
@@ -90,8 +90,8 @@ const parseMonth = (name = '', year?: string): Month => ({
 const isBoundary = (day: number, month: number): boolean =>
   day === 1 ? month % 6 === 4 : month % 3 === 0 && day === (month === 3 || month === 12 ? 31 : 30)
 
-export function parseStatedPeriods(text: string): StatedPeriods {
-  const stated: Omit<StatedPeriods, 'isMonthly' | 'rest'> = {
+export function parseStatedPeriods(text: string): PeriodsMentionedInText {
+  const stated: Omit<PeriodsMentionedInText, 'isMonthly' | 'rest'> = {
     years: [],
     lengths: [],
     halves: [],

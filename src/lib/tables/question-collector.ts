@@ -3,7 +3,7 @@
 import type {Message} from '#lib'
 import type {ImportAnswerChoice, ImportAnswers, ImportQuestion, ImportRemark} from './reading.ts'
 
-export type OpenQuestion = Omit<ImportQuestion, 'choices' | 'rows' | 'answer'> & {
+export type PendingImportQuestion = Omit<ImportQuestion, 'choices' | 'rows' | 'answer'> & {
   choices(): readonly ImportAnswerChoice[]
 }
 
@@ -47,7 +47,7 @@ export function createQuestionCollector(answers: ImportAnswers) {
      * Registers a question and returns the user's answer, or else `settled`, the default inferred from the table. Null
      * means that it is unanswered.
      */
-    ask(open: OpenQuestion, rows = 1, settled: string | null = null): string | null {
+    ask(open: PendingImportQuestion, rows = 1, settled: string | null = null): string | null {
       times += 1
       let question = questions.get(open.id)
       if (!question) {

@@ -10,11 +10,11 @@ import {
   tooManyRowsRefusal,
 } from '#lib/sheets'
 import type {Day} from '#thai'
-import {mayBeHeadings} from './find-tables.ts'
+import {isPossibleHeadingRow} from './find-tables.ts'
 import type {ImportTableDefinition} from './form.ts'
 import {createHeadingReader, type HeadingReader} from './headings.ts'
 import {listNonEmptyCells} from './lines.ts'
-import {readJoinedCell} from './match-columns.ts'
+import {readValueAcrossCells} from './match-columns.ts'
 import {type SelectedTable, selectImportTables} from './parts.ts'
 import {createQuestionCollector} from './question-collector.ts'
 import {createRowWarningTracker, resolveTableDateFormats} from './read-table.ts'
@@ -78,7 +78,7 @@ function sampleSheet(sheet: Sheet, reader: HeadingReader): Sheet {
   let wanted = sampledRowCounts.first
   const matters = ({hasWords}: PackedRows) => hasWords || wanted > 0
   for (const row of iterateRowsBetween(sheet, rows.at(-1)?.row ?? 0, end, matters)) {
-    if (mayBeHeadings(row, reader)) {
+    if (isPossibleHeadingRow(row, reader)) {
       const text = JSON.stringify(row.cells)
       wanted = Math.max(wanted, 1 + (met.has(text) ? sampledRowCounts.again : sampledRowCounts.first))
       met.add(text)
@@ -105,7 +105,7 @@ function collectColumnCells(rows: Iterable<Row>, columns: readonly (readonly num
   const others = new Map<Cell, Cell>()
   for (const {cells} of columns.length > 0 ? rows : [])
     for (const [at, places] of columns.entries()) {
-      const cell = readJoinedCell(cells, places)
+      const cell = readValueAcrossCells(cells, places)
       all[at]!.push(isDateCell(cell) ? dates.getOrInsert(cell.date, cell) : others.getOrInsert(cell, cell))
     }
   return all

@@ -4,7 +4,7 @@ import {type Cell, formatCellAsText, type Sheet, tooManyRowsRefusal} from '#lib/
 import {type Day, readThaiDate} from '#thai'
 import {collectDateOrderEvidence, inferDateOrder, resolveDateFormats} from './day-forms.ts'
 import {getColumnAllowedValues, type ImportTableDefinition} from './form.ts'
-import {readJoinedCell} from './match-columns.ts'
+import {readValueAcrossCells} from './match-columns.ts'
 import {type SelectedTable, selectImportTables} from './parts.ts'
 import {buildImportMessage, createQuestionCollector, type QuestionCollector} from './question-collector.ts'
 import {encodeRowPosition, formatRowPositions, type ImportAnswers, type TableReadReport} from './reading.ts'
@@ -47,7 +47,7 @@ export function readTable<F extends string>(
   const {maxRows = Number.POSITIVE_INFINITY} = form
   if (parts.reduce((sum, {records}) => sum + records.length, 0) > maxRows) throw tooManyRowsRefusal(maxRows)
   const days = resolveTableDateFormats(parts, today, questions, ({records}, columns) =>
-    columns.map((places) => records.map(({cells}) => readJoinedCell(cells, places))),
+    columns.map((places) => records.map(({cells}) => readValueAcrossCells(cells, places))),
   )
   const marks = createRowWarningTracker()
   let rows: TableRow[] = []
@@ -162,7 +162,7 @@ function plainTable(
       const row = byPlace.get(encodeRowPosition(sheetAt, record.row.row))
       if (!row) continue
       const own = new Map(
-        matched.map(({id, column, places}) => [column?.field ?? id, readJoinedCell(record.cells, places)]),
+        matched.map(({id, column, places}) => [column?.field ?? id, readValueAcrossCells(record.cells, places)]),
       )
       for (const column of form.columns) {
         const {field, heading, kind, between} = column

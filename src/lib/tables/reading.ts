@@ -45,7 +45,7 @@ export const isExtraColumnRemark = ({problem}: ImportRemark): boolean => problem
 export const importRowNoteKinds = ['unmatched', 'outside', 'skipped', 'differs', 'noted', 'known'] as const
 export type ImportRowNoteKind = (typeof importRowNoteKinds)[number]
 
-export type RowNote = {place: number; name: string; message?: Message | Message[] | undefined}
+export type ImportRowNote = {place: number; name: string; message?: Message | Message[] | undefined}
 
 export type TableReadReport = {
   /** The names of the sheets that were read. */
@@ -62,7 +62,7 @@ export type TableReadReport = {
    * Notes about how the imported rows compare with the existing records, grouped by type of note. `count` is the number
    * of notes of that type, and `rows` holds the first few.
    */
-  notes?: Partial<Record<ImportRowNoteKind, {count: number; rows: RowNote[]}>>
+  notes?: Partial<Record<ImportRowNoteKind, {count: number; rows: ImportRowNote[]}>>
   /** The result of the preview, if there was one: how many rows would be imported, or why none would. */
   trial?: {taken: number | null; problems: Message[]}
 }

@@ -31,7 +31,7 @@ export type SkippedTableRow = {kind: Exclude<TableRowKind, 'record' | 'blank'> |
 
 const ditto = /^\s*(?:-?\s?(?:["“”„〃″](?: *["“”])?|''|’’|,,)\s?-?|-do-|ditto|เช่นเดียวกัน|ตามข้างต้น|เหมือนข้างบน)\s*$/i
 
-export const isDitto = (cell: Cell): boolean => typeof cell === 'string' && cell.length < 15 && ditto.test(cell)
+export const isDittoMark = (cell: Cell): boolean => typeof cell === 'string' && cell.length < 15 && ditto.test(cell)
 
 type Table = DetectedTable & {matched: readonly MatchedColumn[]}
 
@@ -149,7 +149,7 @@ function listHeadingRows({head, rows: [first]}: DetectedTable, {money}: TableRow
 }
 
 const withoutDitto = (cells: readonly Cell[], above: readonly Cell[]): readonly Cell[] =>
-  cells.some(isDitto) ? cells.map((cell, at) => (isDitto(cell) ? (above[at] ?? cell) : cell)) : cells
+  cells.some(isDittoMark) ? cells.map((cell, at) => (isDittoMark(cell) ? (above[at] ?? cell) : cell)) : cells
 
 function buildRowLayout(
   {head, sheet, titles, rows, matched}: Table,

@@ -1,8 +1,8 @@
 // Reads the records of one table into rows of clean values.
 import {type Cell, formatCellAsText} from '#lib/sheets'
 import type {ColumnDateFormat} from './days.ts'
-import {type Column, splitCell, type UnknownValueError} from './form.ts'
-import {readJoinedCell} from './match-columns.ts'
+import {type Column, splitCellIntoFields, type UnknownValueError} from './form.ts'
+import {readValueAcrossCells} from './match-columns.ts'
 import type {SelectedTable} from './parts.ts'
 import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
 import {type CellProblem, encodeRowPosition, formatRowPositions} from './reading.ts'
@@ -103,7 +103,7 @@ function cellsByField(
   }
   return ({cells, carried}: TableRecord): TableRow['written'] => {
     const written: TableRow['written'] = {...blank}
-    for (const {field, places} of own) written[field] = readJoinedCell(cells, places)
+    for (const {field, places} of own) written[field] = readValueAcrossCells(cells, places)
     for (const {field, needed} of between)
       if (field in carried && (needed ? isEmptyCell(written[field]) : !(field in written)))
         written[field] = carried[field]
@@ -121,7 +121,7 @@ function splitCombinedCell(column: Column, written: TableRow['written']): void {
   const {field} = column
   const cell = written[field]
   if (typeof cell !== 'string') return
-  const parts = splitCell(column, cell, (other) => (other in written ? cleanCell(written[other]) : undefined))
+  const parts = splitCellIntoFields(column, cell, (other) => (other in written ? cleanCell(written[other]) : undefined))
   for (const other in parts)
     if (other === field || isBlankOrDash(cleanCell(written[other]))) written[other] = parts[other]
 }

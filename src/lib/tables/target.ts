@@ -9,7 +9,7 @@ import {
   type Heading,
   userChosenHeadingMatchPenalty,
 } from './headings.ts'
-import {type Month, parseStatedPeriods, type StatedPeriods} from './periods.ts'
+import {type Month, type PeriodsMentionedInText, parseStatedPeriods} from './periods.ts'
 import {buildImportMessage, buildTranslatedAnswerChoices, type QuestionCollector} from './question-collector.ts'
 import type {ImportAnswers, ImportRemark} from './reading.ts'
 import {cleanCell, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
@@ -37,7 +37,7 @@ const isMonthOf = (day: Day, {month, year}: Month): boolean =>
  * Checks whether each period mentioned in a spreadsheet's text matches the period being imported. Returns one list of
  * booleans for each type of mention, such as '9 months', 'first half' or 'round 2'.
  */
-function periodMatches(stated: StatedPeriods, {from, to, round}: NonNullable<ImportTarget['period']>) {
+function periodMatches(stated: PeriodsMentionedInText, {from, to, round}: NonNullable<ImportTarget['period']>) {
   const {lengths, halves, rounds, ranges, ends, isMonthly} = stated
   const length = ((monthOf(to) - monthOf(from) + 12) % 12) + 1
   const isHalf = (half: number) => monthOf(to) === (half === 1 ? 3 : 9)
@@ -70,7 +70,7 @@ export const periodSheetName = (target: ImportTarget | undefined): string | unde
   target?.period && [target.period.from, target.period.to].map((day) => formatMonth(day, 'th', 'short')).join(' - ')
 
 /** Returns the fiscal years that a text names, alone or by the end of a range of months. */
-const listFiscalYears = ({years, ranges}: StatedPeriods): number[] => [
+const listFiscalYears = ({years, ranges}: PeriodsMentionedInText): number[] => [
   ...years,
   ...ranges.flatMap(({to}) => (to.year === null ? [] : to.year + (to.month >= 10 ? 1 : 0))),
 ]

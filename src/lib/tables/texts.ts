@@ -26,7 +26,7 @@ export const normaliseForMatching = (text: string): string =>
 const longNumber = /[\d๐-๙](?:[ \-‐-―−]?[\d๐-๙]){11,}/
 
 /** Whether a cell contains a number of twelve or more digits, such as a national ID. */
-export const hasLongNumber = (cell: Cell | undefined): boolean =>
+export const containsIdLikeNumber = (cell: Cell | undefined): boolean =>
   typeof cell === 'number' ? cell >= 1e11 : typeof cell === 'string' && longNumber.test(cell)
 
 /**

@@ -7,17 +7,17 @@ import {createNumberCellParser, roundDecimalText} from './numbers.ts'
 import {
   buildImportMessage,
   buildTranslatedAnswerChoices,
-  type OpenQuestion,
+  type PendingImportQuestion,
   type QuestionCollector,
 } from './question-collector.ts'
-import {isDitto} from './records.ts'
+import {isDittoMark} from './records.ts'
 import {cleanCell, isBlankOrDash, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 
 /**
  * Parses one cell into a value or an error. Returns '' for an empty cell, and null if the user chose to skip rows with
  * this value.
  */
-export type ValueReader = (cell: Cell, within: string | null) => string | UnknownValueError | null
+export type CellValueParser = (cell: Cell, within: string | null) => string | UnknownValueError | null
 
 const cellError = (problem: string, hint: string, values?: Record<string, string>): CellValueError => ({
   problem: values ? {key: `workbook.${problem}`, values} : {key: `workbook.${problem}`},
@@ -43,7 +43,7 @@ export function createCellValueParser(
   column: Column,
   days: ColumnDateFormat | undefined,
   asking: QuestionCollector,
-): ValueReader {
+): CellValueParser {
   const {kind} = column
   const read = typeof kind === 'string' ? kindReader(kind, column, days, asking) : wordReader(kind, column, asking)
   function readCell(cell: NonNullable<Cell>, within: string | null) {
@@ -56,7 +56,7 @@ export function createCellValueParser(
           : dateAsText(formatCellAsText(cell))
     const text = cleanCell(kind === 'term' ? joinThaiLineBreaks(formatCellAsText(cell)) : cell)
     if (errorText.test(text)) return badCells.error(text)
-    if (isDitto(text)) return cellError('cell.ditto', 'cell.retype')
+    if (isDittoMark(text)) return cellError('cell.ditto', 'cell.retype')
     return isBlankOrDash(text) ||
       (kind === 'term' || kind === 'phone' ? noValue.test(text) : text === 'NULL' && kind !== 'any')
       ? ''
@@ -80,7 +80,7 @@ export function createCellValueParser(
 /** Removes line breaks between Thai letters without adding a space, because Thai has no spaces between words. */
 export const joinThaiLineBreaks = (text: string): string => text.replace(/(?<=[ก-๎])[\r\n]+(?=[ก-๎])/g, '')
 
-type ReadCell = (text: string, cell: Cell, within: string | null) => ReturnType<ValueReader>
+type ReadCell = (text: string, cell: Cell, within: string | null) => ReturnType<CellValueParser>
 
 const rejectDateText = (text: string): string | CellValueError =>
   /^\d+(?:[^\d.]+\d|[ -]\p{L})/u.test(text) &&
@@ -166,14 +166,14 @@ function wordReader(
   {heading: column, needed}: Column,
   asking: QuestionCollector,
 ): ReadCell {
-  type Met = string | (UnknownValueError & {asked?: OpenQuestion})
+  type Met = string | (UnknownValueError & {asked?: PendingImportQuestion})
   const met = new Map<string | null, Map<string, Met>>()
   function meet(text: string, within: string | null): Met {
     const read = labels.read(text, within)
     if (typeof read === 'string' || !read.choices) return read
     const {choices, scope} = read
     const value = truncateAndMaskIds(text)
-    const question: OpenQuestion = {
+    const question: PendingImportQuestion = {
       id: [labels.name, scope, normaliseForMatching(value) || value].filter(Boolean).join(':'),
       asks: buildImportMessage(scope ? 'ask.wordIn' : 'ask.word', {column, value, scope: scope ?? ''}),
       column,

@@ -22,7 +22,7 @@ export function sortChoicesBySimilarity(text: string, words: readonly AllowedVal
  * Builds the matcher for an imported column with a fixed set of allowed values. A cell may contain a value, its label
  * or an alias. Other text gets the error from `wrong` until the user chooses which value was meant.
  */
-export function buildVocabulary(
+export function buildAllowedValuesMatcher(
   name: string,
   words: readonly AllowedValueEntry[],
   wrong?: (text: string) => CellValueError,

@@ -22,7 +22,7 @@ function placeText(digit: number, place: number, follows: boolean): string {
 }
 
 /** Spells out an amount, given in satang, as Thai baht text. */
-export function bahtText(satang: number): string {
+export function spellOutBahtAmount(satang: number): string {
   const baht = Math.floor(satang / 100)
   const rest = satang % 100
   const whole = baht === 0 && rest > 0 ? '' : `${numberText(baht) || 'ศูนย์'}บาท`

@@ -1,11 +1,11 @@
 // Days and instants as people read them: in the Buddhist Era in Thai, in the Common Era in English. Tables instead of
 // `Intl`, because every row of a list is formatted here.
 
-import {bangkokDateTime, buddhistOffset, type Day, getDayOfMonth, monthOf, yearOf} from './day.ts'
+import {bangkokDateTime, buddhistEraYearOffset, type Day, getDayOfMonth, monthOf, yearOf} from './day.ts'
 import type {Lang} from './lang.ts'
 import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './months.ts'
 
-export type DayStyle = 'short' | 'long' | 'numeric'
+export type DateFormatStyle = 'short' | 'long' | 'numeric'
 
 const months = {
   th: {short: thaiMonthsShort, long: thaiMonths},
@@ -16,9 +16,9 @@ const months = {
  * Formats a date in Thai or English. The styles are short (`23 พ.ย. 2569`), long as in official documents (`23
  * พฤศจิกายน พ.ศ. 2569`) and numeric (`23/11/2569`).
  */
-export function formatDay(day: Day, lang: Lang, style: DayStyle): string {
+export function formatDay(day: Day, lang: Lang, style: DateFormatStyle): string {
   const month = monthOf(day)
-  const year = lang === 'th' ? yearOf(day) + buddhistOffset : yearOf(day)
+  const year = lang === 'th' ? yearOf(day) + buddhistEraYearOffset : yearOf(day)
   if (style === 'numeric') return `${getDayOfMonth(day)}/${month}/${year}`
   const era = lang === 'th' && style === 'long' ? 'พ.ศ. ' : ''
   return `${getDayOfMonth(day)} ${months[lang][style][month - 1]} ${era}${year}`
@@ -32,6 +32,6 @@ export function formatInstant(instant: string, lang: Lang): string {
 
 /** The month of a day (or of `YYYY-MM`): `พฤศจิกายน 2569`, `November 2026`; short `พ.ย. 2569`, `Nov 2026`. */
 export function formatMonth(day: string, lang: Lang, style: 'short' | 'long' = 'long'): string {
-  const year = lang === 'th' ? yearOf(day) + buddhistOffset : yearOf(day)
+  const year = lang === 'th' ? yearOf(day) + buddhistEraYearOffset : yearOf(day)
   return `${months[lang][style][monthOf(day) - 1]} ${year}`
 }

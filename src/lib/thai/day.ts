@@ -11,7 +11,7 @@ const lengths = [31, 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31]
 const bangkokOffset = 7 * 60
 
 /** Buddhist year = Christian year + 543 (whole years since 1941, when the year came to begin in January). */
-export const buddhistOffset = 543
+export const buddhistEraYearOffset = 543
 
 /** The number of days in a month (1-12) of a Gregorian year. */
 export const daysInMonth = (year: number, month: number): number =>
@@ -43,7 +43,7 @@ export const dayFromParts = (year: number, month: number, day: number): Day =>
 const padded = (value: number): string => (value < 10 ? `0${value}` : String(value))
 
 /** The day `count` days later, or earlier when negative. */
-export const addDays = (day: Day, count: number): Day => dayFromNumber(dayNumber(day) + count)
+export const addDays = (day: Day, count: number): Day => fromEpochDayNumber(toEpochDayNumber(day) + count)
 
 /** The same day of the month `count` months later, or that month's last day when it is shorter. */
 export function addMonths(day: Day, count: number): Day {
@@ -57,12 +57,12 @@ export function addMonths(day: Day, count: number): Day {
 export const addYears = (day: Day, count: number): Day => addMonths(day, count * 12)
 
 /** How many days `to` lies after `from`: 0 for the same day, negative when it lies before. */
-export const daysBetween = (from: Day, to: Day): number => dayNumber(to) - dayNumber(from)
+export const daysBetween = (from: Day, to: Day): number => toEpochDayNumber(to) - toEpochDayNumber(from)
 
 /** Returns the day of the week, from 0 for Sunday to 6 for Saturday. */
-export const weekdayOf = (day: Day): number => weekdayFromDayNumber(dayNumber(day))
+export const weekdayOf = (day: Day): number => weekdayFromDayNumber(toEpochDayNumber(day))
 
-/** The weekday of a `dayNumber`; day 0 was a Thursday. */
+/** The weekday of a `toEpochDayNumber`; day 0 was a Thursday. */
 export const weekdayFromDayNumber = (count: number): number => (((count + 4) % 7) + 7) % 7
 
 /** The day in Thailand at an instant (ISO 8601 with `Z` or an offset). Thailand is at UTC+7 all year. */
@@ -95,15 +95,15 @@ function inUtc(instant: string): string {
  * Converts a date to the number of days since 1970-01-01. The calculation treats March as the first month, so that a
  * leap day is the last day of its year.
  */
-export function dayNumber(day: Day): number {
+export function toEpochDayNumber(day: Day): number {
   const month = monthOf(day)
   const year = yearOf(day) - (month <= 2 ? 1 : 0)
   const dayOfYear = Math.floor((153 * (month + (month > 2 ? -3 : 9)) + 2) / 5) + getDayOfMonth(day) - 1
   return year * 365 + Math.floor(year / 4) - Math.floor(year / 100) + Math.floor(year / 400) + dayOfYear - 719468
 }
 
-/** Converts a count of days since 1970-01-01 to a date. The inverse of `dayNumber`. */
-export function dayFromNumber(count: number): Day {
+/** Converts a count of days since 1970-01-01 to a date. The inverse of `toEpochDayNumber`. */
+export function fromEpochDayNumber(count: number): Day {
   const shifted = count + 719468
   const era = Math.floor(shifted / 146097)
   const dayOfEra = shifted - era * 146097

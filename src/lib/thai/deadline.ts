@@ -1,5 +1,5 @@
 // Working days of government offices, counted as in section 64 of the Administrative Procedure Act.
-import {addDays, type Day, dayFromNumber, dayNumber, weekdayFromDayNumber, yearOf} from './day.ts'
+import {addDays, type Day, fromEpochDayNumber, toEpochDayNumber, weekdayFromDayNumber, yearOf} from './day.ts'
 
 /**
  * A holiday calendar. `covers` says whether a date's year has a holiday table, and `holiday` returns the holiday's name
@@ -19,7 +19,7 @@ export function buildHolidayCalendar(
 
 /** Whether government offices are open on a date. Returns null for a weekday in a year that has no holiday table. */
 export function isWorkingDay(day: Day, calendar: Calendar): boolean | null {
-  if (isWeekend(dayNumber(day))) return false
+  if (isWeekend(toEpochDayNumber(day))) return false
   if (!calendar.covers(day)) return null
   return calendar.holiday(day) === null
 }
@@ -35,15 +35,15 @@ function isWeekend(count: number): boolean {
  */
 export function addWorkingDays(day: Day, count: number, calendar: Calendar): Day | null {
   const step = Math.sign(count)
-  let reached = dayNumber(day)
+  let reached = toEpochDayNumber(day)
   for (let left = Math.abs(count); left > 0; ) {
     reached += step
     if (isWeekend(reached)) continue
-    const weekday = dayFromNumber(reached)
+    const weekday = fromEpochDayNumber(reached)
     if (!calendar.covers(weekday)) return null
     if (calendar.holiday(weekday) === null) left -= 1
   }
-  return dayFromNumber(reached)
+  return fromEpochDayNumber(reached)
 }
 
 /**
@@ -51,5 +51,5 @@ export function addWorkingDays(day: Day, count: number, calendar: Calendar): Day
  * Administrative Procedure Act, a deadline that a private person must meet moves in this way. Returns null if the year
  * has no holiday table.
  */
-export const firstWorkingDay = (day: Day, calendar: Calendar): Day | null =>
+export const workingDayOnOrAfter = (day: Day, calendar: Calendar): Day | null =>
   addWorkingDays(addDays(day, -1), 1, calendar)

@@ -1,6 +1,6 @@
 // Thai dates, fiscal years, working days, numbers, money, names, national ids, and text for searching and sorting.
 
-export {bahtText} from './baht-words.ts'
+export {spellOutBahtAmount} from './baht-words.ts'
 export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
 export {cleanLines, cleanText, cleanTextKeepingTabs, isCleanText, isSameNormalisedText} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'
@@ -11,23 +11,23 @@ export {
   bangkokDateTime,
   bangkokDay,
   bangkokInstant,
-  buddhistOffset,
+  buddhistEraYearOffset,
   type Day,
-  dayFromNumber,
   dayFromParts,
-  dayNumber,
   daysBetween,
   daysInMonth,
   endOfTime,
+  fromEpochDayNumber,
   getDayOfMonth,
   isDay,
   isInstant,
   monthOf,
+  toEpochDayNumber,
   weekdayFromDayNumber,
   weekdayOf,
   yearOf,
 } from './day.ts'
-export {addWorkingDays, buildHolidayCalendar, type Calendar, firstWorkingDay, isWorkingDay} from './deadline.ts'
+export {addWorkingDays, buildHolidayCalendar, type Calendar, isWorkingDay, workingDayOnOrAfter} from './deadline.ts'
 export {
   arabicDigits,
   formatNumber,
@@ -42,18 +42,18 @@ export {
   buildDefaultHolidayCalendar,
   type Holiday,
   type HolidayListCertainty,
-  shippedHolidays,
-  shippedHolidayYears,
+  listBuiltInHolidays,
+  listBuiltInHolidayYears,
 } from './holidays.ts'
 export {compareThaiText, sortInThaiOrder} from './in-thai-order.ts'
 export type {Lang} from './lang.ts'
 export {createSimilarTextMatcher, maxSimilarityTextLength} from './likeness.ts'
 export {
   createOtherPeopleRedactor,
-  findBareFirstNames,
-  findCertainMentions,
+  findFirstNameOnlyMentions,
   findPersonMentions,
   findTitledFirstNames,
+  findUnambiguousPersonMentions,
   type Mention,
   redactMentions,
 } from './mentions.ts'
@@ -67,16 +67,16 @@ export {
   readNationalId,
 } from './national-id.ts'
 export {fullName, readPersonName} from './person-name.ts'
-export {isSamePhoneNumber, listPhoneNumbers, readPhone, toDialledDigits} from './phone.ts'
+export {isSamePhoneNumber, listPhoneNumbers, readPhone, toDomesticPhoneDigits} from './phone.ts'
 export {
   createPhraseRedactor,
-  maxPhrasesLength,
+  maxRedactionPhrasesLength,
   redactionMark,
   splitNonEmptyLines,
   validateRedactionPhrases,
 } from './phrases.ts'
-export {printableText, replacePrivateUseCharacters} from './private-use.ts'
-export {type DateConvention, readThaiDate} from './read-thai-date.ts'
+export {replacePrivateUseCharacters, replaceUnprintableCharacters} from './private-use.ts'
+export {type DateParsingHints, readThaiDate} from './read-thai-date.ts'
 export {
   createPersonNameMatcher,
   isSameFullName,

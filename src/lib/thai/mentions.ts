@@ -1,7 +1,7 @@
 // Finds the passages of a text that identify a person, for redaction. Thai has no spaces and many names are everyday
 // words, so a first name or surname counts only where the context marks it as a name.
 import {arabicDigits} from './digits.ts'
-import {toDialledDigits} from './phone.ts'
+import {toDomesticPhoneDigits} from './phone.ts'
 import {buildPhrasePattern, listCharactersExceptSeparators, redactionMark} from './phrases.ts'
 import {nameWithoutTitle} from './same-name.ts'
 import {thaiWordSegmenter} from './word-breaks.ts'
@@ -66,7 +66,7 @@ function namePatterns(name: string): MentionPattern[] {
 /** Builds a pattern for each number in a phone field, which matches with or without the leading zero or +66. */
 function phonePatterns(phone: string): MentionPattern[] {
   const digits = arabicDigits(phone).replace(/[\s().-]/g, '')
-  const numbers = [toDialledDigits(phone), ...(digits.match(/[689]\d{8}|(?<=0|\+66)[2-57]\d{7}/g) ?? [])]
+  const numbers = [toDomesticPhoneDigits(phone), ...(digits.match(/[689]\d{8}|(?<=0|\+66)[2-57]\d{7}/g) ?? [])]
   const between = '[\\s().\\u2013/-]{0,3}'
   const spaced = (number: string) => [...number].map(literal).join(between)
   return [...new Set(numbers.map((number) => number.replace(/\D/g, '').replace(/^0/, '')))]
@@ -136,7 +136,7 @@ export function findPersonMentions(
  * Finds a person's first name wherever it is a whole word. It may be an everyday word, so a user must review the
  * matches.
  */
-export function findBareFirstNames(text: string, name: string): Mention[] {
+export function findFirstNameOnlyMentions(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
   if (listCharactersExceptSeparators(first).length < 2) return []
   const matches = [...text.matchAll(new RegExp(literal(first), 'giu'))]
@@ -175,7 +175,7 @@ export function findTitledFirstNames(text: string, name: string): Mention[] {
     .filter(({start, end, words}) => isSeparateWord(text, start, words, first) && !beginsWithSurname(text.slice(end)))
 }
 
-export const findCertainMentions = (text: string, person: PersonIdentifiers): Mention[] =>
+export const findUnambiguousPersonMentions = (text: string, person: PersonIdentifiers): Mention[] =>
   findPersonMentions(text, person).filter(({isCertain}) => isCertain)
 
 /** Replaces each mention with `mark`. Overlapping mentions share one mark. */

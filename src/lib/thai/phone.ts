@@ -10,7 +10,7 @@ export function readPhone(text: string): string {
   return withoutZero.test(typed) ? `0${typed}` : typed
 }
 
-export function toDialledDigits(text: string): string {
+export function toDomesticPhoneDigits(text: string): string {
   const typed = readPhone(text)
   return readPhone(typed.replace(/^\+66/, '').replace(/\D/g, '')) || typed
 }
@@ -19,7 +19,8 @@ export function toDialledDigits(text: string): string {
  * Whether two texts are the same phone number, ignoring formatting and the +66 country code. Texts without digits match
  * only if they are identical.
  */
-export const isSamePhoneNumber = (a: string, b: string): boolean => a === b || toDialledDigits(a) === toDialledDigits(b)
+export const isSamePhoneNumber = (a: string, b: string): boolean =>
+  a === b || toDomesticPhoneDigits(a) === toDomesticPhoneDigits(b)
 
 const thaiNumber = /(?:0|\+66)(?:[689]\d{8}|[2-57]\d{7})/g
 
@@ -37,6 +38,6 @@ export function listPhoneNumbers(text: string): string[] {
   const numbers = runs
     .filter((run) => run.length >= minPhoneDigits)
     .flatMap((run) => (run.replace(thaiNumber, '') === '' ? (run.match(thaiNumber) ?? []) : [run]))
-  const digits = (numbers.length > 0 ? numbers : [text]).map((each) => toDialledDigits(each).replace(/\D/g, ''))
+  const digits = (numbers.length > 0 ? numbers : [text]).map((each) => toDomesticPhoneDigits(each).replace(/\D/g, ''))
   return [...new Set(digits)].filter(Boolean)
 }

@@ -7,7 +7,7 @@ export const redactionMark = '[ปกปิด]'
 /** The minimum length of a phrase. A shorter one would also redact parts of other words. */
 const minPhraseLength = 3
 
-export const maxPhrasesLength = 2000
+export const maxRedactionPhrasesLength = 2000
 
 export const splitNonEmptyLines = (text: string | null | undefined) => (text ?? '').split('\n').filter(Boolean)
 

@@ -74,7 +74,7 @@ export const replacePrivateUseCharacters = (text: string): string =>
  * Replaces private-use Unicode characters before printing. A symbol with no known replacement becomes its code, such as
  * `[F0AB]`. Otherwise all such symbols would print as the same empty box.
  */
-export const printableText = (text: string): string =>
+export const replaceUnprintableCharacters = (text: string): string =>
   replacePrivateUseCharacters(text).replace(
     /[\uf021-\uf0ff]/g,
     (symbol) => `[${symbol.charCodeAt(0).toString(16).toUpperCase()}]`,

@@ -1,14 +1,14 @@
 // Reads dates as Thai officials write them. Nothing ambiguous is guessed.
 import type {Message} from '#lib'
 import {cleanText} from './clean-text.ts'
-import {bangkokDay, buddhistOffset, type Day, dayFromParts, daysInMonth, isDay} from './day.ts'
+import {bangkokDay, buddhistEraYearOffset, type Day, dayFromParts, daysInMonth, isDay} from './day.ts'
 import {arabicDigits} from './digits.ts'
 import {englishMonths, englishMonthsShort, thaiMonths, thaiMonthsShort} from './months.ts'
 
 export type ParsedThaiDate = {ok: true; day: Day} | {ok: false; problem: Message}
 
 /** What is known about a column's dates: whether the month precedes the day, and the era of two-digit years. */
-export type DateConvention = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
+export type DateParsingHints = {monthFirst?: boolean; era?: 'buddhist' | 'christian' | null | undefined}
 
 /** The parts of a date. `year` is as written, and `era` is พ.ศ. or ค.ศ. without dots, or ''. */
 type DateParts = {day: number; month: number; year: string; era: string}
@@ -39,7 +39,7 @@ const monthNumbers = new Map([
  * time of day may follow and is dropped. Years from 2401 are Buddhist, from 1900 to 2100 Christian; neither may be
  * after 2100 (พ.ศ. 2643). Anything else is refused with a message that says how to write a date.
  */
-export function readThaiDate(text: string, format: DateConvention = {}): ParsedThaiDate {
+export function readThaiDate(text: string, format: DateParsingHints = {}): ParsedThaiDate {
   if (text >= '19' && text < '21' && isDay(text)) return {ok: true, day: text}
   const clean = arabicDigits(cleanText(text)).replace(/[‐-―−]/g, '-')
   if (clean === '') return dateError('missing')
@@ -67,7 +67,7 @@ function readInstant(text: string, written: Day): ParsedThaiDate {
 }
 
 /** Parses an ISO, numeric or month-name date. Returns null if the text has none of these forms. */
-function parseDateText(text: string, format: DateConvention): ParsedThaiDate | null {
+function parseDateText(text: string, format: DateParsingHints): ParsedThaiDate | null {
   const isoParts = iso.exec(text)
   if (isoParts)
     return readParts({day: Number(isoParts[3]), month: Number(isoParts[2]), year: isoParts[1]!, era: ''}, format)
@@ -79,14 +79,14 @@ function parseDateText(text: string, format: DateConvention): ParsedThaiDate | n
 
 function readNumeric(
   [, first, second, between = '', year = '']: RegExpExecArray,
-  format: DateConvention,
+  format: DateParsingHints,
 ): ParsedThaiDate {
   const [day, month] = format.monthFirst ? [second, first] : [first, second]
   const [, rest, era = ''] = eras.exec(between.replace(separators, '')) ?? []
   return rest === '' ? readParts({day: Number(day), month: Number(month), year, era}, format) : dateError('unreadable')
 }
 
-function readNamed([, day, between = '', year = '']: RegExpExecArray, format: DateConvention): ParsedThaiDate | null {
+function readNamed([, day, between = '', year = '']: RegExpExecArray, format: DateParsingHints): ParsedThaiDate | null {
   const [, name = '', era = ''] = eras.exec(between.replace(separators, '').replace(/^(?:เดือน|st|nd|rd|th)/, '')) ?? []
   if (name === '') return null
   const month = monthNumbers.get(name.toLowerCase())
@@ -95,7 +95,7 @@ function readNamed([, day, between = '', year = '']: RegExpExecArray, format: Da
     : dateError('unknownMonth', {month: between.trim()})
 }
 
-function readParts(parts: DateParts, {era}: DateConvention): ParsedThaiDate {
+function readParts(parts: DateParts, {era}: DateParsingHints): ParsedThaiDate {
   if (parts.month < 1 || parts.month > 12) return dateError('noSuchMonth', {month: parts.month})
   const longest = daysInMonth(2000, parts.month)
   if (parts.day < 1 || parts.day > 31) return dateError('noSuchDay', {day: parts.day})
@@ -106,7 +106,9 @@ function readParts(parts: DateParts, {era}: DateConvention): ParsedThaiDate {
     ? withCentury(parts.year, parts.era ? parts.era === 'พศ' : era === 'buddhist')
     : christianYear(parts)
   if (year === null) return dateError(parts.era ? 'otherEra' : 'yearOutOfRange', {year: parts.year})
-  return buildDateIfValid(year, parts) ?? dateError('noLeapDay', {buddhist: year + buddhistOffset, christian: year})
+  return (
+    buildDateIfValid(year, parts) ?? dateError('noLeapDay', {buddhist: year + buddhistEraYearOffset, christian: year})
+  )
 }
 
 /**
@@ -118,7 +120,7 @@ function christianYear({year, era}: DateParts): number | null {
   const value = Number(year)
   const buddhist = value >= minBuddhistYear
   if ((era === 'พศ' && !buddhist) || (era === 'คศ' && buddhist)) return null
-  const christian = buddhist ? value - buddhistOffset : value
+  const christian = buddhist ? value - buddhistEraYearOffset : value
   return christian <= maxGregorianYear && (buddhist || christian >= minGregorianYear) ? christian : null
 }
 
@@ -137,7 +139,7 @@ function twoDigitYearError(parts: DateParts): ParsedThaiDate {
 }
 
 function withCentury(digits: string, isBuddhist: boolean): number {
-  const year = Number(digits) + (isBuddhist ? 2400 - buddhistOffset : 1900)
+  const year = Number(digits) + (isBuddhist ? 2400 - buddhistEraYearOffset : 1900)
   return year < 1943 ? year + 100 : year
 }
 

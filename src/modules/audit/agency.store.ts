@@ -59,7 +59,7 @@ export async function loadAgencyNamesAsOf(db: Reader, ids: string[], day: Day): 
  * Sets a record's `agencyName` to the name valid on a date, such as that of a signed document. Returns the record
  * unchanged if the date is null.
  */
-export async function withAgencyNameOn<R extends {agencyId: string; agencyName: string}>(
+export async function withAgencyNameAsOf<R extends {agencyId: string; agencyName: string}>(
   db: Reader,
   row: R,
   day: Day | null,

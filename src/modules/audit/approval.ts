@@ -47,7 +47,7 @@ export function buildApprovalOutcomeColumns(ended: ApprovalResult): {
  * The columns left out of a document's audit trail events, because the decision's own event records who decided and on
  * which date.
  */
-export const auditDecisionColumns = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
+export const unloggedApprovalColumns = ['state', 'approvedOn', 'approvedBy', 'decisionId'] as const
 
 /** Builds the action menu of a draft. A user who may submit the draft can also record that it was approved on paper. */
 export const buildDraftActionMenu = (path: string, proposes: boolean, t: Translate) => [

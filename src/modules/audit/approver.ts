@@ -6,6 +6,8 @@ export const approvers = ['governor', 'audit-committee', 'other'] as const
 
 export type Approver = (typeof approvers)[number]
 
-export const approverKey = (approver: Approver): string => `audit.approver.${approver}`
+export const approverMessageKey = (approver: Approver): string => `audit.approver.${approver}`
 
-export const approverKeys = Object.fromEntries(approvers.map((approver) => [approver, approverKey(approver)]))
+export const approverMessageKeys = Object.fromEntries(
+  approvers.map((approver) => [approver, approverMessageKey(approver)]),
+)

@@ -39,7 +39,7 @@ export const findAuditYearOrEmpty = (
  * Recounts a fiscal year's auditable areas and how many have a risk score. Call it after every change to the areas, in
  * the same transaction.
  */
-export async function recountAuditYear(db: Writer, unitId: string, year: number): Promise<void> {
+export async function recountYearAuditableAreas(db: Writer, unitId: string, year: number): Promise<void> {
   const known = await lockRiskAssessment(db, unitId, year)
   if (!known) await insertRiskAssessment(db, emptyAuditYear(unitId, year))
   const {things, assessed} = await db

@@ -11,10 +11,10 @@ import {auditPath} from './audit-tabs.ts'
 import {annualReportPath, annualReportsPath} from './follow-up/annual-report/annual-report.ts'
 import {findFormToFixAnnualReportBreach} from './follow-up/annual-report/resolving-forms.ts'
 import {listIndependenceConfirmationDates} from './planning/auditor/auditor.store.ts'
-import {auditorsPath, independenceRule} from './planning/auditor/auditor.ts'
+import {auditorsPath, independenceConfirmationRuleId} from './planning/auditor/auditor.ts'
 import {findFormToFixIndependenceBreach} from './planning/auditor/resolving-forms.ts'
 import {listCharterApprovalsAndReviews, listChartersWithReviews} from './planning/charter/audit-charter.store.ts'
-import {charterReviewRule, chartersPath} from './planning/charter/audit-charter.ts'
+import {charterReviewRuleId, chartersPath} from './planning/charter/audit-charter.ts'
 import {findFormToFixCharterReviewBreach} from './planning/charter/resolving-forms.ts'
 import {annualPlanApprovalKindName, planPath} from './planning/plan/annual-audit-plan.ts'
 import {annualAuditPlanSubject} from './planning/plan/plan.rule-subject.ts'
@@ -79,7 +79,7 @@ const report = defineCalendarDuty({
 
 const charter = defineCalendarDuty({
   ...unitDutyDefaults,
-  rule: charterReviewRule,
+  rule: charterReviewRuleId,
   subject: defineSingleActionDutyFacts('charter-year', {th: 'การทบทวนกฎบัตร', en: 'review of the charter'}),
   record: 'AuditCharter',
   action: 'propose',
@@ -92,7 +92,7 @@ const charter = defineCalendarDuty({
 
 const independence = defineCalendarDuty({
   ...unitDutyDefaults,
-  rule: independenceRule,
+  rule: independenceConfirmationRuleId,
   subject: defineSingleActionDutyFacts('independence-year', {
     th: 'การยืนยันความเป็นอิสระ',
     en: 'confirmation of independence',

@@ -1,7 +1,7 @@
 // Discarding a draft deletes it, and the audit trail keeps the reason. Documents that are approved or awaiting a
 // decision cannot be discarded.
 
-import {assertUnchanged, type Tx, translator} from '#core'
+import {assertVersionUnchanged, type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {withdrawReturnedRequest} from '#services/approvals'
 import {annualReports} from './follow-up/annual-report/annual-report.store.ts'
@@ -19,7 +19,7 @@ import {
 } from './planning/plan/annual-audit-plan.store.ts'
 import {listPlanEditionItems} from './planning/plan/plan-item.store.ts'
 
-export type DraftDiscard = {reason: string; version: number}
+export type DiscardDraftInput = {reason: string; version: number}
 
 /**
  * Builds the event that records a discarded draft, with the reason, in the audit unit's history. The deleted record's
@@ -39,9 +39,9 @@ const draftDiscardedEvent = (unitId: string, name: string | undefined, reason: s
  * @returns whether the plan was deleted
  * @throws Refusal not-found, forbidden; conflict: there is no draft, or it has changed since it was loaded
  */
-export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}: DraftDiscard): Promise<boolean> {
+export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}: DiscardDraftInput): Promise<boolean> {
   const {plan, edition} = await lockDraftAnnualPlan(tx, planId)
-  assertUnchanged(edition, version)
+  assertVersionUnchanged(edition, version)
   const editions = await listAnnualPlanEditions(tx.db, [planId])
   const items = await listPlanEditionItems(tx.db, edition.id)
   const name = (await annualAuditPlans.names(tx.db, [planId], 'th')).get(planId)
@@ -57,7 +57,7 @@ export async function discardPlanDraft(tx: Tx, planId: string, {reason, version}
 }
 
 /** @throws Refusal not-found, forbidden; conflict: the plan is not a draft, or has changed since it was loaded */
-export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
+export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}: DiscardDraftInput): Promise<void> {
   const row = await lockDraftLongTermPlan(tx, id, 'draft', version)
   const items = await listLongTermItems(tx.db, id)
   const name = (await longTermPlans.names(tx.db, [id], 'th')).get(id)
@@ -68,7 +68,7 @@ export async function discardLongTermDraft(tx: Tx, id: string, {reason, version}
 }
 
 /** @throws Refusal not-found, forbidden; conflict: the charter is not a draft, or has changed since it was loaded */
-export async function discardCharterDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
+export async function discardCharterDraft(tx: Tx, id: string, {reason, version}: DiscardDraftInput): Promise<void> {
   const row = await charters.lockForUpdate(tx, id, 'draft', version)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   const name = (await charters.names(tx.db, [id], 'th')).get(id)
@@ -81,7 +81,11 @@ export async function discardCharterDraft(tx: Tx, id: string, {reason, version}:
  * @throws Refusal not-found, forbidden; conflict: the report is submitted, has been noted by the governor before, or
  * has changed since it was loaded
  */
-export async function discardAnnualReportDraft(tx: Tx, id: string, {reason, version}: DraftDiscard): Promise<void> {
+export async function discardAnnualReportDraft(
+  tx: Tx,
+  id: string,
+  {reason, version}: DiscardDraftInput,
+): Promise<void> {
   const row = await annualReports.lockForUpdate(tx, id, 'draft', version)
   if (!isFirstDraft(row)) throw conflict('audit.problem.notADraft')
   await annualReports.remove(tx, row, 'discarded', {reason})

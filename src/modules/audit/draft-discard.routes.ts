@@ -2,7 +2,7 @@ import {type Ability, can, type Deps, type Reader, type Translate, type Tx} from
 import {conflict, forbidden, notFound} from '#lib'
 import {field, formGroup, type Routes, translatorFor} from '#web'
 import {
-  type DraftDiscard,
+  type DiscardDraftInput,
   discardAnnualReportDraft,
   discardCharterDraft,
   discardLongTermDraft,
@@ -33,7 +33,7 @@ type DraftKind = {
    * Discards the draft.
    * @returns the path to redirect to
    */
-  discard(tx: Tx, id: string, input: DraftDiscard): Promise<string>
+  discard(tx: Tx, id: string, input: DiscardDraftInput): Promise<string>
 }
 
 const draftKinds: DraftKind[] = [

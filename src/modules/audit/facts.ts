@@ -1,6 +1,6 @@
 import {can, type RecordedEvent} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
-import {approverKey} from './approver.ts'
+import {approverMessageKey} from './approver.ts'
 import {listOpenAuditUnits} from './planning/auditor/auditor.store.ts'
 import {independenceConfirmationPath} from './planning/auditor/auditor.ts'
 
@@ -11,7 +11,7 @@ const auditUnit: Subject = {
     reportsTo: {
       type: 'text',
       none: true,
-      valueKeys: {governor: approverKey('governor')},
+      valueKeys: {governor: approverMessageKey('governor')},
       label: {th: 'ผู้ที่หน่วยตรวจสอบภายในรายงานตรง', en: 'whom the audit unit reports to'},
     },
     independenceConfirmedOn: {

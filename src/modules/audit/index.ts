@@ -5,13 +5,13 @@ import {createExportJob} from '#services/exports'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities} from './abilities.ts'
 import {runQueuedLedgerTests} from './analytics/analysis/analysis.actions.ts'
-import {exportHitsJob, exportRankingJob, testLedgerJob} from './analytics/analysis/analysis.ts'
+import {exportHitsJob, exportRankingJob, ledgerTestJobName} from './analytics/analysis/analysis.ts'
 import {backfillAnalysisCoverage} from './analytics/analysis/coverage.job.ts'
 import {loadHitsSheet} from './analytics/analysis/hits.sheet.ts'
 import {loadRankingSheet} from './analytics/analysis/ranking.sheet.ts'
 import {ledgerImportHandler} from './analytics/ledger/ledger.actions.ts'
 import {importLedgerFile} from './analytics/ledger/ledger.job.ts'
-import {readLedgerJob} from './analytics/ledger/ledger.ts'
+import {ledgerImportJobName} from './analytics/ledger/ledger.ts'
 import {createTickSheetImportHandler} from './analytics/sampling/tick-workbook.ts'
 import {auditPath} from './audit-tabs.ts'
 import {loadAuditBriefingItems} from './briefing.store.ts'
@@ -41,7 +41,7 @@ import {panels} from './panels.ts'
 import {auditorRuleSubject} from './planning/auditor/auditor.rule-subject.ts'
 import {charterApprovalKindName} from './planning/charter/audit-charter.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
-import {longTermPlanMatter} from './planning/long-term-plan/long-term-audit-plan.ts'
+import {longTermPlanApprovalKindName} from './planning/long-term-plan/long-term-audit-plan.ts'
 import {annualPlanApprovalKindName} from './planning/plan/annual-audit-plan.ts'
 import {planRuleSubject} from './planning/plan/plan.rule-subject.ts'
 import {buildUniverseImport} from './planning/universe/universe-import.actions.ts'
@@ -68,11 +68,11 @@ export {
 } from './fieldwork/engagement/completed.store.ts'
 export {engagementPath} from './fieldwork/engagement/engagement.ts'
 export {calculateMatrixRiskLevel, matrixRiskThresholds} from './fieldwork/matrix/matrix.ts'
-export {drawSample, hashOfLines} from './fieldwork/paper/sample.ts'
+export {drawSample, hashPopulationLines} from './fieldwork/paper/sample.ts'
 export {listAuditUnitSigners} from './fieldwork/paper/signer.store.ts'
 export {listAuditUnitRelatives} from './fieldwork/team/auditor-kin.store.ts'
 export {findingAgeBand, findingAgeBands} from './follow-up/annual-report/annual-report.ts'
-export {applyOfficeWording, defineAuditMemorandum} from './memorandum.ts'
+export {applyOfficeTemplateEdits, defineAuditMemorandum} from './memorandum.ts'
 export {listOwnAuditUnits, requireOwnAuditUnit} from './own-unit.ts'
 export {type ApprovalRequestSummary, buildAuditApprovalRequestForm, listApprovalRequestSummaries} from './paper-refs.ts'
 export {
@@ -118,15 +118,16 @@ export const audit: Module = {
     (await import('./fieldwork/report/draft-letter.page.ts')).draftReportLetter,
     (await import('./fieldwork/report/covering-letter.paper.ts')).coveringLetter,
     (await import('./fieldwork/report/report.paper.ts')).engagementReportMemo,
-    (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportSheet,
+    (await import('./follow-up/annual-report/annual-report.paper.ts')).annualReportMemoTemplate,
   ],
   dispatches: {
     Engagement: async () => (await import('./fieldwork/report/distribution.mail.ts')).auditDocumentEmailSource,
   },
   approvalKinds: {
-    [annualPlanApprovalKindName]: async () => (await import('./planning/plan/annual-audit-plan.paper.ts')).planApproval,
-    [longTermPlanMatter]: async () =>
-      (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermApproval,
+    [annualPlanApprovalKindName]: async () =>
+      (await import('./planning/plan/annual-audit-plan.paper.ts')).annualPlanApprovalKind,
+    [longTermPlanApprovalKindName]: async () =>
+      (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermPlanApprovalKind,
     [charterApprovalKindName]: async () => (await import('./planning/charter/audit-charter.paper.ts')).charterApproval,
     [findingEditionApprovalKey]: async () =>
       (await import('./follow-up/finding/edition/edition.paper.ts')).findingEditionApproval,
@@ -155,7 +156,7 @@ export const audit: Module = {
     'risks-assessed': async () => (await import('./from-paper/plan.actions.ts')).riskAssessmentOnPaperHandler,
     [`${charterApprovalKindName}-approved`]: async () =>
       (await import('./from-paper/approval.actions.ts')).charterApprovedOnPaperHandler,
-    [`${longTermPlanMatter}-approved`]: async () =>
+    [`${longTermPlanApprovalKindName}-approved`]: async () =>
       (await import('./from-paper/approval.actions.ts')).longTermPlanApprovedOnPaperHandler,
   },
   records,
@@ -185,8 +186,8 @@ export const audit: Module = {
   listeners: [tortAccessListener],
   jobs: {
     'audit.renew-keys': rebuildAuditSortKeys,
-    [readLedgerJob]: importLedgerFile,
-    [testLedgerJob]: runQueuedLedgerTests,
+    [ledgerImportJobName]: importLedgerFile,
+    [ledgerTestJobName]: runQueuedLedgerTests,
     'audit.count-coverage': backfillAnalysisCoverage,
     [exportRankingJob]: createExportJob(loadRankingSheet),
     [exportHitsJob]: createExportJob(loadHitsSheet),

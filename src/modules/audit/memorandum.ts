@@ -6,7 +6,7 @@ import {
   type ApprovalRequest,
   buildMemorandumModel,
   formatOfficePosition,
-  isIssuedState,
+  isSuccessfulDecisionState,
   listRecordDecisions,
   loadLetterhead,
   loadOfficeNames,
@@ -61,12 +61,14 @@ export const defineAuditMemorandum = ({
     const approvalRequests = (await listRecordDecisions(db, subject, id)).filter(
       (approvalRequest) => approvalRequest.matter === matter,
     )
-    const proposed = approvalRequests.find(({state}) => (on ? isIssuedState(state) : state === 'open'))
+    const proposed = approvalRequests.find(({state}) => (on ? isSuccessfulDecisionState(state) : state === 'open'))
     const content: MemorandumContent | null = proposed
       ? {...proposed, document: parseDecisionContent(proposed)}
       : await draw(db, id, today, deps)
     // A memorandum that is regenerated after the decision keeps its original date.
-    const decided = approvalRequests.find(({state, title}) => isIssuedState(state) && title === content?.title)
+    const decided = approvalRequests.find(
+      ({state, title}) => isSuccessfulDecisionState(state) && title === content?.title,
+    )
     const day = (proposed ?? decided)?.proposedOn ?? today
     const signerName = namesProposer && proposed ? proposed.proposedByName : null
     if (!content) return null
@@ -85,7 +87,7 @@ export const defineAuditMemorandum = ({
  * copy of the submitted report.
  * @param requestId applies the edits as they were when this approval request was submitted
  */
-export const applyOfficeWording = async (
+export const applyOfficeTemplateEdits = async (
   db: Reader,
   {document, wording}: {document: DocumentBody; wording: Wording},
   subjectId: string,

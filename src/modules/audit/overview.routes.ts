@@ -2,7 +2,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import {type Day, daysBetween, fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
-import {type Ctx, getPageReader, type PageViewerContext, type Routes, show} from '#web'
+import {type Ctx, getPageViewerContext, type PageViewerContext, type Routes, show} from '#web'
 import {auditPath, auditTabs} from './audit-tabs.ts'
 import {findAuditYearOrEmpty, listAuditYears} from './audit-year.store.ts'
 import {listUnfinishedEarlierAudits} from './fieldwork/engagement/still-open.ts'
@@ -164,7 +164,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     items: edition ? (await listPlanEditionItems(db, edition.id)).length : 0,
     charter: charters.find(({state}) => state === 'approved') ?? charters[0],
   }
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   // From July, the page shows the next fiscal year by default. Cap the year at the current one, so that this year's
   // ongoing audits are not listed as left over from an earlier year.
   const earlier = await listUnfinishedEarlierAudits(

@@ -1,7 +1,7 @@
 // Columns that several tables share: who recorded a row, and how a document was approved and published.
 import type {Approver} from './approver.ts'
 
-export type AuditRecordedColumns = {recordedAt: string; recordedByName: string}
+export type AuditRecordMetadataColumns = {recordedAt: string; recordedByName: string}
 
 export type ApprovalState = 'draft' | 'proposed' | 'approved' | 'rejected' | 'superseded'
 

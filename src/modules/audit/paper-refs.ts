@@ -3,7 +3,7 @@
 import type {Reader, Translate} from '#core'
 import {
   type ApprovalKind,
-  buildProposalForm,
+  buildSubmitForApprovalForm,
   type DecisionTable,
   decisionPath,
   listRecordDecisions,
@@ -56,7 +56,7 @@ export const buildAuditApprovalRequestForm = <R extends {id: string}>(
   nameOf: (record: R, t: Translate) => string,
   hasDraft: (record: R) => boolean = () => true,
 ) => ({
-  ...buildProposalForm(routes, 'audit.propose', {help: 'audit.propose.noteHelp'}),
+  ...buildSubmitForApprovalForm(routes, 'audit.propose', {help: 'audit.propose.noteHelp'}),
   page: (record: R, t: Translate) => ({
     title: t('audit.propose.title', {name: nameOf(record, t)}),
     lead: t('audit.propose.lead'),

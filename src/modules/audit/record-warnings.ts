@@ -6,7 +6,7 @@ import type {Lang} from '#thai'
 import {engagementById, isDroppedFromPlan} from './fieldwork/engagement/engagement.store.ts'
 import {buildLateResponseWarnings} from './fieldwork/report/report-since.page.ts'
 import {longTermPlanById} from './planning/long-term-plan/long-term-audit-plan.store.ts'
-import {filterClosedAgencyItems} from './planning/long-term-plan/long-term-audit-plan.ts'
+import {filterItemsOfClosedAgencies} from './planning/long-term-plan/long-term-audit-plan.ts'
 import {listLongTermItems} from './planning/long-term-plan/long-term-item.store.ts'
 import {planById} from './planning/plan/annual-audit-plan.store.ts'
 import {listAnnualPlanWarnings} from './planning/plan/read-plan.ts'
@@ -26,7 +26,9 @@ const warningsBySubject: Record<string, (deps: Deps, id: string, reader: Warning
   async LongTermAuditPlan({db}, id, {ability, lang, readsRequest}) {
     const plan = await longTermPlanById(db, id)
     if (!plan || !(readsRequest || can(ability, 'read', 'LongTermAuditPlan', plan))) return []
-    const names = new Set(filterClosedAgencyItems(await listLongTermItems(db, id)).map(({agencyName}) => agencyName))
+    const names = new Set(
+      filterItemsOfClosedAgencies(await listLongTermItems(db, id)).map(({agencyName}) => agencyName),
+    )
     return [...names].map((name) => translator(lang)('engagement.notice.agencyClosed', {name}))
   },
   async Engagement({db}, id, {ability, lang, readsRequest}) {

@@ -7,7 +7,7 @@ import {tortPath} from './follow-up/tort/tort.ts'
 import * as act from './handover/handover.actions.ts'
 import * as store from './handover/handover.store.ts'
 import {planPath} from './planning/plan/annual-audit-plan.ts'
-import {firstPlannedMonth, parsePlanItemLists} from './planning/plan/plan-staff.store.ts'
+import {firstPlannedMonth, parsePlanItemMonthsAndAuditors} from './planning/plan/plan-staff.store.ts'
 import {slotPath} from './planning/schedule/slot.ts'
 
 const engagementPermissions = ({engagementId: id, unitId}: {engagementId: string | null; unitId: string}) => ({
@@ -86,8 +86,10 @@ const draftAudit: ResponsibilityKind = {
   columns: ['plan_item.auditors'],
   dated: true,
   of: async (db, {officialId}, day) =>
-    (await store.listAuditorDraftItems(db, officialId, day))
-      .filter((row) => day <= (firstPlannedMonth(row.fiscalYear, parsePlanItemLists(row).months)?.toDay ?? day))
+    (await store.listAuditorDraftPlanItems(db, officialId, day))
+      .filter(
+        (row) => day <= (firstPlannedMonth(row.fiscalYear, parsePlanItemMonthsAndAuditors(row).months)?.toDay ?? day),
+      )
       .map(({id, what, planId, unitId, fiscalYear}) => ({
         id,
         label: `${what} · ${fiscalYear}`,

@@ -1,4 +1,4 @@
-import type {ApprovalColumns, AuditRecordedColumns, PublicationColumns} from './paper-columns.ts'
+import type {ApprovalColumns, AuditRecordMetadataColumns, PublicationColumns} from './paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -21,7 +21,7 @@ declare module '#core' {
  * A duty that an auditor has besides auditing. Both dates are inclusive, and `toDay` is null for an open-ended duty.
  * `agencyId` is the agency that the duty concerns, or null if it concerns all audited agencies.
  */
-export type AuditorDutyTable = AuditRecordedColumns & {
+export type AuditorDutyTable = AuditRecordMetadataColumns & {
   id: string
   officialId: string
   kind: string
@@ -38,7 +38,7 @@ export type AuditorDutyTable = AuditRecordedColumns & {
  */
 type ForYear = {fiscalYear: number | null}
 
-export type AuditorTrainingTable = AuditRecordedColumns &
+export type AuditorTrainingTable = AuditRecordMetadataColumns &
   ForYear & {
     id: string
     officialId: string
@@ -48,11 +48,11 @@ export type AuditorTrainingTable = AuditRecordedColumns &
   }
 
 /** An auditor's acknowledgement of the code of ethics. */
-export type AuditorAcknowledgementTable = AuditRecordedColumns &
+export type AuditorAcknowledgementTable = AuditRecordMetadataColumns &
   ForYear & {id: string; officialId: string; acknowledgedOn: string}
 
 /** The head's confirmation that the audit unit is independent. */
-export type IndependenceConfirmationTable = AuditRecordedColumns &
+export type IndependenceConfirmationTable = AuditRecordMetadataColumns &
   ForYear & {
     id: string
     unitId: string
@@ -62,7 +62,7 @@ export type IndependenceConfirmationTable = AuditRecordedColumns &
 
 export type AuditCharterTable = ApprovalColumns &
   PublicationColumns &
-  AuditRecordedColumns & {
+  AuditRecordMetadataColumns & {
     id: string
     unitId: string
     provinceId: string
@@ -73,7 +73,7 @@ export type AuditCharterTable = ApprovalColumns &
   }
 
 /** A yearly review of the charter. */
-export type AuditCharterReviewTable = AuditRecordedColumns &
+export type AuditCharterReviewTable = AuditRecordMetadataColumns &
   ForYear & {
     id: string
     charterId: string
@@ -87,7 +87,7 @@ export type AuditCharterReviewTable = AuditRecordedColumns &
  * their weights in percent, the top of the scoring scale (3 or 5), the score from which a risk is high (in hundredths),
  * and the budget sources that the unit may audit. A change adds a new row.
  */
-export type PlanningBasisTable = AuditRecordedColumns & {
+export type PlanningBasisTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   fromYear: number
@@ -104,7 +104,7 @@ export type PlanningBasisTable = AuditRecordedColumns & {
  * is built. If the area is copied from year to year, `originId` is its first row. If its score comes from an earlier
  * year, `carriedFromYear` and `carriedReason` are set.
  */
-export type AuditableTable = AuditRecordedColumns & {
+export type AuditableTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   fiscalYear: number
@@ -171,7 +171,7 @@ export type RiskAssessmentTable = {
  * An uploaded spreadsheet of auditable areas, stored so that the user can preview it before importing. `content` holds
  * the parsed rows as JSON.
  */
-export type UniverseImportTable = AuditRecordedColumns & {
+export type UniverseImportTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   fiscalYear: number

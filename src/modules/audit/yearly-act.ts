@@ -2,7 +2,7 @@
 // The user enters the date, and the fiscal year whose requirement it fulfils.
 import type {Deps, Tx} from '#core'
 import {invalid} from '#lib'
-import {oldestOverdueYear, type YearlyDutyRef} from '#modules/compliance'
+import {findOldestOverdueDutyYear, type YearlyDutyRef} from '#modules/compliance'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, withQuery} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -48,7 +48,9 @@ export function validateYearlyDutyDate({today}: Tx, {dateField, day, fiscalYear}
  */
 export async function resolveDutyFiscalYear(tx: Tx, deps: Deps, owed: YearlyDutyRef, act: StatedAct): Promise<number> {
   validateYearlyDutyDate(tx, act)
-  return act.fiscalYear ?? (await oldestOverdueYear({...deps, db: tx.db}, owed, act.day)) ?? fiscalYearOf(act.day)
+  return (
+    act.fiscalYear ?? (await findOldestOverdueDutyYear({...deps, db: tx.db}, owed, act.day)) ?? fiscalYearOf(act.day)
+  )
 }
 
 /** Adds a fiscal year to a form's path, so that the form preselects it. */
@@ -66,6 +68,6 @@ export async function suggestDutyFiscalYear(
   const today = deps.clock.today()
   const suggested = /^\d{4}$/.test(year)
     ? Math.min(Number(year), fiscalYearOf(today))
-    : owed && (await oldestOverdueYear(deps, owed, today))
+    : owed && (await findOldestOverdueDutyYear(deps, owed, today))
   return {fiscalYear: suggested === null ? null : String(suggested)}
 }

@@ -1,11 +1,11 @@
 import type {DefineAbilities} from '#core'
 import {
-  barredProjectsKey,
   chairManagedItemsKey,
   chairManagedMeetingsKey,
   inaccessibleAgendaItemsKey,
+  inaccessibleProjectsKey,
   itemsWithHiddenFollowUpKey,
-  secretPaperItemsKey,
+  secretItemsFromPaperMinutesKey,
 } from './ties.ts'
 
 declare module '#core' {
@@ -67,7 +67,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow(['read', 'answer'], 'Meeting', {...own, state: {$ne: 'draft'}})
     // For a meeting that was typed in afterwards from paper, Mukda does not know which members had a conflict of
     // interest. The meeting's secret agenda items are therefore hidden from all members.
-    const notSecret = {$nin: tied(secretPaperItemsKey)}
+    const notSecret = {$nin: tied(secretItemsFromPaperMinutesKey)}
     allow('read', 'AgendaItem', {...own, id: notSecret, toldOn: {$ne: null}})
     allow('read', 'Resolution', {...own, itemId: notSecret})
     allow('read', 'Minutes', {...own, state: {$ne: 'draft'}})
@@ -90,5 +90,5 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
   // Responses to a resolution's tasks appear both on the resolution and in a later follow-up agenda item. A member who
   // is recused from that item must not see them in either place. The member may still read the resolution itself.
   forbid('follow', 'Resolution', {itemId: {$in: tied(itemsWithHiddenFollowUpKey)}})
-  forbid('follow', 'OversightProject', {id: {$in: tied(barredProjectsKey)}})
+  forbid('follow', 'OversightProject', {id: {$in: tied(inaccessibleProjectsKey)}})
 }

@@ -6,7 +6,7 @@ import {agendaItemSearchSource, enclosureSearchSource, formatMeetingSearchLabel}
 import {meetingPath, meetingSubject} from './meeting/meeting.ts'
 import {unsignedLetterNumberPlaceholder} from './oversight/letter.ts'
 import {projectPath, projectSubject} from './oversight/oversight.ts'
-import {findResolutionsByTerms} from './register/register.store.ts'
+import {searchResolutionsByKeywords} from './register/register.store.ts'
 import {resolutionPath, resolutionSubject} from './resolution/resolution.ts'
 import {resolutionLetterPath} from './resolution/resolution-letter.ts'
 
@@ -32,7 +32,7 @@ const resolutions: SearchSource = {
   may: (ability) => canSome(ability, 'read', resolutionSubject),
   async find(db, ability, question) {
     const {spaced, from, limit} = question
-    const found = await findResolutionsByTerms(db, ability, spaced, {
+    const found = await searchResolutionsByKeywords(db, ability, spaced, {
       ...parseSearchCursor(question),
       ...(from && {from}),
       limit,

@@ -17,13 +17,13 @@ declare module '#core' {
   }
 }
 
-export type CommitteeRecordedColumns = {recordedAt: string; recordedByName: string}
+export type CommitteeRecordMetadataColumns = {recordedAt: string; recordedByName: string}
 
 /**
  * A committee. `unitId` is the office whose secretary manages it. `kind` is an entry of
  * `rules/parameters/committee-kinds.json`.
  */
-export type CommitteeTable = CommitteeRecordedColumns & {
+export type CommitteeTable = CommitteeRecordMetadataColumns & {
   id: string
   unitId: string
   kind: string
@@ -44,7 +44,7 @@ export type CommitteeTable = CommitteeRecordedColumns & {
  * `fields` is a JSON list. `otherCommittees` counts an expert's seats on committees elsewhere. `replacesId` is the
  * predecessor's seat.
  */
-export type CommitteeMemberTable = CommitteeRecordedColumns & {
+export type CommitteeMemberTable = CommitteeRecordMetadataColumns & {
   id: string
   committeeId: string
   capacity: string
@@ -74,7 +74,7 @@ export type MeetingState = 'draft' | 'called' | 'open' | 'ended' | 'failed' | 'c
  * A committee's meeting. `number` counts within the Buddhist calendar `year`. `startsAt` is a time such as `09:30`, or
  * empty if a meeting recorded from paper has none. `electronicControls` is a JSON list.
  */
-export type MeetingTable = CommitteeRecordedColumns & {
+export type MeetingTable = CommitteeRecordMetadataColumns & {
   id: string
   committeeId: string
   unitId: string
@@ -115,13 +115,13 @@ export type MeetingTable = CommitteeRecordedColumns & {
   version: number
 }
 
-export type ItemState = 'waiting' | 'open' | 'noted' | 'decided' | 'deferred' | 'withdrawn'
+export type AgendaItemState = 'waiting' | 'open' | 'noted' | 'decided' | 'deferred' | 'withdrawn'
 
 /**
  * An item on a meeting's agenda. `part` is the agenda's part (1 to 5), and `place` the position within it. `toldOn` is
  * the date on which the members were notified of the item, or null until then.
  */
-export type AgendaItemTable = CommitteeRecordedColumns & {
+export type AgendaItemTable = CommitteeRecordMetadataColumns & {
   id: string
   meetingId: string
   committeeId: string
@@ -134,7 +134,7 @@ export type AgendaItemTable = CommitteeRecordedColumns & {
   proposal: string | null
   secrecy: string
   toldOn: string | null
-  state: ItemState
+  state: AgendaItemState
   openedAt: string | null
   closedAt: string | null
   /**
@@ -168,7 +168,7 @@ export type ItemPartyTable = {id: string; itemId: string; officialId: string | n
  * later take another seat. It is their official ID, falling back to their account ID and then the seat ID. `kept` is 1
  * if someone objected to the member but a secret ballot let them stay.
  */
-export type RecusalTable = CommitteeRecordedColumns & {
+export type RecusalTable = CommitteeRecordMetadataColumns & {
   id: string
   itemId: string
   memberId: string
@@ -197,7 +197,7 @@ export type AttendanceTable = {
   version: number
 }
 
-export type MeetingReplyTable = CommitteeRecordedColumns & {
+export type MeetingReplyTable = CommitteeRecordMetadataColumns & {
   id: string
   meetingId: string
   memberId: string
@@ -211,7 +211,7 @@ export type MeetingReplyTable = CommitteeRecordedColumns & {
  * and `present` the entitled members who were present. If `way` is `minutes`, the resolution was copied from paper
  * minutes and all counts are 0.
  */
-export type ResolutionTable = CommitteeRecordedColumns & {
+export type ResolutionTable = CommitteeRecordMetadataColumns & {
   id: string
   itemId: string
   meetingId: string
@@ -249,7 +249,7 @@ export type ResolutionTable = CommitteeRecordedColumns & {
  * One owner's task under a resolution. Until `doneOn` is set, `outcome` is the owner's progress report. `answeredOn` is
  * null if the secretary recorded the outcome.
  */
-export type ResolutionTaskTable = CommitteeRecordedColumns & {
+export type ResolutionTaskTable = CommitteeRecordMetadataColumns & {
   id: string
   resolutionId: string
   committeeId: string
@@ -272,7 +272,7 @@ export type ResolutionTaskTable = CommitteeRecordedColumns & {
   version: number
 }
 
-export type MinutesTable = CommitteeRecordedColumns & {
+export type MinutesTable = CommitteeRecordMetadataColumns & {
   id: string
   meetingId: string
   committeeId: string

@@ -7,7 +7,7 @@ const seatsOfGrants = cachedQuery((db: Reader, {grantIds}: {grantIds: readonly s
   db.selectFrom('committeeMember').select(['id', 'committeeId', 'capacity']).where('grantId', 'in', grantIds),
 )
 
-export const seatsOfActor = (db: Reader, {grants}: Actor): Promise<OwnSeat[]> =>
+export const listActorCommitteeSeats = (db: Reader, {grants}: Actor): Promise<OwnSeat[]> =>
   seatsOfGrants(db, {grantIds: ['', ...grants.map(({id}) => id)]})
 
 const memberRecusalsQuery = cachedQuery((db: Reader, {people}: {people: readonly string[]}) =>
@@ -45,7 +45,7 @@ export async function listRecusedAgendaItemIds(db: Reader, actor: Actor, seats: 
 }
 
 /** Lists the IDs of all items that the holder of a seat may not read. The member need not have an account. */
-export async function listItemsBarredToSeat(
+export async function listItemIdsHiddenFromMember(
   db: Reader,
   seat: {id: string; committeeId: string; officialId: string | null; accountId: string | null},
 ) {
@@ -81,7 +81,7 @@ export async function findRestrictedItemIds(
  * that name the user, or from which the user is recused. The user need not be a committee member.
  */
 export async function listItemsHiddenFromTaskOwner(db: Reader, actor: Actor): Promise<string[]> {
-  const seats = hasRole(actor, 'committee-member') ? await seatsOfActor(db, actor) : []
+  const seats = hasRole(actor, 'committee-member') ? await listActorCommitteeSeats(db, actor) : []
   const naming = actor.officialId === null ? [] : await itemsNamingOfficialQuery(db, {officialId: actor.officialId})
   return withFollowUpItemIds(db, [
     ...naming.map(({itemId}) => itemId),

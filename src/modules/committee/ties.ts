@@ -4,12 +4,12 @@
 import {type ActorAccessListLoader, type ActorLinks, hasRole} from '#core'
 import {pluckIds} from '#lib'
 import {
+  listActorCommitteeSeats,
   listFollowedUpItemIds,
   listFollowedUpProjectIds,
   listItemsManagedByChair,
   listRecusedAgendaItemIds,
   listSecretItemsFromPaperMinutes,
-  seatsOfActor,
   withFollowUpItemIds,
 } from './ties.store.ts'
 
@@ -26,10 +26,10 @@ declare module '#core' {
 
 export const inaccessibleAgendaItemsKey = 'committee.barred-items'
 export const itemsWithHiddenFollowUpKey = 'committee.barred-origins'
-export const barredProjectsKey = 'committee.barred-projects'
+export const inaccessibleProjectsKey = 'committee.barred-projects'
 export const chairManagedItemsKey = 'committee.entrusted-items'
 export const chairManagedMeetingsKey = 'committee.entrusted-meetings'
-export const secretPaperItemsKey = 'committee.secret-copies'
+export const secretItemsFromPaperMinutesKey = 'committee.secret-copies'
 
 /**
  * Loads the record IDs needed to build a committee member's or secretary's permissions. Some records are hidden because
@@ -38,7 +38,7 @@ export const secretPaperItemsKey = 'committee.secret-copies'
  */
 export const loadCommitteeAccessLists: ActorAccessListLoader = async (db, actor): Promise<ActorLinks> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
-  const seats = await seatsOfActor(db, actor)
+  const seats = await listActorCommitteeSeats(db, actor)
   const committeeIds = actor.grants.flatMap(({role, scopeId}) =>
     role === 'committee-member' && scopeId ? [scopeId] : [],
   )
@@ -50,8 +50,8 @@ export const loadCommitteeAccessLists: ActorAccessListLoader = async (db, actor)
   return {
     [inaccessibleAgendaItemsKey]: await withFollowUpItemIds(db, barred),
     [itemsWithHiddenFollowUpKey]: await listFollowedUpItemIds(db, barred),
-    [barredProjectsKey]: await listFollowedUpProjectIds(db, barred),
-    [secretPaperItemsKey]: await withFollowUpItemIds(db, pluckIds(secret)),
+    [inaccessibleProjectsKey]: await listFollowedUpProjectIds(db, barred),
+    [secretItemsFromPaperMinutesKey]: await withFollowUpItemIds(db, pluckIds(secret)),
     [chairManagedItemsKey]: pluckIds(entrusted),
     [chairManagedMeetingsKey]: [...new Set(entrusted.map(({meetingId}) => meetingId))],
   }

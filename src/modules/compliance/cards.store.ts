@@ -1,6 +1,6 @@
 // Queries for the breach counts of past dates, which the overview cards chart.
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Reader, withoutIndex} from '#core'
+import {preventIndexUse, type Reader} from '#core'
 import type {Day} from '#thai'
 import {listUrgencyRanksForOutcome} from './result.ts'
 import {excludeGoodPracticeCondition} from './result-list.store.ts'
@@ -23,7 +23,7 @@ export async function countBreachesByDateRange(
     db
       .selectFrom('ruleResult')
       .select(['asOf', count])
-      .where(current instanceof ResultIdsCondition ? withoutIndex(isUrgent) : isUrgent)
+      .where(current instanceof ResultIdsCondition ? preventIndexUse(isUrgent) : isUrgent)
       .where(excludeGoodPracticeCondition)
       .where(current)
       .groupBy('asOf')
@@ -44,7 +44,7 @@ export async function countBreachesByDateRange(
  * Counts breaches per date, using the stored results of compliance checks that were run as of a specific date. A date
  * without breaches has no row.
  */
-export const countBreachesByCheckedDay = (db: Reader, visible: Expression<SqlBool>, from: Day, before: Day) =>
+export const countBreachesByCheckDate = (db: Reader, visible: Expression<SqlBool>, from: Day, before: Day) =>
   db
     .selectFrom('ruleResultOfDay as ruleResult')
     .select(['day', count])

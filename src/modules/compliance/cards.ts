@@ -4,7 +4,7 @@ import {addDays, type Day, formatNumber} from '#thai'
 import {type PageViewerContext, withQuery} from '#web'
 import {buildBarChart, buildColumnChart, buildTrendChart} from '#web/charts'
 import {compliancePaths} from './addresses.ts'
-import {countBreachesByCheckedDay, countBreachesByDateRange} from './cards.store.ts'
+import {countBreachesByCheckDate, countBreachesByDateRange} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
 import {listAsOfCheckDates} from './day-result.store.ts'
 import {countForecastByWeek, listVisibleForecast} from './forecast/forecast.page.ts'
@@ -80,7 +80,7 @@ export async function loadComplianceResultCards(
 const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
   const from = addDays(asOf, -7 * weeksBack)
   const checked = (await listAsOfCheckDates(db)).filter(({day}) => from <= day && day < firstOn)
-  const ofDays = checked.length > 0 ? await countBreachesByCheckedDay(db, visible, from, firstOn) : []
+  const ofDays = checked.length > 0 ? await countBreachesByCheckDate(db, visible, from, firstOn) : []
   const spans = await countBreachesByDateRange(db, visible, from, current)
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
   const earlierDays = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)

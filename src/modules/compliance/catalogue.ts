@@ -27,12 +27,12 @@ export function loadBuiltInRuleCatalogue({modules}: {modules: readonly Module[]}
   return catalogue
 }
 
-export type LawDeps = Pick<Deps, 'modules' | 'officeLaw'>
+export type RuleCatalogueDeps = Pick<Deps, 'modules' | 'officeLaw'>
 
 const officeCatalogueCache = createObjectCache<object, OfficeRuleCatalogue>(1)
 
 /** The shipped rules with the changes that the office has approved. */
-export function currentRuleCatalogue(deps: LawDeps): OfficeRuleCatalogue {
+export function currentRuleCatalogue(deps: RuleCatalogueDeps): OfficeRuleCatalogue {
   const {changes, today} = deps.officeLaw
   const shipped = loadBuiltInRuleCatalogue(deps)
   return changes.length === 0
@@ -44,7 +44,7 @@ export function currentRuleCatalogue(deps: LawDeps): OfficeRuleCatalogue {
  * Returns a rule's citation as it was on a past date. Changes made after that date are ignored, even if the change or
  * its signature is backdated.
  */
-export function ruleCitationOnDate(deps: LawDeps, ruleId: string, day: Day): Rule['citation'] | undefined {
+export function ruleCitationOnDate(deps: RuleCatalogueDeps, ruleId: string, day: Day): Rule['citation'] | undefined {
   const wasThere = ({kind, approvedOn, recordedAt}: AppliedRuleChange) =>
     kind === 'add' || ((approvedOn ?? '') <= day && (!recordedAt || bangkokDay(recordedAt) <= day))
   const changes = deps.officeLaw.changes.filter((change) => change.ruleId === ruleId && wasThere(change))
@@ -53,7 +53,7 @@ export function ruleCitationOnDate(deps: LawDeps, ruleId: string, day: Day): Rul
 }
 
 /** Returns the current rules, each with the citation and certainty that it had on the given date. */
-export function ruleCatalogueOnDate(deps: LawDeps, day: Day): OfficeRuleCatalogue {
+export function ruleCatalogueOnDate(deps: RuleCatalogueDeps, day: Day): OfficeRuleCatalogue {
   const now = currentRuleCatalogue(deps)
   if (day >= deps.officeLaw.today || deps.officeLaw.changes.length === 0) return now
   const rules = new Map(now.rules)

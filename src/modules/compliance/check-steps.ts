@@ -67,7 +67,7 @@ export type CheckContext = EvaluationRules & {
 export type ResultScope = {subject: string; rules: readonly string[]; stretch: RecordIdsOrRange}
 
 /** Stores the results of one batch of a compliance check, and returns how many of them changed. */
-export type SaveResults = (tx: Tx, of: ResultScope, found: EvaluatedResult[]) => Promise<number>
+export type SaveCheckResults = (tx: Tx, of: ResultScope, found: EvaluatedResult[]) => Promise<number>
 
 /** The counts that one batch adds to the totals of a compliance check. */
 type StepCounts = {changed: number; records: number; judged: number}
@@ -95,7 +95,7 @@ export async function checkAllRecords(
   check: CheckContext,
   ruleSubject: RuleSubject,
   rules: Rule[],
-  saveResults: SaveResults,
+  saveResults: SaveCheckResults,
   resumeAfter: string | null = null,
 ): Promise<void> {
   const limit = batchSizeFor(rules)
@@ -123,7 +123,7 @@ export async function checkRecordsByIds(
   ruleSubject: RuleSubject,
   rules: Rule[],
   ids: string[],
-  saveResults: SaveResults,
+  saveResults: SaveCheckResults,
 ) {
   const limit = batchSizeFor(rules)
   for (let from = 0; from < ids.length && !isCheckAborted(check); from += limit) {

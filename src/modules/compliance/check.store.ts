@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import {cachedQuery, inBatches, insertMany, type Reader, type Tx, upsert, type Writer} from '#core'
 import {newId, readJson} from '#lib'
 import type {Day} from '#thai'
-import type {RecordSelection} from './result-list.store.ts'
+import type {ResultRecordFilter} from './result-list.store.ts'
 
 const stateRowName = 'all'
 
@@ -75,7 +75,7 @@ export const listRecordsMarkedForRecheck = (db: Reader, subject: string) =>
 const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select(sql.lit(1).as('found')).limit(sql.lit(1)))
 
 /** Returns whether any of these records is queued to be checked again against the compliance rules. */
-export async function hasPendingRecheck(db: Reader, records: readonly RecordSelection[]): Promise<boolean> {
+export async function hasPendingRecheck(db: Reader, records: readonly ResultRecordFilter[]): Promise<boolean> {
   const marks = await firstMark(db, {})
   if (marks.length === 0) return false
   for (const {known, ids} of records) {

@@ -4,7 +4,7 @@ import {requireCatalogueRule} from '#core/rules/engine'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {currentRuleCatalogue, ruleCatalogueOnDate} from './catalogue.ts'
-import {refreshOfficeLaw} from './change/office-law.ts'
+import {refreshOfficeRuleChanges} from './change/office-law.ts'
 import {acquireCheckLock, ensureCheckStateRow, listCheckCursors, loadCheckState} from './check.store.ts'
 import {
   buildCheckReport,
@@ -15,9 +15,9 @@ import {
   isCheckAborted,
   listRulesToCheck,
   recordCheckRun,
-  type SaveResults,
+  type SaveCheckResults,
 } from './check-steps.ts'
-import {checkRuleSubject, updateCurrentResults} from './current-check.ts'
+import {runComplianceCheckForRecordType, updateCurrentResults} from './current-check.ts'
 import {
   countResultsAsOfDate,
   deleteObsoleteDayResults,
@@ -27,7 +27,7 @@ import {
 } from './day-result.store.ts'
 import {buildValidityPeriodsByRule, fingerprintRules} from './law.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
-import {loadRecordsBeginDates} from './records-begin.ts'
+import {loadRecordKeepingStartDates} from './records-begin.ts'
 import {alertRemovedBreaches} from './removal/removal.actions.ts'
 import {listRemovalsAwaitingAlert} from './removal/removal.store.ts'
 import {diffResults} from './result.ts'
@@ -51,7 +51,7 @@ async function checkAsOfDate(check: CheckContext, day: Day): Promise<CheckReport
 }
 
 const saveResultsOfDay =
-  (day: Day): SaveResults =>
+  (day: Day): SaveCheckResults =>
   async ({db}, of, found) => {
     const difference = diffResults(await listStoredDayResults(db, day, of), found)
     await setImmediate()
@@ -83,7 +83,7 @@ async function finishAsOfCheck(check: CheckContext, day: Day): Promise<void> {
  */
 export async function runComplianceCheck(deps: Deps, options: CheckOptions = {}): Promise<CheckReport> {
   const began = performance.now()
-  const check = await beginCheck(deps, options)
+  const check = await prepareComplianceCheck(deps, options)
   const report = check.on === null ? await updateCurrentResults(check) : await checkAsOfDate(check, check.on)
   // Alerts about breaches that have disappeared are raised in the name of the system. The user who started the check
   // did not cause them to disappear.
@@ -97,12 +97,13 @@ export async function runComplianceCheck(deps: Deps, options: CheckOptions = {})
  * check.
  */
 export async function checkSecretRecords(deps: Deps, options: CheckOptions): Promise<void> {
-  const check = await beginCheck(deps, options)
-  for (const ruleSubject of check.subjects) if (ruleSubject.secret) await checkRuleSubject(check, ruleSubject)
+  const check = await prepareComplianceCheck(deps, options)
+  for (const ruleSubject of check.subjects)
+    if (ruleSubject.secret) await runComplianceCheckForRecordType(check, ruleSubject)
 }
 
-export async function beginCheck(deps: Deps, options: CheckOptions): Promise<CheckContext> {
-  await refreshOfficeLaw(deps)
+export async function prepareComplianceCheck(deps: Deps, options: CheckOptions): Promise<CheckContext> {
+  await refreshOfficeRuleChanges(deps)
   if (options.rule) requireCatalogueRule(currentRuleCatalogue(deps), options.rule)
   const caller = options.caller ?? (await buildSystemCaller(deps))
   await transact(deps, caller, ({db}) => ensureCheckStateRow(db))
@@ -128,7 +129,7 @@ export async function loadCheckContext(deps: Deps, caller: Caller, options: Chec
   const periods = buildValidityPeriodsByRule(rules, numbers)
   const off = await deps.modulesOff(deps.db)
   const inUse = deps.modules.filter(({name}) => !off.includes(name))
-  const recordsBegin = await loadRecordsBeginDates(deps.db, inUse, today)
+  const recordsBegin = await loadRecordKeepingStartDates(deps.db, inUse, today)
   return {
     deps,
     caller,

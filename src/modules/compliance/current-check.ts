@@ -24,7 +24,7 @@ import {
   recordCheckRun,
   resultsPerTransaction,
   runCheckStep,
-  type SaveResults,
+  type SaveCheckResults,
 } from './check-steps.ts'
 import {updateFollowUpOccurrenceKeys} from './follow-up/index.ts'
 import {refreshForecast} from './forecast/forecast.actions.ts'
@@ -49,7 +49,7 @@ export async function updateCurrentResults(check: CheckContext): Promise<CheckRe
   await invalidateChangedRules(check)
   const walked: string[] = []
   for (const ruleSubject of check.subjects)
-    if (await checkRuleSubject(check, ruleSubject)) walked.push(ruleSubject.subject.name)
+    if (await runComplianceCheckForRecordType(check, ruleSubject)) walked.push(ruleSubject.subject.name)
   if (!options.rule && !isCheckAborted(check)) await removeObsoleteResults(check)
   const report = buildCheckReport(
     check,
@@ -74,7 +74,7 @@ async function invalidateChangedRules({deps, caller, before, law}: CheckContext)
  * Runs the compliance check for one type of record, and updates its current results and its forecast of breaches.
  * @returns whether every record of that type was checked
  */
-export async function checkRuleSubject(check: CheckContext, ruleSubject: RuleSubject): Promise<boolean> {
+export async function runComplianceCheckForRecordType(check: CheckContext, ruleSubject: RuleSubject): Promise<boolean> {
   const {deps, asOf, before, law, options} = check
   const subject = ruleSubject.subject.name
   const rules = listRulesToCheck(check, ruleSubject)
@@ -115,7 +115,7 @@ async function checkAllOrResume(
   })
   const cursor = check.cursors.find((each) => each.subject === subject)
   const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : null
-  const save: SaveResults = async (tx, of, found) => {
+  const save: SaveCheckResults = async (tx, of, found) => {
     const lastId = 'through' in of.stretch && of.stretch.through
     // Save the last checked ID, so that an interrupted check can resume there. Skip this for secret record types: a
     // separate job checks them, and that job would never delete the saved ID.
@@ -144,7 +144,7 @@ async function checkChangedRecords(check: CheckContext, ruleSubject: RuleSubject
  * differences.
  */
 const saveCurrentResults =
-  (check: CheckContext): SaveResults =>
+  (check: CheckContext): SaveCheckResults =>
   async (tx, {subject, rules, stretch}, found) => {
     const difference = diffResults(await listStoredResults(tx.db, subject, stretch, rules), found)
     await setImmediate()

@@ -14,7 +14,7 @@ import {
   text,
 } from '#services/api'
 import {compliancePaths} from './addresses.ts'
-import {missedFilterValues, progressFilterValues} from './result-list.ts'
+import {followUpProgressFilterValues, practiceDepartureFilterValues} from './result-list.ts'
 
 const outcome = z.enum(ruleOutcomes)
 const severity = z.enum(ruleSeverities)
@@ -32,9 +32,9 @@ export const lists: Record<string, ApiListDescription> = {
     summary: 'Results of the checks, the most urgent first',
     query: {
       ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(ruleAuthorities), unit: id},
-      missed: z.enum(missedFilterValues).describe('Only, or none of, the results that are `missed`.'),
+      missed: z.enum(practiceDepartureFilterValues).describe('Only, or none of, the results that are `missed`.'),
       progress: z
-        .enum(progressFilterValues)
+        .enum(followUpProgressFilterValues)
         .describe('Only results that need action, or only duties that were done late.'),
       excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
       rule: text.describe('As `rule.id` of an item.'),

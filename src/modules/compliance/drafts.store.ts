@@ -4,7 +4,7 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {compileSqlCondition, type Deps, type Reader, type SqlCondition, type Subject} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {currentRuleCatalogue, type LawDeps, listRulesOfSubject} from './catalogue.ts'
+import {currentRuleCatalogue, listRulesOfSubject, type RuleCatalogueDeps} from './catalogue.ts'
 import {parseGrounds} from './grounds.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 import type {RuleResultTable} from './tables.ts'
@@ -44,7 +44,7 @@ const draftableRecords: Partial<Record<Subject, Draftable>> = {
   SalaryRound: {from: 'salary_round as judged', actedOn: 'judged.ordered_on'},
 }
 
-const draftableSubjects = ({modules}: LawDeps) =>
+const draftableSubjects = ({modules}: RuleCatalogueDeps) =>
   listRuleSubjects(modules).flatMap((ruleSubject) => {
     const draftable = ruleSubject.duty ? undefined : draftableRecords[ruleSubject.record]
     return draftable ? [{...draftable, ruleSubject}] : []
@@ -61,7 +61,11 @@ type Options = {
  * Builds the SQL condition for the rows of `rule_result` that are only warnings because their record is still a draft.
  * Results of rules with a deadline are never included.
  */
-export function draftWarningCondition(db: Reader, deps: LawDeps, {on, includesDeleted}: Options = {}): SqlCondition {
+export function draftWarningCondition(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  {on, includesDeleted}: Options = {},
+): SqlCondition {
   const parts = draftableSubjects(deps).map(({ruleSubject, from, actedOn, isAct = `${actedOn} is not null`}) => {
     const withDeadline = listRulesOfSubject(currentRuleCatalogue(deps), ruleSubject).filter(({versions}) =>
       versions.some(({dueOn}) => dueOn.length > 0),
@@ -82,7 +86,7 @@ export function draftWarningCondition(db: Reader, deps: LawDeps, {on, includesDe
  * Builds the SQL condition for entries in the log of removed breaches that were really only warnings about drafts.
  * Earlier Mukda releases logged those too.
  */
-export const removedDraftWarningCondition = (db: Reader, deps: LawDeps): SqlCondition =>
+export const removedDraftWarningCondition = (db: Reader, deps: RuleCatalogueDeps): SqlCondition =>
   draftWarningCondition(db, deps, {on: sql`rule_result.removed_on`})
 
 /**

@@ -7,14 +7,14 @@ import {
   evaluateSubjects,
   isBreachWithoutLegalViolation,
   listRulePeriods,
-  type OfficeParameter,
+  type OfficeDefinedParameterValue,
   type RuleEvaluationInput,
   type RulePeriod,
   type SubjectEvaluation,
 } from '#core/rules/engine'
 import {type Calendar, type Day, isDay} from '#thai'
 import {type RecordToEvaluate, splitByOccurrence} from './occurrences.ts'
-import {nextEventDate, nextRecheckDate, snapshotFacts} from './recheck-date.ts'
+import {findNextFactChangeDate, nextRecheckDate, snapshotFacts} from './recheck-date.ts'
 import {downgradeBreachPredatingRecordKeeping} from './records-begin.ts'
 import {buildUndecidedEvaluations, type EvaluatedResult, toEvaluatedResult} from './result.ts'
 
@@ -23,7 +23,7 @@ export type EvaluationRules = {
   asOf: Day
   catalogue: Catalogue
   calendar: Calendar
-  numbers: readonly OfficeParameter[]
+  numbers: readonly OfficeDefinedParameterValue[]
   periods: ReadonlyMap<string, readonly RulePeriod[]>
   /** The date on which each subject's records begin, keyed by subject name, if the office has set one. */
   recordsBegin: ReadonlyMap<string, Day>
@@ -130,7 +130,7 @@ function toResults(
   const known = new Map(
     records.map((record) => {
       const standing = snapshotFacts(subject, record.facts, asOf, calendar)
-      return [evaluationId(record), {record, standing, event: standing && nextEventDate(subject, standing)}]
+      return [evaluationId(record), {record, standing, event: standing && findNextFactChangeDate(subject, standing)}]
     }),
   )
   return evaluations.flatMap((evaluation) => {

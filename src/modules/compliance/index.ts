@@ -12,7 +12,11 @@ import {listLegalDeadlineEntries} from './calendar.ts'
 import {calendarDutyTasks} from './calendar-duty/tasks.ts'
 import {complianceOverviewCards} from './cards.ts'
 import {ruleChangeApprovalKey, ruleChangeImpactJobName} from './change/change.ts'
-import {createRuleCacheInvalidator, refreshOfficeLawIfStale, watchOfficeLaw} from './change/office-law.ts'
+import {
+  createRuleCacheInvalidator,
+  refreshStaleRuleChangesMiddleware,
+  watchOfficeRuleChanges,
+} from './change/office-law.ts'
 import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
 import {ruleExceptionApprovalKindName} from './follow-up/follow-up.ts'
 import {followUpMergeListener, resultFollowUpRecordKinds} from './follow-up/index.ts'
@@ -25,14 +29,19 @@ import {
   runRuleChangeImpactJob,
   runSecretRecordsComplianceJob,
 } from './jobs.ts'
-import {checkJob, pastDateCheckJobName, recheckListener, secretRecordCheckJobName} from './listener.ts'
+import {
+  createComplianceRecheckListener,
+  incrementalCheckJobName,
+  pastDateCheckJobName,
+  secretRecordCheckJobName,
+} from './listener.ts'
 import {loadRuleParametersAndEvaluator} from './number-in-force.ts'
 import {resultsPanel} from './panel.ts'
 import {records} from './records.ts'
 import {assignedResultTasks, resultTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
-import {canSeeAnyResults, listPermittedDuties} from './rule-subject.ts'
-import {statementMatter} from './statement/edition.ts'
+import {canSeeAnyResults, listPermittedRecurringDuties} from './rule-subject.ts'
+import {statementDocumentType} from './statement/edition.ts'
 import {filterVisibleComplianceWarnings, recordWarnings} from './warnings.ts'
 
 export {
@@ -41,7 +50,7 @@ export {
   dutyPeriodId,
 } from './calendar-duty/calendar-duty.ts'
 export {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals} from './calendar-duty/intervals.ts'
-export {oldestOverdueYear, type YearlyDutyRef} from './calendar-duty/overdue-year.ts'
+export {findOldestOverdueDutyYear, type YearlyDutyRef} from './calendar-duty/overdue-year.ts'
 export {calculateDutyReminderDays, loadRecordStartDates} from './calendar-duty/periods.ts'
 export {
   addDutyRoundToPath,
@@ -59,11 +68,11 @@ export {
   findDutyCompletionForYear,
   fiscalYearsBetween,
   groupCompletionsByFiscalYear,
-  mayPredateRecords,
+  mayDutyPredateRecordKeeping,
   type YearlyDutyCompletion,
 } from './calendar-duty/yearly-acts.ts'
 export {loadBuiltInRuleCatalogue} from './catalogue.ts'
-export {refreshOfficeLaw} from './change/office-law.ts'
+export {refreshOfficeRuleChanges} from './change/office-law.ts'
 export {checkSecretRecords, runComplianceCheck} from './check.ts'
 export {deleteResultsOfRecords} from './delete-results.store.ts'
 export {
@@ -74,10 +83,10 @@ export {
   maxBreachesPerFinding,
 } from './follow-up/index.ts'
 export {calculateBreachForecast} from './forecast/make-forecast.ts'
-export type {Deadlines} from './number-in-force.ts'
+export type {RuleDeadlineCalculator} from './number-in-force.ts'
 export {createParameterSourceLookup, loadRuleDeadlines, loadRuleParametersAndEvaluator} from './number-in-force.ts'
 export {findRootUnitId} from './office-parameter.store.ts'
-export {loadRecordsBeginDates} from './records-begin.ts'
+export {loadRecordKeepingStartDates} from './records-begin.ts'
 
 /**
  * Asserts that a due date is not null. Use it for a deadline that counts from a recorded date and needs no holiday
@@ -112,12 +121,15 @@ export const compliance: Module = {
   tasks: [
     defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), resultTasks),
     defineTaskSource(allUsersAudience, assignedResultTasks),
-    defineTaskSource(({ability}, {modules}) => listPermittedDuties(modules, ability).length > 0, calendarDutyTasks),
+    defineTaskSource(
+      ({ability}, {modules}) => listPermittedRecurringDuties(modules, ability).length > 0,
+      calendarDutyTasks,
+    ),
   ],
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   overview: complianceOverviewCards,
   jobs: {
-    [checkJob]: runIncrementalCheckJob,
+    [incrementalCheckJobName]: runIncrementalCheckJob,
     [secretRecordCheckJobName]: runSecretRecordsComplianceJob,
     'compliance.check-all': runFullCheckJob,
     [pastDateCheckJobName]: runPastDateCheckJob,
@@ -128,15 +140,19 @@ export const compliance: Module = {
   approvalKinds: {
     [ruleChangeApprovalKey]: async () => (await import('./change/change.paper.ts')).ruleChangeApproval,
     [ruleExceptionApprovalKindName]: async () => (await import('./follow-up/exception.paper.ts')).exceptionApproval,
-    [statementMatter]: async () => (await import('./statement/statement.paper.ts')).statementApproval,
+    [statementDocumentType]: async () => (await import('./statement/statement.paper.ts')).statementApproval,
   },
   issuedDocuments: async () => [(await import('./statement/statement.paper.ts')).statementDocument],
   paperActs: {
     [ruleExceptionApprovalKindName]: async () =>
       (await import('./follow-up/exception.actions.ts')).ruleExceptionOnPaperHandler,
   },
-  listeners: (deps) => [recheckListener(deps.modules), createRuleCacheInvalidator(deps), followUpMergeListener],
-  middleware: refreshOfficeLawIfStale,
+  listeners: (deps) => [
+    createComplianceRecheckListener(deps.modules),
+    createRuleCacheInvalidator(deps),
+    followUpMergeListener,
+  ],
+  middleware: refreshStaleRuleChangesMiddleware,
   records: {...records, ...resultFollowUpRecordKinds},
   search: {sources: async () => (await import('./search.ts')).sources},
   lawNumbers: loadRuleParametersAndEvaluator,
@@ -145,9 +161,9 @@ export const compliance: Module = {
   visibleWarnings: filterVisibleComplianceWarnings,
   async start(deps) {
     // Run a check at start-up, because a new release may contain changed rules.
-    await scheduleJob(deps.db, {kind: checkJob, slot: checkJob})
+    await scheduleJob(deps.db, {kind: incrementalCheckJobName, slot: incrementalCheckJobName})
     await scheduleJob(deps.db, {kind: forecastJob, slot: forecastJob})
-    await watchOfficeLaw(deps)
+    await watchOfficeRuleChanges(deps)
   },
   stop: async ({officeLaw}) => clearInterval(officeLaw.timer),
 }

@@ -1,11 +1,16 @@
 import type {Rule} from '#core/rules'
-import {computeJsonFingerprint, listRulePeriods, type OfficeParameter, type RulePeriod} from '#core/rules/engine'
+import {
+  computeJsonFingerprint,
+  listRulePeriods,
+  type OfficeDefinedParameterValue,
+  type RulePeriod,
+} from '#core/rules/engine'
 import {addDays, type Calendar, type Day} from '#thai'
 
 /** Returns each rule's periods of validity with the office-defined values applied, keyed by rule ID. */
 export const buildValidityPeriodsByRule = (
   rules: readonly Rule[],
-  numbers: readonly OfficeParameter[],
+  numbers: readonly OfficeDefinedParameterValue[],
 ): Map<string, RulePeriod[]> => new Map(rules.map((rule) => [rule.id, listRulePeriods(rule, numbers)]))
 
 /**

@@ -6,7 +6,7 @@ import {markForRecheck} from './check.store.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from './rule-subject.ts'
 
 /** The name of the job that rechecks the records that have changed. */
-export const checkJob = 'compliance.check'
+export const incrementalCheckJobName = 'compliance.check'
 
 /** The name of the job that rechecks only changed secret records, and leaves no trace in the audit trail. */
 export const secretRecordCheckJobName = 'compliance.check-secret'
@@ -40,7 +40,7 @@ const changesLaw = ({subject, subjectId}: RecordedEvent): boolean =>
  * Creates the event listener that marks changed records for a compliance recheck. It schedules a single check job for
  * all changes of a transaction, inside that transaction.
  */
-export function recheckListener(modules: readonly Module[]): Listener {
+export function createComplianceRecheckListener(modules: readonly Module[]): Listener {
   const subjects = listRuleSubjects(modules)
   const secret = secretRuleSubjectNames(modules)
   return {
@@ -56,7 +56,9 @@ export function recheckListener(modules: readonly Module[]): Listener {
       if (marks.length === 0 && !isLawChanged) return
       await markForRecheck(tx, marks)
       const kind =
-        isLawChanged || marks.some(({subject}) => !secret.includes(subject)) ? checkJob : secretRecordCheckJobName
+        isLawChanged || marks.some(({subject}) => !secret.includes(subject))
+          ? incrementalCheckJobName
+          : secretRecordCheckJobName
       await scheduleJob(tx.db, {kind, slot: kind})
     },
   }

@@ -6,7 +6,7 @@ import {
   getCompiledConditions,
   listRulePeriods,
   listUnconfirmedRuleParameters,
-  type OfficeParameter,
+  type OfficeDefinedParameterValue,
   parseSubjectFacts,
   type RulePeriod,
   requireCatalogueRule,
@@ -15,13 +15,13 @@ import {
 import {holidayCalendar} from '#services/settings'
 import {addDays, buildHolidayCalendar, type Day} from '#thai'
 import {compliancePaths} from './addresses.ts'
-import {currentRuleCatalogue, type LawDeps} from './catalogue.ts'
+import {currentRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
 import {findRuleSetting, isSettingLockedOnDate} from './office-parameter.ts'
 
 type ParameterRef = {rule: string; name: string}
 
-function createParameterLookup(deps: LawDeps, own: readonly OfficeParameter[]) {
+function createParameterLookup(deps: RuleCatalogueDeps, own: readonly OfficeDefinedParameterValue[]) {
   const known = new Map<string, RulePeriod[]>()
   return ({rule: id, name}: ParameterRef, day: Day): number => {
     const periods = known.getOrInsertComputed(id, () =>
@@ -37,7 +37,7 @@ function createParameterLookup(deps: LawDeps, own: readonly OfficeParameter[]) {
  * Returns a function that describes a rule parameter's source: its certainty, whether the office may set it, and the
  * page that explains it.
  */
-export async function createParameterSourceLookup(deps: LawDeps) {
+export async function createParameterSourceLookup(deps: RuleCatalogueDeps) {
   return ({rule: id, name}: ParameterRef) => {
     const rule = requireCatalogueRule(currentRuleCatalogue(deps), id)
     const setting = findRuleSetting(rule, name)
@@ -56,7 +56,7 @@ export async function createParameterSourceLookup(deps: LawDeps) {
   }
 }
 
-export type Deadlines<Deadline extends string, Name extends string = never> = {
+export type RuleDeadlineCalculator<Deadline extends string, Name extends string = never> = {
   /**
    * Returns a deadline's due date. It is null if there is no date to count from, or if a fact or a year's holidays are
    * not recorded.
@@ -78,7 +78,7 @@ export async function loadRuleDeadlines<Deadline extends string, Name extends st
   db: Reader,
   ids: Record<Deadline, string>,
   numbers = {} as Record<Name, ParameterRef>,
-): Promise<Deadlines<Deadline, Name>> {
+): Promise<RuleDeadlineCalculator<Deadline, Name>> {
   const rules = Object.values<string>(ids).map((id) => requireCatalogueRule(currentRuleCatalogue(deps), id))
   const numbered = Object.values<ParameterRef>(numbers).flatMap(
     ({rule}) => currentRuleCatalogue(deps).rules.get(rule) ?? [],
@@ -93,7 +93,7 @@ async function createDueDateCalculator(
   {clock}: Pick<Deps, 'clock'>,
   db: Reader,
   rules: Rule[],
-  own: readonly OfficeParameter[],
+  own: readonly OfficeDefinedParameterValue[],
 ) {
   const calendar = rules.some(needsHolidays) ? await holidayCalendar(db) : buildHolidayCalendar([], [])
   const periods = new Map(rules.map((rule) => [rule.id, withoutGaps(listRulePeriods(rule, own))]))

@@ -22,7 +22,7 @@ const texts = (name: string) => ({
  * The form that sets an office-defined value, or restores the default if `shipped` is ticked. `version` is that of the
  * latest row that the user saw.
  */
-export const parameterFields = {
+export const officeParameterFields = {
   value: field.custom(
     {kind: 'number', help: 'compliance.parameterPage.valueHelp'},
     optionalWholeNumber(1, maxParameterValue),
@@ -34,7 +34,7 @@ export const parameterFields = {
   version: field.hidden(wholeNumber(0, Number.MAX_SAFE_INTEGER)),
 }
 
-type ParameterChange = Input<typeof parameterFields>
+type ParameterChange = Input<typeof officeParameterFields>
 
 /**
  * Whether a rule parameter is a yes/no switch (1 or 0) instead of a quantity. The name of such a parameter ends in
@@ -42,7 +42,7 @@ type ParameterChange = Input<typeof parameterFields>
  */
 export const isYesNoRuleParameter = (name: string): boolean => name.endsWith('Counts')
 
-export const switchValueField = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
+export const yesNoParameterValueField = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
 
 /**
  * Asks for confirmation if a value is over twice or under half the default, because a mistyped value cannot be undone

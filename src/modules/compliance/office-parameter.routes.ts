@@ -4,15 +4,15 @@ import {listUnconfirmedRuleParameters} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {buildRejectedChangeCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, formGroup, pageHead, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, type FormViewContext, formGroup, pageHead, type Routes, translatorFor} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {
   isYesNoRuleParameter,
   listUnusualValueWarnings,
-  parameterFields,
+  officeParameterFields,
   setOfficeParameter,
-  switchValueField,
+  yesNoParameterValueField,
 } from './office-parameter.actions.ts'
 import {findRootUnitId, listParameterHistory} from './office-parameter.store.ts'
 import {
@@ -33,8 +33,8 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'compliance.parameterPage'})('set', {
     path: '/compliance/rules/:authority/:rule/parameters/:name',
     load: (ctx: Ctx) => loadParameter(ctx, deps),
-    fields: parameterFields,
-    adapt: ({setting}) => (isYesNoRuleParameter(setting.name) ? {value: switchValueField} : {}),
+    fields: officeParameterFields,
+    adapt: ({setting}) => (isYesNoRuleParameter(setting.name) ? {value: yesNoParameterValueField} : {}),
     widgets({setting, rows}, _, ctx) {
       const isOwn = findOfficeParameterOnDate(resolveParameterPeriods(rows), setting, deps.clock.today()) !== undefined
       return {
@@ -84,7 +84,7 @@ type ParameterPageData = {
   rows: readonly OfficeParameterTable[]
   today: Day
   maySet: boolean
-  shown: ShownForm
+  shown: FormViewContext
 }
 
 /**

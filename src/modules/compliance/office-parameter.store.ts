@@ -1,5 +1,5 @@
 import {cachedQuery, type Reader, type Writer} from '#core'
-import type {OfficeParameter} from '#core/rules/engine'
+import type {OfficeDefinedParameterValue} from '#core/rules/engine'
 import {resolveParameterPeriods} from './office-parameter.ts'
 import type {OfficeParameterTable} from './tables.ts'
 
@@ -18,8 +18,10 @@ export const listParameterHistory = (db: Reader, rule: string | null = null): Pr
   parameterRowsQuery(db, {rule: rule ?? undefined})
 
 /** Loads the office-defined values, each with the period in which it is in force. */
-export const loadOfficeParameters = async (db: Reader, rule: string | null = null): Promise<OfficeParameter[]> =>
-  resolveParameterPeriods(await listParameterHistory(db, rule))
+export const loadOfficeParameters = async (
+  db: Reader,
+  rule: string | null = null,
+): Promise<OfficeDefinedParameterValue[]> => resolveParameterPeriods(await listParameterHistory(db, rule))
 
 /**
  * Inserts the next version of an office-defined value.

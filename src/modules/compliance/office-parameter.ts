@@ -1,5 +1,5 @@
 import type {Rule} from '#core/rules'
-import type {OfficeParameter} from '#core/rules/engine'
+import type {OfficeDefinedParameterValue} from '#core/rules/engine'
 import {addDays, type Day, endOfTime} from '#thai'
 import type {OfficeParameterTable} from './tables.ts'
 
@@ -30,12 +30,12 @@ export function isSettingLockedOnDate({rule, name}: RuleSetting, day: Day): bool
  * Resolves the history of office-defined values into periods that do not overlap. `rows` must be in the order in which
  * they were set.
  */
-export function resolveParameterPeriods(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
+export function resolveParameterPeriods(rows: readonly OfficeParameterTable[]): OfficeDefinedParameterValue[] {
   const payload = Map.groupBy(rows, ({ruleId, name}) => `${ruleId} ${name}`)
   return [...payload.values()].flatMap(splitIntoPeriods)
 }
 
-function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeParameter[] {
+function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeDefinedParameterValue[] {
   const edges = rows.flatMap(({fromDay, toDay}) => (toDay === null ? [fromDay] : [fromDay, addDays(toDay, 1)]))
   const starts = [...new Set(edges)].sort()
   return starts.flatMap((from, place) => {
@@ -49,16 +49,20 @@ function splitIntoPeriods(rows: readonly OfficeParameterTable[]): OfficeParamete
 
 /** Returns the office-defined value that applies on a date, if there is one. */
 export const findOfficeParameterOnDate = (
-  numbers: readonly OfficeParameter[],
+  numbers: readonly OfficeDefinedParameterValue[],
   setting: RuleSetting,
   day: Day,
-): OfficeParameter | undefined =>
+): OfficeDefinedParameterValue | undefined =>
   isSettingLockedOnDate(setting, day)
     ? undefined
     : numbers.find((each) => each.rule === setting.rule.id && each.name === setting.name && isWithin(each, day))
 
 /** Returns a parameter's value on a date: the office-defined value, or else the shipped default. */
-export const getRuleSettingOnDate = (numbers: readonly OfficeParameter[], setting: RuleSetting, day: Day): number =>
-  findOfficeParameterOnDate(numbers, setting, day)?.value ?? setting.shipped
+export const getRuleSettingOnDate = (
+  numbers: readonly OfficeDefinedParameterValue[],
+  setting: RuleSetting,
+  day: Day,
+): number => findOfficeParameterOnDate(numbers, setting, day)?.value ?? setting.shipped
 
-const isWithin = ({from, to}: OfficeParameter, day: Day): boolean => from <= day && (to === null || day <= to)
+const isWithin = ({from, to}: OfficeDefinedParameterValue, day: Day): boolean =>
+  from <= day && (to === null || day <= to)

@@ -1,7 +1,7 @@
 // Fast counts of the results about officials, which are most results. Access to officials is granted by unit, so the
 // results are counted once for each unit and the counts are shared by all users.
 import {type Ability, buildFieldPermissionCheck, cached, type Reader, splitRulesIntoBranches} from '#core'
-import {currentRuleCatalogue, type LawDeps, loadBuiltInRuleCatalogue} from './catalogue.ts'
+import {currentRuleCatalogue, loadBuiltInRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
 import type {ResultCount} from './result.ts'
 import {ruleVisibilityRequirements} from './visible-results.store.ts'
 
@@ -29,7 +29,7 @@ export const officialRuleSubjectName = 'official'
  * Returns a function that decides whether a user may see a compliance rule's results. The user must be able to read at
  * least one of the fields that the rule checks. Some rules require access to all of them.
  */
-function createRuleVisibilityCheck(deps: LawDeps) {
+function createRuleVisibilityCheck(deps: RuleCatalogueDeps) {
   const {rules} = currentRuleCatalogue(deps)
   const {needsAll, factsOf} = ruleVisibilityRequirements(loadBuiltInRuleCatalogue(deps))
   return (ruleId: string, sees: (field: string) => boolean): boolean => {
@@ -42,7 +42,12 @@ function createRuleVisibilityCheck(deps: LawDeps) {
  * Counts the results about officials that the user may see. Returns null if the user's access is not defined only by
  * unit IDs and official IDs.
  */
-export async function countOfficialResults(db: Reader, deps: LawDeps, ability: Ability, urgencies?: number[]) {
+export async function countOfficialResults(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  urgencies?: number[],
+) {
   const branches = splitRulesIntoBranches(ability.possibleRulesFor('read', 'Official'))
   if (!branches || branches.some(({field}) => field !== 'unitId' && field !== 'id')) return null
   const valuesOf = (name: string) => branches.find(({field}) => field === name)?.values ?? []

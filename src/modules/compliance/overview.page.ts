@@ -5,7 +5,7 @@ import type {CheckState} from './check.store.ts'
 import {actionableOutcomes, outcomesByUrgency, type ResultCount} from './result.ts'
 import type {ActionableResultCounts} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
-import {outcomeFilterParams, ruleAuthority} from './result-list.ts'
+import {getRuleIssuingAuthority, outcomeFilterParams} from './result-list.ts'
 import {
   buildResultItem,
   formatUnconfirmedRuleWarning,
@@ -128,7 +128,7 @@ function buildSeverityRows(reading: ResultViewContext, counts: readonly ResultCo
 
 /** Builds a row of counts for each issuing authority that has results, in catalogue order. */
 const buildAuthorityRows = (reading: ResultViewContext, counts: readonly ResultCount[]) =>
-  [...groupCountsByRuleProperty(reading, counts, ruleAuthority)].map(([authority, of]) =>
+  [...groupCountsByRuleProperty(reading, counts, getRuleIssuingAuthority)].map(([authority, of]) =>
     buildCountRow(reading, reading.t(`compliance.authority.${authority}`), of, ['authority', authority]),
   )
 

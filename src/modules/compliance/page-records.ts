@@ -2,11 +2,11 @@ import type {Ability, Deps} from '#core'
 import {createObjectCache} from '#lib'
 import {listDisplayedDutyPeriodIds} from './calendar-duty/periods.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
-import type {RecordSelection, VisibleSubjects} from './result-list.store.ts'
+import type {ResultRecordFilter, ResultVisibilityFilter} from './result-list.store.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
-const visibilityCache = createObjectCache<Ability, VisibleSubjects>(50)
+const visibilityCache = createObjectCache<Ability, ResultVisibilityFilter>(50)
 
 /**
  * Finds the records whose compliance results are shown on one record's page. These are the record itself, its child
@@ -28,7 +28,7 @@ export async function findCheckedRecordsForPage(deps: Deps, ability: Ability, of
     const ids = alike[0]?.within?.(db, of)
     return ids ? [{known: known(alike.map(({subject}) => subject.name)), ids}] : []
   })
-  const queries: RecordSelection[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
+  const queries: ResultRecordFilter[] = [...(own.length > 0 ? [{known: known(own), ids: of.id}] : []), ...within]
   for (const {subject, record, duty} of ruleSubjects)
     for (const ids of duty && record === of.subject ? await listDisplayedDutyPeriodIds(deps, duty, of.id) : [])
       queries.push({known: known([subject.name]), ids})

@@ -2,7 +2,7 @@ import type {PanelLoader} from '#web'
 import {hasPendingRecheck} from './check.store.ts'
 import {loadFollowUpStatusLookup} from './follow-up/follow-up.store.ts'
 import {findCheckedRecordsForPage} from './page-records.ts'
-import {findResultRemedy} from './resolving-form.ts'
+import {findResultResolutionLink} from './resolving-form.ts'
 import {buildCitationView} from './result.page.ts'
 import {actionableOutcomes, resultNeedsAction} from './result.ts'
 import {maxResultsOnRecordPage, type ResultRow, resultsOfRecords} from './result-list.store.ts'
@@ -33,7 +33,7 @@ export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
   const marks = await loadFollowUpStatusLookup(db, breaches, deps.clock.today())
   const pageHref = reading.records.get(of.subject)?.href?.(of.id)
   const items = await Array.fromAsync(rows, async (row) => {
-    const {mend} = await findResultRemedy(deps, caller, reading, row)
+    const {mend} = await findResultResolutionLink(deps, caller, reading, row)
     return {
       ...buildResultPanelItem(reading, row, own),
       mend: mend?.href === pageHref ? null : mend,

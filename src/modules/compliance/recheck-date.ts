@@ -44,7 +44,7 @@ export function snapshotFacts(subject: Subject, input: Facts, asOf: Day, calenda
  * Returns the earliest date in a record's data that is after the date being checked (`asOf`), or null if there is none.
  * Planned dates are ignored. On the returned date, the data that the rules see will change.
  */
-export function nextEventDate(subject: Subject, {given: input, asOf}: FactsSnapshot): Day | null {
+export function findNextFactChangeDate(subject: Subject, {given: input, asOf}: FactsSnapshot): Day | null {
   let first: Day | null = null
   for (const [name, fact] of Object.entries(subject.facts)) {
     const value = input[name]

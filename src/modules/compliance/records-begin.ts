@@ -31,7 +31,7 @@ const startDateSettings: Record<string, SettingKey & `records.${string}`> = {
  * Loads, for each record type that compliance rules check, the date from which the office has kept those records in
  * Mukda. Types without a configured date are omitted.
  */
-export async function loadRecordsBeginDates(
+export async function loadRecordKeepingStartDates(
   db: Reader,
   modules: readonly Module[],
   today: Day,

@@ -2,7 +2,7 @@
 import {type Caller, can, type Deps} from '#core'
 import type {Evaluation, Rule} from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
-import {buddhistOffset} from '#thai'
+import {buddhistEraYearOffset} from '#thai'
 import {loadBuiltInRuleCatalogue} from './catalogue.ts'
 import {findRuleSectionOfComparison} from './result.page.ts'
 import {actionableOutcomes, isPastBreach, resultNeedsAction, resultRecordUnitId} from './result.ts'
@@ -13,14 +13,14 @@ import {canSeeRuleValues, type ResultViewContext, rebuildEvaluationFromResult, r
  * How a result can be resolved. `mend` is the link to the form, for a user who may submit it. Otherwise `ask` says who
  * may, or why there is no form.
  */
-export type ResultRemedy = {mend: {label: string; href: string} | null; ask: string | null}
+export type ResultResolutionLink = {mend: {label: string; href: string} | null; ask: string | null}
 
-export async function findResultRemedy(
+export async function findResultResolutionLink(
   deps: Deps,
   caller: Caller,
   reading: ResultViewContext,
   row: ResultRow,
-): Promise<ResultRemedy> {
+): Promise<ResultResolutionLink> {
   const {ability, catalogue, judged, t} = reading
   const {subjectId, ruleId, occurrence} = row
   const subject = judged.get(row.subject)
@@ -28,7 +28,7 @@ export async function findResultRemedy(
   if (!subject || !rule || !actionableOutcomes.includes(row.outcome)) return {mend: null, ask: null}
   const evaluation = canSeeRuleValues(reading, rule, row) ? rebuildEvaluationFromResult(row) : null
   const [year] = evaluation?.missing.facts.length === 0 ? evaluation.missing.holidayYears : []
-  if (year) return holidayRemedy(reading, year + buddhistOffset)
+  if (year) return holidayRemedy(reading, year + buddhistEraYearOffset)
   const record = {id: subjectId, unitId: resultRecordUnitId(row)}
   const isPast = evaluation !== null && isPastBreach(row)
   const isFinished = isPast && !resultNeedsAction(row)

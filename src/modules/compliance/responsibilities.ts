@@ -4,7 +4,7 @@ import type {Responsibility, ResponsibilityKind} from '#services/handover'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {reassignResult} from './follow-up/follow-up.actions.ts'
-import {listAssignedFollowUps, selectFollowUpResults, withFollowUpProgress} from './follow-up/follow-up.store.ts'
+import {listAssignedFollowUps, loadFollowUpsWithProgress, selectFollowUpResults} from './follow-up/follow-up.store.ts'
 import {canManageFollowUp} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import {resultHeading} from './result-view.ts'
@@ -21,7 +21,7 @@ const assignedResult: ResponsibilityKind = {
   mayLapse: true,
   async of(db, {accountId}, _, t, deps) {
     const {modules} = deps
-    const open = (await withFollowUpProgress(db, await listAssignedFollowUps(db, accountId ?? ''))).filter(
+    const open = (await loadFollowUpsWithProgress(db, await listAssignedFollowUps(db, accountId ?? ''))).filter(
       ({settledOn}) => !settledOn,
     )
     const rows: Responsibility[] = []

@@ -1,6 +1,6 @@
 import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
-import type {LawDeps} from './catalogue.ts'
+import type {RuleCatalogueDeps} from './catalogue.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
 import {breachNeedsNoActionSql, listUrgencyRanksForOutcome, outcomesByUrgency, type ResultCount} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
@@ -29,17 +29,26 @@ const countsByRule = cached(async (db, urgencies: number[], without: string) => 
  * Counts the results that the user may see, optionally only those with certain outcomes. The same rule, unit and
  * outcome can appear in more than one row.
  */
-export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ability, among?: readonly Outcome[]) {
+export async function countVisibleResults(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  among?: readonly Outcome[],
+) {
   const urgencies = among?.flatMap(listUrgencyRanksForOutcome)
   const few = urgencies ? null : await buildVisibleCurrentResultsCondition(db, deps, ability)
-  if (few instanceof ResultIdsCondition) return resultCounts(db, few)
+  if (few instanceof ResultIdsCondition) return loadCachedResultCounts(db, few)
   const ofOfficials = await countOfficialResults(db, deps, ability, urgencies)
   const byRule = await countsByRule(
     db,
     urgencies ?? outcomesByUrgency.flatMap(listUrgencyRanksForOutcome),
     ofOfficials ? officialRuleSubjectName : '',
   )
-  const counts = await resultCounts(db, buildVisibleResultsCondition(db, deps, ability, undefined, byRule), urgencies)
+  const counts = await loadCachedResultCounts(
+    db,
+    buildVisibleResultsCondition(db, deps, ability, undefined, byRule),
+    urgencies,
+  )
   return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
 }
 
@@ -47,7 +56,11 @@ export async function countVisibleResults(db: Reader, deps: LawDeps, ability: Ab
  * Builds the SQL condition for the compliance results that the user may see. For speed, it covers only rules that
  * currently have a breach.
  */
-export const visibleBreachCondition = async (db: Reader, deps: LawDeps, ability: Ability): Promise<SqlCondition> =>
+export const visibleBreachCondition = async (
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+): Promise<SqlCondition> =>
   buildVisibleResultsCondition(
     db,
     deps,
@@ -56,7 +69,7 @@ export const visibleBreachCondition = async (db: Reader, deps: LawDeps, ability:
     await countsByRule(db, listUrgencyRanksForOutcome('breached'), ''),
   )
 
-export const resultCounts = cached(
+export const loadCachedResultCounts = cached(
   async (db, visible: SqlCondition, urgencies?: number[]): Promise<readonly ResultCount[]> => {
     // The urgency index skips the majority of results, which are not urgent.
     const source = urgencies
@@ -83,7 +96,7 @@ export type ActionableResultCounts = {counts: readonly ResultCount[]; filter: [s
 /** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */
 export async function countResultsNeedingAction(
   db: Reader,
-  deps: LawDeps,
+  deps: RuleCatalogueDeps,
   ability: Ability,
   all: readonly ResultCount[],
 ): Promise<ActionableResultCounts> {
@@ -91,7 +104,7 @@ export async function countResultsNeedingAction(
   const byRule = new Map([...(breached.size > 0 ? await finishedByRule(db) : [])].filter(([id]) => breached.has(id)))
   if (byRule.size === 0) return {counts: all, filter: []}
   const {text, values} = buildVisibleResultsCondition(db, deps, ability, undefined, byRule)
-  const finished = await resultCounts(
+  const finished = await loadCachedResultCounts(
     db,
     new SqlCondition(`${breachNeedsNoActionSql} and ${text}`, values),
     listUrgencyRanksForOutcome('breached'),

@@ -9,12 +9,12 @@ import {exceptionsPath} from './follow-up/follow-up.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
   encodeResultCursor,
+  followUpProgressFilterValues,
+  getRuleIssuingAuthority,
   maxCountedResults,
-  missedFilterValues,
-  progressFilterValues,
+  practiceDepartureFilterValues,
   type ResultFilter,
   resultsPageSize,
-  ruleAuthority,
   toFilterParams,
 } from './result-list.ts'
 import {buildResultItem, groupBreachesByRecord, type ResultViewContext} from './result-view.ts'
@@ -132,7 +132,7 @@ function buildFilterChips(reading: ResultViewContext, filter: ResultFilter, unit
 /** Builds the filter form. The search text and the unit are carried along as hidden fields. */
 function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter: ResultFilter) {
   const rules = [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]}))
-  const authorities = [...new Set([...catalogue.rules.values()].map(ruleAuthority))]
+  const authorities = [...new Set([...catalogue.rules.values()].map(getRuleIssuingAuthority))]
   const subjects = [...judged.values()].map(({subject: {name, label}}) => ({value: name, label: label[lang]}))
   const select = (name: string, label: string, options: {value: string; label: string}[]) =>
     ({name, kind: 'select', label, options, optional: true, blank: 'list.all'}) as const
@@ -148,12 +148,12 @@ function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter
         select(
           'missed',
           'compliance.missed.label',
-          missedFilterValues.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
+          practiceDepartureFilterValues.map((value) => ({value, label: t(`compliance.missed.${value}`)})),
         ),
         select(
           'progress',
           'compliance.progress.label',
-          progressFilterValues.map((value) => ({value, label: t(`compliance.progress.${value}`)})),
+          followUpProgressFilterValues.map((value) => ({value, label: t(`compliance.progress.${value}`)})),
         ),
         select('excepted', 'resultFollowUp.exception', [{value: 'yes', label: t('resultFollowUp.excepted')}]),
         select('rule', 'compliance.rule.one', rules),

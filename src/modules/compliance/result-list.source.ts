@@ -1,6 +1,6 @@
 // The columns by which the list of results can be sorted and counted.
 import type {Reader} from '#core'
-import {findStatedDeadline, ruleOutcomes, ruleSeverities} from '#core/rules'
+import {findDeadlineQuotedInMessage, ruleOutcomes, ruleSeverities} from '#core/rules'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
 import {listResults, type ResultListQuery, type ResultRow} from './result-list.store.ts'
 import {canSeeRuleValues, type ResultViewContext, rebuildEvaluationFromResult, toOutcomeView} from './result-view.ts'
@@ -21,7 +21,7 @@ export function buildResultListSource(
   function deadlineOf(row: ResultRow): ColumnValue {
     const rule = catalogue.rules.get(row.ruleId)
     return rule && canSeeRuleValues(reading, rule, row)
-      ? findStatedDeadline(rule, rebuildEvaluationFromResult(row))
+      ? findDeadlineQuotedInMessage(rule, rebuildEvaluationFromResult(row))
       : hiddenValue
   }
   return {

@@ -3,14 +3,14 @@ import {sql} from 'kysely'
 import {
   cached,
   cachedQuery,
-  cachedRows,
   columnMatchesSearch,
   type Database,
   forceIndexHint,
+  preventIndexUse,
   type Reader,
+  runQueryWithCache,
   type SqlCondition,
   sqlFalse,
-  withoutIndex,
 } from '#core'
 import type {Outcome} from '#core/rules'
 import {addDays, type Day} from '#thai'
@@ -63,11 +63,11 @@ function queryResultsByIndex(
   limit: number,
 ): Promise<ResultRow[]> {
   const byId = visible instanceof ResultIdsCondition
-  const conditions = [...(byId ? where.map(withoutIndex) : where), visible]
+  const conditions = [...(byId ? where.map(preventIndexUse) : where), visible]
   const query = sql<ResultRow>`select rule_result.*, unit.name as unit_name
     from rule_result${sql.raw(byId ? '' : forceIndexHint(db, index))} left join unit on unit.id = rule_result.unit_id
     where ${sql.join(conditions, sql` and `)} order by ${order} limit ${sql.lit(limit)}`
-  return cachedRows(db, {compile: () => query.compile(db)})
+  return runQueryWithCache(db, {compile: () => query.compile(db)})
 }
 
 /**
@@ -166,7 +166,7 @@ export async function countResults(
   return Number(row?.count ?? 0)
 }
 
-export const subjectOfResult = (db: Reader, id: string) =>
+export const findResultRecordType = (db: Reader, id: string) =>
   db.selectFrom('ruleResult').select('subject').where('id', '=', id).executeTakeFirst()
 
 /** Finds a result by its ID, if the user may see it. */
@@ -177,13 +177,13 @@ export const resultById = (db: Reader, visible: Expression<SqlBool>, id: string)
  * Limits a query for compliance results. `subjects` lists the record types to include, and `visible` is the SQL
  * condition for the results that the user may see.
  */
-export type VisibleSubjects = {subjects: readonly string[]; visible: SqlCondition}
+export type ResultVisibilityFilter = {subjects: readonly string[]; visible: SqlCondition}
 
 /**
  * Selects the records whose compliance results should be loaded. `ids` is one record ID or a subquery of IDs. `known`
  * gives the record types and limits the results to those that the user may see.
  */
-export type RecordSelection = {known: VisibleSubjects; ids: string | Expression<unknown>}
+export type ResultRecordFilter = {known: ResultVisibilityFilter; ids: string | Expression<unknown>}
 
 /**
  * The maximum number of results on a record's page, where the most urgent come first. An order's annex can list
@@ -191,7 +191,7 @@ export type RecordSelection = {known: VisibleSubjects; ids: string | Expression<
  */
 export const maxResultsOnRecordPage = 60
 
-const selectByUrgency = (db: Reader, {subjects, visible}: VisibleSubjects) =>
+const selectByUrgency = (db: Reader, {subjects, visible}: ResultVisibilityFilter) =>
   selectResultsWithUnit(db)
     .where(visible)
     .where('ruleResult.subject', 'in', subjects)
@@ -201,11 +201,11 @@ const selectByUrgency = (db: Reader, {subjects, visible}: VisibleSubjects) =>
     .orderBy('ruleResult.dueOn')
     .limit(sql.lit(maxResultsOnRecordPage))
 
-const singleRecordQuery = cachedQuery((db, {id, ...known}: VisibleSubjects & {id: string}) =>
+const singleRecordQuery = cachedQuery((db, {id, ...known}: ResultVisibilityFilter & {id: string}) =>
   selectByUrgency(db, known).where('ruleResult.subjectId', '=', id),
 )
 
-const listSelectionResults = (db: Reader, {known, ids}: RecordSelection): Promise<ResultRow[]> =>
+const listSelectionResults = (db: Reader, {known, ids}: ResultRecordFilter): Promise<ResultRow[]> =>
   typeof ids === 'string'
     ? singleRecordQuery(db, {...known, id: ids})
     : selectByUrgency(db, known)
@@ -213,7 +213,7 @@ const listSelectionResults = (db: Reader, {known, ids}: RecordSelection): Promis
         .execute()
 
 /** Lists the compliance results of the given records, most urgent first, up to `maxResultsOnRecordPage`. */
-export async function resultsOfRecords(db: Reader, records: readonly RecordSelection[]): Promise<ResultRow[]> {
+export async function resultsOfRecords(db: Reader, records: readonly ResultRecordFilter[]): Promise<ResultRow[]> {
   const found: ResultRow[] = []
   for (const some of records)
     if (some.known.visible.text !== sqlFalse.text) found.push(...(await listSelectionResults(db, some)))

@@ -19,9 +19,9 @@ export type ResultFilter = Omit<ResultListQuery, 'rules'> & {
   excepted?: 'yes'
 }
 
-export const missedFilterValues = ['yes', 'no'] as const
+export const practiceDepartureFilterValues = ['yes', 'no'] as const
 
-export const progressFilterValues = ['open', 'late'] as const
+export const followUpProgressFilterValues = ['open', 'late'] as const
 
 export type ResultQueryParams = Record<string, string | string[] | undefined>
 
@@ -31,8 +31,8 @@ const firstQueryValue = (value: string | string[] | undefined): string =>
 /** Parses the list's filter from the query string, and ignores invalid values. */
 export function parseResultFilter(query: ResultQueryParams, {rules, subjects}: Catalogue): ResultFilter {
   const outcome = ruleOutcomes.find((name) => name === firstQueryValue(query.outcome))
-  const missed = missedFilterValues.find((name) => name === firstQueryValue(query.missed))
-  const progress = progressFilterValues.find((name) => name === firstQueryValue(query.progress))
+  const missed = practiceDepartureFilterValues.find((name) => name === firstQueryValue(query.missed))
+  const progress = followUpProgressFilterValues.find((name) => name === firstQueryValue(query.progress))
   const rule = firstQueryValue(query.rule)
   const authority = ruleAuthorities.find((name) => name === firstQueryValue(query.authority))
   const severity = ruleSeverities.find((name) => name === firstQueryValue(query.severity))
@@ -57,7 +57,7 @@ export function parseResultFilter(query: ResultQueryParams, {rules, subjects}: C
  * Returns the authority that a rule comes from, which is the first part of the rule's ID. For example,
  * 'civil-service/probation-evaluated' gives 'civil-service'.
  */
-export const ruleAuthority = ({id}: Pick<Rule, 'id'>): string => id.split('/')[0] ?? ''
+export const getRuleIssuingAuthority = ({id}: Pick<Rule, 'id'>): string => id.split('/')[0] ?? ''
 
 /**
  * Converts the list's filter to a database query. Result rows do not store their rule's authority or severity, so those
@@ -70,7 +70,7 @@ export function toResultListQuery(
   if (rule === undefined && authority === undefined && severity === undefined) return params
   const among = [...rules.values()]
     .filter(({id}) => rule === undefined || id === rule)
-    .filter((each) => authority === undefined || ruleAuthority(each) === authority)
+    .filter((each) => authority === undefined || getRuleIssuingAuthority(each) === authority)
     .filter((each) => severity === undefined || each.severity === severity)
   return {...params, rules: pluckIds(among)}
 }

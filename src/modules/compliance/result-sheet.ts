@@ -1,10 +1,10 @@
 // The list of results as a file. Exporting it is recorded in the trail.
 
 import type {ExportCellValue} from '#lib/sheets'
-import {buildSortedOrGroupedExport, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
+import {buildSortedOrGroupedExport, type SpreadsheetExportLoader, splitRowsIntoBatches} from '#services/lists'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {
-  exceptedBreachCondition,
+  breachCoveredByExceptionCondition,
   type FollowUpStatusLookup,
   loadFollowUpStatusLookup,
 } from './follow-up/follow-up.store.ts'
@@ -65,12 +65,12 @@ function buildRowCells(
   ]
 }
 
-export const resultsSheet: SheetLoader = async (deps, {ability}, {query, lang}) => {
+export const resultsSheet: SpreadsheetExportLoader = async (deps, {ability}, {query, lang}) => {
   const filter = parseResultFilter(query, currentRuleCatalogue(deps))
   const params = toResultListQuery(filter, currentRuleCatalogue(deps))
   const today = deps.clock.today()
   const known = buildVisibleResultsCondition(deps.db, deps, ability)
-  const visible = filter.excepted ? exceptedBreachCondition(known, today) : known
+  const visible = filter.excepted ? breachCoveredByExceptionCondition(known, today) : known
   const reading = buildResultViewContext(deps, ability, lang)
   async function* cellRows(arranged: ResultRow[] | null): AsyncGenerator<ExportCellValue[], undefined> {
     const fetch = (from: ResultCursor | null, limit: number) => listResults(deps.db, visible, params, {from, limit})

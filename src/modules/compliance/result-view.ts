@@ -1,6 +1,6 @@
 import {type Ability, type RecordKind, recordKinds, type Translate, translator} from '#core'
 import {
-  findStatedDeadline,
+  findDeadlineQuotedInMessage,
   formatResultSentence,
   isLegalBasisUnconfirmed,
   listRuleComparisons,
@@ -11,7 +11,7 @@ import {type Catalogue, toDisplayedOutcome} from '#core/rules/engine'
 import type {Day, Lang} from '#thai'
 import {compliancePaths} from './addresses.ts'
 import {dutyPeriodFromId} from './calendar-duty/calendar-duty.ts'
-import {currentRuleCatalogue, type LawDeps, ruleCatalogueOnDate} from './catalogue.ts'
+import {currentRuleCatalogue, type RuleCatalogueDeps, ruleCatalogueOnDate} from './catalogue.ts'
 import {parseGrounds} from './grounds.ts'
 import {isPastBreach, resultRecordUnitId} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
@@ -32,7 +32,12 @@ export type ResultViewContext = {
  * Builds the context for displaying results. With `day`, each rule has the citation and certainty that it had on that
  * date.
  */
-export function buildResultViewContext(deps: LawDeps, ability: Ability, lang: Lang, day?: Day): ResultViewContext {
+export function buildResultViewContext(
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  lang: Lang,
+  day?: Day,
+): ResultViewContext {
   return {
     ability,
     lang,
@@ -136,7 +141,7 @@ export function buildResultItem(reading: ResultViewContext, row: ResultRow) {
     sentence: sees ? describeResult(rule, row, reading) : null,
     doubt: formatUnconfirmedRuleWarning(rule, t) ?? (row.missed ? t('compliance.missed.why') : null),
     since: row.since,
-    dueOn: sees ? findStatedDeadline(rule, rebuildEvaluationFromResult(row)) : null,
+    dueOn: sees ? findDeadlineQuotedInMessage(rule, rebuildEvaluationFromResult(row)) : null,
     nextOn: sees ? row.nextOn : null,
   }
 }

@@ -11,7 +11,7 @@ import {
 } from '#core/rules'
 import type {Day} from '#thai'
 import {compliancePaths} from './addresses.ts'
-import {type LawDeps, ruleCitationOnDate} from './catalogue.ts'
+import {type RuleCatalogueDeps, ruleCitationOnDate} from './catalogue.ts'
 import {resultNeedsAction} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
@@ -22,14 +22,14 @@ import {
   toOutcomeView,
 } from './result-view.ts'
 import type {RuleResultHistoryTable} from './tables.ts'
-import {describeExpectedValue, describeReference, parameterLabel} from './text.ts'
+import {describeExpectedValue, describeFactReference, parameterLabel} from './text.ts'
 
 /**
  * Builds the page of one compliance result, with the comparisons that led to its outcome. The compared values are shown
  * only if the user may see them.
  */
 export function resultPage(
-  deps: LawDeps,
+  deps: RuleCatalogueDeps,
   reading: ResultViewContext,
   row: ResultRow,
   past: readonly RuleResultHistoryTable[],
@@ -70,7 +70,7 @@ export function resultPage(
 }
 
 /** Returns what the rule cited on an earlier date, or null if its citation is the same today. */
-function formerCitation(deps: LawDeps, {id, citation}: Rule, day: Day): string | null {
+function formerCitation(deps: RuleCatalogueDeps, {id, citation}: Rule, day: Day): string | null {
   const {instrument, clause} = ruleCitationOnDate(deps, id, day) ?? citation
   return instrument === citation.instrument && clause === citation.clause
     ? null
@@ -113,7 +113,7 @@ function reasonLabel(rule: Rule, evaluation: Evaluation, place: number, {lang, t
   const version = rule.versions.find(({from}) => from === evaluation.version)
   const leaf = [version?.applies, version?.requires].flatMap((part) => (part ? listRuleComparisons(part) : []))[place]
   if (leaf?.fact !== fact) return t('compliance.term.value')
-  return describeReference(leaf, {rule, parameters: evaluation.parameters, lang})
+  return describeFactReference(leaf, {rule, parameters: evaluation.parameters, lang})
 }
 
 function buildReasonRow(rule: Rule, reason: EvaluationReason, part: RulePart, {lang, t}: ResultViewContext) {

@@ -3,28 +3,32 @@ import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {addDays, type Day, fiscalYearOf} from '#thai'
-import {type Ctx, getPageReader, idParam, type Routes, show} from '#web'
+import {type Ctx, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
 import {buildOutcomeCountsCard, loadComplianceResultCards} from './cards.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {loadCheckState} from './check.store.ts'
 import {buildResultFollowUpView} from './follow-up/follow-up.page.ts'
-import {exceptedBreachCondition, loadFollowUpStatusLookup, resolveResultId} from './follow-up/follow-up.store.ts'
+import {
+  breachCoveredByExceptionCondition,
+  loadFollowUpStatusLookup,
+  resolveResultId,
+} from './follow-up/follow-up.store.ts'
 import {maxOverviewListRows, overviewDaysAhead, overviewPage} from './overview.page.ts'
-import {findResultRemedy} from './resolving-form.ts'
+import {findResultResolutionLink} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
 import {countResultsNeedingAction, countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
 import {buildResultListSource} from './result-list.source.ts'
 import {
   countResults,
+  findResultRecordType,
   listResultHistory,
   listResults,
   listUpcomingResults,
   loadUnitNamesById,
   resultById,
-  subjectOfResult,
 } from './result-list.store.ts'
 import {
   maxCountedResults,
@@ -59,7 +63,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const known = await buildVisibleCurrentResultsCondition(deps.db, deps, ability)
   const filter = parseResultFilter(ctx.query, currentRuleCatalogue(deps))
-  const visible = filter.excepted ? exceptedBreachCondition(known, today) : known
+  const visible = filter.excepted ? breachCoveredByExceptionCondition(known, today) : known
   const params = toResultListQuery(filter, currentRuleCatalogue(deps))
   const from = parseResultCursor(ctx.query)
   const reading = buildResultViewContext(deps, ability, ctx.state.lang)
@@ -92,13 +96,13 @@ const maxPastResults = 50
 async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const id = (await resolveResultId(deps.db, idParam(ctx))) ?? idParam(ctx)
-  const {subject} = orNotFound(await subjectOfResult(deps.db, id))
+  const {subject} = orNotFound(await findResultRecordType(deps.db, id))
   const row = orNotFound(await resultById(deps.db, buildVisibleResultsCondition(deps.db, deps, ability, [subject]), id))
   const past = await listResultHistory(deps.db, row, maxPastResults)
   const reading = buildResultViewContext(deps, ability, ctx.state.lang)
   show(ctx, deps, 'compliance/result/show', {
     ...resultPage(deps, reading, row, past),
-    ...(await findResultRemedy(deps, ctx.state.caller, reading, row)),
+    ...(await findResultResolutionLink(deps, ctx.state.caller, reading, row)),
     ...(await buildResultFollowUpView(deps, ctx.state.caller, row, ctx.state.lang)),
   })
 }
@@ -128,7 +132,7 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
     ...(await shortLists(db, visible, until)),
     year: fiscalYearOf(today),
   })
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const outcomes = model.totals.flatMap(({columns}) => columns)
   const cards = model.empty
     ? []

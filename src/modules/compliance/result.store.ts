@@ -5,10 +5,10 @@ import {
   forceIndexHint,
   inBatches,
   insertMany,
-  overwriteMany,
   type Reader,
   rawQuery,
   readInBatches,
+  upsertManyRows,
   type Writer,
 } from '#core'
 import type {Outcome} from '#core/rules'
@@ -66,7 +66,7 @@ export async function saveChangedRuleResults(
       replaced.push(toResultRow(row.id, found, toResultDates(at, row.outcome === found.outcome ? row.since : at.asOf)))
   }
   await insertMany(db, 'ruleResultPast', past)
-  await overwriteMany(db, 'ruleResult', replaced)
+  await upsertManyRows(db, 'ruleResult', replaced)
   await inBatches(gone, (ids) => db.deleteFrom('ruleResult').where('id', 'in', ids).execute())
   const fresh = toResultDates(at, at.asOf)
   await insertMany(

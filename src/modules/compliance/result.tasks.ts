@@ -5,9 +5,9 @@ import {
   type CallerWithAccount,
   loadTaskItems,
   maxTaskItems,
-  type ReadTasks,
   type Task,
   type TaskItem,
+  type TaskLoader,
 } from '#services/tasks'
 import {withQuery} from '#web'
 import {hasRoleBeyondSingleRecord, isComplianceObserver} from './compliance-roles.ts'
@@ -15,8 +15,8 @@ import {loadRuleExceptionTasks} from './follow-up/exception-list.ts'
 import {
   listAssignedFollowUps,
   listOrphanedAssignments,
+  loadFollowUpsWithProgress,
   selectFollowUpResults,
-  withFollowUpProgress,
 } from './follow-up/follow-up.store.ts'
 import {canManageFollowUp, isExceptionInForce} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
@@ -55,7 +55,7 @@ async function breachItems(deps: Deps, caller: CallerWithAccount, missed: 'yes' 
   })
 }
 
-export const resultTasks: ReadTasks = async (deps, caller) => {
+export const resultTasks: TaskLoader = async (deps, caller) => {
   const {actor, ability} = caller
   if (!hasRoleBeyondSingleRecord(actor) || !canSeeAnyResults(deps.modules, ability)) return []
   const {counts, filter} = await countResultsNeedingAction(
@@ -92,13 +92,13 @@ export const resultTasks: ReadTasks = async (deps, caller) => {
  * Lists the results assigned to the user that are not resolved yet. An assignment is hidden while an exception is in
  * force. If the assignee has left, those responsible for the record get a task to reassign it.
  */
-export const assignedResultTasks: ReadTasks = async (deps, caller) => {
+export const assignedResultTasks: TaskLoader = async (deps, caller) => {
   const {actor, ability} = caller
   const {db} = deps
   const today = deps.clock.today()
   const others = isComplianceObserver(actor) ? [] : await listOrphanedAssignments(db, {today})
   const toReassign = others.filter((followUp) => canManageFollowUp(deps.modules, ability, followUp))
-  const assigned = await withFollowUpProgress(db, [
+  const assigned = await loadFollowUpsWithProgress(db, [
     ...(await listAssignedFollowUps(db, actor.accountId)),
     ...toReassign,
   ])

@@ -22,7 +22,7 @@ export const canSeeAnyResults = (modules: readonly Module[], ability: Ability): 
  * Lists the recurring compliance duties that the user has permission to perform. Each item is a rule subject (a type of
  * record that rules check), with the duty in `work`.
  */
-export const listPermittedDuties = (modules: readonly Module[], ability: Ability) =>
+export const listPermittedRecurringDuties = (modules: readonly Module[], ability: Ability) =>
   listRuleSubjects(modules).flatMap((each) => {
     const work = each.duty ?? each.yearsWork
     return work && ability.can(work.action, each.record) ? {...each, work} : []

@@ -3,7 +3,7 @@ import {
   type Facts,
   type Outcome,
   type Rule,
-  type RuleCase,
+  type RuleTestCase,
   type RuleVersion,
   ruleOutcomes,
 } from '#core/rules'
@@ -12,7 +12,7 @@ import {
   isBreachWithoutLegalViolation,
   listRulePeriods,
   listUnconfirmedRuleParameters,
-  type OfficeParameter,
+  type OfficeDefinedParameterValue,
   type RuleCasesResult,
   toDisplayedOutcome,
 } from '#core/rules/engine'
@@ -25,9 +25,9 @@ import {buildCitationView, buildParameterView} from './result.page.ts'
 import type {ResultCount} from './result.ts'
 import {outcomesByUrgency} from './result.ts'
 import {sumResultCounts} from './result-counts.store.ts'
-import {outcomeFilterParams, ruleAuthority} from './result-list.ts'
+import {getRuleIssuingAuthority, outcomeFilterParams} from './result-list.ts'
 import {formatUnconfirmedRuleWarning, type ResultViewContext} from './result-view.ts'
-import {describeCondition, describeReference, formatRuleCaseFacts, formatRuleSummary} from './text.ts'
+import {describeCondition, describeFactReference, formatRuleCaseFacts, formatRuleSummary} from './text.ts'
 
 /**
  * Totals compliance results by outcome, and links each total to the list of those results. `fields` holds extra query
@@ -82,7 +82,7 @@ export function rulesPage(reading: ResultViewContext, counts: readonly ResultCou
     id: rule.id,
     href: compliancePaths.rule(rule.id),
     title: rule.title[lang],
-    authority: t(`compliance.authority.${ruleAuthority(rule)}`),
+    authority: t(`compliance.authority.${getRuleIssuingAuthority(rule)}`),
     subject: rule.subject.label[lang],
     severity: rule.severity,
     severityWords: t(`rules.severity.${rule.severity}`),
@@ -106,7 +106,7 @@ export function rulesPage(reading: ResultViewContext, counts: readonly ResultCou
 type RulePageData = {
   rule: Rule
   counts: readonly ResultCount[]
-  numbers: readonly OfficeParameter[]
+  numbers: readonly OfficeDefinedParameterValue[]
   cases: RuleCasesResult
   today: Day
 }
@@ -122,7 +122,7 @@ export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cas
       {label: t('compliance.rule.list.title'), href: compliancePaths.rules},
     ),
     id: rule.id,
-    authority: t(`compliance.authority.${ruleAuthority(rule)}`),
+    authority: t(`compliance.authority.${getRuleIssuingAuthority(rule)}`),
     subject: rule.subject.label[lang],
     severity: rule.severity,
     severityWords: t(`rules.severity.${rule.severity}`),
@@ -157,7 +157,7 @@ export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cas
   }
 }
 
-export function isPracticeOnlyBreachCase(rule: Rule, {facts, asOf}: RuleCase): boolean {
+export function isPracticeOnlyBreachCase(rule: Rule, {facts, asOf}: RuleTestCase): boolean {
   const snapshot = snapshotFacts(rule.subject, facts as Facts, asOf, buildDefaultHolidayCalendar())
   return (
     snapshot !== null &&
@@ -176,7 +176,7 @@ const formatActualResult = (actual: string | null, {t}: ResultViewContext): stri
 function buildVersionView(
   rule: Rule,
   version: RuleVersion,
-  numbers: readonly OfficeParameter[],
+  numbers: readonly OfficeDefinedParameterValue[],
   today: Day,
   reading: ResultViewContext,
 ) {
@@ -186,7 +186,7 @@ function buildVersionView(
   const wording = {rule, parameters, lang}
   const inWords = ({when, day}: ConditionalRuleDate) => ({
     when: when ? describeCondition(when, wording) : null,
-    on: describeReference(day, wording),
+    on: describeFactReference(day, wording),
   })
   return {
     from: version.from,

@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {runRuleCases} from '#core/rules/engine'
 import {orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, getPageReader, type Routes, show} from '#web'
+import {type Ctx, getPageViewerContext, type Routes, show} from '#web'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {buildLibraryReviewSection, buildRuleChangesSection} from './change/review.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
@@ -28,7 +28,7 @@ async function loadRules(ctx: Ctx, deps: Deps) {
   const counts = await countVisibleResults(deps.db, deps, ability)
   return {
     ...rulesPage(buildResultViewContext(deps, ability, ctx.state.lang), counts),
-    ...buildLibraryReviewSection(deps, getPageReader(ctx, deps)),
+    ...buildLibraryReviewSection(deps, getPageViewerContext(ctx, deps)),
   }
 }
 

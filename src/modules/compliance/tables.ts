@@ -11,7 +11,7 @@ declare module '#core' {
      * there.
      */
     checkCursor: {subject: string; fingerprint: string; lastId: string}
-    checkedDay: CheckedDayTable
+    checkedDay: AsOfDateCheckRunTable
     checkPending: {id: string; subject: string; subjectId: string | null; markedAt: string; markedBy: string | null}
     checkState: CheckStateTable
     officeParameter: OfficeParameterTable
@@ -115,7 +115,7 @@ export type RuleForecastTable = ResultRefColumns & {occurrence: string; missed: 
  * Records that compliance was checked as of the date `day`, separately from the current results. `checkedAt` is when
  * that check last ran.
  */
-export type CheckedDayTable = {day: string; checkedAt: string}
+export type AsOfDateCheckRunTable = {day: string; checkedAt: string}
 
 /**
  * The state of the compliance check, in a single row named `all`. `law` is a JSON map from rule ID to the fingerprint

@@ -10,10 +10,10 @@ import {
   type Operand,
   type RecordedFactValue,
   type Rule,
-  type RuleCase,
   type RuleCondition,
   type RuleFunctionArgument,
   type RuleParameters,
+  type RuleTestCase,
   type RuleVersion,
   sentencePlaceholderPattern,
 } from '#core/rules'
@@ -34,7 +34,7 @@ export function describeCondition(condition: RuleCondition, wording: RuleTextCon
     return {text: null, lead: t(`compliance.condition.${kind}`), of: of.map((each) => describeCondition(each, wording))}
   }
   const {fact, params, operator, value} = condition
-  const subject = describeReference(params ? {fact, params} : {fact}, wording)
+  const subject = describeFactReference(params ? {fact, params} : {fact}, wording)
   const demanded = describeOperand(value, wording, findFactDeclaration(wording.rule.subject, fact))
   return {text: `${subject} ${describeDemand(operator, demanded, value, t)}`, lead: null, of: []}
 }
@@ -82,7 +82,7 @@ function describeDemand(operator: string, expected: string, value: Operand | Rec
 }
 
 function describeOperand(operand: Operand, wording: RuleTextContext, fact: Fact | undefined): string {
-  if (isFactReference(operand)) return describeReference(operand, wording)
+  if (isFactReference(operand)) return describeFactReference(operand, wording)
   return isParameterReference(operand)
     ? describeParameter(operand.parameter, wording)
     : formatFactValue(operand, wording.lang, fact)
@@ -92,7 +92,7 @@ function describeOperand(operand: Operand, wording: RuleTextContext, fact: Fact 
  * Returns a readable label for a value that a rule checks. For a computed value, such as the day before some date, the
  * label describes the calculation.
  */
-export function describeReference({fact, params}: FactReference, wording: RuleTextContext): string {
+export function describeFactReference({fact, params}: FactReference, wording: RuleTextContext): string {
   const declared = findFactDeclaration(wording.rule.subject, fact)
   if (declared) return declared.label[wording.lang]
   const t = translator(wording.lang)
@@ -126,13 +126,13 @@ function describeLaterTerm(params: Readonly<Record<string, RuleFunctionArgument>
 }
 
 function describeArgument(argument: RuleFunctionArgument, wording: RuleTextContext): string {
-  if (Array.isArray(argument)) return argument.map((name) => describeReference({fact: name}, wording)).join(', ')
-  if (typeof argument !== 'string') return describeReference(argument as FactReference, wording)
+  if (Array.isArray(argument)) return argument.map((name) => describeFactReference({fact: name}, wording)).join(', ')
+  if (typeof argument !== 'string') return describeFactReference(argument as FactReference, wording)
   if (argument in wording.parameters) {
     const t = translator(wording.lang)
     return t('compliance.term.named', {name: parameterLabel(argument, t), value: describeParameter(argument, wording)})
   }
-  return describeReference({fact: argument}, wording)
+  return describeFactReference({fact: argument}, wording)
 }
 
 const describeParameter = (name: string, {parameters, lang}: RuleTextContext): string =>
@@ -141,7 +141,7 @@ const describeParameter = (name: string, {parameters, lang}: RuleTextContext): s
 /** Returns the translated label of a rule parameter. */
 export const parameterLabel = (name: string, t: Translate): string => t(`compliance.parameter.${name}`)
 
-export const formatRuleCaseFacts = ({subject}: Rule, {facts}: RuleCase, lang: Lang): string =>
+export const formatRuleCaseFacts = ({subject}: Rule, {facts}: RuleTestCase, lang: Lang): string =>
   Object.entries(facts)
     .flatMap(([name, value]) => {
       const fact = findFactDeclaration(subject, name)

@@ -15,8 +15,13 @@ import {
 import type {Rule, RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {createObjectCache, pluckIds} from '#lib'
-import {isReadablePeriod} from './calendar-duty/calendar-duty.store.ts'
-import {currentRuleCatalogue, type LawDeps, listRulesOfSubject, loadBuiltInRuleCatalogue} from './catalogue.ts'
+import {buildReadableDutyPeriodCondition} from './calendar-duty/calendar-duty.store.ts'
+import {
+  currentRuleCatalogue,
+  listRulesOfSubject,
+  loadBuiltInRuleCatalogue,
+  type RuleCatalogueDeps,
+} from './catalogue.ts'
 import {requiredRuleFacts, usedRuleFacts} from './rule-facts.ts'
 import {createFieldVisibilityKeyLookup, listRuleSubjects} from './rule-subject.ts'
 
@@ -44,7 +49,7 @@ const readsManyOfficials = (ability: Ability, field: string): boolean =>
  */
 export function buildVisibleResultsCondition(
   db: Reader,
-  deps: LawDeps,
+  deps: RuleCatalogueDeps,
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
@@ -55,7 +60,7 @@ export function buildVisibleResultsCondition(
   return new SqlCondition(`(${parts.map(({text}) => text).join(' or ') || '1 = 0'})`, valuesOf(parts))
 }
 
-export const canSeeRuleResults = (db: Reader, deps: LawDeps, ability: Ability, ruleId: string): boolean =>
+export const canSeeRuleResults = (db: Reader, deps: RuleCatalogueDeps, ability: Ability, ruleId: string): boolean =>
   buildVisibilityParts(db, deps, ability, undefined, new Map([[ruleId, 0]])).length > 0
 
 /**
@@ -72,7 +77,7 @@ const maxIds = 500
  */
 export const buildVisibleCurrentResultsCondition = async (
   db: Reader,
-  deps: LawDeps,
+  deps: RuleCatalogueDeps,
   ability: Ability,
 ): Promise<SqlCondition> =>
   (await findFewResultIds(db, cachedVisibilityParts(db, deps, ability))) ??
@@ -102,7 +107,12 @@ const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.ma
  */
 const cachedParts = createObjectCache<Ability, SqlCondition[]>(4)
 
-const cachedVisibilityParts = (db: Reader, deps: LawDeps, ability: Ability, counts?: ReadonlyMap<string, number>) =>
+const cachedVisibilityParts = (
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  counts?: ReadonlyMap<string, number>,
+) =>
   cachedParts(ability, `${currentRuleCatalogue(deps).stamp} ${counts && [...counts]}`, () =>
     buildVisibilityParts(db, deps, ability, undefined, counts),
   )
@@ -112,7 +122,7 @@ const cachedVisibilityParts = (db: Reader, deps: LawDeps, ability: Ability, coun
  */
 function buildVisibilityParts(
   db: Reader,
-  deps: LawDeps,
+  deps: RuleCatalogueDeps,
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
@@ -161,7 +171,7 @@ function buildSubjectConditions(
 ): Expression<SqlBool>[] {
   if (rules.length === 0) return []
   if (duty) {
-    const readable = isReadablePeriod(db, ability, record, duty, sql.ref('ruleResult.subjectId'))
+    const readable = buildReadableDutyPeriodCondition(db, ability, record, duty, sql.ref('ruleResult.subjectId'))
     const ruleIds = sql.join(pluckIds(rules))
     return readable
       ? [sql`(rule_result.subject = ${subject.name} and rule_result.rule_id in (${ruleIds}) and ${readable})`]

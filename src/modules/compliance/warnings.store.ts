@@ -2,9 +2,9 @@ import {type Kysely, sql} from 'kysely'
 import {type Database, getAsciiSqlPlaceholder, type Reader, rawQuery, type SqlCondition} from '#core'
 import {pluckIds} from '#lib'
 import type {EvaluatedResult} from './result.ts'
-import type {RecordSelection} from './result-list.store.ts'
+import type {ResultRecordFilter} from './result-list.store.ts'
 
-export async function resolveRecordIds(db: Reader, {ids}: RecordSelection): Promise<string[]> {
+export async function resolveRecordIds(db: Reader, {ids}: ResultRecordFilter): Promise<string[]> {
   if (typeof ids === 'string') return [ids]
   const query = sql<{id: string}>`select part.id from ${ids} as part order by part.id`
   return pluckIds((await query.execute(db as Kysely<Database>)).rows)

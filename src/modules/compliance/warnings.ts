@@ -11,14 +11,14 @@ import {loadFollowUpStatusLookup} from './follow-up/follow-up.store.ts'
 import {findCheckedRecordsForPage} from './page-records.ts'
 import {buildResultPanelItem} from './panel.ts'
 import {type EvaluatedResult, resultRecordUnitId} from './result.ts'
-import {maxResultsOnRecordPage, type RecordSelection, type ResultRow, resultsOfRecords} from './result-list.store.ts'
+import {maxResultsOnRecordPage, type ResultRecordFilter, type ResultRow, resultsOfRecords} from './result-list.store.ts'
 import {buildResultViewContext, canSeeRuleValues, rebuildEvaluationFromResult} from './result-view.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 import {filterVisibleResults, resolveRecordIds} from './warnings.store.ts'
 
 const isWarning = ({outcome}: EvaluatedResult): boolean => outcome === 'breached' || outcome === 'undecided'
 
-const withoutFilter = (query: RecordSelection): RecordSelection => ({
+const withoutFilter = (query: ResultRecordFilter): ResultRecordFilter => ({
   ...query,
   known: {...query.known, visible: new SqlCondition('(1 = 1)', [])},
 })
@@ -87,7 +87,7 @@ export const filterVisibleComplianceWarnings: NonNullable<Module['visibleWarning
  * Returns up-to-date results for the records. If the stored results may be outdated, the records are evaluated
  * immediately, because a printout cannot wait for the background check.
  */
-async function currentResults(check: CheckContext, queries: RecordSelection[]): Promise<ResultRow[]> {
+async function currentResults(check: CheckContext, queries: ResultRecordFilter[]): Promise<ResultRow[]> {
   const {deps, asOf, before, law} = check
   const isSameLaw = Object.entries(law).every(([ruleId, fingerprint]) => before.law[ruleId] === fingerprint)
   if (before.asOf === asOf && isSameLaw && !(await hasPendingRecheck(deps.db, queries)))
@@ -104,7 +104,7 @@ const batchSize = 200
 /**
  * Evaluates the compliance rules for records without storing anything, and returns the warnings that the user may see.
  */
-async function findWarnings(check: CheckContext, query: RecordSelection): Promise<EvaluatedResult[]> {
+async function findWarnings(check: CheckContext, query: ResultRecordFilter): Promise<EvaluatedResult[]> {
   const {deps} = check
   const ids = await resolveRecordIds(deps.db, query)
   const found: EvaluatedResult[] = []

@@ -1,14 +1,14 @@
 import {cached, type Deps, type SqlCondition} from '#core'
 import {notFound} from '#lib'
 import {type Day, fiscalYearStart} from '#thai'
-import {type Ctx, getPageReader, type Routes, show} from '#web'
+import {type Ctx, getPageViewerContext, type Routes, show} from '#web'
 import {countBreachesByDateRange} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
 import {listAsOfCheckDates} from './day-result.store.ts'
-import {resultCounts} from './result-counts.store.ts'
+import {loadCachedResultCounts} from './result-counts.store.ts'
 import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {buildStatementRuleTables, loadYearStatementSummary} from './statement/edition.page.ts'
-import {readVisibleFigures} from './statement/figures.ts'
+import {loadVisibleStatementFigures} from './statement/figures.ts'
 import {buildRuleReport, summariseStatementFigures} from './statement/rule-report.ts'
 import {type StatementFigures, statementColumns, sumByRuleGroup, sumStatementTotals} from './statement/statement.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
@@ -41,10 +41,10 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     year.source,
   )
   const reading = buildResultViewContext(deps, ability, ctx.state.lang, known.asOf)
-  const figures = year.source === 'none' ? null : await readVisibleFigures(deps, ability, known)
+  const figures = year.source === 'none' ? null : await loadVisibleStatementFigures(deps, ability, known)
   show(ctx, deps, 'compliance/year/show', {
     ...yearPage(reading, year, reach, read),
-    officeStatement: figures && (await loadYearStatementSummary(deps, getPageReader(ctx, deps), year.year)),
+    officeStatement: figures && (await loadYearStatementSummary(deps, getPageViewerContext(ctx, deps), year.year)),
     ofYear: figures && ownFiguresModel(figures, reading),
   })
 }
@@ -93,7 +93,10 @@ const loadYearData = cached(
       }
     const days: [string, string] = [fiscalYearStart(year), asOf]
     return {
-      counts: source === 'kept' ? await countResultsOnDate(db, visible, asOf, source) : await resultCounts(db, visible),
+      counts:
+        source === 'kept'
+          ? await countResultsOnDate(db, visible, asOf, source)
+          : await loadCachedResultCounts(db, visible),
       breaches: source === 'kept' ? await listBreachesOnDate(db, visible, asOf, source, maxYearListRows) : [],
       spans: await countBreachesByDateRange(db, visible, fiscalYearStart(year)),
       begun: await loadNewBreaches(db, visible, days, maxYearListRows),

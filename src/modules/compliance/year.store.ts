@@ -39,7 +39,7 @@ const pastResultTable = (db: Reader): RawBuilder<unknown> =>
   sql`rule_result_past as rule_result${sql.raw(forceIndexHint(db, 'rule_result_past_ended'))}`
 
 /** A query source for the compliance results that applied on `day` but have since been replaced or removed. */
-export const resultsReplacedSince = (db: Reader, day: Day): RuleResultQuerySource => ({
+export const buildSupersededResultSource = (db: Reader, day: Day): RuleResultQuerySource => ({
   from: pastResultTable(db),
   where: [sql`rule_result.ended_on > ${day}`, sql`rule_result.as_of <= ${day}`],
 })
@@ -51,7 +51,7 @@ export const resultsReplacedSince = (db: Reader, day: Day): RuleResultQuerySourc
  */
 const currentOn = (db: Reader, day: Day, now: RuleResultQuerySource = currentResultSource): RuleResultQuerySource[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
-  resultsReplacedSince(db, day),
+  buildSupersededResultSource(db, day),
 ]
 
 export const selectRetrospectiveResults = (day: Day): RuleResultQuerySource => ({

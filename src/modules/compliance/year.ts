@@ -1,6 +1,6 @@
 import {type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
 import type {CheckState} from './check.store.ts'
-import type {CheckedDayTable} from './tables.ts'
+import type {AsOfDateCheckRunTable} from './tables.ts'
 
 /**
  * The source of a fiscal year's results: the current results (`standing`), the stored history (`kept`), a separate
@@ -12,7 +12,7 @@ type Source = 'standing' | 'kept' | 'checked' | 'none'
  * The past dates for which compliance results are available: every date from the first check (`firstOn`) onwards, and
  * the dates that were checked retrospectively (`days`).
  */
-export type ResultHistoryCoverage = {firstOn: CheckState['firstOn']; days: readonly CheckedDayTable[]; today: Day}
+export type ResultHistoryCoverage = {firstOn: CheckState['firstOn']; days: readonly AsOfDateCheckRunTable[]; today: Day}
 
 /**
  * A fiscal year (Buddhist Era) for which compliance results are shown. `asOf` is the last date that the results cover.

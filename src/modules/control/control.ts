@@ -26,15 +26,18 @@ export const internalControlComponents = [
   'information',
   'monitoring',
 ] as const
-export const controlComponents = [
+export const controlComponentsWithConclusion = [
   ...internalControlComponents,
   'conclusion',
 ] as const satisfies (keyof ControlComponents)[]
 
 export const mapControlComponents = <T>(of: (name: keyof ControlComponents) => T) =>
-  Object.fromEntries(controlComponents.map((name) => [name, of(name)])) as Record<keyof ControlComponents, T>
+  Object.fromEntries(controlComponentsWithConclusion.map((name) => [name, of(name)])) as Record<
+    keyof ControlComponents,
+    T
+  >
 
-export const progressStatuses = ['done', 'under-way', 'not-begun'] as const
+export const improvementProgressStatuses = ['done', 'under-way', 'not-begun'] as const
 
 /** The maximum number of rows in an agency's assessment (ปค.5), and of risks in a plan. */
 export const maxControlRows = 100

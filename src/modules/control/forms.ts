@@ -2,7 +2,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {findDutyProvinceId} from '#modules/duties'
-import {buildProposalForm} from '#services/approvals'
+import {buildSubmitForApprovalForm} from '#services/approvals'
 import {type Crumb, type Ctx, formGroup, type Routes} from '#web'
 import {controlPath, governorApprovalRoutes} from './control.ts'
 
@@ -32,7 +32,7 @@ export const createEditableProvinceIdLoader =
   }
 
 /** The form options for submitting a record for approval. The route through the chain of command is preselected. */
-export const controlProposalForm = {
-  ...buildProposalForm(governorApprovalRoutes('decision'), 'control.field', {rows: 3}),
+export const controlApprovalRequestForm = {
+  ...buildSubmitForApprovalForm(governorApprovalRoutes('decision'), 'control.field', {rows: 3}),
   values: () => ({route: 'line'}),
 }

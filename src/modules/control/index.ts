@@ -12,7 +12,7 @@ import {controlDisclosurePages} from './live.ts'
 import {riskPlanBriefing} from './plan/briefing.ts'
 import {riskPlans} from './plan/plan.store.ts'
 import {controlReports, controlReviews} from './report/report.store.ts'
-import {yearPanels} from './routes.ts'
+import {loadControlPanelsForDutyYear} from './routes.ts'
 import {reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty} from './rule-subject.ts'
 import {assessmentTasks, planTasks, reportTasks} from './tasks.ts'
 
@@ -48,14 +48,15 @@ export const control: Module = {
   async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
       return [{view: 'control/_recalled', model: {}}]
-    return of.subject === dutySubject ? yearPanels(deps, caller, of, lang) : []
+    return of.subject === dutySubject ? loadControlPanelsForDutyYear(deps, caller, of, lang) : []
   },
   livePages: controlDisclosurePages,
   completions: controlDutyAutoCompletionRules,
   approvalKinds: {
-    [controlApprovalTypes.certificate]: async () => (await import('./report/report.paper.ts')).certificateApproval,
-    [controlApprovalTypes.plan]: async () => (await import('./plan/plan.paper.ts')).planApprovals.plan,
-    [controlApprovalTypes.results]: async () => (await import('./plan/plan.paper.ts')).planApprovals.results,
+    [controlApprovalTypes.certificate]: async () =>
+      (await import('./report/report.paper.ts')).controlCertificateApprovalKind,
+    [controlApprovalTypes.plan]: async () => (await import('./plan/plan.paper.ts')).riskPlanApprovalKinds.plan,
+    [controlApprovalTypes.results]: async () => (await import('./plan/plan.paper.ts')).riskPlanApprovalKinds.results,
   },
   paperActs: {
     'control-assessment-sent': async () =>

@@ -1,5 +1,5 @@
 // The public disclosure pages about internal control and risk, which are generated from the current records.
-import type {LivePage} from '#services/live-pages'
+import type {YearlyReportGenerator} from '#services/live-pages'
 import {listReportAssessments} from './assessment/assessment.store.ts'
 import {publicRisksPage} from './plan/plan.paper.ts'
 import {findControlReview} from './report/report.store.ts'
@@ -11,7 +11,7 @@ import {findYearlyRecord} from './year.store.ts'
  * The public page of the control report. It shows only dates and counts, because agencies' statements about their own
  * weaknesses are not public.
  */
-const reportPage: LivePage = async ({db, provinceId, fiscalYear}) => {
+const reportPage: YearlyReportGenerator = async ({db, provinceId, fiscalYear}) => {
   const report = await findYearlyRecord(db, 'controlReport', provinceId, fiscalYear)
   if (!report) return null
   const [called, review] = await Promise.all([listReportAssessments(db, report.id), findControlReview(db, report.id)])

@@ -65,7 +65,7 @@ const overviewPage = async (deps: Deps, caller: Caller, t: Translate) => ({
   sections: (await buildOverviewSections(deps, caller, t)).map(buildControlSectionView),
 })
 
-export const yearPanels: PanelLoader = async (deps, caller, {id}, lang) => {
+export const loadControlPanelsForDutyYear: PanelLoader = async (deps, caller, {id}, lang) => {
   if (!canSome(caller.ability, 'read', assessmentSubject)) return []
   const {kind, fiscalYear} = await dutyById(deps.db, id)
   if (kind !== 'control') return []

@@ -36,7 +36,7 @@ const describePaper = ({paperNumber, doneOn, signer}: PaperRecordTable): string 
  * caller must already have checked that the user may see the record.
  * @returns whether a response was sent
  */
-export async function showScannedForm(
+export async function showScanCoverSheetIfOnPaper(
   ctx: Ctx,
   deps: Deps,
   {name}: DocumentTemplate,

@@ -5,7 +5,7 @@ import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {complaintExclusionAbilities, loadBarredRecordIds} from './concern/abilities.ts'
-import {backfillMatterBars, propagateMatterAccessBars} from './concern/propagate-bars.ts'
+import {backfillMatterAccessBars, propagateMatterAccessBars} from './concern/propagate-bars.ts'
 import {matterReadersHealthCheck} from './concern/readers.ts'
 import {disputeAgendaProposals} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
@@ -24,9 +24,9 @@ import {createDocketToMatterListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
 import {loadReferralSummaryTasks, referralTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
-import {deskPath, matterSubject} from './matter/matter.ts'
+import {centreHomePath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
-import {outdatedResultListener} from './notification/listener.ts'
+import {outdatedResultNotificationListener} from './notification/listener.ts'
 import {mattersRuleSubject} from './notification/rule-subject.ts'
 import {centreMatterTasks} from './notification/tasks.ts'
 import {buildOpenMattersImport} from './opening/opening.actions.ts'
@@ -40,7 +40,7 @@ import {centreRecordKeepingStartSource} from './records-begin.store.ts'
 import {matterRiskPanels} from './report/agencies.page.ts'
 import {complaintHandlingTimesPage} from './report/live.ts'
 import {matterRecountJob, recountMatters, scheduleMatterRecount} from './report/recount.job.ts'
-import {centreReportingRecord, centreReportingSubject, sentReports} from './report/reporting.store.ts'
+import {centreReportingRecordKind, centreReportingSubject, sentReports} from './report/reporting.store.ts'
 import {centreReportingRuleSubject} from './report/rule-subject.ts'
 import {syncTimelinesWithEvents} from './report/timeline.store.ts'
 import {petitionPortal} from './tell/tell.portal.ts'
@@ -56,7 +56,7 @@ export const damrongtham: Module = {
   nav: [
     {
       label: 'desk.nav',
-      href: deskPath,
+      href: centreHomePath,
       group: 'complaints',
       order: 3,
       shows: (ability) => canSome(ability, 'know', matterSubject),
@@ -75,7 +75,7 @@ export const damrongtham: Module = {
     ...outings.record,
     ...externalExportLayouts.record,
     ...sentReports.record,
-    [centreReportingSubject]: centreReportingRecord,
+    [centreReportingSubject]: centreReportingRecordKind,
     ...disputeRecordKinds,
     ...permitManuals.record,
     ...permitRequests.record,
@@ -83,7 +83,7 @@ export const damrongtham: Module = {
   },
   listeners: (deps) => [
     createDocketToMatterListener(deps),
-    outdatedResultListener,
+    outdatedResultNotificationListener,
     agendaRemovalOnHandoverListener,
     ...link.referralListeners,
     {hears: [matterSubject, 'AgendaItem'], listen: propagateMatterAccessBars},
@@ -163,7 +163,7 @@ export const damrongtham: Module = {
     ...link.referralJobs,
     'damrongtham.protect-petitioners': runPetitionerPrivacyUpgrade,
     'damrongtham.renew-keys': rebuildPetitionerBlindIndexes,
-    'damrongtham.bar-stored': backfillMatterBars,
+    'damrongtham.bar-stored': backfillMatterAccessBars,
   },
   approvalKinds: link.referralApprovals,
   dispatches: link.referralMailSourceLoaders,

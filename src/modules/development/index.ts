@@ -8,12 +8,12 @@ import {courseParticipants, courses} from './course/course.ts'
 import {decorationProposals, decorationsNav} from './decoration/decoration.ts'
 import {buildDecorationsImport} from './decoration/import.actions.ts'
 import {
-  decorationListType,
+  decorationListDocumentType,
   developmentApprovalOnPaperKey,
   developmentDocumentSubject,
   developmentDocuments,
   developmentDocumentTypes,
-  developmentPlanType,
+  developmentPlanDocumentType,
 } from './document/document.ts'
 import {developmentPanels} from './panels.ts'
 import {syncPlanSuperiors} from './plan/plan.actions.ts'
@@ -51,10 +51,10 @@ export const development: Module = {
       (await import('./document/document.actions.ts')).developmentApprovalOnPaperHandler,
   },
   approvalKinds: {
-    [developmentPlanType]: async () =>
-      (await import('./document/document.approval.ts')).developmentApprovalKinds[developmentPlanType],
-    [decorationListType]: async () =>
-      (await import('./document/document.approval.ts')).developmentApprovalKinds[decorationListType],
+    [developmentPlanDocumentType]: async () =>
+      (await import('./document/document.approval.ts')).developmentApprovalKinds[developmentPlanDocumentType],
+    [decorationListDocumentType]: async () =>
+      (await import('./document/document.approval.ts')).developmentApprovalKinds[decorationListDocumentType],
   },
   issuedDocuments: async () =>
     developmentDocumentTypes.map((await import('./document/document.paper.ts')).developmentDocumentTemplate),

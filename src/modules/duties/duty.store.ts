@@ -3,7 +3,6 @@ import {
   buildNameLookup,
   cached,
   cachedQuery,
-  cachedRows,
   can,
   canSome,
   entity,
@@ -12,6 +11,7 @@ import {
   type Role,
   roles,
   rowById,
+  runQueryWithCache,
   translator,
   visible,
   withEvents,
@@ -41,8 +41,10 @@ const externalRoles: Role[] = ['administrator', 'external-assessor', 'peer-revie
 /** The roles of people who work in the province, all of whom may read the status of its duties. */
 export const provinceStaffRoles = roles.filter((role) => !externalRoles.includes(role))
 
-export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYear'>, t = translator('th')): string =>
-  t('duty.name', {kind: t(`duty.kind.${kind}`), year: fiscalYear})
+export const formatDutyYearName = (
+  {kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYear'>,
+  t = translator('th'),
+): string => t('duty.name', {kind: t(`duty.kind.${kind}`), year: fiscalYear})
 
 /**
  * The duty year entity. `edit` allows opening and closing a year and assigning its items. `answer` allows working on an
@@ -51,7 +53,7 @@ export const dutyName = ({kind, fiscalYear}: Pick<DutyTable, 'kind' | 'fiscalYea
 export const duties = entity('duty', {
   subject: dutySubject,
   event: 'duties.duty',
-  name: buildNameLookup('duty', (row) => dutyName(row)),
+  name: buildNameLookup('duty', (row) => formatDutyYearName(row)),
   unlogged: ['listHash', 'more'],
   page: {
     label: 'duty.one',
@@ -176,7 +178,10 @@ export const dutyEvidenceById = (db: Reader, id: string) => rowById(db, 'dutyEvi
 
 /** Finds the ID of the province whose duties the user may read. */
 export async function findDutyProvinceId(db: Reader, ability: Ability): Promise<string | undefined> {
-  const provinces = await cachedRows(db, db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId'))
+  const provinces = await runQueryWithCache(
+    db,
+    db.selectFrom('unit').select('provinceId').distinct().orderBy('provinceId'),
+  )
   return provinces.map(({provinceId}) => provinceId).find((unitId) => can(ability, 'read', dutySubject, {unitId}))
 }
 

@@ -12,7 +12,7 @@ import {type DutyItemContext, requireDutyItem} from './year/load.ts'
  * Creates a form group for the forms of a duty year or a duty item.
  * @param messages the message prefix of the field labels
  */
-export const dutyForms = (router: Routes, deps: Deps, messages: 'duty' | 'dutyItem') =>
+export const createDutyFormGroup = (router: Routes, deps: Deps, messages: 'duty' | 'dutyItem') =>
   formGroup<{above: Crumb[]}>(router, deps, {messages, flashOf: () => 'dutyItem.said', above: ({above}) => above})
 
 export const dutyReasonFields = (extras?: {help: string; values?: {title: string}}) => ({
@@ -59,10 +59,10 @@ export const validateDatesNotInFuture = (days: Record<string, Day | null | undef
     day && day > clock.today() ? buildFieldError(name, 'ethics.dayAhead') : [],
   )
 
-export const removalFields = {
+export const entryRemovalFields = {
   remove: field.checkbox({label: 'duty.removeEntry', optional: true}),
   reason: field.textarea(2000, {label: 'duty.removalReason', optional: true, rows: 2}),
 }
 
-export const validateRemovalReason = ({remove, reason}: Partial<Input<typeof removalFields>>): Problem[] =>
+export const validateRemovalReason = ({remove, reason}: Partial<Input<typeof entryRemovalFields>>): Problem[] =>
   remove && reason === null ? [buildFieldError('reason', 'form.required')] : []

@@ -25,7 +25,7 @@ import {dutyItemTasks, lateDutiesBriefing, lateDutyItemTasks} from './tasks.ts'
 export {dutyById, findDutyProvinceId, findDutyYear, listDutyItems, provinceStaffRoles} from './duty.store.ts'
 export {type DutyKind, dutyPath, dutySubject} from './duty.ts'
 export type {AutoCompletionRule} from './item/completion.ts'
-export {openDuty} from './year/year.actions.ts'
+export {openDutyYear} from './year/year.actions.ts'
 
 export const duties: Module = {
   name: 'duties',

@@ -1,7 +1,7 @@
 import type {Deps, Reader} from '#core'
 import {Refusal} from '#lib'
 import type {DutyPeriodData} from '#modules/compliance'
-import {giftPolicyDeclaredOn} from '#modules/integrity'
+import {findGiftPolicyDeclarationDate} from '#modules/integrity'
 import type {DutyTable} from './duty.ts'
 import {findEthicsYear} from './ethics/ethics.store.ts'
 import {isProvinceEthicsReportEnabled} from './ethics/ethics.work.ts'
@@ -20,7 +20,7 @@ export async function loadEthicsComplianceFacts({ownerId, fiscalYear, endsOn, ro
     fiscalYearEndsOn: endsOn,
     reportsItself: await isProvinceEthicsReportEnabled(db, {fiscalYear}),
     ethicsReportSentOn: (row && (await findEthicsYear(db, row.id))?.sentOn) ?? null,
-    giftPolicyDeclaredOn: await giftPolicyDeclaredOn(db, ownerId, fiscalYear),
+    giftPolicyDeclaredOn: await findGiftPolicyDeclarationDate(db, ownerId, fiscalYear),
   }
 }
 

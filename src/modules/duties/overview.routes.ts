@@ -1,11 +1,11 @@
 // The pages that cover all duties: the year's overview, the monthly calendar and the list of late items.
-import {cachedRows, can, canSome, type Deps} from '#core'
+import {can, canSome, type Deps, runQueryWithCache} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, listPage, pageHead, type Routes, show, translatorFor} from '#web'
 import {buildOfficeCalendarMonths} from './calendar/calendar.ts'
-import {duties, dutyName, findDutyProvinceId} from './duty.store.ts'
+import {duties, findDutyProvinceId, formatDutyYearName} from './duty.store.ts'
 import {dutiesPath, dutyItemPath, dutyKinds, dutyPath, dutySubject} from './duty.ts'
 import {
   type DutyItemSummary,
@@ -29,7 +29,7 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const unitId = orNotFound(await findDutyProvinceId(db, ability))
   const year = readFiscalYearParam(ctx, today)
-  const all = await cachedRows(db, duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear'))
+  const all = await runQueryWithCache(db, duties.all(db, ability).where('unitId', '=', unitId).orderBy('fiscalYear'))
   const kinds = dutyKinds.map(async (kind) => {
     const duty = all.find((each) => each.kind === kind && each.fiscalYear === year)
     const counts =
@@ -55,7 +55,12 @@ async function loadOverview(ctx: Ctx, deps: Deps) {
     tabs: dutyTabs(ability, dutiesPath, t),
     years: adjacentYearLinks(dutiesPath, year),
     kinds: await Promise.all(kinds),
-    earlier: earlier.map((duty) => ({label: dutyName(duty, t), note: null, href: dutyPath(duty.id), tone: 'info'})),
+    earlier: earlier.map((duty) => ({
+      label: formatDutyYearName(duty, t),
+      note: null,
+      href: dutyPath(duty.id),
+      tone: 'info',
+    })),
   }
 }
 
@@ -73,7 +78,7 @@ async function loadLateItemsPage(ctx: Ctx, deps: Deps) {
   const rows = all.map((item, at) => ({
     href: dutyItemPath(item.id),
     name: `${item.code} ${item.title}`,
-    under: dutyName(item, t),
+    under: formatDutyYearName(item, t),
     owner: [item.owner, shown[at]?.lacks].filter(Boolean).join(' · '),
     dueOn: item.dueOn,
     badge: shown[at]?.badge ?? null,
@@ -117,7 +122,7 @@ async function showCalendar(ctx: Ctx, deps: Deps): Promise<void> {
       return {
         dueOn: item.dueOn,
         label: some.length > 1 ? t('duty.itemsDue', {count: some.length}) : `${item.code} ${item.title}`,
-        note: t(note, {day: item.dueOn, duty: dutyName(item, t), open, waived}),
+        note: t(note, {day: item.dueOn, duty: formatDutyYearName(item, t), open, waived}),
         href: some.length > 1 ? dutyPath(item.dutyId) : dutyItemPath(item.id),
         tone: late > 0 ? 'attention' : open > 0 ? 'info' : waived > 0 ? 'neutral' : 'good',
       }

@@ -2,12 +2,12 @@
 // owner.
 import {type Caller, canSome, type Deps} from '#core'
 import {type BriefingContribution, literalMessage} from '#services/briefing'
-import {buildSummaryTask, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, type Task, type TaskLoader} from '#services/tasks'
 import {dutyItemPath, dutyItemSubject} from './duty.ts'
 import {hasOpenDutyItems, listLateOrUnownedItems, listOpenItemsByAccount} from './item/summary.store.ts'
 import {lateDutyItemsPath} from './tabs.ts'
 
-export const dutyItemTasks: ReadTasks = async ({db}, {actor}) => {
+export const dutyItemTasks: TaskLoader = async ({db}, {actor}) => {
   if (!(await hasOpenDutyItems(db, {ownerId: actor.accountId}))) return []
   return (await listOpenItemsByAccount(db, {accountId: actor.accountId})).map(
     ({id, code, title, kind, fiscalYear, dueOn}) => ({

@@ -1,17 +1,17 @@
 import {type Abilities, approverOffices, type DefineAbilities, type Office} from '#core'
 import {approvalSubmitterPermissions} from '#services/approvals'
 import {
-  deniedRequestsKey,
+  deniedDocketApprovalRequestsKey,
   docketAssignmentTypesKey,
-  expiredDocketDutiesKey,
+  expiredDocketAssignmentsKey,
   managedDocketApprovalRequestsKey,
 } from './actor-links.ts'
 import {
   caseManagerRoles,
+  chainOfCommandRoles,
   disciplineDocumentType,
   docketSubject,
   fallbackCaseManagerRole,
-  lineOfCommand,
 } from './docket/docket.ts'
 import {giftAbilities} from './gift/gift.ts'
 import {interestAbilities} from './interest/interest.ts'
@@ -66,7 +66,7 @@ export const abilities: DefineAbilities = (define) => {
   allow('enter', docketSubject, {unitId: {$in: entering}})
   allow('count', docketSubject, {unitId: {$in: provinces(...caseManagerRoles, 'auditor')}})
   allow('tally', docketSubject, {
-    unitId: {$in: [...provinces(...lineOfCommand), ...provincesWithDisciplinaryPower(define)]},
+    unitId: {$in: [...provinces(...chainOfCommandRoles), ...provincesWithDisciplinaryPower(define)]},
   })
   for (const desk of caseManagerRoles)
     allow(['read', 'inquire', 'edit', 'assign'], docketSubject, {desk, unitId: {$in: provinces(desk)}})
@@ -78,7 +78,7 @@ export const abilities: DefineAbilities = (define) => {
   // and the fallback case manager may read and reinstate withdrawn dockets.
   const reviewing = [...provincesWithDisciplinaryPower(define), ...provinces(fallbackCaseManagerRole)]
   allow(['read', 'reinstate'], docketSubject, {unitId: {$in: reviewing}, state: 'withdrawn'})
-  const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(expiredDocketDutiesKey)}}
+  const inForce = {endedOn: null, restedOn: null, id: {$nin: tied(expiredDocketAssignmentsKey)}}
   // A user who creates a docket becomes its case officer during that HTTP request, after permissions were built.
   // Everyone who may create dockets therefore gets the case officer's permission rule in advance.
   for (const duty of new Set([...tied(docketAssignmentTypesKey), ...(entering.length > 0 ? ['officer'] : [])]))
@@ -116,7 +116,7 @@ function approvalAbilities(define: Abilities): void {
   const {allow, forbid, has, tied} = define
   const matter = disciplineDocumentType
   const ownDecisions = tied(managedDocketApprovalRequestsKey)
-  const barred = tied(deniedRequestsKey)
+  const barred = tied(deniedDocketApprovalRequestsKey)
   allow(['read', 'follow', 'record'], 'DecisionStep', {decisionId: {$in: ownDecisions}})
   allow('recall', 'Decision', {id: {$in: ownDecisions}})
   // Users may manage the approval requests that they submitted. If a user loses access to the docket, those requests

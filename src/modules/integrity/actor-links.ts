@@ -20,23 +20,23 @@ export const docketAssignmentTypesKey = 'integrity.duties'
 /**
  * The `ActorLinks` key for the user's docket assignments that have expired, but that the nightly job has not ended yet.
  */
-export const expiredDocketDutiesKey = 'integrity.lapsed-duties'
+export const expiredDocketAssignmentsKey = 'integrity.lapsed-duties'
 /**
  * The keys of two lists of approval request IDs in `ActorLinks`. `managedDocketApprovalRequestsKey` lists the pending
- * and recently closed requests in dockets that the user manages. `deniedRequestsKey` lists the requests that the user
+ * and recently closed requests in dockets that the user manages. `deniedDocketApprovalRequestsKey` lists the requests that the user
  * must not see. These are all requests in dockets from which the user is barred, and the user's own requests in dockets
  * no longer assigned to them.
  */
 export const managedDocketApprovalRequestsKey = 'integrity.kept-papers'
-export const deniedRequestsKey = 'integrity.barred-papers'
+export const deniedDocketApprovalRequestsKey = 'integrity.barred-papers'
 
 export const loadIntegrityActorLinks: ActorAccessListLoader = async (db, actor, day): Promise<ActorLinks> => {
   if (actor.kind !== 'account') return {}
   const {duties, lapsed, kept, barred} = await selectUserDocketAccessLists(db, actor, day)
   return {
     [docketAssignmentTypesKey]: duties,
-    [expiredDocketDutiesKey]: lapsed,
+    [expiredDocketAssignmentsKey]: lapsed,
     [managedDocketApprovalRequestsKey]: kept,
-    [deniedRequestsKey]: barred,
+    [deniedDocketApprovalRequestsKey]: barred,
   }
 }

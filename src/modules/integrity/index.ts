@@ -7,7 +7,7 @@ import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defi
 import {abilities} from './abilities.ts'
 import {loadIntegrityActorLinks} from './actor-links.ts'
 import {docketDeadlineTasks} from './clock/tasks.ts'
-import {complainantByReceipt, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
+import {findComplainantByReceiptHash, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
 import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
 import {complaintsPath, disciplineDocumentType, docketStepSubject, docketSubject} from './docket/docket.ts'
@@ -32,7 +32,7 @@ import {ownCasesPath} from './own/own.ts'
 import {complaintRecordsStartDateSource, giftRecordsStartDateSource} from './records-begin.store.ts'
 import {complaintPortal} from './report/report.portal.ts'
 import {loadAgendaExclusions} from './resolution/agenda-exclusions.ts'
-import {committeeMatterListener} from './resolution/listener.ts'
+import {createSubcommissionSyncListener} from './resolution/listener.ts'
 import {caseBundlePanels} from './resolution/resolution.panel.ts'
 import {accusedRecordKinds, docketRuleSubjects} from './rule-subject/rule-subject.ts'
 import {docketSubjectDefinitions} from './rule-subject/subjects.ts'
@@ -42,9 +42,9 @@ import {canSeePublicComplaintStatistics, statisticsPath} from './statistics/stat
 export type {HandedOverMatter} from './centre/centre.ts'
 export {createDocketFromHandover, extractDocketForCentre, listDocketUpdatesForCentre} from './centre/centre.ts'
 export {mentionsFullName, mentionsPosition} from './docket/concern.ts'
-export {complaintCategories, docketSubject, lineOfCommand} from './docket/docket.ts'
-export {giftPolicyDeclaredOn} from './gift/gift.store.ts'
-export {policyPath as giftPolicyPath} from './gift/gift.ts'
+export {chainOfCommandRoles, complaintCategories, docketSubject} from './docket/docket.ts'
+export {findGiftPolicyDeclarationDate} from './gift/gift.store.ts'
+export {noGiftPolicyPath as giftPolicyPath} from './gift/gift.ts'
 export {resolveOfficialByName} from './step/ask.ts'
 
 export const complaintSubject = docketSubjectDefinitions.complaint
@@ -65,7 +65,7 @@ export const integrity: Module = {
   },
   portal: {
     ...complaintPortal,
-    senderOf: complainantByReceipt,
+    senderOf: findComplainantByReceiptHash,
     read: async () => (await import('./report/report.routes.ts')).publicComplaintRoutes,
   },
   ruleSubjects: [...docketRuleSubjects, giftsRuleSubject, postChangesRuleSubject],
@@ -126,7 +126,7 @@ export const integrity: Module = {
   ],
   listeners: (deps) => [
     {hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'], listen: syncDocketAccess},
-    committeeMatterListener(deps),
+    createSubcommissionSyncListener(deps),
     {hears: ['Order'], listen: syncPostChangesWithOrders},
   ],
   healthChecks: {cases: docketReadersHealthCheck},
@@ -173,7 +173,7 @@ export const integrity: Module = {
     (await import('./gift/gift.paper.ts')).editableGiftReport,
   ],
   issuedDocuments: async () => [
-    (await import('./step/paper.ts')).stepTemplate,
+    (await import('./step/paper.ts')).docketStepDocumentTemplate,
     (await import('./gift/policy.paper.ts')).giftPolicyTemplate,
     (await import('./gift/gift.paper.ts')).giftMemorandum,
   ],

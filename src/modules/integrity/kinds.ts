@@ -1,10 +1,10 @@
 // All kinds of step, in the order in which the page of a docket offers them.
 
-import {appealDecidedStep, appealExtendedStep, appealedStep} from './appeal/appeal.ts'
+import {appealDecidedStep, appealExtendedStep, appealFiledStep} from './appeal/appeal.ts'
 import {penaltyCancelledStep, restartProceedingsStep} from './appeal/cancellation.ts'
-import {accusedDiedStep, accusedLeftStep, accusedMovedStep} from './branch/accused.ts'
+import {accusedDiedStep, accusedLeftServiceStep, accusedTransferredStep} from './branch/accused.ts'
 import {
-  findingReceivedStep,
+  antiCorruptionFindingReceivedStep,
   findingReviewAnsweredStep,
   findingReviewRequestedStep,
   manifestOffenceStep,
@@ -15,13 +15,13 @@ import {defineAmendmentSteps} from './correction/amendment.ts'
 import {caseDiaryStep} from './docket/note.ts'
 import {grievanceDecidedStep, grievanceSentStep} from './grievance/grievance.ts'
 import {inquiryStepKinds} from './inquiry/kinds.ts'
-import {dischargedStep} from './penalty/discharge.ts'
+import {closedWithoutPenaltyStep} from './penalty/discharge.ts'
 import {penaltyOrderedStep} from './penalty/penalty.ts'
-import {payerNotifiedStep, penaltyServedStep} from './penalty/receipt.ts'
-import {caseClosedStep, decisionReportedStep, superiorAnsweredStep} from './penalty/report.ts'
-import {reinstatedStep, suspendedStep, suspensionReviewedStep} from './penalty/suspension.ts'
+import {payingOfficeNotifiedStep, penaltyServedStep} from './penalty/receipt.ts'
+import {caseClosedStep, decisionReportedStep, higherAuthorityRulingStep} from './penalty/report.ts'
+import {accusedReinstatedStep, accusedSuspendedStep, suspensionReviewedStep} from './penalty/suspension.ts'
 import {recordAccusedPositionStep} from './power/post.ts'
-import {committeeAnsweredStep, resolutionRecordedStep} from './resolution/resolved.ts'
+import {resolutionRecordedStep, subcommissionDecisionStep} from './resolution/resolved.ts'
 import {sentToCommitteeStep} from './resolution/sending.ts'
 import {groundsDecidedStep} from './screening/grounds.ts'
 import {docketMergedStep} from './screening/joined.ts'
@@ -37,7 +37,7 @@ export const docketStepKinds: readonly StepKind[] = [
 
   // Screening of the complaint.
   recordAccusedPositionStep,
-  findingReceivedStep,
+  antiCorruptionFindingReceivedStep,
   complaintScreenedStep,
   docketMergedStep,
   caseReferredStep,
@@ -51,29 +51,29 @@ export const docketStepKinds: readonly StepKind[] = [
   manifestOffenceStep,
   findingReviewRequestedStep,
   findingReviewAnsweredStep,
-  accusedMovedStep,
-  accusedLeftStep,
+  accusedTransferredStep,
+  accusedLeftServiceStep,
   accusedDiedStep,
 
   // Steps that refer the case to the civil service sub-commission and record its resolution.
   sentToCommitteeStep,
-  committeeAnsweredStep,
+  subcommissionDecisionStep,
   resolutionRecordedStep,
 
   // Penalty and appeal.
   penaltyOrderedStep,
-  dischargedStep,
+  closedWithoutPenaltyStep,
   penaltyServedStep,
-  payerNotifiedStep,
+  payingOfficeNotifiedStep,
   penaltyCancelledStep,
   restartProceedingsStep,
-  reinstatedStep,
+  accusedReinstatedStep,
   decisionReportedStep,
-  superiorAnsweredStep,
-  appealedStep,
+  higherAuthorityRulingStep,
+  appealFiledStep,
   appealDecidedStep,
   appealExtendedStep,
-  suspendedStep,
+  accusedSuspendedStep,
   suspensionReviewedStep,
   grievanceDecidedStep,
   grievanceSentStep,

@@ -2,7 +2,7 @@
 // where the office may override it.
 
 import type {Deps, Reader} from '#core'
-import {type Deadlines, loadRuleDeadlines} from '#modules/compliance'
+import {loadRuleDeadlines, type RuleDeadlineCalculator} from '#modules/compliance'
 import type {Day} from '#thai'
 
 const civilServiceParameter = (rule: string, name: string) => ({rule: `civil-service/${rule}`, name})
@@ -97,7 +97,8 @@ export const isRuleBasedDeadline = (clock: string): clock is RuleClock => clock 
 /**
  * Returns the value of a legal parameter in force on a date. Its `dueOn` method calculates the due date of a deadline.
  */
-export type DisciplineLaw = ((name: DisciplineParameterName, day: Day) => number) & Pick<Deadlines<RuleClock>, 'dueOn'>
+export type DisciplineLaw = ((name: DisciplineParameterName, day: Day) => number) &
+  Pick<RuleDeadlineCalculator<RuleClock>, 'dueOn'>
 
 /**
  * Loads the parameters of disciplinary law in one query. Later lookups, for any parameter and date, need no further

@@ -36,7 +36,7 @@ export const listAvailableChangeLinks = <R extends {id: string}, S extends Subje
  * Checks that the record's current state still allows this change, and returns the record.
  * @throws Refusal conflict otherwise.
  */
-export function requireRowOpenForChange<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
+export function requireStateAllowsChange<R>({isOpen}: {isOpen(row: R): boolean}, row: R): R {
   if (!isOpen(row)) throw conflict('gift.problem.movedOn')
   return row
 }

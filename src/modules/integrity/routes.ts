@@ -9,7 +9,7 @@ import {docketPeopleRoutes} from './docket/people/people.routes.ts'
 import {giftRoutes} from './gift/gift.routes.ts'
 import {giftPolicyRoutes} from './gift/policy.routes.ts'
 import {grievanceRoutes} from './grievance/grievance.routes.ts'
-import {orderReceiptRoutes} from './inquiry/receipt.routes.ts'
+import {inquiryOrderReceiptRoutes} from './inquiry/receipt.routes.ts'
 import {interestRoutes} from './interest/interest.routes.ts'
 import {ownCaseRoutes} from './own/own.routes.ts'
 import {caseResolutionRoutes} from './resolution/resolution.routes.ts'
@@ -26,7 +26,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   docketDeadlineRoutes(router, deps)
   complaintRoutes(router, deps)
   complainantRoutes(router, deps)
-  orderReceiptRoutes(router, deps)
+  inquiryOrderReceiptRoutes(router, deps)
   grievanceRoutes(router, deps)
   caseResolutionRoutes(router, deps)
   statisticsRoutes(router, deps)

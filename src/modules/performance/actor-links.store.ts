@@ -10,7 +10,12 @@ import {
   sqlBangkokDay,
 } from '#core'
 import {pluckIds} from '#lib'
-import {firstMoveDateSql, isOutOfServiceOn, listMoveDates, loadServiceTimeline} from '#modules/personnel'
+import {
+  firstOfficeTransferDateSql,
+  isOutOfServiceOn,
+  listOfficeTransferDates,
+  loadServiceTimeline,
+} from '#modules/personnel'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -46,7 +51,8 @@ const queryFormerUnitRecords = cachedQuery((db: Reader, {officialId, day}: Offic
       ),
     )
     .where(
-      ({ref}) => firstMoveDateSql(officialId, sqlBangkokDay(db, ref('appraisal.scoredAt')), ref('appraisal.unitId')),
+      ({ref}) =>
+        firstOfficeTransferDateSql(officialId, sqlBangkokDay(db, ref('appraisal.scoredAt')), ref('appraisal.unitId')),
       '<=',
       day,
     )
@@ -56,7 +62,8 @@ const queryFormerUnitRecords = cachedQuery((db: Reader, {officialId, day}: Offic
         .select('id')
         .where('assessorId', '=', officialId)
         .where(
-          ({ref}) => firstMoveDateSql(officialId, sqlBangkokDay(db, ref('share.scoredAt')), ref('share.unitId')),
+          ({ref}) =>
+            firstOfficeTransferDateSql(officialId, sqlBangkokDay(db, ref('share.scoredAt')), ref('share.unitId')),
           '<=',
           day,
         ),
@@ -69,7 +76,11 @@ const queryFormerUnitRecords = cachedQuery((db: Reader, {officialId, day}: Offic
         .where('ownerOfficialId', '=', officialId)
         .where(
           ({ref}) =>
-            firstMoveDateSql(officialId, sqlBangkokDay(db, ref('indicator.recordedAt')), ref('agreement.unitId')),
+            firstOfficeTransferDateSql(
+              officialId,
+              sqlBangkokDay(db, ref('indicator.recordedAt')),
+              ref('agreement.unitId'),
+            ),
           '<=',
           day,
         ),
@@ -80,7 +91,7 @@ export const loadPerformanceActorLinks: ActorAccessListLoader = async (db, {offi
   if (officialId === null) return {}
   const timeline = await loadServiceTimeline(db, officialId, 'recorded')
   if (isOutOfServiceOn(timeline, day)) return {[outOfService]: [officialId]}
-  return listMoveDates(timeline).length > 0
+  return listOfficeTransferDates(timeline).length > 0
     ? {[leftBehind]: pluckIds(await queryFormerUnitRecords(db, {officialId, day}))}
     : {}
 }

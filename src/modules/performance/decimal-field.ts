@@ -1,7 +1,7 @@
 // Form fields for exact decimal numbers.
 import {z} from 'zod'
 import {optionalText} from '#web/fields'
-import {formatDecimal, readDecimal} from './decimal.ts'
+import {formatDecimal, parseScaledDecimal} from './decimal.ts'
 
 type Limits = {places: number; min?: number; max?: number}
 
@@ -9,7 +9,7 @@ type Limits = {places: number; min?: number; max?: number}
  * A schema that parses a decimal number into a scaled integer: with two `places`, 1.25 becomes 125. An empty field
  * gives null. `min` and `max` are scaled in the same way.
  */
-export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limits) =>
+export const optionalScaledDecimalSchema = ({places, min = -Infinity, max = Infinity}: Limits) =>
   z.preprocess(
     (value) => (typeof value === 'number' ? String(value) : value),
     optionalText(40).transform((text, context) => {
@@ -17,7 +17,7 @@ export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limit
         context.addIssue({code: 'custom', message: key, params: values})
         return z.NEVER
       }
-      const read = readDecimal(text ?? '', places)
+      const read = parseScaledDecimal(text ?? '', places)
       if (!read.ok) return refuse(read.problem.key, read.problem.values)
       if (read.units !== null && read.units < min) return refuse('form.tooSmall', {min: formatDecimal(min, places)})
       if (read.units !== null && read.units > max) return refuse('form.tooLarge', {max: formatDecimal(max, places)})
@@ -28,8 +28,8 @@ export const optionalDecimal = ({places, min = -Infinity, max = Infinity}: Limit
 /**
  * A schema that parses a required decimal number into a scaled integer. With two decimal places, '12.34' becomes 1234.
  */
-export const requiredDecimal = (limits: Limits) =>
-  optionalDecimal(limits).transform((units, context) => {
+export const requiredScaledDecimalSchema = (limits: Limits) =>
+  optionalScaledDecimalSchema(limits).transform((units, context) => {
     if (units !== null) return units
     context.addIssue({code: 'custom', message: 'form.required'})
     return z.NEVER

@@ -28,7 +28,7 @@ export const isStorableIndicatorValue = (value: number): boolean =>
 export type ParsedDecimal = {ok: true; units: number | null} | {ok: false; problem: Message}
 
 /** Parses text such as `1,234.5`, `๙๙.๙๙`, `-2.5` or `80 %` into a scaled integer. `units` is null for empty text. */
-export function readDecimal(text: string, places: number): ParsedDecimal {
+export function parseScaledDecimal(text: string, places: number): ParsedDecimal {
   const clean = arabicDigits(cleanText(text)).replace(/ ?%$/, '')
   if (clean === '') return {ok: true, units: null}
   const bare = clean.replace(/^[‐-―−]/, '-')

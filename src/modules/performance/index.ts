@@ -50,7 +50,7 @@ export {
 } from './appraisal/gaps.store.ts'
 export {publishTopRatedOfficials} from './calibration/honours/index.ts'
 export {copyScreeningToAppraisalRounds} from './calibration/screening/index.ts'
-export {optionalDecimal} from './decimal-field.ts'
+export {optionalScaledDecimalSchema} from './decimal-field.ts'
 export {indicatorPath} from './indicator/result.ts'
 export {reportYearlyResult} from './indicator/yearly.actions.ts'
 export {listYearlyScoreIndicators} from './indicator/yearly.store.ts'
@@ -58,7 +58,7 @@ export {prepareRoundsForScoreImport} from './paper-scores/paper-scores.actions.t
 export {countAgreementRenewals} from './renewal/renewal.store.ts'
 export {areFinalReportsSent} from './report/report.store.ts'
 export {
-  findReplaceableScore,
+  findScoreOverwritableByImport,
   listAppraisedOfficialIds,
   listScreeningCommittees,
   loadAppraisalRoundsEndingOn,
@@ -91,10 +91,11 @@ export const performance: Module = {
     read: async () => (await import('./routes.ts')).routes,
   },
   recordWarnings: loadLateAnnouncementWarnings,
-  filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).filedAppraisalResultHandlers,
+  filedResults: async () => (await import('./appraisal/filed-result.actions.ts')).appraisalFileEntrySyncHandlers,
   approvalKinds: {
     [agreementDocumentType]: async () => (await import('./agreement/agreement.paper.ts')).agreementApproval,
-    [agreementClosingApprovalKindName]: async () => (await import('./closing/closing.paper.ts')).closingApproval,
+    [agreementClosingApprovalKindName]: async () =>
+      (await import('./closing/closing.paper.ts')).agreementClosingApprovalKind,
     [appraisalRoundApprovalKindName]: async () => (await import('./round/round.paper.ts')).roundApproval,
   },
   paperActs: {

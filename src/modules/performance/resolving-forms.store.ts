@@ -6,7 +6,7 @@ import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findFormToCorrectSignature, findPendingSignatureForm} from '#services/approvals'
 import {paperEntryPath} from '#services/from-paper'
 import type {Day} from '#thai'
-import {agreementPath, agreementSubject, agreementsPath, hasExternalReceiver} from './agreement/agreement.ts'
+import {agreementPath, agreementSubject, agreementsPath, hasExternalReceivingParty} from './agreement/agreement.ts'
 import {
   appraisalFormPath,
   appraisalSubject,
@@ -55,7 +55,7 @@ function nextStepPath(agreement: AgreementProgress, fact: string): string | null
   if (state !== 'signed') return null
   if (fact !== 'signedOn') return `${path}/change`
   if (paperEntryId) return `${paperEntryPath(paperEntryId)}/correction`
-  return hasExternalReceiver(agreement) ? `${path}/signature/correction` : null
+  return hasExternalReceivingParty(agreement) ? `${path}/signature/correction` : null
 }
 
 async function nextStep(

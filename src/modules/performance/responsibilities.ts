@@ -11,7 +11,7 @@ import {unitAssessors} from './assessor/unit-assessor.store.ts'
 import {unitAssessorsPath} from './assessor/unit-assessor.ts'
 import {reassignIndicatorOwner} from './indicator/indicator.actions.ts'
 import {indicatorPath} from './indicator/result.ts'
-import {reassignIndicatorCopies} from './renewal/renewal.actions.ts'
+import {assignRenewedIndicatorsToSuccessor} from './renewal/renewal.actions.ts'
 import {
   listOpenAgreementsOfOfficial,
   listOpenAppraisalsOfReviewer,
@@ -89,7 +89,7 @@ const indicator: ResponsibilityKind = {
   async pass(tx, {id, from, to, reason}) {
     const row = orNotFound((await listOpenIndicatorsOfOwner(tx.db, from.officialId)).find((each) => each.id === id))
     await reassignIndicatorOwner(tx, row, to?.officialId ?? null, reason)
-    if (to) await reassignIndicatorCopies(tx, id, to.officialId, reason)
+    if (to) await assignRenewedIndicatorsToSuccessor(tx, id, to.officialId, reason)
   },
 }
 

@@ -16,7 +16,7 @@ import {
   year,
 } from '#services/api'
 import {officialsPath, personnelTypes} from './official/official.ts'
-import {allStatusesFilterValue, inServiceFilter, officialStatuses} from './official/official-status.ts'
+import {allStatusesFilterValue, inServiceStatusFilterValue, officialStatuses} from './official/official-status.ts'
 import {orderFilterChoices, orderListSortOrders} from './order/list/list.ts'
 import {ordersPath} from './order/order.ts'
 import {positionOccupancyStatuses, positionsPath} from './position/position.ts'
@@ -40,7 +40,7 @@ export const lists: Record<string, ApiListDescription> = {
     summary: 'Officials, by name',
     query: {
       ...{q, unit, ...ranks},
-      status: z.enum([...officialStatuses, inServiceFilter, allStatusesFilterValue]),
+      status: z.enum([...officialStatuses, inServiceStatusFilterValue, allStatusesFilterValue]),
       ...sortAndCountQueryParams,
       asOf: apiDateSchema.describe('The register as of this day, YYYY-MM-DD.'),
       knownOn: apiDateSchema.describe('As far as it was recorded on this past day, YYYY-MM-DD.'),

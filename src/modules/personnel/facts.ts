@@ -13,7 +13,7 @@ import {
   reconstructProbationAndAbsence,
 } from './official/rule-subject/rule-subject.ts'
 import {listOfficialsInProbationOrders, readProbations} from './probation/history.store.ts'
-import {listProbationStepsToCheck} from './probation/occurrences.ts'
+import {listRequiredProbationSteps} from './probation/occurrences.ts'
 import {loadPersonnelRuleParameters, probationRuleId} from './probation/probation.ts'
 
 const columns = [
@@ -122,7 +122,7 @@ async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null
     if (row.status === leftServiceStatus && leftOn === null) return []
     const record = buildRuleRecord(row, keys)
     const begun = probations.get(row.id)
-    const steps = law && begun ? listProbationStepsToCheck(begun, law, leftOn) : []
+    const steps = law && begun ? listRequiredProbationSteps(begun, law, leftOn) : []
     if (leftOn === null) return [steps.length > 0 ? {...record, occurrences: {[probationRuleId]: steps}} : record]
     const wasAbsent = absenceLaw?.evaluate(record.facts, addDays(leftOn, -1)).outcome === 'breached'
     const wasLate = steps.some(({facts}) => law?.evaluate({...record.facts, ...facts}, day).outcome === 'breached')

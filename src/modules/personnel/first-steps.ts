@@ -1,5 +1,5 @@
 import {type Ability, canSome} from '#core'
-import type {ReadTasks, SetupChecklist, Task} from '#services/tasks'
+import type {SetupChecklist, Task, TaskLoader} from '#services/tasks'
 import {isRegisterEmpty} from './first-steps.store.ts'
 import {importsPath} from './import/import.ts'
 import {positionsPath} from './position/position.ts'
@@ -10,7 +10,7 @@ const buildTask = (name: string, href: string): Task[] => [
 ]
 
 /** Asks HR to import the officials while the register is empty. */
-export const initialImportTasks: ReadTasks = async ({db}, {ability}) => {
+export const initialImportTasks: TaskLoader = async ({db}, {ability}) => {
   if (canSome(ability, 'apply', 'Import') && (await isRegisterEmpty(db, 'official')))
     return buildTask('officials', importsPath)
   return []

@@ -7,12 +7,12 @@ import {skipUnderLegalHold} from '#services/jobs'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
-import {formerFiles} from './duplicate/former-file.ts'
+import {mergedOrVoidedFiles} from './duplicate/former-file.ts'
 import {personnelEntryRecordKinds} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
 import {loadHrSetupChecklist} from './first-steps.ts'
-import {handOverNightly} from './handover/handover.jobs.ts'
-import {successionRecord} from './handover/handover.store.ts'
+import {runNightlyHandoverJob} from './handover/handover.jobs.ts'
+import {handoverRecordKind} from './handover/handover.store.ts'
 import {scheduleHandoverJob} from './handover/handover.tasks.ts'
 import {handoverJob} from './handover/handover.ts'
 import {createPersonnelImportHandler} from './import/import.actions.ts'
@@ -28,9 +28,13 @@ import {commissionLetters, comparisons, liaisonAbilities} from './liaison/liaiso
 import {hrPlanLivePage, hrReportLivePage, provinceStructurePage} from './live/live.ts'
 import {nav} from './nav.ts'
 import {listOfficeHoldersFromRegister, listPermanentlyDepartedIds} from './office-holders.store.ts'
-import {applyDueChangesNightly, endRolesOnOfficialEvents, restoreRoles} from './official/forthcoming/index.ts'
+import {
+  applyDueChangesNightly,
+  endRolesOnOfficialEvents,
+  restoreRolesAfterCorrection,
+} from './official/forthcoming/index.ts'
 import {officialsSheet} from './official/list/list.export.ts'
-import {alertOverseerChanges} from './official/overseer.actions.ts'
+import {alertOnOversightOfficerChanges} from './official/overseer.actions.ts'
 import {writeBuckets} from './official/search/index.ts'
 import {createOrderAnnexImportHandler} from './order/annex/annex.actions.ts'
 import {orderAgendaProposalKind} from './order/draft/draft.offer.ts'
@@ -43,12 +47,12 @@ import {positions} from './position/position.store.ts'
 import {positionAbilities} from './position/position.ts'
 import {applyPositionImport, createPositionImportHandler} from './position/position-import.actions.ts'
 import {positionImports} from './position/position-import.store.ts'
-import {applyPositionsJob} from './position/position-import.ts'
+import {applyPositionImportJobName} from './position/position-import.ts'
 import {personnelRecordKinds, unitRecord} from './records.ts'
-import {personnelRecordsStartSource} from './records-begin.store.ts'
+import {personnelRecordsStartDateSource} from './records-begin.store.ts'
 import {rebuildPersonnelSearchKeys} from './renew-keys.ts'
 import {rosterSheet} from './roster/roster.export.ts'
-import {savedLists} from './roster/roster.ts'
+import {savedRosterLists} from './roster/roster.ts'
 import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 import {createUnitImportHandler} from './unit/unit-seed.actions.ts'
@@ -63,8 +67,13 @@ export {
   loadServiceTimeline,
   loadServiceTimelines,
 } from './departure/departure.store.ts'
-export {findDepartureDate, isAfterLastServiceDay, isOutOfServiceOn, listMoveDates} from './departure/departure.ts'
-export {firstMoveDateSql, outOfServiceCondition} from './departure/filters.store.ts'
+export {
+  findDepartureDate,
+  isAfterLastServiceDay,
+  isOutOfServiceOn,
+  listOfficeTransferDates,
+} from './departure/departure.ts'
+export {firstOfficeTransferDateSql, outOfServiceCondition} from './departure/filters.store.ts'
 export {
   type AppraisalEntrySyncHandlers,
   recordAppraisalResults,
@@ -91,7 +100,7 @@ export {agencyColumn} from './list-columns.ts'
 export {listOfficeHoldersFromRegister} from './office-holders.store.ts'
 export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'
-export {adoptNewKeys} from './official/lost-keys/index.ts'
+export {switchToCurrentEncryptionKeys} from './official/lost-keys/index.ts'
 export {loadFormerNameParts, loadFormerOfficialNames} from './official/moment/moment.names.ts'
 export {
   listUnitStaffOnDate,
@@ -112,7 +121,7 @@ export {
 } from './official/official-status.ts'
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {matchesCurrentOfficialText} from './official/search/index.ts'
-export {isOwnFile, listOfficialIdsAndNames, recordSuperiorSignature} from './official/signers.ts'
+export {isOwnPersonnelFile, listOfficialIdsAndNames, recordSuperiorSignature} from './official/signers.ts'
 export {
   adjustStartForServiceBreaks,
   loadOfficialTenures,
@@ -129,9 +138,9 @@ export {
   recordDisciplinaryOrder,
   revertDisciplinaryOrder,
 } from './order/discipline/index.ts'
-export {citeResolution} from './order/draft/draft.actions.ts'
+export {setOrderResolutionCitation} from './order/draft/draft.actions.ts'
 export {findDraftOrderForResolution} from './order/draft/draft.offer.ts'
-export type {IncreaseOrder} from './order/increase/increase.actions.ts'
+export type {SalaryIncreaseOrderInput} from './order/increase/increase.actions.ts'
 export {
   discardSalaryIncreaseOrder,
   draftSalaryIncreaseOrder,
@@ -139,10 +148,10 @@ export {
 } from './order/increase/increase.actions.ts'
 export {formatArrears, formatMonthlyArrears} from './order/increase/increase.paper.ts'
 export {
-  type IncreaseFigures,
-  type MonthAmount,
+  type MonthlyArrearsAmount,
   parseIncreaseFigures,
   parseSalaryIncreaseTerms,
+  type SalaryIncreaseFigures,
   type SalaryRoundHooks,
   sumMonthlyAmounts,
 } from './order/increase/increase.ts'
@@ -156,7 +165,7 @@ export {
   vacatesPosition,
 } from './order/order.ts'
 export {listPendingOrderedDepartures} from './order/ordered-exits.store.ts'
-export {findNextOrderIssuingForm} from './order/rule-subject/rule-subject.forms.ts'
+export {findFormForNextOrderStep} from './order/rule-subject/rule-subject.forms.ts'
 export {naccPositionRuleIds} from './order/rule-subject/rule-subject.ts'
 export type {OrderTable} from './order/tables.ts'
 export {mapUnitsToDepartments} from './position/department.ts'
@@ -190,7 +199,7 @@ export {importUnits, seedUnits} from './unit/unit-seed.actions.ts'
 export {parseUnitsCsv} from './unit/unit-table.ts'
 export {loadExpectedImportAgency} from './workbook/agency-target.ts'
 export {createImportRowOfficialFinder} from './workbook/official-finder.ts'
-export {joinImportRowName, personColumns} from './workbook/person-columns.ts'
+export {joinImportRowName, officialIdentityColumns} from './workbook/person-columns.ts'
 export {buildUnitColumnAllowedValues, toImportUnits} from './workbook/unit-vocabulary.ts'
 
 export const appointmentSubject = appointmentRuleSubject.subject
@@ -220,15 +229,15 @@ export const personnel: Module = {
     ...orderRecords,
     Certificate: certificateRecord,
     CorrectionRequest: correctionRequestRecord,
-    ...formerFiles.record,
+    ...mergedOrVoidedFiles.record,
     ...personnelImports.record,
     ...positions.record,
     ...positionImports.record,
     ...comparisons.record,
     ...commissionLetters.record,
     ...leaveRecordKinds,
-    ...savedLists.record,
-    Succession: successionRecord,
+    ...savedRosterLists.record,
+    Succession: handoverRecordKind,
     Unit: unitRecord,
   },
   jobs: {
@@ -240,8 +249,8 @@ export const personnel: Module = {
     [exportRosterJob]: createExportJob(rosterSheet),
     'personnel.renew-keys': rebuildPersonnelSearchKeys,
     'personnel.take-effect': applyDueChangesNightly,
-    [handoverJob]: handOverNightly,
-    [applyPositionsJob]: applyPositionImport,
+    [handoverJob]: runNightlyHandoverJob,
+    [applyPositionImportJobName]: applyPositionImport,
     [applyOrdersJob]: applyOrders,
   },
   imports: {
@@ -261,7 +270,9 @@ export const personnel: Module = {
     (await import('./retirement/notice.paper.ts')).editableRetirementNotice,
     (await import('./handover/handover.wording.ts')).editableHandoverMemo,
   ],
-  approvalKinds: {[orderApprovalKindName]: async () => (await import('./order/paper/paper.proposal.ts')).orderApproval},
+  approvalKinds: {
+    [orderApprovalKindName]: async () => (await import('./order/paper/paper.proposal.ts')).orderApprovalKind,
+  },
   paperActs: {
     'order-signed': async () => (await import('./order/signer.actions.ts')).orderSignatureOnPaperHandler,
     'leave-decided': async () => ({label: 'leave.signed.act', subject: 'OfficialLeave'}),
@@ -271,7 +282,7 @@ export const personnel: Module = {
   livePages: {
     structure: provinceStructurePage,
     'hr-plan': hrPlanLivePage,
-    'hr-report': withUnrecordedPeriodNote(personnelRecordsStartSource, hrReportLivePage),
+    'hr-report': withUnrecordedPeriodNote(personnelRecordsStartDateSource, hrReportLivePage),
   },
   search: {
     hears: ['Position', 'Order', 'Certificate', 'CommissionLetter'],
@@ -283,10 +294,10 @@ export const personnel: Module = {
   tasks: taskSources,
   listeners: [
     {listen: writeBuckets},
-    // `alertOverseerChanges` identifies oversight officers by their roles. It must therefore run before
+    // `alertOnOversightOfficerChanges` identifies oversight officers by their roles. It must therefore run before
     // `endRolesOnOfficialEvents`, which may revoke those roles.
-    {hears: ['Official', 'Position'], listen: alertOverseerChanges},
-    {hears: ['Official', 'Order'], listen: restoreRoles},
+    {hears: ['Official', 'Position'], listen: alertOnOversightOfficerChanges},
+    {hears: ['Official', 'Order'], listen: restoreRolesAfterCorrection},
     {hears: ['Official'], listen: endRolesOnOfficialEvents},
     {hears: ['Order', 'RoleGrant'], listen: scheduleHandoverJob},
   ],

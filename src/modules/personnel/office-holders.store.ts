@@ -9,7 +9,7 @@ import {listOfficialDepartures} from './departure/departure.ts'
 import {applyPostingsOnDate} from './official/moment/moment.store.ts'
 import {leftServiceStatus, suspendedStatus} from './official/official-status.ts'
 import {parseGrantedAuthority, toMandateKind} from './order/acting/acting.ts'
-import {extractOfficeTitle, type PositionTitleAndLevel, scoreUnitHeadPosition} from './position/head-title.ts'
+import {extractOfficeTitle, type PositionTitleAndLevel, scoreUnitHeadLikelihood} from './position/head-title.ts'
 import {isSubunitWithinOffice} from './unit/unit.ts'
 import {type DirectoryUnit, loadUnitDirectoryOnDate} from './unit/unit-directory.ts'
 
@@ -30,11 +30,11 @@ export function scorePositionForSigningRole(
   post: PositionTitleAndLevel,
 ): number {
   const title = extractOfficeTitle(post.title)
-  if (office === 'unit-head' && !isSubunitWithinOffice(unit)) return scoreUnitHeadPosition(unit.name, post)
+  if (office === 'unit-head' && !isSubunitWithinOffice(unit)) return scoreUnitHeadLikelihood(unit.name, post)
   if (titles[office].test(title)) return 10
   // The register may list the Chief of the Provincial Office simply as a director.
   const directs = office === 'head-of-office' && unit.kind === 'provincial-office' && title === 'ผู้อำนวยการ'
-  return directs ? scoreUnitHeadPosition(unit.name, post) : 0
+  return directs ? scoreUnitHeadLikelihood(unit.name, post) : 0
 }
 
 export async function listOfficeHoldersFromRegister(db: Reader, sought: OfficeHolderQuery): Promise<OfficeHolder[]> {

@@ -5,7 +5,7 @@ import {listEarliestDates, type RecordKeepingStartSource} from '#services/settin
  * Mukda. Orders entered from paper are ignored, because an old order may have been entered for just one person's
  * history.
  */
-export const personnelRecordsStartSource: RecordKeepingStartSource = {
+export const personnelRecordsStartDateSource: RecordKeepingStartSource = {
   setting: 'records.personnel',
   firstDays: (db) => listEarliestDates(db.selectFrom('personnelOrder').where('origin', '=', 'own'), 'orderedOn'),
 }

@@ -2,7 +2,7 @@
 import {type Ability, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
 import {addDays} from '#thai'
 import {officialFileViewSubject} from './official/official.ts'
-import {correctionAnswerNoticeDays} from './owner/correction-request.ts'
+import {daysToShowCorrectionAnswerAsNew} from './owner/correction-request.ts'
 
 const requestKinds = {
   certificate: {subject: 'Certificate', answers: 'issue'},
@@ -51,7 +51,7 @@ export const listPendingCertificateRequests = (db: Reader, ability: Ability) =>
  * Builds the audit event which records that an official has read HR's answers to their requests. Every answer given
  * before this event counts as read.
  */
-export const buildHrAnswersReadEvent = (officialId: string) => ({
+export const buildHrRepliesMarkedReadEvent = (officialId: string) => ({
   type: 'personnel.official.answers-read',
   subject: officialFileViewSubject,
   subjectId: officialId,
@@ -69,7 +69,7 @@ const unreadIn = (table: RequestTable) =>
           exists(
             selectFrom('event')
               .select('event.id')
-              .where((where) => where.and(buildHrAnswersReadEvent(officialId)))
+              .where((where) => where.and(buildHrRepliesMarkedReadEvent(officialId)))
               .whereRef('event.at', '>=', 'answeredAt'),
           ),
         ),
@@ -88,9 +88,9 @@ const hasAnswers = createRowPrecheck((db, since) =>
 /**
  * Counts HR's recent answers to an official's correction and certificate requests that the official has not yet seen.
  */
-export async function countUnreadHrAnswers(db: Reader, officialId: string, now: string): Promise<number> {
+export async function countUnreadHrRequestReplies(db: Reader, officialId: string, now: string): Promise<number> {
   // Count back from the real time, because timestamps ignore an overridden 'today'.
-  const since = addDays(now.slice(0, 10), -correctionAnswerNoticeDays)
+  const since = addDays(now.slice(0, 10), -daysToShowCorrectionAnswerAsNew)
   if (!(await hasAnswers(db, {officialId}, since))) return 0
   const counts = await Promise.all(unread.map((count) => count(db, {officialId, since})))
   return counts.reduce((sum, [row]) => sum + Number(row?.count ?? 0), 0)

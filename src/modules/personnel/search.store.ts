@@ -2,7 +2,7 @@
 // letters.
 
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, canSome, type Reader, translator, visible, withoutIndex} from '#core'
+import {type Ability, canSome, preventIndexUse, type Reader, translator, visible} from '#core'
 import {formatDocumentNumber} from '#services/registers'
 import {createIndexedSource, type SearchRequest, type SearchSource, selectLookupWords} from '#services/search'
 import {bangkokDay, fullName, readTitle, splitTitle} from '#thai'
@@ -82,8 +82,8 @@ async function searchOfficials(db: Reader, ability: Ability, {after, limit, ...q
     return sql`(${has(word)} or ${has(name)} and (${begins}))`
   }
   const query = officialsInOrder(db)
-    .where(withoutIndex(sql`${sql.join(words.map(hasOrIsCalled), sql` and `)}`))
-    .$if(from !== null, (all) => all.where(withoutIndex(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
+    .where(preventIndexUse(sql`${sql.join(words.map(hasOrIsCalled), sql` and `)}`))
+    .$if(from !== null, (all) => all.where(preventIndexUse(sql`(sort_key, id) > (${from?.sortKey}, ${from?.id})`)))
     .limit(limit)
   const readable = visible(ability, 'read', 'Official', 'official')
   const {units} = resolveOfficialScope(ability, 'read')
@@ -94,7 +94,7 @@ async function searchOfficials(db: Reader, ability: Ability, {after, limit, ...q
     back: false,
   })) {
     const on = sql<SqlBool>`official.shelf in (${sql.raw(lot.join())})`
-    found.push(...(await query.where(on).where(withoutIndex(readable)).execute()))
+    found.push(...(await query.where(on).where(preventIndexUse(readable)).execute()))
     if (found.length >= limit) break
   }
   return found.slice(0, limit)

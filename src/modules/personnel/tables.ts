@@ -9,7 +9,7 @@ declare module '#core' {
     officialPosting: OfficialHistoryRow & PostingColumns
     officialSalary: OfficialHistoryRow & {salary: number | null}
     officialStatus: OfficialHistoryRow & {status: string; isElsewhere?: number | null}
-    officialEntry: EntryTable
+    officialEntry: PersonnelFileEntryTable
     officialCircumstancePast: ProbationAndAbsenceHistoryTable
     probationEvaluation: ProbationEvaluationTable
     officialTrigram: TrigramTable
@@ -167,7 +167,7 @@ export type PostingColumns = {
  * One version of an entry in a personnel file (see `entry/entry-kind.ts`). A correction adds a row with the same
  * `entryId` and the next `version`. `details` holds the fields of that type of entry as JSON, with amounts in satang.
  */
-export type EntryTable = {
+export type PersonnelFileEntryTable = {
   id: string
   entryId: string
   officialId: string

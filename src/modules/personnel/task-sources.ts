@@ -8,7 +8,7 @@ import {
 import {initialImportTasks} from './first-steps.ts'
 import {handoverTasks} from './handover/handover.tasks.ts'
 import {commissionLetterTasks, externalEntryTasks} from './liaison/tasks.ts'
-import {lostRoleTasks} from './official/forthcoming/index.ts'
+import {wronglyRevokedRoleTasks} from './official/forthcoming/index.ts'
 import {probationTasks} from './probation/probation.tasks.ts'
 import {
   certificateRequestTasks,
@@ -47,7 +47,7 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('edit', 'CommissionLetter'), commissionLetterTasks),
   defineTaskSource(
     combineTaskAudiences(audienceWithPermission('create', 'Account'), audienceWithPermission('correct', 'Official')),
-    lostRoleTasks,
+    wronglyRevokedRoleTasks,
   ),
   defineTaskSource(allOfficialsAudience, rejectedLeaveTasks),
   defineTaskSource(audienceWithPermission('ask', 'OfficialLeave'), leaveBalanceShortcutTasks),

@@ -1,7 +1,7 @@
 import {can, canSome} from '#core'
 import {pluckIds} from '#lib'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, maxTaskItems, type TaskLoader} from '#services/tasks'
 import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countDueContracts} from './contract/contract.store.ts'
@@ -13,24 +13,28 @@ import {leavePath, leavesPath, officialLeavePath} from './leave/leave.ts'
 import {hasLeavePermission, listLeaveAwaitingUser} from './leave/waiting.ts'
 import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
-import {countOrdersToNumber, listOrdersToNumber} from './order/list/list.store.ts'
+import {countOrdersAwaitingNumber, listOrdersAwaitingNumber} from './order/list/list.store.ts'
 import {orderPath, ordersPath} from './order/order.ts'
 import {correctionRequestsPath} from './owner/correction-request.ts'
-import {countUnreadHrAnswers, listPendingCertificateRequests, listPendingCorrectionRequests} from './requests.store.ts'
+import {
+  countUnreadHrRequestReplies,
+  listPendingCertificateRequests,
+  listPendingCorrectionRequests,
+} from './requests.store.ts'
 import {retirementDateRange, retirementsPath} from './retirement/retirement-filter.ts'
 import {countAllRetirements, listOverdueRetirements} from './retirement/retirements.store.ts'
 
 const infoCountTask = (key: string, count: number, href: string) =>
   buildSummaryTask(key, count, href, {tone: 'info', about: {key: `${key}About`}})
 
-export const retirementCountTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const retirementCountTasks: TaskLoader = async ({db, clock}, {ability}) => {
   if (resolveOfficialScope(ability, 'read').units?.length === 0) return []
   const year = fiscalYearOf(clock.today())
   const count = await countAllRetirements(db, ability, retirementDateRange(year))
   return infoCountTask('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`)
 }
 
-export const unrecordedRetirementTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const unrecordedRetirementTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const rows = await listOverdueRetirements(db, ability, clock.today())
   const timelineOf = await loadServiceTimelines(db, pluckIds(rows), 'expected')
   // Link to the personnel file, where the user can record either the departure or an extension of service.
@@ -42,11 +46,11 @@ export const unrecordedRetirementTasks: ReadTasks = async ({db, clock}, {ability
   return buildSummaryTask('personnel.tile.exits', items.length, retirementsPath, {dueOn, items})
 }
 
-export const orderNumberingTasks: ReadTasks = async ({db}, {ability}) => {
+export const orderNumberingTasks: TaskLoader = async ({db}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
-  const count = await countOrdersToNumber(db, ability)
+  const count = await countOrdersAwaitingNumber(db, ability)
   const named = await loadTaskItems(count, async () =>
-    (await listOrdersToNumber(db, ability, maxTaskItems)).map((order) => ({
+    (await listOrdersAwaitingNumber(db, ability, maxTaskItems)).map((order) => ({
       about: literalMessage(order.subject),
       form: can(ability, 'draft', 'Order', order) ? `${orderPath(order.id)}/issue` : orderPath(order.id),
     })),
@@ -57,13 +61,13 @@ export const orderNumberingTasks: ReadTasks = async ({db}, {ability}) => {
   })
 }
 
-export const expiringContractTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const expiringContractTasks: TaskLoader = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const due = await countDueContracts(db, ability, getContractRenewalCutoff(clock.today()))
   return infoCountTask('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note' as const}))
 }
 
-export const correctionRequestTasks: ReadTasks = async ({db}, {ability}) => {
+export const correctionRequestTasks: TaskLoader = async ({db}, {ability}) => {
   const rows = await listPendingCorrectionRequests(db, ability)
   const items = rows.map((row) => ({
     about: literalMessage(fullName(row)),
@@ -72,7 +76,7 @@ export const correctionRequestTasks: ReadTasks = async ({db}, {ability}) => {
   return buildSummaryTask('entry.waiting', rows.length, correctionRequestsPath, {kind: 'request', items})
 }
 
-export const certificateRequestTasks: ReadTasks = async ({db}, {ability}) => {
+export const certificateRequestTasks: TaskLoader = async ({db}, {ability}) => {
   const rows = await listPendingCertificateRequests(db, ability)
   const items = rows.map((row) => ({
     about: {
@@ -84,7 +88,7 @@ export const certificateRequestTasks: ReadTasks = async ({db}, {ability}) => {
   return buildSummaryTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
 }
 
-export const pendingLeaveTasks: ReadTasks = async ({db}, caller) => {
+export const pendingLeaveTasks: TaskLoader = async ({db}, caller) => {
   const items = (await listLeaveAwaitingUser(db, caller)).map((row) => ({
     about: {
       key: row.cancelFrom === null ? 'leave.task.about' : 'leave.task.aboutCancellation',
@@ -96,9 +100,9 @@ export const pendingLeaveTasks: ReadTasks = async ({db}, caller) => {
   return buildSummaryTask('leave.tile', items.length, leavesPath, {kind: 'request', items})
 }
 
-export const unreadHrAnswerTasks: ReadTasks = async ({db, clock}, {actor: {officialId}}) => {
+export const unreadHrAnswerTasks: TaskLoader = async ({db, clock}, {actor: {officialId}}) => {
   if (officialId === null) return []
-  const unread = await countUnreadHrAnswers(db, officialId, clock.now())
+  const unread = await countUnreadHrRequestReplies(db, officialId, clock.now())
   return buildSummaryTask('entry.owner.news', unread, `${officialPath(officialId)}/owner`, {
     tone: 'info',
     kind: 'request',
@@ -106,12 +110,12 @@ export const unreadHrAnswerTasks: ReadTasks = async ({db, clock}, {actor: {offic
   })
 }
 
-export const leaveBalanceShortcutTasks: ReadTasks = async (_, {actor: {officialId}}) =>
+export const leaveBalanceShortcutTasks: TaskLoader = async (_, {actor: {officialId}}) =>
   officialId === null
     ? []
     : [{label: {key: 'leave.task.balance'}, href: officialLeavePath(officialId), tone: 'neutral', kind: 'note'}]
 
-export const rejectedLeaveTasks: ReadTasks = async ({db, clock}, {actor: {officialId}}) =>
+export const rejectedLeaveTasks: TaskLoader = async ({db, clock}, {actor: {officialId}}) =>
   (officialId === null ? [] : await listUnreadLeaveRejections(db, officialId, clock.now())).map(
     ({subjectId, type}) => ({
       label: {key: type === 'personnel.leave.refused' ? 'leave.task.refused' : 'leave.task.cancellationRefused'},

@@ -8,11 +8,11 @@ import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#s
 import {processingActivities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
-import {privacyReport, processingActivitiesLivePage} from './live.store.ts'
+import {processingActivitiesReport, yearlyPrivacyReport} from './live.store.ts'
 import {privacyPath} from './privacy.ts'
 import {privacyRecordsStartDateSource} from './records-begin.store.ts'
 import {dataRequests} from './request/request.store.ts'
-import {ownDataLinks} from './request/request.ts'
+import {ownDataRequestLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
 import {privacyTasks} from './tasks.ts'
 
@@ -43,21 +43,21 @@ export const privacy: Module = {
     ),
   ],
   panels: async (_deps, {actor}, {subject, id}) =>
-    subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataLinks(id)}] : [],
+    subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataRequestLinks(id)}] : [],
   disposables: {
-    'data-request': async () => (await import('./request/disposable.store.ts')).disposableRequests,
-    'data-breach': async () => (await import('./breach/disposable.store.ts')).disposableBreaches,
+    'data-request': async () => (await import('./request/disposable.store.ts')).dataRequestDisposalOperations,
+    'data-breach': async () => (await import('./breach/disposable.store.ts')).dataBreachDisposalOperations,
   },
   livePages: {
-    'processing-record': processingActivitiesLivePage,
-    'privacy-report': withUnrecordedPeriodNote(privacyRecordsStartDateSource, privacyReport),
+    'processing-record': processingActivitiesReport,
+    'privacy-report': withUnrecordedPeriodNote(privacyRecordsStartDateSource, yearlyPrivacyReport),
   },
   async issuedDocuments() {
     const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import(
       './breach/breach.papers.ts'
     )
     return [
-      (await import('./request/request.paper.ts')).answerTemplate,
+      (await import('./request/request.paper.ts')).dataRequestAnswerLetterTemplate,
       breachNoticeTemplate,
       breachSupplementDraftTemplate,
       dataSubjectNotificationTemplate,

@@ -4,7 +4,7 @@ import type {Deps, Reader} from '#core'
 import {notFound} from '#lib'
 import {findRootUnitId, loadRuleDeadlines, requireDueDate} from '#modules/compliance'
 import type {Day} from '#thai'
-import {isStopProcessingKind} from './request/request.ts'
+import {isStopProcessingRequestKind} from './request/request.ts'
 
 const breachParameters = {
   noticeHours: {rule: 'data-protection/breach-in-72-hours', name: 'noticeHours'},
@@ -24,7 +24,7 @@ export async function loadDataRequestDueDateCalculator(
     stop: 'data-protection/erasure-or-objection-answered',
   })
   return (receivedOn, kind = 'correct') =>
-    requireDueDate(dueOn(isStopProcessingKind(kind) ? 'stop' : 'answer', {receivedOn}))
+    requireDueDate(dueOn(isStopProcessingRequestKind(kind) ? 'stop' : 'answer', {receivedOn}))
 }
 
 /**

@@ -1,6 +1,6 @@
 // Pages generated from live data: the record of processing activities, and the annual statistics of data subject
 // requests and breaches.
-import type {LivePage} from '#services/live-pages'
+import type {YearlyReportGenerator} from '#services/live-pages'
 import {bangkokDay, bangkokInstant, fiscalYearStart} from '#thai'
 import {selectProcessingActivities} from './activity/activity.store.ts'
 import {buildProcessingRecordBlocks, listProcessingActivities} from './activity/activity.ts'
@@ -8,7 +8,7 @@ import {loadDataRequestDueDateCalculator} from './law.ts'
 import {listFileCorrectionsBetween} from './request/request.store.ts'
 import {requestKinds} from './request/request.ts'
 
-export const processingActivitiesLivePage: LivePage = async ({db, provinceId, t}) => {
+export const processingActivitiesReport: YearlyReportGenerator = async ({db, provinceId, t}) => {
   const rows = await selectProcessingActivities(db, provinceId)
   return rows.length === 0 ? null : buildProcessingRecordBlocks(listProcessingActivities(rows, t), t)
 }
@@ -16,7 +16,7 @@ export const processingActivitiesLivePage: LivePage = async ({db, provinceId, t}
 const formatCounts = <Row>(rows: readonly Row[], ...tests: ((row: Row) => unknown)[]) =>
   [rows, ...tests.map((test) => rows.filter(test))].map(({length}) => length.toLocaleString('en'))
 
-export const privacyReport: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
+export const yearlyPrivacyReport: YearlyReportGenerator = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const from = fiscalYearStart(fiscalYear)
   const until = fiscalYearStart(fiscalYear + 1)
   if (on < from) return null

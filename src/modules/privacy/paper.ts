@@ -9,12 +9,12 @@ import {
   toDocumentView,
   type Wording,
 } from '#services/documents'
-import {buildReportBlocksModel, type LivePageBlock} from '#services/live-pages'
+import {buildReportBlocksModel, type GeneratedReportBlock} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
 
 export const privacyDocumentView = 'privacy/paper'
 
-type Sheet = {title: string; on: Day; back: string; blocks: LivePageBlock[]}
+type Sheet = {title: string; on: Day; back: string; blocks: GeneratedReportBlock[]}
 
 /** Builds the view model of a plain document, which has no addressee and no signature. */
 export async function buildPrivacyDocument(deps: Deps, db: Reader, unitId: string, {on, blocks, ...sheet}: Sheet) {
@@ -27,8 +27,8 @@ export async function buildPrivacyDocument(deps: Deps, db: Reader, unitId: strin
  * Converts a document's body to the blocks that the privacy document view renders. Each heading is merged into one
  * block with the paragraph below the heading.
  */
-function convertBodyToBlocks({opening, blocks, closing}: DocumentBody): LivePageBlock[] {
-  const converted: LivePageBlock[] = opening ? [{text: opening}] : []
+function convertBodyToBlocks({opening, blocks, closing}: DocumentBody): GeneratedReportBlock[] {
+  const converted: GeneratedReportBlock[] = opening ? [{text: opening}] : []
   for (const block of blocks) {
     const text = blockToPlainLines(block).join('\n')
     const last = converted.at(-1)

@@ -6,12 +6,12 @@ import {
   type BreachStepName,
   type BreachTable,
   breachPath,
+  getBreachNoticeCompletionDate,
   isBreachLetterOnTime,
+  listBlankBreachNoticeParts,
   listPendingBreachNotices,
-  listUnwrittenNoticeParts,
-  noticeCompletedOn,
 } from './breach/breach.ts'
-import {requestById} from './request/request.store.ts'
+import {dataRequestById} from './request/request.store.ts'
 import {dataRequestPath, requestSubject} from './request/request.ts'
 
 /**
@@ -19,8 +19,8 @@ import {dataRequestPath, requestSubject} from './request/request.ts'
  * request this is the answer form. For an answered request it is the withdrawal form, because a wrong answer date is
  * corrected by withdrawing the answer and entering it again.
  */
-export const findFormToFixDataRequestBreach: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
-  const request = await requestById(deps.db, id)
+export const findFormToFixDataRequestViolation: RuleSubject['mend'] = async (id, _fact, {deps, caller}) => {
+  const request = await dataRequestById(deps.db, id)
   if (!request || request.destroyedOn || request.state === 'withdrawn') return null
   // Nobody answers a request about their own data.
   const isOwn = request.officialId !== null && request.officialId === caller.actor.officialId
@@ -33,8 +33,8 @@ export const findFormToFixDataRequestBreach: RuleSubject['mend'] = async (id, _f
 
 function findBreachStep(breach: BreachTable): BreachStepName {
   const [next] = listPendingBreachNotices(breach)
-  if (next) return next === 'supplement' && listUnwrittenNoticeParts(breach).length > 0 ? 'facts' : next
-  const completedOn = noticeCompletedOn(breach)
+  if (next) return next === 'supplement' && listBlankBreachNoticeParts(breach).length > 0 ? 'facts' : next
+  const completedOn = getBreachNoticeCompletionDate(breach)
   return completedOn && isBreachLetterOnTime(breach, completedOn) ? 'mistake' : 'facts'
 }
 

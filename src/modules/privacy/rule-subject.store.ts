@@ -7,12 +7,12 @@ import {bangkokDay} from '#thai'
 import {
   addHoursToInstant,
   breachSubject,
+  getBreachNoticeCompletionDate,
   listMissingNoticeParts,
-  noticeCompletedOn,
   requiredBreachNoticeParts,
 } from './breach/breach.ts'
-import {isStopProcessingKind, requestSubject} from './request/request.ts'
-import {findFormToFixDataBreachViolation, findFormToFixDataRequestBreach} from './resolving-forms.ts'
+import {isStopProcessingRequestKind, requestSubject} from './request/request.ts'
+import {findFormToFixDataBreachViolation, findFormToFixDataRequestViolation} from './resolving-forms.ts'
 
 function loadRowBatch<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: RecordBatchSelector) {
   const all = asUntypedDatabase(db)
@@ -44,9 +44,9 @@ export const requestRuleSubject: RuleSubject = {
       id,
       unitId,
       label: `คำขอของเจ้าของข้อมูล ${shortIdCode(id)}`,
-      facts: {receivedOn, answeredOn, asksToStop: isStopProcessingKind(kind)},
+      facts: {receivedOn, answeredOn, asksToStop: isStopProcessingRequestKind(kind)},
     })),
-  mend: findFormToFixDataRequestBreach,
+  mend: findFormToFixDataRequestViolation,
   mayMend: (ability, record) => can(ability, 'answer', requestSubject, record),
 }
 
@@ -113,7 +113,7 @@ export const breachRuleSubject: RuleSubject = {
         notifiedAt: row.notifiedAt,
         lateReasonGiven: row.lateReason !== null,
         partsMissing: listMissingNoticeParts(row),
-        noticeCompletedOn: noticeCompletedOn(row),
+        noticeCompletedOn: getBreachNoticeCompletionDate(row),
         subjectsToldOn: row.toldOn,
       },
     })),

@@ -5,7 +5,7 @@ import {bangkokDay} from '#thai'
 import {breaches} from './breach/breach.store.ts'
 import {breachPath, breachSubject, listPendingBreachNotices} from './breach/breach.ts'
 import {listOpenDataRequests} from './request/request.store.ts'
-import {dataRequestPath, isCopyAvailable, requestSubject} from './request/request.ts'
+import {dataRequestPath, isDataCopyDownloadable, requestSubject} from './request/request.ts'
 
 export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
   const [openRequests, breached] = await Promise.all([
@@ -14,7 +14,7 @@ export async function privacyTasks({db, clock}: Deps, {ability}: Caller): Promis
   ])
   return [
     ...openRequests.flatMap((row) => {
-      const action = row.state === 'waiting' ? 'answer' : isCopyAvailable(row, clock.today()) && 'copy'
+      const action = row.state === 'waiting' ? 'answer' : isDataCopyDownloadable(row, clock.today()) && 'copy'
       if (!action || !can(ability, action, requestSubject, row)) return []
       const about = {key: 'privacy.about', values: {name: row.applicant}}
       return {

@@ -14,7 +14,7 @@ import {qualityPath} from './quality-tabs.ts'
 import type {readinessPage} from './readiness/readiness.page.ts'
 import {readinessTasks} from './readiness/readiness.tasks.ts'
 
-export const overview: NonNullable<Module['overview']> = async (deps, reader, caller) => {
+export const loadQualityOverviewCards: NonNullable<Module['overview']> = async (deps, reader, caller) => {
   const [unit] = await listOwnAuditUnits(deps.db, reader.ability, 'read', 'ImprovementAction')
   if (!unit) return []
   const [cycle, rows, [ready]] = await Promise.all([

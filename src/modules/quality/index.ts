@@ -15,7 +15,7 @@ import {assessorTasks} from './assessor/assessor.tasks.ts'
 import {assessorWarnings} from './assessor/assessor.warnings.ts'
 import {assessorAccessTrackingMiddleware, assessorPageViewRecordKinds} from './assessor/assessor-viewing.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
-import {overview} from './cards.ts'
+import {loadQualityOverviewCards} from './cards.ts'
 import {describeExternalAssessmentStatus} from './cycle/cycle-status.ts'
 import {standardEvidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
@@ -55,10 +55,10 @@ export const quality: Module = {
   recordWarnings: assessorWarnings,
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentMemorandumTemplate,
-    (await import('./assessment/assessment-letter.paper.ts')).assessmentLetter,
+    (await import('./assessment/assessment-letter.paper.ts')).assessmentResultsLetterTemplate,
   ],
   approvalKinds: {
-    [assessmentApprovalKindName]: async () => (await import('./assessment/assessment.paper.ts')).assessmentApproval,
+    [assessmentApprovalKindName]: async () => (await import('./assessment/assessment.paper.ts')).assessmentApprovalKind,
   },
   paperActs: {
     'quality-assessment-completed': async () =>
@@ -79,5 +79,5 @@ export const quality: Module = {
     ),
     defineTaskSource(audienceWithPermission('read', 'StandardEvidence'), readinessTasks),
   ],
-  overview,
+  overview: loadQualityOverviewCards,
 }

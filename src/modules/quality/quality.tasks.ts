@@ -3,9 +3,12 @@
 import {type Actor, can, type Deps, hasRole} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, buildTaskItemsIfSingle, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, buildTaskItemsIfSingle, type Task, type TaskLoader} from '#services/tasks'
 import {addMonths} from '#thai'
-import {listAssessmentDraftsAwaitingResponse, listAssessmentsAwaitingHead} from './assessment/assessment.store.ts'
+import {
+  listAssessmentDraftsAwaitingResponse,
+  listAssessmentsAwaitingChiefAuditor,
+} from './assessment/assessment.store.ts'
 import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment/assessment.ts'
 import {listDueCycleSteps} from './cycle/cycle.store.ts'
 import {loadAssessmentCycle} from './cycle/unit-cycle.ts'
@@ -17,7 +20,7 @@ const describeAssessment = (row: {kind: string; fiscalYear: number}) => ({
   values: {year: row.fiscalYear},
 })
 
-export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
+export const qualityTasks: TaskLoader = async (deps, {ability, actor}) => {
   const {db, clock} = deps
   const units = await listOwnAuditUnits(db, ability, 'read', 'ImprovementAction')
   const [unit] = units
@@ -29,7 +32,7 @@ export const qualityTasks: ReadTasks = async (deps, {ability, actor}) => {
   const [warning, steps, next, answers, unplanned, late] = await Promise.all([
     buildCycleWarning(deps, actor, unit.id, today),
     listDueCycleSteps(db, works, addMonths(today, 1)),
-    listAssessmentsAwaitingHead(db, headed),
+    listAssessmentsAwaitingChiefAuditor(db, headed),
     listAssessmentDraftsAwaitingResponse(db, works),
     listUnplannedImprovements(db, headed, today),
     countLateImprovements(db, works, today),

@@ -6,20 +6,20 @@ import {findDutyCompletionForYear} from '#modules/compliance'
 import {findFormToAdvanceApproval, findFormToCorrectSignature} from '#services/approvals'
 import {fiscalYearOf} from '#thai'
 import {
-  acceptsReceivedReport,
   assessmentPath,
   assessmentSubject,
   assessmentsPath,
   canAmendAssessment,
+  canRecordAssessorReport,
   externalAssessmentsPath,
   getAssessmentReportDateAndYear,
   hasUnitHadChanceToRespond,
   isAssessmentCompleted,
   isFromExternalAssessorReport,
-  isPastPaperAssessment,
-  isReportedOnPaper,
+  isPriorYearAssessmentOnPaper,
   isSelfAssessment,
   receivedReportPath,
+  wasReportedToGovernorOnPaper,
 } from './assessment/assessment.ts'
 import {assessorPath, assessorsPath, assessorTeamPath} from './assessor/assessor.ts'
 import {readAssessorTeam} from './assessor/read-team.ts'
@@ -36,7 +36,7 @@ const datesPath = (id: string) => `${assessmentPath(id)}/dates`
  * if the assessors signed the result in Mukda.
  */
 function reportCorrectionForm(row: AssessmentProgress): FormToFixBreach {
-  if (acceptsReceivedReport(row)) return receivedReportPath(row.id)
+  if (canRecordAssessorReport(row)) return receivedReportPath(row.id)
   return canAmendAssessment(row) && (isFromExternalAssessorReport(row) || row.onPaper === 1)
     ? `${assessmentPath(row.id)}/revision`
     : null
@@ -52,7 +52,7 @@ function conclusionForm(row: AssessmentProgress, {deps, caller}: FormToFixBreach
   if (row.state === 'preparing') return `${path}/start`
   if (row.state === 'answering') return `${path}#answers`
   const role = isSelfAssessment(row) || row.onPaper === 1 ? 'chief-auditor' : 'external-assessor'
-  if (row.unscoredId && !isPastPaperAssessment(row, deps.clock.today()))
+  if (row.unscoredId && !isPriorYearAssessmentOnPaper(row, deps.clock.today()))
     return {href: `${path}/scores`, isAllowed: can(caller.ability, 'score', assessmentSubject, row), role}
   if (!hasUnitHadChanceToRespond(row)) return {waitsFor: 'assessor'}
   return {href: `${path}/conclusion`, isAllowed: can(caller.ability, 'conclude', assessmentSubject, row), role}
@@ -87,7 +87,7 @@ export async function findFormToFixQualityReportBreach(
     rows.map((row) => ({...row, ...getAssessmentReportDateAndYear(row)})),
     year,
   )
-  if (reported && isReportedOnPaper(reported)) return datesPath(reported.id)
+  if (reported && wasReportedToGovernorOnPaper(reported)) return datesPath(reported.id)
   // Offer the form that corrects the signature on the assessment report. Offer nothing if the report has been forwarded
   // or is being amended, because the signature cannot be withdrawn then.
   if (reported)

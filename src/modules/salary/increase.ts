@@ -1,11 +1,11 @@
 // The arithmetic of an increase (SR-03, SR-04, GE-01). Amounts are whole satang and percentages whole hundredths.
 import {formatBaht} from '#thai'
 
-export const hundredPercent = 10_000
+export const hundredPercentInBasisPoints = 10_000
 
-export type Increase = {percent: number; calculated: number; raised: number; specialPay: number}
+export type SalaryIncrease = {percent: number; calculated: number; raised: number; specialPay: number}
 
-export const noIncrease: Increase = {percent: 0, calculated: 0, raised: 0, specialPay: 0}
+export const noIncrease: SalaryIncrease = {percent: 0, calculated: 0, raised: 0, specialPay: 0}
 
 export type IncreaseBasis = {salary: number; base: number; ceiling: number}
 
@@ -13,8 +13,12 @@ export type IncreaseBasis = {salary: number; base: number; ceiling: number}
  * Calculates a salary increase, rounded up to a multiple of `step` satang and capped at the ceiling. The part above the
  * ceiling becomes special pay.
  */
-export function calculateIncrease({salary, base, ceiling}: IncreaseBasis, percent: number, step: number): Increase {
-  const calculated = Math.round((base * percent) / hundredPercent)
+export function calculateIncrease(
+  {salary, base, ceiling}: IncreaseBasis,
+  percent: number,
+  step: number,
+): SalaryIncrease {
+  const calculated = Math.round((base * percent) / hundredPercentInBasisPoints)
   const room = Math.max(0, ceiling - salary)
   return {
     percent,
@@ -29,7 +33,7 @@ export function calculateIncrease({salary, base, ceiling}: IncreaseBasis, percen
  * down, so that a budget never exceeds its percentage.
  */
 export const percentOfAmount = (amount: number, percent: number): number =>
-  Math.floor((amount * percent) / hundredPercent)
+  Math.floor((amount * percent) / hundredPercentInBasisPoints)
 
 export const formatHundredthsAsDecimal = (hundredths: number): string => (hundredths / 100).toFixed(2)
 

@@ -4,7 +4,7 @@ import {canSome, type Module} from '#core'
 import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {recheckSalaryResults, scheduleSalaryRecheck} from './amendment/amendment.actions.ts'
-import {salarySourceSubjects} from './amendment/amendment.store.ts'
+import {subjectsTriggeringSalaryRecheck} from './amendment/amendment.store.ts'
 import {syncAmendmentBudgets} from './amendment/budget.actions.ts'
 import {calendarDuties} from './calendar-duties.store.ts'
 import {salaryLines} from './line/line.store.ts'
@@ -27,16 +27,16 @@ export const salary: Module = {
   records: {...salaryTables.record, ...salaryRoundEntity.record, ...salaryLines.record},
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
   imports: {'salary-scores': createSalaryScoreImportHandler},
-  issuedDocuments: async () => [(await import('./order/publication.paper.ts')).salaryPublication],
+  issuedDocuments: async () => [(await import('./order/publication.paper.ts')).increaseRatesAnnouncementTemplate],
   editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableSalaryLetters],
   listeners: (deps) => [
     {hears: ['Order'], listen: syncRoundsWithOrders},
     {hears: ['Order'], listen: syncAmendmentBudgets(deps)},
     {hears: ['AppraisalRound'], listen: syncSalaryScreening(deps)},
-    {hears: [...salarySourceSubjects, 'Order'], listen: scheduleSalaryRecheck},
+    {hears: [...subjectsTriggeringSalaryRecheck, 'Order'], listen: scheduleSalaryRecheck},
   ],
   jobs: {[salaryRecheckJobName]: recheckSalaryResults},
-  salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRoundOperations,
+  salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRoundHooks,
   tasks: [defineTaskSource(audienceWithPermission('edit', 'SalaryRound'), salaryTasks)],
   panels: salaryPanels,
   nav: [

@@ -3,7 +3,7 @@ import type {Day} from '#thai'
 
 declare module '#core' {
   interface Database {
-    salaryTable: SalaryTableTable
+    salaryTable: SalaryScaleTable
     salaryRound: SalaryRoundTable
     salaryPool: SalaryPoolTable
     salaryLine: SalaryLineTable
@@ -16,7 +16,7 @@ type Recorded = {recordedAt: string; recordedByName: string; version: number}
  * A salary table confirmed by HR. It holds the maximum salaries, and the base amounts from which increases are
  * calculated. It applies from `validFrom` until the next table starts. `table/salary-table.ts` parses its JSON columns.
  */
-export type SalaryTableTable = Recorded & {
+export type SalaryScaleTable = Recorded & {
   id: string
   unitId: string
   validFrom: Day

@@ -2,7 +2,7 @@
 
 import type {Translate} from '#core'
 import type {Problem} from '#lib'
-import {type Crumb, type Ctx, type FormState, pageHead, type ShownForm} from '#web'
+import {type Crumb, type Ctx, type FormState, type FormViewContext, pageHead} from '#web'
 import {validateNewPassword} from './password/new-password.ts'
 
 /** Adds the page's language to a path, because a signed-out visitor has no account to take it from. */
@@ -35,14 +35,14 @@ export const buildRefusalNotice = (
 ) => (refused ? {tone: 'attention', title: null, text: t(refused.key, refused.values), items: more} : null)
 
 /** Builds the view model that all account forms share: page heading, form and rejection notice. */
-export const buildAccountFormView = (title: string, above: Crumb[], {form, state}: ShownForm, t: Translate) => ({
+export const buildAccountFormView = (title: string, above: Crumb[], {form, state}: FormViewContext, t: Translate) => ({
   ...pageHead(title, ...above),
   form,
   refused: buildRefusalNotice(state, t),
 })
 
 /** Builds a form's view model for a signed-out visitor, without breadcrumbs or a submission id. */
-export function buildPublicFormView(title: string, shown: ShownForm, t: Translate) {
+export function buildPublicFormView(title: string, shown: FormViewContext, t: Translate) {
   const view = buildAccountFormView(title, [], shown, t)
   return {...view, crumbs: [], form: {...view.form, submission: null}}
 }

@@ -8,8 +8,8 @@ import {invitationsPath} from './invitation/invitation.ts'
 import {passwordSetupLinkRoutes} from './link/account-link.routes.ts'
 import {renameOutdatedAccounts, syncAccountNames} from './official/name-sync.ts'
 import {unlinkedHrAccountTasks} from './official/unlinked-hr-account.tasks.ts'
-import {records} from './records.ts'
-import {confirmingRoles} from './role-grant/role-grant.ts'
+import {accountRecordKinds} from './records.ts'
+import {usualGrantConfirmerRoles} from './role-grant/role-grant.ts'
 import {duplicateHolderTasks} from './role-grant/two-holders.ts'
 import {vacantRolePanels, vacantRoleTasks} from './role-grant/vacant-roles.ts'
 import {confirmationTasks} from './second-person/confirmation.tasks.ts'
@@ -31,9 +31,9 @@ export {
 } from './account/account.store.ts'
 export {
   buildAccountActor,
-  cachedCaller,
   findAccountActor,
   findHistoricalActor,
+  getCachedActorAndAbility,
   invalidateAllAbilities,
   loadActorByUsername,
   maxCachedCallers,
@@ -64,9 +64,9 @@ export {
   confirmGrant,
   correctGrantEndDate,
   endRecordScopedGrants,
+  grantRecordScopedRole,
   grantRole,
-  grantRoleOverRecord,
-  type OfficialPostEnding,
+  type OfficialPositionEndInput,
   restoreRevokedGrant,
   revokeGrantsForEndedDuty,
   secureAccountBeforeRoleRestore,
@@ -84,12 +84,12 @@ export {
   selectRoleHolders,
 } from './role-grant/role-grant.store.ts'
 export {
-  confirmingRoles,
   getRoleScopeKind,
   isSingleRecordRole,
-  protectedRoles,
   rolesNotifiedOfGrantByOrder,
+  rolesRequiringOrderToRemove,
   toRoleMessages,
+  usualGrantConfirmerRoles,
   wasAccountOpenOn,
 } from './role-grant/role-grant.ts'
 export {checkSignaturesAfterEndDate} from './role-grant/signed-after.store.ts'
@@ -100,7 +100,7 @@ export {buildAccountAlert} from './second-person/second-person.ts'
 export {authenticate, createAbilityBuilder, requireSignIn, sessionCookie} from './session/authenticate.ts'
 export {purgeExpiredSessionData} from './session/cleanup.ts'
 export {endAccountSessions, recentlySeenAccounts, wasSessionUsedRecently} from './session/session.store.ts'
-export {confirmSetupCode, firstRunCode} from './setup/setup.actions.ts'
+export {confirmSetupCode, getInitialSetupCode} from './setup/setup.actions.ts'
 export {recordSignIn} from './sign-in/sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
 
@@ -140,7 +140,7 @@ export const accounts: Module = {
       // Highlight this menu entry on all pages under `/accounts`. Users who approve role assignments visit those pages
       // but may have no Accounts entry in their menu.
       under: ['/accounts'],
-      shows: (_ability, actor) => hasRole(actor, ...confirmingRoles),
+      shows: (_ability, actor) => hasRole(actor, ...usualGrantConfirmerRoles),
     },
   ],
   tasks: [
@@ -153,5 +153,5 @@ export const accounts: Module = {
   panels: vacantRolePanels,
   listeners: [{hears: ['Official'], listen: syncAccountNames}],
   jobs: {'identity.forget': (deps) => purgeExpiredSessionData(deps), 'identity.update-names': renameOutdatedAccounts},
-  records,
+  records: accountRecordKinds,
 }

@@ -11,7 +11,7 @@ const account: RecordKind = {
   names: accountNames,
 }
 
-export const records: Record<string, RecordKind> = {
+export const accountRecordKinds: Record<string, RecordKind> = {
   Account: {...account, table: 'account'},
   /** Sign-in events, which use the account's id as their subject id. */
   SignIn: {...account, label: 'identity.signIn.one'},

@@ -5,13 +5,13 @@ import {
   bulkSelectionFields,
   type Ctx,
   checkboxListPageSize,
+  type FormViewContext,
   formGroup,
   type PageRouteRegistrar,
   pageHead,
   parseQueryParams,
   readPageOffset,
   requireSelectedRows,
-  type ShownForm,
   toRowSelection,
   translatorFor,
   validateRowSelection,
@@ -24,7 +24,7 @@ const alerts = withEvents('alert', {subject: 'Alert', event: 'alerts.alert', own
 
 const acknowledgedPath = `${alertsPath}?show=acknowledged`
 
-async function alertsPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
+async function alertsPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const isOpen = parseQueryParams(ctx).show !== 'acknowledged'

@@ -14,7 +14,7 @@ import {getTrustedTimeAfterJump, newId} from '#lib'
 import {applyDisclosureRules} from '#services/history'
 import {type AlertTable, initialOverseerRoles} from './alert.ts'
 
-export const storeAlerts: Listener = {
+export const alertStorageListener: Listener = {
   async listen({db, actor, now, today}, events) {
     const rows = events.flatMap(({subject, subjectId, alert}): AlertTable[] => {
       if (!alert) return []

@@ -1,8 +1,8 @@
 // Alerts report sensitive actions that one person took alone. An alert is shown to the oversight officers until an
 // uninvolved officer acknowledges it.
 import {canSome, type Module} from '#core'
-import {audienceWithPermission, combineTaskAudiences, type ReadTasks} from '#services/tasks'
-import {canReadAlerts, listReadableAlerts, storeAlerts} from './alert.store.ts'
+import {audienceWithPermission, combineTaskAudiences, type TaskLoader} from '#services/tasks'
+import {alertStorageListener, canReadAlerts, listReadableAlerts} from './alert.store.ts'
 import {abilities, alertsPath} from './alert.ts'
 
 export {alertRows} from './alert.page.ts'
@@ -14,7 +14,7 @@ export {
 } from './alert.store.ts'
 export {formatAlertValue, initialOverseerRoles, overseerRoles} from './alert.ts'
 
-const alertTasks: ReadTasks = async (deps, {ability, actor}) => {
+const alertTasks: TaskLoader = async (deps, {ability, actor}) => {
   const acknowledges = canSome(ability, 'acknowledge', 'Alert')
   if (!acknowledges && !canSome(ability, 'follow', 'Alert')) return []
   const all = await listReadableAlerts(deps, ability, {isOpen: true})
@@ -29,7 +29,7 @@ export const alerts: Module = {
   name: 'alerts',
   pages: {under: ['alerts'], read: async () => (await import('./alert.routes.ts')).alertRoutes},
   abilities,
-  listeners: [storeAlerts],
+  listeners: [alertStorageListener],
   tasks: [
     {
       concerns: combineTaskAudiences(

@@ -1,10 +1,10 @@
 // Authenticates a request as the owner of its token, within the token's scope.
-import {awaitWriteOrContinueInBackground, type Deps, nameInTrail, systemActor, transact} from '#core'
+import {awaitWriteOrContinueInBackground, type Deps, formatActorNameForAuditTrail, systemActor, transact} from '#core'
 import {forbidden, notFound, Refusal} from '#lib'
 import {buildAccountActor, lacksRequiredFactor, wasSessionUsedRecently} from '#services/accounts'
-import {type Ctx, chosenLang, findRoutePattern} from '#web'
+import {type Ctx, findRoutePattern, getRequestedLanguage} from '#web'
 import {revokeTokensMissingRequiredMfa} from './token.actions.ts'
-import {findUsableToken, touchToken} from './token.store.ts'
+import {findUsableToken, updateTokenLastUsedAt} from './token.store.ts'
 import {parseTokenAreas, type TokenTable} from './token.ts'
 import {findRequiredTokenArea, isRouteOpenToTokens, openApiPath} from './token-access.ts'
 
@@ -25,13 +25,13 @@ export async function authenticateToken(ctx: Ctx, deps: Deps, secret: string): P
     throw new Refusal('unauthenticated', {key: 'token.refused.unknown'})
   }
   const {id, name, accountId, ownerName, lang, officialId, lastUsedAt} = token
-  ctx.state.lang = chosenLang(ctx) ?? lang
+  ctx.state.lang = getRequestedLanguage(ctx) ?? lang
   if (lastUsedAt === null || !wasSessionUsedRecently(lastUsedAt, now))
     await awaitWriteOrContinueInBackground(
       deps,
-      touchToken(deps.db, id, now).catch(() => {}),
+      updateTokenLastUsedAt(deps.db, id, now).catch(() => {}),
     )
-  const named = nameInTrail({name: ownerName, token})
+  const named = formatActorNameForAuditTrail({name: ownerName, token})
   ctx.state.account = {id: accountId, name: named, lang, officialId, sessionId: ''}
   const why = await findDenialReason(deps, token, ctx.method, ctx.path)
   if (why) throw why === 'missing' ? notFound() : forbidden(`token.refused.${why}`)

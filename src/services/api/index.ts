@@ -2,7 +2,7 @@
 
 import type {Module} from '#core'
 import {once} from '#lib'
-import {allUsersAudience, buildSummaryTask, type ReadTasks} from '#services/tasks'
+import {allUsersAudience, buildSummaryTask, type TaskLoader} from '#services/tasks'
 import {revokeTokensMissingRequiredMfa, revokeTokensOnAccessChange} from './token.actions.ts'
 import {listUnacknowledgedTokens} from './token.store.ts'
 import {apiTokens, tokensPath} from './token.ts'
@@ -29,7 +29,7 @@ export {tokenFields} from './token.fields.ts'
 export {defaultTokenExpiryDate} from './token.ts'
 export {listTokenAreas} from './token-access.ts'
 
-const tokenTasks: ReadTasks = async ({db}, {actor}) =>
+const tokenTasks: TaskLoader = async ({db}, {actor}) =>
   buildSummaryTask('token.unknown.check', (await listUnacknowledgedTokens(db, actor.accountId)).length, tokensPath)
 
 export const api: Module = {

@@ -25,7 +25,7 @@ export const findUsableToken = (db: Reader, secret: string, today: Day) =>
     .where('account.closedAt', 'is', null)
     .executeTakeFirst()
 
-export async function touchToken(db: Deps['db'], id: string, now: string): Promise<void> {
+export async function updateTokenLastUsedAt(db: Deps['db'], id: string, now: string): Promise<void> {
   await db.updateTable('apiToken').set({lastUsedAt: now}).where('id', '=', id).execute()
 }
 

@@ -10,7 +10,7 @@ import {recordDifferencesFromSignedDocument, supersedeEarlierRequests} from './a
 import type {ApprovalEndState} from './approval-request.ts'
 import type {SignatureInput} from './decision.fields.ts'
 import {dropPendingSteps, insertDecisionSteps, updateDecision, updateDecisionStep} from './decision.store.ts'
-import {isIssuedState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
+import {isSuccessfulDecisionState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
 import {assignNumberToArchivedMemorandum} from './memorandum-number.ts'
 import {loadOfficeNames} from './office-names.ts'
@@ -106,12 +106,12 @@ export async function applySignature(
     signature,
     letter: signing.letter,
   }
-  if (isIssuedState(ended)) {
+  if (isSuccessfulDecisionState(ended)) {
     if (onPaper) await recordDifferencesFromSignedDocument(tx, deps, decision, signedOn)
     await supersedeEarlierRequests(tx, decision)
   }
   await kind.ended(tx, decision.subjectId, how, deps)
-  if (kind.printed && isIssuedState(ended))
+  if (kind.printed && isSuccessfulDecisionState(ended))
     await archiveIssuedDocument(tx, deps, kind.printed, decision.subjectId, {on: signedOn})
   await assignNumberToArchivedMemorandum(tx, deps, {...decision, state: ended})
   await closeApprovalRequest(tx, decision, ended, signedOn)

@@ -109,7 +109,7 @@ type SubmittedRequest = FrozenText & {subjectId: string; proposedOn: Day}
 type RemarkFilter = {mask(text: string): string; mayRead: boolean}
 
 /** The submitter's choice of route, note and date. Without `proposedOn`, the request is dated today. */
-export type ApprovalRouting = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
+export type ApprovalSubmissionInput = {route: string | null; note: string | null; proposedOn?: Day | null | undefined}
 
 /**
  * Defines one type of approval request, such as the annual audit plan. Modules register their types in
@@ -156,13 +156,13 @@ export type ApprovalKind = {
    * this.
    * @returns the new request's id
    */
-  propose?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
+  propose?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalSubmissionInput): Promise<string>
   /**
    * An outdated approval request is normally updated by recalling it and calling `propose`. Implement this to replace
    * both steps if the record must be recalculated first.
    * @returns the path to redirect to
    */
-  proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalRouting): Promise<string>
+  proposeAnew?(tx: Tx, deps: Deps, subjectId: string, input: ApprovalSubmissionInput): Promise<string>
   /**
    * Returns the earliest date that the request may bear. This is the latest date that its document reports on, such as
    * the date of its figures.

@@ -17,7 +17,7 @@ import {supersedeEarlierRequests} from './amendment.actions.ts'
 import {closeApprovalRequest} from './apply-signature.ts'
 import type {ApprovalRouteTemplate} from './approval-request.ts'
 import {listDecisionSteps, listRecordDecisions, updateDecision, updateDecisionStep} from './decision.store.ts'
-import {isIssuedState, loadApprovalKind} from './decision.ts'
+import {isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
 import {loadOfficeNames, withPersonNameOnDate} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {buildSignatureBlockLines} from './signature.ts'
@@ -163,7 +163,7 @@ export async function requirePriorPaperApproval(tx: Tx, {subject, subjectId, dec
     decisionId ? id === decisionId : state !== 'withdrawn',
   )
   const step = decision && (await listDecisionSteps(tx.db, decision.id)).at(-1)
-  if (!decision || !step?.onPaper || step.signedBy !== null || !isIssuedState(decision.state))
+  if (!decision || !step?.onPaper || step.signedBy !== null || !isSuccessfulDecisionState(decision.state))
     throw conflict('decision.earlier.superseded')
   return {decision, step}
 }

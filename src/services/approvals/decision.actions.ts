@@ -3,7 +3,7 @@ import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} 
 import {hasDeparted} from '#services/accounts'
 import type {Day} from '#thai'
 import {applySignature, closeApprovalRequest} from './apply-signature.ts'
-import type {ApprovalRouting} from './approval-request.ts'
+import type {ApprovalSubmissionInput} from './approval-request.ts'
 import {findRouteForSigner, type PriorPaperApproval, recordPriorPaperApproval} from './approved-earlier.ts'
 import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {
@@ -19,9 +19,9 @@ import {
 } from './decision.store.ts'
 import {currentStep, decisionPath, hashRequestContent, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {assertNoDifferences, listRequestDifferences} from './differences.ts'
-import {loadDocumentHeadNames, loadNamesAsOf, loadOfficeNames, loadProposerPostAndUnit} from './office-names.ts'
+import {loadDocumentHeadNames, loadNamesAsOf, loadOfficeNames, loadSubmitterPositionAndUnit} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
-import {assertValidSubmissionDate, resolveProposalDate} from './proposal-day.ts'
+import {assertValidSubmissionDate, resolveSubmissionDate} from './proposal-day.ts'
 import {maskRequestReason} from './remarks.ts'
 import {buildApprovalRequest} from './request-wording.ts'
 import {formatOfficePosition} from './signature.ts'
@@ -33,7 +33,7 @@ import type {DecisionStepTable, DecisionTable} from './tables.ts'
  * The input for a new approval request. With `earlier`, the document was already signed on paper, so the request is
  * decided immediately instead of being routed.
  */
-type Proposal = ApprovalRouting & {
+type Proposal = ApprovalSubmissionInput & {
   matter: string
   subjectId: string
   /** The form's field for the date, if its name is not `proposedOn`. */
@@ -50,7 +50,7 @@ type Proposal = ApprovalRouting & {
 export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal): Promise<string> {
   const {matter, subjectId, route, note, earlier} = proposal
   const kind = await loadApprovalKind(deps.modules, matter)
-  const proposedOn = earlier?.doneOn ?? resolveProposalDate(tx, proposal)
+  const proposedOn = earlier?.doneOn ?? resolveSubmissionDate(tx, proposal)
   const pastDay = earlier || proposedOn < tx.today ? proposedOn : undefined
   const asToday = orNotFound(await buildApprovalRequest(tx.db, kind, subjectId, {isCopy: Boolean(earlier)}))
   const names = pastDay && asToday.names && (await loadNamesAsOf(deps, tx.db, asToday.names, pastDay))
@@ -67,7 +67,7 @@ export async function submitForApproval(tx: Tx, deps: Deps, proposal: Proposal):
   // approved on paper may not be its author.
   const cover = earlier
     ? {}
-    : {...(await loadProposerPostAndUnit(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
+    : {...(await loadSubmitterPositionAndUnit(tx, deps, kind, head)), covers: drawn.covers ?? kind.covers}
   const decision: DecisionTable = {
     id: newId(),
     matter,

@@ -1,7 +1,7 @@
 // The form fields for an approver's response, whether signed on screen or recorded from paper.
 import type {Problem} from '#lib'
 import {field, type VersionedInput} from '#web'
-import {choice, optionalText} from '#web/fields'
+import {optionalText, requiredChoice} from '#web/fields'
 import {allStepOutcomes, listStepOutcomes} from './decision.ts'
 import type {DecisionStepTable, StepOutcome} from './tables.ts'
 
@@ -10,7 +10,7 @@ import type {DecisionStepTable, StepOutcome} from './tables.ts'
  * an earlier step's number.
  */
 export const signatureFields = {
-  outcome: field.custom({kind: 'radios', label: 'decision.paper.outcome'}, choice(allStepOutcomes)),
+  outcome: field.custom({kind: 'radios', label: 'decision.paper.outcome'}, requiredChoice(allStepOutcomes)),
   returnTo: field.custom(
     {kind: 'radios', label: 'decision.form.returnTo', help: 'decision.form.returnToHelp'},
     optionalText(3),

@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import type {DocumentNote} from '#services/documents'
 import type {SignerNotes} from '#services/from-paper'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {lineMessagePath} from '#services/notifications'
+import {lineChatMessagePath} from '#services/notifications'
 import {bangkokDay, type Day, daysBetween} from '#thai'
 import {buildFormWidgets, callout, type FormState, formModel, type Panel, pageHead} from '#web'
 import {toBlockViews, toDocumentView} from './approval-request.ts'
@@ -20,7 +20,7 @@ import {
   parseDecisionContent,
 } from './decision.ts'
 import type {EligibleSigner} from './paper-signers.ts'
-import {getSignedRequestId, isRecalledForSignerEdits, type SignerChangeMarkers} from './signer-changes.ts'
+import {getSignedRequestId, isRecalledForSignerEdits, type RequestStateAndNames} from './signer-changes.ts'
 import type {AuthorisedApprover} from './signing-authority.ts'
 import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
@@ -60,7 +60,7 @@ export const decisionStateBadge = (state: DecisionTable['state'], t: Translate) 
  * Returns the status badge for a document that the signer corrected by hand. Such a document has two approval requests:
  * the signed one, and a later one that stores the corrected content. Each gets a badge; any other request gets null.
  */
-export function signerChangesBadge(request: SignerChangeMarkers, t: Translate): {tone: Tone; label: string} | null {
+export function signerChangesBadge(request: RequestStateAndNames, t: Translate): {tone: Tone; label: string} | null {
   const isSuperseded = isRecalledForSignerEdits(request)
   if (!getSignedRequestId(request)) return isSuperseded ? {tone: 'good', label: t('decision.byHand.signed')} : null
   return isSuperseded
@@ -234,7 +234,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     typed: formState.refused && !sign ? (readEnteredComment(formState.values) ?? null) : null,
     // The message for the LINE chat app links to the list of requests, because even the URL of a single request may be
     // confidential.
-    line: may.recall || may.record ? lineMessagePath('paper', decisionsPath) : null,
+    line: may.recall || may.record ? lineChatMessagePath('paper', decisionsPath) : null,
     recall: may.recall ? `${path}/recall` : null,
     correctDate: may.recall ? `${path}/date` : null,
     record: may.record ? `${path}/paper` : null,

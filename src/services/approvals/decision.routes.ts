@@ -18,14 +18,14 @@ import {recallRequest, replaceOutdatedRequest, signApprovalRequest} from './deci
 import {signatureFields} from './decision.fields.ts'
 import {filterReadDecisionIds, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
 import {currentStep, decisionsPath, listStepOutcomes, loadApprovalKinds} from './decision.ts'
-import {signatureFolderRoutes} from './folder.routes.ts'
+import {batchSigningRoutes} from './folder.routes.ts'
 import {type InboxListName, type InboxRow, inboxListNames, inboxListPath, inboxPage} from './inbox.page.ts'
 import {countWaitingRequests, listOfficeRequests, listRequestsSignedBy, listWaitingRequests} from './inbox.store.ts'
 import {memorandumNumberRoutes} from './memorandum-number.routes.ts'
 import {paperSignatureRoutes} from './on-paper.routes.ts'
-import {canRecordAnyPaper, listPaperEntryOptions} from './paper-list.ts'
+import {canRecordAnyActionFromPaper, listPaperEntryOptions} from './paper-list.ts'
 import {showRequestPrint} from './print.routes.ts'
-import {correctProposalDay} from './proposal-day.actions.ts'
+import {correctSubmissionDate} from './proposal-day.actions.ts'
 import {
   approvalRequestPage,
   approvalRequestViewPath,
@@ -40,7 +40,7 @@ const requestPathPattern = `${decisionsPath}/:id`
 /** The pages of approval requests: reading, giving an opinion, deciding, recording a signature on paper, recalling. */
 export function decisionRoutes(router: Routes, deps: Deps): void {
   inboxRoutes(router, deps)
-  signatureFolderRoutes(router, deps)
+  batchSigningRoutes(router, deps)
   const form = createRequestForms(router, deps)
   form('signature', {
     path: requestPathPattern,
@@ -64,7 +64,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     load: loadOwnOpenRequest,
     fields: {proposedOn: field.actDay({label: 'decision.date.field'}), reason: correctionReason},
     values: ({decision}) => ({proposedOn: decision.proposedOn}),
-    run: (tx, {decision}, input, {version}) => correctProposalDay(tx, deps, decision.id, {...input, version}),
+    run: (tx, {decision}, input, {version}) => correctSubmissionDate(tx, deps, decision.id, {...input, version}),
   })
   form('recall', {
     ...buildGuardedApprovalFormOptions(deps),
@@ -114,7 +114,7 @@ async function loadList(ctx: Ctx, deps: Deps, name: InboxListName) {
   const {caller} = ctx.state
   const accountId = caller.actor.accountId ?? ''
   const {after} = parseFields(listQuery, ctx.query)
-  if (name === 'paper' && !canRecordAnyPaper(deps, caller.ability)) throw notFound()
+  if (name === 'paper' && !canRecordAnyActionFromPaper(deps, caller.ability)) throw notFound()
   const rows: InboxRow[] = await loadListRows(deps, ctx, name, accountId, after)
   const read = await filterReadDecisionIds(deps.db, accountId, pluckIds(rows))
   const action = permissionOfList[name]

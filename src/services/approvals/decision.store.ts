@@ -14,7 +14,7 @@ import {
 } from '#core'
 import {notFound} from '#lib'
 import type {Day} from '#thai'
-import {issuedDecisionStates} from './decision.ts'
+import {successfulDecisionStates} from './decision.ts'
 import {ownRequestsCondition} from './own-requests.store.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
@@ -156,7 +156,7 @@ export const unarchivedApprovalsQuery =
       .selectFrom('decision')
       .select(({fn}) => ['subjectId as id', fn.max<Day>('closedOn').as('on')])
       .where('matter', '=', matter)
-      .where('state', 'in', issuedDecisionStates)
+      .where('state', 'in', successfulDecisionStates)
       .where('subjectId', '>', after)
       .where('subjectId', 'not in', db.selectFrom('issuedPaper').select('subjectId').where('kind', '=', matter))
       .groupBy('subjectId')

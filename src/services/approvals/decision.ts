@@ -16,7 +16,7 @@ import type {DecisionStepTable, DecisionTable, StepOutcome} from './tables.ts'
 
 export const decisionsPath = '/decisions'
 export const decisionPath = (id: string): string => `${decisionsPath}/${id}`
-export const signatureFolderPath = `${decisionsPath}/folder`
+export const batchSigningPath = `${decisionsPath}/folder`
 
 /**
  * The maximum number of approval requests that can be signed on paper as one batch (a signature folder). The limit
@@ -104,9 +104,9 @@ export const parseDecisionContent = ({content}: Pick<DecisionTable, 'content'>):
  * Whether an approval request ended successfully, as `approved`, `noted` or `ordered`. False if it was returned,
  * rejected or abandoned.
  */
-export const isIssuedState = (state: DecisionTable['state']): boolean =>
-  issuedDecisionStates.some((each) => each === state)
-export const issuedDecisionStates = ['approved', 'noted', 'ordered'] as const
+export const isSuccessfulDecisionState = (state: DecisionTable['state']): boolean =>
+  successfulDecisionStates.some((each) => each === state)
+export const successfulDecisionStates = ['approved', 'noted', 'ordered'] as const
 
 /** The names that people and units had when the request was proposed. */
 export const parseNamesAtSubmission = ({names}: Pick<DecisionTable, 'names'>): ApprovalRequest['names'] =>

@@ -7,7 +7,7 @@ import {type Ctx, field, formGroup, type Input, type Routes, redirectAfterChange
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import type {VisibleDecision} from './decision.page.ts'
 import {decisionById, findVisibleDecision, listDecisionSteps} from './decision.store.ts'
-import {listStepOutcomes, maxRequestsPerSigningBatch, signatureFolderPath} from './decision.ts'
+import {batchSigningPath, listStepOutcomes, maxRequestsPerSigningBatch} from './decision.ts'
 import {listRequestDifferences} from './differences.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {loadOfficeNames} from './office-names.ts'
@@ -15,14 +15,14 @@ import {type PaperSignatureInput, recordPaperSignatures} from './on-paper.action
 import {
   buildSignatureSection,
   defaultSignerOption,
-  listRecordableSteps,
+  listStepsOpenForPaperSignature,
   optionalSignatureFields,
   pickFormFields,
   type StepOpenForPaperSignature,
   scanField,
   signerWidgets,
 } from './paper-form.ts'
-import {buildRequestSheets} from './print.routes.ts'
+import {buildApprovalRequestPrintout} from './print.routes.ts'
 import {isSecretRequest} from './secret-request.ts'
 import {formatOfficePosition} from './signature.ts'
 import type {DecisionStepTable} from './tables.ts'
@@ -53,14 +53,14 @@ const checkboxValue = ({id, version}: VisibleDecision): string => `${id}.${versi
 
 type FolderRequest = {decision: VisibleDecision; stops: StepOpenForPaperSignature[]}
 
-export function signatureFolderRoutes(router: Routes, deps: Deps): void {
-  router.get(`${signatureFolderPath}/print`, (ctx) => printFolder(ctx, deps))
+export function batchSigningRoutes(router: Routes, deps: Deps): void {
+  router.get(`${batchSigningPath}/print`, (ctx) => printFolder(ctx, deps))
   formGroup(router, deps, {
     messages: 'decision',
     keyOf: () => 'decision.folder',
     above: (_, t) => [{label: t('decision.nav'), href: inboxListPath('proposed')}],
   })('folder', {
-    path: signatureFolderPath,
+    path: batchSigningPath,
     load: (ctx: Ctx) => loadFolder(ctx, deps),
     elsewhere: ({papers}) => (papers.length === 0 ? nothingChosen : null),
     fields,
@@ -112,7 +112,7 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
   const {requests, asked} = await loadSelectedRequests(ctx, deps)
   const papers: FolderRequest[] = []
   for (const decision of requests) {
-    const stops = await listRecordableSteps(
+    const stops = await listStepsOpenForPaperSignature(
       deps,
       ctx.state.caller.ability,
       decision,
@@ -205,7 +205,7 @@ async function printFolder(ctx: Ctx, deps: Deps): Promise<void> {
     text: t('decision.folder.left', {count: asked - readable.length, most: maxRequestsPerSigningBatch}),
     href: null,
   }
-  const sheets = await Promise.all(readable.map((each) => buildRequestSheets(ctx, deps, each)))
+  const sheets = await Promise.all(readable.map((each) => buildApprovalRequestPrintout(ctx, deps, each)))
   const all = [{view: 'approvals/paper/cover', model: cover}, ...sheets.flatMap((each) => each.sheets)] as const
   await showCombinedDocuments(ctx, deps, all, [
     ...sheets.flatMap((each) => each.outdated),

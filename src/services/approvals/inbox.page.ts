@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {buildPager, pageHead, withQuery} from '#web'
 import type {RequestedApproverAction} from './approval-request.ts'
 import {approvalOutcomeBadgeTones, decisionStateBadge, signerChangesBadge} from './decision.page.ts'
-import {decisionPath, decisionsPath, type loadApprovalKinds, signatureFolderPath} from './decision.ts'
+import {batchSigningPath, decisionPath, decisionsPath, type loadApprovalKinds} from './decision.ts'
 import {inboxPageSize} from './inbox.store.ts'
 import type {DecisionTable, StepOutcome} from './tables.ts'
 
@@ -62,7 +62,7 @@ export function inboxPage(
     sign: name === 'waiting' && page.length > 1 ? {action: `${decisionsPath}/signatures`, submission: newId()} : null,
     folder:
       inFolder.length > 1
-        ? {record: signatureFolderPath, print: name === 'proposed' ? `${signatureFolderPath}/print` : null}
+        ? {record: batchSigningPath, print: name === 'proposed' ? `${batchSigningPath}/print` : null}
         : null,
     empty: {why: t(`decision.list.${name}None`), todo: t(`decision.list.${name}NoneTodo`), action: null},
   }

@@ -8,10 +8,10 @@ import {
   cachedQuery,
   createRowPrecheck,
   type Database,
+  preventIndexUse,
   type Reader,
   type SqlCondition,
   visible,
-  withoutIndex,
 } from '#core'
 import {selectRequestsNeedingAmendment} from './decision.store.ts'
 import {ownRequestsCondition} from './own-requests.store.ts'
@@ -105,7 +105,7 @@ export const listOfficeRequests = (db: Reader, ability: Ability, after: string |
     )
     .select(listColumns)
     .select('decision.names')
-    .where(withoutIndex(ownRequestsCondition(db, ability)))
+    .where(preventIndexUse(ownRequestsCondition(db, ability)))
     .$if(after !== null, (query) => query.where('decision.id', '<', after ?? ''))
     .orderBy('decision.id', 'desc')
     .limit(sql.lit(inboxPageSize + 1))
@@ -127,7 +127,9 @@ export const listRequestsSignedBy = (db: Reader, {accountId, ability}: InboxUser
     .select(['step.id as stepId', 'step.outcome', 'step.signedOn', 'step.onPaper', 'decision.names'])
     .where('step.signedBy', '=', accountId)
     .where(({or}) =>
-      withoutIndex(or((['read', 'follow'] as const).map((action) => visible(ability, action, 'DecisionStep', 'step')))),
+      preventIndexUse(
+        or((['read', 'follow'] as const).map((action) => visible(ability, action, 'DecisionStep', 'step'))),
+      ),
     )
     .$if(after !== null, (query) => query.where((where) => signedBefore(where, after ?? '')))
     .orderBy('step.recordedAt', 'desc')
@@ -166,12 +168,12 @@ const unsettledCounts = cachedQuery((db: Reader, {author, me, own, decides, secr
   selectUnresolved(db, author)
     .select(({fn}) => ['state', fn.countAll<number>().as('count'), fn.max('closedAt').as('latest')])
     .select(latestAmongMatters(secrets, 'closedAt').as('latestSecret'))
-    .where(withoutIndex(own))
+    .where(preventIndexUse(own))
     // Always count the approval requests that the user submitted. Count a colleague's request too, unless the user is
     // its current signer or sent it back.
     .where(sql<SqlBool>`(decision.proposed_by = ${me} or not exists (select 1 from decision_step as step
       where step.decision_id = decision.id
-      and ${withoutIndex(sql`(step.state = 'current' and ${decides}) or (step.outcome = 'return' and step.signed_by = ${me})`)}))`)
+      and ${preventIndexUse(sql`(step.state = 'current' and ${decides}) or (step.outcome = 'return' and step.signed_by = ${me})`)}))`)
     .groupBy('state'),
 )
 
@@ -213,6 +215,6 @@ export async function listOwnRequestsToAmend(db: Reader, ability: Ability) {
   if (subjects.length === 0) return []
   return selectRequestsNeedingAmendment(db)
     .select(['id', 'matter', 'subjectId', 'title', 'toAmendSince'])
-    .where(withoutIndex(ownRequestsCondition(db, ability, subjects)))
+    .where(preventIndexUse(ownRequestsCondition(db, ability, subjects)))
     .execute()
 }

@@ -2,7 +2,7 @@
 import {type Ability, canSome, type Deps} from '#core'
 import type {Message} from '#lib'
 import {literalMessage, maxBriefingLines} from '#services/briefing'
-import {buildSummaryTask, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, type Task, type TaskLoader} from '#services/tasks'
 import {decisionPath, decisionsPath, loadApprovalKinds} from './decision.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {
@@ -58,7 +58,7 @@ async function readInbox(deps: Deps, ability: Ability, action: Action, secrets: 
   }
 }
 
-export const inboxTasks: ReadTasks = async (deps, {ability, actor}) => {
+export const inboxTasks: TaskLoader = async (deps, {ability, actor}) => {
   const {db, modules} = deps
   const secrets = modules.flatMap(({discreet, approvalKinds: papers = {}}) => (discreet ? Object.keys(papers) : []))
   const [toDecide, toRecord, {returned, open}] = await Promise.all([
@@ -86,7 +86,7 @@ export const inboxTasks: ReadTasks = async (deps, {ability, actor}) => {
   ]
 }
 
-export const amendmentTasks: ReadTasks = async (deps, {ability}) =>
+export const amendmentTasks: TaskLoader = async (deps, {ability}) =>
   Array.fromAsync(await listOwnRequestsToAmend(deps.db, ability), async ({id, title, toAmendSince, ...request}) => ({
     label: {key: 'decision.amendment.task'},
     about: (await isSecretRequest(deps, request))

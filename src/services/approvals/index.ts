@@ -6,8 +6,8 @@ import {decisionsPath} from './decision.ts'
 import {buildSignatureBriefing, pendingSignatureOverviewCards} from './inbox.briefing.ts'
 import {inboxListPath} from './inbox.page.ts'
 import {amendmentTasks, inboxTasks} from './inbox.tasks.ts'
-import {canRecordAnyPaper} from './paper-list.ts'
-import {records} from './records.ts'
+import {canRecordAnyActionFromPaper} from './paper-list.ts'
+import {approvalRecordKinds} from './records.ts'
 import {listEditableRequestDocuments} from './request-wording.ts'
 import {listSignedScanUrls} from './signed-original.ts'
 
@@ -18,7 +18,7 @@ export {
   type ApprovalRequest,
   type ApprovalResult,
   type ApprovalRouteTemplate,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   appendAmendmentNumberToTitle,
   buildLabelledDocumentBlocks,
   createSubmittedNameLookup,
@@ -57,7 +57,7 @@ export {
   decisionPath,
   decisionsPath,
   hashRequestContent,
-  isIssuedState,
+  isSuccessfulDecisionState,
   loadApprovalKinds,
   parseDecisionContent,
   parseNamesAtSubmission,
@@ -85,12 +85,17 @@ export {authoredRequestsCondition, buildRequestRecordIdFilter} from './own-reque
 export {definePaperEntryFormLink} from './paper-list.ts'
 export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './paper-signers.ts'
 export {buildMemorandumModel} from './print.page.ts'
-export {resolveProposalDate} from './proposal-day.ts'
-export {buildProposalForm, proposedOnField} from './proposal-form.ts'
+export {resolveSubmissionDate} from './proposal-day.ts'
+export {buildSubmitForApprovalForm, submissionDateField} from './proposal-form.ts'
 export {buildApprovalRequest, requestDocumentName} from './request-wording.ts'
 export {findFormToAdvanceApproval, findFormToCorrectSignature, findPendingSignatureForm} from './resolving-forms.ts'
-export {buildSignatureBlockLines, formatOfficePosition, formatSignerNameLine, type OfficeNames} from './signature.ts'
-export {correctSignedDay, findPaperApprovalStep} from './signed-day.actions.ts'
+export {
+  buildSignatureBlockLines,
+  formatOfficePosition,
+  formatSignerNameLine,
+  type SignatureBlockUnitNames,
+} from './signature.ts'
+export {correctPaperSignatureDate, findPaperApprovalStep} from './signed-day.actions.ts'
 export {listPartySignatures, type PartySignature} from './signed-sides.ts'
 export {copyPaperApprovalToNewRequest, withdrawPaperApproval} from './signer-changes.actions.ts'
 export {
@@ -103,14 +108,14 @@ export {
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
 export {withTextCorrection} from './text-correction.routes.ts'
-export {addYearlyProposalForms} from './yearly-document.routes.ts'
+export {addYearlyDocumentApprovalForms} from './yearly-document.routes.ts'
 export {
   describeDocumentRequests,
   findPaperApproval,
   readDocumentApprovalRequests,
-  validateAmendmentDay,
+  validateAmendmentDate,
   validateAmendmentReason,
-  type YearlyProposal,
+  type YearlyDocumentSubmission,
   yearlyDocumentApprovalRoutes,
 } from './yearly-document.ts'
 
@@ -118,7 +123,7 @@ export const approvals: Module = {
   name: 'decision',
   pages: {under: ['decisions'], read: async () => (await import('./decision.routes.ts')).decisionRoutes},
   abilities,
-  records,
+  records: approvalRecordKinds,
   editableDocuments: listEditableRequestDocuments,
   signedScans: listSignedScanUrls,
   responsibilities: async () => (await import('./responsibilities.ts')).approvalResponsibilities,
@@ -146,7 +151,7 @@ export const approvals: Module = {
       // Treat all approval pages as belonging to this menu entry too, because some users have no entry for the
       // approvals inbox.
       under: [decisionsPath],
-      shows: (ability, _, deps) => canRecordAnyPaper(deps, ability),
+      shows: (ability, _, deps) => canRecordAnyActionFromPaper(deps, ability),
     },
   ],
 }

@@ -3,14 +3,14 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {
-  deleteOriginal,
+  deleteSignedOriginal,
   findArchivedMemorandumId,
   findSignedOriginal,
   saveSignedOriginal,
   unarchivedDocumentType,
 } from '#services/documents'
 import {listRecordDecisions, lockVisibleDecision} from './decision.store.ts'
-import {isIssuedState, loadApprovalKinds} from './decision.ts'
+import {isSuccessfulDecisionState, loadApprovalKinds} from './decision.ts'
 import {maskRequestReason} from './remarks.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -22,7 +22,7 @@ import type {DecisionTable} from './tables.ts'
 async function findNumberOwner({modules}: Deps, db: Reader, {id, matter, subject, subjectId, state}: DecisionTable) {
   const request = {ownerId: id, document: {kind: unarchivedDocumentType, subjectId: id}}
   const printed = (await loadApprovalKinds(modules)).get(matter)?.printed
-  if (!printed || !isIssuedState(state)) return request
+  if (!printed || !isSuccessfulDecisionState(state)) return request
   const next = (await listRecordDecisions(db, subject, subjectId)).findLast(
     (each) => each.matter === matter && each.id > id,
   )
@@ -94,6 +94,6 @@ export async function assignNumberToArchivedMemorandum(tx: Tx, deps: Deps, decis
   if (!letter) return
   const {ownerId} = await findNumberOwner(deps, tx.db, decision)
   if (ownerId === decision.id) return
-  await deleteOriginal(tx.db, decision.id)
+  await deleteSignedOriginal(tx.db, decision.id)
   await saveNumber(tx, deps, decision, ownerId, {letter, reason: null})
 }

@@ -3,14 +3,14 @@ import {type Deps, type Reader, type Role, recordKinds, type Tx, translator} fro
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import type {ApprovalKind} from './approval-request.ts'
-import {formatOfficePosition, type OfficeNames} from './signature.ts'
+import {formatOfficePosition, type SignatureBlockUnitNames} from './signature.ts'
 
 export async function loadOfficeNames(
   {modules, clock}: Pick<Deps, 'modules' | 'clock'>,
   db: Reader,
   unitId: string,
   on?: Day | null,
-): Promise<OfficeNames> {
+): Promise<SignatureBlockUnitNames> {
   const former = on ? await unitRecord(modules)?.formerNames?.(db, [unitId], on) : undefined
   const unit = former?.get(unitId) ?? (await unitRecord(modules)?.names?.(db, [unitId], 'th'))?.get(unitId) ?? ''
   const unitHead = await unitRecord(modules)?.headTitle?.(db, unitId, unit)
@@ -61,11 +61,11 @@ const signingRoles: readonly Role[] = [
  * Loads the job title and unit of the user who submits an approval request, omitting whichever is unknown. They are
  * stored with the request, so that later changes do not alter its document.
  */
-export async function loadProposerPostAndUnit(
+export async function loadSubmitterPositionAndUnit(
   {db, actor}: Tx,
   deps: Pick<Deps, 'modules'>,
   kind: ApprovalKind,
-  names: OfficeNames & {letterhead: string},
+  names: SignatureBlockUnitNames & {letterhead: string},
 ): Promise<Record<string, string>> {
   if (kind.isFromUnitHead) return {proposerPost: formatOfficePosition('unit-head', names)}
   const posting = actor.officialId && (await recordKinds(deps).get('Official')?.posting?.(db, actor.officialId))

@@ -2,17 +2,17 @@
 
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
-import type {OriginalRegistration} from '#services/documents'
+import type {RegistryNumberAndSignerChanges} from '#services/documents'
 import {storeFile} from '#services/files'
 import {
-  buildRecordingContext,
+  buildSignerCheckContext,
   type DocumentInterestedParties,
   findSignerConflict,
   hasInterestInDocument,
   identifySigner,
   isSamePerson,
   removeScans,
-  scanKinds,
+  scanFileExtensions,
 } from '#services/from-paper'
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
@@ -21,7 +21,7 @@ import {applySignature, type StepSigner} from './apply-signature.ts'
 import {lockOpenRequest} from './decision.actions.ts'
 import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {findVisibleDecision, listDecisionSteps, lockDecision} from './decision.store.ts'
-import {currentStep, isIssuedState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
+import {currentStep, isSuccessfulDecisionState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {withPersonNameOnDate} from './office-names.ts'
 import {
@@ -55,7 +55,7 @@ type SignedPrintout = {
   version: number
   pens: ReadonlyMap<number, PaperSignatureInput>
   scan: Upload | null
-  registration?: OriginalRegistration
+  registration?: RegistryNumberAndSignerChanges
   inFolder?: true
   /**
    * Details for the second person who will compare the entered data with the scan. `about` is the record on which that
@@ -113,10 +113,15 @@ export async function recordPaperSignatures(
  * Stores the registry number and the signer's handwritten changes, if any were entered.
  * @throws Refusal invalid if the signatures did not lead to the document being issued
  */
-async function registerSigned(tx: Tx, deps: Deps, id: string, registration: OriginalRegistration): Promise<void> {
+async function registerSigned(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  registration: RegistryNumberAndSignerChanges,
+): Promise<void> {
   if (!registration.letter && !registration.signerChanges) return
   const decision = await lockDecision(tx.db, id)
-  if (!decision || !isIssuedState(decision.state))
+  if (!decision || !isSuccessfulDecisionState(decision.state))
     throw invalidField(registration.letter ? 'letter' : 'signerChanges', 'decision.problem.notIssued')
   // If the user left the memorandum number empty, keep any number that is already stored on the archived document.
   const stored = await readMemorandumNumber(deps, tx.db, decision)
@@ -173,12 +178,12 @@ async function validateSignatures(
         : listed && (await withPersonNameOnDate(deps, tx.db, listed, day))
     if (!signer) wrong('signer', pen.signer === null ? 'noSigner' : 'notEntitled')
     else signatures.push({step, pen, signer})
-    const power = buildApprovalStepSigningPolicy(buildRecordingContext(tx, deps), step, stake)
+    const power = buildApprovalStepSigningPolicy(buildSignerCheckContext(tx, deps), step, stake)
     const barred = listed && findSignerConflict(tx.actor, power, (person) => isSamePerson(person, listed))
     if (barred) found.push({field: 'signer', message: barred})
     if (signer && !listed) {
       const own = [tx.actor.name, ...(step.proposedBy === null ? [] : [decision.proposedByName])]
-      const {holder, problem} = await identifySigner(buildRecordingContext(tx, deps), power, signer.name, day)
+      const {holder, problem} = await identifySigner(buildSignerCheckContext(tx, deps), power, signer.name, day)
       if (signer.name === '') wrong('signerName', 'noName')
       else if (holder) wrong('signerName', 'listed')
       else if (own.some((name) => mentionsName(signer.name, name))) wrong('signerName', 'ownName')
@@ -249,5 +254,12 @@ async function storeScan(
   // different hash.
   const mayShowSealedName = !inFolder && (await loadApprovalKind(modules, decision.matter)).scanReaders !== undefined
   const isSecret = mayShowSealedName || (await isSecretRequest({db: tx.db, modules}, decision))
-  await storeFile(tx, {...owner, name, bytes, kinds: scanKinds, field: 'scan', ...(isSecret && {sealWith: keys})})
+  await storeFile(tx, {
+    ...owner,
+    name,
+    bytes,
+    kinds: scanFileExtensions,
+    field: 'scan',
+    ...(isSecret && {sealWith: keys}),
+  })
 }

@@ -15,7 +15,7 @@ import {
   buildLaterApproverFields,
   buildSignatureSection,
   defaultSignerOption,
-  listRecordableSteps,
+  listStepsOpenForPaperSignature,
   paperSignatureFields,
   pickFormFields,
   type StepOpenForPaperSignature,
@@ -52,7 +52,7 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
     path: `${requestPathPattern}/paper`,
     async load(ctx: Ctx) {
       const {decision, steps, ability} = await load(ctx)
-      const stops = await listRecordableSteps(deps, ability, decision, steps)
+      const stops = await listStepsOpenForPaperSignature(deps, ability, decision, steps)
       const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
       const reachesLastStep = stops.at(-1)?.step.id === listLatestApprovalSteps(steps).at(-1)?.id
       const printed = reachesLastStep

@@ -2,8 +2,8 @@
 
 import {type Ability, type Deps, mandateKinds} from '#core'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {originalFields} from '#services/documents'
-import {scanKinds} from '#services/from-paper'
+import {signedOriginalFields} from '#services/documents'
+import {scanFileExtensions} from '#services/from-paper'
 import {isSameName} from '#thai'
 import {type Ctx, type FormModel, field, translatorFor} from '#web'
 import {optionalChoice} from '#web/fields'
@@ -17,7 +17,7 @@ import type {DecisionStepTable, DecisionTable} from './tables.ts'
 export const scanField = {
   label: 'decision.paper.scan',
   help: 'decision.paper.scanHelp',
-  accept: buildAcceptAttribute(scanKinds),
+  accept: buildAcceptAttribute(scanFileExtensions),
 }
 
 /**
@@ -71,7 +71,7 @@ export const paperSignatureFields = {
   later: buildLaterApproverFields([]),
   letter: field.text(120, {label: 'original.field.letter', help: 'original.help.letter', optional: true}),
   scan: field.file({...scanField, optional: true}),
-  signerChanges: originalFields.signerChanges,
+  signerChanges: signedOriginalFields.signerChanges,
 }
 
 /**
@@ -85,7 +85,7 @@ export type StepOpenForPaperSignature = {step: DecisionStepTable; able: Eligible
  * stops before the first that the user may not record. Later opinion steps that nobody can sign are left out, because
  * they will be skipped.
  */
-export async function listRecordableSteps(
+export async function listStepsOpenForPaperSignature(
   deps: Deps,
   ability: Ability,
   decision: DecisionTable,

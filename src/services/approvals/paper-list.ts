@@ -36,7 +36,7 @@ export function definePaperEntryFormLink<S extends Subject>(
 const listAllowedForms = (deps: Pick<Deps, 'modules'>, ability: Ability) =>
   listEnabledModules(deps, {ability}).flatMap(({paperForms = []}) => paperForms.filter(({allows}) => allows(ability)))
 
-export const canRecordAnyPaper = (deps: Pick<Deps, 'modules'>, ability: Ability): boolean =>
+export const canRecordAnyActionFromPaper = (deps: Pick<Deps, 'modules'>, ability: Ability): boolean =>
   canSome(ability, 'record', 'DecisionStep') || listAllowedForms(deps, ability).length > 0
 
 /**

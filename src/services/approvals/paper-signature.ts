@@ -3,10 +3,10 @@
 import type {Deps, Tx} from '#core'
 import {
   type AuthorisedSigner,
-  buildRecordingContext,
+  buildSignerCheckContext,
   type DocumentInterestedParties,
   hasInterestInDocument,
-  type OnPaperHandler,
+  type PaperActionHandler,
   recordSignatureWithoutPageNotice,
   type SignerCheckContext,
   type SigningPolicy,
@@ -18,7 +18,7 @@ import {documentWithAttachments} from './office-authority.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
-export const requestSignedOnPaperHandler: OnPaperHandler = {
+export const requestSignedOnPaperHandler: PaperActionHandler = {
   label: 'decision.earlier.act',
   subject: 'Decision',
   labelOf: async ({db, modules}, id) =>
@@ -37,7 +37,7 @@ export async function loadRequestConflictsOfInterest(
   decision: DecisionTable,
 ): Promise<DocumentInterestedParties> {
   const kind = await loadApprovalKind(deps.modules, decision.matter)
-  const stake = (await kind.stake?.(buildRecordingContext(tx, deps), decision.subjectId)) ?? {}
+  const stake = (await kind.stake?.(buildSignerCheckContext(tx, deps), decision.subjectId)) ?? {}
   return {...stake, isOwnMatter: hasInterestInDocument(tx.actor, stake)}
 }
 
@@ -87,7 +87,7 @@ export async function registerStepSignature(
   const alert = outcome === 'approve' ? stake.alert : undefined
   const document = documentWithAttachments(parseDecisionContent(decision))
   const power = {
-    ...buildApprovalStepSigningPolicy(buildRecordingContext(tx, deps), step, stake),
+    ...buildApprovalStepSigningPolicy(buildSignerCheckContext(tx, deps), step, stake),
     facts,
     document,
     alert,

@@ -1,12 +1,17 @@
 // The printed request: the memorandum, what is proposed, and the slip for handwritten signatures with a link back to
 // the record.
 
-import {qrPicture, readSignatureLines} from '#services/documents'
+import {buildQrCodeDataUrl, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'
 import {type DocumentBlock, type DocumentBody, linesToBlocks, toBlockViews, toDocumentView} from './approval-request.ts'
 import {decisionPath, listLatestApprovalSteps, parseDecisionContent, parseNamesAtSubmission} from './decision.ts'
 import type {EligibleSigner} from './paper-signers.ts'
-import {blankNameLine, buildSignatureBlockLines, formatOfficePosition, type OfficeNames} from './signature.ts'
+import {
+  blankNameLine,
+  buildSignatureBlockLines,
+  formatOfficePosition,
+  type SignatureBlockUnitNames,
+} from './signature.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const outcomeLabels = {
@@ -34,7 +39,7 @@ type PrintPageData = {
   steps: readonly DecisionStepTable[]
   /** Who is expected to sign, by the id of the step. */
   signers: ReadonlyMap<string, EligibleSigner | undefined>
-  names: OfficeNames
+  names: SignatureBlockUnitNames
   from: string
   origin: string
   letter: string | null
@@ -89,7 +94,7 @@ export function requestPrintPage({
       draftCode: frozen?.draftCode ?? null,
       hash: decision.contentHash.slice(0, 16),
       since: formatDay(decision.proposedOn, 'th', 'long'),
-      qr: qrPicture(`${origin}${decisionPath(decision.id)}`),
+      qr: buildQrCodeDataUrl(`${origin}${decisionPath(decision.id)}`),
     },
   }
 }
@@ -120,7 +125,7 @@ export const buildMemorandumModel = ({title, day, to, from, document, letter = n
   document: toDocumentView(document),
 })
 
-function buildSlipEntry(step: DecisionStepTable, names: OfficeNames, signer?: EligibleSigner) {
+function buildSlipEntry(step: DecisionStepTable, names: SignatureBlockUnitNames, signer?: EligibleSigner) {
   const signed = step.state === 'done'
   const expected = signer
     ? buildSignatureBlockLines(signer.name, step.office, signer.mandate, names)

@@ -6,7 +6,7 @@ import {notFound} from '#lib'
 import {
   type DocumentNote,
   type DocumentViewAndModel,
-  reconstructAppearance,
+  inferDocumentAppearanceOnDate,
   showCombinedDocuments,
   showDocumentWithStationery,
 } from '#services/documents'
@@ -29,12 +29,12 @@ import {pickLikelySigner} from './signers.ts'
 export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const decision = await loadMemorandumRequest(ctx, deps)
   if (!decision.readable) throw notFound()
-  const {sheets, outdated, others} = await buildRequestSheets(ctx, deps, decision)
+  const {sheets, outdated, others} = await buildApprovalRequestPrintout(ctx, deps, decision)
   const notes = [...outdated, ...(await listPostDecisionNotes(ctx, deps, decision))]
   const [memorandum, toSign, ...rest] = sheets
   if (decision.closedOn) {
     const appearance =
-      findSigningSnapshot(decision)?.appearance ?? (await reconstructAppearance(deps.db, decision.closedOn))
+      findSigningSnapshot(decision)?.appearance ?? (await inferDocumentAppearanceOnDate(deps.db, decision.closedOn))
     return showDocumentWithStationery(ctx, deps, memorandum, appearance, notes)
   }
   // Show the document to be signed without its memorandum, but not to JSON clients. They get only the memorandum's view
@@ -53,7 +53,7 @@ export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
  * Builds the printable pages of an approval request. `outdated` warns the user that the underlying records have
  * changed. `others` holds links that print the same document for a different signer (`?signer=`).
  */
-export async function buildRequestSheets(ctx: Ctx, deps: Deps, decision: VisibleDecision) {
+export async function buildApprovalRequestPrintout(ctx: Ctx, deps: Deps, decision: VisibleDecision) {
   const {id, unitId, proposedOn, matter, subjectId, state} = decision
   const frozen = parseNamesAtSubmission(decision)
   const now = await loadOfficeNames(deps, deps.db, unitId)

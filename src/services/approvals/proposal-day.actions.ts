@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {listDecisionSteps, lockVisibleDecision, updateDecision, updateDecisionStep} from './decision.store.ts'
 import {loadApprovalKind} from './decision.ts'
 import {redateMemorandumNumber} from './memorandum-number.ts'
-import {assertValidSubmissionDate, resolveProposalDate} from './proposal-day.ts'
+import {assertValidSubmissionDate, resolveSubmissionDate} from './proposal-day.ts'
 import {maskRequestReason} from './remarks.ts'
 import {buildDecisionEvent} from './steps.ts'
 
@@ -16,11 +16,11 @@ type Correction = {proposedOn: Day; reason: string; version: number}
  * Corrects an open request's submission date without changing its frozen text or submitter.
  * @throws Refusal not-found, forbidden, conflict; invalid at `proposedOn`
  */
-export async function correctProposalDay(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
+export async function correctSubmissionDate(tx: Tx, deps: Deps, id: string, input: Correction): Promise<void> {
   const decision = await lockVisibleDecision(tx, id)
   if (!decision.isOwn) throw forbidden()
   if (decision.state !== 'open' || decision.version !== input.version) throw conflict('decision.problem.movedOn')
-  const proposedOn = resolveProposalDate(tx, input)
+  const proposedOn = resolveSubmissionDate(tx, input)
   const kind = await loadApprovalKind(deps.modules, decision.matter)
   await assertValidSubmissionDate(tx, kind, decision.subjectId, proposedOn)
   // The corrected submission date is also the date on which the request reached its first approver. Update that

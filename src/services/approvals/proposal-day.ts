@@ -3,11 +3,11 @@
 import type {Tx} from '#core'
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
-import type {ApprovalKind, ApprovalRouting} from './approval-request.ts'
+import type {ApprovalKind, ApprovalSubmissionInput} from './approval-request.ts'
 import {listRecordDecisions} from './decision.store.ts'
 
 /** Returns the stated date of a proposal, or today. @throws Refusal invalid at `proposedOn` for a future date */
-export function resolveProposalDate({today}: Tx, {proposedOn}: Pick<ApprovalRouting, 'proposedOn'>): Day {
+export function resolveSubmissionDate({today}: Tx, {proposedOn}: Pick<ApprovalSubmissionInput, 'proposedOn'>): Day {
   if (proposedOn && proposedOn > today) throw invalidField('proposedOn', 'decision.date.future')
   return proposedOn ?? today
 }

@@ -6,7 +6,7 @@ import {decisionById, loadDecisionTitles, selectReadableDecisionIds} from './dec
 import {decisionPath} from './decision.ts'
 import {areRequestScansHidden, isSecretRequest} from './secret-request.ts'
 
-export const records: Record<string, RecordKind> = {
+export const approvalRecordKinds: Record<string, RecordKind> = {
   Decision: {
     label: 'decision.record',
     table: 'decision',

@@ -12,19 +12,19 @@ import {
   type Ctx,
   callout,
   type FormState,
+  type FormViewContext,
   formGroup,
   idParam,
   loadRecordPanels,
   type Panel,
   type Routes,
-  type ShownForm,
   translatorFor,
 } from '#web'
 import type {ApprovalKind} from './approval-request.ts'
 import {markRequestRead} from './decision.actions.ts'
 import {decisionPage, type VisibleDecision} from './decision.page.ts'
 import {filterReadDecisionIds, findVisibleDecision, isRequestForAnyOfRecords} from './decision.store.ts'
-import {currentStep, decisionPath, decisionsPath, isIssuedState, loadApprovalKinds} from './decision.ts'
+import {currentStep, decisionPath, decisionsPath, isSuccessfulDecisionState, loadApprovalKinds} from './decision.ts'
 import {listWaitingRequests} from './inbox.store.ts'
 import {canAddRequestScan, canRecordPaperSignature} from './on-paper.actions.ts'
 import {listEligibleSigners} from './paper-signers.ts'
@@ -59,7 +59,7 @@ type Guarded = {decision: VisibleDecision; allowed: boolean}
 export const buildGuardedApprovalFormOptions = (deps: Deps) => ({
   version: ({decision}: Guarded) => decision.version,
   view: ({allowed}: Guarded) => (allowed ? 'form' : approvalRequestViewPath),
-  model({decision, allowed}: Guarded, {state, page}: ShownForm, ctx: Ctx) {
+  model({decision, allowed}: Guarded, {state, page}: FormViewContext, ctx: Ctx) {
     if (allowed) return page()
     if (!state.refused) throw forbidden()
     return approvalRequestPage(ctx, deps, decision, state)
@@ -170,6 +170,6 @@ export async function listPostDecisionNotes(
   deps: Deps,
   {matter, subjectId, state, readable}: VisibleDecision,
 ): Promise<DocumentNote[]> {
-  if (!readable || !isIssuedState(state)) return []
+  if (!readable || !isSuccessfulDecisionState(state)) return []
   return (await loadApprovalKinds(deps.modules)).get(matter)?.since?.(deps.db, subjectId, translatorFor(ctx)) ?? []
 }

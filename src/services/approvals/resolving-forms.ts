@@ -2,7 +2,7 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findOpenDecision, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
-import {currentStep, decisionPath, isIssuedState, loadApprovalKind} from './decision.ts'
+import {currentStep, decisionPath, isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
 import {canRecordPaperSignature} from './on-paper.actions.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 
@@ -43,7 +43,7 @@ export async function findFormToCorrectSignature(
   {deps: {db, modules}, caller: {ability}}: FormToFixBreachContext,
 ): Promise<FormToFixBreach> {
   const requests = await listRecordDecisions(db, subject, id)
-  const first = requests.findLast(({state}) => isIssuedState(state))
+  const first = requests.findLast(({state}) => isSuccessfulDecisionState(state))
   if (!first || first !== requests[0] || !(await loadApprovalKind(modules, first.matter)).reopen) return null
   const steps = await listDecisionSteps(db, first.id)
   if (!steps.findLast(({state}) => state === 'done')?.onPaper) return null

@@ -11,7 +11,7 @@ import {
   updateDecision,
   updateDecisionStep,
 } from './decision.store.ts'
-import {isIssuedState, loadApprovalKind} from './decision.ts'
+import {isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
 import {findRequestTextDifferences} from './differences.ts'
 import {canRecordPaperSignature} from './on-paper.actions.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
@@ -84,7 +84,7 @@ async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promis
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')
   if (!reopen) throw conflict('decision.problem.tookEffect')
   await reopen(tx, subjectId)
-  if (isIssuedState(decision.state))
+  if (isSuccessfulDecisionState(decision.state))
     return registerApprovedOriginal(tx, deps, decision, {letter: null, signerChanges: null})
   // Refuse if the record was edited after its approval request was returned or rejected. Otherwise, entering the
   // signature again would approve edits that the signer never saw.

@@ -6,13 +6,13 @@ import type {SigningCapacity} from './tables.ts'
  * The names used under a signature: `office` is the Provincial Office ('สำนักงานจังหวัดมุกดาหาร'), `unit` is the
  * document's unit, and `unitHead` is the special title of that unit's head, if any ('คลังจังหวัดมุกดาหาร').
  */
-export type OfficeNames = {office: string; unit: string; unitHead?: string}
+export type SignatureBlockUnitNames = {office: string; unit: string; unitHead?: string}
 
 /**
  * Formats an office holder's position as printed under a signature, such as 'ผู้ว่าราชการจังหวัดมุกดาหาร' (Governor of
  * Mukdahan).
  */
-export function formatOfficePosition(post: Office, {office, unit, unitHead}: OfficeNames): string {
+export function formatOfficePosition(post: Office, {office, unit, unitHead}: SignatureBlockUnitNames): string {
   const province = office.replace(/^สำนักงาน/, '')
   if (post === 'governor') return `ผู้ว่าราชการ${province}`
   if (post === 'deputy-governor') return `รองผู้ว่าราชการ${province}`
@@ -38,7 +38,7 @@ export function buildSignatureBlockLines(
   name: string,
   post: Office,
   mandate: Pick<Mandate, 'kind' | 'position'> | null,
-  names: OfficeNames,
+  names: SignatureBlockUnitNames,
 ): string[] {
   const own = `(${name})`
   if (!mandate) return [own, formatOfficePosition(post, names)]

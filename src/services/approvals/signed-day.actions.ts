@@ -34,7 +34,13 @@ export const findPaperApprovalStep = async (db: Reader, ability: Ability, decisi
  * own record.
  * @throws Refusal forbidden; invalid at `signedOn`
  */
-export async function correctSignedDay(tx: Tx, deps: Deps, id: string, signedOn: Day, reason: string): Promise<void> {
+export async function correctPaperSignatureDate(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  signedOn: Day,
+  reason: string,
+): Promise<void> {
   const decision = await lockDecision(tx.db, id)
   const step = await findPaperApprovalStep(tx.db, tx.ability, decision)
   if (!decision || !step?.signedOn) throw forbidden()

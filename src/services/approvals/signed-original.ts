@@ -5,7 +5,7 @@ import {type Ability, type Deps, type Module, type Reader, type Tx, translator} 
 import {
   findSignedOriginal,
   listDocumentEditions,
-  type OriginalRegistration,
+  type RegistryNumberAndSignerChanges,
   saveRegistryNumberAndSignerChanges,
 } from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
@@ -13,7 +13,7 @@ import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {findReadableRecordIds} from '#services/history'
 import type {ApprovalKind} from './approval-request.ts'
 import {findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
-import {isIssuedState, loadApprovalKind, loadApprovalKinds} from './decision.ts'
+import {isSuccessfulDecisionState, loadApprovalKind, loadApprovalKinds} from './decision.ts'
 import {isRecalledForSignerEdits} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
@@ -25,7 +25,7 @@ export async function registerApprovedOriginal(
   tx: Tx,
   deps: Deps,
   decision: DecisionTable,
-  registration: OriginalRegistration,
+  registration: RegistryNumberAndSignerChanges,
 ) {
   const {id, matter, subjectId, unitId} = decision
   const {printed: template} = await loadApprovalKind(deps.modules, matter)
@@ -39,7 +39,7 @@ export async function registerApprovedOriginal(
  */
 export async function isChangedBySigner(db: Reader, kind: ApprovalKind | undefined, decision: DecisionTable) {
   const {id, state, matter, subject, subjectId} = decision
-  if (!isIssuedState(state)) return isRecalledForSignerEdits(decision)
+  if (!isSuccessfulDecisionState(state)) return isRecalledForSignerEdits(decision)
   if (!kind?.printed) return (await kind?.isChangedBySigner?.(db, subjectId)) ?? false
   const next = (await listRecordDecisions(db, subject, subjectId)).findLast(
     (each) => each.matter === matter && each.id > id,
@@ -60,9 +60,10 @@ export const listSignedScanUrls: NonNullable<Module['signedScans']> = async (dep
     [...(await loadApprovalKinds(deps.modules))].find(([, each]) => each.printed?.name === edition.kind) ?? []
   if (!kind) return []
   const decision = (await listRecordDecisions(deps.db, kind.subject, edition.subjectId)).find(
-    (each) => each.matter === matter && each.id < edition.id && (!edition.afterwards || isIssuedState(each.state)),
+    (each) =>
+      each.matter === matter && each.id < edition.id && (!edition.afterwards || isSuccessfulDecisionState(each.state)),
   )
-  if (!decision || !isIssuedState(decision.state)) return []
+  if (!decision || !isSuccessfulDecisionState(decision.state)) return []
   const last = (await listDecisionSteps(deps.db, decision.id)).findLast(({state}) => state === 'done')
   const mayRead = (await findVisibleDecision(deps.db, ability, decision.id))?.readable
   const own = mayRead

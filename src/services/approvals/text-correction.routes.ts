@@ -2,7 +2,7 @@
 // registered a second time for this, under `<record>/correction`.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {orNotFound} from '#lib'
-import {assertNoPendingComparison, loadOnPaperHandler, type PaperRecordTable} from '#services/from-paper'
+import {assertNoPendingComparison, loadPaperActionHandler, type PaperRecordTable} from '#services/from-paper'
 import {type Ctx, type Fields, type FormDeclaration, field, type formGroup} from '#web'
 import {correctTranscribedText, requireSourcePaperEntry, type TextCorrection} from './text-correction.actions.ts'
 
@@ -21,7 +21,7 @@ type CorrectionOverrides<R, F extends Fields> = Partial<Load<R>> & Pick<FormDecl
  * @throws Refusal not-found
  */
 async function findPartLabel({modules}: Deps, db: Reader, entry: PaperRecordTable, {path}: Ctx, t: Translate) {
-  const parts = await (await loadOnPaperHandler(modules, entry.act)).parts?.(db, entry, t)
+  const parts = await (await loadPaperActionHandler(modules, entry.act)).parts?.(db, entry, t)
   return orNotFound(parts?.find(({href}) => href === path)).label
 }
 
@@ -59,7 +59,7 @@ export const withTextCorrection =
         }
       },
       follows: async (db, {entry}, t) =>
-        (await loadOnPaperHandler(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
+        (await loadPaperActionHandler(deps.modules, entry.act)).follows?.(db, entry, t) ?? [],
       run: async (tx, record, {correctionReason: reason, ...input}, submission) =>
         correctTranscribedText(tx, deps, correction, {
           id: record.entry.subjectId,

@@ -3,8 +3,12 @@ import type {buildDraftLinksNotice} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
 import {type Crumb, type Ctx, field, formGroup, type Routes} from '#web'
 import {paperApprovalFields} from './approved-earlier.ts'
-import {buildProposalForm} from './proposal-form.ts'
-import {readDocumentApprovalRequests, type YearlyProposal, yearlyDocumentApprovalRoutes} from './yearly-document.ts'
+import {buildSubmitForApprovalForm} from './proposal-form.ts'
+import {
+  readDocumentApprovalRequests,
+  type YearlyDocumentSubmission,
+  yearlyDocumentApprovalRoutes,
+} from './yearly-document.ts'
 
 type ProposalForms<Row> = {
   /** The route pattern of the document's page. */
@@ -21,17 +25,17 @@ type ProposalForms<Row> = {
   /** Returns the warnings to show before the user submits the document for approval. */
   warnings(row: Row, t: Translate): Promise<string[]>
   /** Returns the id of the approval request. */
-  propose(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string>
+  propose(tx: Tx, deps: Deps, id: string, input: YearlyDocumentSubmission): Promise<string>
 }
 
 /** Adds the two forms that send a yearly document for approval: as a proposal, and as a paper that is already signed. */
-export function addYearlyProposalForms<Row extends {id: string; unitId: string}>(
+export function addYearlyDocumentApprovalForms<Row extends {id: string; unitId: string}>(
   router: Routes,
   deps: Deps,
   {path, messages, subject, signedAct, load, above, draftLinks, warnings, propose}: ProposalForms<Row>,
 ): void {
   const form = formGroup<Row>(router, deps, {messages, load, above})
-  const proposal = buildProposalForm(yearlyDocumentApprovalRoutes, 'decision.yearly.field')
+  const proposal = buildSubmitForApprovalForm(yearlyDocumentApprovalRoutes, 'decision.yearly.field')
   const reason = field.textarea(2000, {label: 'decision.yearly.field.reason'})
   const shared = {
     adapt: async ({id}: Row) =>

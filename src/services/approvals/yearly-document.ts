@@ -6,7 +6,7 @@ import {conflict, type Problem} from '#lib'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {buildFieldError} from '#web/fields'
-import type {ApprovalKind, ApprovalRouting} from './approval-request.ts'
+import type {ApprovalKind, ApprovalSubmissionInput} from './approval-request.ts'
 import type {paperApprovalFields} from './approved-earlier.ts'
 import {decisionStateBadge} from './decision.page.ts'
 import {listRecordDecisions} from './decision.store.ts'
@@ -15,7 +15,7 @@ import {decisionPath} from './decision.ts'
 /**
  * The input for submitting a yearly document. `earlier` holds the signature details if it was already signed on paper.
  */
-export type YearlyProposal = ApprovalRouting & {earlier?: Input<typeof paperApprovalFields>}
+export type YearlyDocumentSubmission = ApprovalSubmissionInput & {earlier?: Input<typeof paperApprovalFields>}
 
 const governor = {office: 'governor', kind: 'decision'} as const
 
@@ -37,7 +37,7 @@ export async function readDocumentApprovalRequests(db: Reader, subject: string, 
 export type DocumentApprovalRequests = Awaited<ReturnType<typeof readDocumentApprovalRequests>>
 
 /** An amendment cannot be dated before the approval that it amends. */
-export const validateAmendmentDay = (field: string, stated: Day, previousDay?: Day | null): Problem[] =>
+export const validateAmendmentDate = (field: string, stated: Day, previousDay?: Day | null): Problem[] =>
   previousDay && stated < previousDay
     ? [buildFieldError(field, 'decision.yearly.beforePrevious', {day: previousDay})]
     : []
@@ -46,8 +46,10 @@ export const validateAmendmentDay = (field: string, stated: Day, previousDay?: D
  * Requires a note giving the reason when an already approved document is submitted again as an amendment. Before the
  * first approval, the note is optional.
  */
-export const validateAmendmentReason = ({approved}: DocumentApprovalRequests, {note}: ApprovalRouting): Problem[] =>
-  approved.length > 0 && !note ? [buildFieldError('note', 'form.required')] : []
+export const validateAmendmentReason = (
+  {approved}: DocumentApprovalRequests,
+  {note}: ApprovalSubmissionInput,
+): Problem[] => (approved.length > 0 && !note ? [buildFieldError('note', 'form.required')] : [])
 
 /**
  * Finds the approval request that was created when a document signed on paper was entered (`entry`). Also returns the

@@ -7,7 +7,7 @@ import type {JobRunner} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {backupMadeEvent, backupSubject} from './backup.store.ts'
 import {addBackupToFolder, type BackupResult} from './backup.ts'
-import {listOwnBackups} from './existing-files.ts'
+import {listBackupsOfThisInstallation} from './existing-files.ts'
 import {type BackupProgressListener, backupStepMessage} from './progress.ts'
 import {dailyBackupName, selectExpiredBackups} from './retention.ts'
 
@@ -47,6 +47,6 @@ async function deleteExpiredBackups(deps: Deps, folder: string): Promise<void> {
   }
   // If an old backup cannot be deleted, only log a warning. The new backup has succeeded, and failing the job would
   // make each retry write another backup file.
-  for (const name of selectExpiredBackups(await listOwnBackups(deps, folder), today, retention))
+  for (const name of selectExpiredBackups(await listBackupsOfThisInstallation(deps, folder), today, retention))
     await rm(join(folder, name), {force: true}).catch((err) => deps.log.warn({err}, 'an old backup was not deleted'))
 }

@@ -2,7 +2,7 @@ import {canSome, type Deps} from '#core'
 import {conflict, forbidden, newId} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {formGroup, type Routes} from '#web'
-import {backupJobName, backupSubject, keyCopiedEvent} from './backup.store.ts'
+import {backupJobName, backupSubject, keyFileCopiedEventType} from './backup.store.ts'
 
 /** Registers the actions of the system status page that start a backup and confirm that the key file was copied. */
 export function backupRoutes(router: Routes, deps: Deps): void {
@@ -25,7 +25,8 @@ export function backupRoutes(router: Routes, deps: Deps): void {
   })
   form('key', {
     postTo: '/health/key',
-    run: async (tx) => tx.record({type: keyCopiedEvent, subject: backupSubject, subjectId: newId(), unitId: null}),
+    run: async (tx) =>
+      tx.record({type: keyFileCopiedEventType, subject: backupSubject, subjectId: newId(), unitId: null}),
     flash: 'health.key.said',
   })
 }

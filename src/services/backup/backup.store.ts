@@ -39,7 +39,7 @@ export async function listRecordedBackupFiles(db: Reader, limit?: number): Promi
   return rows.map(({body}) => readJson<{after: {file: string; bytes: number}}>(body).after)
 }
 
-export async function hasAllEvents(db: Reader, ids: string[]): Promise<boolean> {
+export async function allAuditEventsExist(db: Reader, ids: string[]): Promise<boolean> {
   const found = await db.selectFrom('event').select('id').where('id', 'in', ids).execute()
   return found.length === ids.length
 }
@@ -70,11 +70,11 @@ export async function readTrailFingerprint(db: Reader): Promise<string> {
   return `${count} ${newest}`
 }
 
-export const keyCopiedEvent = 'backup.key.copied'
+export const keyFileCopiedEventType = 'backup.key.copied'
 
 /** Whether an administrator has said that the key file was copied to another place. */
 export const isKeyFileCopyConfirmed = async (db: Reader): Promise<boolean> =>
-  (await db.selectFrom('event').select('id').where('type', '=', keyCopiedEvent).limit(1).executeTakeFirst()) !==
+  (await db.selectFrom('event').select('id').where('type', '=', keyFileCopiedEventType).limit(1).executeTakeFirst()) !==
   undefined
 
 export const hasAnyOfficial = async (db: Reader): Promise<boolean> =>

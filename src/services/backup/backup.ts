@@ -2,11 +2,18 @@
 
 import {mkdir} from 'node:fs/promises'
 import {join, resolve} from 'node:path'
-import {type Deps, databaseSize, inSnapshot, listAppliedMigrations, type RawRow, readSchemaLines} from '#core'
+import {
+  type Deps,
+  databaseSize,
+  listAppliedMigrations,
+  type RawRow,
+  readSchemaLines,
+  withConsistentSnapshot,
+} from '#core'
 import {createNumberedFile, isRootFolder, type Keys, replaceFile} from '#lib'
 import {totalAttachmentBytes} from './backup.store.ts'
 import type {BackupProgressListener} from './progress.ts'
-import {DamagedBackup, readEncryptedBackup, writeEncryptedBackup} from './sealed-file.ts'
+import {DamagedBackupError, readEncryptedBackup, writeEncryptedBackup} from './sealed-file.ts'
 
 /** The header of a backup, stored as its first chunk. Every other chunk holds rows of one table. */
 export type BackupHeader = {madeAt: string; migrations: string[]}
@@ -83,7 +90,7 @@ async function writeAndVerify(
         reportPiece?.(piece, text)
       }
   }
-  const bytes = await inSnapshot(db, (rowsOf) => writeEncryptedBackup(file, keys, texts(rowsOf)))
+  const bytes = await withConsistentSnapshot(db, (rowsOf) => writeEncryptedBackup(file, keys, texts(rowsOf)))
   const {records: read} = await checkBackup(file, keys, onProgress)
   if (read !== counted.records) throw new Error(`${file} holds ${read} of ${counted.records} records`)
   return {bytes, ...counted, madeAt}
@@ -106,7 +113,7 @@ async function createWritingReporter(db: Deps['db'], onProgress: BackupProgressL
 
 /**
  * Verifies a backup by reading the whole file, and returns its header and record count.
- * @throws `WrongBackupKeyError` if the file needs another key; `DamagedBackup` if it is corrupt or its decrypted
+ * @throws `WrongBackupKeyError` if the file needs another key; `DamagedBackupError` if it is corrupt or its decrypted
  * content has the wrong structure
  */
 export async function checkBackup(
@@ -119,7 +126,7 @@ export async function checkBackup(
   for await (const text of readEncryptedBackup(file, keys, (fraction) => onProgress?.({step: 'verifying', fraction})))
     if (head) records += parseChunk(text, isBackupChunk).rows.length
     else head = parseChunk(text, isBackupHeader)
-  if (!head) throw new DamagedBackup()
+  if (!head) throw new DamagedBackupError()
   return {...head, records}
 }
 
@@ -131,14 +138,14 @@ const isBackupChunk = ({table, columns, rows}: BackupChunk) =>
 
 /**
  * Parses a chunk's JSON and checks its structure with `fits`.
- * @throws DamagedBackup if parsing fails, or if `fits` returns false or throws
+ * @throws DamagedBackupError if parsing fails, or if `fits` returns false or throws
  */
 function parseChunk<T>(text: string, fits: (value: T) => boolean): T {
   try {
     const value: T = JSON.parse(text)
     if (fits(value)) return value
   } catch {}
-  throw new DamagedBackup()
+  throw new DamagedBackupError()
 }
 
 async function* splitIntoChunks(table: string, rows: AsyncIterable<RawRow>): AsyncGenerator<BackupChunk> {

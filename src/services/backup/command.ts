@@ -1,4 +1,4 @@
 // Re-exports the backup and restore errors that the command line handles.
 
 export {DatabaseNotEmptyError} from '#core'
-export {DamagedBackup, WrongBackupKeyError} from './sealed-file.ts'
+export {DamagedBackupError, WrongBackupKeyError} from './sealed-file.ts'

@@ -2,10 +2,10 @@
 import {readdir, stat} from 'node:fs/promises'
 import {join, win32} from 'node:path'
 import type {Deps} from '#core'
-import {hasAllEvents, listRecordedBackupFiles} from './backup.store.ts'
+import {allAuditEventsExist, listRecordedBackupFiles} from './backup.store.ts'
 import type {BackupChunk} from './backup.ts'
 import {dateOfBackup} from './retention.ts'
-import {DamagedBackup, isBackupEncryptedWith, readEncryptedBackup} from './sealed-file.ts'
+import {DamagedBackupError, isBackupEncryptedWith, readEncryptedBackup} from './sealed-file.ts'
 
 type Installation = Pick<Deps, 'db' | 'keys'>
 
@@ -14,7 +14,7 @@ type Installation = Pick<Deps, 'db' | 'keys'>
  * name and size, and it is encrypted with this installation's key. Checking the key alone is not enough, because
  * another installation may use a copy of the same key file.
  */
-export async function listOwnBackups({db, keys}: Installation, folder: string): Promise<string[]> {
+export async function listBackupsOfThisInstallation({db, keys}: Installation, folder: string): Promise<string[]> {
   // The folder may have moved since, even from Windows. `win32.basename` accepts both kinds of separator.
   const recorded = new Set(
     (await listRecordedBackupFiles(db)).map(({file, bytes}) => `${win32.basename(file)} ${bytes}`),
@@ -42,11 +42,11 @@ export async function isEarlierBackup({db, keys}: Installation, file: string): P
       if (table === 'event') {
         hasReachedEvents = true
         const ids = rows.map((row) => String(row[columns.indexOf('id')]))
-        if (!(await hasAllEvents(db, ids))) return false
+        if (!(await allAuditEventsExist(db, ids))) return false
       } else if (hasReachedEvents) break
     }
   } catch (error) {
-    if (!(error instanceof DamagedBackup)) throw error
+    if (!(error instanceof DamagedBackupError)) throw error
   }
   return true
 }

@@ -13,7 +13,7 @@ import type {Keys} from '#lib'
 import {dropRestoredUnsentMail} from '#services/mail'
 import {type BackupChunk, type BackupHeader, checkBackup, decodeBackupValue} from './backup.ts'
 import type {BackupProgressListener} from './progress.ts'
-import {DamagedBackup, readEncryptedBackup, WrongBackupKeyError} from './sealed-file.ts'
+import {DamagedBackupError, readEncryptedBackup, WrongBackupKeyError} from './sealed-file.ts'
 
 export type RestoreResult = {records: number; attachments: number; madeAt: string}
 
@@ -22,7 +22,7 @@ export function classifyRestoreError(error: unknown): string | null {
   if (error instanceof DatabaseNotEmptyError) return 'notEmpty'
   if (error instanceof WrongBackupKeyError) return 'otherKey'
   if (error instanceof NewerDataVersionError) return 'laterVersion'
-  return error instanceof DamagedBackup ? 'damaged' : null
+  return error instanceof DamagedBackupError ? 'damaged' : null
 }
 
 type RestoreOptions = RebuildOptions & {
@@ -34,7 +34,7 @@ type RestoreOptions = RebuildOptions & {
 
 /**
  * Restores a backup file into an unused database and upgrades it to the current schema.
- * @throws `DatabaseNotEmptyError`, `DamagedBackup`, `WrongBackupKeyError` or `NewerDataVersionError`, before anything is
+ * @throws `DatabaseNotEmptyError`, `DamagedBackupError`, `WrongBackupKeyError` or `NewerDataVersionError`, before anything is
  * written
  */
 export async function restoreBackup(

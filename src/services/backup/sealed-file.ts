@@ -65,13 +65,13 @@ export async function writeEncryptedBackup(path: string, keys: Keys, pieces: Asy
   }
 }
 
-export class DamagedBackup extends Error {}
+export class DamagedBackupError extends Error {}
 export class WrongBackupKeyError extends Error {}
 
 /**
  * Decrypts a backup file and yields its chunks in order.
  * @param onRead receives the fraction of the file that has been read
- * @throws `WrongBackupKeyError` if another key is needed; `DamagedBackup` if the file is not a backup, was altered or
+ * @throws `WrongBackupKeyError` if another key is needed; `DamagedBackupError` if the file is not a backup, was altered or
  * is truncated
  */
 export async function* readEncryptedBackup(
@@ -85,7 +85,7 @@ export async function* readEncryptedBackup(
     const take = async (length: number): Promise<Buffer> => {
       const bytes = Buffer.alloc(length)
       const {bytesRead} = await file.read(bytes, 0, length, place)
-      if (bytesRead < length) throw new DamagedBackup()
+      if (bytesRead < length) throw new DamagedBackupError()
       place += length
       return bytes
     }
@@ -96,7 +96,7 @@ export async function* readEncryptedBackup(
     const {size} = await file.stat()
     for (let at = 0; ; at++) {
       const bodyLength = (await take(4)).readUInt32BE()
-      if (bodyLength > Math.min(size, maxChunkBytes)) throw new DamagedBackup()
+      if (bodyLength > Math.min(size, maxChunkBytes)) throw new DamagedBackupError()
       const tag = await take(tagBytes)
       const body = await take(bodyLength)
       const isLast = place === size
@@ -121,7 +121,7 @@ async function decryptChunk(decipher: ReturnType<typeof createDecipheriv>, tag: 
     const text = Buffer.concat([gcm.update(body), gcm.final()])
     return (await promisify(zstdDecompress)(text)).toString()
   } catch {
-    throw new DamagedBackup()
+    throw new DamagedBackupError()
   }
 }
 
@@ -131,7 +131,7 @@ export async function isBackupEncryptedWith(path: string, keys: Keys): Promise<b
   try {
     return (await readFirstLine(file)).key === keyFingerprint(keys)
   } catch (error) {
-    if (error instanceof DamagedBackup) return false
+    if (error instanceof DamagedBackupError) return false
     throw error
   } finally {
     await file.close()
@@ -145,5 +145,5 @@ async function readFirstLine(file: FileHandle): Promise<{salt: string; key: stri
     const head = JSON.parse(bytes.toString('utf8', 0, length)) as {kind: string; salt: string; key: string}
     if (head.kind === kind && typeof head.salt === 'string') return {...head, length}
   } catch {}
-  throw new DamagedBackup()
+  throw new DamagedBackupError()
 }

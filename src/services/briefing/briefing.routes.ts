@@ -3,8 +3,8 @@ import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {isMailEnabled} from '#services/mail'
 import {fiscalQuarterOf, fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, getPageReader, type Routes, show, translatorFor} from '#web'
-import {choice} from '#web/fields'
+import {type Ctx, field, formGroup, getPageViewerContext, type Routes, show, translatorFor} from '#web'
+import {requiredChoice} from '#web/fields'
 import {briefingSubscriptionPanel} from './briefing.mail.ts'
 import {briefingPage} from './briefing.page.ts'
 import {saveBriefingSubscription} from './briefing.store.ts'
@@ -30,7 +30,7 @@ export function briefingRoutes(router: Routes, deps: Deps): void {
       if (!isMailEnabled(deps)) throw notFound()
       return requireBriefingReader(ctx)
     },
-    fields: {monday: field.hidden(choice(['on', 'off']))},
+    fields: {monday: field.hidden(requiredChoice(['on', 'off']))},
     async run(tx, subjectId, {monday}) {
       await saveBriefingSubscription(tx.db, subjectId, monday === 'on')
       tx.record({type: `monday.mail.${monday}`, subject: 'Account', subjectId})
@@ -42,7 +42,7 @@ export function briefingRoutes(router: Routes, deps: Deps): void {
 
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   requireBriefingReader(ctx)
-  const pageReader = getPageReader(ctx, deps)
+  const pageReader = getPageViewerContext(ctx, deps)
   const {today, t} = pageReader
   const title = t('overview.title')
   show(ctx, deps, 'briefing/overview', {

@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {
   convertEnclosureToWord,
   type Enclosure,
-  serialiseSheet,
+  serialiseDocumentHtml,
   toSafeFileName,
   wordMediaType,
 } from '#services/documents'
@@ -14,7 +14,8 @@ export type Attachment = {name: string; type: string; bytes: Buffer}
 /** The files that were already made, by their content. Most recipients of a document get the same file. */
 export type AttachmentCache = Map<string, Attachment>
 
-const cacheKey = ({title, main, imprint}: Enclosure): string => JSON.stringify([title, serialiseSheet(main), imprint])
+const cacheKey = ({title, main, imprint}: Enclosure): string =>
+  JSON.stringify([title, serialiseDocumentHtml(main), imprint])
 
 /**
  * Returns an attachment's title with the official letter number in front, which is how the recipient's records office

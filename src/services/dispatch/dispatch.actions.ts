@@ -60,7 +60,7 @@ type Addressee = {name: string; address: string; accountId: string | null; conte
  * Converts an email's attachments to PDF before `sendDocumentByMail` opens its transaction. A permission or validation
  * error is ignored here, because `sendDocumentByMail` will report it.
  */
-export async function preparePdfs(
+export async function convertMailAttachmentsToPdf(
   deps: Deps,
   caller: Caller,
   of: DispatchRecordRef,

@@ -2,7 +2,7 @@
 import {type Translate, translator} from '#core'
 import {addMs} from '#lib'
 import {findReadableRecordIds} from '#services/history'
-import type {ReadTasks} from '#services/tasks'
+import type {TaskLoader} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {callout, type PanelLoader} from '#web'
 import {
@@ -84,7 +84,7 @@ const shownForMs = 14 * 86_400_000
 const delayWarningMs = 3_600_000
 
 /** Tasks for the sender's mail that failed, or has waited for an hour. */
-export const listUndeliveredEmailTasks: ReadTasks = async ({db, clock, modules}, {actor, ability}) => {
+export const listUndeliveredEmailTasks: TaskLoader = async ({db, clock, modules}, {actor, ability}) => {
   const ago = (ms: number) => addMs(clock.now(), -ms)
   const deliveries = (await listUndeliveredDispatches(db, {senderId: actor.accountId, since: ago(shownForMs)})).filter(
     (delivery) =>

@@ -8,7 +8,7 @@ import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
 import {buildEmailAttachmentsNotice, removeSecretEnclosures} from './attachment-plan.ts'
 import {
   buildDispatchConcurrencyToken,
-  preparePdfs,
+  convertMailAttachmentsToPdf,
   requireDelivery,
   requireSendableDocument,
   sendDocumentByMail,
@@ -75,7 +75,7 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       return {...(await shown.page()), ways: earlier.map((link) => deliveryRow(link, translatorFor(ctx))).reverse()}
     },
     async handle({record, name}, input, {ctx}) {
-      const pdfs = await preparePdfs(deps, ctx.state.caller, record, name, input)
+      const pdfs = await convertMailAttachmentsToPdf(deps, ctx.state.caller, record, name, input)
       return transact(
         deps,
         getCallerWithSubmissionId(ctx),

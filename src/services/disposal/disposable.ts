@@ -8,7 +8,7 @@ import type {Day} from '#thai'
  * A record that has ended. `reference` is its register number, which stays on the disposal list permanently and so must
  * not name anyone.
  */
-export type EndedRecord = {id: string; reference: string; endedOn: Day}
+export type DisposalCandidateRecord = {id: string; reference: string; endedOn: Day}
 
 /**
  * A record's searchable content. `ids` are its own id and those of the records destroyed with it, and `words` is all
@@ -26,7 +26,13 @@ export type DisposableRecordType = {
    * Lists the records that were closed on or before `until`, have not been destroyed, and that the user may read,
    * oldest first. If `id` is given, only that record is considered.
    */
-  ended(db: Reader, ability: Ability, until: Day, id: string | undefined, today: Day): Promise<EndedRecord[]>
+  ended(
+    db: Reader,
+    ability: Ability,
+    until: Day,
+    id: string | undefined,
+    today: Day,
+  ): Promise<DisposalCandidateRecord[]>
   /**
    * Finds the id of the record with this register number, whether or not it has ended, provided that it still exists
    * and the user may read it.

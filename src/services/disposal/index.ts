@@ -11,7 +11,7 @@ export {
 export {
   type DisposableRecordSearchContent,
   type DisposableRecordType,
-  type EndedRecord,
+  type DisposalCandidateRecord,
   extractRowTexts,
 } from './disposable.ts'
 export {assertRecordUnused, wipeDataAttachedToRecords, wipeEventPayloads} from './wipe.store.ts'

@@ -6,7 +6,7 @@ import {bangkokDay, type Day} from '#thai'
 import {type Ctx, show} from '#web'
 import {emblemRecord} from './emblem/emblem.store.ts'
 import {withWarningsForSigner} from './layout/signer-notes.ts'
-import {blankStationery, readStationery, renderSheet, usesThaiDigits} from './layout/stationery.ts'
+import {blankStationery, readStationery, renderDocumentForArchive, usesThaiDigits} from './layout/stationery.ts'
 import {
   type DocumentNote,
   type DocumentViewAndModel,
@@ -26,7 +26,7 @@ export const readDocumentAppearanceSettings = async (db: Reader, day: Day): Prom
  * Works out how a document looked if its appearance was not stored. Uses the stationery and numeral settings in force
  * on the document's date, and the latest emblem uploaded by then.
  */
-export async function reconstructAppearance(db: Reader, day: Day): Promise<DocumentAppearance> {
+export async function inferDocumentAppearanceOnDate(db: Reader, day: Day): Promise<DocumentAppearance> {
   const {stationery, thaiDigits} = await readDocumentAppearanceSettings(db, day)
   const emblems = await filesOfRecord(db, emblemRecord.subject, emblemRecord.subjectId)
   const emblemId = emblems.findLast(({storedAt}) => bangkokDay(storedAt) <= day)?.id ?? null
@@ -43,7 +43,7 @@ export async function showDocumentWithStationery(
 ) {
   const {view, model} = sheet
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
-  const main = renderSheet(deps, view, model, {...blankStationery, ...appearance.stationery})
+  const main = renderDocumentForArchive(deps, view, model, {...blankStationery, ...appearance.stationery})
   await sendPrintOrWordDocument(ctx, deps, withWarningsForSigner(main, notes, true), model, {
     view,
     notes,

@@ -8,7 +8,7 @@ import {findLastEditionNumber} from './enclosure.ts'
 import {issuedDocumentById} from './issued.store.ts'
 import {findSignedOriginal} from './original/original.store.ts'
 import {extractRegistryNumbers} from './original/original.ts'
-import {parseSheet} from './sheet-html.ts'
+import {parseDocumentHtml} from './sheet-html.ts'
 import {redactPassages} from './withheld.ts'
 
 /**
@@ -27,7 +27,8 @@ export async function showDocumentVerification(ctx: Ctx, deps: Deps): Promise<vo
   show(ctx, deps, 'verify', {
     title: translatorFor(ctx)('print.check.title'),
     crumbs: [],
-    number: extractRegistryNumbers(parseSheet(redactPassages(row.sheet, () => false)))[0] ?? original?.letter ?? null,
+    number:
+      extractRegistryNumbers(parseDocumentHtml(redactPassages(row.sheet, () => false)))[0] ?? original?.letter ?? null,
     issuedOn: row.issuedOn,
     hash: genuine.hash,
     superseded: (await findLastEditionNumber(deps.db, row.kind, row.subjectId)) > row.edition,

@@ -5,10 +5,15 @@ import {childElements, type DocumentElement, getNodeText, hasClass, hasSecrecyMa
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark, type DocumentVerificationMark} from './imprint.ts'
 import {listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
-import {blankStationery, defaultsToThaiDigits, prepareDocumentForOutput, renderSheet} from './layout/stationery.ts'
+import {
+  blankStationery,
+  defaultsToThaiDigits,
+  prepareDocumentForOutput,
+  renderDocumentForArchive,
+} from './layout/stationery.ts'
 import {findSignedOriginal} from './original/original.store.ts'
 import {addRegistryNumberAndSignerRemark, canOpenEditionScan, extractRegistryNumbers} from './original/original.ts'
-import {escapeSheetText, parseSheet} from './sheet-html.ts'
+import {escapeDocumentHtmlText, parseDocumentHtml} from './sheet-html.ts'
 import {buildOfficeWordFile, type DocumentPage} from './show-document.ts'
 import {loadDocumentTemplates} from './template.ts'
 import {fillRestrictedPassages, listWithheldPassages, type RestrictedPassageTexts, redactPassages} from './withheld.ts'
@@ -63,9 +68,9 @@ export async function loadIssuedEnclosure(
 ): Promise<Enclosure> {
   const row = await loadDocumentEdition(deps.db, kind, id, await findLastEditionNumber(deps.db, kind, id))
   const {title} = parseArchivedDocumentViewModel(row.model) as DocumentPage
-  const sheet = fillRestrictedPassages(row.sheet, fill, escapeSheetText)
+  const sheet = fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText)
   const original = await findSignedOriginal(deps.db, row.id)
-  const main = addRegistryNumberAndSignerRemark(parseSheet(redactPassages(sheet, may)), original)
+  const main = addRegistryNumberAndSignerRemark(parseDocumentHtml(redactPassages(sheet, may)), original)
   const template = (await loadDocumentTemplates(deps)).find(({name}) => name === kind)
   const isPrivate = !template || !canOpenEditionScan(template, row, null)
   const imprint = await buildDocumentVerificationMark(deps, row, main, {site: deps.config.mail?.site, withSeal})
@@ -88,7 +93,7 @@ export async function loadIssuedEnclosure(
 /** Renders an enclosure from a view model, for a document that is stored with its record instead of in the archive. */
 export const renderEnclosure = (deps: Pick<Deps, 'render'>, view: string, model: DocumentPage): Enclosure => ({
   title: model.title,
-  main: renderSheet(deps, view, model, blankStationery),
+  main: renderDocumentForArchive(deps, view, model, blankStationery),
 })
 
 /** Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. */

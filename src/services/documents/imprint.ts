@@ -1,7 +1,7 @@
 // The verification details (the imprint) printed in the margin of an issued document: a QR code, the document's hash,
 // and a hash of the audit trail. They are added when the document is shown and are not archived with it.
 import {type Deps, translator} from '#core'
-import {qrPicture} from '#lib'
+import {buildQrCodeDataUrl} from '#lib'
 import {getPrintableTrailSeal} from '#services/seals'
 import {readSetting} from '#services/settings'
 import {deriveVerificationCode, documentVerificationPath} from './check-code.ts'
@@ -40,6 +40,6 @@ export async function buildDocumentVerificationMark(
   const href = documentVerificationPath(code)
   return {
     lines: [thai('print.check.line', {day: row.issuedOn, hash}), ...(seal?.lines ?? [])],
-    check: {qr: qrPicture(site + href), href},
+    check: {qr: buildQrCodeDataUrl(site + href), href},
   }
 }

@@ -8,11 +8,11 @@ import {emblemRecordIds} from './emblem/emblem.store.ts'
 import {emblemPath} from './paths.ts'
 import {selectDefaultWordingIds} from './wording/wording.store.ts'
 
-export {qrPicture} from '#lib'
+export {buildQrCodeDataUrl} from '#lib'
 export {
   type DocumentAppearance,
+  inferDocumentAppearanceOnDate,
   readDocumentAppearanceSettings,
-  reconstructAppearance,
   showDocumentWithStationery,
 } from './appearance.ts'
 export {
@@ -42,21 +42,21 @@ export {buildTrailSealMarginLine} from './imprint.ts'
 export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
 export {archiveIssuedDocument, showIssuedDocument} from './issued.ts'
 export {signerNote} from './layout/signer-notes.ts'
-export {emptyLayout} from './layout/stationery.ts'
+export {emptyLayoutModel} from './layout/stationery.ts'
 export {attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
-export {originalFields, type SignedOriginalScanInput, scanKinds} from './original/original.fields.ts'
-export {deleteOriginal, findSignedOriginal, unarchivedDocumentType} from './original/original.store.ts'
+export {type SignedOriginalScanInput, scanFileExtensions, signedOriginalFields} from './original/original.fields.ts'
+export {deleteSignedOriginal, findSignedOriginal, unarchivedDocumentType} from './original/original.store.ts'
 export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
 export {
   canEnterRegistryNumber,
   findArchivedMemorandumId,
   findRegistryNumber,
   findSignerChanges,
-  type OriginalRegistration,
+  type RegistryNumberAndSignerChanges,
   saveRegistryNumberAndSignerChanges,
 } from './original/registration.ts'
 export {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
-export {parseSheet, serialiseSheet} from './sheet-html.ts'
+export {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 export {
   buildOfficeWordFile,
   type DocumentNote,
@@ -77,7 +77,7 @@ export {
   type DocumentTemplate,
   type NamedEntity,
 } from './template.ts'
-export {fillRestrictedPassagesInModel, markWithheld, redactModelPassages, redactPassages} from './withheld.ts'
+export {fillRestrictedPassagesInModel, markRestrictedPassage, redactModelPassages, redactPassages} from './withheld.ts'
 export {loadBodyWithCustomWording} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
 export {createRestrictedAmountMarker} from './wording/typed-facts.ts'

@@ -10,19 +10,19 @@ import {newElement} from './elements.ts'
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark} from './imprint.ts'
 import {type EditionSummary, insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
-import {insertPageMark} from './layout/draft-mark.ts'
+import {insertLabelAtTopOfDocument} from './layout/draft-mark.ts'
 import {hasSameContent} from './layout/same-content.ts'
 import {withWarningsForSigner} from './layout/signer-notes.ts'
 import {
   blankStationery,
   defaultsToThaiDigits,
   readStationery,
-  renderSheet,
+  renderDocumentForArchive,
   usesThaiDigits,
   withDefaultNumeralStyle,
 } from './layout/stationery.ts'
 import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
-import {copyOriginal, findSignedOriginal} from './original/original.store.ts'
+import {copySignedOriginal, findSignedOriginal} from './original/original.store.ts'
 import {
   addRegistryNumberAndSignerRemark,
   canEditDocumentWording,
@@ -31,7 +31,7 @@ import {
 } from './original/original.ts'
 import {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 import {type DocumentPeriod, periodLabel} from './period.ts'
-import {escapeSheetText, parseSheet, serialiseSheet} from './sheet-html.ts'
+import {escapeDocumentHtmlText, parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 import {
   currentPathWithQuery,
   type DocumentNote,
@@ -78,15 +78,15 @@ export async function archiveIssuedDocument(
   const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
   const drawn = issued.afterwards ? shipped : await applyWording(tx.db, form.name, subjectId, shipped)
   const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
-  const main = renderSheet(deps, form.view, drawn.model, stationery)
+  const main = renderDocumentForArchive(deps, form.view, drawn.model, stationery)
   const last = (await listDocumentEditions(tx.db, form.name, subjectId)).at(-1)
   const before = last && !issued.isAnew && (await loadDocumentEdition(tx.db, form.name, subjectId, last.edition))
-  if (before && hasSameContent(parseSheet(before.sheet), main)) return
+  if (before && hasSameContent(parseDocumentHtml(before.sheet), main)) return
   const thaiDigits =
     before && issued.isSamePaper
-      ? await defaultsToThaiDigits(tx.db, parseSheet(before.sheet), before.issuedOn)
+      ? await defaultsToThaiDigits(tx.db, parseDocumentHtml(before.sheet), before.issuedOn)
       : await usesThaiDigits(tx.db, issued.on)
-  const sheet = serialiseSheet(withDefaultNumeralStyle(main, thaiDigits))
+  const sheet = serialiseDocumentHtml(withDefaultNumeralStyle(main, thaiDigits))
   const id = newId()
   await insertIssuedDocument(tx.db, {
     id,
@@ -103,7 +103,7 @@ export async function archiveIssuedDocument(
     recordedAt: tx.now,
     recordedByName: tx.actor.name,
   })
-  if (last && issued.isSamePaper) await copyOriginal(tx.db, last.id, id)
+  if (last && issued.isSamePaper) await copySignedOriginal(tx.db, last.id, id)
 }
 
 type ShowIssuedOptions = {
@@ -216,13 +216,13 @@ export async function showIssuedDocument(
     ...(author && canOpenEditionScan(form, row, author) ? [recordOriginal] : []),
   ]
   const main = addRegistryNumberAndSignerRemark(
-    parseSheet(redactPassages(fillRestrictedPassages(row.sheet, fill, escapeSheetText), may)),
+    parseDocumentHtml(redactPassages(fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText), may)),
     original,
   )
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await buildDocumentVerificationMark(deps, row, main, {site, withSeal})
   const {issuedOn} = row
-  const stamped = stamp ? insertPageMark(main, newElement('p', 'draft-mark', stamp)) : main
+  const stamped = stamp ? insertLabelAtTopOfDocument(main, newElement('p', 'draft-mark', stamp)) : main
   await sendPrintOrWordDocument(ctx, deps, withWarningsForSigner(stamped, notes, true), model, {
     notes,
     imprint,

@@ -3,7 +3,7 @@
 /** Converts centimetres to twentieths of a point. */
 export const cmToTwips = (length: number): number => Math.round((length * 1440) / 2.54)
 
-export const a4 = {width: 11906, height: 16838}
+export const a4SizeInTwips = {width: 11906, height: 16838}
 
 /**
  * The portrait page margins from the guide to typing official letters (คำอธิบายการพิมพ์หนังสือราชการ): 3 cm on the
@@ -27,8 +27,8 @@ export const landscapeMargins = {
 }
 
 /** The width available for text. */
-export const portraitTextWidth = a4.width - portraitMargins.left - portraitMargins.right
-export const landscapeTextWidth = a4.height - landscapeMargins.left - landscapeMargins.right
+export const portraitTextWidth = a4SizeInTwips.width - portraitMargins.left - portraitMargins.right
+export const landscapeTextWidth = a4SizeInTwips.height - landscapeMargins.left - landscapeMargins.right
 
 /** The first-line indent (ย่อหน้า) of a paragraph in an official letter. */
 export const firstLineIndent = cmToTwips(2.5)

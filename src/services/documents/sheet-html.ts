@@ -20,14 +20,14 @@ const escaped = new Map(Object.entries(escapes).map(([one, other]) => [other, on
 const unescapeHtml = (text: string): string =>
   text.replace(/&[^;\s]*;?/g, (found) => escapes[found] ?? refuse(`${found}, which no template writes`))
 
-export const escapeSheetText = (text: string): string =>
+export const escapeDocumentHtmlText = (text: string): string =>
   text.replace(/[&<>"'`=]/g, (found) => escaped.get(found) ?? found)
 
 /**
  * Parses the `<main>` element of a rendered page into a document tree.
  * @throws Error if the HTML is not well-formed or uses anything that is not allowed
  */
-export function parseSheet(page: string): DocumentElement {
+export function parseDocumentHtml(page: string): DocumentElement {
   const root = element('root')
   const open = [root]
   for (const [token, end, tag, attributes = ''] of (sheet.exec(page)?.[0] ?? '').matchAll(tokens)) {
@@ -66,14 +66,14 @@ function refuse(what: string): never {
 }
 
 /** Returns the page's HTML with its `<main>` element replaced by the given document. */
-export const replaceSheetInPage = (page: string, main: DocumentElement): string =>
-  page.replace(sheet, () => serialiseSheet(main))
+export const replaceDocumentInPageHtml = (page: string, main: DocumentElement): string =>
+  page.replace(sheet, () => serialiseDocumentHtml(main))
 
-export function serialiseSheet(node: DocumentNode): string {
-  if (typeof node === 'string') return escapeSheetText(node)
+export function serialiseDocumentHtml(node: DocumentNode): string {
+  if (typeof node === 'string') return escapeDocumentHtmlText(node)
   const {tag, classes, attributes, children} = node
   const named = {...attributes, ...(classes.length > 0 ? {class: classes.join(' ')} : {})}
-  const all = Object.entries(named).map(([name, value]) => ` ${name}="${escapeSheetText(value)}"`)
+  const all = Object.entries(named).map(([name, value]) => ` ${name}="${escapeDocumentHtmlText(value)}"`)
   const start = `<${tag}${all.join('')}>`
-  return voidTags.has(tag) ? start : `${start}${children.map(serialiseSheet).join('')}</${tag}>`
+  return voidTags.has(tag) ? start : `${start}${children.map(serialiseDocumentHtml).join('')}</${tag}>`
 }

@@ -13,9 +13,9 @@ import {
   defaultsToThaiDigits,
   prepareDocumentForOutput,
   readStationery,
-  renderSheet,
+  renderDocumentForArchive,
 } from './layout/stationery.ts'
-import {replaceSheetInPage} from './sheet-html.ts'
+import {replaceDocumentInPageHtml} from './sheet-html.ts'
 
 export type {DocumentNote}
 
@@ -102,7 +102,7 @@ export async function showCombinedDocuments(
   const [{view, model}, ...others] = sheets
   if (others.length === 0 || isDocumentJsonRequested(ctx)) return showDocument(ctx, deps, view, model, notes)
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const read = (sheet: DocumentViewAndModel) => renderSheet(deps, sheet.view, sheet.model, stationery)
+  const read = (sheet: DocumentViewAndModel) => renderDocumentForArchive(deps, sheet.view, sheet.model, stationery)
   const main = withWarningsForSigner(read(sheets[0]), notes)
   main.classes.push('together')
   for (const other of others) {
@@ -144,7 +144,7 @@ export async function sendDocument(
 ): Promise<void> {
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const main = withWarningsForSigner(renderSheet(deps, view, model, stationery), extras.notes)
+  const main = withWarningsForSigner(renderDocumentForArchive(deps, view, model, stationery), extras.notes)
   if (!isDraft || !hasSignatureLine(main)) return sendPrintOrWordDocument(ctx, deps, main, model, {...extras, view})
   const isClean = parseQueryParams(ctx).copy === 'clean'
   const otherCopy = {
@@ -185,7 +185,7 @@ export async function sendPrintOrWordDocument(
     }
     const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
     ctx.type = 'html'
-    ctx.body = replaceSheetInPage(page, addCellLabels(restartPageNumbersPerDocument(printable)))
+    ctx.body = replaceDocumentInPageHtml(page, addCellLabels(restartPageNumbersPerDocument(printable)))
     return
   }
   const file = await buildOfficeWordFile(deps, printable, title, imprint)

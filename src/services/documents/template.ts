@@ -102,7 +102,7 @@ export type DocumentTemplate = {
   view: string
   /**
    * Builds the document from the current record, or returns null if the record does not exist. Restricted passages must
-   * be wrapped with `markWithheld`.
+   * be wrapped with `markRestrictedPassage`.
    * @param on the date whose names to use, for a document that was issued then but not archived
    */
   draw(deps: Deps, db: Reader, subjectId: string, on?: Day): Promise<BuiltDocument | null>

@@ -15,7 +15,7 @@ const passage = new RegExp(`${begin}([^${separator}]*)${separator}([^${end}]*)${
  * pasted table, the markers go on their own lines. Markers inside table cells would leave a broken table when the
  * passage is hidden.
  */
-export function markWithheld(passageName: string, text: string): string {
+export function markRestrictedPassage(passageName: string, text: string): string {
   const gap = text.includes('\t') ? '\n' : ''
   return `${begin}${passageName}${separator}${gap}${text}${gap}${end}`
 }

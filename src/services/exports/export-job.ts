@@ -7,21 +7,21 @@ import type {JobRunner} from '#services/jobs'
 import {
   type ExportFileFormat,
   mediaTypes,
-  type SheetLoader,
-  type SheetQuery,
   type SpreadsheetExport,
+  type SpreadsheetExportLoader,
+  type SpreadsheetExportParams,
   streamSheetChunks,
 } from '#services/lists'
 import {readSetting} from '#services/settings'
 import {listExportGrantIds, listExportJobKinds, selectReadableExportIds} from './export.store.ts'
 
-export type ExportPayload = SheetQuery & {form: ExportFileFormat}
+export type ExportPayload = SpreadsheetExportParams & {form: ExportFileFormat}
 
 const rowsPerProgressUpdate = 500
 
 /** Creates the background job that exports a list, with the rows that the requester may export when the job runs. */
 export const createExportJob =
-  (sheetOf: SheetLoader): JobRunner =>
+  (sheetOf: SpreadsheetExportLoader): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {
     const {form, ...params} = payload as ExportPayload
     const sheet = await sheetOf(deps, caller, params)

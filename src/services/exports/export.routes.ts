@@ -6,7 +6,7 @@ import {
   exportSheetFile,
   maxDirectExportRows,
   mediaTypes,
-  type SheetLoader,
+  type SpreadsheetExportLoader,
 } from '#services/lists'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes} from '#web'
@@ -23,7 +23,7 @@ type ExportDefinition = {
    * name.
    */
   job: string
-  sheetOf: SheetLoader
+  sheetOf: SpreadsheetExportLoader
 }
 
 /**

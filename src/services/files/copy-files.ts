@@ -10,7 +10,7 @@ import {
   readWholeFile,
   storeFile,
 } from './file.actions.ts'
-import type {FileOwner} from './seal-files.ts'
+import type {FileParentRecord} from './seal-files.ts'
 import type {FileTable} from './tables.ts'
 
 /**
@@ -22,7 +22,7 @@ export async function copyFiles(
   tx: Tx,
   keys: Keys,
   files: readonly FileTable[],
-  {secret = false, prefix = '', ...owner}: FileOwner & {secret?: boolean; prefix?: string},
+  {secret = false, prefix = '', ...owner}: FileParentRecord & {secret?: boolean; prefix?: string},
 ): Promise<string[]> {
   const ids: string[] = []
   for (const file of files) {

@@ -3,6 +3,8 @@ import {parse} from 'node:path'
 import {type Deps, type Tx, yieldToEventLoop} from '#core'
 import {
   conflict,
+  decryptBytes,
+  encryptBytes,
   invalid,
   invalidField,
   type Keys,
@@ -11,8 +13,6 @@ import {
   pluckIds,
   Refusal,
   releaseBuffer,
-  sealBytes,
-  unsealBytes,
 } from '#lib'
 import {detectFileKind, type FileKind, sanitiseFileName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
@@ -93,7 +93,7 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
   await insertFileRow(tx.db, row)
   for (let position = 0; position < row.chunks; position += 1) {
     const piece = file.bytes.subarray(position * chunkSize, (position + 1) * chunkSize)
-    const bytes = sealWith ? sealBytes(sealWith.file, chunkEncryptionContext(id, position), piece) : piece
+    const bytes = sealWith ? encryptBytes(sealWith.file, chunkEncryptionContext(id, position), piece) : piece
     sha256.update(bytes)
     await insertFileChunk(tx.db, {fileId: id, position, bytes})
     if (sealWith) releaseBuffer(bytes)
@@ -117,12 +117,12 @@ async function validateNewFile(tx: Tx, {name, bytes, kinds, mediaType, field = '
 const nameEncryptionContext = (id: string) => `file name ${id}`
 
 export const encryptFileName = ({file}: Pick<Keys, 'file'>, id: string, name: string): string =>
-  sealBytes(file, nameEncryptionContext(id), Buffer.from(name)).toString('base64url')
+  encryptBytes(file, nameEncryptionContext(id), Buffer.from(name)).toString('base64url')
 
 const titleEncryptionContext = (id: string) => `file title ${id}`
 
 export const encryptFileTitle = ({file}: Pick<Keys, 'file'>, id: string, title: string | null): string | null =>
-  title && sealBytes(file, titleEncryptionContext(id), Buffer.from(title)).toString('base64url')
+  title && encryptBytes(file, titleEncryptionContext(id), Buffer.from(title)).toString('base64url')
 
 /**
  * Returns a chunk's encryption context. It binds the chunk to its file and position, so that a moved chunk cannot be
@@ -160,7 +160,7 @@ export const readFileDisplayTitle = (deps: Pick<Deps, 'keys'>, file: FileTable):
 /** Decrypts bytes with the file key. Returns null if decryption fails, as when the key has been lost. */
 export function tryDecryptFileBytes(keys: Pick<Keys, 'file'>, purpose: string, sealed: Uint8Array): Buffer | null {
   try {
-    return unsealBytes(keys.file, purpose, sealed)
+    return decryptBytes(keys.file, purpose, sealed)
   } catch {
     return null
   }

@@ -1,7 +1,7 @@
 // Files are stored as rows of chunks, so that they are replicated and backed up with the records they belong to.
 import {type Expression, sql} from 'kysely'
 import {lockRow, type Reader, rowById, subqueryHasId, type Writer} from '#core'
-import {filesEncryptedAfterEvent} from '#services/history'
+import {filesEncryptedAfterEventCondition} from '#services/history'
 import type {FileTable, RenditionTable} from './tables.ts'
 
 export const insertFileRow = (db: Writer, row: FileTable) => db.insertInto('file').values(row).execute()
@@ -103,7 +103,7 @@ export const lockUnencryptedFiles = (db: Writer, subject: string, subjectId: str
 export const replaceChunk = (db: Writer, fileId: string, position: number, bytes: Uint8Array) =>
   db.updateTable('fileChunk').set({bytes}).where('fileId', '=', fileId).where('position', '=', position).execute()
 
-export const markFileSealed = (db: Writer, id: string, sealed: Pick<FileTable, 'name' | 'title' | 'sha256'>) =>
+export const markFileEncrypted = (db: Writer, id: string, sealed: Pick<FileTable, 'name' | 'title' | 'sha256'>) =>
   db
     .updateTable('file')
     .set({...sealed, sealed: 1})
@@ -122,7 +122,7 @@ export async function hasFileNamesInHistory(db: Reader, subject: string, subject
     .select('event.id')
     .where('event.subjectId', '=', subjectId)
     .where('eventPayload.body', 'like', '%"file":%')
-    .where(({not}) => not(filesEncryptedAfterEvent))
+    .where(({not}) => not(filesEncryptedAfterEventCondition))
     .executeTakeFirst()
   return event !== undefined
 }

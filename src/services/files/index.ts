@@ -14,9 +14,9 @@ export {
 } from './attachments.ts'
 export {
   type CleanedUpload,
-  cleanUploads,
   hasAnonymisedFileName,
-  quarantineUncleanFiles,
+  quarantineFilesWithMetadata,
+  stripUploadMetadata,
   validateUploads,
 } from './clean/index.ts'
 export {copyFiles} from './copy-files.ts'
@@ -51,7 +51,13 @@ export {
   setFileCategory,
 } from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
-export {loadRenditionBytes, needsPdfConversion, renderFiles, retryRendition, toFileSearchKey} from './rendition.ts'
+export {
+  loadOrCreateFileRenditions,
+  loadRenditionBytes,
+  needsPdfConversion,
+  retryRendition,
+  toFileSearchKey,
+} from './rendition.ts'
 export {listEarlierFileVersions, listLatestFileVersions, replaceFile} from './replace-file.ts'
 export {retitleFile} from './retitle-file.ts'
 export {encryptRecordFiles} from './seal-files.ts'

@@ -2,8 +2,8 @@
 // on every server.
 import {extname} from 'node:path'
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {addMs, conflict, notFound, sealBytes} from '#lib'
-import type {ConversionFailure, ImportedPdfOrPicture, PdfExamination} from '#lib/pdf'
+import {addMs, conflict, encryptBytes, notFound} from '#lib'
+import type {ConversionFailure, ImportedPdfOrPicture, PdfInspectionResult} from '#lib/pdf'
 import {buildNormalisedSearchText} from '#thai'
 import {
   buildFileEventPayload,
@@ -63,7 +63,12 @@ const retryAfterMs = {failed: 2 * 60_000, missing: 30 * 60_000}
  * Returns each file's rendition, the stored result of extracting its pages and text. Files without a rendition are
  * processed first.
  */
-export async function renderFiles(deps: Deps, caller: Caller, files: readonly FileTable[], how: RenderHooks = {}) {
+export async function loadOrCreateFileRenditions(
+  deps: Deps,
+  caller: Caller,
+  files: readonly FileTable[],
+  how: RenderHooks = {},
+) {
   const known = await loadRenditions(deps.db, files)
   const missing = files.filter(({id}) => !known.has(id))
   if (missing.length === 0) return known
@@ -174,7 +179,7 @@ const lostCell = /###|#NAME\?|Err:5\d\d|\bbbbb\b|ดดด ปป/
 function buildRenderResult(
   file: FileTable,
   {kind, bytes}: ImportedPdfOrPicture,
-  examined: PdfExamination = {outcome: 'broken'},
+  examined: PdfInspectionResult = {outcome: 'broken'},
 ): RenderResult {
   if (examined.outcome !== 'pages') return {outcome: needsPdfConversion(file) ? 'unfaithful' : examined.outcome}
   const {pages, text, flat} = examined
@@ -196,7 +201,7 @@ async function storeRendition(
     await insertFileChunk(db, {
       fileId: file.id,
       position,
-      bytes: sealBytes(keys.file, chunkEncryptionContext(file.id, position), piece),
+      bytes: encryptBytes(keys.file, chunkEncryptionContext(file.id, position), piece),
     })
   }
   const text = file.sealed ? null : (reading.text ?? '')

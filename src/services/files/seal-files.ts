@@ -11,14 +11,14 @@ import {
   transact,
   yieldToEventLoop,
 } from '#core'
-import {type Keys, releaseBuffer, sealBytes} from '#lib'
+import {encryptBytes, type Keys, releaseBuffer} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {chunkEncryptionContext, encryptFileName, encryptFileTitle, type NewFile} from './file.actions.ts'
 import {
   clearRenditionText,
   hasFileNamesInHistory,
   lockUnencryptedFiles,
-  markFileSealed,
+  markFileEncrypted,
   readFileChunk,
   recordsWithFiles,
   replaceChunk,
@@ -54,14 +54,14 @@ declare module '#core' {
   }
 }
 
-export type FileOwner = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string | null}
+export type FileParentRecord = Pick<NewFile, 'subject' | 'subjectId'> & {unitId: string | null}
 
 /**
  * Encrypts the content, name and title of a record's unencrypted files, without changing their URLs. The record's
  * history then hides the names of all its earlier files. Call this in the transaction that makes the record
  * confidential.
  */
-export async function encryptRecordFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileOwner): Promise<void> {
+export async function encryptRecordFiles(tx: Tx, keys: Pick<Keys, 'file'>, owner: FileParentRecord): Promise<void> {
   const {subject, subjectId, unitId} = owner
   const files = await lockUnencryptedFiles(tx.db, subject, subjectId)
   if (files.length === 0 && !(await hasFileNamesInHistory(tx.db, subject, subjectId))) return
@@ -76,7 +76,7 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Pr
   for (let position = 0; position < chunks; position += 1) {
     const plain = await readFileChunk(db, id, position)
     if (!plain) continue
-    const sealed = sealBytes(keys.file, chunkEncryptionContext(id, position), plain)
+    const sealed = encryptBytes(keys.file, chunkEncryptionContext(id, position), plain)
     plainHash.update(plain)
     sealedHash.update(sealed)
     await replaceChunk(db, id, position, sealed)
@@ -86,7 +86,7 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Pr
   await clearRenditionText(db, id)
   // A damaged file keeps its old hash, so that it still fails verification after encryption.
   const isWhole = plainHash.digest('hex') === sha256
-  await markFileSealed(db, id, {
+  await markFileEncrypted(db, id, {
     name: encryptFileName(keys, id, name),
     title: encryptFileTitle(keys, id, title),
     sha256: isWhole ? sealedHash.digest('hex') : sha256,

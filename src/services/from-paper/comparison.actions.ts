@@ -26,9 +26,9 @@ import {
   comparisonPath,
   comparisonSubject,
   type ExcludedScanVerifiers,
+  type FormAwaitingVerification,
   fallbackScanVerifierRole,
   paperComparisonRows,
-  type StoredForm,
   sameUnitRoleGroups,
   type UnverifiedPaperSignature,
 } from './comparison.ts'
@@ -172,7 +172,7 @@ async function storeComparison(tx: Tx, {keys}: Deps, {url, state}: Ctx, matters:
     'requested',
   )
   const owner = {subject: comparisonSubject, subjectId: id, sealWith: keys}
-  const form: StoredForm = {url, body: state.body, uploads: [], claims: matters.map((each) => each.claim)}
+  const form: FormAwaitingVerification = {url, body: state.body, uploads: [], claims: matters.map((each) => each.claim)}
   for (const upload of state.uploads)
     form.uploads.push({field: upload.field, id: await storeFile(tx, {...owner, ...upload})})
   const bytes = Buffer.from(JSON.stringify(form))

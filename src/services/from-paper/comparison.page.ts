@@ -14,12 +14,12 @@ import {
 import {
   type ComparisonTable,
   comparisonPath,
-  type StoredForm,
+  type FormAwaitingVerification,
   scanComparisonsPath,
   type UnverifiedPaperSignature,
 } from './comparison.ts'
 
-export type VisibleComparison = Awaited<ReturnType<typeof filterVisibleComparisons>>[number]
+export type VisibleScanComparison = Awaited<ReturnType<typeof filterVisibleComparisons>>[number]
 
 const tones = {waiting: 'attention', confirmed: 'good', rejected: 'attention', withdrawn: 'neutral'} as const
 
@@ -28,7 +28,7 @@ export const scanComparisonStatusBadge = ({state}: ComparisonTable, t: Translate
   label: t(`paperComparison.state.${state}`),
 })
 
-export const listComparisonScanIds = ({uploads, claims}: StoredForm): string[] => [
+export const listComparisonScanIds = ({uploads, claims}: FormAwaitingVerification): string[] => [
   ...new Set([...uploads.map(({id}) => id), ...claims.flatMap(({fileIds}) => fileIds)]),
 ]
 
@@ -53,13 +53,13 @@ function claimFacts(
  * Builds the page on which a second person compares an entered form with the scanned document. Changes that the signer
  * made may quote any part of the document, so they are shown only to users who may open the scan.
  */
-function signerChangesFacts(form: StoredForm | null, seesScans: boolean, t: Translate) {
+function signerChangesFacts(form: FormAwaitingVerification | null, seesScans: boolean, t: Translate) {
   const changes = form?.body.signerChanges
   if (typeof changes !== 'string' || changes.trim() === '') return []
   return [fact(t('original.field.signerChanges'), seesScans ? changes : t('print.withheld'))]
 }
 
-async function statusText(deps: Deps, row: VisibleComparison, t: Translate): Promise<string> {
+async function statusText(deps: Deps, row: VisibleScanComparison, t: Translate): Promise<string> {
   const {state, closedByName, closedOn, reason} = row
   if (state !== 'waiting')
     return t(`paperComparison.closed.${state}`, {name: closedByName ?? '', day: closedOn ?? '', reason: reason ?? ''})
@@ -70,7 +70,7 @@ async function statusText(deps: Deps, row: VisibleComparison, t: Translate): Pro
   return t(row.secret ? 'paperComparison.nobodyReads' : 'paperComparison.nobody')
 }
 
-export async function comparisonPage(deps: Deps, row: VisibleComparison, t: Translate) {
+export async function comparisonPage(deps: Deps, row: VisibleScanComparison, t: Translate) {
   const {id, seesPaper, seesScans, state} = row
   const form = await loadFormAwaitingComparison(deps, id)
   const files = await Promise.all(

@@ -9,7 +9,7 @@ import {
   comparisonPage,
   listComparisonScanIds,
   scanComparisonStatusBadge,
-  type VisibleComparison,
+  type VisibleScanComparison,
 } from './comparison.page.ts'
 import {filterVisibleComparisons, loadFormAwaitingComparison, selectPaperComparisons} from './comparison.store.ts'
 import {comparisonPath, scanComparisonsPath} from './comparison.ts'
@@ -71,7 +71,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     if (!file) throw notFound()
     await sendFile(ctx, deps, file, true)
   })
-  const form = formGroup<VisibleComparison>(router, deps, {
+  const form = formGroup<VisibleScanComparison>(router, deps, {
     messages: 'paperComparison',
     above: (_, t) => [{label: t('paperComparison.many'), href: scanComparisonsPath}],
   })

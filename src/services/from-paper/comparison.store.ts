@@ -7,12 +7,12 @@ import {findReadableRecordIds} from '#services/history'
 import {mentionsName} from '#thai'
 import {
   type ComparisonTable,
+  type FormAwaitingVerification,
   fallbackScanVerifierRole,
-  type StoredForm,
   scanVerifierRoles,
   usualScanVerifierRoles,
 } from './comparison.ts'
-import {loadOnPaperHandler} from './paper-record.ts'
+import {loadPaperActionHandler} from './paper-record.ts'
 import {isSamePerson} from './signer.ts'
 
 /**
@@ -27,13 +27,13 @@ export const listPendingComparisons = (db: Reader, columns: Partial<ComparisonTa
     .execute()
 
 /** Loads the form stored for a comparison. Returns null if it has been deleted or its encryption key is lost. */
-export async function loadFormAwaitingComparison(deps: Deps, id: string): Promise<StoredForm | null> {
+export async function loadFormAwaitingComparison(deps: Deps, id: string): Promise<FormAwaitingVerification | null> {
   const bytes = await readWholeFile(deps, id).catch(nullIfUnreadable)
-  return bytes && readJson<StoredForm>(Buffer.from(bytes).toString())
+  return bytes && readJson<FormAwaitingVerification>(Buffer.from(bytes).toString())
 }
 
 async function canReadRecord(deps: Deps, caller: Caller, row: ComparisonTable): Promise<boolean> {
-  const {readsAbout} = await loadOnPaperHandler(deps.modules, row.act)
+  const {readsAbout} = await loadPaperActionHandler(deps.modules, row.act)
   return (
     readsAbout?.(deps, caller, row.subjectId) ?? (await findReadableRecordIds(deps, caller.ability, [row])).size > 0
   )

@@ -126,7 +126,7 @@ export type UnverifiedPaperSignature = PaperDocumentDetails &
  * A submitted form that awaits verification, stored as an encrypted file with the comparison's id. `uploads` lists the
  * files submitted with the form.
  */
-export type StoredForm = {
+export type FormAwaitingVerification = {
   url: string
   body: RequestState['body']
   uploads: {field: string; id: string}[]

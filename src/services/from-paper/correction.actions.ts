@@ -1,5 +1,5 @@
 // Corrects or withdraws an entry recorded from paper. Users reach these actions from the panel on the record's page.
-import {type Ability, assertUnchanged, type Deps, type Reader, type Tx} from '#core'
+import {type Ability, assertVersionUnchanged, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {findReadableRecordIds} from '#services/history'
 import {
@@ -12,13 +12,13 @@ import {
 } from './paper-record.actions.ts'
 import {listPaperEntriesSharingScan, lockPaperEntry, updatePaperEntry} from './paper-record.store.ts'
 import {
-  buildPaperEvent,
-  loadOnPaperHandler,
+  buildPaperEntryAuditEvent,
+  loadPaperActionHandler,
   type PaperRecordTable,
   parseScanIds,
   type ScannedPaper,
 } from './paper-record.ts'
-import {buildRecordingContext, verifyPaperSignature} from './signature.actions.ts'
+import {buildSignerCheckContext, verifyPaperSignature} from './signature.actions.ts'
 import {hasInterestInDocument} from './signer.ts'
 
 /**
@@ -29,7 +29,7 @@ import {hasInterestInDocument} from './signer.ts'
 export async function requireEditablePaperAction(deps: Deps, db: Reader, ability: Ability, entry: PaperRecordTable) {
   if (!entry.fromPaper || !(await findReadableRecordIds({...deps, db}, ability, [entry])).has(entry.subjectId))
     throw notFound()
-  const act = await loadOnPaperHandler(deps.modules, entry.act)
+  const act = await loadPaperActionHandler(deps.modules, entry.act)
   if (!(await act.mayKeep?.(db, ability, entry))) throw forbidden()
   return act
 }
@@ -38,7 +38,7 @@ async function lockForUpdate(tx: Tx, deps: Deps, id: string, version: number) {
   const entry = orNotFound(await lockPaperEntry(tx.db, id))
   const act = await requireEditablePaperAction(deps, tx.db, tx.ability, entry)
   if (entry.withdrawnOn) throw conflict('paperRecord.problem.withdrawn')
-  assertUnchanged(entry, version)
+  assertVersionUnchanged(entry, version)
   return {entry, act}
 }
 
@@ -78,7 +78,7 @@ export async function correctPaperEntry(tx: Tx, deps: Deps, id: string, input: C
     assertActionDateNotInFuture(tx, doneOn)
     await act.correct?.(tx, entry, facts, deps)
     tx.record({
-      ...buildPaperEvent('corrected', entry),
+      ...buildPaperEntryAuditEvent('corrected', entry),
       before: toPaperEventFields(entry),
       after: toPaperEventFields(facts),
       reason,
@@ -88,7 +88,7 @@ export async function correctPaperEntry(tx: Tx, deps: Deps, id: string, input: C
   const losesGuardedScan =
     input.wrongScans.length > 0 &&
     (entry.comparedByName !== null ||
-      hasInterestInDocument(tx.actor, (await act.power?.(buildRecordingContext(tx, deps), entry)) ?? {}))
+      hasInterestInDocument(tx.actor, (await act.power?.(buildSignerCheckContext(tx, deps), entry)) ?? {}))
   const isSignedAnew = doneOn !== entry.doneOn || signer !== entry.signer || losesGuardedScan
   const shown = {fileIds, facts: losesGuardedScan ? [{label: 'paperComparison.scanRemoved', value: reason ?? ''}] : []}
   const signature = isSignedAnew && (await verifyPaperSignature(tx, deps, {...entry, ...facts}, shown))

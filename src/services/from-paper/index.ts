@@ -15,7 +15,7 @@ export {comparisonPanels} from './comparison.page.ts'
 export {
   assertActionDateNotInFuture,
   logBackdatedActionForAuditors,
-  markFromPaper,
+  recordActionDoneOnPaper,
   recordSignatureWithoutPageNotice,
   removeScans,
   replacePaperEntry,
@@ -28,18 +28,18 @@ export {
   commonPaperRecordFields,
   mistakenlyAttachedScansField,
   requiredScansField,
-  scanKinds,
+  scanFileExtensions,
 } from './paper-record.fields.ts'
 export {listPaperEntries} from './paper-record.store.ts'
 export type {
-  OnPaperHandler,
+  PaperActionHandler,
   PaperDocumentDetails,
   PaperEntryTarget,
   PaperRecordTable,
   ScannedPaper,
 } from './paper-record.ts'
-export {loadOnPaperHandler, paperEntryPath, parseScanIds} from './paper-record.ts'
-export {buildRecordingContext} from './signature.actions.ts'
+export {loadPaperActionHandler, paperEntryPath, parseScanIds} from './paper-record.ts'
+export {buildSignerCheckContext} from './signature.actions.ts'
 export {createSignerSuggestions, loadSignerNotes, type SignerNotes, signerWidget} from './signer.page.ts'
 export {
   type AuthorisedSigner,

@@ -84,7 +84,7 @@ async function buildLateEntryRows(deps: Deps, {ability, lang, t}: PageViewerCont
   return Promise.all(items)
 }
 
-export const lateEntryList = (deps: Deps, {isOwn = false} = {}) =>
+export const defineLateEntriesListPage = (deps: Deps, {isOwn = false} = {}) =>
   defineSimpleListPage(deps, {
     path: isOwn ? entriesSignedByMePath : lateEntriesPath,
     messages: isOwn ? 'paperRecord.mine' : 'paperRecord',

@@ -14,7 +14,7 @@ import {selectPaperComparisons} from './comparison.store.ts'
 import {selectLateEntriesForOversight, selectOverseenUnits} from './paper-record.store.ts'
 import {
   lateEntriesPath,
-  loadOnPaperHandler,
+  loadPaperActionHandler,
   loadPaperEntryLabel,
   monthlySignatureSheetPath,
   type PaperRecordTable,
@@ -42,7 +42,7 @@ async function signatureRow(deps: Deps, entry: RowWithAccessLevel<PaperRecordTab
   const {access, subject, subjectId, paperNumber: number, withdrawnOn: day, doneOn} = entry
   const marked = (act: string) => (day ? t('paperRecord.withdrawnOn', {act, day}) : act)
   if (access === 'secret') return [marked(t('paperRecord.secret')), formatShortDate(doneOn), t('paperRecord.withheld')]
-  const title = (await (await loadOnPaperHandler(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
+  const title = (await (await loadPaperActionHandler(deps.modules, entry.act)).titleOf?.(deps, entry, t)) ?? name
   const scans = entry.fromPaper ? parseScanIds(entry) : await filesOfRecord(deps.db, subject, subjectId)
   const act = [
     title ?? t(recordKinds(deps).get(subject)?.label ?? 'paperRecord.one'),

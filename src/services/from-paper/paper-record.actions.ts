@@ -3,7 +3,7 @@ import {conflict, invalidField, newId, pluckIds} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {scanKinds} from './paper-record.fields.ts'
+import {scanFileExtensions} from './paper-record.fields.ts'
 import {
   findLatestPaperEntry,
   insertPaperEntry,
@@ -12,8 +12,8 @@ import {
   updatePaperEntry,
 } from './paper-record.store.ts'
 import {
-  buildPaperEvent,
-  loadOnPaperHandler,
+  buildPaperEntryAuditEvent,
+  loadPaperActionHandler,
   type PaperDocumentDetails,
   type PaperEntryTarget,
   type PaperRecordTable,
@@ -82,7 +82,7 @@ export async function storeScans(
 ): Promise<string[]> {
   const {subject, subjectId, unitId} = entry
   const isSecret = await recordKinds(deps).get(subject)?.isSecret?.({db: tx.db, modules: deps.modules}, subjectId)
-  const owner = {subject, subjectId, unitId, kinds: scanKinds, ...(isSecret && {sealWith: deps.keys})}
+  const owner = {subject, subjectId, unitId, kinds: scanFileExtensions, ...(isSecret && {sealWith: deps.keys})}
   const ids: string[] = []
   for (const {name, bytes, field} of uploads) ids.push(await storeFile(tx, {...owner, name, bytes, field}))
   return ids
@@ -94,7 +94,7 @@ export async function storeScans(
  * records, the scans are attached to the first record.
  * @throws Refusal invalid for a future date, an unauthorised signer, or a file that is not a scan
  */
-export async function markFromPaper(
+export async function recordActionDoneOnPaper(
   tx: Tx,
   deps: Deps,
   act: string,
@@ -103,20 +103,20 @@ export async function markFromPaper(
   options?: SignerOptions,
 ) {
   assertActionDateNotInFuture(tx, paper.doneOn)
-  const {subject} = await loadOnPaperHandler(deps.modules, act)
+  const {subject} = await loadPaperActionHandler(deps.modules, act)
   let scans: string | undefined
   for (const record of [on].flat()) {
     const entry = newEntry(tx, act, {...record, subject}, paper)
     const signature = await verifyPaperSignature(tx, deps, entry, options)
     scans ??= JSON.stringify(await storeScans(tx, deps, entry, paper.scans))
     await insertPaperEntry(tx.db, {...entry, ...signature, scans})
-    tx.record({...buildPaperEvent('made', entry), after: toPaperEventFields(entry)})
+    tx.record({...buildPaperEntryAuditEvent('made', entry), after: toPaperEventFields(entry)})
   }
 }
 
 /**
- * Registers a handwritten signature for a record that stores the signer and scan itself. Like `markFromPaper`, it
- * validates the signature and adds it to the list of paper entries. Unlike `markFromPaper`, it does not label the
+ * Registers a handwritten signature for a record that stores the signer and scan itself. Like `recordActionDoneOnPaper`, it
+ * validates the signature and adds it to the list of paper entries. Unlike `recordActionDoneOnPaper`, it does not label the
  * record's page as entered from paper.
  * @throws Refusal invalid for an unauthorised signer
  */
@@ -128,10 +128,10 @@ export async function recordSignatureWithoutPageNotice(
   facts: PaperDocumentDetails,
   options?: SignerOptions,
 ) {
-  const {subject} = await loadOnPaperHandler(deps.modules, act)
+  const {subject} = await loadPaperActionHandler(deps.modules, act)
   const entry = newEntry(tx, act, {...on, subject}, facts)
   await insertPaperEntry(tx.db, {...entry, ...(await verifyPaperSignature(tx, deps, entry, options)), fromPaper: 0})
-  if (facts.doneOn < tx.today) tx.record({...buildPaperEvent('late', entry), after: {paperDay: facts.doneOn}})
+  if (facts.doneOn < tx.today) tx.record({...buildPaperEntryAuditEvent('late', entry), after: {paperDay: facts.doneOn}})
 }
 
 type EntryReplacement = {
@@ -155,7 +155,12 @@ export async function replacePaperEntry(tx: Tx, deps: Deps, entry: PaperRecordTa
   const next = {...newEntry(tx, entry.act, entry, entry), scans: entry.scans}
   const options = {field: '', label, fileIds, facts: [{label: 'paperRecord.field.reason', value: reason}, ...facts]}
   await insertPaperEntry(tx.db, {...next, ...(await verifyPaperSignature(tx, deps, next, options))})
-  tx.record({...buildPaperEvent('corrected', next), after: toPaperEventFields(next), reason, ...(alert && {alert})})
+  tx.record({
+    ...buildPaperEntryAuditEvent('corrected', next),
+    after: toPaperEventFields(next),
+    reason,
+    ...(alert && {alert}),
+  })
 }
 
 /** Withdraws the entries that `recordSignatureWithoutPageNotice` created. Called when a record's signature is retracted or corrected. */
@@ -178,10 +183,10 @@ export async function logBackdatedActionForAuditors(
   doneOn: Day,
 ): Promise<void> {
   if (doneOn >= tx.today) return
-  const {subject} = await loadOnPaperHandler(deps.modules, act)
+  const {subject} = await loadPaperActionHandler(deps.modules, act)
   const entry = newEntry(tx, act, {...on, subject}, {doneOn, paperNumber: null, signer: null})
   await insertPaperEntry(tx.db, {...entry, fromPaper: 0})
-  tx.record({...buildPaperEvent('late', entry), after: {paperDay: doneOn}})
+  tx.record({...buildPaperEntryAuditEvent('late', entry), after: {paperDay: doneOn}})
 }
 
 /**
@@ -217,7 +222,7 @@ export async function removeScans(tx: Tx, subject: string, subjectId: string, {w
 
 export async function markPaperEntryWithdrawn(tx: Tx, entry: PaperRecordTable, reason: string): Promise<void> {
   await updatePaperEntry(tx.db, entry, {withdrawnOn: tx.today})
-  tx.record({...buildPaperEvent('withdrawn', entry), before: toPaperEventFields(entry), reason})
+  tx.record({...buildPaperEntryAuditEvent('withdrawn', entry), before: toPaperEventFields(entry), reason})
 }
 
 type WithdrawalTarget = {act?: string; subject: string; id: string; partId?: string}
@@ -248,5 +253,5 @@ export async function restoreLatestPaperEntry(
   const entry = await findLatestPaperEntry(tx.db, record)
   if (!entry?.withdrawnOn) return
   await updatePaperEntry(tx.db, entry, {withdrawnOn: null})
-  tx.record({...buildPaperEvent('restored', entry), after: toPaperEventFields(entry), reason})
+  tx.record({...buildPaperEntryAuditEvent('restored', entry), after: toPaperEventFields(entry), reason})
 }

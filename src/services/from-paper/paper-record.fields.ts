@@ -1,13 +1,13 @@
 import {z} from 'zod'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {scanKinds} from '#services/documents'
+import {scanFileExtensions} from '#services/documents'
 import {field, type Upload} from '#web'
 import {optionalCheckboxValuesSchema} from '#web/fields'
 
 /** The upload field for scans or photographs of a document. */
-export {scanKinds}
+export {scanFileExtensions}
 
-const scans = field.files({label: 'paperRecord.field.scans', accept: buildAcceptAttribute(scanKinds)})
+const scans = field.files({label: 'paperRecord.field.scans', accept: buildAcceptAttribute(scanFileExtensions)})
 
 /**
  * The fields shared by all forms that record an action done on paper. The user is asked to confirm a date that is about

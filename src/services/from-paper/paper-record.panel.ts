@@ -6,7 +6,7 @@ import {listFileViewsForUser} from '#services/files'
 import {findReadableRecordIds} from '#services/history'
 import type {PanelLoader} from '#web'
 import {listPaperEntries} from './paper-record.store.ts'
-import {loadOnPaperHandler, loadPaperEntryLabel, paperEntryPath, parseScanIds} from './paper-record.ts'
+import {loadPaperActionHandler, loadPaperEntryLabel, paperEntryPath, parseScanIds} from './paper-record.ts'
 import {formatSignerNote} from './signer.page.ts'
 
 export const loadPaperEntryPanels: PanelLoader = async (deps, {ability}, record, lang) => {
@@ -18,7 +18,7 @@ export const loadPaperEntryPanels: PanelLoader = async (deps, {ability}, record,
   const t = translator(lang)
   const files = await listFileViewsForUser(deps, ability, {subject: record.subject, id: record.id}, t)
   const acts = entries.map(async (entry) => {
-    const act = await loadOnPaperHandler(deps.modules, entry.act)
+    const act = await loadPaperActionHandler(deps.modules, entry.act)
     const mayEdit = await act.mayKeep?.(db, ability, entry)
     const {doneOn, paperNumber, signer, recordedOn, recordedByName} = entry
     return {

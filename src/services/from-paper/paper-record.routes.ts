@@ -7,7 +7,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, type PageRouteRegistrar} from '#web'
 import {comparisonRoutes} from './comparison.routes.ts'
 import {correctPaperEntry, requireEditablePaperAction, withdrawPaperEntry} from './correction.actions.ts'
-import {lateEntryList} from './late-entries.routes.ts'
+import {defineLateEntriesListPage} from './late-entries.routes.ts'
 import {showMonthlySignatureSheet} from './month.paper.ts'
 import {buildScanOptions, commonPaperRecordFields, mistakenlyAttachedScansField} from './paper-record.fields.ts'
 import {paperEntryById} from './paper-record.store.ts'
@@ -30,8 +30,8 @@ async function loadEntry(deps: Deps, {params, state}: Ctx) {
 type LoadedEntry = Awaited<ReturnType<typeof loadEntry>>
 
 export const paperRecordRoutes: PageRouteRegistrar = (router, deps) => {
-  listRoutes(router, deps, lateEntryList(deps))
-  listRoutes(router, deps, lateEntryList(deps, {isOwn: true}))
+  listRoutes(router, deps, defineLateEntriesListPage(deps))
+  listRoutes(router, deps, defineLateEntriesListPage(deps, {isOwn: true}))
   router.get(monthlySignatureSheetPath, (ctx) => showMonthlySignatureSheet(ctx, deps))
   comparisonRoutes(router, deps)
   const form = formGroup<LoadedEntry>(router, deps, {

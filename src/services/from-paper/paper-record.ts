@@ -53,7 +53,7 @@ declare module '#core' {
      * The module's handlers for actions that can be done on paper and entered later. The keys, such as
      * `agreement-signed`, are stored in the database.
      */
-    paperActs?: Record<string, () => Promise<OnPaperHandler>>
+    paperActs?: Record<string, () => Promise<PaperActionHandler>>
   }
 }
 
@@ -68,7 +68,7 @@ export type ScannedPaper = PaperDocumentDetails & {scans: readonly Upload[]}
  */
 export type PaperEntryTarget = Pick<PaperRecordTable, 'subjectId' | 'unitId'> & {partId?: string | null}
 
-export type OnPaperHandler = {
+export type PaperActionHandler = {
   /** The message key that describes the act, such as 'Signed by both sides'. */
   label: string
   /**
@@ -118,7 +118,7 @@ export type OnPaperHandler = {
   follows?(db: Reader, entry: PaperRecordTable, t: Translate): Promise<LabelledDerivedValue[]>
 }
 
-export async function loadOnPaperHandler(modules: readonly Module[], name: string): Promise<OnPaperHandler> {
+export async function loadPaperActionHandler(modules: readonly Module[], name: string): Promise<PaperActionHandler> {
   const load = modules.find(({paperActs}) => paperActs?.[name])?.paperActs?.[name]
   if (!load) throw new Error(`no module declares the act ${name}`)
   return load()
@@ -128,11 +128,11 @@ export async function loadPaperEntryLabel(
   deps: Pick<SignerCheckContext, 'db' | 'modules'>,
   {act, subjectId}: PaperRecordTable,
 ) {
-  const {label, labelOf} = await loadOnPaperHandler(deps.modules, act)
+  const {label, labelOf} = await loadPaperActionHandler(deps.modules, act)
   return (await labelOf?.(deps, subjectId)) ?? label
 }
 
-export const buildPaperEvent = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
+export const buildPaperEntryAuditEvent = (verb: string, {subject, subjectId, unitId}: PaperRecordTable) => ({
   type: `paper.record.${verb}`,
   subject,
   subjectId,

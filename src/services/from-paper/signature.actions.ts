@@ -4,7 +4,12 @@ import {type Deps, type NewEvent, recordKinds, type Tx} from '#core'
 import {invalid} from '#lib'
 import {listOversightOfficerAccounts} from '#services/accounts'
 import {getFormEntryDate, getScanVerifierName, requireScanComparison} from './comparison.actions.ts'
-import {buildPaperEvent, loadOnPaperHandler, loadPaperEntryLabel, type PaperRecordTable} from './paper-record.ts'
+import {
+  buildPaperEntryAuditEvent,
+  loadPaperActionHandler,
+  loadPaperEntryLabel,
+  type PaperRecordTable,
+} from './paper-record.ts'
 import {
   type AuthorisedSigner,
   hasInterestInDocument,
@@ -13,7 +18,7 @@ import {
   type SigningPolicy,
 } from './signer.ts'
 
-export const buildRecordingContext = ({db, actor}: Tx, deps: Deps): SignerCheckContext => ({...deps, db, actor})
+export const buildSignerCheckContext = ({db, actor}: Tx, deps: Deps): SignerCheckContext => ({...deps, db, actor})
 
 export type SignerOptions = {
   /**
@@ -66,9 +71,11 @@ function recordAlertOnce(tx: Tx, event: NewEvent): void {
  */
 export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecordTable, options: SignerOptions = {}) {
   const {act, subject, subjectId, unitId, signer, doneOn, paperNumber} = entry
-  const typing = buildRecordingContext(tx, deps)
+  const typing = buildSignerCheckContext(tx, deps)
   const power =
-    options.power ?? (await (await loadOnPaperHandler(deps.modules, act)).power?.(typing, entry)) ?? emptySigningPolicy
+    options.power ??
+    (await (await loadPaperActionHandler(deps.modules, act)).power?.(typing, entry)) ??
+    emptySigningPolicy
   const isTyped = signer !== null && !options.holder
   const {
     holder = options.holder,
@@ -86,7 +93,7 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
         (await listOversightOfficerAccounts(tx.db, tx.today)).find((each) => hasInterestInDocument(each, power))
           ?.accountId ?? null
       recordAlertOnce(tx, {
-        ...buildPaperEvent('unverified', entry),
+        ...buildPaperEntryAuditEvent('unverified', entry),
         after: {paperSigner: signer},
         alert: {...alert, concerns},
       })
@@ -96,7 +103,7 @@ export async function verifyPaperSignature(tx: Tx, deps: Deps, entry: PaperRecor
     // waiting for verification, so the verifier's name is stored if there is one.
     const comparedByName = getScanVerifierName(tx)
     const record = {...entry, ...power.about}
-    if (!comparedByName) recordAlertOnce(tx, {...buildPaperEvent('uncompared', record), alert: power.alert})
+    if (!comparedByName) recordAlertOnce(tx, {...buildPaperEntryAuditEvent('uncompared', record), alert: power.alert})
     return {...columns, recordedOn: getFormEntryDate(tx), comparedByName}
   }
   const kind = recordKinds(deps).get(subject)

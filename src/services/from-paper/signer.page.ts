@@ -4,7 +4,7 @@ import {addDays, type Day} from '#thai'
 import type {Ctx} from '#web'
 import {thaiDate} from '#web/fields'
 import {listPaperSignatures} from './paper-record.store.ts'
-import {loadOnPaperHandler, type PaperRecordTable} from './paper-record.ts'
+import {loadPaperActionHandler, type PaperRecordTable} from './paper-record.ts'
 import {findSignerConflict, isSamePerson, type SignerCheckContext, type SigningPolicy} from './signer.ts'
 
 /**
@@ -34,7 +34,7 @@ export const createSignerSuggestions =
   (deps: Deps, act: string, dayField = 'doneOn') =>
   async ({id = '', unitId}: {id?: string; unitId: string | null}, _: Translate, {state}: Ctx) => {
     const typing = {...deps, actor: state.caller.actor}
-    const power = await (await loadOnPaperHandler(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
+    const power = await (await loadPaperActionHandler(deps.modules, act)).power?.(typing, {subjectId: id, unitId})
     return {signer: power && (await signerWidget(typing, power, state.body[dayField]))}
   }
 

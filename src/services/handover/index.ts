@@ -4,6 +4,6 @@ export type {
   ResponsibilityHolder,
   ResponsibilityKind,
   ResponsibilityTransfer,
-  TransferObstacle,
+  TransferNotInEffectReason,
 } from './responsibility.ts'
 export {readUnitStatus, type UnitStatus} from './unit-status.ts'

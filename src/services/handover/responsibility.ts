@@ -37,7 +37,7 @@ export type ResponsibilityTransfer = {
 }
 
 /** Why a transfer is not in effect. `waiting` means that a second person has not confirmed it yet. */
-export type TransferObstacle = 'waiting' | 'refused' | 'revoked'
+export type TransferNotInEffectReason = 'waiting' | 'refused' | 'revoked'
 
 export type ResponsibilityKind = {
   /** The message key of the heading for this type of responsibility. */
@@ -89,7 +89,7 @@ export type ResponsibilityKind = {
     from: ResponsibilityHolder,
     to: ResponsibilityHolder,
     day: Day,
-  ): Promise<{id: string; setback: TransferObstacle}[]>
+  ): Promise<{id: string; setback: TransferNotInEffectReason}[]>
 }
 
 declare module '#core' {

@@ -13,8 +13,8 @@ import {
 } from '#core'
 import {
   dayMs,
-  hasClockLeapt,
-  hasClockLeaptSince,
+  hasClockJumped,
+  hasClockJumpedSince,
   isClockInBuddhistEra,
   type Message,
   maxBackwardClockJumpMs,
@@ -49,7 +49,7 @@ export const findLastEventTime = (db: Reader): Promise<number | null> =>
 export async function evaluateSystemClock(db: Reader): Promise<string | null> {
   const stored = await readTrustedTime(db)
   const last = stored === null ? await findLastEventTime(db) : Date.parse(stored)
-  if (last === null || !hasClockLeaptSince(last, stored === null ? restoredAheadMs : undefined))
+  if (last === null || !hasClockJumpedSince(last, stored === null ? restoredAheadMs : undefined))
     setTrustedTime(Date.now())
   else {
     // The trusted time is saved only once a minute, so the newest audit event may be slightly later. Continue from that
@@ -64,7 +64,7 @@ export async function evaluateSystemClock(db: Reader): Promise<string | null> {
 export async function syncTrustedTime({db, log}: Deps): Promise<void> {
   const stored = await evaluateSystemClock(db)
   const now = trustedNow()
-  if (hasClockLeapt() || (stored !== null && now - Date.parse(stored) < minuteMs)) return
+  if (hasClockJumped() || (stored !== null && now - Date.parse(stored) < minuteMs)) return
   if (await isRestoring(db)) return
   // A failed write is only logged, because the `doctor` command must still work on a full disk.
   await advanceTrustedTime(db, stored, new Date(now).toISOString()).catch((err) => log.debug({err}, 'clock'))
@@ -74,7 +74,7 @@ export async function syncTrustedTime({db, log}: Deps): Promise<void> {
  * Polls the trusted time while a server runs, which also picks up a confirmation made in another process.
  * @returns a function that stops the polling
  */
-export async function watchClock(deps: Deps): Promise<() => Promise<void>> {
+export async function startTrustedTimePolling(deps: Deps): Promise<() => Promise<void>> {
   const closing = new AbortController()
   await evaluateSystemClock(deps.db)
   async function loop() {
@@ -99,16 +99,16 @@ export const getSystemAndTrustedTime = () => ({
   last: new Date(trustedNow()).toISOString(),
 })
 
-export function findBuddhistYearProblem(): Message | null {
+export function findBuddhistEraClockProblem(): Message | null {
   const year = new Date().getFullYear()
   return isClockInBuddhistEra() ? {key: 'health.clock.era', values: {year: `${year}`, meant: `${year - 543}`}} : null
 }
 
 /** Returns a message that explains the clock problem and its remedy, or null if the clock is trusted. */
 export function findSystemClockProblem(): Message | null {
-  if (isClockInBuddhistEra()) return findBuddhistYearProblem()
+  if (isClockInBuddhistEra()) return findBuddhistEraClockProblem()
   const how = {path: clockPath, command: `${cliCommand} clock confirm YYYY-MM-DD`}
-  return hasClockLeapt() ? {key: 'health.clock.leapt', values: {...getSystemAndTrustedTime(), ...how}} : null
+  return hasClockJumped() ? {key: 'health.clock.leapt', values: {...getSystemAndTrustedTime(), ...how}} : null
 }
 
 /**
@@ -116,6 +116,6 @@ export function findSystemClockProblem(): Message | null {
  * @throws Error with the cause
  */
 export function assertGregorianClock(t = translator('en')): void {
-  const trouble = findBuddhistYearProblem()
+  const trouble = findBuddhistEraClockProblem()
   if (trouble) throw new Error(t(trouble.key, trouble.values))
 }

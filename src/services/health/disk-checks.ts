@@ -1,7 +1,7 @@
 // Checks the disks that hold the data and the backups.
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
-import {type Deps, databaseSize, embeddedDatabaseFile, localServerFolder} from '#core'
+import {type Deps, databaseSize, embeddedDatabaseFile, findLocalDatabaseDataFolder} from '#core'
 import {listRecordedBackupFiles} from '#services/backup'
 import {buildHealthResult, type HealthCheck} from './check.ts'
 import {findFolderProblem} from './folders.ts'
@@ -33,7 +33,7 @@ export const checkBackupDisk: HealthCheck = async (deps, lang) => {
   const needed = minFreeBytes + 2 * (await estimateBackupBytes(deps))
   const values = {folder, gigabytes: inGigabytes(free), needed: inGigabytes(needed), setting: 'BACKUP_DIR'}
   if (free < needed) return buildHealthResult(false, 'health.backupDisk.low', values)
-  const databasePath = embeddedDatabaseFile(deps.config.databaseUrl) ?? (await localServerFolder(deps.db))
+  const databasePath = embeddedDatabaseFile(deps.config.databaseUrl) ?? (await findLocalDatabaseDataFolder(deps.db))
   if (databasePath && (await findDisk(databasePath)).device === disk.device)
     return {...buildHealthResult(true, 'health.backupDisk.shared', values), caveat: 'warning'}
   return buildHealthResult(true, 'health.disk.ok', values)

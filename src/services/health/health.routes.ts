@@ -1,5 +1,5 @@
 import {can, type DatabaseSize, type Deps, databaseSize, type Translate} from '#core'
-import {forbidden, hasClockLeapt, newId, Refusal} from '#lib'
+import {forbidden, hasClockJumped, newId, Refusal} from '#lib'
 import {isKeyFileCopyConfirmed} from '#services/backup'
 import {formatFileSize} from '#services/files'
 import {countJobsByState, formatJobFailure, jobRow, listUnfinishedJobs} from '#services/jobs'
@@ -8,7 +8,7 @@ import manifest from '../../../package.json' with {type: 'json'}
 import {type HealthCheckReport, type HealthCheckStatus, needsAttention, statusOfCheck} from './check.ts'
 import {runHealthChecks} from './checks.ts'
 import {confirmSystemDate} from './clock.actions.ts'
-import {clockPath, findBuddhistYearProblem, getSystemAndTrustedTime} from './clock.ts'
+import {clockPath, findBuddhistEraClockProblem, getSystemAndTrustedTime} from './clock.ts'
 
 /**
  * Registers the administrator's `/health` page and the clock confirmation form. Requests without a session are answered
@@ -27,12 +27,12 @@ export function healthRoutes(router: Routes, deps: Deps): void {
   form('clock', {
     path: clockPath,
     requireOpen() {
-      const trouble = findBuddhistYearProblem()
+      const trouble = findBuddhistEraClockProblem()
       if (trouble) throw new Refusal('conflict', trouble)
     },
     fields: {day: field.date({label: 'health.clock.day'})},
     page: (_, t) => ({
-      lead: t(hasClockLeapt() ? 'health.clock.ask' : 'health.clock.believed', getSystemAndTrustedTime()),
+      lead: t(hasClockJumped() ? 'health.clock.ask' : 'health.clock.believed', getSystemAndTrustedTime()),
     }),
     handle: (caller, {day}) => confirmSystemDate(deps, caller, day),
   })

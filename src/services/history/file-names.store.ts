@@ -5,13 +5,13 @@ import type {Ability, Deps, Payload, RecordKind} from '#core'
 import {readJson} from '#lib'
 
 /** An SQL condition that is true if the files of an event's record were encrypted after the event. */
-export const filesEncryptedAfterEvent = sql<SqlBool>`exists (select 1 from event as later
+export const filesEncryptedAfterEventCondition = sql<SqlBool>`exists (select 1 from event as later
   where later.subject = event.subject and later.subject_id = event.subject_id
   and coalesce(later.type, '') = 'files.file.sealed' and later.id > event.id)`
 
 /** An SQL column that is 1 for events about a file that was encrypted later. */
 export const wasFileEncryptedLaterColumn =
-  sql<number>`case when event.type not like 'files.%' then 0 when ${filesEncryptedAfterEvent} then 1 else 0 end`.as(
+  sql<number>`case when event.type not like 'files.%' then 0 when ${filesEncryptedAfterEventCondition} then 1 else 0 end`.as(
     'isSealed',
   )
 

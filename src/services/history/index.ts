@@ -14,7 +14,7 @@ export {
   loadDisclosedNames,
   type RowWithAccessLevel,
 } from './disclosure.store.ts'
-export {filesEncryptedAfterEvent} from './file-names.store.ts'
+export {filesEncryptedAfterEventCondition} from './file-names.store.ts'
 export {parseBeforeCursor, toEventFilter} from './filter.ts'
 export {loadReadableRecordSets, selectReadableIds} from './readable-records.store.ts'
 export {

@@ -37,7 +37,7 @@ const eventRow = (event: EventTable, kinds: Kinds, names: RecordNameLookup, t: T
   record: describeEventRecord(event, kinds, names, t),
 })
 
-export type TrailList = {
+export type AuditTrailListData = {
   events: EventTable[]
   /**
    * For demo data, maps each event's ID to the time at which it supposedly happened (`Payload.storyAt`). Null outside
@@ -58,7 +58,7 @@ export type TrailList = {
   lang: Lang
 }
 
-export function trailPage(list: TrailList) {
+export function trailPage(list: AuditTrailListData) {
   const {events, storyInstants, onFrom, before, filter, kinds, names, lang} = list
   const t = translator(lang)
   const items = events.map((event) => eventRow(event, kinds, names, t, storyInstants?.get(event.id)))
@@ -87,7 +87,7 @@ const buildEmptyState = (narrowed: boolean, t: Translate) => ({
   action: narrowed ? {label: t('list.clear'), href: '/trail'} : null,
 })
 
-function buildFilterChips({filter, kinds, events, names, accountId, lang}: TrailList, t: Translate) {
+function buildFilterChips({filter, kinds, events, names, accountId, lang}: AuditTrailListData, t: Translate) {
   const labels: Record<TrailFilterName, (value: string) => string | null> = {
     subject: (subject) => (filter.id === null ? t(kinds.get(subject)?.label ?? 'trail.otherKind') : null),
     id: (id) => names(filter.subject ?? '', id) ?? t('trail.oneRecord'),
@@ -141,7 +141,7 @@ export function buildTrailFilters(filter: TrailFilter, kinds: Kinds, subjects: s
   }
 }
 
-function buildFiltersModel({filter, kinds, subjects, problems, mistyped, lang}: TrailList, t: Translate) {
+function buildFiltersModel({filter, kinds, subjects, problems, mistyped, lang}: AuditTrailListData, t: Translate) {
   const {filters, chosen, count, keep} = buildTrailFilters(filter, kinds, subjects ?? [], lang)
   const fields = subjects && filtersForm(filters, {...chosen, ...mistyped}, problems, t).list
   return {action: '/trail', href: withQuery('/trail/filters', trailFilterParameters(filter)), count, keep, fields}

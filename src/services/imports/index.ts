@@ -46,6 +46,6 @@ export const imports: Module = {
 }
 
 export {listExportedHeadings, sendExampleWorkbook} from './example-workbook.ts'
-export {addRowNote, countRowNotes, listDifferingFields, noteExistingRow} from './row-notes.ts'
+export {addAlreadyExistsRowNote, addRowNote, countRowNotes, listDifferingFields} from './row-notes.ts'
 export {buildImportFormOptions, importPreviewOptions} from './upload-form.ts'
 export {type RowCheckResult, readAllRowsOrReject} from './whole-table.ts'

@@ -9,13 +9,13 @@ import type {Lang} from '#thai'
 type Reason = Pick<CellProblem, 'column' | 'problem' | 'hint'>
 
 /** A rejected row and its errors. `row` is the row's position in the table, which also identifies its sheet. */
-export type RefusedRow = {row: number; problems: readonly Reason[]}
+export type RejectedImportRow = {row: number; problems: readonly Reason[]}
 
 const reasonWidth = 48
 const cellWidth = 18
 
 /** An output column: either a column of the uploaded file, or the errors for such a column. */
-type OutputColumn = {heading: string; width: number; cell(row: RefusedRow): ExportCellValue}
+type OutputColumn = {heading: string; width: number; cell(row: RejectedImportRow): ExportCellValue}
 
 /**
  * Builds an `.xlsx` file of the rejected rows. Every cell is text, so that formulas and scripts never run. The original
@@ -23,7 +23,7 @@ type OutputColumn = {heading: string; width: number; cell(row: RefusedRow): Expo
  */
 export function buildRejectedRowsWorkbook(
   table: ImportedTableExtract,
-  refused: readonly RefusedRow[],
+  refused: readonly RejectedImportRow[],
   lang: Lang,
 ): Promise<Uint8Array> {
   const t = translator(lang)
@@ -43,7 +43,7 @@ export function buildRejectedRowsWorkbook(
  */
 function buildOutputColumns(
   {headings, columns, cells, sheets}: ImportedTableExtract,
-  refused: readonly RefusedRow[],
+  refused: readonly RejectedImportRow[],
   t: Translate,
 ): OutputColumn[] {
   const withReasons = new Set(refused.flatMap(({problems}) => problems.map(({column}) => column)))

@@ -3,9 +3,9 @@ import type {Translate} from '#core'
 import {
   type Column,
   formatRowPositions,
+  type ImportRowNote,
   type ImportRowNoteKind,
   importRowNoteKinds,
-  type RowNote,
   type TableReadReport,
   truncateAndMaskIds,
 } from '#lib/tables'
@@ -14,7 +14,11 @@ import {isSameNormalisedText} from '#thai'
 const maxListed = 200
 
 /** Adds a note about a row to the parse result, for `buildImportPanel` to display. */
-export function addRowNote(reading: TableReadReport, kind: ImportRowNoteKind, {place, name, message}: RowNote): void {
+export function addRowNote(
+  reading: TableReadReport,
+  kind: ImportRowNoteKind,
+  {place, name, message}: ImportRowNote,
+): void {
   reading.notes ??= {}
   reading.notes[kind] ??= {count: 0, rows: []}
   const notes = reading.notes[kind]
@@ -34,9 +38,9 @@ export const listDifferingFields = (row: object, stored: object): string[] =>
  * Adds a note to the import report that a row was skipped because its record already exists. The note names any columns
  * in which the file differs from the stored record.
  */
-export function noteExistingRow(
+export function addAlreadyExistsRowNote(
   reading: TableReadReport,
-  row: RowNote,
+  row: ImportRowNote,
   columns: readonly Column[],
   differing: string[],
 ): void {

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {truncateAndMaskIds} from '#lib/tables'
-import {type Ctx, redirectAfterChange, type Submission, translatorFor, wantsJson} from '#web'
+import {type Ctx, type FormSubmissionContext, redirectAfterChange, translatorFor, wantsJson} from '#web'
 import {buildRowNoteViews, listIgnoredImportColumns} from './row-notes.ts'
 import {receiveUploadedTable, type TableUploadResult} from './upload/upload.actions.ts'
 
@@ -22,7 +22,8 @@ export const buildImportFormOptions = <R, I>(
   about?: (record: R, input: I) => Parameters<typeof receiveUploadedTable>[3],
 ) => ({
   ...importPreviewOptions,
-  handle: (record: R, input: I, {ctx}: Submission) => receiveUploadedTable(ctx, deps, kind, about?.(record, input)),
+  handle: (record: R, input: I, {ctx}: FormSubmissionContext) =>
+    receiveUploadedTable(ctx, deps, kind, about?.(record, input)),
 })
 
 /**

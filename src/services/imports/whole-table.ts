@@ -10,7 +10,7 @@ import {
   type TableRow,
 } from '#lib/tables'
 import {field, parseFields, type RequestState} from '#web'
-import {addRowNote, noteExistingRow} from './row-notes.ts'
+import {addAlreadyExistsRowNote, addRowNote} from './row-notes.ts'
 
 /**
  * The outcome of checking one imported row: its data, errors or notes. `importRowNoteKinds` describes the types of
@@ -59,7 +59,7 @@ export async function readAllRowsOrReject<T>(
     const messages = {unmatched: unmatched?.message, outside, skipped: skipped?.message, noted}
     for (const [kind, message = []] of Object.entries(messages))
       if ([message].flat().length > 0) addRowNote(reading, kind as ImportRowNoteKind, {...about, message})
-    if (known) noteExistingRow(reading, about, columns, known === true ? [] : known)
+    if (known) addAlreadyExistsRowNote(reading, about, columns, known === true ? [] : known)
     isWrong ||= row.problems.length + found.length > 0
     for (const cell of collectColumnProblems(row, columns, found.concat(unmatched ?? skipped ?? []))) {
       const what = formatColumnProblem({...cell, column: cell.column || (keys[0]?.heading ?? '')}, thai)

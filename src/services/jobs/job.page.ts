@@ -1,5 +1,5 @@
 import {type Translate, translator} from '#core'
-import {hasClockLeapt, type Message, readJson} from '#lib'
+import {hasClockJumped, type Message, readJson} from '#lib'
 import {formatInstant, type Lang} from '#thai'
 import {fact} from '#web'
 import {formatJobFailure, type JobError} from './cause.ts'
@@ -84,7 +84,7 @@ export function jobPage(job: JobDetails, {mine, oversees}: {mine: boolean; overs
 }
 
 function formatProgressNote(job: JobDetails, t: Translate): string | null {
-  if (job.state === 'waiting' && hasClockLeapt()) return t('job.waitsForClock')
+  if (job.state === 'waiting' && hasClockJumped()) return t('job.waitsForClock')
   const message = getLocalJobProgress(job.id)?.said ?? read<Message>(job.said)
   if (message) return formatMessage(message, t)
   return job.state === 'waiting' && job.attempts > 0 ? t('job.tryingAgain', {count: job.attempts}) : null

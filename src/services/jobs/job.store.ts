@@ -4,7 +4,7 @@ import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
 import {cachedQuery, type Database, isDuplicateKeyError, type Reader, retryOnLockConflict, type Writer} from '#core'
 import {addMs, type Message, maxBackwardClockJumpMs, newId} from '#lib'
-import type {JobPlan, JobResult} from './job.ts'
+import type {JobResult, ScheduleJobInput} from './job.ts'
 import type {JobTable} from './tables.ts'
 
 type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable' | 'isTransaction'>
@@ -13,12 +13,12 @@ type Planner = Pick<Kysely<Database>, 'insertInto' | 'selectFrom' | 'updateTable
  * Queues a job, which starts after the transaction commits. If a job with the same `slot` is already waiting, returns
  * that job's id, and that job runs at the earlier of the two times.
  */
-export const scheduleJob = (db: Planner, plan: JobPlan): Promise<string> =>
+export const scheduleJob = (db: Planner, plan: ScheduleJobInput): Promise<string> =>
   // Retry on a lock conflict only if the job has a deduplication key (`slot`), so that a retry cannot queue it twice.
   // Inside a transaction, the whole transaction is retried instead.
   plan.slot && !db.isTransaction ? retryOnLockConflict(() => insertJob(db, plan)) : insertJob(db, plan)
 
-async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
+async function insertJob(db: Planner, plan: ScheduleJobInput): Promise<string> {
   for (;;) {
     const id = newId()
     try {
@@ -35,7 +35,7 @@ async function insertJob(db: Planner, plan: JobPlan): Promise<string> {
 /** Returns the creation time encoded in an id. */
 const instantOf = (id: string): string => new Date(decodeTime(id)).toISOString()
 
-const buildJobRow = (id: string, {kind, payload = {}, accountId = null, slot, runAt}: JobPlan): JobTable => ({
+const buildJobRow = (id: string, {kind, payload = {}, accountId = null, slot, runAt}: ScheduleJobInput): JobTable => ({
   id,
   kind,
   state: 'waiting',

@@ -41,7 +41,7 @@ export type JobRun = {
 export type JobRunner = (deps: Deps, run: JobRun) => Promise<JobResult | null>
 
 /** The input of `scheduleJob`. Each job type needs a label in the message `job.kind.<kind>`. */
-export type JobPlan = {
+export type ScheduleJobInput = {
   kind: string
   payload?: Record<string, unknown>
   /** The account that requested the job. Absent for automatic jobs. */

@@ -1,7 +1,6 @@
 // Recalculates stored search and sort keys after a release has changed how they are generated.
 import {
   asUntypedDatabase,
-  changeMany,
   type Deps,
   hasChangedFields,
   lockRow,
@@ -9,6 +8,7 @@ import {
   type TableName,
   type Tx,
   transact,
+  updateManyRows,
 } from '#core'
 import type {JobRun} from './job.ts'
 
@@ -26,7 +26,7 @@ export async function rebuildDerivedKeys<T extends TableName>(
   run: JobRun,
   table: T,
   keysOf: (row: RowOf<T>) => Partial<RowOf<T>>,
-  write = (db: Tx['db'], changes: Renewed<T>[]) => changeMany(db, table, changes as never),
+  write = (db: Tx['db'], changes: Renewed<T>[]) => updateManyRows(db, table, changes as never),
 ): Promise<number> {
   let renewed = 0
   for (let after = ''; !run.signal.aborted; ) {

@@ -1,6 +1,6 @@
 // Claims one job, runs it and records its success, failure or retry.
 import {type Caller, type Deps, listEnabledModules, retryOnLockConflict, systemActor} from '#core'
-import {addMs, getTrustedTimeAfterJump, hasClockLeapt, type Message, Refusal, readJson} from '#lib'
+import {addMs, getTrustedTimeAfterJump, hasClockJumped, type Message, Refusal, readJson} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import {describeErrorCause, type JobError} from './cause.ts'
 import {startJobHeartbeat} from './heartbeat.ts'
@@ -22,7 +22,7 @@ export async function runNextJob(
   runners: JobRunners,
   worker: JobWorker,
 ): Promise<{id: string; kind: string} | null> {
-  if (hasClockLeapt()) return null
+  if (hasClockJumped()) return null
   const now = deps.clock.now()
   const until = addMs(now, worker.leaseMs)
   const job = await claimNextJob(deps.db, [...runners.keys()], {holder: worker.holder, now, until})
@@ -83,7 +83,7 @@ const busyMs = 10_000
 
 async function handleJobError(deps: Deps, lease: JobLease, error: unknown): Promise<void> {
   // The database was busy with another writer, or the clock has jumped, so this attempt does not count.
-  if (hasClockLeapt() || (error instanceof Refusal && error.kind === 'busy')) {
+  if (hasClockJumped() || (error instanceof Refusal && error.kind === 'busy')) {
     const soon = getTrustedTimeAfterJump() ?? addMs(deps.clock.now(), busyMs)
     await retryOnLockConflict(() => requeueJob(deps.db, lease, soon, lease.attempts - 1))
     return

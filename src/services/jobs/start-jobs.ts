@@ -1,6 +1,6 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
 import {type Deps, isMissingTableError, isRestoring} from '#core'
-import {addMs, hasClockLeapt, newId} from '#lib'
+import {addMs, hasClockJumped, newId} from '#lib'
 import {requeueJobsAfterClockSkew, scheduleJob} from './job.store.ts'
 import {nextNightlyRunTime, nightlyJobKinds} from './job.ts'
 import {collectJobRunners, type JobRunners, type JobWorker, runNextJob} from './run-job.ts'
@@ -40,7 +40,7 @@ async function loop(deps: Deps, worker: JobWorker, wait: (times?: number) => Pro
   await wait(4)
   while (!worker.closing.aborted) {
     try {
-      if (hasClockLeapt() || (await isRestoring(deps.db))) {
+      if (hasClockJumped() || (await isRestoring(deps.db))) {
         planned = false
         await wait()
         continue

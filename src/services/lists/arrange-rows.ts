@@ -1,6 +1,6 @@
 // Filters, sorts and groups the rows of a list in memory. The rows are already limited to those that the user may see.
 import {type ListSortGroupAndFilters, listSortAndGroupColumns} from './arrangement.ts'
-import {getRowGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortValues} from './list-column.ts'
+import {getRowGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortDistinctColumnValues} from './list-column.ts'
 
 /** The columns and data source that a list provides, so that users can sort its rows or count them by group. */
 export type ListSource<Row> = {
@@ -38,7 +38,7 @@ export function sortRows<Row>(rows: readonly Row[], column: ListColumn<Row>, isD
     const value = column.value(row)
     return value === hiddenValue || value === '' ? null : value
   })
-  const values = sortValues(
+  const values = sortDistinctColumnValues(
     column,
     byValue.keys().filter((value) => value !== null),
   )
@@ -50,7 +50,7 @@ export function sortRows<Row>(rows: readonly Row[], column: ListColumn<Row>, isD
  * The totals for a group of rows that share one value. `sums` has one total for each column marked `summed`. `groups`
  * holds the subgroups, if the rows are also grouped by a second column.
  */
-export type CountedGroup = {key: string; count: number; sums: number[]; groups: CountedGroup[]}
+export type RowGroupTotals = {key: string; count: number; sums: number[]; groups: RowGroupTotals[]}
 
 /**
  * Groups rows by up to two columns and counts each group. The result is the root group, which holds the grand total and
@@ -60,13 +60,13 @@ export function countRowsByGroup<Row>(
   rows: readonly Row[],
   [column, ...further]: readonly ListColumn<Row>[],
   summed: readonly ListColumn<Row>[],
-): CountedGroup {
+): RowGroupTotals {
   const sums = summed.map(({value}) => rows.map(value).reduce(addNumber, 0))
   if (!column) return {key: '', count: rows.length, sums, groups: []}
   const byKey = Map.groupBy(rows, (row) => getRowGroupKey(column, row))
   const countKey = (key: string) => ({...countRowsByGroup(byKey.get(key) ?? [], further, summed), key})
   const keys = [...byKey.keys()]
-  const known = sortValues(column, keys.filter(isKnownGroupKey)).map(countKey)
+  const known = sortDistinctColumnValues(column, keys.filter(isKnownGroupKey)).map(countKey)
   // Values without an order of their own, such as agencies, are listed with the largest group first.
   if (!column.kind && !column.order) known.sort((one, other) => other.count - one.count)
   const unknown = keys.filter((key) => !isKnownGroupKey(key)).map(countKey)

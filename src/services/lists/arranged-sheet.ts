@@ -2,15 +2,15 @@
 import {type Translate, translator} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
 import {
-  type CountedGroup,
   countRowsByGroup,
   type ListSource,
   listSummedColumns,
+  type RowGroupTotals,
   readSortedFilteredRows,
 } from './arrange-rows.ts'
 import {parseListSortAndGrouping} from './arrangement.ts'
 import {formatRowGroupLabel, type ListColumn} from './list-column.ts'
-import type {SheetQuery, SpreadsheetExport} from './sheet.ts'
+import type {SpreadsheetExport, SpreadsheetExportParams} from './sheet.ts'
 
 /**
  * Builds a list's export with the sorting or grouping that the user chose on the page. `build` creates the sheet from
@@ -19,7 +19,7 @@ import type {SheetQuery, SpreadsheetExport} from './sheet.ts'
  */
 export async function buildSortedOrGroupedExport<Row>(
   source: ListSource<Row>,
-  {query, lang}: SheetQuery,
+  {query, lang}: SpreadsheetExportParams,
   build: (rows: Row[] | null) => SpreadsheetExport | Promise<SpreadsheetExport>,
 ): Promise<SpreadsheetExport> {
   const arrangement = parseListSortAndGrouping(query, source.columns)
@@ -49,7 +49,7 @@ export function* splitRowsIntoBatches<Row>(rows: readonly Row[], size: number) {
   for (let start = 0; start < rows.length; start += size) yield rows.slice(start, start + size)
 }
 
-const figureCells = <Row>({count, sums}: CountedGroup, summed: readonly ListColumn<Row>[]): number[] => [
+const figureCells = <Row>({count, sums}: RowGroupTotals, summed: readonly ListColumn<Row>[]): number[] => [
   count,
   ...sums.map((sum, index) => (summed[index]?.kind === 'money' ? sum / 100 : sum)),
 ]
@@ -59,7 +59,7 @@ const figureCells = <Row>({count, sums}: CountedGroup, summed: readonly ListColu
  * Excel can filter and pivot the sheet.
  */
 function countLines<Row>(
-  group: CountedGroup,
+  group: RowGroupTotals,
   [column, ...further]: readonly ListColumn<Row>[],
   summed: readonly ListColumn<Row>[],
   t: Translate,

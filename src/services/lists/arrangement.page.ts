@@ -1,7 +1,7 @@
 // View models for sorting and counting a list: the menus, heading links, chips and table of counts.
 import type {Translate} from '#core'
 import {formatWithCommas} from '#thai'
-import {type CountedGroup, countRowsByGroup, type ListSource, listSummedColumns} from './arrange-rows.ts'
+import {countRowsByGroup, type ListSource, listSummedColumns, type RowGroupTotals} from './arrange-rows.ts'
 import {type ListSortGroupAndFilters, maxGroupByColumns} from './arrangement.ts'
 import {formatRowGroupLabel, formatSum, type ListColumn} from './list-column.ts'
 
@@ -63,7 +63,7 @@ export function buildGroupCountsTable<Row>(
   const {countBy} = arrangement
   const summed = listSummedColumns(source)
   const lineOf = (
-    {count, sums}: CountedGroup,
+    {count, sums}: RowGroupTotals,
     label: string,
     selections: ListSortGroupAndFilters<Row>['selections'],
   ) => ({
@@ -75,7 +75,7 @@ export function buildGroupCountsTable<Row>(
   })
   type Line = ReturnType<typeof lineOf> & {level: string}
   function linesOf(
-    parent: CountedGroup,
+    parent: RowGroupTotals,
     depth: number,
     selections: ListSortGroupAndFilters<Row>['selections'],
   ): Line[] {

@@ -2,15 +2,15 @@
 export type {ListSource} from './arrange-rows.ts'
 export {applyListSortAndGrouping} from './arranged-list.ts'
 export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './arranged-sheet.ts'
-export {exportSheetFile, listRoutes, sendSheet} from './list.routes.ts'
+export {exportSheetFile, listRoutes, sendSpreadsheetExport} from './list.routes.ts'
 export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
 export {defineSimpleListPage} from './plain-list.ts'
 export {
   type ExportFileFormat,
   maxDirectExportRows,
   mediaTypes,
-  type SheetLoader,
-  type SheetQuery,
   type SpreadsheetExport,
+  type SpreadsheetExportLoader,
+  type SpreadsheetExportParams,
   streamSheetChunks,
 } from './sheet.ts'

@@ -60,7 +60,10 @@ export const formatSum = <Row>({kind}: ListColumn<Row>, sum: number): string =>
   kind === 'money' ? formatBaht(sum) : formatNumber(sum)
 
 /** Returns the distinct values of a column in ascending order. */
-export function sortValues<Row, Value extends string | number>(column: ListColumn<Row>, values: Iterable<Value>) {
+export function sortDistinctColumnValues<Row, Value extends string | number>(
+  column: ListColumn<Row>,
+  values: Iterable<Value>,
+) {
   const {kind, order = [], valueLabel = String} = column
   const distinct = [...new Set(values)]
   if (kind === 'day') return distinct.sort()

@@ -60,7 +60,7 @@ export function listRoutes(
       const model = filtersPage({...place, keep, action: path, fetched: isHtmxRequest(ctx)}, fields, translatorFor(ctx))
       show(ctx, deps, 'filters', model)
     })
-  if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSheet(ctx, deps, await sheet(ctx)))
+  if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSpreadsheetExport(ctx, deps, await sheet(ctx)))
 }
 
 /**
@@ -91,7 +91,7 @@ export async function exportSheetFile(
 }
 
 /** Sends the whole list as a workbook, and records that in the trail. */
-export async function sendSheet(ctx: Ctx, deps: Deps, sheet: SpreadsheetExport): Promise<void> {
+export async function sendSpreadsheetExport(ctx: Ctx, deps: Deps, sheet: SpreadsheetExport): Promise<void> {
   const taken = await exportSheetFile(deps, ctx.state.caller, sheet, {form: 'xlsx'})
   if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
 }

@@ -8,7 +8,7 @@ import {
   type Column,
   type Crumb,
   type Ctx,
-  getPageReader,
+  getPageViewerContext,
   type ListPageOptions,
   listPage,
   type NamedListItem,
@@ -103,7 +103,7 @@ export function defineSimpleListPage<Item extends NamedListItem>(deps: Deps, lis
 
   function allowedReader(ctx: Ctx): PageViewerContext {
     if (!list.allows(ctx.state.caller.ability)) throw notFound()
-    return getPageReader(ctx, deps)
+    return getPageViewerContext(ctx, deps)
   }
 
   const canBeArranged = columns.some(({arranged}) => arranged)

@@ -25,13 +25,17 @@ export type SpreadsheetExport = {
 }
 
 /** The parameters of an export. `query` is the query string of the list as it was displayed. */
-export type SheetQuery = {query: Record<string, string>; lang: Lang}
+export type SpreadsheetExportParams = {query: Record<string, string>; lang: Lang}
 
 /**
  * Loads a sheet with the rows that the caller may export now.
  * @throws Refusal forbidden
  */
-export type SheetLoader = (deps: Deps, caller: Caller, query: SheetQuery) => Promise<SpreadsheetExport>
+export type SpreadsheetExportLoader = (
+  deps: Deps,
+  caller: Caller,
+  query: SpreadsheetExportParams,
+) => Promise<SpreadsheetExport>
 
 export const mediaTypes: Record<ExportFileFormat, string> = {
   xlsx: 'application/vnd.openxmlformats-officedocument.spreadsheetml.sheet',

@@ -7,7 +7,7 @@ import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 /**
  * A part of a live page: an optional heading, text and table, shown in that order. All content is formatted Thai text.
  */
-export type LivePageBlock = {
+export type GeneratedReportBlock = {
   heading?: string
   text?: string
   table?: {head: string[]; rows: string[][]}
@@ -22,7 +22,7 @@ export type LivePageBlock = {
  * The input for building a live page. `on` is today. A page about a past year shows the state at the end of that year,
  * where known.
  */
-export type LivePageRequest = {
+export type GeneratedReportContext = {
   deps: Deps
   db: Reader
   provinceId: string
@@ -30,7 +30,7 @@ export type LivePageRequest = {
   on: Day
   t: Translate
   /** Loads this report page's content as it was last published for the given fiscal year. */
-  readPublished?: (fiscalYear: number) => Promise<LivePageBlock[] | undefined>
+  readPublished?: (fiscalYear: number) => Promise<GeneratedReportBlock[] | undefined>
 }
 
 /**
@@ -38,7 +38,7 @@ export type LivePageRequest = {
  * the page may be published, so it must contain only counts and generally issued information, never personal data or
  * secrets. The title is the message `live.<name>`.
  */
-export type LivePage = ((context: LivePageRequest) => Promise<LivePageBlock[] | null>) & {
+export type YearlyReportGenerator = ((context: GeneratedReportContext) => Promise<GeneratedReportBlock[] | null>) & {
   counts?: RecordKeepingStartSource
   /**
    * Identifies the records on which part of this page reports, so that periods before they were kept in Mukda can be
@@ -52,9 +52,12 @@ export type LivePage = ((context: LivePageRequest) => Promise<LivePageBlock[] | 
  * Wraps a report page whose figures are counted from records. For a year before the office began keeping those records
  * in Mukda, the page shows an explanatory note instead of figures.
  */
-export const withUnrecordedPeriodNote = (counts: RecordKeepingStartSource, page: LivePage): LivePage =>
+export const withUnrecordedPeriodNote = (
+  counts: RecordKeepingStartSource,
+  page: YearlyReportGenerator,
+): YearlyReportGenerator =>
   Object.assign(
-    async (context: LivePageRequest) => {
+    async (context: GeneratedReportContext) => {
       const blocks = await page(context)
       return blocks && addIncompleteRecordsNote(context, counts, blocks)
     },
@@ -66,10 +69,10 @@ export const withUnrecordedPeriodNote = (counts: RecordKeepingStartSource, page:
  * note.
  */
 export async function addIncompleteRecordsNote(
-  {db, fiscalYear, on, t}: Pick<LivePageRequest, 'db' | 'fiscalYear' | 'on' | 't'>,
+  {db, fiscalYear, on, t}: Pick<GeneratedReportContext, 'db' | 'fiscalYear' | 'on' | 't'>,
   counts: RecordKeepingStartSource,
-  blocks: LivePageBlock[],
-): Promise<LivePageBlock[]> {
+  blocks: GeneratedReportBlock[],
+): Promise<GeneratedReportBlock[]> {
   const year = {from: fiscalYearStart(fiscalYear), until: fiscalYearEnd(fiscalYear), today: on}
   const unrecorded = await findUnrecordedPeriod(db, counts, year, t)
   if (!unrecorded) return blocks
@@ -77,16 +80,16 @@ export async function addIncompleteRecordsNote(
   return [{text: unrecorded.text}, ...blocks.filter(({text}) => text !== unrecorded.text)]
 }
 
-export const collectLivePages = ({modules}: Pick<Deps, 'modules'>): Map<string, LivePage> =>
+export const collectYearlyReportGenerators = ({modules}: Pick<Deps, 'modules'>): Map<string, YearlyReportGenerator> =>
   new Map(modules.flatMap(({livePages: live = {}}) => Object.entries(live)))
 
 /** Converts blocks to the view model of the partial `paper/blocks`. */
-export const buildReportBlocksModel = (blocks: readonly LivePageBlock[]) =>
+export const buildReportBlocksModel = (blocks: readonly GeneratedReportBlock[]) =>
   blocks.map(({heading = null, text = null, table = null}) => ({heading, text, table}))
 
 declare module '#core' {
   interface Module {
     /** The report pages that the module generates from current data, keyed by names such as `hr-report`. */
-    livePages?: Record<string, LivePage>
+    livePages?: Record<string, YearlyReportGenerator>
   }
 }

@@ -1,6 +1,6 @@
 // Mail: the outbox, and the addresses of accounts. No other code talks to the mail server.
 import {canSome, type Deps, type Module} from '#core'
-import type {ReadTasks, Task, TaskTone} from '#services/tasks'
+import type {Task, TaskLoader, TaskTone} from '#services/tasks'
 import {mailAddressCard} from './address.page.ts'
 import {loadMailAddresses} from './address.store.ts'
 import {checkMailDelivery} from './check.ts'
@@ -20,7 +20,7 @@ export {cancelQueuedMail, deleteMailForRecords, listMailForRecord, queueMail} fr
 export {buildAbsoluteMailUrl, dropRestoredUnsentMail, isMailEnabled, type Mail, maxMailBytes} from './mail.ts'
 export {sendDueMail} from './send.ts'
 
-const mailTasks: ReadTasks = async (deps, {actor: {accountId}, ability}) => {
+const mailTasks: TaskLoader = async (deps, {actor: {accountId}, ability}) => {
   if (!isMailEnabled(deps)) return []
   const link = (key: string, href: string, tone: TaskTone): Task => ({label: {key}, href, tone, icon: 'mail'})
   const [own, check] = await Promise.all([

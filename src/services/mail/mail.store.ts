@@ -2,7 +2,7 @@
 
 import {deserialize, serialize} from 'node:v8'
 import {type Deps, isDuplicateKeyError, type Reader, type Tx, type Writer} from '#core'
-import {addMs, blindIndex, decryptFieldText, encryptFieldText, type Keys, newId, sealBytes, unsealBytes} from '#lib'
+import {addMs, blindIndex, decryptBytes, decryptFieldText, encryptBytes, encryptFieldText, type Keys, newId} from '#lib'
 import {isMailEnabled, type Mail, type MailContent, mailRetryPeriodMs} from './mail.ts'
 
 export const encryptMailAddress = (keys: Keys, address: string): string =>
@@ -106,7 +106,7 @@ export async function cancelQueuedMail({db, now}: Pick<Tx, 'db' | 'now'>, id: st
 const pieceBytes = 512 * 1024
 
 async function saveContent(db: Writer, keys: Keys, mailId: string, content: MailContent): Promise<void> {
-  const sealed = sealBytes(keys.file, `mail ${mailId}`, serialize(content))
+  const sealed = encryptBytes(keys.file, `mail ${mailId}`, serialize(content))
   for (let place = 0; place * pieceBytes < sealed.length; place += 1) {
     const bytes = sealed.subarray(place * pieceBytes, (place + 1) * pieceBytes)
     await db.insertInto('mailPiece').values({mailId, place, bytes}).execute()
@@ -117,7 +117,7 @@ async function saveContent(db: Writer, keys: Keys, mailId: string, content: Mail
 export async function loadMailContent(db: Reader, keys: Keys, id: string): Promise<MailContent | null> {
   const pieces = await db.selectFrom('mailPiece').select('bytes').where('mailId', '=', id).orderBy('place').execute()
   try {
-    return deserialize(unsealBytes(keys.file, `mail ${id}`, Buffer.concat(pieces.map(({bytes}) => bytes))))
+    return deserialize(decryptBytes(keys.file, `mail ${id}`, Buffer.concat(pieces.map(({bytes}) => bytes))))
   } catch {
     return null
   }

@@ -6,13 +6,13 @@ import {addMs, forbidden, maskMailAddress, minuteMs, newId} from '#lib'
 import {
   buildPager,
   type Ctx,
+  type FormViewContext,
   fact,
   formGroup,
   formModel,
   pageHead,
   parseQueryParams,
   type Routes,
-  type ShownForm,
   translatorFor,
 } from '#web'
 import {mailAddressField} from './address.fields.ts'
@@ -75,7 +75,7 @@ export function outboxRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function outboxPage(ctx: Ctx, deps: Deps, id: string, {form}: ShownForm) {
+async function outboxPage(ctx: Ctx, deps: Deps, id: string, {form}: FormViewContext) {
   const {db, keys, config} = deps
   const t = translatorFor(ctx)
   const {after: from = ''} = parseQueryParams(ctx)

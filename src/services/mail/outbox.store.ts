@@ -34,7 +34,7 @@ export async function claimMail(db: Db, {id, dueAt}: DueMail, heldBy: string, un
   return (await retryOnLockConflict(() => hold.executeTakeFirst())).numUpdatedRows === 1n
 }
 
-export async function releaseMail(db: Db, id: string, heldBy: string, changes: Partial<MailTable>): Promise<void> {
+export async function releaseMailClaim(db: Db, id: string, heldBy: string, changes: Partial<MailTable>): Promise<void> {
   const release = waiting(db).set({...changes, heldBy: null})
   await retryOnLockConflict(() => release.where('id', '=', id).where('heldBy', '=', heldBy).execute())
 }

@@ -1,7 +1,7 @@
 // Polls the outbox every second while the server runs.
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, isMissingTableError, isRestoring} from '#core'
-import {hasClockLeapt} from '#lib'
+import {hasClockJumped} from '#lib'
 import {listDueMail} from './outbox.store.ts'
 import {sendDueMail} from './send.ts'
 
@@ -15,7 +15,7 @@ export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> 
   const wait = (ms: number) => pause(ms, true, {signal: closing}).catch(() => false)
   const loop = async () => {
     while (await wait(pollMs)) {
-      if (hasClockLeapt()) continue
+      if (hasClockJumped()) continue
       try {
         if ((await listDueMail(deps.db, deps.clock.now())).length > 0 && !(await isRestoring(deps.db)))
           await sendDueMail(deps, {closing, apartMs: deps.config.mail ? mailIntervalMs : 0})

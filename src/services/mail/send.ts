@@ -1,6 +1,6 @@
 // Sends due mail. This is not a job, so that a hanging mail server holds up nothing else.
 import {setTimeout as pause} from 'node:timers/promises'
-import {awaitStatements, type Deps} from '#core'
+import {awaitPipelinedStatements, type Deps} from '#core'
 import {addMs, isMailAddress, minuteMs, newId} from '#lib'
 import {acquireMailLease} from './lease.store.ts'
 import {decryptMailAddress, encryptMailAddress, loadMailContent} from './mail.store.ts'
@@ -12,7 +12,7 @@ import {
   findMailRecipient,
   listDueMail,
   postponeDueMail,
-  releaseMail,
+  releaseMailClaim,
   resumePostponedMail,
 } from './outbox.store.ts'
 import type {MailFailure} from './smtp.ts'
@@ -98,7 +98,7 @@ async function sendBatch(due: DueMail[], one: (mail: DueMail) => Promise<MailFai
       else if (outcome && isMailServerFailure(outcome.why)) made.trouble = outcome
     }
   }
-  await awaitStatements(Array.from({length: pace.connections}, worker))
+  await awaitPipelinedStatements(Array.from({length: pace.connections}, worker))
   return made
 }
 
@@ -112,7 +112,7 @@ async function attemptDelivery(
   const holder = newId()
   if (!(await claimMail(db, mail, holder, addMs(clock.now(), leaseMs)))) return null
   const end = async (state: 'failed' | 'dropped', why: MailFailureReason) => {
-    await releaseMail(db, mail.id, holder, {state, why, endedAt: clock.now()})
+    await releaseMailClaim(db, mail.id, holder, {state, why, endedAt: clock.now()})
     return null
   }
   const account = mail.accountId ? await findMailRecipient(db, mail.accountId) : null
@@ -135,6 +135,6 @@ async function attemptDelivery(
   const next = over
     ? ({state: trouble ? 'failed' : 'sent', endedAt: now} as const)
     : {dueAt: addMs(now, trouble.why === 'busy' ? minuteMs : mailRetryDelayMs(tried.attempts))}
-  await releaseMail(db, mail.id, holder, {...tried, ...next})
+  await releaseMailClaim(db, mail.id, holder, {...tried, ...next})
   return trouble ?? 'sent'
 }

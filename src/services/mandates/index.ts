@@ -8,7 +8,7 @@ import {
   buildSummaryTask,
   combineTaskAudiences,
   defineTaskSource,
-  type ReadTasks,
+  type TaskLoader,
 } from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
@@ -29,7 +29,7 @@ export {
   updateMandateCitations,
 } from './mandate-by-order.ts'
 
-const mandateTasks: ReadTasks = async ({db, clock}, {ability}) => {
+const mandateTasks: TaskLoader = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'confirm', 'Mandate')) return []
   const rows = await visibleMandates(db, ability)
   const items = rows

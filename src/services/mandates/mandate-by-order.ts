@@ -5,7 +5,7 @@ import {
   buildAccountAlert,
   invalidateAbility,
   type MandateTable,
-  type OfficialPostEnding,
+  type OfficialPositionEndInput,
   secureAccountBeforeRoleRestore,
 } from '#services/accounts'
 import type {Day} from '#thai'
@@ -46,7 +46,7 @@ export async function buildMandateEndAlert(tx: Tx, {office, accountId, orderNumb
   return buildAccountAlert(tx, accountId, 'mandate.alert.ended', {office: {key: `role.${office}`}, order})
 }
 
-async function end(tx: Tx, row: MandateTable, on: Day, lost?: OfficialPostEnding): Promise<void> {
+async function end(tx: Tx, row: MandateTable, on: Day, lost?: OfficialPositionEndInput): Promise<void> {
   const alert = await buildMandateEndAlert(tx, row)
   await mandates.change(tx, row, {endedOn: on}, 'ended', {
     alert: alert && lost ? {...alert, concerns: await lost.enteredBy()} : alert,
@@ -88,7 +88,7 @@ export async function endMandatesOfOfficials(
   tx: Tx,
   officialIds: readonly string[],
   on: Day,
-  lost?: OfficialPostEnding,
+  lost?: OfficialPositionEndInput,
 ): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, on))
     if (!lost?.stays(row.fromDay, row.recordedAt)) await end(tx, row, on, lost)

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, type Problem} from '#lib'
 import {accountById, invalidateAbility, listOpenUnitNames, type MandateTable} from '#services/accounts'
-import {orderRegisterCode, validateTypedNumber} from '#services/registers'
+import {orderRegisterCode, validateEnteredDocumentNumber} from '#services/registers'
 import {addDays, type Day} from '#thai'
 import type {NewMandate} from './mandate.fields.ts'
 import {mandates} from './mandate.store.ts'
@@ -43,7 +43,11 @@ async function assertValidMandate(tx: Tx, deps: Pick<Deps, 'modules'>, input: Ne
   // number its orders in a register of its own.
   if (input.office === 'governor') {
     const typed = {text: input.orderNumber, on: input.orderedOn, cited: true} as const
-    const message = await validateTypedNumber(tx.db, {provinceId: input.unitId, code: orderRegisterCode}, typed)
+    const message = await validateEnteredDocumentNumber(
+      tx.db,
+      {provinceId: input.unitId, code: orderRegisterCode},
+      typed,
+    )
     if (message) problems.push({field: 'orderNumber', message})
   }
   if (problems.length > 0) throw invalid(problems)

@@ -1,6 +1,6 @@
 import {type Action, type Caller, can, canSome, type Translate} from '#core'
 import {parseMandateAgencies, parseMandateDocumentTypes} from '#services/accounts'
-import {type ApprovalKind, buildSignatureBlockLines, type OfficeNames} from '#services/approvals'
+import {type ApprovalKind, buildSignatureBlockLines, type SignatureBlockUnitNames} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, pageHead} from '#web'
@@ -50,7 +50,7 @@ export function mandatesPage(rows: MandateRow[], context: MandatePageContext) {
 
 type MandatePageData = {
   row: MandateRow
-  names: OfficeNames
+  names: SignatureBlockUnitNames
   files: object[]
   history: RecordTimeline
   orderHref: string | null

@@ -13,7 +13,7 @@ import {mandateFields, mandateScanField, mandateScanKinds, validateMandateDates}
 import {type MandatePageContext, mandatePage, mandatesPage} from './mandate.page.ts'
 import {
   findAccountByText,
-  listLikelySigners,
+  listLikelyMandateHolders,
   listMandateUnitOptions,
   type MandateRow,
   selectOpenAccountNames,
@@ -46,7 +46,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
     async widgets({units, kinds}, t, ctx) {
       const options = units.map(({id, label}) => ({value: id, label}))
       const isOther = ({id}: {id: string}) => id !== ctx.state.caller.actor.accountId
-      const accounts = (await listLikelySigners(deps.db)).filter(isOther)
+      const accounts = (await listLikelyMandateHolders(deps.db)).filter(isOther)
       // Only API clients get the full list of account ids. In the browser, the user enters a name.
       const all = wantsJson(ctx) ? (await selectOpenAccountNames(deps.db).execute()).filter(isOther) : []
       return {

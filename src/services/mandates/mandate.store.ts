@@ -86,7 +86,7 @@ export const selectOpenAccountNames = (db: Reader) =>
   db.selectFrom('account').select(['id', 'name', 'accountName']).where('closedAt', 'is', null).orderBy('accountName')
 
 /** Lists the accounts likely to sign on another's behalf: post holders, and anyone who has had a mandate. */
-export function listLikelySigners(db: Reader) {
+export function listLikelyMandateHolders(db: Reader) {
   const holders = db
     .selectFrom('roleGrant')
     .select('accountId')

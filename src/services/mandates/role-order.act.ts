@@ -1,9 +1,9 @@
 import {canSome} from '#core'
 import {buildSigningPolicyForOffices} from '#services/approvals'
-import type {OnPaperHandler} from '#services/from-paper'
+import type {PaperActionHandler} from '#services/from-paper'
 import {roleOrderOnPaperKey} from './role-order.ts'
 
-export const roleOrderOnPaperHandler: OnPaperHandler = {
+export const roleOrderOnPaperHandler: PaperActionHandler = {
   label: 'identity.order.act',
   subject: 'RoleGrant',
   mayKeep: async (_, ability) => canSome(ability, 'record', 'RoleGrant'),

@@ -8,7 +8,12 @@ import {
   listRoleGrantsToConfirm,
   selectGrantsConfirmedByOrder,
 } from '#services/accounts'
-import {commonPaperRecordFields, createSignerSuggestions, markFromPaper, requiredScansField} from '#services/from-paper'
+import {
+  commonPaperRecordFields,
+  createSignerSuggestions,
+  recordActionDoneOnPaper,
+  requiredScansField,
+} from '#services/from-paper'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {field, formGroup, type Routes} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
@@ -57,7 +62,7 @@ export function roleOrderRoutes(router: Routes, deps: Deps): void {
       if (ticked.length < new Set(input.grants).size) throw invalidField('grants', 'identity.grant.notWaiting')
       for (const grant of ticked) await confirmGrant(tx, grant.id, grant, 'record')
       const grants = ticked.map(({id, scopeId}) => ({subjectId: id, unitId: scopeId}))
-      await markFromPaper(tx, deps, roleOrderOnPaperKey, grants, input)
+      await recordActionDoneOnPaper(tx, deps, roleOrderOnPaperKey, grants, input)
     },
   })
   const list = defineSimpleListPage(deps, {

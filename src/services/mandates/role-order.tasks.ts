@@ -1,10 +1,10 @@
 import {type Caller, canSome, type Deps, hasRole} from '#core'
 import {
-  confirmingRoles,
   hasOtherRoleHolder,
   listRoleGrantsToConfirm,
   rolesNotifiedOfGrantByOrder,
   selectGrantsConfirmedByOrder,
+  usualGrantConfirmerRoles,
 } from '#services/accounts'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
@@ -26,7 +26,7 @@ export async function loadRoleAppointmentOrderTasks(
     ? await listRoleGrantsToConfirm(db, ability, today, 'record')
     : []
   if (waiting.length > 0) {
-    const tone = (await hasOtherRoleHolder(db, confirmingRoles, [], today, {used: true})) ? 'info' : 'due'
+    const tone = (await hasOtherRoleHolder(db, usualGrantConfirmerRoles, [], today, {used: true})) ? 'info' : 'due'
     tasks.push({label: {key: 'identity.order.waiting'}, count: waiting.length, href: `${roleOrdersPath}/new`, tone})
   }
   if (!hasRole(actor, ...rolesNotifiedOfGrantByOrder)) return tasks

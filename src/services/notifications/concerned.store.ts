@@ -19,7 +19,7 @@ type Change = {id: string; subject: string; subjectId: string}
 export const listChangesAwaitingNotification = (db: Reader): Promise<Change[]> =>
   db.selectFrom('noticeChange').selectAll().execute()
 
-export const deleteNoticeChanges = (db: Deps['db'], changes: readonly Change[]) =>
+export const deleteChangesAwaitingNotification = (db: Deps['db'], changes: readonly Change[]) =>
   inBatches(pluckIds(changes), (ids) => db.deleteFrom('noticeChange').where('id', 'in', ids).execute())
 
 /**

@@ -6,7 +6,7 @@ import {noticePreferences} from './notice.store.ts'
 import {notifyOfChanges, sendDigests} from './notify.ts'
 import {changeNotificationJob, createNoticeChangeListener, digestJob, scheduleDigests} from './planning.ts'
 
-export {lineMessagePath} from './notice.ts'
+export {lineChatMessagePath} from './notice.ts'
 
 export const notifications: Module = {
   name: 'notice',

@@ -1,15 +1,15 @@
-import {type Deps, hasChangedFields, insertOrRefuse} from '#core'
+import {type Deps, hasChangedFields, insertOrRejectDuplicate} from '#core'
 import {conflict, createObjectCache, notFound} from '#lib'
 import {requireSignedInAccount} from '#services/accounts'
-import {qrPicture} from '#services/documents'
+import {buildQrCodeDataUrl} from '#services/documents'
 import {isMailEnabled, loadMailAddresses} from '#services/mail'
 import {isDay} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {loadNoticePreferences, noticePreferences} from './notice.store.ts'
 import {
   defaultNoticePreferences,
-  lineMessagesPath,
-  lineMessageTopics,
+  lineChatMessagesPath,
+  lineChatMessageTopics,
   type NoticeItem,
   noticeFrequencies,
   noticesPath,
@@ -46,11 +46,11 @@ export function noticeRoutes(router: Routes, deps: Deps): void {
       const [existing] = await loadNoticePreferences(tx.db, [accountId])
       const row = existing && (await noticePreferences.lockForUpdate(tx, existing.id, 'edit', version))
       const add = {execute: () => noticePreferences.add(tx, 'edit', {...input, accountId})}
-      if (!row) await insertOrRefuse(add, () => conflict('refusal.changed'))
+      if (!row) await insertOrRejectDuplicate(add, () => conflict('refusal.changed'))
       else if (hasChangedFields(row, input)) await noticePreferences.change(tx, row, input)
     },
   })
-  router.get(lineMessagesPath, (ctx) => showLineMessages(ctx, deps))
+  router.get(lineChatMessagesPath, (ctx) => showLineMessages(ctx, deps))
 }
 
 /**
@@ -59,7 +59,7 @@ export function noticeRoutes(router: Routes, deps: Deps): void {
  */
 function requestedItem(query: Record<string, string>): NoticeItem {
   const {to: href = '', on: day = null} = query
-  const occasion = lineMessageTopics.find((it) => it === query.for)
+  const occasion = lineChatMessageTopics.find((it) => it === query.for)
   if (!occasion || !/^\/(?!\/)[\w/-]{0,120}$/.test(href) || (day !== null && !isDay(day))) throw notFound()
   return {label: `notice.for.${occasion}`, href, day, when: null}
 }
@@ -87,7 +87,7 @@ async function showLineMessages(ctx: Ctx, deps: Deps): Promise<void> {
       id: `line-${at}`,
       words: text,
       text: `${text}\n${site}${href}`,
-      qr: cachedQrCode(deps, site + href, () => qrPicture(site + href)),
+      qr: cachedQrCode(deps, site + href, () => buildQrCodeDataUrl(site + href)),
     })),
     more: lines.length > maxLines,
   })

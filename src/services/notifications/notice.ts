@@ -72,17 +72,17 @@ export function selectItemsToNotify(
 }
 
 export const noticesPath = '/account/notices'
-export const lineMessagesPath = '/line'
+export const lineChatMessagesPath = '/line'
 
 /**
  * The topics of the messages that a user can prepare for the LINE chat app, to ask for another person's attention. A
  * topic's label has the message key `notice.for.<topic>`.
  */
-export const lineMessageTopics = ['request', 'meeting', 'paper', 'something'] as const
+export const lineChatMessageTopics = ['request', 'meeting', 'paper', 'something'] as const
 
 /** Returns the path of the page that prepares a LINE message directing another person to `href`. */
-export const lineMessagePath = (
-  occasion: (typeof lineMessageTopics)[number],
+export const lineChatMessagePath = (
+  occasion: (typeof lineChatMessageTopics)[number],
   href: string,
   day: Day | null = null,
-): string => withQuery(lineMessagesPath, {for: occasion, to: href, on: day})
+): string => withQuery(lineChatMessagesPath, {for: occasion, to: href, on: day})

@@ -6,8 +6,12 @@ import {buildAccountActor} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {buildAbsoluteMailUrl, isMailEnabled, queueMail} from '#services/mail'
 import {addDays, type Day, weekdayOf} from '#thai'
-import {createIdleWaiter} from '#web'
-import {deleteNoticeChanges, findAffectedAccounts, listChangesAwaitingNotification} from './concerned.store.ts'
+import {createServerIdleWaiter} from '#web'
+import {
+  deleteChangesAwaitingNotification,
+  findAffectedAccounts,
+  listChangesAwaitingNotification,
+} from './concerned.store.ts'
 import {
   listAccountsAwaitingDigest,
   loadNoticePreferences,
@@ -39,7 +43,7 @@ export const notifyOfChanges: JobRunner = async (deps, run) => {
     batchSize,
   )
   if (run.signal.aborted) return null
-  await deleteNoticeChanges(deps.db, changes)
+  await deleteChangesAwaitingNotification(deps.db, changes)
   return {}
 }
 
@@ -115,7 +119,7 @@ const maxWaitMs = 40
  * does not stop other people's notifications.
  */
 async function tryLoadPendingItems(deps: Deps, person: NoticeRecipient): Promise<PendingNoticeItem[] | null> {
-  const between = createIdleWaiter(maxWaitMs)
+  const between = createServerIdleWaiter(maxWaitMs)
   try {
     await between()
     const actor = await buildAccountActor(deps.db, person, deps.clock.today())

@@ -3,12 +3,12 @@
 export {currentReceiptDate} from './office-hours.ts'
 export {portalRoutes} from './portal.routes.ts'
 export {
-  asPortalSender,
   buildPortalFollowUpForm,
   type PortalSender,
   portalFileFields,
   prepareSecretSenderFiles,
   type SubmissionTrackingContext,
   type SubmittedPortalForm,
+  toAnonymousPortalCaller,
 } from './portal.ts'
 export {hashReceiptCode, isReceiptCode, newReceiptCode, randomCode} from './receipt-code.ts'

@@ -4,16 +4,16 @@
 import type {Reader} from '#core'
 import {type Clock, startOfBangkokDay} from '#lib'
 import {holidayCalendar, readSettings} from '#services/settings'
-import {type Calendar, type Day, dayFromNumber, dayNumber, isWorkingDay} from '#thai'
+import {type Calendar, type Day, fromEpochDayNumber, isWorkingDay, toEpochDayNumber} from '#thai'
 
 /**
  * Returns the date on which a submission counts as received. Times are `HH:MM`. In a year without a holiday table every
  * weekday is a working day, so that no deadline starts too late.
  */
-export function dayOfReceipt(day: Day, time: string, closesAt: string, calendar: Calendar): Day {
-  let count = dayNumber(day) + (time >= closesAt ? 1 : 0)
-  while (isWorkingDay(dayFromNumber(count), calendar) === false) count += 1
-  return dayFromNumber(count)
+export function calculateOfficialReceiptDate(day: Day, time: string, closesAt: string, calendar: Calendar): Day {
+  let count = toEpochDayNumber(day) + (time >= closesAt ? 1 : 0)
+  while (isWorkingDay(fromEpochDayNumber(count), calendar) === false) count += 1
+  return fromEpochDayNumber(count)
 }
 
 /** Returns the official date of receipt for a submission that arrives now. */
@@ -22,5 +22,5 @@ export async function currentReceiptDate(db: Reader, clock: Clock): Promise<Day>
   const today = clock.today()
   const time = new Date(Date.parse(now) - Date.parse(startOfBangkokDay(now))).toISOString().slice(11, 16)
   const setting = await readSettings(db, ['office.closesAt'], today)
-  return dayOfReceipt(today, time, setting('office.closesAt'), await holidayCalendar(db))
+  return calculateOfficialReceiptDate(today, time, setting('office.closesAt'), await holidayCalendar(db))
 }

@@ -4,7 +4,7 @@
 import {type Deps, type Reader, type Tx, transact} from '#core'
 import {conflict, invalid, invalidField, type Message, notFound} from '#lib'
 import {buildRefusalNotice} from '#services/accounts'
-import {type CleanedUpload, cleanUploads, filterUploadsByField, validateUploads} from '#services/files'
+import {type CleanedUpload, filterUploadsByField, stripUploadMetadata, validateUploads} from '#services/files'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -26,17 +26,17 @@ import {
 } from '#web'
 import {assertNotRateLimited, createSubmissionRateLimiter} from './gate.ts'
 import {
-  asPortalSender,
   type PortalSender,
   receiptCodeFields,
   receiptCodePage,
   type SubmissionTrackingContext,
   type SubmittedPortalForm,
+  toAnonymousPortalCaller,
 } from './portal.ts'
 import {createPublicUploadReceiver} from './public-uploads.ts'
 import {createRateLimiter, createSenderAndGlobalLimiter} from './rate-limiter.ts'
 import {hashReceiptCode} from './receipt-code.ts'
-import {createVisitCookie, type PortalVisit} from './visit.ts'
+import {createPortalSessionCookie, type PortalSession} from './visit.ts'
 
 /**
  * A follow-up that a member of the public adds to their submission: the function that stores it, and the confirmation
@@ -100,7 +100,7 @@ export function portalRoutes<S extends PortalSender, F extends Fields>(
       }
     },
     handle: (_, input, {ctx}) =>
-      gate.pass(ctx, () => transact(deps, asPortalSender(ctx.state.caller), (tx) => letter.send(tx, input))),
+      gate.pass(ctx, () => transact(deps, toAnonymousPortalCaller(ctx.state.caller), (tx) => letter.send(tx, input))),
     respond: ({code}, _, ctx) => visiting.letIn(ctx, {code, isNew: true}),
   })
   codeRoutes(router, deps, visiting)
@@ -123,16 +123,16 @@ type VisitHandlers<S extends PortalSender> = ReturnType<typeof createVisitHandle
 function createVisitHandlers<S extends PortalSender>(deps: Deps, handlers: PortalHandlers<S>) {
   const {db, keys, clock} = deps
   const path = `/${handlers.portal.under}`
-  const visits = createVisitCookie(deps, path)
+  const visits = createPortalSessionCookie(deps, path)
   const pagePath = `${path}/follow`
 
-  async function following(visit: PortalVisit | null): Promise<SubmissionTrackingContext<S> | null> {
+  async function following(visit: PortalSession | null): Promise<SubmissionTrackingContext<S> | null> {
     const sender = visit && (await handlers.senderOf(db, hashReceiptCode(keys, visit.code)))
     return sender ? {sender, visit, megabytes: await readSetting(db, 'files.megabytes', clock.today())} : null
   }
 
   /** Shows the progress page, or else the form that asks for the code. */
-  async function showVisit(ctx: Ctx, visit: PortalVisit | null, sent: SubmittedPortalForm): Promise<void> {
+  async function showVisit(ctx: Ctx, visit: PortalSession | null, sent: SubmittedPortalForm): Promise<void> {
     const found = await following(visit)
     const {formState} = sent
     if (!found)
@@ -151,7 +151,7 @@ function createVisitHandlers<S extends PortalSender>(deps: Deps, handlers: Porta
    * Stores the visit in a cookie and redirects to the page that shows the submission's progress. A JSON client gets
    * that page's data without a redirect.
    */
-  async function letIn(ctx: Ctx, visit: PortalVisit, flash?: Message): Promise<void> {
+  async function letIn(ctx: Ctx, visit: PortalSession, flash?: Message): Promise<void> {
     if (wantsJson(ctx)) return showVisit(ctx, visit, {form: null, formState: initialFormState})
     visits.keep(ctx, visit)
     await redirectAfterChange(ctx, pagePath, flash)
@@ -188,10 +188,10 @@ function codeRoutes<S extends PortalSender>(router: Routes, deps: Deps, visiting
  * portal.
  * @throws Refusal invalid if no open portal knows the code
  */
-async function redirectToIssuingPortal(ctx: Ctx, deps: Deps, visit: PortalVisit): Promise<void> {
+async function redirectToIssuingPortal(ctx: Ctx, deps: Deps, visit: PortalSession): Promise<void> {
   for (const {under, senderOf, isOpen} of listPortals(deps)) {
     if (!(await isOpen(deps)) || !(await senderOf?.(deps.db, hashReceiptCode(deps.keys, visit.code)))) continue
-    createVisitCookie(deps, `/${under}`).keep(ctx, visit)
+    createPortalSessionCookie(deps, `/${under}`).keep(ctx, visit)
     return redirectAfterChange(ctx, `/${under}/follow`)
   }
   throw invalidField('code', 'door.problem.code')
@@ -229,7 +229,7 @@ function followUpRoutes<S extends PortalSender>(
   async function add(ctx: Ctx, {sender, visit}: SubmissionTrackingContext<S>, {keep, flash}: Addition) {
     // The sender may have entered a different receipt code in another tab since this page was shown.
     if (ctx.state.body.reference !== sender.reference) throw conflict('door.problem.other')
-    await transact(deps, asPortalSender(getCallerWithSubmissionId(ctx)), async (tx) => {
+    await transact(deps, toAnonymousPortalCaller(getCallerWithSubmissionId(ctx)), async (tx) => {
       await keep(tx)
       return path
     })
@@ -254,5 +254,5 @@ async function readValidUploads({state}: Ctx, megabytes: number): Promise<Cleane
   if (uploads.length === 0) throw invalidField('files', 'door.problem.noFile')
   const problems = await validateUploads(uploads, megabytes)
   if (problems.length > 0) throw invalid(problems)
-  return cleanUploads(uploads)
+  return stripUploadMetadata(uploads)
 }

@@ -7,13 +7,13 @@ import {buildRefusalNotice} from '#services/accounts'
 import type {CleanedUpload} from '#services/files'
 import {buildFormWidgets, type Fields, type FormState, field, formModel, parseFields, type RequestState} from '#web'
 import {calculateTotalUploadLimitMb} from './public-uploads.ts'
-import {fromThaiKeyboard} from './receipt-code.ts'
-import type {PortalVisit} from './visit.ts'
+import {convertThaiKeyboardToLatin} from './receipt-code.ts'
+import type {PortalSession} from './visit.ts'
 
 /** The sender of a portal submission. `reference` is the submission's number as shown to the sender. */
 export type PortalSender = {id: string; reference: string}
 
-export type SubmissionTrackingContext<S extends PortalSender> = {sender: S; visit: PortalVisit; megabytes: number}
+export type SubmissionTrackingContext<S extends PortalSender> = {sender: S; visit: PortalSession; megabytes: number}
 
 /** Which of the forms on the progress page was submitted. */
 export type SubmittedPortalForm = {form: string | null; formState: FormState}
@@ -22,7 +22,10 @@ export type SubmittedPortalForm = {form: string | null; formState: FormState}
  * Returns an anonymous caller for a submission through the public portal. The audit trail then shows the sender only as
  * ผู้ร้อง ('the complainant').
  */
-export const asPortalSender = (caller: Caller): Caller => ({...caller, actor: {...anonymousActor, name: 'ผู้ร้อง'}})
+export const toAnonymousPortalCaller = (caller: Caller): Caller => ({
+  ...caller,
+  actor: {...anonymousActor, name: 'ผู้ร้อง'},
+})
 
 /** Builds the view model of a form on the progress page. `messages` is the key prefix of its labels. */
 export function buildPortalFollowUpForm(
@@ -73,7 +76,7 @@ const codeText = field.text(60, {label: 'door.code.one', autocomplete: 'off'})
  * intended keys. It must run before text normalisation, which would reorder and merge Thai vowel and tone marks.
  */
 const typedCode = z.preprocess(
-  (typed) => (typeof typed === 'string' ? fromThaiKeyboard(typed) : typed),
+  (typed) => (typeof typed === 'string' ? convertThaiKeyboardToLatin(typed) : typed),
   codeText.schema,
 )
 

@@ -26,7 +26,7 @@ const characterByThaiKey = new Map(
 )
 
 /** Converts a code typed with the Thai keyboard layout to the intended characters. Other text is returned unchanged. */
-export function fromThaiKeyboard(typed: string): string {
+export function convertThaiKeyboardToLatin(typed: string): string {
   if (/[a-z]/i.test(typed) || !/[ก-์]/.test(typed)) return typed
   const read = (text: string) => text.replace(/\D/g, (key) => characterByThaiKey.get(key) ?? '')
   // A dash is ambiguous. On the Thai layout the '3' key types a dash, but the user may also have typed a real separator

@@ -11,24 +11,27 @@ const idleMs = 30 * 60_000
  * The session of someone who submitted something through a public portal. `code` is their receipt code. `isNew` means
  * that the code was issued in this session and is still being displayed.
  */
-export type PortalVisit = {code: string; isNew: boolean}
+export type PortalSession = {code: string; isNew: boolean}
 
 /** Returns functions that set, clear and read the visit cookie of the portal under `path`. */
-export function createVisitCookie({keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'config'>, path: string) {
+export function createPortalSessionCookie(
+  {keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'config'>,
+  path: string,
+) {
   const secure = config.tls || config.publicUrl?.startsWith('https:') ? '; Secure' : ''
   const set = (ctx: Ctx, value: string) =>
     ctx.append('Set-Cookie', `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${secure}`)
   return {
-    keep(ctx: Ctx, {code, isNew}: PortalVisit): void {
+    keep(ctx: Ctx, {code, isNew}: PortalSession): void {
       set(
         ctx,
         encryptFieldText(keys, `visit ${path}`, JSON.stringify({code, isNew, until: Date.parse(clock.now()) + idleMs})),
       )
     },
     end: (ctx: Ctx): void => set(ctx, '; Max-Age=0'),
-    of(ctx: Ctx): PortalVisit | null {
+    of(ctx: Ctx): PortalSession | null {
       try {
-        const {until, ...visit} = readJson<PortalVisit & {until: number}>(
+        const {until, ...visit} = readJson<PortalSession & {until: number}>(
           decryptFieldText(keys, `visit ${path}`, readCookie(ctx, name) ?? ''),
         )
         return until > Date.parse(clock.now()) ? visit : null

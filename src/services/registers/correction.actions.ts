@@ -1,5 +1,5 @@
 // Corrects manual entries in a document number register. A number that belongs to a record is corrected on that record.
-import {assertUnchanged, type Reader, type Tx} from '#core'
+import {assertVersionUnchanged, type Reader, type Tx} from '#core'
 import {invalidField, notFound, orNotFound} from '#lib'
 import type {Day} from '#thai'
 import {buildRegisterEvent} from './number.actions.ts'
@@ -39,7 +39,7 @@ export async function correctRegisterEntry(
   const {label, takenOn, withdraw, reason, version} = input
   const register = await lockEditableRegister(tx, registerId)
   const entry = await requireManualRegisterEntry(tx.db, registerId, number)
-  assertUnchanged(entry, version)
+  assertVersionUnchanged(entry, version)
   assertRegisterEntryDate(tx, register, takenOn)
   await updateRegisterNumber(tx.db, entry, withdraw ? {state: 'released', reason} : {label, takenOn})
   tx.record({
@@ -59,7 +59,7 @@ type Names = {nameTh: string; nameEn: string; version: number}
  */
 export async function renameRegisterKind(tx: Tx, registerId: string, {version, ...names}: Names): Promise<void> {
   const register = await lockEditableRegister(tx, registerId)
-  assertUnchanged(register, version)
+  assertVersionUnchanged(register, version)
   const kinds = await listRegisterKinds(tx.db, register.unitId)
   const kind = orNotFound(kinds.find(({id}) => id === register.kindId))
   if (kinds.some((other) => other !== kind && other.nameTh === names.nameTh))

@@ -28,8 +28,8 @@ export {
 export {
   buildEnteredNumberWarnings,
   buildNumberGapWarnings,
-  recordTypedOrderNumber,
-  validateTypedNumber,
+  recordEnteredOrderNumber,
+  validateEnteredDocumentNumber,
 } from './typed-number.ts'
 
 export const registers: Module = {

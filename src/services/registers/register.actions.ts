@@ -96,7 +96,7 @@ export async function issueNumberForExternalDocument(
  * Sets the last number issued before Mukda took over the register. Numbers issued since then are kept.
  * @throws Refusal conflict, invalid
  */
-export async function setRegisterStart(
+export async function setLastNumberIssuedBeforeMukda(
   tx: Tx,
   registerId: string,
   {lastNumber, reason, version}: {lastNumber: number; reason: string | null; version: number},

@@ -12,7 +12,7 @@ import {
   issueNumberForExternalDocument,
   releaseNumber,
   reserveNumbers,
-  setRegisterStart,
+  setLastNumberIssuedBeforeMukda,
 } from './register.actions.ts'
 import {registerNumberStates, registerPage, registersPage, registerTitle} from './register.page.ts'
 import {
@@ -127,7 +127,7 @@ function numberRoutes(router: Routes, deps: Deps): void {
     adapt: async ({id}) => ({reason: (await hasRegisterEntries(deps.db, id)) ? correctionReason : null}),
     version: ({version}) => version,
     lead,
-    run: (tx, {id}, input, {version}) => setRegisterStart(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => setLastNumberIssuedBeforeMukda(tx, id, {...input, version}),
     flash: 'register.said.settled',
   })
   form('correct', {

@@ -1,5 +1,5 @@
 // Registers of numbers (ทะเบียน): one for each kind of document and calendar year, starting at 1 in January.
-import {buddhistOffset, buildNormalisedSearchText, type Day, normaliseIdentifierNumber, yearOf} from '#thai'
+import {buddhistEraYearOffset, buildNormalisedSearchText, type Day, normaliseIdentifierNumber, yearOf} from '#thai'
 
 export const registersPath = '/registers'
 export const registerPath = (id: string): string => `${registersPath}/${id}`
@@ -24,7 +24,7 @@ export const certificateRegisterCode = 'certificate'
 export const letterRegisterCode = 'letter'
 
 /** The year whose register a day belongs to: the calendar year, in the Buddhist Era. */
-export const registerYear = (day: Day): number => yearOf(day) + buddhistOffset
+export const registerYear = (day: Day): number => yearOf(day) + buddhistEraYearOffset
 
 /** The number as written on the document: `12/2570`. Earlier versions stored some numbers together with their year. */
 export const formatDocumentNumber = ({number, year}: {number: number | string; year: number}): string =>
@@ -43,7 +43,7 @@ export function parseDocumentNumber(text: string): {number: string; year: number
     .replace(/ ?\/ ?/g, '/')
   const [, number = '', end = ''] = /^(.+)\/(?:พ\.ศ\. ?)?(\d{4}|\d{2})$/.exec(typed) ?? []
   // After a purely numeric number, the year may also have two digits or be in the Christian era.
-  const offsets = /^\d+$/.test(number) ? [0, buddhistOffset, 2500] : [0]
+  const offsets = /^\d+$/.test(number) ? [0, buddhistEraYearOffset, 2500] : [0]
   const year = offsets
     .map((offset) => Number(end) + offset)
     .find((each) => each >= documentYearRange.from && each <= documentYearRange.to)

@@ -40,7 +40,7 @@ export async function buildNumberGapWarnings(
 }
 
 /** Returns a problem if another document has the number. The message does not name that document. */
-export async function validateTypedNumber(
+export async function validateEnteredDocumentNumber(
   db: Reader,
   registerKey: RegisterKey,
   typed: TypedNumber,
@@ -78,7 +78,7 @@ export async function buildEnteredNumberWarnings(
  * Records a manually entered order number, so that automatic numbering continues after it.
  * @throws Refusal invalid: another document has taken the number in the meantime
  */
-export async function recordTypedOrderNumber(
+export async function recordEnteredOrderNumber(
   tx: Tx,
   deps: Pick<Deps, 'modules'>,
   {provinceId, text}: {provinceId: string; text: string},

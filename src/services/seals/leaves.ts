@@ -1,7 +1,7 @@
 // The leaves of a seal's Merkle tree: each event's id and a digest that reveals nothing about the event.
 import {hash} from 'node:crypto'
 import {type Database, eventMac, serialiseEvent} from '#core'
-import {type Keys, readJson, sealBytes, unsealBytes} from '#lib'
+import {decryptBytes, encryptBytes, type Keys, readJson} from '#lib'
 import {merkleRoot} from './merkle.ts'
 
 export type StoredEvent = Database['event']
@@ -36,7 +36,7 @@ export const encryptSealedEventDigests = (
   number: number,
   leaves: readonly AuditEventMerkleLeaf[],
 ): Buffer =>
-  sealBytes(
+  encryptBytes(
     keys.field,
     `trail seal ${number}`,
     Buffer.from(JSON.stringify(leaves.map(({id, digest}) => [id, truncateDigest(digest)]))),
@@ -52,7 +52,7 @@ export function decryptSealedEventDigests(
   encrypted: Uint8Array,
 ): Map<string, string> | null {
   try {
-    return new Map(readJson<[string, string][]>(unsealBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
+    return new Map(readJson<[string, string][]>(decryptBytes(keys.field, `trail seal ${number}`, encrypted).toString()))
   } catch {
     return null
   }

@@ -2,7 +2,7 @@
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, retryOnLockConflict, type Tx} from '#core'
-import {hasClockLeapt, pluckIds, requireTrustedClock} from '#lib'
+import {hasClockJumped, pluckIds, requireTrustedClock} from '#lib'
 import {
   buildSealLeaf,
   calculateEventsMerkleRoot,
@@ -11,12 +11,12 @@ import {
   type StoredEvent,
 } from './leaves.ts'
 import {
-  eventsBetween,
   eventsWithIds,
   findNewestTrailSeal,
   findSealCoveringEvent,
   insertSeal,
   keyRetiredEventType,
+  listEventsBetweenIds,
   loadLateSealedEventIds,
   sealBatchSize,
   sealByNumber,
@@ -71,9 +71,9 @@ async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, event
 /** Seals the events up to a timestamp in milliseconds. Safe to run in several processes at once. */
 export async function sealEventsUntil(deps: SealDeps, time: number, signal?: AbortSignal): Promise<void> {
   // Do not seal during a restore, which inserts the backup's own seals after its events.
-  while (!signal?.aborted && !hasClockLeapt() && !(await isRestoring(deps.db))) {
+  while (!signal?.aborted && !hasClockJumped() && !(await isRestoring(deps.db))) {
     const last = await findNewestTrailSeal(deps.db)
-    const events = await eventsBetween(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), sealBatchSize)
+    const events = await listEventsBetweenIds(deps.db, last?.lastEventId ?? '', encodeTime(time + 1), sealBatchSize)
     if (events.length === 0) return
     await appendSeal(deps, last, events)
     await nextTurn()
@@ -117,7 +117,7 @@ export async function sealLateCommittedEvents(deps: SealDeps, ids: readonly stri
 export async function getPrintableTrailSeal(deps: SealDeps, id: string): Promise<string | null> {
   const known = await findSealCoveringEvent(deps.db, id)
   if (known) return formatShortTrailSeal(known)
-  if (hasClockLeapt() || (deps.db as {isTransaction?: boolean}).isTransaction) return null
+  if (hasClockJumped() || (deps.db as {isTransaction?: boolean}).isTransaction) return null
   const newest = await sealTrail(deps)
   return formatShortTrailSeal((await findSealCoveringEvent(deps.db, id)) ?? newest)
 }

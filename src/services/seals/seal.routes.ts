@@ -2,7 +2,17 @@ import {canSome, type Deps, isDuplicateKeyError, loadRecordEvents, type ReasonOn
 import {forbidden, invalidField} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {isMailEnabled, mailAddressField, queueMail} from '#services/mail'
-import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
+import {
+  type Ctx,
+  createRecordByIdLoader,
+  field,
+  formGroup,
+  pageHead,
+  type Routes,
+  show,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {buildFieldError} from '#web/fields'
 import {sealTrail} from './seal.actions.ts'
 import {type TrailVerificationSummary, trailVerificationMessage} from './seal.jobs.ts'
@@ -130,7 +140,7 @@ export function sealRoutes(router: Routes, deps: Deps): void {
   })
   form('remove', {
     path: `${recipientPath(':id')}/removal`,
-    load: loadById(deps, sealRecipients, 'edit'),
+    load: createRecordByIdLoader(deps, sealRecipients, 'edit'),
     ...withdrawalForm(deps, recipientWithdrawal),
     lead: ({name}) => ({name}),
     fields: {reason: field.textarea(1000, {rows: 2})},

@@ -99,7 +99,7 @@ export async function loadLateSealedEventIds(db: Reader, last: number): Promise<
  */
 export const insertSeal = (db: Deps['db'], row: SealTable) => db.insertInto('trailSeal').values(row).execute()
 
-export const eventsBetween = (db: Reader, after: string, before: string, limit: number) =>
+export const listEventsBetweenIds = (db: Reader, after: string, before: string, limit: number) =>
   db
     .selectFrom('event')
     .selectAll()

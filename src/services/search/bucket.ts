@@ -2,16 +2,16 @@
 // stores a compressed list of the buckets that contain it. Newer dates have lower numbers, so a search can stop
 // decoding the list once it has a page of results.
 import {type SortedBucketNumbers, sumByteLengths} from '#core'
-import {type Day, dayNumber, endOfTime} from '#thai'
+import {type Day, endOfTime, toEpochDayNumber} from '#thai'
 
 /** The bucket of entries whose trigrams are not indexed yet. */
 export const unindexedBucket = 0
 
 /** The placeholder date under which records without a date are indexed. */
-export const undatedEntryDay: Day = '1800-01-01'
+export const placeholderDateForUndatedRecords: Day = '1800-01-01'
 
 const bucketsPerDay = 16
-const firstBucketOf = (day: Day): number => (dayNumber(endOfTime) - dayNumber(day) + 1) * bucketsPerDay
+const firstBucketOf = (day: Day): number => (toEpochDayNumber(endOfTime) - toEpochDayNumber(day) + 1) * bucketsPerDay
 const dayBegins = (bucket = 0): number => bucket - (bucket % bucketsPerDay)
 
 export function calculateSearchBucket(day: Day, id: string): number {

@@ -5,19 +5,24 @@ import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysel
 import {
   type Ability,
   cachedQuery,
-  changeMany,
   createBucketIndex,
   inBatches,
   lockRow,
-  overwriteMany,
+  preventIndexUse,
   type Reader,
   type TrigramTable,
+  updateManyRows,
+  upsertManyRows,
   type Writer,
-  withoutIndex,
 } from '#core'
 import {createObjectCache} from '#lib'
 import {buildNormalisedSearchText, type Day, type Lang} from '#thai'
-import {calculateSearchBucket, findCandidateSearchBuckets, undatedEntryDay, unindexedBucket} from './bucket.ts'
+import {
+  calculateSearchBucket,
+  findCandidateSearchBuckets,
+  placeholderDateForUndatedRecords,
+  unindexedBucket,
+} from './bucket.ts'
 import {parseSearchCursor, selectLookupWords} from './search.ts'
 import type {SearchHit, SearchIndex, SearchKind, SearchRequest, SearchSource} from './source.ts'
 
@@ -157,7 +162,7 @@ function entriesQuery<R>(
     .clearSelect()
     .select(`${table}.id`)
     .whereRef(`${table}.id`, '=', 'searchEntry.id')
-    .where(withoutIndex(readable(ability)))
+    .where(preventIndexUse(readable(ability)))
     .$if(key !== undefined, (query) => query.where(hasAll))
   const {day, id, from, limit} = values as {day: Day; id: string; from: Day; limit: number}
   return db
@@ -166,10 +171,10 @@ function entriesQuery<R>(
     .where('part', '=', sql.lit(part))
     .where('shelf', 'in', all('shelf') as number[])
     .where('onDay', '>=', from)
-    .where(withoutIndex(sql`on_day < ${day} or on_day = ${day} and id < ${id}`))
+    .where(preventIndexUse(sql`on_day < ${day} or on_day = ${day} and id < ${id}`))
     .$if(key === undefined, (query) => query.where(hasAll))
-    .where(withoutIndex(isWholeNumber))
-    .where(withoutIndex(sql`exists ${record}`))
+    .where(preventIndexUse(isWholeNumber))
+    .where(preventIndexUse(sql`exists ${record}`))
     .orderBy('onDay', 'desc')
     .orderBy('id', 'desc')
     .limit(limit)
@@ -188,14 +193,14 @@ function createSourceIndex<R extends {id: string}>(
       .flatMap((text) => (text && buildNormalisedSearchText(text)) || [])
       .join(' ')
   const enter = (db: Writer, found: R[]) =>
-    overwriteMany(
+    upsertManyRows(
       db,
       'searchEntry',
       found.map((row) => ({
         id: row.id,
         part,
         shelf: unindexedBucket,
-        onDay: about.day(row) ?? undatedEntryDay,
+        onDay: about.day(row) ?? placeholderDateForUndatedRecords,
         searchText: textOf(row),
       })),
     )
@@ -232,7 +237,7 @@ function createSourceIndex<R extends {id: string}>(
     async enterMissing(db, after) {
       const missing = rows(db)
         .where(id, '>', after)
-        .where(withoutIndex(sql`not exists (select 1 from search_entry where search_entry.id = ${sql.ref(id)})`))
+        .where(preventIndexUse(sql`not exists (select 1 from search_entry where search_entry.id = ${sql.ref(id)})`))
         .orderBy(id)
         .limit(entryBatchSize)
       const found = (await lockRow(db, missing).execute()) as R[]
@@ -262,7 +267,7 @@ function createSourceIndex<R extends {id: string}>(
       const changes = entries.map((row) => ({row, next: {...row, shelf: calculateSearchBucket(row.onDay, row.id)}}))
       for (const {next} of changes) await buckets.note(db, next.shelf, `${next.searchText} ${keys.get(next.id) ?? ''}`)
       await buckets.write({db})
-      await changeMany(db, 'searchEntry', changes)
+      await updateManyRows(db, 'searchEntry', changes)
       return entries.length
     },
   }

@@ -1,7 +1,7 @@
 // The search form, paging, and excerpts of the hits.
 import {z} from 'zod'
 import {arabicDigits, buildNormalisedSearchText, cleanText, type Day, endOfTime, isDay} from '#thai'
-import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, withCrossChecks} from '#web/fields'
+import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, withCrossFieldValidation} from '#web/fields'
 import {parseSearchQuery, type QueryVariant} from './query.ts'
 import {type SearchHit, type SearchRequest, searchKinds} from './source.ts'
 
@@ -18,7 +18,7 @@ export const isQueryLongEnough = (words: readonly string[]): boolean => (words[0
 export const selectLookupWords = (words: readonly string[]): string[] =>
   words.filter((word, at) => at === 0 || word.length > 2).slice(0, 3)
 
-export const searchForm = withCrossChecks(
+export const searchForm = withCrossFieldValidation(
   z.object({
     q: optionalText(maxSearchQueryLength),
     kind: optionalChoice(searchKinds),

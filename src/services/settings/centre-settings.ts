@@ -1,6 +1,6 @@
 // The settings of the Damrongtham (public complaints) centre. The default lists are those used by other provinces'
 // centres.
-export const centreSettings = {
+export const damrongthamCentreSettings = {
   'centre.open': {kind: 'switch', default: 'off'},
   'centre.hrTopics': {kind: 'list', default: ['การใช้อำนาจของเจ้าหน้าที่รัฐ'] as string[], max: 60},
   'centre.channels': {

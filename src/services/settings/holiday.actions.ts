@@ -1,6 +1,6 @@
 import {isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound} from '#lib'
-import {buddhistOffset, type Day, shippedHolidays, yearOf} from '#thai'
+import {buddhistEraYearOffset, type Day, listBuiltInHolidays, yearOf} from '#thai'
 import type {HolidayChange, NewHoliday} from './holiday.fields.ts'
 import {
   insertHolidayChanges,
@@ -10,7 +10,7 @@ import {
   loadOfficeHolidayChanges,
 } from './holiday.store.ts'
 import {type HolidayEntry, mergeHolidayChanges, parseHolidayYear} from './holiday.ts'
-import {buildSetByColumns} from './setting.actions.ts'
+import {buildSettingChangedByColumns} from './setting.actions.ts'
 import {buildHolidayChangeAlert} from './setting.alert.ts'
 import type {HolidayChangeKind, HolidayChangeTable} from './tables.ts'
 
@@ -58,7 +58,9 @@ async function recordChange(
   reason: string,
   version: number,
 ) {
-  await insertChanges(tx, [{...buildSetByColumns(tx), id: newId(), day, verb, name, reason, version: version + 1}])
+  await insertChanges(tx, [
+    {...buildSettingChangedByColumns(tx), id: newId(), day, verb, name, reason, version: version + 1},
+  ])
   tx.record({
     ...eventByVerb[verb],
     subject: 'Holiday',
@@ -94,22 +96,22 @@ export async function addHolidayYear(tx: Tx, input: {year: number; days: string;
   tx.require('change', 'Holiday', {})
   const {days, problems} = parseHolidayYear(input.days, input.year)
   if (problems.length > 0) throw invalid(problems)
-  const year = input.year - buddhistOffset
+  const year = input.year - buddhistEraYearOffset
   const {latest, years} = await loadOfficeHolidayChanges(tx.db, year)
-  const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
+  const shipped = listBuiltInHolidays().filter(({day}) => yearOf(day) === year)
   const listed = new Set(days.map(({day}) => day))
   const before = mergeHolidayChanges(shipped, {latest, years}).filter(({removed}) => !removed)
   const gone = before.filter(({day}) => !listed.has(day))
   const known = new Set(before.map(({day}) => day))
   const buildChange = (day: Day, verb: HolidayChangeKind, name: string | null): HolidayChangeTable => {
     const version = (latest.get(day)?.version ?? 0) + 1
-    return {...buildSetByColumns(tx), id: newId(), day, verb, name, reason: input.reason, version}
+    return {...buildSettingChangedByColumns(tx), id: newId(), day, verb, name, reason: input.reason, version}
   }
   await insertChanges(tx, [
     ...days.map(({day, name}) => buildChange(day, 'added', name)),
     ...gone.map((row) => buildChange(row.day, 'removed', row.source === 'office' ? row.nameTh : null)),
   ])
-  await insertHolidayYear(tx.db, {...buildSetByColumns(tx), id: newId(), year, reason: input.reason})
+  await insertHolidayYear(tx.db, {...buildSettingChangedByColumns(tx), id: newId(), year, reason: input.reason})
   tx.record({
     type: 'settings.holiday.year-added',
     subject: 'Holiday',

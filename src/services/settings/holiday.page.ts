@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
-import {buddhistOffset, formatDay, type Lang, weekdayOf} from '#thai'
-import {callout, type ShownForm} from '#web'
+import {buddhistEraYearOffset, formatDay, type Lang, weekdayOf} from '#thai'
+import {callout, type FormViewContext} from '#web'
 import type {HolidayEntry} from './holiday.ts'
 import {buildRejectedChangeCallout} from './setting.page.ts'
 import type {HolidayChangeTable} from './tables.ts'
@@ -63,7 +63,7 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
 }
 
 /** The page of the form that adds a day or a whole year. */
-export function holidayFormPage(titleKey: string, action: string, {form, state}: ShownForm, t: Translate) {
+export function holidayFormPage(titleKey: string, action: string, {form, state}: FormViewContext, t: Translate) {
   const title = t(titleKey)
   return {
     title,
@@ -85,7 +85,7 @@ type DayPage = {
   line: HolidayEntry
   changes: HolidayChangeTable[]
   may: boolean
-  shown: ShownForm
+  shown: FormViewContext
   t: Translate
   lang: Lang
 }
@@ -94,7 +94,7 @@ type DayPage = {
 export function holidayPage({line, changes, may, shown: {form, state}, t, lang}: DayPage) {
   const row = buildHolidayRow(line, t, lang)
   const title = row.name
-  const year = Number(line.day.slice(0, 4)) + buddhistOffset
+  const year = Number(line.day.slice(0, 4)) + buddhistEraYearOffset
   const verb = line.removed ? 'restoration' : 'removal'
   return {
     title,

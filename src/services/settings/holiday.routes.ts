@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {buddhistOffset, isDay, yearOf} from '#thai'
+import {buddhistEraYearOffset, isDay, yearOf} from '#thai'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
 import {holidayChangeFields, holidayYearFields, newHolidayFields} from './holiday.fields.ts'
@@ -32,7 +32,7 @@ export function holidayRoutes(router: Routes, deps: Deps): void {
     fields: holidayYearFields,
     async values(_, ctx) {
       const year = requestedYear(ctx, deps)
-      return {year, days: formatHolidayYear(await listYearHolidays(deps.db, year - buddhistOffset))}
+      return {year, days: formatHolidayYear(await listYearHolidays(deps.db, year - buddhistEraYearOffset))}
     },
     view: 'settings/holiday/form',
     model: (_, shown, ctx) =>
@@ -71,13 +71,13 @@ function requireChange(ctx: Ctx): void {
 /** The Buddhist year in the query string; by default this year. */
 function requestedYear(ctx: Ctx, deps: Deps): number {
   const params = buddhistYearSchema().safeParse(ctx.query.year)
-  return params.success ? params.data : yearOf(deps.clock.today()) + buddhistOffset
+  return params.success ? params.data : yearOf(deps.clock.today()) + buddhistEraYearOffset
 }
 
 async function loadHolidays(ctx: Ctx, deps: Deps) {
   const year = requestedYear(ctx, deps)
-  const holidays = await listYearHolidays(deps.db, year - buddhistOffset)
-  const years = (await holidayYears(deps.db)).map((each) => each + buddhistOffset)
+  const holidays = await listYearHolidays(deps.db, year - buddhistEraYearOffset)
+  const years = (await holidayYears(deps.db)).map((each) => each + buddhistEraYearOffset)
   const {lang} = ctx.state
   return holidaysPage({year, years, lines: holidays, may: mayChange(ctx), t: translatorFor(ctx), lang})
 }

@@ -1,7 +1,14 @@
 // The office's changes to the holidays, and the calendar with which deadlines are counted.
 import {sql} from 'kysely'
 import {cached, cachedQuery, type Reader, type Writer} from '#core'
-import {buildHolidayCalendar, type Calendar, type Day, shippedHolidays, shippedHolidayYears, yearOf} from '#thai'
+import {
+  buildHolidayCalendar,
+  type Calendar,
+  type Day,
+  listBuiltInHolidays,
+  listBuiltInHolidayYears,
+  yearOf,
+} from '#thai'
 import {type HolidayEntry, mergeHolidayChanges, type OfficeHolidays} from './holiday.ts'
 import type {HolidayChangeTable} from './tables.ts'
 
@@ -24,14 +31,14 @@ export const listHolidayChanges = (db: Reader, day: Day): Promise<HolidayChangeT
 
 /** Lists the holidays of a Gregorian year, with the office's changes applied. */
 export const listYearHolidays = cached(async (db, year: number): Promise<HolidayEntry[]> => {
-  const shipped = shippedHolidays().filter(({day}) => yearOf(day) === year)
+  const shipped = listBuiltInHolidays().filter(({day}) => yearOf(day) === year)
   return mergeHolidayChanges(shipped, await loadOfficeHolidayChanges(db, year))
 })
 
 /** Lists the Gregorian years that have a holiday table, either built in or entered by the office. */
 export const holidayYears = cached(async (db): Promise<number[]> => {
   const own = await db.selectFrom('holidayYear').select('year').distinct().execute()
-  return [...new Set([...shippedHolidayYears(), ...own.map(({year}) => year)])].sort()
+  return [...new Set([...listBuiltInHolidayYears(), ...own.map(({year}) => year)])].sort()
 })
 
 /**
@@ -70,7 +77,7 @@ export async function holidayCalendar(db: Reader): Promise<Calendar> {
   const key = db.getExecutor().adapter
   const known = cache.get(key)
   if (known?.stamp === stamp) return known.calendar
-  const rows = mergeHolidayChanges(shippedHolidays(), await loadOfficeHolidayChanges(db))
+  const rows = mergeHolidayChanges(listBuiltInHolidays(), await loadOfficeHolidayChanges(db))
   const days = rows.filter(({removed}) => !removed).map(({day, nameTh}) => ({day, name: nameTh}))
   const calendar = buildHolidayCalendar(days, await holidayYears(db))
   cache.set(key, {stamp, calendar})

@@ -1,7 +1,7 @@
 // Combines Mukda's built-in public holidays with the office's changes. The office can add or remove single dates, or
 // enter its own list for a whole year.
 import type {Problem} from '#lib'
-import {buddhistOffset, type Day, type Holiday, type HolidayListCertainty, readThaiDate, yearOf} from '#thai'
+import {buddhistEraYearOffset, type Day, type Holiday, type HolidayListCertainty, readThaiDate, yearOf} from '#thai'
 import {wholeNumber} from '#web/fields'
 import type {HolidayChangeTable} from './tables.ts'
 
@@ -64,7 +64,7 @@ export function parseHolidayYear(text: string, year: number): {days: {day: Day; 
     const [, date = '', name = ''] = holidayLinePattern.exec(written.trim()) ?? []
     const read = date ? readThaiDate(date) : null
     if (!read?.ok) refuse('unreadable', index + 1)
-    else if (yearOf(read.day) + buddhistOffset !== year) refuse('otherYear', index + 1, {year})
+    else if (yearOf(read.day) + buddhistEraYearOffset !== year) refuse('otherYear', index + 1, {year})
     else if (days.some(({day}) => day === read.day)) refuse('twice', index + 1)
     else if (name.trim().length > maxNameLength) refuse('tooLong', index + 1, {max: maxNameLength})
     else days.push({day: read.day, name: name.trim()})

@@ -21,12 +21,12 @@ export {buildRejectedChangeCallout} from './setting.page.ts'
 export {
   isBuiltInTextVerified,
   isSettingStored,
-  letterPrefix,
   listEarliestDates,
   listSettingVersions,
   parseSettingValue,
   readSetting,
   readSettings,
+  requireLetterNumberPrefix,
   selectSettingValue,
 } from './setting.store.ts'
 export {

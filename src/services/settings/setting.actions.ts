@@ -34,7 +34,7 @@ export async function changeSetting(
       toDay: to,
       version: change.version + 1,
       reason,
-      ...buildSetByColumns(tx),
+      ...buildSettingChangedByColumns(tx),
     })
   } catch (error) {
     if (isDuplicateKeyError(error)) throw changedMeanwhile((await listSettingVersions(tx.db, key))[0])
@@ -70,4 +70,8 @@ export async function changeSettings(
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})
 
 /** Builds the columns that record who changed a setting and when. */
-export const buildSetByColumns = ({actor, now}: Tx) => ({setBy: actor.accountId, setByName: actor.name, setAt: now})
+export const buildSettingChangedByColumns = ({actor, now}: Tx) => ({
+  setBy: actor.accountId,
+  setByName: actor.name,
+  setAt: now,
+})

@@ -3,7 +3,7 @@
 import type {Alert, Tx} from '#core'
 import {addDays, type Day} from '#thai'
 import {describeSettingValue, settingMessageKey} from './setting.page.ts'
-import {hasStaffRoles, readSetting} from './setting.store.ts'
+import {hasNonAdministratorRoleGrant, readSetting} from './setting.store.ts'
 import type {SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
@@ -37,7 +37,7 @@ export async function buildSettingChangeAlert(
   const wasToChange = earlier.some(({fromDay, toDay}) => fromDay > from || (toDay !== null && toDay >= from))
   if (settingsWithoutAlert.includes(key) || (!wasToChange && JSON.stringify(before) === JSON.stringify(value))) return
   const opens = channels.includes(key) && value === 'on'
-  if (from === today && to === null && (opens || !(await hasStaffRoles(db)))) return
+  if (from === today && to === null && (opens || !(await hasNonAdministratorRoleGrant(db)))) return
   const values = {
     name: {key: settingMessageKey(key, 'label')},
     old: describeSettingValue(key, before),
@@ -60,5 +60,7 @@ export async function buildHolidayChangeAlert(
 ): Promise<Alert | undefined> {
   const past = (days: Day[], key: string) => days.filter((day) => day <= today).map((day) => ({key, values: {day}}))
   const days = [...past(added, 'setting.alert.holidayAdded'), ...past(removed, 'setting.alert.holidayRemoved')]
-  return days.length > 0 && (await hasStaffRoles(db)) ? {key: 'setting.alert.holidays', values: {days}} : undefined
+  return days.length > 0 && (await hasNonAdministratorRoleGrant(db))
+    ? {key: 'setting.alert.holidays', values: {days}}
+    : undefined
 }

@@ -11,7 +11,13 @@ import {
   requiredLineList,
   requiredText,
 } from '#web/fields'
-import {getSettingDefinition, optionalModules, type SettingKey, settingFieldLabels, switchValues} from './setting.ts'
+import {
+  getSettingDefinition,
+  onOffSettingValues,
+  optionalModules,
+  type SettingKey,
+  settingFieldLabels,
+} from './setting.ts'
 
 /** The hidden field with the version that the user saw. It defaults to 0 for a setting that was never changed. */
 export const hiddenSettingVersionField = field.hidden(
@@ -46,7 +52,7 @@ export function settingValueField(key: SettingKey) {
   if (definition.kind === 'number') return field.integer(definition.min, definition.max, texts)
   if (definition.kind === 'list') return field.custom({kind: 'textarea', ...texts}, requiredLineList(definition.max))
   if (definition.kind === 'text') return field.text(definition.max, texts)
-  if (definition.kind === 'switch') return field.radios(switchValues, 'setting.switch', texts)
+  if (definition.kind === 'switch') return field.radios(onOffSettingValues, 'setting.switch', texts)
   if (definition.kind === 'roles') {
     const inOrder = multipleChoiceSchema(roles).transform((ticked) => roles.filter((role) => ticked.includes(role)))
     return field.withSchema(field.checkboxes(roles, 'role', texts), inOrder)

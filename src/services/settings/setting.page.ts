@@ -1,7 +1,7 @@
 import {formatTrailActor, type Translate} from '#core'
 import {readJson} from '#lib'
 import {type Day, formatDay} from '#thai'
-import {callout, type FormState, pageHead, type ShownForm} from '#web'
+import {callout, type FormState, type FormViewContext, pageHead} from '#web'
 import {getSettingDefinition, type SettingKey} from './setting.ts'
 import type {SettingTable} from './tables.ts'
 
@@ -64,7 +64,13 @@ export function buildSettingSummary(key: SettingKey, rows: SettingTable[], today
 }
 
 /** `/settings/<key>`: the present value, the form to change it, and all earlier values. */
-export function settingPage(key: SettingKey, rows: SettingTable[], today: Day, {form, state}: ShownForm, t: Translate) {
+export function settingPage(
+  key: SettingKey,
+  rows: SettingTable[],
+  today: Day,
+  {form, state}: FormViewContext,
+  t: Translate,
+) {
   const now = buildSettingSummary(key, rows, today, t)
   const row = inForceOn(rows, today)
   return {

@@ -43,7 +43,7 @@ export const isBuiltInTextVerified = async (
  * Reads the prefix of the office's letter numbers.
  * @throws Refusal conflict if no prefix is set, because an issued number is permanent
  */
-export async function letterPrefix(db: Reader, day: Day): Promise<string> {
+export async function requireLetterNumberPrefix(db: Reader, day: Day): Promise<string> {
   const prefix = await readSetting(db, 'centre.letterPrefix', day)
   if (prefix === '') throw conflict('setting.problem.noLetterPrefix')
   return prefix
@@ -84,7 +84,7 @@ export const isSettingStored = async (db: Reader, key: SettingKey): Promise<bool
  * Returns whether any role other than administrator has been assigned. Until then, the office counts as still being set
  * up.
  */
-export const hasStaffRoles = async (db: Reader): Promise<boolean> =>
+export const hasNonAdministratorRoleGrant = async (db: Reader): Promise<boolean> =>
   (await db.selectFrom('roleGrant').select('id').where('role', '<>', 'administrator').limit(1).execute()).length > 0
 
 /**

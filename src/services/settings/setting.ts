@@ -1,7 +1,7 @@
 // The settings that an office may change. Only what the program really uses belongs here.
 import type {Role} from '#core'
 import type {Day} from '#thai'
-import {centreSettings} from './centre-settings.ts'
+import {damrongthamCentreSettings} from './centre-settings.ts'
 
 export const officeSetupPath = '/start'
 
@@ -54,7 +54,7 @@ export const knownSettings = {
   'office.closesAt': {kind: 'time', default: '16:30'},
   'modules.off': {kind: 'modules', default: []},
   'report.open': {kind: 'switch', default: 'off'},
-  ...centreSettings,
+  ...damrongthamCentreSettings,
   // These targets come from presentation slides on individual development plans and were not checked against the law
   // (DV-02).
   'development.daysPerPerson': {kind: 'number', default: 10, min: 1, max: 60},
@@ -165,7 +165,7 @@ export const settingFieldLabels = (key: SettingKey) => ({
   help: `setting.known.${key}.help`,
 })
 
-export const switchValues = ['on', 'off'] as const
+export const onOffSettingValues = ['on', 'off'] as const
 
 /**
  * Validates the period in which a setting's new value applies. It cannot start in the past, or end before it starts.

@@ -16,7 +16,7 @@ export {
   type CallerWithAccount,
   combineTaskAudiences,
   defineTaskSource,
-  type ReadTasks,
+  type TaskLoader,
   type TaskSource,
 } from './source.ts'
 export {

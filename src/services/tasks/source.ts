@@ -5,7 +5,7 @@ import type {Task} from './task.ts'
 
 export type CallerWithAccount = Caller & {actor: {accountId: string}}
 
-export type ReadTasks = (deps: Deps, caller: CallerWithAccount) => Promise<Task[]>
+export type TaskLoader = (deps: Deps, caller: CallerWithAccount) => Promise<Task[]>
 
 type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
 
@@ -13,9 +13,9 @@ type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => 
  * A provider of tasks. `concerns` only avoids running `read` for users who cannot have such tasks. It is not a
  * permission check: `read` itself must return nothing for those users.
  */
-export type TaskSource = {concerns: TaskAudience; read: ReadTasks}
+export type TaskSource = {concerns: TaskAudience; read: TaskLoader}
 
-export const defineTaskSource = (concerns: TaskAudience, read: ReadTasks): TaskSource => ({concerns, read})
+export const defineTaskSource = (concerns: TaskAudience, read: TaskLoader): TaskSource => ({concerns, read})
 
 export const allUsersAudience: TaskAudience = () => true
 

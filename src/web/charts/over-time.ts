@@ -1,7 +1,7 @@
 // Charts with a date axis. Each also provides its data as `rows`, for a table that only screen readers see.
 import {scaleBand, scaleLinear} from 'd3-scale'
 import {area, line} from 'd3-shape'
-import {type Day, dayNumber, formatDay, formatNumber, type Lang} from '#thai'
+import {type Day, formatDay, formatNumber, type Lang, toEpochDayNumber} from '#thai'
 import {percentScale} from './percent.ts'
 
 type Point = {day: Day; count: number}
@@ -19,8 +19,8 @@ const heightScale = (points: readonly Point[]) =>
     .rangeRound([axisY, topY])
 
 function dayScale(from: Day, to: Day): (day: Day) => number {
-  const scale = percentScale(dayNumber(from), dayNumber(to))
-  return (day) => scale(dayNumber(day))
+  const scale = percentScale(toEpochDayNumber(from), toEpochDayNumber(to))
+  return (day) => scale(toEpochDayNumber(day))
 }
 
 const buildTableRows = (points: readonly Point[], lang: Lang) =>

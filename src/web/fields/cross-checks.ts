@@ -6,7 +6,7 @@ import type {Problem} from '#lib'
  * Adds cross-field validation to a schema. `problems` runs even if some fields are invalid (those are undefined), so
  * that the user sees all errors at once.
  */
-export function withCrossChecks<S extends z.ZodType<object>>(
+export function withCrossFieldValidation<S extends z.ZodType<object>>(
   schema: S,
   problems: (input: Partial<z.output<S>>) => readonly Problem[],
 ): S {

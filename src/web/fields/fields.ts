@@ -98,7 +98,7 @@ const parseChoice = <const V extends string>(values: readonly V[], text: string,
   values.find((value) => value === text) ?? refuse(context, {key: text ? 'form.choiceUnknown' : 'form.choiceRequired'})
 
 /** A required choice of one of `values`. */
-export const choice = <const V extends string>(values: readonly V[]) =>
+export const requiredChoice = <const V extends string>(values: readonly V[]) =>
   cleanedText.transform((text, context) => parseChoice(values, text, context))
 
 /** One of the values, or null when none was chosen. */

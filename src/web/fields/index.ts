@@ -1,8 +1,7 @@
 // The schemas that read what people type into a field. They load nothing of the web server, so workers use them too.
-export {buildFieldError, withCrossChecks} from './cross-checks.ts'
+export {buildFieldError, withCrossFieldValidation} from './cross-checks.ts'
 export {
   checkboxFlag,
-  choice,
   multipleChoiceSchema,
   optionalBaht,
   optionalCheckboxValuesSchema,
@@ -14,6 +13,7 @@ export {
   optionalYesNo,
   requiredBaht,
   requiredCheckboxIdsSchema,
+  requiredChoice,
   requiredIdentifierNumber,
   requiredLineList,
   requiredText,

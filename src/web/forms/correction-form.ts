@@ -3,7 +3,7 @@ import type {Deps, Reader, RunnableCorrection, Tx} from '#core'
 import {notFound} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import * as field from './field.ts'
-import type {Submission} from './form-declaration.ts'
+import type {FormSubmissionContext} from './form-declaration.ts'
 
 /** The field for the reason of a correction or withdrawal, which is stored in the audit event. */
 export const correctionReason = field.textarea(2000, {label: 'paperRecord.field.reason', rows: 2})
@@ -27,7 +27,7 @@ function declaredForm<Row extends Identified, Input, Result>(
       if (declared.version === 'none') return undefined
       return (declared.version === 'parent' ? record : getTargetRow(record)).version
     },
-    run: (tx: Tx, record: Loaded<Row>, input: Input, {version}: Submission) =>
+    run: (tx: Tx, record: Loaded<Row>, input: Input, {version}: FormSubmissionContext) =>
       declared.run(tx, deps, {id: getTargetRow(record).id, parentId: record.id, version}, input),
   }
 }
@@ -63,7 +63,7 @@ export const withdrawalButton = <Row, Result>(
   withdrawal: RunnableCorrection<Row, object, Result>,
   param = 'id',
 ) => ({
-  run: (tx: Tx, _record: unknown, input: object, sent: Submission) =>
+  run: (tx: Tx, _record: unknown, input: object, sent: FormSubmissionContext) =>
     withdrawal.run(tx, deps, {id: sent.param(param), parentId: sent.param('id'), version: sent.version}, input),
 })
 

@@ -26,7 +26,7 @@ export type FieldOverrides<F extends Fields> = {
   [Name in keyof F]?: Field<Input<F>[Name]> | (null extends Input<F>[Name] ? null : never)
 }
 
-export type WidgetChanges<F extends Fields> = {[Name in keyof F]?: Partial<Widget> | null | undefined}
+export type WidgetOverrides<F extends Fields> = {[Name in keyof F]?: Partial<Widget> | null | undefined}
 
 /** A form's fields after `adapt` has been applied for one record. Removed fields are null. */
 export type ResolvedFields = Record<string, Field | null>
@@ -48,7 +48,7 @@ export function buildFormWidgets(
   fields: ResolvedFields,
   messages: string,
   t: Translate,
-  changes: WidgetChanges<Fields> = {},
+  changes: WidgetOverrides<Fields> = {},
 ) {
   const visible: FieldDefinition[] = []
   const hidden: FieldDefinition[] = []

@@ -108,7 +108,7 @@ export const radios = <const V extends string, const E extends Extras>(
 ) =>
   requiredOrOptional(
     {kind: 'radios', options: translatedOptions(values, keyPrefix)},
-    parse.choice(values),
+    parse.requiredChoice(values),
     parse.optionalChoice(values),
     extras,
   )

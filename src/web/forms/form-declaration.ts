@@ -4,7 +4,7 @@ import type {Message, Problem} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Crumb, Page} from '../rendering/page.ts'
 import type {LabelledDerivedValue} from './confirmation-questions.ts'
-import type {FieldOverrides, Fields, Input, WidgetChanges} from './field-set.ts'
+import type {FieldOverrides, Fields, Input, WidgetOverrides} from './field-set.ts'
 import type {FormModel} from './form.ts'
 import type {FormPageOptions, formPage} from './form-page.ts'
 import type {FormState} from './form-route.ts'
@@ -37,10 +37,10 @@ export type FormGroupOptions<Base> = {
  * The request details passed to a form's `run` or `handle`. `version` is 0 if none was submitted, and `param` reads a
  * path parameter.
  */
-export type Submission = {version: number; param(name: string): string; ctx: Ctx}
+export type FormSubmissionContext = {version: number; param(name: string): string; ctx: Ctx}
 
 /** The data from which a form builds a custom view model. `page` returns the default view model. */
-export type ShownForm = {form: FormModel; state: FormState; page(): Promise<ReturnType<typeof formPage>>}
+export type FormViewContext = {form: FormModel; state: FormState; page(): Promise<ReturnType<typeof formPage>>}
 
 /**
  * A form is shown at `path`, and needs `postTo` only if it is submitted to another path. A button without a page of its
@@ -51,13 +51,13 @@ type Paths = {path: string; postTo?: string} | {path?: undefined; postTo: string
 type Change<R, I, Result> =
   | {
       /** Performs the change in a transaction. It must check permission, status and version again on the locked row. */
-      run(tx: Tx, record: R, input: I, submission: Submission): Promise<Result>
+      run(tx: Tx, record: R, input: I, submission: FormSubmissionContext): Promise<Result>
     }
   | {
       /**
        * Replaces `run` for a change that needs no transaction or opens its own, for example after slow file processing.
        */
-      handle(record: R, input: I, submission: Submission): Promise<Result>
+      handle(record: R, input: I, submission: FormSubmissionContext): Promise<Result>
     }
 
 /** The options and hooks of a form, listed in the order in which they are used. */
@@ -85,7 +85,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
    * Adjusts how fields are displayed, without changing their validation. For example, it can supply a dropdown's
    * options from the database. Setting a field to null hides it.
    */
-  widgets?(record: R, t: Translate, ctx: Ctx, state: FormState): Awaitable<WidgetChanges<NoInfer<F>>>
+  widgets?(record: R, t: Translate, ctx: Ctx, state: FormState): Awaitable<WidgetOverrides<NoInfer<F>>>
   /** Returns the form's initial values in their stored format: dates as `YYYY-MM-DD`, money in satang. */
   values?(record: R, ctx: Ctx): Awaitable<object | null | undefined>
   /**
@@ -114,7 +114,7 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** The template, if it is not `form`. */
   view?: string | ((record: R) => Awaitable<string>)
   /** Builds a custom view model for the form's page. Omit it to use the standard one. */
-  model?(record: R, shown: ShownForm, ctx: Ctx): Awaitable<Page>
+  model?(record: R, shown: FormViewContext, ctx: Ctx): Awaitable<Page>
   /**
    * Names a checkbox, such as 'remove', that skips all validation when ticked. In that case `run` must not use the
    * other fields, because they may be invalid.

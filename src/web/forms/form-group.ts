@@ -27,13 +27,18 @@ import {
   listEnteredTexts,
   parseFormInput,
   type ResolvedFields,
-  type WidgetChanges,
+  type WidgetOverrides,
 } from './field-set.ts'
 import {formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
 import {type FormResult, type FormState, formRoute, getCallerWithSubmissionId, initialFormState} from './form-route.ts'
-import {type CurrentForm, getInitialFormValues, listFormFieldNames, mergeConcurrentFormEdits} from './merge.ts'
+import {
+  type FormFieldsWithStoredValues,
+  getInitialFormValues,
+  listFormFieldNames,
+  mergeConcurrentFormEdits,
+} from './merge.ts'
 
 const versionSchema = z.coerce.number().int()
 const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
@@ -45,7 +50,7 @@ const versionMissing = {field: 'version', message: {key: 'form.versionMissing'}}
 const rewordHiddenFieldErrors = (
   problems: Problem[],
   fields: ResolvedFields,
-  changes: WidgetChanges<Fields> = {},
+  changes: WidgetOverrides<Fields> = {},
 ): Problem[] =>
   problems.map(({field, message}) => {
     const kind = changes[field]?.kind ?? fields[field]?.widget?.kind
@@ -111,7 +116,7 @@ export const formGroup =
       return {version, changes, fields, visible, hidden, stored}
     }
 
-    const baselineFor = (ctx: Ctx, version: number, current: CurrentForm) =>
+    const baselineFor = (ctx: Ctx, version: number, current: FormFieldsWithStoredValues) =>
       createFormBaseline(deps.keys, ctx, version, listFormFieldNames(current), getInitialFormValues(current))
 
     /**
@@ -119,7 +124,11 @@ export const formGroup =
      * If the form is shown again with an outdated record version, the submitted baseline is reused so that the two
      * still match.
      */
-    function baselineToShow(ctx: Ctx, version: number | undefined, current: CurrentForm & {version: unknown}) {
+    function baselineToShow(
+      ctx: Ctx,
+      version: number | undefined,
+      current: FormFieldsWithStoredValues & {version: unknown},
+    ) {
       if (version === undefined || !form.values) return null
       if (version === current.version) return baselineFor(ctx, version, current)
       return readOriginalFormValueHashes(deps.keys, ctx) && String(ctx.state.body.baseline)
@@ -129,7 +138,12 @@ export const formGroup =
      * When a submitted form is shown again, another user may have saved the record in the meantime. In that case, this
      * merges their changes into the values that the form displays.
      */
-    function withOthersChanges(ctx: Ctx, state: FormState, version: number | undefined, current: CurrentForm) {
+    function withOthersChanges(
+      ctx: Ctx,
+      state: FormState,
+      version: number | undefined,
+      current: FormFieldsWithStoredValues,
+    ) {
       const {values} = state
       const isOutdated = values !== null && version !== undefined && Number(values.version) !== version
       const baseline = isOutdated ? readOriginalFormValueHashes(deps.keys, ctx) : null
@@ -305,7 +319,7 @@ export const formGroup =
 type Entity<Row, Action> = {require(db: Reader, ability: Ability, id: string, action: Action): Promise<Row>}
 
 /** Builds a form's `load` that fetches the record named by `:id` and requires permission for `action`. */
-export const loadById =
+export const createRecordByIdLoader =
   <Row, Action>({db}: Deps, entity: Entity<Row, Action>, action: NoInfer<Action>) =>
   (ctx: Ctx): Promise<Row> =>
     entity.require(db, ctx.state.caller.ability, String(ctx.params.id), action)

@@ -20,13 +20,13 @@ export type FormMergeResult = {
 }
 
 /** A form's current fields, with their stored values formatted for input. */
-export type CurrentForm = {visible: FieldDefinition[]; hidden: FieldDefinition[]; stored: FormValues}
+export type FormFieldsWithStoredValues = {visible: FieldDefinition[]; hidden: FieldDefinition[]; stored: FormValues}
 
-export const listFormFieldNames = ({visible, hidden}: CurrentForm): string[] =>
+export const listFormFieldNames = ({visible, hidden}: FormFieldsWithStoredValues): string[] =>
   [...visible, ...hidden].map(({name}) => name)
 
 /** Returns each field's value before the user edits it: the stored value, or else the field's `initial`. */
-export const getInitialFormValues = ({visible, stored}: CurrentForm): FormValues => ({
+export const getInitialFormValues = ({visible, stored}: FormFieldsWithStoredValues): FormValues => ({
   ...Object.fromEntries(visible.map(({name, initial}) => [name, initial])),
   ...stored,
 })
@@ -43,7 +43,7 @@ const isInNumberedRow = ({rowKey}: FieldDefinition): boolean => /^\d{1,4}$/.test
  */
 export function mergeConcurrentFormEdits(
   baseline: FormBaseline,
-  form: CurrentForm,
+  form: FormFieldsWithStoredValues,
   sent: RequestState['body'],
 ): FormMergeResult | null {
   const {visible, hidden} = form

@@ -1,6 +1,6 @@
 import {z} from 'zod'
 import type {Problem} from '#lib'
-import {withCrossChecks} from '#web/fields'
+import {withCrossFieldValidation} from '#web/fields'
 import type {Fields, Input} from './field-set.ts'
 
 /**
@@ -9,5 +9,5 @@ import type {Fields, Input} from './field-set.ts'
  */
 export function rowSchema<F extends Fields>(fields: F, check: (input: Partial<Input<F>>) => Problem[] = () => []) {
   const shape = Object.fromEntries(Object.entries(fields).map(([name, {schema}]) => [name, schema]))
-  return withCrossChecks(z.object(shape) as z.ZodType as z.ZodType<Input<F>>, check)
+  return withCrossFieldValidation(z.object(shape) as z.ZodType as z.ZodType<Input<F>>, check)
 }

@@ -9,7 +9,7 @@ import {parseQueryParams} from '../http/query.ts'
 import type {Page} from '../rendering/page.ts'
 import {custom, hidden} from './field.ts'
 import type {Input} from './field-set.ts'
-import type {ShownForm} from './form-declaration.ts'
+import type {FormViewContext} from './form-declaration.ts'
 
 export const checkboxListPageSize = 50
 
@@ -50,7 +50,7 @@ export function buildCheckboxListPage<P extends TickPageOptions>(
   {act, heads, ...place}: P,
   rows: readonly CheckboxListRow[],
   before: number,
-  {form, state}: ShownForm,
+  {form, state}: FormViewContext,
   t: Translate,
 ) {
   const from = (count: number) => `${place.address}${place.address.includes('?') ? '&' : '?'}from=${count}`

@@ -4,7 +4,7 @@ import type {Middleware} from 'koa'
 
 let inFlight = 0
 
-export const countRequests = (): Middleware =>
+export const inFlightRequestCounterMiddleware = (): Middleware =>
   async function countRequest(_ctx, next) {
     inFlight += 1
     try {
@@ -18,7 +18,7 @@ export const countRequests = (): Middleware =>
  * Creates a function that waits until no HTTP request is in progress. A background job awaits it between its steps. It
  * stops waiting `maxWaitMs` after its creation, so that a busy day or a slow upload cannot stall the job.
  */
-export function createIdleWaiter(maxWaitMs: number): () => Promise<void> {
+export function createServerIdleWaiter(maxWaitMs: number): () => Promise<void> {
   const until = performance.now() + maxWaitMs
   return async () => {
     await setImmediate()

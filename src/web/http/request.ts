@@ -14,7 +14,7 @@ const langCookie = 'mukda_lang'
 const parseLang = (value: unknown): Lang | null => langs.find((lang) => lang === value) ?? null
 
 /** The language from the query string, or else from the cookie of the language switch; null if none was chosen. */
-export function chosenLang(ctx: Pick<ParameterizedContext, 'get' | 'querystring' | 'query'>): Lang | null {
+export function getRequestedLanguage(ctx: Pick<ParameterizedContext, 'get' | 'querystring' | 'query'>): Lang | null {
   const requested = ctx.querystring.includes('lang=') ? parseLang(ctx.query.lang) : null
   return requested ?? parseLang(readCookie(ctx, langCookie))
 }
@@ -35,7 +35,7 @@ export const requestStateMiddleware = (config: Config): Middleware<RequestState>
     ctx.state = {
       requestId,
       address,
-      lang: chosenLang(ctx) ?? config.demoLang,
+      lang: getRequestedLanguage(ctx) ?? config.demoLang,
       account: null,
       body: {},
       uploads: [],

@@ -6,15 +6,15 @@ import {type Day, fiscalYearOf} from '#thai'
 type OpenItem = {label: string; note: string; href: string}
 
 /** The maximum number of items on the card of unfinished work, and so the limit for its queries. */
-export const maxOpenItems = 200
+export const maxUnfinishedWorkItems = 200
 const maxUnfolded = 8
 
 export function buildOpenWorkCard(id: string, title: string, all: readonly OpenItem[]) {
   if (all.length === 0) return null
-  const items = all.slice(0, maxOpenItems).map((item) => ({...item, tone: 'attention'}))
+  const items = all.slice(0, maxUnfinishedWorkItems).map((item) => ({...item, tone: 'attention'}))
   const rows = items.slice(0, maxUnfolded)
   const more = items.slice(maxUnfolded)
-  return {id, title, rows, more, isCut: all.length >= maxOpenItems}
+  return {id, title, rows, more, isCut: all.length >= maxUnfinishedWorkItems}
 }
 
 /**

@@ -60,7 +60,7 @@ function withPartials(source: string, sources: Sources, depth: number): string {
  * Prepares a Handlebars template for compiling in one language. Its layout, partials, fixed translations and asset URLs
  * are inlined into the source.
  */
-export const composeTemplate = (source: string, sources: Sources, t: Translate): string =>
+export const inlineLayoutAndPartials = (source: string, sources: Sources, t: Translate): string =>
   withPartials(inLayout(extendParentView(source, sources), sources), sources, 5)
     .replace(fixedMessage, (_, key) => handlebarsRuntime.escapeExpression(t(key)))
     .replace(staticFile, (_, name) => assetUrl(name))

@@ -1,7 +1,7 @@
 // The frame around every page: navigation, the reader's name, and a message after a change.
 
 import {canSome, type Deps, translator} from '#core'
-import {hasClockLeapt} from '#lib'
+import {hasClockJumped} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {consumeFormSavedCookie, takeFlash} from './flash.ts'
 import {buildNavigation, listNavEntries} from './navigation.ts'
@@ -19,7 +19,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     otherLang: {label: t(`layout.language.${other}`), href: withLang(ctx, other)},
     product: t('layout.product'),
     banner: deps.config.demo ? t('layout.demoBanner', {today: deps.clock.today()}) : null,
-    clockLeap: hasClockLeapt()
+    clockLeap: hasClockJumped()
       ? {
           text: t('layout.clockLeap', {now: deps.clock.now()}),
           href: canSome(caller.ability, 'confirm', 'Health') ? '/health/clock' : null,

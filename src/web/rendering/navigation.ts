@@ -14,7 +14,7 @@ import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
 
 /** The icon of each group in the navigation menu. The order of the keys is the order of the menu. */
-export const groupIcons = {
+export const navigationGroupIcons = {
   work: 'home',
   audit: 'briefcase',
   people: 'people',
@@ -28,7 +28,7 @@ export const groupIcons = {
 export type NavEntry = {
   label: string
   href: string
-  group: keyof typeof groupIcons
+  group: keyof typeof navigationGroupIcons
   /** The entry's position within its group. Entries without an order come last. */
   order?: number
   /** Further paths for which this entry is highlighted, besides those that begin with `href`. */
@@ -53,7 +53,7 @@ declare module '#core' {
   }
 }
 
-const groups = Object.keys(groupIcons)
+const groups = Object.keys(navigationGroupIcons)
 
 /** The permitted navigation entries, cached for the lifetime of each ability. */
 const cachedEntries = createObjectCache<Ability, NavEntry[]>(1)
@@ -146,12 +146,12 @@ export function buildNavigation(
   const all = [...Map.groupBy(entries, ({group}) => group)].map(([group, own]) => ({
     group,
     label: t(`layout.group.${group}`),
-    icon: groupIcons[group],
+    icon: navigationGroupIcons[group],
     count: own.reduce((sum, {href}) => sum + (counts?.get(href) ?? 0), 0),
     entries: own.map((entry) => ({
       label: t(entry.label),
       href: entry.href,
-      icon: groupIcons[group],
+      icon: navigationGroupIcons[group],
       current: entry === current,
       count: counts?.get(entry.href) ?? 0,
       countHref: `/?counted=${entry.href}`,

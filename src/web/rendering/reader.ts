@@ -7,9 +7,9 @@ import {translatorFor} from './page.ts'
 export type PageViewerContext = {ability: Ability; lang: Lang; today: Day; t: Translate}
 
 /** A `PageViewerContext` with the actor, for pages that treat the user's own records differently. */
-export type PageReaderWithActor = PageViewerContext & {actor: Actor}
+export type PageViewerContextWithActor = PageViewerContext & {actor: Actor}
 
-export const getPageReader = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PageReaderWithActor => ({
+export const getPageViewerContext = (ctx: Ctx, {clock}: Pick<Deps, 'clock'>): PageViewerContextWithActor => ({
   actor: ctx.state.caller.actor,
   ability: ctx.state.caller.ability,
   lang: ctx.state.lang,

@@ -4,7 +4,7 @@ import type Handlebars from 'handlebars'
 import {langs, translator} from '#core'
 import {once} from '#lib'
 import type {Lang} from '#thai'
-import {composeTemplate} from './compose.ts'
+import {inlineLayoutAndPartials} from './compose.ts'
 import {addTermTranslationToTemplate} from './english-view.ts'
 import {forbiddenHandlebarsHelpers, handlebarsRuntime, loadCompiledTemplate} from './handlebars.ts'
 import {createPageBlockHelpers} from './parts.ts'
@@ -42,7 +42,9 @@ function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<s
   for (const [path, source] of sources) {
     const template = once(() => {
       const name = `${path.replaceAll('/', '.')}.${lang}.js`
-      return handlebars.template(loadCompiledTemplate(name, composeTemplate(source, sources, t), Object.keys(helpers)))
+      return handlebars.template(
+        loadCompiledTemplate(name, inlineLayoutAndPartials(source, sources, t), Object.keys(helpers)),
+      )
     })
     templates.set(path, (model, input: RenderOptions = runtimeOptions) => {
       for (const name in input.hash) requireTemplateValue(input.hash[name], `> ${path} ${name}`)

@@ -1,7 +1,7 @@
 // The helpers of our templates: messages, dates and money in one language. All refuse undefined, so that a misspelt
 // name is reported.
 import type {HelperOptions} from 'handlebars'
-import {termsInEnglish, translateCitation, translator} from '#core'
+import {translateCitation, translateGlossaryTermsToEnglish, translator} from '#core'
 import {
   formatBaht,
   formatDay,
@@ -117,7 +117,7 @@ export function createTemplateHelpers(lang: Lang) {
      * Translates stored Thai terms. `addTermTranslationToTemplate` inserts this helper into English templates, so do
      * not write it by hand.
      */
-    inEnglish: (value: unknown) => (typeof value === 'string' ? termsInEnglish(value) : value),
+    inEnglish: (value: unknown) => (typeof value === 'string' ? translateGlossaryTermsToEnglish(value) : value),
     /**
      * Builds the path of a Handlebars partial from a folder and a name chosen at run time. Example: `{{> (partial
      * "partials/icon/" icon)}}`.

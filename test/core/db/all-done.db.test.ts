@@ -1,17 +1,17 @@
 import test from 'ava'
-import {awaitStatements, insertMany, transact} from '#core'
+import {awaitPipelinedStatements, insertMany, transact} from '#core'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
 import {createTestPerson} from '../../support/people.ts'
 
-test('when one statement passed to awaitStatements fails, all of them are rolled back', async (t) => {
+test('when one statement passed to awaitPipelinedStatements fails, all of them are rolled back', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await createTestPerson(deps)
   const row = () => ({id: newId(), accountId: null, at: '', location: null})
   const taken = row()
   const rows = Array.from({length: 20}, row)
   const act = transact(deps, caller, ({db}) =>
-    awaitStatements([
+    awaitPipelinedStatements([
       insertMany(db, 'submission', [taken, taken]),
       ...rows.map((each) => insertMany(db, 'submission', [each])),
     ]),

@@ -5,17 +5,17 @@ import {sql} from 'kysely'
 import {
   cached,
   cachedQuery,
-  cachedRows,
   clearTableChanges,
   type Deps,
   insertMany,
   openDatabase,
   type Reader,
+  runQueryWithCache,
   runReadOnlyRequest,
 } from '#core'
 import {SqlCondition} from '#core/db/sql-condition.ts'
 import {newId} from '#lib'
-import {createCacheChecker} from '../../support/cached-answers.ts'
+import {createQueryCacheChecker} from '../../support/cached-answers.ts'
 import {freshDatabaseUrl, getPropertyTestRunCount} from '../../support/database.ts'
 
 type Db = Deps['db']
@@ -104,7 +104,7 @@ test('a call made after a write does not reuse a read that started before the wr
 
 test('a request in read-only mode sees a row that it has just written, and mutating returned rows does not affect the cache', async (t) => {
   const [db] = await twoPrograms(t)
-  const compared = createCacheChecker(db)
+  const compared = createQueryCacheChecker(db)
   const rows = cachedQuery(query)
   await runReadOnlyRequest(async () => {
     t.deepEqual(await rows(db, {}), [])
@@ -151,7 +151,7 @@ test('similar but unequal arguments get separate cache entries', async (t) => {
 
 test('errors and reads of the session table are not cached, and a mutated cached result is detected', async (t) => {
   const [db] = await twoPrograms(t)
-  const compared = createCacheChecker(db)
+  const compared = createQueryCacheChecker(db)
   let calls = 0
   const failsFirst = cached((reader) => (++calls === 1 ? Promise.reject(new Error('away')) : subjectsIn(reader)))
   await t.throwsAsync(failsFirst(db), {message: 'away'})
@@ -176,10 +176,10 @@ test('the oldest entries are evicted when the cache is full', async (t) => {
   t.false((await subjects(db, 0)) === answers[0])
 })
 
-test('cachedRows returns copies, caches by parameter values, and is invalidated by a write', async (t) => {
+test('runQueryWithCache returns copies, caches by parameter values, and is invalidated by a write', async (t) => {
   const [db] = await twoPrograms(t)
   const read = (subject: string) =>
-    runReadOnlyRequest(() => cachedRows(db, query(db).select('markedAt').where('subject', '=', subject)))
+    runReadOnlyRequest(() => runQueryWithCache(db, query(db).select('markedAt').where('subject', '=', subject)))
   await add(db, 'a')
   for (const row of await read('a')) row.subject = 'altered'
   t.deepEqual(await read('a'), [{subject: 'a', markedAt: rowOf('a').markedAt}])

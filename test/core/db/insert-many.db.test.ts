@@ -1,5 +1,5 @@
 import test from 'ava'
-import {changeMany, insertMany, overwriteMany, transact} from '#core'
+import {insertMany, transact, updateManyRows, upsertManyRows} from '#core'
 import {newId} from '#lib'
 import {testDeps} from '../../support/app.ts'
 import {createTestPerson} from '../../support/people.ts'
@@ -21,14 +21,14 @@ test('insertMany stores all rows in order, including a partial batch, and accept
   await transact(deps, caller, (tx) => insertMany(tx.db, 'submission', []))
 })
 
-test('overwriteMany replaces only the rows with matching IDs', async (t) => {
+test('upsertManyRows replaces only the rows with matching IDs', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await createTestPerson(deps)
   const rows = submissions(300)
   const written = rows.map((row, at) => (at % 3 ? row : {...row, location: `/changed/${at}`}))
   await transact(deps, caller, async ({db}) => {
     await insertMany(db, 'submission', rows)
-    await overwriteMany(
+    await upsertManyRows(
       db,
       'submission',
       written.filter((_, at) => at % 3 === 0),
@@ -37,7 +37,7 @@ test('overwriteMany replaces only the rows with matching IDs', async (t) => {
   t.deepEqual(await deps.db.selectFrom('submission').selectAll().orderBy('id').execute(), written)
 })
 
-test('changeMany writes only the columns that changed in at least one row', async (t) => {
+test('updateManyRows writes only the columns that changed in at least one row', async (t) => {
   const deps = await testDeps(t, {modules: []})
   const {caller} = await createTestPerson(deps)
   const rows = submissions(300)
@@ -45,8 +45,8 @@ test('changeMany writes only the columns that changed in at least one row', asyn
   await transact(deps, caller, async ({db}) => {
     await insertMany(db, 'submission', rows)
     await db.updateTable('submission').set({at: '2000-01-01T00:00:00.000Z'}).execute()
-    await changeMany(db, 'submission', changes)
-    await changeMany(db, 'submission', changes.slice(20))
+    await updateManyRows(db, 'submission', changes)
+    await updateManyRows(db, 'submission', changes.slice(20))
   })
   const found = await deps.db.selectFrom('submission').select(['at', 'location']).orderBy('id').execute()
   t.deepEqual(

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {termsInEnglish} from '#core'
+import {translateGlossaryTermsToEnglish} from '#core'
 import {readTermTranslations} from '#core/i18n/terms.ts'
 import {readText} from '#lib'
 import {penalties} from '#modules/committee/resolution/penalty.ts'
@@ -53,13 +53,13 @@ test('no term is translated in two places', (t) => {
 })
 
 test('terms are translated on their own, in sequence, and inside an English sentence', (t) => {
-  t.is(termsInEnglish('ชำนาญการพิเศษ'), 'Senior professional')
-  t.is(termsInEnglish('นิติกรชำนาญการ'), 'Legal Officer, Professional')
-  t.is(termsInEnglish('วิชาการ ปฏิบัติการ/ชำนาญการ'), 'Knowledge worker, Practitioner/Professional')
-  t.is(termsInEnglish('นายต้น ใจดี · Channel: สายด่วน 1567'), 'นายต้น ใจดี · Channel: Hotline 1567')
+  t.is(translateGlossaryTermsToEnglish('ชำนาญการพิเศษ'), 'Senior professional')
+  t.is(translateGlossaryTermsToEnglish('นิติกรชำนาญการ'), 'Legal Officer, Professional')
+  t.is(translateGlossaryTermsToEnglish('วิชาการ ปฏิบัติการ/ชำนาญการ'), 'Knowledge worker, Practitioner/Professional')
+  t.is(translateGlossaryTermsToEnglish('นายต้น ใจดี · Channel: สายด่วน 1567'), 'นายต้น ใจดี · Channel: Hotline 1567')
 })
 
 test('terms inside a person’s name, a Thai sentence or a quotation are not translated', (t) => {
   for (const text of ['นายต้น ดีมาก', 'ถนนหน้าสำนักงานจังหวัด', 'หนี้สิน นอกระบบ', 'Found for “นิติกร”', 'No "นิติกร"'])
-    t.is(termsInEnglish(text), text)
+    t.is(translateGlossaryTermsToEnglish(text), text)
 })

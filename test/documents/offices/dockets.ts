@@ -1,6 +1,6 @@
 // Creates disciplinary cases that produce the step documents which the example province lacks.
 import type {ExecutionContext} from 'ava'
-import type {docketOffice} from '../../support/integrity/dockets.ts'
+import type {setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
 import {chargeInput, inquiryReportInput, setUpDisciplinaryInquiryOffice} from '../../support/integrity/inquiries.ts'
 import {
   salaryDeductionInput,
@@ -10,7 +10,7 @@ import {
 import {buildSingleUserSampleOffice, type SampleOffice} from './office.ts'
 
 /** Gives a test office a realistic letterhead, and assigns its case officer to the HR group. */
-async function withLetterhead({deps, head, officer, named}: Awaited<ReturnType<typeof docketOffice>>) {
+async function withLetterhead({deps, head, officer, named}: Awaited<ReturnType<typeof setUpComplaintCaseOffice>>) {
   const office = await buildSingleUserSampleOffice(deps, head)
   const posting = {unitId: named('กลุ่มงานบริหารทรัพยากรบุคคล').id, positionTitle: 'นักทรัพยากรบุคคล'}
   await deps.db.updateTable('official').set(posting).where('id', '=', officer.officialId).execute()

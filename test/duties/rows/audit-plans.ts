@@ -15,9 +15,9 @@ import {
   treasuryOfficeName,
 } from '../../support/audit/duties.ts'
 import {auditMeetingInput} from '../../support/audit/programmes.ts'
-import type {RuleTestRows} from '../row.ts'
+import type {RuleTestCases} from '../row.ts'
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'comptroller-general/annual-plan-approved-in-september',

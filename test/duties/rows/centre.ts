@@ -6,9 +6,9 @@ import {
   setUpTriagedPetition,
 } from '../../support/damrongtham/duties.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
-import type {RuleTestRows} from '../row.ts'
+import type {RuleTestCases} from '../row.ts'
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'prime-minister/complaint-answered-in-15-days',

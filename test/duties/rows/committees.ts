@@ -1,6 +1,6 @@
 import {setUpEmptyCommittee} from '../../support/committee/appointments.ts'
-import {committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
-import type {DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
+import {postAcceptedForm, setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
+import type {DeadlineRuleTestCase, RuleTestCases} from '../row.ts'
 import {checkAndListRuleResults} from '../scenarios.ts'
 
 type Periods = {rule: string; kind: string; meetings: number; dueOn: string; secondDueOn: string}
@@ -9,7 +9,11 @@ const meetingsRow = ({rule, kind, meetings, dueOn, secondDueOn}: Periods): Deadl
   rule,
   secondDueOn,
   async arrange(t) {
-    const {deps, secretary: owner, members} = await committeeWithMembers(t, {kind, members: 1, today: '2026-10-01'})
+    const {
+      deps,
+      secretary: owner,
+      members,
+    } = await setUpCommitteeWithMembers(t, {kind, members: 1, today: '2026-10-01'})
     await checkAndListRuleResults({deps}, rule)
     return {
       deps,
@@ -23,7 +27,7 @@ const meetingsRow = ({rule, kind, meetings, dueOn, secondDueOn}: Periods): Deadl
   },
 })
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'civil-service/vacancy-filled-in-30-days',

@@ -1,9 +1,9 @@
 import {plannedRiskInput, riskResultInput, setUpRiskPlanForPaperSigning} from '../../support/control/paper-year.ts'
-import type {RuleTestRows} from '../row.ts'
+import type {RuleTestCases} from '../row.ts'
 
 const letter = 'มห 0017/9'
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'comptroller-general/internal-control-report-in-90-days',

@@ -1,7 +1,7 @@
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import type {Day} from '#thai'
 import {docketCorrectionReason, postDocketCorrection} from '../../support/integrity/docket-corrections.ts'
-import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
 import {inquiryReportInput} from '../../support/integrity/inquiries.ts'
 import {
   buildHearingSteps,
@@ -28,7 +28,7 @@ import {
   setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../support/services/disciplinary-decisions.ts'
-import type {DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
+import type {DeadlineRuleTestCase, RuleTestCases} from '../row.ts'
 
 /**
  * Builds the test case for a deadline in a disciplinary procedure. `before` lists the procedural steps that start the
@@ -73,7 +73,7 @@ const anonymousRule = 'prime-minister/anonymous-complaint-needs-evidence'
 const compositionRule = 'civil-service/inquiry-committee-composition'
 const onEvidence: CaseStep = ['screened', {marks: '*', end: 'ours', unsigned: 'evidence'}]
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     caseRow('prime-minister/complaint-answered-in-15-days', '2026-10-16', [], [['told']], 'complaint case'),
     caseRow(
@@ -183,7 +183,7 @@ export const rows: RuleTestRows = {
       rule: 'civil-service/grievance-in-30-days',
       intakePath: '/integrity/grievances/new',
       async arrange(t) {
-        const {deps, head, accused} = await docketOffice(t)
+        const {deps, head, accused} = await setUpComplaintCaseOffice(t)
         const grievance = {
           aggrieved: accused.name,
           cause: 'below',

@@ -12,9 +12,9 @@ import {
 } from '../../support/audit/duties.ts'
 import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
-import {insertTestWorkingPaper, setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
-import {engagementReadyForReport} from '../../support/audit/reports.ts'
-import type {DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
+import {insertTestWorkingPaper, setUpAuditInFieldwork, writeFixtureInTransaction} from '../../support/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../support/audit/reports.ts'
+import type {DeadlineRuleTestCase, RuleTestCases} from '../row.ts'
 
 const reason = 'พิมพ์ผิด'
 const today = '15/1/2570'
@@ -33,7 +33,7 @@ const referral = (name: string, kind: string, dueOn: string): DeadlineRuleTestCa
   },
 })
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     referral('obstruction-reported', 'obstruction', '2027-01-30'),
     referral('accepted-risk-taken-up', 'accepted-risk', '2027-02-14'),
@@ -53,7 +53,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'comptroller-general/audit-report-within-two-months',
       arrange: async (t) => ({
-        ...buildChiefAuditorContext(t, await engagementReadyForReport(t)),
+        ...buildChiefAuditorContext(t, await setUpEngagementReadyForReport(t)),
         dueOn: '2027-02-28',
         perform: (submittedOn, form) => form.send({submittedOn, summary: 'พบข้อบกพร่อง'}),
       }),
@@ -148,14 +148,14 @@ export const rows: RuleTestRows = {
     {
       rules: ['internal-auditors/final-communication-complete', 'internal-auditors/working-papers-reviewed-by-another'],
       async prove(t) {
-        const {deps, chief, report, engagement, bring} = await engagementReadyForReport(t, {conclusion: null})
+        const {deps, chief, report, engagement, bring} = await setUpEngagementReadyForReport(t, {conclusion: null})
         await postAndAssertAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})
         const submit = async () => (await chief.client.post(`${report}/proposal`, {route: 'governor'})).status
         t.is(await submit(), 409)
         await bring({conclusion: 'ควรปรับปรุง'})
         await insertTestWorkingPaper(deps, await engagement(), 'A-1', {state: 'prepared'})
         t.is(await submit(), 409)
-        await writeFixture(deps, (db) => db.updateTable('workingPaper').set({state: 'reviewed'}).execute())
+        await writeFixtureInTransaction(deps, (db) => db.updateTable('workingPaper').set({state: 'reviewed'}).execute())
         t.is(await submit(), 303)
       },
     },

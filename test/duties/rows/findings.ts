@@ -13,7 +13,7 @@ import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
 import {auditMeetingInput} from '../../support/audit/programmes.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
-import type {RuleTestRows} from '../row.ts'
+import type {RuleTestCases} from '../row.ts'
 
 /** A demand of the Auditor General that was received on 5 January 2027. */
 async function demand(t: ExecutionContext) {
@@ -35,7 +35,7 @@ async function issuedFinding(t: ExecutionContext) {
   return buildChiefAuditorContext(t, office)
 }
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'comptroller-general/finding-followed-up',

@@ -1,20 +1,20 @@
 import type {ExecutionContext} from 'ava'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
-import {docketOffice} from '../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
 import {testSignerName} from '../../support/moving-in/case.ts'
 import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
 import {createFormSubmitterForLink} from '../linked-form.ts'
-import type {RuleTestRows} from '../row.ts'
+import type {RuleTestCases} from '../row.ts'
 
 const rule = 'prime-minister/gift-reported'
 const ruling = {ruling: 'returned', decidedByName: testSignerName}
 
 /** A gift that was received on 1 January 2027 and reported on paper on 4 January. */
 async function reportedGift(t: ExecutionContext) {
-  const {deps, officer: owner, accused} = await docketOffice(t)
+  const {deps, officer: owner, accused} = await setUpComplaintCaseOffice(t)
   const {location} = await owner.post(`/integrity/gifts/officials/${accused.officialId}/from-paper`, {
     what1: 'ผ้าไหม',
     value1: '5,000',
@@ -29,9 +29,9 @@ async function reportedGift(t: ExecutionContext) {
 
 /** Sets up an order of 5 January 2027 that promotes a shareholder to an NACC-designated position from 10 January. */
 async function promotion(t: ExecutionContext) {
-  const {deps, officer: owner, accused, province, bySystem} = await docketOffice(t)
+  const {deps, officer: owner, accused, province, bySystem} = await setUpComplaintCaseOffice(t)
   await bySystem(async (tx) => {
-    const id = await recordOrder(tx, deps, province, orderHeadingInput({kind: 'promote'}))
+    const id = await draftOrderFromExternalOriginal(tx, deps, province, orderHeadingInput({kind: 'promote'}))
     await addOrderLine(
       tx,
       id,
@@ -51,7 +51,7 @@ async function promotion(t: ExecutionContext) {
   return {deps, owner}
 }
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule,

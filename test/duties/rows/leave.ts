@@ -1,6 +1,6 @@
 import {leavesPath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
 import {setUpOfficeForLeaveTests} from '../../support/personnel/leave.ts'
-import type {BreachRuleTestCase, EnforcedRuleTestCase, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, EnforcedRuleTestCase, RuleTestCases} from '../row.ts'
 import {checkAndListRuleResults} from '../scenarios.ts'
 
 type Typed = Record<string, string>
@@ -59,7 +59,7 @@ const refusalRow = ([rule, wrong, right, official]: Case): EnforcedRuleTestCase 
   },
 })
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [],
   breaches: [
     ...[...refusedOnScreen, ...warnedOnScreen].map(paperRow),

@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import {electronicMeetingSafeguards} from '#modules/committee/meeting/meeting.ts'
 import {approveMinutesWithCorrections, setUpMeetingWithManualClock} from '../../support/committee/meeting-room.ts'
-import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
 import {absentFromItemInput, proceedingsRowInput} from '../../support/committee/proceedings.ts'
-import type {RuleTestRows} from '../row.ts'
+import type {RuleTestCases} from '../row.ts'
 import {checkAndListRuleResults, setToday} from '../scenarios.ts'
 
-type Office = Awaited<ReturnType<typeof committeeWithMembers>>
+type Office = Awaited<ReturnType<typeof setUpCommitteeWithMembers>>
 
 const reason = 'พิมพ์ผิด'
 const nextOn = '2027-02-15'
@@ -39,7 +39,7 @@ async function decided(t: ExecutionContext, {vote = {}, there = 6, item = {}} = 
   return {...office, owner: office.secretary, correctItem}
 }
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'prime-minister/minutes-form-11',
@@ -103,7 +103,7 @@ export const rows: RuleTestRows = {
     {
       rule: 'prime-minister/electronic-meeting-controls',
       async arrange(t) {
-        const office = await committeeWithMembers(t, {members: 1})
+        const office = await setUpCommitteeWithMembers(t, {members: 1})
         const meeting = await openOn(t, office, '2027-01-15', {electronic: 'yes', controls: 'identity'})
         await postAcceptedForm(t, office.secretary, `${meeting}/ending`)
         return {
@@ -118,7 +118,7 @@ export const rows: RuleTestRows = {
     {
       rules: ['administrative-procedure/notice-three-days'],
       async prove(t) {
-        const office = await committeeWithMembers(t, {members: 1})
+        const office = await setUpCommitteeWithMembers(t, {members: 1})
         const path = `${await plan(t, office, '2027-01-15')}/notice`
         t.is((await office.secretary.post(path, {...notice, sentOn: '2027-01-13'})).status, 422)
         await postAcceptedForm(t, office.secretary, path, notice)

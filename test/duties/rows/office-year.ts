@@ -5,7 +5,7 @@ import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {createFormSubmitterForLink} from '../linked-form.ts'
-import type {BreachRuleTestCase, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, RuleTestCases} from '../row.ts'
 
 const url = 'https://www.example.org/about'
 const picture = {field: 'files', name: 'page.png', bytes: sampleFileBytes.png}
@@ -32,7 +32,7 @@ const submittedUnfinished = (rule: string): BreachRuleTestCase => ({
   },
 })
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'anti-corruption/disclosure-items-published',

@@ -10,7 +10,7 @@ import {sendWithScan, setUpAppraisalRoundOnPaper} from '../../support/performanc
 import {submitWithOverrides} from '../../support/salary/salary.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {createFormSubmitterForLink, type LinkedForm} from '../linked-form.ts'
-import type {OutstandingDutyScenario, RuleTestRows} from '../row.ts'
+import type {OutstandingDutyScenario, RuleTestCases} from '../row.ts'
 
 /** Sets up a provincial performance agreement that the governor has signed and the ministry has not. */
 async function halfSignedAgreement(t: ExecutionContext): Promise<OutstandingDutyScenario> {
@@ -45,7 +45,7 @@ async function importScore(t: ExecutionContext, hr: Client, form: LinkedForm, do
   t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {doneOn})).status, 303)
 }
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {rule: 'public-sector-development/agreement-complete', arrange: halfSignedAgreement},
     {rule: 'public-sector-development/agreement-made-yearly', secondDueOn: '2027-10-31', arrange: halfSignedAgreement},

@@ -2,7 +2,7 @@ import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 import {setUpOfficeWithPersonnelFile} from '../../support/personnel/probation.ts'
 import {createFormSubmitterForLink} from '../linked-form.ts'
-import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleTestCases} from '../row.ts'
 
 type Typed = Record<string, string>
 
@@ -53,7 +53,7 @@ const orderRow = (rule: string, heading: Typed, line: Typed, right: Typed): Brea
 
 const post = (toPositionLevel: string) => ({toPositionType: 'วิชาการ', toPositionLevel, administration: 'provincial'})
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {...evaluationRow('initial period', '1', '2027-02-01'), secondDueOn: '2027-05-01'},
     evaluationRow('first extension', '2', '2027-05-01'),

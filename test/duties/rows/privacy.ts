@@ -1,8 +1,8 @@
 import {setUpPendingDataBreach, setUpPendingDataRequest} from '../../support/privacy/duties.ts'
 import {setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
-import type {RuleTestRows} from '../row.ts'
+import type {RuleTestCases} from '../row.ts'
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'data-protection/access-in-30-days',

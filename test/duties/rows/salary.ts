@@ -8,7 +8,7 @@ import {
 } from '../../support/salary/ordered-round.ts'
 import {ratesWithinBudget, setUpSalaryRoundOffice, submitWithOverrides} from '../../support/salary/salary.ts'
 import type {LinkedForm} from '../linked-form.ts'
-import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleTestCases} from '../row.ts'
 import {setToday} from '../scenarios.ts'
 
 const ruleId = (name: string) => `civil-service/${name}`
@@ -54,7 +54,7 @@ const afterCorrection = (
 const suspension = {status: 'พักราชการ', statusManner: 'change', statusSince: '1/1/2570'}
 const salarySince = (salary: string, since: string) => ({salary, salaryManner: 'change', salarySince: since})
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     notification('publication', (publishedOn) => ({publishedOn})),
     notification('names', (publishedOn) => ({publishedOn, number: '30/2570'})),

@@ -15,7 +15,7 @@ import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../suppo
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import {sampleScanUpload} from '../../support/services/pen-office.ts'
 import {createFormSubmitterForLink} from '../linked-form.ts'
-import type {BreachRuleTestCase, RuleTestRows} from '../row.ts'
+import type {BreachRuleTestCase, RuleTestCases} from '../row.ts'
 
 const dueOn = '2027-09-30'
 const secondDueOn = '2028-09-30'
@@ -55,7 +55,7 @@ const otherDuty = (rule: string, kind: string): BreachRuleTestCase => ({
   },
 })
 
-export const rows: RuleTestRows = {
+export const rows: RuleTestCases = {
   deadlines: [
     {
       rule: 'comptroller-general/code-of-ethics-acknowledged',

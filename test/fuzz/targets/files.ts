@@ -2,8 +2,17 @@
 // be cleaned.
 import {Refusal} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import {cleanUploads} from '#services/files/clean/index.ts'
-import {jpeg, m4a, maker, mp3, packedObject, pdf, png, riff} from '../../support/files-with-metadata.ts'
+import {stripUploadMetadata} from '#services/files/clean/index.ts'
+import {
+  buildCompressedPdfObjectStream,
+  buildJpegWithMetadata,
+  buildM4aWithMetadata,
+  buildMp3WithMetadata,
+  buildPdfWithMetadata,
+  buildPngWithMetadata,
+  buildRiffFile,
+  metadataAuthorName,
+} from '../../support/files-with-metadata.ts'
 import {buildTestZip} from '../../support/formats/zip.ts'
 import {createFileMutator} from '../mutate.ts'
 import type {FuzzTarget} from '../watch.ts'
@@ -12,26 +21,26 @@ const word = 'application/vnd.openxmlformats-officedocument.wordprocessingml.doc
 
 const files = await Promise.all(
   [
-    jpeg(),
-    png(maker),
-    riff('WEBP', {VP8X: '\x2c'.padEnd(10, '\0'), 'VP8 ': 'picture.', EXIF: maker}),
-    riff('WAVE', {'fmt ': 'f'.repeat(16), LIST: maker, data: 'sounds'}),
-    mp3(),
-    m4a('vide'),
-    pdf(),
-    pdf(packedObject('<</Type/Page/T()>>')),
-    await writeWorkbook({sheet: 'แผ่นงาน', headings: ['ชื่อ'], rows: [[maker]]}),
+    buildJpegWithMetadata(),
+    buildPngWithMetadata(metadataAuthorName),
+    buildRiffFile('WEBP', {VP8X: '\x2c'.padEnd(10, '\0'), 'VP8 ': 'picture.', EXIF: metadataAuthorName}),
+    buildRiffFile('WAVE', {'fmt ': 'f'.repeat(16), LIST: metadataAuthorName, data: 'sounds'}),
+    buildMp3WithMetadata(),
+    buildM4aWithMetadata('vide'),
+    buildPdfWithMetadata(),
+    buildPdfWithMetadata(buildCompressedPdfObjectStream('<</Type/Page/T()>>')),
+    await writeWorkbook({sheet: 'แผ่นงาน', headings: ['ชื่อ'], rows: [[metadataAuthorName]]}),
     await buildTestZip({
       '[Content_Types].xml': `<Types><Override PartName="/word/document.xml" ContentType="${word}"/></Types>`,
-      'word/document.xml': `<w:document><w:ins w:author="${maker}" w:date="2026"/><x15ac:absPath url="a"/></w:document>`,
-      'word/media/1.jpg': jpeg(),
-      'docProps/core.xml': `<cp:coreProperties><dc:creator>${maker}</dc:creator></cp:coreProperties>`,
+      'word/document.xml': `<w:document><w:ins w:author="${metadataAuthorName}" w:date="2026"/><x15ac:absPath url="a"/></w:document>`,
+      'word/media/1.jpg': buildJpegWithMetadata(),
+      'docProps/core.xml': `<cp:coreProperties><dc:creator>${metadataAuthorName}</dc:creator></cp:coreProperties>`,
       'customXml/item1.xml': '<b:Sources a="b"/>',
     }),
     await buildTestZip({
       mimetype: 'application/vnd.oasis.opendocument.text',
-      'content.xml': `<office:text><dc:creator>${maker}</dc:creator></office:text>`,
-      'Thumbnails/thumbnail.png': png(maker),
+      'content.xml': `<office:text><dc:creator>${metadataAuthorName}</dc:creator></office:text>`,
+      'Thumbnails/thumbnail.png': buildPngWithMetadata(metadataAuthorName),
     }),
   ].map(createFileMutator),
 )
@@ -40,7 +49,7 @@ export const target: FuzzTarget = {
   make: (random) => random.pick(files)(random),
   async read(bytes) {
     try {
-      return (await cleanUploads([{field: 'files', name: 'ภาพ.jpg', bytes}]))[0]!.isClean
+      return (await stripUploadMetadata([{field: 'files', name: 'ภาพ.jpg', bytes}]))[0]!.isClean
     } catch (error) {
       if (error instanceof Refusal) return false
       throw error

@@ -6,7 +6,7 @@ import {formatCellAsText, sheetLimits, writeWorkbook} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {writeCsv} from '#lib/sheets/write-csv.ts'
 import {type ImportTableDefinition, readLargeTable, readTable} from '#lib/tables'
-import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {buildLedgerImportDefinition} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {buildOdsFile, buildXml2003Workbook, encodeWindows874} from '../../lib/sheets/parse/other-formats.ts'
 import {buildRawWorkbook} from '../../lib/sheets/parse/raw-workbook.ts'
@@ -17,8 +17,8 @@ import type {FuzzTarget} from '../watch.ts'
 const today = '2027-01-15'
 const forms: ImportTableDefinition[] = [
   buildPersonnelImportFormat([], today),
-  ledgerImportForm('payments'),
-  ledgerImportForm('contracts'),
+  buildLedgerImportDefinition('payments'),
+  buildLedgerImportDefinition('contracts'),
 ]
 const table = {
   headings: 'เลขประจำตัวประชาชน ชื่อ-สกุล ตำแหน่ง หน่วยงาน วันเกิด เลขที่เอกสาร วันที่ ผู้ขาย จำนวนเงิน'.split(' '),

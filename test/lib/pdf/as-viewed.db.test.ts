@@ -2,7 +2,7 @@ import {execFileSync} from 'node:child_process'
 import {PDFDocument, PDFHexString, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {buildCombinedPdfInWorker, buildStampedCopy, examineFilesForCombinedPdf, type PdfSection} from '#lib/pdf'
+import {buildCombinedPdfInWorker, buildStampedPdfCopy, examineFilesForCombinedPdf, type PdfSection} from '#lib/pdf'
 import {removeLayersFromContentStream} from '#lib/pdf/layers.ts'
 import {loadPdf} from '#lib/pdf/load.ts'
 import {getPdfEntry, readPdfString} from '#lib/pdf/objects.ts'
@@ -18,7 +18,7 @@ const examined = (...files: Uint8Array[]) =>
 async function book(sections: PdfSection[], files: Uint8Array[] = [], stamps = {}) {
   const copies = files.map((bytes) => new Uint8Array(bytes))
   const body = await buildCombinedPdfInWorker({title: 'เล่ม', pageWord: 'หน้า', sections, attachments: []}, copies)
-  return Buffer.concat(await buildStampedCopy(body, stamps))
+  return Buffer.concat(await buildStampedPdfCopy(body, stamps))
 }
 const bound = (...files: Uint8Array[]) =>
   book(

@@ -5,7 +5,7 @@ import fc from 'fast-check'
 import {getDocumentProxy} from 'unpdf'
 import {
   buildCombinedPdfInWorker,
-  buildStampedCopy,
+  buildStampedPdfCopy,
   type CombinedPdfDefinition,
   examineFilesForCombinedPdf,
   type PdfSection,
@@ -22,7 +22,7 @@ const bookOf = (sections: PdfSection[]): CombinedPdfDefinition => ({
   attachments: [],
 })
 const bound = async (sections: PdfSection[], files: Uint8Array[]) =>
-  new Uint8Array(Buffer.concat(await buildStampedCopy(await buildCombinedPdfInWorker(bookOf(sections), files), {})))
+  new Uint8Array(Buffer.concat(await buildStampedPdfCopy(await buildCombinedPdfInWorker(bookOf(sections), files), {})))
 
 test('wrapped lines keep all characters in order, fit their width, and never begin with a combining mark', (t) => {
   const sheet = createPdfKitDocument()

@@ -11,11 +11,12 @@ import {convertToPdf} from '#lib/pdf'
 import {libreOfficeProfileXml} from '#lib/pdf/convert-profile.ts'
 import {tempFolder} from '../../support/folder.ts'
 import {
-  addRelationship,
+  buildBlackSquarePng,
   buildOdfContentXml,
   buildOdfFile,
   buildOdtWithLinkedBackground,
   buildWordFileWithPicture,
+  createOfficeRelationshipAdder,
   editZipParts,
   embeddedPictureWidth,
   filesWithLinkedPicture,
@@ -24,7 +25,6 @@ import {
   odfParagraph,
   odfSheet,
   odfXml,
-  squarePicture,
   svgWithLinkedImage,
 } from '../../support/formats/linked-files.ts'
 import {saveWithLibreOffice} from '../../support/formats/office.ts'
@@ -44,10 +44,10 @@ async function linkTargets(t: ExecutionContext) {
   t.timeout(480_000)
   const folder = tempFolder(t)
   const files = [join(folder, 'private.png'), join(folder, 'private.csv')] as const
-  writeFileSync(files[0], squarePicture(linkedWidth))
+  writeFileSync(files[0], buildBlackSquarePng(linkedWidth))
   writeFileSync(files[1], 'Private')
   let connections = 0
-  const server = createServer((_, response) => response.end(squarePicture(linkedWidth)))
+  const server = createServer((_, response) => response.end(buildBlackSquarePng(linkedWidth)))
   server.on('connection', () => {
     connections += 1
   })
@@ -115,9 +115,9 @@ testIfLibreOfficeInstalled(test)('a linked picture is not read in any Microsoft 
   const {folder, picture, convert} = await linkTargets(t)
   // When saving, LibreOffice embeds a copy of a linked picture. The picture on disk is changed afterwards, so that the
   // test can tell whether the PDF shows the embedded copy or the linked file.
-  writeFileSync(new URL(picture), squarePicture(embeddedPictureWidth))
+  writeFileSync(new URL(picture), buildBlackSquarePng(embeddedPictureWidth))
   const files = await inMicrosoftFormats(folder, odfImage(picture))
-  writeFileSync(new URL(picture), squarePicture(linkedWidth))
+  writeFileSync(new URL(picture), buildBlackSquarePng(linkedWidth))
   for (const [name, file] of Object.entries(files))
     t.regex(await textIn(await convert(name, file)), /^linked$|Own words/, name)
 })
@@ -126,7 +126,7 @@ testIfLibreOfficeInstalled(test)('conversion does not follow a link inside an em
   const {folder, picture, convert} = await linkTargets(t)
   const parts = {'Object 1/content.xml': buildOdfContentXml('spreadsheet', odfSheet(odfImage(picture)))}
   const object = odfFrame('<draw:object xlink:href="./Object 1"/>')
-  writeFileSync(new URL(picture), squarePicture(embeddedPictureWidth))
+  writeFileSync(new URL(picture), buildBlackSquarePng(embeddedPictureWidth))
   const files = await inMicrosoftFormats(folder, object, {parts, objectKind: 'spreadsheet'})
   for (const [name, file] of Object.entries(files)) t.regex(await textIn(await convert(name, file)), /Own words/, name)
 })
@@ -222,7 +222,7 @@ testIfLibreOfficeInstalled(test)(
           '</w:settings>',
           '<w:attachedTemplate xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships" r:id="added"/>$&',
         ),
-      'word/_rels/settings.xml.rels': addRelationship('attachedTemplate', table),
+      'word/_rels/settings.xml.rels': createOfficeRelationshipAdder('attachedTemplate', table),
     })
     for (const [name, file] of Object.entries(files)) {
       const pdf = await convert(name, file)

@@ -6,11 +6,11 @@ import {libreOfficeProfileXml} from '#lib/pdf/convert-profile.ts'
 import {removeLinks} from '#lib/pdf/links/remove-links.ts'
 import {unzipParts} from '#lib/pdf/zip-parts.ts'
 import {
-  addRelationship,
   buildOdtWithLinkedBackground,
   buildOdtWithPicture,
   buildOleCompoundFile,
   buildWordFileWithPicture,
+  createOfficeRelationshipAdder,
   editZipParts,
   embeddedPicture,
   filesWithLinkedPicture,
@@ -101,7 +101,7 @@ test('sanitising removes the external link of a picture that has an embedded cop
   const inner = await buildOdtWithLinkedBackground(address)
   const file = await editZipParts(await buildWordFileWithPicture(), {
     'word/document.xml': (xml) => xml.replace('r:embed', 'r:link="added" r:embed'),
-    'word/_rels/document.xml.rels': addRelationship('image', address),
+    'word/_rels/document.xml.rels': createOfficeRelationshipAdder('image', address),
     zip: () => inner,
     ordinary: () => ordinary,
     rtf: () => '{\\rtf1 text}',

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {bahtText} from '#thai'
+import {spellOutBahtAmount} from '#thai'
 
-test('bahtText spells out an amount of baht and satang in Thai words, as official documents do', (t) => {
+test('spellOutBahtAmount spells out an amount of baht and satang in Thai words, as official documents do', (t) => {
   const labels: Record<number, string> = {
     0: 'ศูนย์บาทถ้วน',
     1: 'หนึ่งบาทถ้วน',
@@ -13,7 +13,7 @@ test('bahtText spells out an amount of baht and satang in Thai words, as officia
     1000001: 'หนึ่งล้านเอ็ดบาทถ้วน',
     12500000: 'สิบสองล้านห้าแสนบาทถ้วน',
   }
-  for (const [baht, text] of Object.entries(labels)) t.is(bahtText(Number(baht) * 100), text)
-  t.is(bahtText(15_025), 'หนึ่งร้อยห้าสิบบาทยี่สิบห้าสตางค์')
-  t.is(bahtText(50), 'ห้าสิบสตางค์')
+  for (const [baht, text] of Object.entries(labels)) t.is(spellOutBahtAmount(Number(baht) * 100), text)
+  t.is(spellOutBahtAmount(15_025), 'หนึ่งร้อยห้าสิบบาทยี่สิบห้าสตางค์')
+  t.is(spellOutBahtAmount(50), 'ห้าสิบสตางค์')
 })

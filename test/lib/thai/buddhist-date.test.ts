@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {addDays, formatDay, formatInstant, formatMonth, readThaiDate, thaiDigits} from '#thai'
-import {anyDay} from './days.ts'
+import {arbitraryDay} from './days.ts'
 import {getParseError, translateToBothLanguages} from './parse-errors.ts'
 
 const keyOf = (text: string) => getParseError(readThaiDate(text))?.key
@@ -127,7 +127,7 @@ test('a month is shown by its name and year', (t) => {
 
 test('a formatted date parses back to the same date', (t) => {
   fc.assert(
-    fc.property(anyDay, fc.constantFrom('short', 'long', 'numeric'), (day, style) => {
+    fc.property(arbitraryDay, fc.constantFrom('short', 'long', 'numeric'), (day, style) => {
       const shown = formatDay(day, 'th', style)
       t.deepEqual(readThaiDate(shown), {ok: true, day})
       t.deepEqual(readThaiDate(`วันที่ ${thaiDigits(shown)}`), {ok: true, day})

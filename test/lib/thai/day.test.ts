@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {addDays, addMonths, addYears, bangkokDateTime, bangkokDay, daysBetween, isDay, weekdayOf} from '#thai'
-import {anyDay} from './days.ts'
+import {arbitraryDay} from './days.ts'
 
 const plain = (day: string) => Temporal.PlainDate.from(day)
 const shift = fc.integer({min: -40_000, max: 40_000})
@@ -19,7 +19,7 @@ test('the range of generated test dates ends on 31 December 2100, the last suppo
 
 test('days are counted as the proleptic Gregorian calendar counts them', (t) => {
   fc.assert(
-    fc.property(anyDay, shift, (day, count) => {
+    fc.property(arbitraryDay, shift, (day, count) => {
       const later = addDays(day, count)
       t.is(later, plain(day).add({days: count}).toString())
       t.is(daysBetween(day, later), count)
@@ -36,7 +36,7 @@ test('adding months keeps the day of the month, or gives the last day of a short
   t.is(addYears('2028-02-29', 1), '2029-02-28')
   t.is(addYears('2028-02-29', 4), '2032-02-29')
   fc.assert(
-    fc.property(anyDay, fc.integer({min: -1200, max: 1200}), (day, count) => {
+    fc.property(arbitraryDay, fc.integer({min: -1200, max: 1200}), (day, count) => {
       t.is(addMonths(day, count), plain(day).add({months: count}).toString())
     }),
   )

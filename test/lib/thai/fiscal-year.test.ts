@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {addDays, fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
-import {anyDay} from './days.ts'
+import {arbitraryDay} from './days.ts'
 
 test('the fiscal year begins on 1 October and is named after the Buddhist Era year in which it ends', (t) => {
   t.is(fiscalYearOf('2026-09-30'), 2569)
@@ -19,7 +19,7 @@ test('fiscal quarters begin in October, January, April and July', (t) => {
 
 test('every date lies between the start and end of its fiscal year, and fiscal years have no gaps', (t) => {
   fc.assert(
-    fc.property(anyDay, (day) => {
+    fc.property(arbitraryDay, (day) => {
       const year = fiscalYearOf(day)
       t.true(fiscalYearStart(year) <= day && day <= fiscalYearEnd(year))
       t.is(addDays(fiscalYearEnd(year), 1), fiscalYearStart(year + 1))

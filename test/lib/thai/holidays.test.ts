@@ -1,7 +1,7 @@
 import test from 'ava'
-import {buildDefaultHolidayCalendar, isDay, shippedHolidays, shippedHolidayYears, weekdayOf} from '#thai'
+import {buildDefaultHolidayCalendar, isDay, listBuiltInHolidays, listBuiltInHolidayYears, weekdayOf} from '#thai'
 
-const holidays = shippedHolidays()
+const holidays = listBuiltInHolidays()
 const ofYear = (year: number) => holidays.filter(({day}) => day.startsWith(String(year))).map(({day}) => day.slice(5))
 
 test('the bundled holiday table for 2026 (B.E. 2569) lists exactly the holidays that government offices observe', (t) => {
@@ -38,7 +38,7 @@ test('the substitution days for holidays on a weekend all fall on weekdays', (t)
 })
 
 test('the default holiday calendar covers only the years that have a bundled holiday table', (t) => {
-  t.deepEqual(shippedHolidayYears(), [2026, 2027])
+  t.deepEqual(listBuiltInHolidayYears(), [2026, 2027])
   const calendar = buildDefaultHolidayCalendar()
   t.true(calendar.covers('2026-01-01'))
   t.true(calendar.covers('2027-12-31'))

@@ -11,7 +11,7 @@ import {
   findFirstMisalignedTableRow,
   listSpellingVariants,
   parseTextIntoBlocks,
-  printableText,
+  replaceUnprintableCharacters,
 } from '#thai'
 
 const seeded = {numRuns: 300, seed: 11}
@@ -61,7 +61,7 @@ test('pasted lines that begin with ticked and empty checkbox symbols become one 
 
 test('different pasted symbol-font characters are printed as different symbols, except for variants of the same tick, cross or box', (t) => {
   const byPrint = Map.groupBy(range(0xf021, 0xf0ff), (symbol) =>
-    printableText(cleanTextKeepingTabs(`${symbol} ก`)).slice(0, -2),
+    replaceUnprintableCharacters(cleanTextKeepingTabs(`${symbol} ก`)).slice(0, -2),
   )
   const shared = [...byPrint].filter(([, symbols]) => symbols.length > 1)
   t.deepEqual(Object.fromEntries(shared.map(([printed, symbols]) => [printed, symbols.join('')])), {

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {type AuditUnitIds, insertTestEngagement, insertTestFinding} from '../../support/compliance/rule-subjects.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 
 type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
 
-async function itemsOf(who: Staff): Promise<Item[]> {
+async function itemsOf(who: TestPersonWithClient): Promise<Item[]> {
   const items: Item[] = []
   for (let next: string | null = '/compliance/results'; next; ) {
     const page: {items: Item[]; next: string | null} = await readPageJson(who, next)
@@ -98,7 +98,7 @@ test('a rule violation that can no longer be fixed because the audit report was 
     .execute()
   await runComplianceCheck(deps, {full: true})
   const page = `/audit/engagements/${engagement}`
-  const linesOf = async (who: Staff) => (await readPageJson(who, page)).panels[0].model.lines
+  const linesOf = async (who: TestPersonWithClient) => (await readPageJson(who, page)).panels[0].model.lines
   const [line] = (await linesOf(chief)).filter(({rule}: {rule: {id: string}}) =>
     rule.id.endsWith('/final-communication-complete'),
   )

@@ -24,7 +24,7 @@ import {
 } from '../../support/audit/engagement-walk.ts'
 import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {workingPaperOffice} from '../../support/audit/working-papers.ts'
+import {setUpWorkingPaperOffice} from '../../support/audit/working-papers.ts'
 import {onceOf} from '../../support/database.ts'
 import {enterExistingAuditWork} from '../../support/moving-in/audit.ts'
 import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
@@ -313,7 +313,7 @@ test('withdrawing a charter’s latest review resets its review date to the prev
 })
 
 test('only its author can withdraw a review note', async (t) => {
-  const {chief, auditor, paper} = await workingPaperOffice(t)
+  const {chief, auditor, paper} = await setUpWorkingPaperOffice(t)
   const page = await paper()
   await postAndAssertAccepted(t, chief, `${page}/notes`, {note: 'ผิดฉบับ'})
   const [link] = await listWithdrawalLinks(chief, page)

@@ -3,9 +3,9 @@
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {postAndAssertAccepted, readPageJson, returnForRevisionInput} from '../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {engagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
+import {setUpEngagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
 import {externalFindingInput} from '../../support/external-findings.ts'
 
 test('the English export of findings adds translated agency names and severities, and the file can be imported again', async (t) => {
@@ -32,9 +32,9 @@ test('the English export of findings adds translated agency names and severities
 const summaryIn = (html: string) => /id="request-summary".*?<article class="paper"/s.exec(html)?.[0] ?? ''
 
 test('an English page summarises the report that awaits a decision, above the Thai document', async (t) => {
-  const {deps, auditor, chief, governor, agency, report} = await engagementReadyForReport(t)
+  const {deps, auditor, chief, governor, agency, report} = await setUpEngagementReadyForReport(t)
   const finding = {title: 'No vouchers', conditionFound: 'Three claims lack receipts', severity: 'ต่ำ'}
-  await writeFixture(deps, (db) => db.updateTable('finding').set(finding).execute())
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('finding').set(finding).execute())
   await postAndAssertAccepted(t, auditor, `${report}/edit`, {
     summary: 'Controls are weak',
     rating: 'ควรปรับปรุง',
@@ -59,7 +59,7 @@ test('an English page summarises the report that awaits a decision, above the Th
 })
 
 test('the English summary is hidden once an audit report is returned for revision, because the current data may no longer match the submitted report', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const request = await writeAndSubmitReport(t, office)
   const summary = async () => summaryIn((await office.governor.client.get(`${request}?lang=en`)).text)
   t.not(await summary(), '')

@@ -18,9 +18,9 @@ import {
   verificationInput,
 } from '../../support/audit/duties.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
-import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {engagementReadyForReport} from '../../support/audit/reports.ts'
+import {setUpEngagementReadyForReport} from '../../support/audit/reports.ts'
 
 const results = (deps: Deps, name: string) =>
   checkAndListRuleResults({deps}, `comptroller-general/${name}`, {full: true})
@@ -62,8 +62,8 @@ test('an imported finding’s follow-up deadline is counted from its last follow
 })
 
 test('a finding with a last follow-up date but no follow-up records gets its next due date from that date', async (t) => {
-  const {deps} = await engagementReadyForReport(t)
-  await writeFixture(deps, (db) =>
+  const {deps} = await setUpEngagementReadyForReport(t)
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('finding').set({issuedOn: '2026-01-05', lastFollowedUpOn: '2027-01-10'}).execute(),
   )
   t.deepEqual(await states(deps, followUp), ['due 2027-03-11'])
@@ -127,7 +127,7 @@ for (const [cancelledOn, state] of [
   ['2027-03-01', 'past'],
 ] as const)
   test(`the compliance result for an audit report due on 28 February is "${state}" if the audit is cancelled on ${cancelledOn}`, async (t) => {
-    const office = await engagementReadyForReport(t)
+    const office = await setUpEngagementReadyForReport(t)
     const {deps, form} = buildChiefAuditorContext(t, office)
     setToday(deps, cancelledOn)
     await form(`${office.address}/cancellation`).send({reason: 'ยุบหน่วยงาน'})
@@ -136,7 +136,7 @@ for (const [cancelledOn, state] of [
   })
 
 test('a report’s submission date must be between the draft report’s date and today, and can be corrected', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   setToday(office.deps, '2027-03-05')
   const {deps, form} = buildChiefAuditorContext(t, office)
   const {chief, report, address} = office
@@ -159,7 +159,7 @@ for (const [droppedOn, state] of [
   test(`the compliance result for carrying out the annual plan is "${state}" if the plan’s last unfinished audit is dropped on ${droppedOn}`, async (t) => {
     const office = await setUpOpenedEngagement(t)
     const {deps, chief, governor, plan, engagement} = office
-    await writeFixture(deps, (db) =>
+    await writeFixtureInTransaction(deps, (db) =>
       db
         .updateTable('engagement')
         .set({fieldworkEndedOn: '2027-12-01'})

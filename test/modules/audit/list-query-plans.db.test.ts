@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {engagementYears, listEngagements} from '#modules/audit/fieldwork/engagement/engagement-list.store.ts'
+import {listEngagementFiscalYears, listEngagements} from '#modules/audit/fieldwork/engagement/engagement-list.store.ts'
 import {listWorkingPapers} from '#modules/audit/fieldwork/paper/paper-list.store.ts'
 import {listBoardFindings} from '#modules/audit/follow-up/finding/board/board.store.ts'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
@@ -19,7 +19,7 @@ test('the queries of long audit lists read an index in sort order, and sort at m
   const before = newId()
   const params = {today: '2027-01-15', from: null, limit: 51, severities: ['สูง']}
   await listEngagements(db, ability, [unitId], {year: 2570}, {before, limit: 51, planning: unitId})
-  await engagementYears(db, ability, [unitId])
+  await listEngagementFiscalYears(db, ability, [unitId])
   await listWorkingPapers(db, ability, {engagementId: idFromPath(engagement), unitId, after: 'A-0001.000'})
   await listBoardFindings(db, [unitId], {order: 'due'}, params)
   await listBoardFindings(db, [unitId], {order: 'age', what: 'overdue'}, params)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import duties from '../../../src/modules/audit/planning/universe/office-duties.json' with {type: 'json'}
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -20,7 +20,8 @@ type Field = {
   options: {value: string; label: string; fixed: boolean; help: string | null}[]
 }
 
-const fields = async (who: Staff): Promise<Field[]> => (await readPageJson(who, `${page}?year=2571`)).form.list
+const fields = async (who: TestPersonWithClient): Promise<Field[]> =>
+  (await readPageJson(who, `${page}?year=2571`)).form.list
 
 test('auditors can add several duties of the Provincial Office to the audit universe at once, each under its responsible work group', async (t) => {
   const {auditor} = await setUpAuditOffice(t)

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {signedOriginalPath} from '#services/documents'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   approveInput,
@@ -24,12 +24,18 @@ import {readWordXml} from '../../support/formats/word.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
-import {printedText, submitEditedWording} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 const route = {route: 'governor', note: ''}
 
 /** Sends a form with a scan, and asserts that the document's print page then serves the scan. */
-async function sendWithScan(t: ExecutionContext, who: Staff, path: string, fields: object, print: string) {
+async function sendWithScan(
+  t: ExecutionContext,
+  who: TestPersonWithClient,
+  path: string,
+  fields: object,
+  print: string,
+) {
   const {action, form} = await readPageJson(who, path)
   const input = {...fields, version: String(form.version ?? 0)}
   const sent = await who.client.upload(action, input, buildNamedPdfUpload('signed.pdf', 'scan'))
@@ -37,7 +43,7 @@ async function sendWithScan(t: ExecutionContext, who: Staff, path: string, field
   t.regex((await who.client.get(`${print}?as=scan`)).text, /^%PDF/, print)
 }
 
-type People = Record<'chief' | 'auditor' | 'governor', Staff>
+type People = Record<'chief' | 'auditor' | 'governor', TestPersonWithClient>
 
 /** Rewords a record's memorandum, has the governor sign it, and records its number, date and scan. */
 async function issueMemorandum(
@@ -55,11 +61,11 @@ async function issueMemorandum(
   const [form = ''] = /\/documents\/[\w/-]+\/originals\/1/.exec((await chief.client.get(print)).text) ?? []
   t.is((await auditor.client.get(form)).status, 403)
   t.is((await readPageJson(chief, print)).letter, null)
-  t.notRegex(await printedText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
+  t.notRegex(await fetchPrintedDocumentText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   const signed = {letter: 'มห 0017.6/4321', signedOn: '14/1/2570', signerChanges: 'ตัดย่อหน้าสุดท้าย'}
   await sendWithScan(t, chief, form, signed, print)
-  t.regex(await printedText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
-  t.regex(await printedText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
+  t.regex(await fetchPrintedDocumentText(chief.client, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
+  t.regex(await fetchPrintedDocumentText(governor.client, print), /ที่ มห 0017\.6\/4321\s*วันที่ 14 มกราคม 2570/)
   for (const address of [print, `${request}/print`])
     t.like(await readPageJson(governor, address), {letter: 'มห 0017.6/4321', date: '14 มกราคม พ.ศ. 2570'})
   const file = await fetch(`${chief.client.url}${print}?as=word`, {headers: {cookie: chief.cookie}})
@@ -116,7 +122,7 @@ test('the audit report and the letters about its findings can be reworded, and a
   await submitEditedWording(chief.client, editor, (text) => `${text} โดยด่วน`)
   const request = await postAndAssertAccepted(t, chief, `${edition}/proposal`, route)
   await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
-  t.regex(await printedText(chief.client, `${request}/print`), /ต่อไป โดยด่วน/)
+  t.regex(await fetchPrintedDocumentText(chief.client, `${request}/print`), /ต่อไป โดยด่วน/)
   const print = `${edition}/print`
   const assertEdition = await editWordingAndAssertAccess(t, auditor, governor, {from: `${edition}/letter`, print})
   const original = signedOriginalPath('finding-edition', idFromPath(edition), 2)
@@ -134,10 +140,10 @@ test('the cover letter of a draft report can be printed before it has a number, 
   const print = `${engagement}/report/draft-letter`
   const assertIssued = await editWordingAndAssertAccess(t, chief, auditor, {from, print})
   t.like(await readPageJson(chief, print), {letter: null, date: null})
-  t.regex(await printedText(chief.client, print), /มีข้อตรวจพบ 1 ข้อ.*เบิกค่าเดินทาง/s)
+  t.regex(await fetchPrintedDocumentText(chief.client, print), /มีข้อตรวจพบ 1 ข้อ.*เบิกค่าเดินทาง/s)
   await sendWithScan(t, chief, from, {onDay: today, letter: 'มห 3', responseDueOn: '14/2/2570'}, print)
   await assertIssued()
-  t.notRegex(await printedText(chief.client, print), /\.{4}/)
+  t.notRegex(await fetchPrintedDocumentText(chief.client, print), /\.{4}/)
   for (const letter of [print, `${engagement}/notice/print`])
     t.regex((await readPageJson(chief, letter)).responsibleUnit, /ตรวจสอบภายใน/)
 
@@ -152,7 +158,7 @@ test('the cover letter of a draft report can be printed before it has a number, 
   t.regex((await chief.client.get(`${engagement}/team`)).text, /สกุลใหม่/)
   const paper = (await readPageJson(chief, `${engagement}/papers`)).items[0].href
   for (const page of [`${engagement}/plan`, `${engagement}/programme`, paper])
-    t.notRegex(await printedText(chief.client, `${page}/print`), /ชื่อใหม่|สกุลใหม่/, page)
+    t.notRegex(await fetchPrintedDocumentText(chief.client, `${page}/print`), /ชื่อใหม่|สกุลใหม่/, page)
 })
 
 test('a quality report and its letter can be reworded, and show a caveat until the office confirms the rating levels', async (t) => {

@@ -1,13 +1,13 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
-import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
+import {loadOfficeWideStatementFigures} from '#modules/compliance/statement/figures.ts'
 import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {approveCharter, enterPastAssessment, setUpAuditUnitForYearlyDuties} from '../../support/audit/yearly-duties.ts'
-import {htmlProblems} from '../../support/html.ts'
-import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
+import {recordOrderAndPutInForce} from '../../support/personnel/leaving.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
@@ -29,7 +29,7 @@ test('a confirmation of independence that names no fiscal year is applied to the
     t.is((await owner.post(path, {confirmedOn: '', fiscalYear: '', ...wrong})).status, 422)
   await postAndAssertAccepted(t, chief, path)
   t.deepEqual(await statesOf(deps, independence), ['late', 'open', 'due'])
-  t.deepEqual(await htmlProblems((await owner.get('/audit/auditors')).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await owner.get('/audit/auditors')).text), [])
   const [entry] = (await readPageJson(chief, '/audit/auditors')).units[0].confirmations
   await createFormSubmitterForLink(t, owner, entry.correction).send({
     confirmedOn: '2028-09-30',
@@ -46,7 +46,7 @@ test('only the auditor can correct or withdraw their acknowledgement of the code
   setToday(deps, '2027-10-05')
   await postAndAssertAccepted(t, auditor, `${auditorPage}/acknowledgement`)
   t.deepEqual(await statesOf(deps, ethics, auditorId), ['late', 'due'])
-  t.deepEqual(await htmlProblems((await auditor.client.get(auditorPage)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await auditor.client.get(auditorPage)).text), [])
   const [entry] = (await readPageJson(auditor, auditorPage)).acknowledgements
   const corrected = {acknowledgedOn: '2027-09-30', reason}
   for (const path of [entry.correction, entry.mistake]) t.is((await owner.post(path, corrected)).status, 403)
@@ -75,7 +75,7 @@ test('an auditor who leaves the unit keeps the breaches of past years and has no
   setToday(deps, '2027-10-05')
   await runComplianceCheck(deps)
   const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
-  await recordAndEnforceOrder(
+  await recordOrderAndPutInForce(
     t,
     deps,
     client,
@@ -164,7 +164,9 @@ test('compliance totals omit ethics and training results for years before the fi
   await runComplianceCheck(deps)
   await runComplianceCheck(deps, {asOf: '2026-09-30'})
   const countedIn = async (year: number) =>
-    (await readOfficeFigures(deps, deps.db, year)).tallies.filter(({ruleId}) => [ethics, training].includes(ruleId))
+    (await loadOfficeWideStatementFigures(deps, deps.db, year)).tallies.filter(({ruleId}) =>
+      [ethics, training].includes(ruleId),
+    )
   t.deepEqual(await countedIn(2569), [])
   const {numUpdatedRows} = await deps.db
     .updateTable('ruleResultOfDay')

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {
   agendaItemInput,
-  committeeWithMembers,
   extractErrorText,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../support/committee/meetings.ts'
 
@@ -61,7 +61,7 @@ test('a member’s arrival is rejected until their substitute has left', async (
 })
 
 test('when an agenda changes after the notice, members see the changes, both versions and which document was withdrawn', async (t) => {
-  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const {committeeId, secretary, members} = await setUpCommitteeWithMembers(t)
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
   const item = await postAcceptedForm(

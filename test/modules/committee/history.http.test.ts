@@ -2,8 +2,8 @@ import test from 'ava'
 import type {Client} from '../../support/app.ts'
 import {
   agendaItemInput,
-  committeeWithMembers,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../support/committee/meetings.ts'
 
@@ -18,7 +18,7 @@ async function latest(client: Client, subject: string, address: string): Promise
 }
 
 test('a meeting’s history lists every changed field with readable labels and values', async (t) => {
-  const {committeeId, secretary} = await committeeWithMembers(t)
+  const {committeeId, secretary} = await setUpCommitteeWithMembers(t)
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องเดิม'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
   const changed = {heldOn: '26/1/2570', startsAt: '13:00', place: '', number: '7', electronic: 'on', controls: 'voting'}

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {postAcceptedForm, setUpMeetingForToday} from '../../support/committee/meetings.ts'
-import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const extractOf = (item: string) => `${item.replace('/items', '/minutes/items')}/extract`
@@ -16,22 +16,23 @@ test('invitation and postponement letters can be reworded and printed until thei
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})
   const letter = `${meeting}/invitation`
   const editor = await addSentenceViaWordingEditor(t, `${meeting}/notice`, secretary, member)
-  t.regex(await printedText(secretary, letter), addedWordingSentencePattern)
+  t.regex(await fetchPrintedDocumentText(secretary, letter), addedWordingSentencePattern)
   await secretary.upload(`${meeting}/notice`, {letter: 'มห 77', sentOn: '14/1/2570', version: '1'}, scan)
-  t.regex(await printedText(secretary, letter), addedWordingSentencePattern)
+  t.regex(await fetchPrintedDocumentText(secretary, letter), addedWordingSentencePattern)
   t.is((await secretary.get(`${letter}?as=scan`)).status, 200)
   t.is((await secretary.get(editor)).status, 409)
 
   const moved = {...when, heldOn: '17/1/2570', reason: 'เนื่องจากประธานติดราชการ', sentOn: '14/1/2570', version: '2'}
   await postAcceptedForm(t, secretary, `${meeting}/postponement`, moved)
-  t.regex(await printedText(secretary, letter), /นั้น เนื่องจากประธาน/)
-  t.notRegex(await printedText(secretary, letter), addedWordingSentencePattern)
+  t.regex(await fetchPrintedDocumentText(secretary, letter), /นั้น เนื่องจากประธาน/)
+  t.notRegex(await fetchPrintedDocumentText(secretary, letter), addedWordingSentencePattern)
   await addSentenceViaWordingEditor(t, letter, secretary, member)
   const number = (signedOn: string) =>
     secretary.post(editor.replace('wording', 'originals/3'), {letter: 'มห 78', signedOn, version: '0'})
   t.is((await number('15/1/2570')).status, 422, 'a late letter needs a reason')
   t.is((await number('14/1/2570')).status, 303)
-  for (const expected of [/มห 78/, addedWordingSentencePattern]) t.regex(await printedText(secretary, letter), expected)
+  for (const expected of [/มห 78/, addedWordingSentencePattern])
+    t.regex(await fetchPrintedDocumentText(secretary, letter), expected)
   t.is((await secretary.get(editor)).status, 409)
 })
 
@@ -53,18 +54,18 @@ test('a sent letter about a resolution keeps its edited wording, and an extract 
   const letter = `/resolutions/${resolution.id}/letters/${id}`
   await addSentenceViaWordingEditor(t, letter, secretary, members[0]!.client)
   await secretary.upload(letter, {...input, letter: 'มห 79', sentOn: '15/1/2570', version: '1'}, scan)
-  t.regex(await printedText(secretary, `${letter}/print`), addedWordingSentencePattern)
+  t.regex(await fetchPrintedDocumentText(secretary, `${letter}/print`), addedWordingSentencePattern)
   t.is((await secretary.get(`${letter}/print?as=scan`)).status, 200)
 
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   await postAcceptedForm(t, secretary, `${meeting}/minutes`)
-  t.regex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
+  t.regex(await fetchPrintedDocumentText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
   await deps.db.updateTable('resolution').set({text: unfilled}).execute()
-  t.notRegex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
+  t.notRegex(await fetchPrintedDocumentText(secretary, extractOf(item)), /สำเนาถูกต้อง/)
 })
 
 test('the extract of the minutes for a disciplinary item names the accused and fills the dotted blank with the chosen penalty', async (t) => {
-  const office = await subcommitteeOffice(t)
+  const office = await setUpSubcommitteeOffice(t)
   const {secretary, deps} = office
   await (await office.reported()).take('sent-to-committee', {to: 'province', words: 'เห็นด้วยกับคณะกรรมการ'})
   const meeting = await office.meeting()
@@ -76,12 +77,12 @@ test('the extract of the minutes for a disciplinary item names the accused and f
   await postAcceptedForm(t, secretary, `${meeting.address}/minutes`)
   const party = await deps.db.selectFrom('itemParty').selectAll().executeTakeFirstOrThrow()
   const certified = new RegExp(`ราย ${party.name}.*ให้ลงโทษไล่ออกจากราชการ.*สำเนาถูกต้อง`, 's')
-  t.regex(await printedText(secretary, extractOf(item)), certified)
+  t.regex(await fetchPrintedDocumentText(secretary, extractOf(item)), certified)
 
   await deps.db
     .insertInto('itemParty')
     .values({...party, id: newId(), officialId: null, name: 'นายร่วม ถูกกล่าวหา'})
     .execute()
-  t.notRegex(await printedText(secretary, extractOf(item)), /สำเนาถูกต้อง|นายร่วม/)
-  t.regex(await printedText(secretary, `${extractOf(item)}?party=${party.id}`), certified)
+  t.notRegex(await fetchPrintedDocumentText(secretary, extractOf(item)), /สำเนาถูกต้อง|นายร่วม/)
+  t.regex(await fetchPrintedDocumentText(secretary, `${extractOf(item)}?party=${party.id}`), certified)
 })

@@ -6,13 +6,13 @@ import {
   evaluateCompiledRule,
   listRulePeriods,
   loadCatalogue,
-  type OfficeParameter,
+  type OfficeDefinedParameterValue,
 } from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {serialiseRuleResultGrounds} from '#modules/compliance/grounds.ts'
 import {
   dailyRecheckSentinelDate,
-  nextEventDate,
+  findNextFactChangeDate,
   nextRecheckDate,
   snapshotFacts,
 } from '#modules/compliance/recheck-date.ts'
@@ -147,7 +147,7 @@ const numbers = fc.array(
 )
 
 /** Evaluates a rule and serialises every stored part of its result into one string. */
-function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): string {
+function stored(rule: Rule, input: Facts, day: Day, own: OfficeDefinedParameterValue[]): string {
   const standing = snapshotFacts(rule.subject, input, day, calendar)
   if (!standing) throw new Error('facts that cannot be')
   const evaluation = evaluateCompiledRule(rule, listRulePeriods(rule, own), standing)
@@ -159,11 +159,11 @@ function stored(rule: Rule, input: Facts, day: Day, own: OfficeParameter[]): str
  * Describes each compliance rule whose result changes before the date on which it is due to be rechecked. The list
  * should be empty.
  */
-function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeParameter[] = []): string[] {
+function early(catalogue: Catalogue, input: Facts, on: Day, own: OfficeDefinedParameterValue[] = []): string[] {
   return [...catalogue.rules.values()].flatMap((rule) => {
     const standing = snapshotFacts(rule.subject, input, on, calendar)
     if (!standing) throw new Error('facts that cannot be')
-    const again = nextRecheckDate(listRulePeriods(rule, own), standing, nextEventDate(rule.subject, standing))
+    const again = nextRecheckDate(listRulePeriods(rule, own), standing, findNextFactChangeDate(rule.subject, standing))
     if (again === dailyRecheckSentinelDate) return []
     const today = stored(rule, input, on, own)
     const days = Array.from({length: Math.max(0, daysBetween(on, again ?? addDays(on, 120)))}, (_, at) =>
@@ -242,5 +242,5 @@ test('a rule with a value computed from the check date is rechecked every day', 
 test('a result that cannot change over time has no recheck date', (t) => {
   const rule = errands.rules.get('interior/due-by-days') as Rule
   const standing = snapshotFacts(errand, {begunOn: null, doneOn: null}, asOf, calendar)
-  t.is(standing && nextRecheckDate(listRulePeriods(rule, []), standing, nextEventDate(errand, standing)), null)
+  t.is(standing && nextRecheckDate(listRulePeriods(rule, []), standing, findNextFactChangeDate(errand, standing)), null)
 })

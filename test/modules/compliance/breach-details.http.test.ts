@@ -3,10 +3,10 @@ import {translator} from '#core'
 import {orNotFound} from '#lib'
 import {findFormToFixEngagementBreach} from '#modules/audit/fieldwork/engagement/resolving-forms.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
-import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
+import {findResultResolutionLink} from '#modules/compliance/resolving-form.ts'
 import {buildResultViewContext} from '#modules/compliance/result-view.ts'
 import {assertOpensForm, createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import type {RuleTestRows} from '../../duties/row.ts'
+import type {RuleTestCases} from '../../duties/row.ts'
 import {rows as centre} from '../../duties/rows/centre.ts'
 import {rows as findings} from '../../duties/rows/findings.ts'
 import {rows as gifts} from '../../duties/rows/gifts.ts'
@@ -20,7 +20,7 @@ import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
  * Sets up a duty with a deadline and advances the clock to the deadline. Then opens the form to which the duty's first
  * compliance result links.
  */
-async function arrangeDuty(t: ExecutionContext, {deadlines}: RuleTestRows, name: string) {
+async function arrangeDuty(t: ExecutionContext, {deadlines}: RuleTestCases, name: string) {
   const {rule, arrange} = orNotFound(deadlines.find((row) => row.rule.endsWith(name)))
   const duty = await arrange(t)
   setToday(duty.deps, duty.dueOn)
@@ -121,5 +121,5 @@ test('a breach of an office-defined rule links to the record’s page if the mod
   const rule = {...orNotFound(reading.catalogue.rules.get(row.ruleId)), id: 'office/obstruction'}
   const catalogue = {...reading.catalogue, rules: new Map([[rule.id, rule]])}
   const result = {...row, ruleId: rule.id, unitName: null}
-  t.is((await findResultRemedy(deps, chief.caller, {...reading, catalogue}, result)).mend?.href, address)
+  t.is((await findResultResolutionLink(deps, chief.caller, {...reading, catalogue}, result)).mend?.href, address)
 })

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {cached} from '#core'
-import {writeExample} from '#example'
+import {seedExampleProvince} from '#example'
 import {demoPeople} from '#example/people.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import type {ResultCount} from '#modules/compliance/result.ts'
-import {countVisibleResults, resultCounts} from '#modules/compliance/result-counts.store.ts'
+import {countVisibleResults, loadCachedResultCounts} from '#modules/compliance/result-counts.store.ts'
 import {buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
@@ -34,7 +34,7 @@ test('a check that changes no result does not invalidate the cached results and 
 })
 
 test('the shared cached counts match the results that each user may list', async (t) => {
-  const deps = await createSeededTestDeps(t, writeExample)
+  const deps = await createSeededTestDeps(t, seedExampleProvince)
   const {db} = deps
   function added(counts: readonly ResultCount[]) {
     const sums: Record<string, number> = {}
@@ -47,7 +47,7 @@ test('the shared cached counts match the results that each user may list', async
   const sizes = new Set<number>()
   for (const {account} of demoPeople) {
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
-    const listed = await resultCounts(db, buildVisibleResultsCondition(db, deps, ability))
+    const listed = await loadCachedResultCounts(db, buildVisibleResultsCondition(db, deps, ability))
     t.deepEqual(added(await countVisibleResults(db, deps, ability)), added(listed), account)
     const among = ['breached', 'met', 'not-applicable'] as const
     const some = listed.filter(({outcome}) => among.some((each) => each === outcome))

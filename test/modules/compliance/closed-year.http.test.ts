@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {
   countSecretResultsByRecord,
-  readOfficeFigures,
+  loadOfficeWideStatementFigures,
   requireComplianceYear,
 } from '#modules/compliance/statement/figures.ts'
 import {sumResultsByStatementColumn} from '#modules/compliance/statement/statement.ts'
@@ -34,7 +34,7 @@ async function overdueAtYearEnd(t: ExecutionContext) {
     .where((where) => where.and({subjectId: request.split('/').at(-1) ?? '', outcome: 'breached'}))
     .executeTakeFirstOrThrow()
   async function countsIn(year: number) {
-    const {tallies} = await readOfficeFigures(depsWithToday(deps, '2027-10-05'), deps.db, year)
+    const {tallies} = await loadOfficeWideStatementFigures(depsWithToday(deps, '2027-10-05'), deps.db, year)
     return sumResultsByStatementColumn(tallies.filter((tally) => tally.ruleId === ruleId && !tally.isOlder))
   }
   const answerOn = (answeredOn: string) =>
@@ -66,7 +66,7 @@ test('a breach that is fixed after the fiscal year ends stays in that year’s t
   async function statusWith(retiresOn: string) {
     await changeOfficial(october, absent, {retiresOn})
     await runComplianceCheck(october)
-    const {tallies} = await readOfficeFigures(october, deps.db, 2570)
+    const {tallies} = await loadOfficeWideStatementFigures(october, deps.db, 2570)
     return tallies
       .filter(({ruleId}) => ruleId === 'civil-service/retirement-date')
       .map(({status, count}) => [status, count])
@@ -108,7 +108,7 @@ test('a missed deadline that had been extended into the next fiscal year is not 
     const later = depsWithToday(deps, day)
     await runComplianceCheck(later)
     const statusesIn = async (year: number) =>
-      (await readOfficeFigures(later, deps.db, year)).tallies.flatMap((tally) =>
+      (await loadOfficeWideStatementFigures(later, deps.db, year)).tallies.flatMap((tally) =>
         tally.ruleId === 'civil-service/probation-evaluated' ? tally.status : [],
       )
     t.deepEqual([await statusesIn(2570), await statusesIn(2571)], [[], [status]])
@@ -143,7 +143,7 @@ for (const [what, change, expected] of [
     await deps.db.updateTable('personnelOrder').set(change).execute()
     const october = depsWithToday(deps, '2027-10-05')
     await runComplianceCheck(october, {full: true})
-    const years = await Array.fromAsync([2570, 2571], (year) => readOfficeFigures(october, deps.db, year))
+    const years = await Array.fromAsync([2570, 2571], (year) => loadOfficeWideStatementFigures(october, deps.db, year))
     t.deepEqual(
       years.map(({tallies}) => tallies.filter((tally) => tally.ruleId === ruleId).length),
       [...expected],

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {compliancePaths} from '#modules/compliance/addresses.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
 import {changeOfficial} from './support.ts'
 
@@ -19,7 +19,7 @@ test('a rule’s page shows each legal provision that it cites, with the name of
     '140A031N0000000001500',
   ])
     t.true(text.includes(shown), shown)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
 })
 
 test("a result's page shows the English title before the Thai one only to English readers", async (t) => {
@@ -41,6 +41,6 @@ test("a result's page shows the English title before the Thai one only to Englis
   const english = (await hr.get(`${path}?lang=en`)).text
   const title = 'Civil Service Act B.E. 2551, section 85 (3) and section 90 (unofficial translation)'
   t.true(english.includes(`${title} · <small lang="th">${original}</small>`))
-  t.deepEqual(await htmlProblems(english), [])
+  t.deepEqual(await listHtmlValidationErrors(english), [])
   t.is((await model(`${path}?lang=en`)).citation.instrument, citation.instrument)
 })

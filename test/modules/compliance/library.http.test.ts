@@ -3,7 +3,7 @@ import {fixedDateClock} from '#lib'
 import {loadRuleDeadlines, loadRuleParametersAndEvaluator, runComplianceCheck} from '#modules/compliance'
 import {ruleCatalogueOnDate} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {setUpComplianceOffice} from './law-office.ts'
 import {depsWithToday, insertCompliantOfficial} from './support.ts'
@@ -108,7 +108,7 @@ test('an office-defined rule also has a summary sentence, above its collapsed co
   const {hr, path} = await withPractice(t)
   t.regex((await hr.get(path)).text, /<p>สำหรับ[^<]+ต้องอยู่ภายใน 2 วันนับแต่.*<details class="card-more">.*ต้องเป็นดังนี้/s)
   for (const page of [path, `${path}/confirmation`, `${probation}/numbers`, '/compliance/rules'])
-    t.deepEqual(await htmlProblems((await hr.get(page)).text), [])
+    t.deepEqual(await listHtmlValidationErrors((await hr.get(page)).text), [])
 })
 
 test('the rule library lists the five legal documents that are still needed to confirm rules, and a rule leaves that list once it is confirmed', async (t) => {

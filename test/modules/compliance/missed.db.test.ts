@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {migrate} from '#core'
-import {evalRule} from '#core/rules/engine'
+import {runEvaluateRuleCommand} from '#core/rules/engine'
 import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
@@ -9,7 +9,7 @@ import {runJobs} from '#services/jobs'
 import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {
@@ -79,7 +79,7 @@ test('departures from practice are counted and listed separately from breaches',
   for (const path of ['/compliance/years/2570', '/compliance/rules', `/compliance/rules/${probation}`]) {
     const {text} = await hr.get(path)
     t.true(text.includes(missed), path)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
 })
 
@@ -103,7 +103,7 @@ test('the workbook, checks of earlier dates and a result’s history also mark d
 quick(test)('the command line reports the failure of a good-practice rule with the outcome "missed"', async (t) => {
   const facts = {agencyReceivedOn: '2027-01-01', agencyReportedOn: null}
   const question = {rule: 'interior/agency-reports-in-15-days', asOf: '2027-01-17', facts}
-  const {output} = await evalRule(loadBuiltInRuleCatalogue({modules}), question, ({key}) => key)
+  const {output} = await runEvaluateRuleCommand(loadBuiltInRuleCatalogue({modules}), question, ({key}) => key)
   t.like(output, {outcome: 'breached', missed: true})
 })
 

@@ -7,7 +7,7 @@ import {runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {evaluateRecords} from '#modules/compliance/evaluate-records.ts'
 import {buildValidityPeriodsByRule} from '#modules/compliance/law.ts'
-import {findResultRemedy} from '#modules/compliance/resolving-form.ts'
+import {findResultResolutionLink} from '#modules/compliance/resolving-form.ts'
 import {buildResultViewContext} from '#modules/compliance/result-view.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {importOfficials} from '#modules/personnel'
@@ -96,10 +96,10 @@ test('a result that lacks only a holiday table links to the holiday form, or say
   const grounds = JSON.stringify({missing: {facts: [], holidayYears: [2035]}})
   const row = {subject: 'audit-unit', subjectId: '1', unitId: null, outcome: 'undecided', grounds, asOf: testDay}
   const remedyWith = (reader: Caller) =>
-    findResultRemedy(deps, reader, buildResultViewContext(deps, reader.ability, 'th'), {
+    findResultResolutionLink(deps, reader, buildResultViewContext(deps, reader.ability, 'th'), {
       ...row,
       ruleId: rule.id,
-    } as Parameters<typeof findResultRemedy>[3])
+    } as Parameters<typeof findResultResolutionLink>[3])
   t.is((await remedyWith(await consoleCaller(deps))).mend?.href, '/settings/holidays/years/new?year=2578')
   const unitId = (await seedTestUnits(deps)).named('จังหวัดมุกดาหาร').id
   const {caller} = await createTestPerson(deps, {roles: ['chief-auditor'], unitId})

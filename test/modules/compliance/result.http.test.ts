@@ -5,7 +5,7 @@ import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -396,7 +396,7 @@ test('every compliance page is valid HTML in both languages', async (t) => {
     for (const lang of ['th', 'en']) {
       const page = await client.get(`${path}${path.includes('?') ? '&' : '?'}lang=${lang}`)
       t.is(page.status, 200, path)
-      t.deepEqual(await htmlProblems(page.text), [], path)
+      t.deepEqual(await listHtmlValidationErrors(page.text), [], path)
     }
 })
 

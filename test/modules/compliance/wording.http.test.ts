@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {printedText, submitEditedWording} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 import {absenceRulePath, setUpComplianceOffice} from './law-office.ts'
 
 test('the drafter can reword a rule change’s memorandum until it is submitted, and it is signed with that wording', async (t) => {
@@ -21,5 +21,5 @@ test('the drafter can reword a rule change’s memorandum until it is submitted,
   const request = await save(`${change}/proposal`, {route: 'governor'})
   t.is((await hr.get(editor)).status, 409)
   t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 303)
-  t.regex(await printedText(hr, `${request}/print`), /เปลี่ยนไป \d+ รายการ.*ได้หารือนิติกรแล้ว/s)
+  t.regex(await fetchPrintedDocumentText(hr, `${request}/print`), /เปลี่ยนไป \d+ รายการ.*ได้หารือนิติกรแล้ว/s)
 })

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps, Role} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {serve, testDeps} from '../../support/app.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
@@ -228,7 +228,7 @@ test('every page of a year is valid HTML in both languages', async (t) => {
     for (const lang of ['th', 'en']) {
       const page = await client.get(`/compliance/years/${year}?lang=${lang}`)
       t.is(page.status, 200)
-      t.deepEqual(await htmlProblems(page.text), [])
+      t.deepEqual(await listHtmlValidationErrors(page.text), [])
       t.notRegex(page.text, /value year|undefined|th value|en value/)
     }
 })

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
-import {dutyPath, openDuty} from '#modules/duties'
+import {dutyPath, openDutyYear} from '#modules/duties'
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {
   agencyNames,
   controlComponentsInput,
@@ -287,7 +287,7 @@ quick(test)('open findings are offered as assessment rows once, and only to user
   const {first, second} = await call()
   const {id} = await engagement.rowOf(await engagement.add())
   await engagement.add({title: 'ยังเป็นร่าง'})
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).where('id', '=', id).execute(),
   )
   const contact = await staff('control-contact', 'ผู้ประสานงาน', {unitId: engagement.agency})
@@ -316,7 +316,7 @@ test('the front office can record that the control report was signed on paper, a
   t.is(await state(), 'ลงนามแล้ว')
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /\(ผู้ว่า\).*10 ธันวาคม พ.ศ. 2569/s)
   const year = {unitId: id('จังหวัดมุกดาหาร'), kind: 'control', fiscalYear: 2569, copy: false} as const
-  const duty = dutyPath(await transact(deps, secretary.caller, (tx) => openDuty(tx, deps, year)))
+  const duty = dutyPath(await transact(deps, secretary.caller, (tx) => openDutyYear(tx, deps, year)))
   t.true((await secretary.client.get(duty)).text.includes(`href="${report}"`))
   t.false((await (await staff('hr-officer', 'บุคคล')).client.get(duty)).text.includes(report))
 })

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {planApprovals} from '#modules/control/plan/plan.paper.ts'
+import {riskPlanApprovalKinds} from '#modules/control/plan/plan.paper.ts'
 import {changeSettings} from '#services/settings'
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {readControlSection, setUpInternalControlOffice} from '../../support/control/control.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('all three internal control approval requests keep the secretary’s edited wording when they are decided', async (t) => {
   const {deps, secretary, auditor, send, decide, call} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
@@ -14,12 +14,12 @@ test('all three internal control approval requests keep the secretary’s edited
     await addSentenceViaWordingEditor(t, form, secretary.client, auditor.client)
     const request = await send(secretary, form)
     await decide(request, outcome)
-    t.regex(await printedText(secretary.client, `${request}/print`), addedWordingSentencePattern)
+    t.regex(await fetchPrintedDocumentText(secretary.client, `${request}/print`), addedWordingSentencePattern)
   }
   const {report, reviewed} = await call()
   await reviewed()
   t.regex((await secretary.client.get(`${report}/print/1`)).text, /ยังไม่ได้ตรวจสอบกับต้นฉบับ/)
-  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'control.formsChecked': 'on'}))
+  await writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'control.formsChecked': 'on'}))
   t.notRegex((await secretary.client.get(`${report}/print/1`)).text, /ยังไม่ได้ตรวจสอบกับต้นฉบับ/)
   await rewordAndDecide(`${report}/proposal`, 'sign')
 
@@ -27,16 +27,16 @@ test('all three internal control approval requests keep the secretary’s edited
   const risk = {kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'}
   const response = {response: 'reduce', measure: 'หมุนเวียนกรรมการ', owner: 'พัสดุ', dueOn: '30/6/2570'}
   await send(secretary, `${plan}/risks/new`, {...risk, ...response})
-  t.regex(await printedText(secretary.client, `${plan}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*เกณฑ์ที่ระบบกำหนด/s)
-  const earlier = await planApprovals.plan.draw(deps.db, plan.split('/').at(-1) ?? '', {})
+  t.regex(await fetchPrintedDocumentText(secretary.client, `${plan}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*เกณฑ์ที่ระบบกำหนด/s)
+  const earlier = await riskPlanApprovalKinds.plan.draw(deps.db, plan.split('/').at(-1) ?? '', {})
   t.regex(
     JSON.stringify(earlier?.document),
     /เป็นสูง \(เกณฑ์ของโปรแกรม มิใช่ข้อกฎหมาย\)/,
     'an earlier request keeps its text',
   )
   await rewordAndDecide(`${plan}/proposal`, 'approve')
-  t.notRegex(await printedText(secretary.client, `${plan}/print`), /เกณฑ์ที่ระบบกำหนด/)
-  t.regex(await printedText(secretary.client, `${plan}/results/print`), /บันทึกผลอีก 1 รายการ/)
+  t.notRegex(await fetchPrintedDocumentText(secretary.client, `${plan}/print`), /เกณฑ์ที่ระบบกำหนด/)
+  t.regex(await fetchPrintedDocumentText(secretary.client, `${plan}/results/print`), /บันทึกผลอีก 1 รายการ/)
   const result = {progress: 'done', progressWords: 'หมุนเวียนแล้ว', likelihoodAfter: '1', impactAfter: '4'}
   await send(secretary, (await readControlSection(secretary, plan, 'risks')).entries[0].ways[0].href, result)
   await rewordAndDecide(`${plan}/results`, 'note')
@@ -57,7 +57,7 @@ test('a form recorded as a scan links to the scan and has no signature block', a
   await assertCoverSheet(`${first.own}/print`)
   t.is((await client.get(`${first.own}/print?as=word`)).status, 200)
   await send(secretary, `${first.own}/return`, {returnedWords: 'ไม่ครบ'})
-  t.regex(await printedText(client, `${first.own}/print`), /ส่งคืนให้แก้ไข: ไม่ครบ.*ยังไม่ได้กรอก ปค\.4/s)
+  t.regex(await fetchPrintedDocumentText(client, `${first.own}/print`), /ส่งคืนให้แก้ไข: ไม่ครบ.*ยังไม่ได้กรอก ปค\.4/s)
   await first.write()
   await first.submit()
   t.regex((await client.get(`${first.own}/print`)).text, /<table.*class="sign-line"/s)

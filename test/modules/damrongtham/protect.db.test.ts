@@ -8,7 +8,7 @@ import {runJobs} from '#services/jobs'
 import {up} from '../../../migrations/0094-protect-petitioners.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
-import {jpeg, maker, pdf} from '../../support/files-with-metadata.ts'
+import {buildJpegWithMetadata, buildPdfWithMetadata, metadataAuthorName} from '../../support/files-with-metadata.ts'
 import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
@@ -51,8 +51,12 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
   const link = await secret.sent({what: 'นางบัวลาแจ้งว่าถนนขาด'})
   await secret.put({petitionerKind: 'secret', mayShare: 0})
   const uploads = [
-    {field: 'files', name: 'ไฟล์-1.pdf', bytes: pdf(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${maker})>>\nendobj\n`)},
-    {field: 'files', name: `${maker}.jpg`, bytes: jpeg()},
+    {
+      field: 'files',
+      name: 'ไฟล์-1.pdf',
+      bytes: buildPdfWithMetadata(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${metadataAuthorName})>>\nendobj\n`),
+    },
+    {field: 'files', name: `${metadataAuthorName}.jpg`, bytes: buildJpegWithMetadata()},
   ]
   await bySystem(async (tx) =>
     addMatterNote(tx, deps, await matters.locked(tx, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
@@ -78,7 +82,9 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
       ['Petitioner', 'Petitioner', 'MatterNote'],
     )
     for (const copy of files.slice(2))
-      t.false(`${readFileName(deps, copy)}${Buffer.from(await readWholeFile(deps, copy.id))}`.includes(maker))
+      t.false(
+        `${readFileName(deps, copy)}${Buffer.from(await readWholeFile(deps, copy.id))}`.includes(metadataAuthorName),
+      )
   }
 })
 

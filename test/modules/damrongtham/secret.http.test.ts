@@ -3,16 +3,16 @@ import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import type {Client} from '../../support/app.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
-import {jpeg, maker, pdf} from '../../support/files-with-metadata.ts'
+import {buildJpegWithMetadata, buildPdfWithMetadata, metadataAuthorName} from '../../support/files-with-metadata.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 
 const kham = {name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045', email: null}
 const commented = {
   field: 'files',
-  name: `${maker}.pdf`,
-  bytes: pdf(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${maker})>>\nendobj\n`),
+  name: `${metadataAuthorName}.pdf`,
+  bytes: buildPdfWithMetadata(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${metadataAuthorName})>>\nendobj\n`),
 }
-const photo = {field: 'files', name: `${maker}.jpg`, bytes: jpeg()}
+const photo = {field: 'files', name: `${metadataAuthorName}.jpg`, bytes: buildJpegWithMetadata()}
 
 async function centre(t: ExecutionContext) {
   const links = await setUpReferralOffice(t)
@@ -40,7 +40,7 @@ test('a file that may identify an anonymous petitioner is available only to the 
   const {send, officer, head, governor, reachedBy, sealed} = await centre(t)
   const {visitor, reference, address} = await send()
   await visitor.upload('/tell/follow/files', {reference}, [commented, photo])
-  for (const who of [officer, head, governor]) t.false((await reachedBy(who, address)).includes(maker))
+  for (const who of [officer, head, governor]) t.false((await reachedBy(who, address)).includes(metadataAuthorName))
   t.regex((await officer.get(address)).text, /ไฟล์-2\.jpg/)
   const [{id} = {id: ''}] = await sealed()
   const href = `${address}/reveal/files/${id}`
@@ -78,7 +78,7 @@ test('files that the centre uploads for a secret petitioner are stripped of meta
     const {id} = await deps.db.selectFrom('matter').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
     if (petitionerKind === 'person') await take({id}, 'contact', {petitionerKind: 'secret', reason: 'ผู้ร้องขอ'})
     const reached = await reachedBy(officer, `/damrongtham/matters/${id}`)
-    t.deepEqual([reached.includes(maker), /ไฟล์-2\.jpg/.test(reached)], [false, true], petitionerKind)
+    t.deepEqual([reached.includes(metadataAuthorName), /ไฟล์-2\.jpg/.test(reached)], [false, true], petitionerKind)
   }
 })
 

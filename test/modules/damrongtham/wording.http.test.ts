@@ -10,7 +10,7 @@ import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {addedLetterSentence, createLetterEditingActions} from '../../support/damrongtham/rewording.ts'
 import {findTablesContaining} from '../../support/privacy/remains.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
-import {printedText, submitEditedWording} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 async function centre(t: ExecutionContext) {
   const office = await setUpReferralOffice(t)
@@ -41,12 +41,12 @@ test('a referral, its memorandum and its reminder can be reworded, and later red
   t.is((await link.page(chief)).text.reworded.closing, addedLetterSentence)
   await link.sign()
   await addSentence(link.address, 'link-reminder/')
-  t.true((await printedText(officer, `${link.address}/reminders/next`)).includes(addedLetterSentence))
+  t.true((await fetchPrintedDocumentText(officer, `${link.address}/reminders/next`)).includes(addedLetterSentence))
   await night('2027-02-26')
   const pages = ['', '/print', '/print?edition=1', '/reminders/1'].map((page) => link.address + page)
-  for (const page of pages) t.true((await printedText(contact, page)).includes(addedLetterSentence), page)
+  for (const page of pages) t.true((await fetchPrintedDocumentText(contact, page)).includes(addedLetterSentence), page)
   t.is((await head.post(`${matter.address}/hiding`, {phrases: addedLetterSentence, reason: 'เจ้าตัวขอ'})).status, 303)
-  for (const page of pages) t.false((await printedText(contact, page)).includes(addedLetterSentence), page)
+  for (const page of pages) t.false((await fetchPrintedDocumentText(contact, page)).includes(addedLetterSentence), page)
 })
 
 test('an approval request created before letter wording became editable keeps its original closing sentence', async (t) => {
@@ -62,9 +62,11 @@ test('a letter says that it is signed on the governor’s behalf only if a recor
   async function signedForGovernor() {
     const matter = await sorted()
     const pages = [`${(await matter.sent()).address}/print`, await notify(matter)]
-    return Promise.all(pages.map(async (page) => (await printedText(officer, page)).includes('ปฏิบัติราชการแทน')))
+    return Promise.all(
+      pages.map(async (page) => (await fetchPrintedDocumentText(officer, page)).includes('ปฏิบัติราชการแทน')),
+    )
   }
-  const newLetter = async () => printedText(officer, `${(await (await sorted()).sent()).address}/print`)
+  const newLetter = async () => fetchPrintedDocumentText(officer, `${(await (await sorted()).sent()).address}/print`)
   t.deepEqual(await signedForGovernor(), [false, false])
   t.regex(await newLetter(), /\(ศดธ\.\)\/\d+\s*สำนักงานจังหวัด/)
   const chief = await db
@@ -95,7 +97,7 @@ test('the scan of a letter to a petitioner opens only after the identity is unlo
   t.deepEqual(await opens(), [404, 404, 404])
   const copy = print.replace('/print', '/copy')
   for (const who of [officer, head]) await who.post(copy, {reason: 'จ่าหน้าซอง'})
-  t.true((await printedText(officer, copy)).includes(addedLetterSentence))
+  t.true((await fetchPrintedDocumentText(officer, copy)).includes(addedLetterSentence))
   t.deepEqual(await opens(), [200, 200, 404])
   await head.post(`${matter.address}/hiding`, {phrases: 'ส่งช่าง', reason: 'เจ้าตัวขอ'})
   t.deepEqual(await opens(), [404, 200, 404])
@@ -131,8 +133,12 @@ test('each letter of a consumer dispute and of a permit application can be rewor
   const applicant = {applicant: 'นายคำพอง ใจตรง', contact: '089-000-0077', papers: ['คำขอ'], receivedOn: '4/1/2570'}
   const request = await send(`${await send(`${manualsPath}/new`, manual)}/request`, applicant)
   const current = await send(`${await send(`${manualsPath}/new`, manual)}/request`, {...applicant, receivedOn: day})
-  t.regex(await printedText(officer, `${current}/papers/note`), /ประกาศเมื่อ 15 มกราคม/)
-  t.notRegex(await printedText(officer, `${request}/papers/note`), /ประกาศเมื่อ/, 'the manual is newer than the request')
+  t.regex(await fetchPrintedDocumentText(officer, `${current}/papers/note`), /ประกาศเมื่อ 15 มกราคม/)
+  t.notRegex(
+    await fetchPrintedDocumentText(officer, `${request}/papers/note`),
+    /ประกาศเมื่อ/,
+    'the manual is newer than the request',
+  )
   await send(`${request}/delay`, {why: 'รอตรวจสถานที่', explainedOn: day})
   await rewordAndNumber(`${request}/papers/delay?round=1`)
   await send(`${request}/decision`, {decision: 'granted', decidedOn: day})
@@ -146,7 +152,7 @@ test('a draft monthly report can be reworded, and recording it as sent stores th
   const december = (page: string) => `/damrongtham/reports/${page}?month=2026-12`
   for (const kind of ['memo', 'letter']) {
     await addSentence(december('sending'), `centre-report-${kind}/`)
-    t.true((await printedText(officer, december(kind))).includes(addedLetterSentence))
+    t.true((await fetchPrintedDocumentText(officer, december(kind))).includes(addedLetterSentence))
   }
   const send = (sentOn: string) =>
     officer.upload(
@@ -155,7 +161,10 @@ test('a draft monthly report can be reworded, and recording it as sent stores th
       buildNamedPdfUpload('a.pdf', 'scan'),
     )
   t.deepEqual([(await send('30/12/2569')).status, (await send('14/1/2570')).status], [422, 303])
-  t.true((await printedText(governor, december('memo'))).includes(addedLetterSentence))
-  t.regex(await printedText(governor, december('letter')), new RegExp(`/1450.*14 มกราคม.*${addedLetterSentence}`, 's'))
+  t.true((await fetchPrintedDocumentText(governor, december('memo'))).includes(addedLetterSentence))
+  t.regex(
+    await fetchPrintedDocumentText(governor, december('letter')),
+    new RegExp(`/1450.*14 มกราคม.*${addedLetterSentence}`, 's'),
+  )
   t.regex((await governor.get(`${december('letter')}&as=scan`)).text, /^%PDF/)
 })

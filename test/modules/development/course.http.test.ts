@@ -3,7 +3,7 @@ import {systemActor, transact} from '#core'
 import {newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {nominateParticipants} from '#modules/development/course/course.actions.ts'
-import {openDuty} from '#modules/duties'
+import {openDutyYear} from '#modules/duties'
 import {atWorkStatus, leftServiceStatus} from '#modules/personnel'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {courseInput, developmentRootPath, readDevelopmentPage} from '../../support/development/development.ts'
@@ -122,7 +122,7 @@ test('a closed year accepts no new course, participant or budget, but its result
   await postAcceptedForm(t, hr, `${path}/participants`, {names: 'วีระ ขยันยิ่ง'})
   const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
   const year = {unitId: id(provinceName), kind: 'development', fiscalYear: 2570, copy: false} as const
-  await transact(deps, caller, (tx) => openDuty(tx, deps, year))
+  await transact(deps, caller, (tx) => openDutyYear(tx, deps, year))
   await deps.db.updateTable('duty').set({closedOn: '2027-04-05'}).execute()
   t.is((await hr.post(`${developmentRootPath}/courses/new`, courseInput())).status, 422)
   t.is((await hr.post(`${developmentRootPath}/edit`, {aims: 'พัฒนาทีม', budget: '1'})).status, 409)

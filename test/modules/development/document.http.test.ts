@@ -4,7 +4,7 @@ import {serviceMedal} from '#modules/personnel'
 import {submitWithScan} from '../../support/audit/audit-paper.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {courseInput, developmentRootPath} from '../../support/development/development.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
@@ -44,7 +44,7 @@ test('the development plan can be reworded before submission, keeps its signed t
   t.regex(await print(), /พัฒนาทีม.*ให้ทุกหน่วยงานร่วมมือ.*เกรียง/s)
   t.regex(await print('&draft=1'), /พัฒนาภาษา/)
   t.regex(JSON.stringify((await page(path)).changes), /พัฒนาภาษา/)
-  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
   t.is((await propose()).status, 422)
   t.is((await sign(await propose('นโยบายเปลี่ยน'))).status, 303)
   t.regex(await print(), /ฉบับแก้ไข ครั้งที่ 1.*พัฒนาภาษา/s)

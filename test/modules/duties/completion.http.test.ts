@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {type Deps, transact} from '#core'
 import {type DutyKind, listDutyItems} from '#modules/duties'
 import {loadChecklist} from '#modules/duties/list/list.ts'
-import {openDuty} from '#modules/duties/year/year.actions.ts'
+import {openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {bangkokDay} from '#thai'
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
@@ -93,7 +93,7 @@ async function governorsOffice(t: ExecutionContext) {
   const {deps, id} = office
   const open = async (kind: DutyKind, fiscalYear: number) =>
     transact(deps, await consoleCaller(deps), (tx) =>
-      openDuty(tx, deps, {unitId: id('จังหวัดมุกดาหาร'), kind, fiscalYear}),
+      openDutyYear(tx, deps, {unitId: id('จังหวัดมุกดาหาร'), kind, fiscalYear}),
     )
   return {...office, open}
 }

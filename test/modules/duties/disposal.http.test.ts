@@ -7,7 +7,7 @@ import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {waiveDutyItem} from '#modules/duties/item/item.actions.ts'
 import {yearlyDutyRuleSubjects} from '#modules/duties/office-year.ts'
 import {planPmqaImprovement} from '#modules/duties/pmqa/answer.actions.ts'
-import {closeDuty, reopenDuty} from '#modules/duties/year/year.actions.ts'
+import {closeDutyYear, reopenDutyYear} from '#modules/duties/year/year.actions.ts'
 import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
@@ -15,7 +15,7 @@ import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {postDisclosureLink, publishReadyDisclosures} from '../../support/duties/openness.ts'
 import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {signedInClient} from '../../support/people.ts'
 import {createHrRecordDisposalActions} from '../../support/privacy/destroying.ts'
@@ -39,7 +39,7 @@ async function withLists<Office extends Omit<Awaited<ReturnType<typeof setUpYear
     bySystem(async (tx) => {
       for (const item of await listDutyItems(tx.db, id))
         if (item.state === 'open') await waiveDutyItem(tx, item.id, null, reason)
-      await closeDuty(tx, deps, id)
+      await closeDutyYear(tx, deps, id)
     })
   return {...office, ...createHrRecordDisposalActions(t, deps, {head: lister, chief, governor}), lister, chief, close}
 }
@@ -89,12 +89,12 @@ test('destroying a closed duty year deletes all its content, marks it as destroy
   t.is((await deps.db.selectFrom('fileChunk').select('fileId').execute()).length, 1)
   const {text} = await head.get(year.address)
   t.regex(text, /จริยธรรม ปีงบประมาณ 2568[\s\S]*ถูกทำลายตามบัญชี.*16 ม.ค. 2580[\s\S]*ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   t.not((await nobody.get(year.address)).status, 200)
   for (const page of [`${year.address}/print`, `${year.address}/reopening`, `${year.at}/report`, year.item.address])
     t.is((await hr.get(page)).status, 404, page)
   t.like((await hr.getJson('/duties?year=2568')).json().kinds, [{counts: null, badge: {label: 'ทำลายแล้ว'}}])
-  await t.throwsAsync(bySystem((tx) => reopenDuty(tx, year.id, null, 'อีกครั้ง')))
+  await t.throwsAsync(bySystem((tx) => reopenDutyYear(tx, year.id, null, 'อีกครั้ง')))
   t.is((await hr.postJson('/duties/years/new', {kind: 'ethics', fiscalYear: 2568})).status, 422)
   t.deepEqual([await offered('duty'), (await hr.get(next.address)).status], [[], 200])
 })
@@ -120,7 +120,7 @@ test('a duty year is not destroyed while it is under a legal hold, reopened, or 
   }
   const list = await listed('duty')
   await list.approve()
-  await bySystem((tx) => reopenDuty(tx, year.id, null, 'แก้ไข'))
+  await bySystem((tx) => reopenDutyYear(tx, year.id, null, 'แก้ไข'))
   t.deepEqual(await list.destroy(), ['changed'])
 })
 

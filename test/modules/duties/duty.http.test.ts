@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
-import {resolveFiscalDate} from '#modules/duties/list/list.ts'
-import type {LivePageBlock} from '#services/live-pages'
+import {resolveMonthDayInFiscalYear} from '#modules/duties/list/list.ts'
+import type {GeneratedReportBlock} from '#services/live-pages'
 import {addDays, fiscalYearOf} from '#thai'
 import type {Client, TestResponse} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
@@ -23,7 +23,7 @@ const fieldsOf = (answer: TestResponse) => Object.keys(answer.json().error.field
 /** Sets up a duty year with two items, and a generated page whose content the test controls. */
 async function office(t: ExecutionContext) {
   const all = await setUpYearlyDutiesOffice(t)
-  const live: {blocks: LivePageBlock[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
+  const live: {blocks: GeneratedReportBlock[] | null} = {blocks: [{text: 'ข้าราชการ 10 คน'}]}
   const module = {name: 'figures', livePages: {'hr-plan': async () => live.blocks}}
   all.deps.modules = [...all.deps.modules, module]
   all.list('development', 2570, [first, second])
@@ -50,12 +50,15 @@ quick(onceOf(test))(
     const holds = fc.property(fc.integer({min: 2560, max: 2600}), fc.nat(364), (year, days) => {
       const due = addDays('2001-01-01', days).slice(5)
       t.deepEqual(
-        [fiscalYearOf(resolveFiscalDate(year, due)), fiscalYearOf(resolveFiscalDate(year, `+${due}`))],
+        [
+          fiscalYearOf(resolveMonthDayInFiscalYear(year, due)),
+          fiscalYearOf(resolveMonthDayInFiscalYear(year, `+${due}`)),
+        ],
         [year, year + 1],
       )
     })
     fc.assert(holds, {seed: 1, numRuns: 200})
-    t.is(resolveFiscalDate(2569, '+10-31'), '2026-10-31')
+    t.is(resolveMonthDayInFiscalYear(2569, '+10-31'), '2026-10-31')
   },
 )
 

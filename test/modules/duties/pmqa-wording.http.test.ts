@@ -6,7 +6,7 @@ import {pmqaApproval} from '#modules/duties/pmqa/pmqa.paper.ts'
 import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('the PMQA memorandum is approved in the office’s wording, and the signer is warned of an unconfirmed checklist', async (t) => {
   const {deps, hr, head, year, step, decide} = await setUpPmqaYear(t, 2570, {isConfirmed: false})
@@ -14,7 +14,7 @@ test('the PMQA memorandum is approved in the office’s wording, and the signer 
   await step('review')
   await decide('approve')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
-  t.regex(await printedText(hr, `/decisions/${id}/print`), addedWordingSentencePattern)
+  t.regex(await fetchPrintedDocumentText(hr, `/decisions/${id}/print`), addedWordingSentencePattern)
   t.is((await hr.get(editor)).status, 409)
   t.regex(buildChecklistWarningNotes(await dutyById(deps.db, year.id), translator('en'))[0]?.forSigner ?? '', /^[ก-๎]/)
 })
@@ -29,5 +29,5 @@ test('the PMQA memorandum names the level in Thai, and its approval slip warns o
   t.regex(earlier?.document.opening ?? '', /ระดับ Basic ดังนี้/, 'an earlier request keeps its text')
   await step('review')
   const {id} = await deps.db.selectFrom('decision').select('id').executeTakeFirstOrThrow()
-  t.regex(await printedText(hr, `/decisions/${id}/print`), /ระดับพื้นฐาน \(Basic\).*ไม่มีหลักฐาน: 1\.1/s)
+  t.regex(await fetchPrintedDocumentText(hr, `/decisions/${id}/print`), /ระดับพื้นฐาน \(Basic\).*ไม่มีหลักฐาน: 1\.1/s)
 })

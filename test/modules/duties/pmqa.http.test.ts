@@ -10,7 +10,7 @@ import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
 import {pmqaAnswerTexts, readFormModel, readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {postExpectingRedirect} from '../../support/performance/agreements.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
@@ -36,7 +36,7 @@ test('the organisation profile takes its headcount from the personnel register, 
   await step('owners', {'category-3': head.accountId})
   const {items} = (await hr.getJson(year.address)).json()
   t.is(items.length, 30)
-  t.deepEqual(await htmlProblems((await head.get(year.address)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await head.get(year.address)).text), [])
   t.deepEqual(
     items.flatMap(({owner, code}: {owner: string; code: string}) => (owner ? [code] : [])),
     ['3.1', '3.2', '3.3', '3.4'],

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {Refusal} from '#lib'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {docketOffice} from '../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
 import {setUpDepartures} from '../../support/personnel/departures.ts'
 
 test('only the case manager can reassign a case’s officer and custodian, and not to the accused', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {head, chief, officer, accused, colleague} = office
   const {kind} = await setUpDepartures(t, office, office.nobody)
   const {id, address} = await office.docket()
@@ -27,7 +27,7 @@ test('only the case manager can reassign a case’s officer and custodian, and n
 })
 
 test('an authorised reader who moves to another unit loses access, and the case manager is asked to name a new custodian', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, head, colleague, named} = office
   const {kind, move, night} = await setUpDepartures(t, office, office.nobody)
   const {id, address} = await office.docket()

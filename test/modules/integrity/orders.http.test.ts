@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {docketStepPath, newStepPath} from '#modules/integrity/docket/docket.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
-import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {
   appealRulingInput,
@@ -17,7 +17,7 @@ import {
 const innocent = {way: 'no-guilt', words: 'พยานหลักฐานไม่พอ'}
 
 async function inRoom(t: ExecutionContext) {
-  const office = await subcommitteeOffice(t)
+  const office = await setUpSubcommitteeOffice(t)
   const docket = await office.reported()
   await docket.take('sent-to-committee', {to: 'province', words: 'เห็นด้วยกับคณะกรรมการ'})
   const meeting = await office.meeting()

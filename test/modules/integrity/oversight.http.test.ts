@@ -1,13 +1,13 @@
 import test from 'ava'
 import {docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
-import {docketOffice, listInvalidFields} from '../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {salaryReductionInput, setUpDisciplinaryDecisionOffice} from '../../support/services/disciplinary-decisions.ts'
 
 const order = {...salaryReductionInput, inRegister: 'unreduced', onDay: '15/12/2569', letter: '21/2569'}
 
 test('the chief auditor is alerted to a withdrawn docket and can reinstate it for its case manager', async (t) => {
-  const {docket, colleague, head, officer, accused} = await docketOffice(t)
+  const {docket, colleague, head, officer, accused} = await setUpComplaintCaseOffice(t)
   const auditor = await colleague('ตรง ตรวจดี', ['chief-auditor'])
   const {address, page, put} = await docket()
   const mistake = await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
@@ -39,7 +39,7 @@ test('reinstating a withdrawn docket does not restore an order whose number has 
 })
 
 test('an action that hides an accusation or excludes an oversight officer raises an alert, but routine work does not', async (t) => {
-  const {deps, docket, head, chief, governor} = await docketOffice(t)
+  const {deps, docket, head, chief, governor} = await setUpComplaintCaseOffice(t)
   const latest = async () => (await readOpenAlertTexts(head))[0] ?? ''
   const {address, reference, put, take} = await docket()
   await take('note', {words: 'ก'})

@@ -2,7 +2,7 @@ import test from 'ava'
 import {can} from '#core'
 import {newId} from '#lib'
 import {buildAccountActor} from '#services/accounts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {createTestPerson} from '../../support/people.ts'
 
@@ -24,7 +24,7 @@ test('a case’s approval request is hidden from users barred by account or pers
   const byFile = await createTestPerson(deps, {officialId})
   const proposer = await createTestPerson(deps)
   const other = await createTestPerson(deps)
-  await writeFixture(deps, async (db) => {
+  await writeFixtureInTransaction(deps, async (db) => {
     const own = {...bar, docketId: paper.docketId, liftedReason: null, accountId: null, officialId: null}
     const bars = [{accountId: byAccount.accountId}, {officialId}].map((whose) => ({...own, ...whose, id: newId()}))
     await db.insertInto('docketBar').values(bars).execute()

@@ -6,7 +6,7 @@ import {revokeGrant} from '#services/accounts/role-grant/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {Client} from '../../support/app.ts'
-import {docketOffice, type TestOfficialClient} from '../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../../support/integrity/dockets.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {findDocketFormUrl, scheduleDocketGuardJob, setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
 import {createCookieBrowser, startTestIdentityProvider} from '../../support/services/provider.ts'
@@ -15,7 +15,7 @@ const reason = {reason: 'โทรสอบถามเจ้าตัวแล�
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status
 
 async function changing(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, province, bySystem, colleague, governor} = office
   const second = await createTestPerson(deps, {roles: ['governor'], unitId: province, name: 'ผู้ยืนยัน'})
   await deps.db.deleteFrom('roleGrant').where('accountId', '=', second.accountId).execute()

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readWordPart} from '../../support/formats/word.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
 import {sendWithScan} from '../../support/performance/paper-rounds.ts'
 import {
@@ -75,7 +75,7 @@ test('every page with a verified score warns of an agency’s later correction u
     await readWordPart(await download(governor, `${agreementDashboardUrl}/export.xlsx`), 'xl/worksheets/sheet1.xml'),
     outdatedNoticePattern,
   )
-  t.deepEqual(await htmlProblems(await fetchPageHtml(governor, agreementDashboardUrl)), [])
+  t.deepEqual(await listHtmlValidationErrors(await fetchPageHtml(governor, agreementDashboardUrl)), [])
   t.is(await downloadWordText(governor, report), issued, 'the issued paper stays')
   await step(hr, report, 'verification/withdrawal')
   t.is(await step(hr, report, 'verification'), 409)

@@ -15,7 +15,7 @@ import {
   uniformLevelsInput,
 } from '../../support/performance/appraisals.ts'
 import {buildTestResponsibilityHolder, setUpDepartures} from '../../support/personnel/departures.ts'
-import {recordAndEnforceOrder} from '../../support/personnel/leaving.ts'
+import {recordOrderAndPutInForce} from '../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {submitWithOverrides} from '../../support/salary/salary.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
@@ -189,7 +189,7 @@ test('a submitted agreement cannot receive its final signature if the agency hea
 test('a unit head who arrives after an appraisal period has ended can be assigned as appraiser for that period', async (t) => {
   const {deps, hr, id, official, otherHead, form} = await endedRound(t)
   const officialId = otherHead.id
-  await recordAndEnforceOrder(
+  await recordOrderAndPutInForce(
     t,
     deps,
     hr,
@@ -201,6 +201,6 @@ test('a unit head who arrives after an appraisal period has ended can be assigne
     (await submitWithOverrides(hr, path, {assessor: 'ชูใจ รักวัฒนธรรม', reason: 'มารับตำแหน่ง'})).status
   t.is(await assign(), 422)
   const post = {officialId, toUnitId: id(cultureOfficeName), toPositionNumber: '55'}
-  await recordAndEnforceOrder(t, deps, hr, {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'}, post)
+  await recordOrderAndPutInForce(t, deps, hr, {kind: 'move-in', number: '78', effectiveOn: '1/4/2570'}, post)
   t.is(await assign(), 303)
 })

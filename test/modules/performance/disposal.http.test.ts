@@ -7,7 +7,7 @@ import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {
@@ -150,7 +150,7 @@ test('destroying an appraisal round removes its forms and documents, but keeps p
     const {text} = await who.get(round)
     t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 1 พ.ค. 2580/)
     t.notRegex(text, /ยังไม่มีการดำเนินการ/)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   t.is((await admin.get(round)).status, 404)
   const query = `?round=${idOf(round)}`

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
 import {
   caseCountIndicatorInput,
@@ -29,7 +29,7 @@ test('all results of a period are entered in one form, and scored against the ta
     [2, 1, 1],
     'the row that stayed the same is not written',
   )
-  t.deepEqual(await htmlProblems((await clerk.client.get(`${report}/results`)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await clerk.client.get(`${report}/results`)).text), [])
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
@@ -108,7 +108,7 @@ test('period targets are validated, converted when the scale changes, and locked
     Object.fromEntries(values.map((value, at) => [`target-6-${at + 1}`, String(value)]))
   const wrong = await hr.client.post(second.measure, {...targets(8, 7, 9, 10), numeratorName: 'ก', version: '2'})
   t.deepEqual([wrong.status, errorsIn(wrong)], [422, 4])
-  t.deepEqual(await htmlProblems(wrong.text), [])
+  t.deepEqual(await listHtmlValidationErrors(wrong.text), [])
   t.is((await hr.client.post(`${third.href}/measurement`, {...indicatorFormulaInput, version: '1'})).status, 409)
   t.is((await clerk.client.post(second.measure, {version: '2'})).status, 403)
   t.is((await hr.client.post(second.measure, {version: '1'})).status, 409)

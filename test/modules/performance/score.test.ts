@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {formatDecimal, formatScore, multiplyDivideRounded, readDecimal} from '#modules/performance/decimal.ts'
+import {formatDecimal, formatScore, multiplyDivideRounded, parseScaledDecimal} from '#modules/performance/decimal.ts'
 import {
   calculateIndicatorScore,
   calculateWeightedScore,
@@ -85,15 +85,15 @@ test('the scores of randomly generated agreements match an independent calculati
 })
 
 test('decimal numbers are parsed and formatted without losing precision', (t) => {
-  t.deepEqual(readDecimal('๙๙.๙๙ %', 2), {ok: true, units: 9999})
-  t.deepEqual(readDecimal('-1,234.5', 4), {ok: true, units: -12_345_000})
-  t.false(readDecimal('1,23', 4).ok)
-  t.false(readDecimal('0.333', 2).ok)
+  t.deepEqual(parseScaledDecimal('๙๙.๙๙ %', 2), {ok: true, units: 9999})
+  t.deepEqual(parseScaledDecimal('-1,234.5', 4), {ok: true, units: -12_345_000})
+  t.false(parseScaledDecimal('1,23', 4).ok)
+  t.false(parseScaledDecimal('0.333', 2).ok)
   t.is(multiplyDivideRounded(1, 1, 2), 1)
   t.is(formatScore(434_565), '4.35')
   fc.assert(
     fc.property(fc.integer({min: -1e15 + 1, max: 1e15 - 1}), (value) => {
-      t.deepEqual(readDecimal(formatDecimal(value, 4), 4), {ok: true, units: value})
+      t.deepEqual(parseScaledDecimal(formatDecimal(value, 4), 4), {ok: true, units: value})
     }),
   )
 })

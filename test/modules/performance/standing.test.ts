@@ -10,10 +10,15 @@ import {
 import type {
   DashboardAgreementRow,
   DashboardIndicatorRow,
-  YearResult,
+  ScoredIndicatorResult,
 } from '#modules/performance/dashboard/year.store.ts'
 
-const result = (indicatorId: string, period: number, score: number, value: number | null = 0): YearResult => ({
+const result = (
+  indicatorId: string,
+  period: number,
+  score: number,
+  value: number | null = 0,
+): ScoredIndicatorResult => ({
   indicatorId,
   period,
   score,

@@ -2,7 +2,7 @@ import test from 'ava'
 import {agreementApproval} from '#modules/performance/agreement/agreement.paper.ts'
 import {roundApproval} from '#modules/performance/round/round.paper.ts'
 import {changeSettings} from '#services/settings'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
 import {
   agreementIndicatorInputs,
@@ -17,7 +17,7 @@ import {
 } from '../../support/performance/appraisals.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'signed.pdf', bytes: sampleFileBytes.pdf}
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -32,17 +32,18 @@ test('an edited announcement of an appraisal round cites the circular above its 
   await addSentenceViaWordingEditor(t, `${round}/proposal`, hr, governor)
   const request = await postExpectingRedirect(t, hr, `${round}/proposal`, {route: 'governor'})
   t.regex(
-    await printedText(hr, `${request}/print`),
+    await fetchPrintedDocumentText(hr, `${request}/print`),
     /ขอเสนอร่างประกาศ.*จึงประกาศมา.*จบข้อความของร่างประกาศ.*จึงเรียนมาเพื่อโปรดพิจารณา/s,
   )
-  for (const page of [round, request]) t.regex(await printedText(hr, `${page}/print`), /รอบการประเมินเริ่มมาแล้ว \d+ วัน/)
+  for (const page of [round, request])
+    t.regex(await fetchPrintedDocumentText(hr, `${page}/print`), /รอบการประเมินเริ่มมาแล้ว \d+ วัน/)
   const pages = [`${round}/print`, request]
   for (const page of pages) t.regex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบหลักเกณฑ์ในประกาศนี้กับหนังสือ/)
-  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))
+  await writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตรวจแล้ว', {'appraisal.sourceChecked': 'on'}))
   for (const page of pages) t.notRegex((await hr.get(page)).text, /ยังไม่ได้ตรวจสอบหลักเกณฑ์ในประกาศนี้กับหนังสือ/)
   await postExpectingRedirect(t, governor, `${request}/signature`, {outcome: 'approve', version: '1'})
   await postWithCurrentVersion(t, hr, `${round}/announcement`, {announcedOn: '5/4/2570', announcementNumber: '12/2570'})
-  const issued = await printedText(hr, `${round}/print`)
+  const issued = await fetchPrintedDocumentText(hr, `${round}/print`)
   t.regex(issued, addedWordingSentencePattern)
   t.regex(issued, /ว 20.*กำหนดเวลา/s)
   t.notRegex(issued, /กำหนดเวลา.*ว 20/s)
@@ -56,13 +57,13 @@ test('only HR sees the draft of the honours announcement, which is published wit
   await scoreAndReviewAppraisal(t, office, official.id, '4')
   await postExpectingRedirect(t, hr, `${round}/results`)
   await addSentenceViaWordingEditor(t, `${round}/honours`, hr, otherHead.client)
-  t.regex(await printedText(hr, print), /วีระ ขยันยิ่ง/)
+  t.regex(await fetchPrintedDocumentText(hr, print), /วีระ ขยันยิ่ง/)
   for (const reader of [otherHead.client, official.client, clerk]) {
     for (const query of ['', '?as=word', '?edition=1']) t.is((await reader.get(print + query)).status, 404)
     t.is((await reader.getJson(print)).status, 404)
   }
   await hr.upload(`${round}/honours`, {publishedOn: '5/4/2570', number: '21/2570', version: '0'}, scan)
-  const issued = await printedText(otherHead.client, print)
+  const issued = await fetchPrintedDocumentText(otherHead.client, print)
   t.regex(issued, addedWordingSentencePattern)
   t.notRegex(issued, /21\/2570/)
   t.regex(issued, /วีระ ขยันยิ่ง.*ประกาศ ณ วันที่ 5 เมษายน.*ผู้ว่าราชการ/s)
@@ -72,22 +73,22 @@ test('only HR sees the draft of the honours announcement, which is published wit
 test('a clause added to an agreement’s wording appears in the approval request and in the archived agreement', async (t) => {
   const {deps, hr, clerk, drafted, proposed} = await setUpAgreementOffice(t)
   const agreement = await drafted()
-  t.regex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
+  t.regex(await fetchPrintedDocumentText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม.*ตัวชี้วัด/s)
   for (const each of agreementIndicatorInputs)
     await postExpectingRedirect(t, hr.client, `${agreement}/indicators`, each)
-  t.notRegex(await printedText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม/)
+  t.notRegex(await fetchPrintedDocumentText(hr.client, `${agreement}/print`), /ข้อควรทราบสำหรับผู้ลงนาม/)
   const earlier = await agreementApproval.draw(deps.db, idOf(agreement), {})
   t.regex(earlier?.document.opening ?? '', /^ข้าพเจ้า .* ขอให้คำรับรองแก่/, 'an earlier request keeps its text')
   const editor = await addSentenceViaWordingEditor(t, `${agreement}/proposal`, hr.client, clerk.client)
   for (const page of [await proposed(agreement), agreement])
-    t.regex(await printedText(hr.client, `${page}/print`), addedWordingSentencePattern)
+    t.regex(await fetchPrintedDocumentText(hr.client, `${page}/print`), addedWordingSentencePattern)
   t.is((await hr.client.get(editor)).status, 409)
 
   await postWithCurrentVersion(t, hr.client, `${agreement}/change`, {reason: 'งบประมาณลดลง'})
   await addSentenceViaWordingEditor(t, `${agreement}/proposal`, hr.client, clerk.client)
   const {href} = (await hr.client.getJson(agreement)).json().indicators[0]
   await postWithCurrentVersion(t, hr.client, href, {...agreementIndicatorInputs[0], target1: '65'})
-  t.regex(await printedText(hr.client, `${await proposed(agreement)}/print`), addedWordingSentencePattern)
+  t.regex(await fetchPrintedDocumentText(hr.client, `${await proposed(agreement)}/print`), addedWordingSentencePattern)
 })
 
 test('the appraisal announcement for civil servants mentions position types, and the one for government employees does not', async (t) => {

@@ -6,7 +6,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {quick} from '../../support/marks.ts'
 import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
-import {correctionForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {postOfficialCorrection, readCorrectionFormValues} from '../../support/personnel/official-form.ts'
 import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
 
 const master = {educationLevel: 'master', degree: 'รป.ม.', institution: 'มหาวิทยาลัยขอนแก่น', validFrom: '1/6/2569'}
@@ -22,7 +22,7 @@ async function graduate(t: ExecutionContext) {
     const {person, values} = await desk.page(path)
     t.deepEqual([person[0].value, values.education], [expected, expected])
     t.true(JSON.stringify(await parseSheet(await exported())).includes(`"${expected}"`))
-    t.is((await correctionForm(desk.hr, desk.official.id)).education, expected)
+    t.is((await readCorrectionFormValues(desk.hr, desk.official.id)).education, expected)
   }
   return {...desk, address: path, entry: `${path}/entries/education/${entryId}`, caller, exported, assertEducation}
 }

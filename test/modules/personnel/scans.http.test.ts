@@ -6,7 +6,7 @@ import {createTestPerson} from '../../support/people.ts'
 import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
-import {buildNamedPdfUpload, isStoredPlain} from '../../support/services/stored-files.ts'
+import {buildNamedPdfUpload, isTextStoredUnencrypted} from '../../support/services/stored-files.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -23,11 +23,11 @@ test('the scans of a secret order are encrypted, including scans attached before
   const {deps, hr} = await register(t)
   const order = await postAcceptedForm(t, hr, '/personnel/orders', draft)
   await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('สำเนา ก่อน.pdf', 'file'))
-  t.true(await isStoredPlain(deps, 'สำเนา'))
+  t.true(await isTextStoredUnencrypted(deps, 'สำเนา'))
   await postAcceptedForm(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: '1'})
-  t.false(await isStoredPlain(deps, 'สำเนา'))
+  t.false(await isTextStoredUnencrypted(deps, 'สำเนา'))
   await hr.upload(`${order}/scans`, {}, buildNamedPdfUpload('สำเนา หลัง.pdf', 'file'))
-  t.false(await isStoredPlain(deps, 'สำเนา'))
+  t.false(await isTextStoredUnencrypted(deps, 'สำเนา'))
   const {files, history} = (await hr.getJson(order)).json()
   t.like(files, [{name: 'สำเนา ก่อน.pdf'}, {name: 'สำเนา หลัง.pdf'}])
   t.notRegex(JSON.stringify(history), /\.pdf/)
@@ -51,7 +51,7 @@ test('correcting an existing order to mark it as secret encrypts its scans', asy
     secret: 'yes',
     reason: 'ต้นฉบับประทับลับ',
   })
-  t.false(await isStoredPlain(deps, 'สำเนา'))
+  t.false(await isTextStoredUnencrypted(deps, 'สำเนา'))
 })
 
 test('the scan of a secret order’s approval request that was signed on paper is encrypted', async (t) => {
@@ -63,7 +63,7 @@ test('the scan of a secret order’s approval request that was signed on paper i
   const paper = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor'})
   const signed = {signer: governor.accountId, outcome: 'approve', signedOn: '15/1/2570', version: '1'}
   t.is((await front.upload(`${paper}/paper`, signed, buildNamedPdfUpload('ใบสั่งการ.pdf', 'scan'))).status, 303)
-  t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
+  t.false(await isTextStoredUnencrypted(deps, 'ใบสั่งการ'))
 })
 
 test('evidence sent with a correction request is attached to the resulting personnel file entry, but not to an entry of another type', async (t) => {
@@ -87,7 +87,7 @@ test('evidence sent with a correction request is attached to the resulting perso
     return (await hr.get(`${file}/entries/education`)).text
   }
   t.regex(await answered('education', 'ปริญญาบัตร.pdf', degree), /ปริญญาบัตร\.pdf/)
-  t.false(await isStoredPlain(deps, 'ปริญญาบัตร'))
+  t.false(await isTextStoredUnencrypted(deps, 'ปริญญาบัตร'))
   t.notRegex(await answered('file', 'บัตรประชาชน.pdf', {}), /บัตรประชาชน\.pdf/)
 })
 
@@ -107,8 +107,8 @@ test('the scan of an approval request that was returned on paper is encrypted wh
     version: '1',
   }
   t.is((await front.upload(`${paper}/paper`, returned, buildNamedPdfUpload('ใบสั่งการ.pdf', 'scan'))).status, 303)
-  t.true(await isStoredPlain(deps, 'ใบสั่งการ'))
+  t.true(await isTextStoredUnencrypted(deps, 'ใบสั่งการ'))
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   await postAcceptedForm(t, hr, `${order}/heading`, {...draft, secret: 'yes', version: String(version)})
-  t.false(await isStoredPlain(deps, 'ใบสั่งการ'))
+  t.false(await isTextStoredUnencrypted(deps, 'ใบสั่งการ'))
 })

@@ -5,7 +5,7 @@ import {findUnusualOfficialValues} from '#modules/personnel/official/unusual.ts'
 import {hashRequestContent, parseDecisionContent} from '#services/approvals'
 import type {Client, TestResponse} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {
@@ -57,7 +57,7 @@ test('raising a salary from 21,180 to 218,100 by order needs confirmation, and t
   const answer = await hr.post(`${order}/lines`, {officialId, toSalary: '218,100'})
   t.true(asksBack(answer))
   t.regex(answer.text, aboveCeiling)
-  t.deepEqual(await htmlProblems(answer.text), [])
+  t.deepEqual(await listHtmlValidationErrors(answer.text), [])
   t.is((await hr.post(`${order}/lines`, {officialId, toSalary: '21,810'})).status, 303)
   const [{change, warning}] = (await page(order)).lines
   t.is(warning, null)
@@ -198,7 +198,7 @@ test('the new-official and correction forms ask once to confirm an unusual salar
   const answer = await hr.post('/personnel/officials', {...added, birthDate: ''})
   t.true(asksBack(answer))
   t.regex(answer.text, aboveCeiling)
-  t.deepEqual(await htmlProblems(answer.text), [])
+  t.deepEqual(await listHtmlValidationErrors(answer.text), [])
   t.is((await hr.post('/personnel/officials', {...added, ...confirmed})).status, 303)
   const pay = {salary: '218,100', salaryManner: 'correction'}
   t.true(asksBack(await postOfficialCorrection(hr, official.id, pay)))

@@ -2,7 +2,7 @@ import test from 'ava'
 import {translator} from '#core'
 import {readText} from '#lib'
 import {findProcessingActivityForTable, hasPersonIdColumn} from '#modules/privacy/activity/activity.tables.ts'
-import {processingActivitiesLivePage} from '#modules/privacy/live.store.ts'
+import {processingActivitiesReport} from '#modules/privacy/live.store.ts'
 import {listInvalidFields} from '../../support/integrity/dockets.ts'
 import {quick} from '../../support/marks.ts'
 import {extractMainHtml, locationHeader, setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
@@ -32,7 +32,7 @@ test('the data protection officer completes built-in processing activities and a
     .where('parentId', 'is', null)
     .executeTakeFirstOrThrow()
   const live = () =>
-    processingActivitiesLivePage({
+    processingActivitiesReport({
       deps,
       db: deps.db,
       provinceId,

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {listDisposableKinds, retentionKinds} from '#modules/privacy/retention/retention.ts'
+import {listDisposableRecordTypes, retentionKinds} from '#modules/privacy/retention/retention.ts'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {serve} from '../../support/app.ts'
@@ -31,7 +31,7 @@ onceOf(test)(
     const before = new Set(await outcomes())
 
     for (const {kind, lister, direct} of retentionKinds.filter((each) =>
-      listDisposableKinds(deps).includes(each.kind),
+      listDisposableRecordTypes(deps).includes(each.kind),
     )) {
       const list = await listed(await as(lister), kind)
       if (direct) t.is(await list.sign(governor, {outcome: 'approve'}), 200)

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
-import {privacyReport} from '#modules/privacy/live.store.ts'
+import {yearlyPrivacyReport} from '#modules/privacy/live.store.ts'
 import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
 import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
@@ -80,7 +80,7 @@ test('destroying a data breach removes its notices, evidence and rule results, b
   await runComplianceCheck(deps, {full: true})
   const context = {deps, db: deps.db, provinceId: id(provinceName), fiscalYear: 2570, on: runOut, t: translator('th')}
   const before = await findRowsContaining(deps)
-  const figures = await privacyReport(context)
+  const figures = await yearlyPrivacyReport(context)
   for (const table of ['rule_result', 'rule_result_past', 'rule_result_of_day', 'issued_paper', 'event_payload'])
     t.true(tablesOfMatchingRows(before, [word]).includes(table), table)
 
@@ -92,13 +92,13 @@ test('destroying a data breach removes its notices, evidence and rule results, b
   t.is(after.filter((line) => /^file(_chunk)? /.test(line)).length, 2)
   const changed = before.filter((line) => !after.includes(line))
   t.deepEqual(tablesOfMatchingRows(changed, [idOf(other), 'ช้างน้ำ']), [])
-  t.deepEqual(await privacyReport(context), figures)
+  t.deepEqual(await yearlyPrivacyReport(context), figures)
   t.deepEqual((await verifyTrail(deps)).problems, [])
 
   for (const who of [dpo, hr]) {
     const {text} = await who.get(path)
     t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   t.is((await clerk.get(path)).status, 404)
   for (const page of ['papers/notice', 'papers/telling', 'facts', 'extract'])

@@ -14,7 +14,7 @@ import {
   setUpDataProtectionOffice,
 } from '../../support/privacy/privacy.ts'
 import {submitWithReason} from '../../support/retype.ts'
-import {attachment, listStoredFileIds} from '../../support/services/attachments.ts'
+import {listStoredFileIds, samplePngUpload} from '../../support/services/attachments.ts'
 import {findTodayTaskLinkingTo} from '../../support/tasks.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
@@ -146,7 +146,7 @@ test('a withdrawn breach notice can be recorded again as a first notice, and the
 test('evidence attached to a data breach by mistake can be removed with a reason', async (t) => {
   const {guardian, deps} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await guardian.postJson(`${dataBreachesUrl}/new`, whole))
-  await guardian.upload(`${path}/attach`, {}, [attachment])
+  await guardian.upload(`${path}/attach`, {}, [samplePngUpload])
   const [wrongScans = ''] = await listStoredFileIds(deps)
   t.regex((await guardian.get(`${path}/facts`)).text, /wrong\.png/)
   t.is(await submitWithReason(guardian, `${path}/facts`, {...known, wrongScans, reason: ''}), 422)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {dataRequestsUrl, locationHeader, setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
 import {submitWithReason} from '../../support/retype.ts'
-import {attachment, listStoredFileIds} from '../../support/services/attachments.ts'
+import {listStoredFileIds, samplePngUpload} from '../../support/services/attachments.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 test('a written data request can have its receipt date corrected, then its answer withdrawn, and then be withdrawn itself', async (t) => {
@@ -15,7 +15,7 @@ test('a written data request can have its receipt date corrected, then its answe
     words: 'ขอดู',
     receivedOn: '5/1/2569',
   }
-  const path = (await guardian.upload(`${dataRequestsUrl}/new`, letter, [attachment])).location ?? ''
+  const path = (await guardian.upload(`${dataRequestsUrl}/new`, letter, [samplePngUpload])).location ?? ''
   const [wrongScans = 'none'] = await listStoredFileIds(deps)
   t.is(await submitWithReason(guardian, `${path}/receipt`, {wrongScans, receivedOn: '4/1/2570'}), 303)
   t.deepEqual(await listStoredFileIds(deps), [])
@@ -52,8 +52,8 @@ test('a file wrongly attached to the answer to a data request can be removed whe
   const {guardian, officer, deps} = await setUpDataProtectionOffice(t)
   const path = locationHeader(await officer.postJson(`${dataRequestsUrl}/own`))
   await guardian.upload(`${path}/answer`, {state: 'granted', answeredOn: '15/1/2570'}, [
-    attachment,
-    {...attachment, name: 'right.pdf', bytes: sampleFileBytes.pdf},
+    samplePngUpload,
+    {...samplePngUpload, name: 'right.pdf', bytes: sampleFileBytes.pdf},
   ])
   const [wrong = '', right = ''] = await listStoredFileIds(deps)
   t.is(await submitWithReason(guardian, `${path}/withdrawal`, {wrongScans: wrong}), 303)

@@ -2,10 +2,10 @@
 
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {openDuty} from '#modules/duties'
+import {openDutyYear} from '#modules/duties'
 import {dutyPath} from '#modules/duties/duty.ts'
 import {generateLivePage} from '#modules/duties/evidence/live.ts'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
@@ -13,8 +13,8 @@ import {runJobs} from '#services/jobs'
 import {addDays, addYears, bangkokDay} from '#thai'
 import {type Client, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {htmlProblems} from '../../support/html.ts'
-import {docketOffice} from '../../support/integrity/dockets.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
+import {setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
 import {createHrRecordDisposalActions} from '../../support/privacy/destroying.ts'
@@ -29,7 +29,7 @@ const runOut = '2037-01-16'
 const idOf = (address: string) => address.slice(-26)
 
 async function office(t: ExecutionContext) {
-  const made = await docketOffice(t)
+  const made = await setUpComplaintCaseOffice(t)
   const {deps, head, chief, province, colleague} = made
   const lists = createHrRecordDisposalActions(t, deps, made)
   const who = await colleague('ซื่อ ตรงดี')
@@ -67,7 +67,7 @@ async function office(t: ExecutionContext) {
       const {text} = await head.get(path)
       t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติ/)
       t.notRegex(text, /ตรงดี/)
-      t.deepEqual(await htmlProblems(text), [])
+      t.deepEqual(await listHtmlValidationErrors(text), [])
       for (const reader of [who, chief]) t.is((await reader.get(path)).status, 404)
       const left = (await findTablesContaining(deps, idOf(path))).filter(
         (table) => !['event', 'legal_hold'].includes(table),
@@ -166,7 +166,7 @@ test('a declared interest under legal hold keeps the reason why it ended when a 
 test('a declared interest is not offered for disposal if the official affirmed it on taking a position designated by the anti-corruption commission', async (t) => {
   const {deps, who, province, bySystem, send, declared, on, offered} = await interestOffice(t)
   await bySystem(async (tx) => {
-    const id = await recordOrder(tx, deps, province, orderHeadingInput({kind: 'promote'}))
+    const id = await draftOrderFromExternalOriginal(tx, deps, province, orderHeadingInput({kind: 'promote'}))
     const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
     await addOrderLine(tx, id, orderLineInput(who.officialId, director))
     await putRecordedOrderInForce(tx, deps, id, {version: 1})
@@ -186,7 +186,7 @@ test('a declared interest is not offered for disposal if the official affirmed i
 
 test('an answered ethics question is destroyed with its advice, but still counts in its year’s report', async (t) => {
   const {deps, who, officer, province: unitId, bySystem, send, on, offered, offers, goes, live} = await office(t)
-  const year = await bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
+  const year = await bySystem((tx) => openDutyYear(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
   for (const question of [word, other]) await send(who, '/duties/ethics/questions/new', {question})
   const {id} = await deps.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()
@@ -265,7 +265,7 @@ test('a withdrawn conflict-of-interest declaration can be put under legal hold, 
 
 test('a withdrawn ethics question can be put under legal hold and destroyed, and is excluded from report totals', async (t) => {
   const {deps, who, officer, province: unitId, bySystem, send, on, offers, goes, live} = await office(t)
-  const year = await bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
+  const year = await bySystem((tx) => openDutyYear(tx, deps, {unitId, kind: 'ethics', fiscalYear: 2570}))
   await send(officer, `/duties/ethics/years/${year}/responsible`, {responsible: 'กลุ่มงาน'})
   for (const question of [word, other]) await send(who, '/duties/ethics/questions/new', {question})
   const {id} = await deps.db.selectFrom('ethicsQuestion').select('id').orderBy('id').executeTakeFirstOrThrow()
@@ -281,7 +281,7 @@ test('a withdrawn ethics question can be put under legal hold and destroyed, and
 test('a development plan or ethics year can be removed only if unused and not under legal hold, and its trail remains', async (t) => {
   const {deps, who, head, province: unitId, bySystem, send, hold} = await office(t)
   const open = (fiscalYear: number) =>
-    bySystem((tx) => openDuty(tx, deps, {unitId, kind: 'ethics', fiscalYear, copy: true}))
+    bySystem((tx) => openDutyYear(tx, deps, {unitId, kind: 'ethics', fiscalYear, copy: true}))
   const used = await open(2569)
   await send(head, `/duties/ethics/years/${used}/responsible`, {responsible: 'กลุ่มงาน'})
   t.is(await submitWithReason(head, `${dutyPath(used)}/removal`), 409)

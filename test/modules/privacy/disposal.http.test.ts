@@ -7,7 +7,7 @@ import {parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {placeHold} from '#modules/privacy/retention/hold.actions.ts'
 import {
   calculateRetentionEndDate,
-  listDisposableKinds,
+  listDisposableRecordTypes,
   retentionCutoffDate,
 } from '#modules/privacy/retention/retention.ts'
 import {storeFile} from '#services/files'
@@ -20,7 +20,7 @@ import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {listBrokenPages} from '../../support/page-faults.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
@@ -121,7 +121,7 @@ test('a matter is destroyed with its letters, files and merged matters, and the 
   for (const path of [one.address, joined.address]) {
     const {text} = await head.get(path)
     t.regex(text, /ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580[\s\S]*ทำลายข้อมูลตามบัญชีขอทำลายที่ได้รับอนุมัติ/)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   t.regex((await head.get('/damrongtham/matters')).text, /\(ทำลายแล้ว\)/)
   t.is((await head.postJson(`${one.address}/reopening`, {words: 'อีกครั้ง', version: 9})).status, 403)
@@ -133,7 +133,7 @@ test('a matter is destroyed with its letters, files and merged matters, and the 
   for (const page of ['retention', 'disposals', 'holds']
     .map((name) => `${privacyRootPath}/${name}`)
     .concat(list.address))
-    t.deepEqual(await htmlProblems((await head.get(page)).text), [], page)
+    t.deepEqual(await listHtmlValidationErrors((await head.get(page)).text), [], page)
 })
 
 test('records under legal hold cannot be listed for disposal, and a hold or reopening after approval prevents destruction', async (t) => {
@@ -239,7 +239,7 @@ test('a retention period cannot be below the legal minimum, and extending it als
   t.like(of, {matter: ['15 ปี', 'list'], docket: ['10 ปี', 'list'], order: ['ตลอดไป', 'never']})
   const ending = shipped.kinds.filter(({years, lister}) => years && lister).map(({kind}) => kind)
   t.deepEqual(
-    [listDisposableKinds(deps), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
+    [listDisposableRecordTypes(deps), kinds.filter(({way}: never) => way === 'list').map(({kind}: never) => kind)],
     [ending, ending],
   )
 })

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {transact, translator} from '#core'
 import {fixedDateClock, newId} from '#lib'
-import {privacyReport} from '#modules/privacy/live.store.ts'
+import {yearlyPrivacyReport} from '#modules/privacy/live.store.ts'
 import {submitOwnDataRequest} from '#modules/privacy/request/request.actions.ts'
 import {requestRuleSubject} from '#modules/privacy/rule-subject.store.ts'
 import {storeFile} from '#services/files'
@@ -185,7 +185,7 @@ test('rejecting a data request needs a reason, no one answers their own request,
   t.notRegex(list, /วันเกิดผิด/)
   const {unitId: provinceId} = await deps.db.selectFrom('dataRequest').select('unitId').executeTakeFirstOrThrow()
   await deps.db.updateTable('correctionRequest').set({askedAt: '2027-01-10T03:00:00.000Z'}).execute()
-  const report = await privacyReport({
+  const report = await yearlyPrivacyReport({
     deps,
     db: deps.db,
     provinceId,

@@ -9,7 +9,7 @@ import {
   setUpDataProtectionOffice,
 } from '../../support/privacy/privacy.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('the text of a data request’s answer and of data breach letters can be edited before the letters get their numbers', async (t) => {
   const {guardian, head, accused: official, grant} = await setUpDataProtectionOffice(t)
@@ -25,10 +25,10 @@ test('the text of a data request’s answer and of data breach letters can be ed
   for (const [step, fields] of Object.entries(sendings)) {
     await addSentence(`${breach}/${step}`)
     t.is((await guardian.upload(`${breach}/${step}`, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303)
-    t.true((await printedText(guardian, print)).includes(addedLetterSentence), step)
+    t.true((await fetchPrintedDocumentText(guardian, print)).includes(addedLetterSentence), step)
     t.regex((await guardian.get(`${print}?as=scan`)).text, /^%PDF/)
   }
-  t.regex(await printedText(guardian, `${print}?draft=supplement`), /\(เพิ่มเติม\)/)
+  t.regex(await fetchPrintedDocumentText(guardian, `${print}?draft=supplement`), /\(เพิ่มเติม\)/)
   await guardian.postJson(`${breach}/telling`, {toldOn: '15/1/2570', toldHow: 'หนังสือ', remedy: 'เฝ้าระวังบัญชี'})
   await rewordAndNumber(`${breach}/papers/telling`)
 })

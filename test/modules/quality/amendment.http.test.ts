@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
@@ -19,7 +19,7 @@ import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 async function report(
   t: ExecutionContext,
-  {chief, governor}: Record<'chief' | 'governor', Staff>,
+  {chief, governor}: Record<'chief' | 'governor', TestPersonWithClient>,
   page: string,
   outcome = acknowledgeDecisionInput,
 ) {

@@ -14,7 +14,7 @@ import {
   readPageJson,
 } from '../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {insertTestLedger} from '../../support/audit/ledgers.ts'
 import {workingPaperInput} from '../../support/audit/working-papers.ts'
 import {insertTestFinding} from '../../support/compliance/rule-subjects.ts'
@@ -262,7 +262,9 @@ test('an assessor can read a sampled report’s approval request, and gets no li
   await postAndAssertAccepted(t, governor, `${paper}/signature`, acknowledgeDecisionInput)
   const list = '/audit/quality/assessments'
   for (const year of ['2569', '2570']) await postAndAssertAccepted(t, chief, list, {year})
-  await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({completedOn: '2027-01-10'}).execute())
+  await writeFixtureInTransaction(deps, (db) =>
+    db.updateTable('qualityAssessment').set({completedOn: '2027-01-10'}).execute(),
+  )
   const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const outsider = await staff(null, 'นางสาวพิมพ์ใจ รัตนากร')
   const account = await deps.db

@@ -10,7 +10,7 @@ import {
   setUpAssessmentWithAssessor,
   setUpUnitUnderAssessment,
 } from '../../support/quality/assessors.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('an assessor is registered with a declaration of independence, and only the chief auditor maintains the register', async (t) => {
   const {chief, auditor, governor, register, staff} = await setUpUnitUnderAssessment(t)
@@ -159,10 +159,10 @@ test('the signer of the report is warned of an assessor who is not independent',
   await submitAssessmentConclusion(t, outsider, assessment)
   const request = await postAndAssertAccepted(t, chief, `${assessment}/proposal`, {route: 'governor', note: ''})
   const warning = /มีผู้ประเมินที่ไม่เป็นอิสระ/
-  t.notRegex(await printedText(governor.client, `${request}/print`), warning)
+  t.notRegex(await fetchPrintedDocumentText(governor.client, `${request}/print`), warning)
   await insertTestOfficial(deps, agencyId, {title: 'นางสาว', firstName: 'พิมพ์ใจ', surname: 'รัตนากร'})
-  t.regex(await printedText(governor.client, `${request}/print`), warning)
-  t.regex(await printedText(chief.client, `${assessment}/print`), warning)
+  t.regex(await fetchPrintedDocumentText(governor.client, `${request}/print`), warning)
+  t.regex(await fetchPrintedDocumentText(chief.client, `${assessment}/print`), warning)
 })
 
 test('the assessment report names its assessors', async (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {insertTestEngagement} from '../../support/compliance/rule-subjects.ts'
 import {
   engagementSampleInput,
@@ -55,7 +55,7 @@ test('a sampled engagement that is later cancelled is flagged, and is replaced b
   const {deps, chief, outsider, assessment, sampled, others} = await setUpAssessmentWithAssessor(t)
   const sample = `${assessment}/sample`
   const [gone = ''] = sampled
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('engagement').set({state: 'cancelled'}).where('id', '=', gone).execute(),
   )
   const page = await readPageJson(outsider, sample)

@@ -2,16 +2,16 @@ import test from 'ava'
 import fc from 'fast-check'
 import {
   allocateSampleToStrata,
-  drawEngagements,
+  drawEngagementSample,
   drawNextEngagement,
-  type PopulationMember,
+  type SamplePopulationMember,
 } from '#modules/quality/sample/engagement-sample.ts'
 
 const populations = fc
   .array(fc.constantFrom('compliance', 'financial', 'performance', 'it'), {minLength: 1, maxLength: 60})
-  .map((strata): PopulationMember[] => strata.map((stratum, at) => ({id: String(at).padStart(4, '0'), stratum})))
+  .map((strata): SamplePopulationMember[] => strata.map((stratum, at) => ({id: String(at).padStart(4, '0'), stratum})))
 
-const countsOf = (population: readonly PopulationMember[]) =>
+const countsOf = (population: readonly SamplePopulationMember[]) =>
   new Map([...Map.groupBy(population, ({stratum}) => stratum)].map(([name, members]) => [name, members.length]))
 
 test('each stratum’s allocation never exceeds its size, and is at least one if the sample is large enough', (t) => {
@@ -33,8 +33,8 @@ test('each stratum’s allocation never exceeds its size, and is at least one if
 test('the same population, size and seed always draw the same engagements, without duplicates', (t) => {
   fc.assert(
     fc.property(populations, fc.integer({min: 1, max: 20}), fc.string(), (population, size, seed) => {
-      const drawn = drawEngagements(population, size, seed)
-      t.deepEqual(drawEngagements([...population], size, seed), drawn)
+      const drawn = drawEngagementSample(population, size, seed)
+      t.deepEqual(drawEngagementSample([...population], size, seed), drawn)
       t.is(new Set(drawn.map(({id}) => id)).size, drawn.length)
     }),
   )
@@ -46,7 +46,7 @@ test('a fixed seed draws a known list of engagements, which must never change', 
     stratum: at % 3 === 0 ? 'it' : 'financial',
   }))
   t.deepEqual(
-    drawEngagements(population, 4, 'มุกดาหาร').map(({id}) => id),
+    drawEngagementSample(population, 4, 'มุกดาหาร').map(({id}) => id),
     ['E11', 'E14', 'E17', 'E13'],
   )
 })
@@ -54,7 +54,7 @@ test('a fixed seed draws a known list of engagements, which must never change', 
 test('a sampled engagement is replaced by another from the same stratum until that stratum has none left', (t) => {
   fc.assert(
     fc.property(populations, fc.string(), (population, seed) => {
-      const [first] = drawEngagements(population, 1, seed)
+      const [first] = drawEngagementSample(population, 1, seed)
       if (!first) return t.fail()
       const members = population.filter(({stratum}) => stratum === first.stratum)
       const taken = new Set<string>()

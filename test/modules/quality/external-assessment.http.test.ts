@@ -1,7 +1,7 @@
 import test from 'ava'
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {acknowledgeDecisionInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {quick} from '../../support/marks.ts'
 import {loadModuleResponsibilities} from '../../support/personnel/leaving.ts'
 import {
@@ -97,7 +97,9 @@ test('a draft assessment can be sent only when every low score has a recorded ga
   await postAndAssertAccepted(t, assessor, `${assessment}/draft`, {version: '2'})
   t.is((await readPageJson(auditor, assessment)).remarks.items.length, 2)
 
-  await writeFixture(deps, (db) => db.updateTable('practiceScore').set({gap: null, remedy: null}).execute())
+  await writeFixtureInTransaction(deps, (db) =>
+    db.updateTable('practiceScore').set({gap: null, remedy: null}).execute(),
+  )
   const {remarks} = await readPageJson(auditor, assessment)
   t.is(remarks.title, 'ผู้ประเมินพบปัญหา 2 ข้อ ซึ่งท่านชี้แจงได้เป็นรายข้อ', 'of a draft that went out without its gaps')
   t.is(remarks.items[0].text, '1000.2 ได้ 1 คะแนน โดยผู้ประเมินไม่ได้ระบุปัญหาที่พบ')
@@ -276,7 +278,9 @@ test('preparation steps link to the self-assessment and readiness pages, and a c
 test('for a unit never assessed, the five-year deadline counts from its establishment, with a warning one year ahead', async (t) => {
   const {deps, chief, governor, unit} = await setUpAuditOffice(t)
   const established = (day: string | null) =>
-    writeFixture(deps, (db) => db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute())
+    writeFixtureInTransaction(deps, (db) =>
+      db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute(),
+    )
   async function tile() {
     const page = await readPageJson(governor, '/')
     const isAbout = ({label}: {label: string}) => label === 'จัดให้มีการประเมินคุณภาพจากภายนอก'

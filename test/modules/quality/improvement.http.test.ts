@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {submitWithTextFile} from '../../support/external-findings.ts'
 import {setRetirementDate} from '../../support/personnel/leaving.ts'
@@ -16,7 +16,7 @@ const assessments = '/audit/quality/assessments'
 async function improving(t: ExecutionContext) {
   const office = await setUpAuditOffice(t)
   const {chief} = office
-  const assess = async (year: string, who: Staff, gap: string | null) => {
+  const assess = async (year: string, who: TestPersonWithClient, gap: string | null) => {
     const address = await postAndAssertAccepted(t, who, assessments, {year})
     await submitAllPracticeScores(t, who, address, '4')
     const code: string = (await readPageJson(who, address)).groups[0].items[0].code
@@ -30,7 +30,7 @@ async function improving(t: ExecutionContext) {
 }
 
 /** Makes an official responsible for the improvement. */
-async function plan(t: ExecutionContext, chief: Staff, action: string, owner: string) {
+async function plan(t: ExecutionContext, chief: TestPersonWithClient, action: string, owner: string) {
   const {form} = await readPageJson(chief, `${action}/plan`)
   const {value: remedy} = form.fields.remedy
   await postAndAssertAccepted(t, chief, `${action}/plan`, {

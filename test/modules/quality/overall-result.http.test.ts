@@ -3,7 +3,7 @@ import {externalAssessmentRuleSubject} from '#modules/quality/assessment/externa
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {readControlPage, submitControlForm} from '../../support/control/control.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
 test('a past assessment can be entered with only its overall result, counts as complete, and is listed as recorded later', async (t) => {
@@ -36,7 +36,7 @@ test('a past assessment can be entered with only its overall result, counts as c
   t.is(await conclude(earlier, {reportedOn: '15/7/2567'}), 303)
   const {text} = await chief.client.get(earlier)
   t.regex(text, /บันทึกเฉพาะผลโดยรวม/)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   t.notRegex((await chief.client.get(`${earlier}/print`)).text, /ไม่เกี่ยวข้อง/)
   const [judged] = await externalAssessmentRuleSubject.facts(deps, {ids: [earlier.split('/').at(-1) ?? '']})
   t.like(judged?.facts, {completedOn: '2024-06-30', standardsRated: undefined, improvementPlanOn: undefined})

@@ -2,7 +2,7 @@ import test from 'ava'
 import {fetchPageText} from '../../support/answers.ts'
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 
@@ -11,7 +11,7 @@ type Step = {name: string; badge: {tone: string}}
 
 test('the quality page starts with the external assessment deadline, and compares readiness with the concluded self-assessment', async (t) => {
   const {deps, chief, unit} = await setUpAuditOffice(t)
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('unit').set({openedOn: '2022-09-30'}).where('id', '=', unit).execute(),
   )
   t.regex(await fetchPageText(chief, page), /^[^%]*ทุก 5 ปี[^%]*ภายใน 30 กันยายน/)
@@ -43,6 +43,6 @@ test('a preparation step that the records show as done is not overdue, even if n
   await submitAssessmentConclusion(t, chief, own)
   t.deepEqual(await isAsked(), [false, false])
   t.is((await open()).length, 8)
-  await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({state: 'concluded'}).execute())
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('qualityAssessment').set({state: 'concluded'}).execute())
   t.is((await open()).length, 1, 'only the certificate comes after the result')
 })

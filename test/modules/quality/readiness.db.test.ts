@@ -6,8 +6,8 @@ import {loadRuleDeadlines} from '#modules/compliance'
 import type {ConformanceCheckInput} from '#modules/quality/readiness/collector.ts'
 import {
   conformanceCheckNamesByStandard,
-  conformanceCollectors,
-  readinessBaseEdition,
+  conformanceChecksByName,
+  conformanceChecksStandardsEdition,
 } from '#modules/quality/readiness/collectors.ts'
 import {auditDeadlineRuleIds} from '#modules/quality/readiness/params.ts'
 import {standardReadinessPercent} from '#modules/quality/readiness/readiness.ts'
@@ -19,7 +19,7 @@ import {quick} from '../../support/marks.ts'
 quick(test)(
   'at least 40 of the 52 standards get evidence from records automatically, and the others describe the evidence to add',
   (t) => {
-    const codes = requireStandardsEdition(readinessBaseEdition).standards.map(({code}) => code)
+    const codes = requireStandardsEdition(conformanceChecksStandardsEdition).standards.map(({code}) => code)
     const spoken = Object.keys(conformanceCheckNamesByStandard)
     t.true(spoken.length >= 40)
     t.deepEqual(
@@ -36,12 +36,18 @@ quick(test)(
   'when a new edition reuses a standard’s code, readiness is calculated from the mapping between editions and not from the matching code',
   (t) => {
     const fileOf = (id: string) => JSON.parse(readFileSync(`rules/standards/${id}.json`, 'utf8'))
-    const old = fileOf(readinessBaseEdition)
+    const old = fileOf(conformanceChecksStandardsEdition)
     const standards = old.standards.map((each: {code: string}) => ({
       ...each,
       crosswalk: [each.code === '6.2' ? '1.2' : each.code],
     }))
-    const next = {...old, edition: 'global-2030', from: '2030-01-01', crosswalkTo: readinessBaseEdition, standards}
+    const next = {
+      ...old,
+      edition: 'global-2030',
+      from: '2030-01-01',
+      crosswalkTo: conformanceChecksStandardsEdition,
+      standards,
+    }
     const files = [old, next, fileOf('comptroller-general-2561')]
     const read = parseStandardsEditions(
       files.map((file) => ({path: `standards/${file.edition}.json`, text: JSON.stringify(file)})),
@@ -50,7 +56,7 @@ quick(test)(
     const readiness = new Map([standing('1.2', 40), standing('6.2', 90)].map((each) => [each.code, each]))
     const charterOf = (id: string) =>
       read.find((each) => each.edition === id)?.standards.find(({code}) => code === '6.2') as Standard
-    t.is(standardReadinessPercent(readiness, charterOf(readinessBaseEdition)), 90)
+    t.is(standardReadinessPercent(readiness, charterOf(conformanceChecksStandardsEdition)), 90)
     t.is(standardReadinessPercent(readiness, charterOf('global-2030')), 40)
   },
 )
@@ -63,7 +69,7 @@ test('an audit report that was never submitted counts against readiness from the
   const rows = {engagements: [ended], findings: [], looks: new Map()} as unknown as AuditUnitWorkRecords
   const lateOn = (day: string) => {
     const grounds = {conduct: buildAuditUnitWorkSummary(rows, '2026-10-01', day), dueOn} as ConformanceCheckInput
-    const {shows, against} = conformanceCollectors.reportInTime(grounds)
+    const {shows, against} = conformanceChecksByName.reportInTime(grounds)
     return [shows.length, against.length]
   }
   t.deepEqual(lateOn('2026-12-10'), [0, 0])

@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {fixedDateClock, newId} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 import {countQueries} from '../../support/queries.ts'
@@ -244,7 +244,7 @@ test.serial(
     const pages = ['/audit/quality?years=10', '/audit/quality/standards/15.2?years=10', '/audit/quality/monitoring']
     const few = []
     for (const page of pages) few.push(await cost(page))
-    await writeFixture(deps, async (db) => {
+    await writeFixtureInTransaction(deps, async (db) => {
       const engagements = await db.selectFrom('engagement').selectAll().execute()
       const findings = await db.selectFrom('finding').selectAll().where('engagementId', 'is not', null).execute()
       for (let round = 1; round <= 20; round++) {

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {assessmentApproval} from '#modules/quality/assessment/assessment.paper.ts'
+import {assessmentApprovalKind} from '#modules/quality/assessment/assessment.paper.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
 import {documentCell, numericCell, parseDecisionContent, parseNamesAtSubmission} from '#services/approvals'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
@@ -33,11 +33,11 @@ const report = {
   verdict: 'เป็นไปตามมาตรฐาน',
   'recommendation-1': 'งดเป็นเจ้าหน้าที่พัสดุ',
 }
-const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
-const propose = (t: ExecutionContext, chief: Staff, page: string) =>
+const readHtml = async ({client}: TestPersonWithClient, path: string) => (await client.get(path)).text
+const propose = (t: ExecutionContext, chief: TestPersonWithClient, page: string) =>
   postAndAssertAccepted(t, chief, `${page}/proposal`, {route: 'governor', note: ''})
 
-async function planRemedy(t: ExecutionContext, chief: Staff, page: string) {
+async function planRemedy(t: ExecutionContext, chief: TestPersonWithClient, page: string) {
   const plan = {remedy: 'ขอแก้คำสั่ง', ownerId: chief.caller.actor.officialId ?? '', dueOn: '30/6/2570'}
   await resubmitForm(t, chief, `${(await readPageJson(chief, page)).actions[0].href}/plan`, plan)
 }
@@ -89,7 +89,7 @@ test('a quality report prints recommendation sources and the maximum score, and 
   earlier.rows = earlier.rows.map((row) => [documentCell('-'), ...row.slice(2)])
   const content = JSON.stringify(document)
   const compare = () =>
-    assessmentApproval.drifted?.(
+    assessmentApprovalKind.drifted?.(
       deps,
       deps.db,
       {...request, document, names: parseNamesAtSubmission(request)},
@@ -211,7 +211,7 @@ test('the assessor of a later assessment can open the earlier received report, b
   )
   t.is((await later.client.get(files[0].href)).status, 200)
   t.notRegex(await readHtml(later, page), /ข้อสงสัยส่วนตัว|ร่าง\.txt/)
-  const closed: [Staff, string][] = [
+  const closed: [TestPersonWithClient, string][] = [
     [chief, `/files/${working.id}`],
     [outsider, `${page}/notes`],
     [outsider, note.edit],
@@ -261,7 +261,7 @@ test('a quality report with only one date labels it as the completion date, and 
     .where('id', '=', idFromPath(path))
     .executeTakeFirstOrThrow()
   const compare = (content: string) =>
-    assessmentApproval.drifted?.(
+    assessmentApprovalKind.drifted?.(
       deps,
       deps.db,
       {...request, document: parseDecisionContent({...request, content}), names: parseNamesAtSubmission(request)},

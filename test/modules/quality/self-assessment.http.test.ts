@@ -7,7 +7,7 @@ import {
   readPageJson,
   returnForRevisionInput,
 } from '../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {
   buildPracticeScoresInput,
   submitAllPracticeScores,
@@ -150,7 +150,9 @@ test('an assessment in progress can switch to a newer edition of the standards a
   const {deps, chief, auditor} = await setUpAuditOffice(t)
   const own = await postAndAssertAccepted(t, auditor, assessments, {year: '2570'})
   await submitPracticeForm(t, auditor, own, '1000.1', {score: '2', gap: 'ไม่ได้เผยแพร่', remedy: 'เผยแพร่กฎบัตร'})
-  await writeFixture(deps, (db) => db.updateTable('qualityAssessment').set({edition: 'global-2024'}).execute())
+  await writeFixtureInTransaction(deps, (db) =>
+    db.updateTable('qualityAssessment').set({edition: 'global-2024'}).execute(),
+  )
   const page = await readPageJson(chief, own)
   t.regex(page.replaced.callout.title, /มาตรฐานการตรวจสอบภายในสำหรับหน่วยงานของรัฐ/)
   t.is((await readPageJson(auditor, own)).replaced.adopt, null, 'its head says by which')

@@ -3,7 +3,7 @@ import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
 import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
@@ -13,7 +13,7 @@ import {
 } from '../../support/audit/audit-plans.ts'
 import {onceOf} from '../../support/database.ts'
 import {submitWithTextFile} from '../../support/external-findings.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
 import {
   assessorAppointmentInput,
@@ -43,13 +43,13 @@ const report = {
   'practice-2': '1110.1',
   'recommendation-3': 'เพิ่มอัตรากำลัง',
 }
-const readHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
+const readHtml = async ({client}: TestPersonWithClient, path: string) => (await client.get(path)).text
 
 onceOf(test)(
   'one form records a report received from external assessors, which sets the next assessment’s deadline and can be corrected or withdrawn',
   async (t) => {
     const {chief, deps} = await setUpAuditOffice(t)
-    t.deepEqual(await htmlProblems(await readHtml(chief, newReport)), [])
+    t.deepEqual(await listHtmlValidationErrors(await readHtml(chief, newReport)), [])
     const writes = await watchForAuditTrailGaps(deps)
     const page = (await submitWithTextFile(chief, newReport, report, 'รายงาน.txt')).location ?? ''
     await postAndAssertAccepted(t, chief, newReport, {...report, completedOn: '1/7/2564', reportedOn: '1/8/2564'})
@@ -58,7 +58,7 @@ onceOf(test)(
     t.is(await readDueOn(), '2031-06-30')
     t.like(await readFacts(), {standardsRated: undefined, assessorsIndependent: undefined, improvementPlanOn: null})
     t.regex(await readHtml(chief, `${page}/print`), /สุภาวดี.*เป็นไปตามมาตรฐาน \(คะแนน 3.45 จาก 4\).*เพิ่มอัตรากำลัง/s)
-    t.deepEqual(await htmlProblems(await readHtml(chief, page)), [])
+    t.deepEqual(await listHtmlValidationErrors(await readHtml(chief, page)), [])
     const {actions, files} = await readPageJson(chief, page)
     t.is((await chief.client.get(files[0].href)).status, 200)
     await resubmitForm(t, chief, `${page}/received-report`, {

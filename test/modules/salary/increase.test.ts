@@ -2,13 +2,13 @@ import test from 'ava'
 import fc from 'fast-check'
 import {calculateIncrease} from '#modules/salary/increase.ts'
 import type {SalaryLaw} from '#modules/salary/law.ts'
-import type {LineFigures} from '#modules/salary/line/line.store.ts'
+import type {SalaryLineFigures} from '#modules/salary/line/line.store.ts'
 import {countMonthsByStatus} from '#modules/salary/line/read-records.ts'
 import {
+  calculateIncreaseAtPercent,
   calculatePoolTotals,
-  increaseAtPercent,
-  increaseOfLine,
-  proposeRates,
+  getSalaryLineIncrease,
+  proposeIncreaseRates,
   rateCellKey,
 } from '#modules/salary/pool/pool.ts'
 import {defaultSalaryBases, findSalaryBase} from '#modules/salary/table/salary-table.ts'
@@ -44,7 +44,7 @@ for (const [type, level, salary, percent, base, calculated, raised, specialPay] 
     })
   })
 
-const lineOf = (more: Partial<LineFigures>): LineFigures => ({
+const lineOf = (more: Partial<SalaryLineFigures>): SalaryLineFigures => ({
   ...{id: '', poolId: '', officialId: '', edition: 1, verdict: 'eligible', positionType: 'วิชาการ', grade: 'ดี'},
   ...{payroll: 0, salary: 0, base: 0, ceiling: 0, retires: 0, ownPercent: null},
   ...{percent: null, calculated: null, raised: null, specialPay: null, ...more},
@@ -52,7 +52,10 @@ const lineOf = (more: Partial<LineFigures>): LineFigures => ({
 
 test('a government employee’s increase is based on their own wage, is capped at the pay group’s maximum, and has no special pay', (t) => {
   const at = (ceiling: number) =>
-    increaseAtPercent(lineOf({salary: 1_890_000, base: 1_890_000, ceiling}), 450, {...law, hasSpecialPay: false})
+    calculateIncreaseAtPercent(lineOf({salary: 1_890_000, base: 1_890_000, ceiling}), 450, {
+      ...law,
+      hasSpecialPay: false,
+    })
   t.like(at(3_000_000), {calculated: 85_050, raised: 86_000, specialPay: 0})
   t.like(at(1_900_000), {raised: 10_000, specialPay: 0})
 })
@@ -88,7 +91,7 @@ test('partial months of service are prorated by the number of days in each month
 })
 
 /** Reference implementation of an increase: rounds on decimal digits, and counts up in steps of ten baht. */
-function byHand({salary, base, ceiling, retires}: LineFigures, percent: number) {
+function byHand({salary, base, ceiling, retires}: SalaryLineFigures, percent: number) {
   const digits = (BigInt(base ?? 0) * BigInt(percent)).toString().padStart(5, '0')
   const raw = Number(digits.slice(0, -4)) + (Number(digits.at(-4)) >= 5 ? 1 : 0)
   let raised = 0
@@ -118,7 +121,7 @@ const anyLine = fc
 test('every increase matches a reference calculation to the satang, and never exceeds the ceiling', (t) => {
   fc.assert(
     fc.property(anyLine, fc.nat(600), (line, percent) => {
-      const {raised, specialPay} = increaseAtPercent({...line, verdict: 'eligible'}, percent, law)
+      const {raised, specialPay} = calculateIncreaseAtPercent({...line, verdict: 'eligible'}, percent, law)
       t.deepEqual({raised, specialPay}, byHand(line, percent))
       return (line.salary ?? 0) + raised <= (line.ceiling ?? 0)
     }),
@@ -129,7 +132,7 @@ test('every increase matches a reference calculation to the satang, and never ex
 test('proposed increase percentages fit the budget minus the reserve, and are as high as the budget and the order of ratings allow unless one reaches the legal limit', (t) => {
   fc.assert(
     fc.property(fc.array(anyLine, {minLength: 1, maxLength: 30}), fc.nat(50), (lines, reservePercent) => {
-      const rates = proposeRates({lines, reservePercent, grades, law})
+      const rates = proposeIncreaseRates({lines, reservePercent, grades, law})
       const eligible = lines.filter(({verdict}) => verdict === 'eligible')
       const cost = (more: string | null) =>
         eligible
@@ -144,7 +147,7 @@ test('proposed increase percentages fit the budget minus the reserve, and are as
       for (const {grade} of grades) {
         const line = eligible.find((each) => each.grade === grade)
         if (!line) continue
-        const {percent} = increaseOfLine(line, rates, law)
+        const {percent} = getSalaryLineIncrease(line, rates, law)
         t.true(percent < above, 'a higher level of result gets more')
         t.true(isAtLimit || percent + 1 === above || cost(grade) > limit, `${grade} could have more than ${percent}`)
         above = percent
@@ -159,7 +162,7 @@ test('no increase is proposed for the lowest rating, and a lower rating never ge
   const graded = fc.tuple(anyLine, fc.constantFrom(...all)).map(([line, {grade}]) => ({...line, grade}))
   fc.assert(
     fc.property(fc.array(graded, {minLength: 1, maxLength: 12}), fc.nat(300), (lines, reservePercent) => {
-      const rates = proposeRates({lines, reservePercent, grades: all, law})
+      const rates = proposeIncreaseRates({lines, reservePercent, grades: all, law})
       const results = lines
         .filter(({verdict}) => verdict === 'eligible')
         .map((line) => ({from: Number(line.grade), percent: rates[rateCellKey(line)] ?? Number.NaN}))

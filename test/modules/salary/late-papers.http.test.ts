@@ -1,6 +1,6 @@
 import test from 'ava'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
 import {quick} from '../../support/marks.ts'
 import {runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
@@ -25,7 +25,7 @@ test('changed source data blocks submitting, signing and issuing a round’s ord
   const refused = await submitWithOverrides(hr, `${order}/proposal`)
   t.is(refused.status, 409)
   t.regex(refused.text, /28,000 → 28,500.*28,490 → 28,990/)
-  t.deepEqual(await htmlProblems(refused.text), [])
+  t.deepEqual(await listHtmlValidationErrors(refused.text), [])
   const first = await save(`${await takeOver(order)}/proposal`)
   t.is((await ordersOf(round))[0], ofTreasury, 'the other department keeps its draft')
 
@@ -60,7 +60,7 @@ quick(test)(
     t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
     t.is(await salaryOf(people.เอก.id), 2_849_000)
     t.regex(await text('/'), /ผลที่ต้องแก้ไข 1 รายการ/)
-    t.deepEqual(await htmlProblems((await hr.get(salaryAmendmentsUrl)).text), [])
+    t.deepEqual(await listHtmlValidationErrors((await hr.get(salaryAmendmentsUrl)).text), [])
     t.is((await hr.post(salaryAmendmentsUrl, {remark: 'ไม่เลือกใคร'})).status, 422)
     const amending = await amend()
     t.is(await salaryOf(people.เอก.id), 2_899_000)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('printed salary notification letters warn the signer if an official’s increase needs amending', async (t) => {
   const {deps, hr, draft, save, signOnPaper} = await setUpSalaryAmendmentOffice(t)
@@ -14,7 +14,7 @@ test('printed salary notification letters warn the signer if an official’s inc
     .executeTakeFirstOrThrow()
   const pages = [`/personnel/salary-rounds/${roundId}/letters/print`, `/personnel/salary-rounds/results/${id}/print`]
   const warning = /ข้อควรทราบสำหรับผู้ลงนาม.*ผลการเลื่อนของ.*ต้องแก้ไข/s
-  for (const page of pages) t.notRegex(await printedText(hr, page), warning)
+  for (const page of pages) t.notRegex(await fetchPrintedDocumentText(hr, page), warning)
   await deps.db.updateTable('salaryLine').set({toAmend: 1}).where('id', '=', id).execute()
-  for (const page of pages) t.regex(await printedText(hr, page), warning)
+  for (const page of pages) t.regex(await fetchPrintedDocumentText(hr, page), warning)
 })

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {
   type HrEnteredEligibilityFacts,
-  listAbsenceAnswersExceedingRecords,
+  listEnteredAbsencesAboveRecorded,
   meanScore,
   mergeSalaryEligibilityData,
-  type RecordedLineFacts,
+  type SalaryFactsFromPersonnelFile,
 } from '#modules/salary/line/line.ts'
 import type {SalaryRoundTable} from '#modules/salary/tables.ts'
 
@@ -15,7 +15,7 @@ const round = {
   ]),
 } as SalaryRoundTable
 
-const standing = (recorded: Partial<RecordedLineFacts>, answers: HrEnteredEligibilityFacts) =>
+const standing = (recorded: Partial<SalaryFactsFromPersonnelFile>, answers: HrEnteredEligibilityFacts) =>
   mergeSalaryEligibilityData(
     {recorded: JSON.stringify({score: null, ...recorded}), answers: JSON.stringify(answers)},
     round,
@@ -42,8 +42,6 @@ test('a recorded figure takes precedence over a manually entered one, even if th
 })
 
 test('a manually entered leave or lateness figure is flagged as contradicting the leave records only if it is higher than the recorded figure', (t) => {
-  const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as RecordedLineFacts
-  t.deepEqual(listAbsenceAnswersExceedingRecords(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), [
-    'leaveDays',
-  ])
+  const recorded = {leaveDays: 0, leaveTimes: 3, lateTimes: null} as SalaryFactsFromPersonnelFile
+  t.deepEqual(listEnteredAbsencesAboveRecorded(recorded, {leaveDays: 0.5, leaveTimes: 3, lateTimes: 9}), ['leaveDays'])
 })

@@ -3,7 +3,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {scheduleJob} from '#services/jobs'
 import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
 import {
   appraisalIndicatorInput,
@@ -169,7 +169,7 @@ test('a salary round can be completed by submitting nine forms', async (t) => {
   // the orders.
   await office.issue((await readPageModel(hr, round)).orders[0].href)
   const notification = `${round}/notification`
-  t.deepEqual(await htmlProblems((await hr.get(notification)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(notification)).text), [])
   const wrongs: Record<string, string>[] = [
     {},
     {number: '30/2570', letterSentOn: '20/5/2570'},

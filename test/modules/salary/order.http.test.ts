@@ -5,7 +5,7 @@ import {extractErrorText, postAcceptedForm} from '../../support/committee/meetin
 import {downloadBytes} from '../../support/formats/pdf.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
 import {readWordXml} from '../../support/formats/word.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
 import {quick} from '../../support/marks.ts'
 import {runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
@@ -76,7 +76,7 @@ quick(test)(
     t.notRegex(published, / ทดสอบ|\b860\b/)
     t.is((await readPageModel(hr, round)).next, null)
     for (const path of [round, pool, href, `${round}/letters/print`])
-      t.deepEqual(await htmlProblems((await hr.get(path)).text), [], path)
+      t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [], path)
     await runJobsOrFail(t, deps)
     const results = await deps.db
       .selectFrom('ruleResult')

@@ -8,15 +8,20 @@ import {
   createPayChangeLookup,
   findNextSalary,
   findRowValidOn,
-  type PayRow,
   prorateByMonth,
+  type SalaryHistoryRow,
 } from '#modules/salary/order/pay-plan.ts'
 
 const april = '2027-04-01'
 const instant = (step: number) => `2028-01-0${step}T00:00:00.000Z`
 
 /** Makes a salary in an official's file. `step`, from 1 to 9, is the order in which the rows were recorded. */
-const row = (step: number, validFrom: string | null, salary: number, more: Partial<PayRow> = {}): PayRow => ({
+const row = (
+  step: number,
+  validFrom: string | null,
+  salary: number,
+  more: Partial<SalaryHistoryRow> = {},
+): SalaryHistoryRow => ({
   ...{id: String(step), validFrom, salary, recordedAt: instant(step)},
   ...{supersededAt: null, action: null, salaryRoundId: null, ...more},
 })
@@ -26,7 +31,7 @@ const promotion = {action: 'promote'}
 const cancelledPromotion = (step: number) => ({...promotion, supersededAt: instant(step)})
 
 /** Plans an increase from 20,000 to 20,600 on 1 April. */
-const planWith = (...rows: PayRow[]) => buildSalaryTimeline([start, ...rows], 'april', april, 20_600)
+const planWith = (...rows: SalaryHistoryRow[]) => buildSalaryTimeline([start, ...rows], 'april', april, 20_600)
 const firstStep = {validFrom: april, filed: 20_000, paid: 20_000, due: 20_600, other: null}
 
 test('a salary is in force from its start date, and the last recorded row of a date wins', (t) => {
@@ -162,7 +167,7 @@ test('arrears with a change of rate agree with a calculation from the lengths of
  * row's `step` is the order in which it was entered. The increase has step 5, so a row with step 6 was entered after
  * it.
  */
-const owedBefore = (...rows: PayRow[]) =>
+const owedBefore = (...rows: SalaryHistoryRow[]) =>
   calculateEarlierArrears([start, ...rows, row(5, april, 20_600, ofRound('april'))], 'april', april).map(
     ({month, amount}) => `${month} ${amount}`,
   )

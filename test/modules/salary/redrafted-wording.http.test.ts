@@ -1,7 +1,7 @@
 import test from 'ava'
 import {editDocumentWordingPath} from '#services/documents'
 import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
-import {printedText, submitEditedWording} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 test('a redrafted salary order keeps the edited wording of the order and its memorandum', async (t) => {
   const {hr, people, draft, ordered, takeOver, ordersOf, save} = await setUpSalaryAmendmentOffice(t)
@@ -16,7 +16,7 @@ test('a redrafted salary order keeps the edited wording of the order and its mem
   await takeOver(order)
   const [, redrafted = ''] = await ordersOf(round)
   t.not(redrafted, order)
-  t.regex(await printedText(hr, `${redrafted}/print`), /ข้อความของเรา/)
-  t.notRegex(await printedText(hr, `${ofTreasury}/print`), /ข้อความของเรา/)
-  t.regex(await printedText(hr, await save(`${redrafted}/proposal`)), /ความเห็นของเรา/)
+  t.regex(await fetchPrintedDocumentText(hr, `${redrafted}/print`), /ข้อความของเรา/)
+  t.notRegex(await fetchPrintedDocumentText(hr, `${ofTreasury}/print`), /ข้อความของเรา/)
+  t.regex(await fetchPrintedDocumentText(hr, await save(`${redrafted}/proposal`)), /ความเห็นของเรา/)
 })

@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {verifyTrail} from '#services/seals'
 import {extractErrorText} from '../../support/committee/meetings.ts'
 import {testRecordedByColumns} from '../../support/compliance/rule-subjects.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {moveOfficialToUnit, runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
 import {insertTestLeave} from '../../support/personnel/leave.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
@@ -52,7 +52,7 @@ test('a salary round asks for missing data before orders can be drafted, and mar
     page.next.blocks.map(({text}: {text: string}) => text.slice(-6)),
     Array.from({length: 6}, () => '(7 คน)'),
   )
-  t.deepEqual(await htmlProblems((await hr.get(round)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(round)).text), [])
   const refused = extractErrorText((await hr.post(`${round}/orders`, {cites: 'กฎ'})).text)
   t.regex(refused, /ข้อมูลยังไม่ครบ 5 คน.*กลั่นกรอง/)
   const answers = {isHere: 'yes', score: '80', leaveDays: '23', unexcusedAbsenceDays: '0'}
@@ -145,7 +145,7 @@ test('percentages can be previewed without saving, and exceeding the budget by 9
   const refused = await submitWithOverrides(hr, pool, {...ratesWithinBudget, ...over})
   t.is(refused.status, 422)
   t.regex(refused.text, /เกินวงเงินอยู่ 9\.80 บาท \(วงเงิน 4,300\.20 บาท\)[\s\S]*value="3\.6"/)
-  t.deepEqual(await htmlProblems(refused.text), [])
+  t.deepEqual(await listHtmlValidationErrors(refused.text), [])
   t.is((await submitWithOverrides(hr, pool, {'rate-ทั่วไป-ดี': '6.01'})).status, 422)
   await save(pool, ratesWithinBudget)
   t.like(await row('เอก'), {percent: '3.50', raised: '860', salaryAfter: '28,860'})

@@ -4,7 +4,7 @@ import {type Fields, prefilledValues} from '../../support/personnel/official-for
 import {ratesWithinBudget, readPageModel, setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
-import {printedText, submitEditedWording} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 test('HR can reword a round’s order, memorandum, announcement and letters until each is issued', async (t) => {
   const {hr, people, answered, save, settle, issue} = await setUpSalaryRoundOffice(t)
@@ -21,7 +21,7 @@ test('HR can reword a round’s order, memorandum, announcement and letters unti
   for (const form of ['publication', 'letters']) await save(`${round}/${form}`)
   const request = /\/decisions\/\w+/.exec(JSON.stringify((await readPageModel(hr, order)).facts))?.[0]
   for (const [at, path] of [order, request, `${round}/publication`, `${round}/letters`].entries())
-    t.true((await printedText(hr, `${path}/print`)).includes(`ข้อความเพิ่มที่ ${at}`), path)
+    t.true((await fetchPrintedDocumentText(hr, `${path}/print`)).includes(`ข้อความเพิ่มที่ ${at}`), path)
   for (const editor of editors) t.is((await hr.get(editor)).status, 409)
   await recordSignedCopy(t, hr, people.เอก.client, `${round}/letters/print`)
 })

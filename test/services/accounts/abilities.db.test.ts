@@ -12,7 +12,7 @@ import {
   recordSignIn,
 } from '#services/accounts'
 import {abilities} from '#services/accounts/abilities.ts'
-import {records} from '#services/accounts/records.ts'
+import {accountRecordKinds} from '#services/accounts/records.ts'
 import {grantsInForce} from '#services/accounts/role-grant/role-grant.store.ts'
 import {testDeps} from '../../support/app.ts'
 import {quick} from '../../support/marks.ts'
@@ -91,7 +91,7 @@ test('the trail of an account or role assignment is readable only by users who m
   const governor = await createTestPerson(deps, {roles: ['governor']})
   const auditor = await createTestPerson(deps, {roles: ['auditor']})
   const ids = async (kind: string, {caller}: typeof admin) => {
-    const readable = records[kind]?.readable(deps.db, caller.ability)
+    const readable = accountRecordKinds[kind]?.readable(deps.db, caller.ability)
     if (!readable) return null
     const rows = await (readable as unknown as {execute(): Promise<{id: string}[]>}).execute()
     return rows.length

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
-import {grantRoleOverRecord} from '#services/accounts'
+import {grantRecordScopedRole} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {insertExampleUnits} from '../../support/personnel/province.ts'
@@ -14,7 +14,7 @@ test('a user who may assign a record-scoped role to others cannot assign it to t
   const other = await createTestPerson(deps)
   const give = (accountId: string) =>
     transact(deps, secretary.caller, (tx) =>
-      grantRoleOverRecord(
+      grantRecordScopedRole(
         tx,
         accountId,
         {

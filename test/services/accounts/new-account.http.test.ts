@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {seedTestUnits} from '../../support/personnel/units.ts'
@@ -29,7 +29,7 @@ test('one form creates an official’s account, alerts HR, and assigns a role th
   const {text} = await admin.post('/accounts', form)
   t.deepEqual(await stored(), {name: 'นายมานะ ใจดี', officialId, role: 'auditor', scopeId: unitId, awaitsSecond: 1})
   t.regex(text, /ผู้ตรวจสอบภายใน · จังหวัดมุกดาหาร.*รอการยืนยัน/s)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   t.regex((await readOpenAlertTexts(hr)).join('\n'), /^มีการผูกบัญชี.*$/)
 })
 

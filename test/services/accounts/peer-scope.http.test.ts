@@ -10,7 +10,7 @@ import {overseerRoles} from '#services/alerts'
 import {createMandateByOrder} from '#services/mandates'
 import {type Client, serve, testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {createTestPerson, endRoles} from '../../support/people.ts'
+import {createTestPerson, replaceAccountRoles} from '../../support/people.ts'
 import {insertStandaloneUnit} from './office.ts'
 
 const clerk = 'agency-hr-clerk'
@@ -156,7 +156,7 @@ for (const [kind, name] of [
       (accountId) => grant(accountId, 'unit-head', lands),
       (accountId) => grant(accountId, 'auditor', treasury),
       (accountId) => transact(deps, operator, (tx) => createMandateByOrder(tx, {...mandate, accountId})),
-      (accountId) => endRoles(deps, accountId),
+      (accountId) => replaceAccountRoles(deps, accountId),
     ]
     for (const change of changes) {
       const {accountId} = await staff(treasury, 'unit-head')
@@ -170,7 +170,7 @@ for (const [kind, name] of [
 
   test(`${name} from the console needs confirmation only if one other user holds the role for all of the account's units`, async (t) => {
     const {deps, province, treasury, lands, operator, staff, grant, [kind]: recover} = await twoAgencies(t)
-    await endRoles(deps, (await staff(province, 'hr-head')).accountId)
+    await replaceAccountRoles(deps, (await staff(province, 'hr-head')).accountId)
     await staff(treasury, clerk)
     await staff(lands, clerk)
     const {accountId} = await staff(treasury, clerk)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {migrate, transact, translator} from '#core'
 import {responsibilities} from '#services/accounts/role-grant/responsibilities.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {insertTestCommittee, insertTestMember} from '../../support/committee/committees.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
@@ -19,9 +19,9 @@ async function governed(t: ExecutionContext) {
   const governor = await staff('governor', name)
   const admin = await staff('administrator', 'ผู้ดูแลระบบ', {unitId: null})
   const hr = await staff('hr-head', 'ฝ่ายบุคคล')
-  const grantsOf = ({accountId}: Staff) =>
+  const grantsOf = ({accountId}: TestPersonWithClient) =>
     deps.db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).orderBy('fromDay').execute()
-  const pathOf = async (who: Staff) => `/accounts/grants/${(await grantsOf(who))[0]?.id}`
+  const pathOf = async (who: TestPersonWithClient) => `/accounts/grants/${(await grantsOf(who))[0]?.id}`
   async function end(fields: Record<string, string>, who = governor) {
     const path = await pathOf(who)
     return admin.client.post(`${path}/revocation`, {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {firstRunCode} from '#services/accounts'
+import {getInitialSetupCode} from '#services/accounts'
 import {firstAccountId, isSetupCode} from '#services/accounts/setup/setup.actions.ts'
 import {
   createPasswordAccount,
@@ -33,7 +33,7 @@ test('while no account exists, every URL redirects to the initial setup', async 
 
 test('entering the setup code shown on the console creates the first administrator and signs them in, with nobody recorded as assigning the role', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
-  const code = (await firstRunCode(deps)) ?? ''
+  const code = (await getInitialSetupCode(deps)) ?? ''
   t.regex(code, /^[0-9A-Z]{5}-[0-9A-Z]{5}$/)
   const made = await client.post('/setup', {...first, code: code.toLowerCase().replace('-', ' ')})
   t.is(made.status, 303)
@@ -59,9 +59,9 @@ test('entering the setup code shown on the console creates the first administrat
 
 test('after initial setup, the setup page returns 404 and no setup code exists', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
-  const code = (await firstRunCode(deps)) ?? ''
+  const code = (await getInitialSetupCode(deps)) ?? ''
   await createPasswordAccount(deps, 'somebody')
-  t.is(await firstRunCode(deps), null)
+  t.is(await getInitialSetupCode(deps), null)
   t.is((await client.get('/setup')).status, 404)
   t.is((await client.post('/setup', {...first, code})).status, 404)
   t.is((await client.get('/sign-in')).status, 200)
@@ -69,7 +69,7 @@ test('after initial setup, the setup page returns 404 and no setup code exists',
 
 test('an API client can complete the initial setup at the same URL', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
-  const answer = await client.postJson('/setup', {...first, code: await firstRunCode(deps)})
+  const answer = await client.postJson('/setup', {...first, code: await getInitialSetupCode(deps)})
   t.is(answer.status, 201)
   t.deepEqual(answer.json(), {location: '/'})
   t.is((await client.as(extractResponseCookies(answer)).getJson('/')).status, 200)
@@ -77,9 +77,9 @@ test('an API client can complete the initial setup at the same URL', async (t) =
 
 test('the setup code survives a restart, and differs with different keys', async (t) => {
   const {deps} = await setUpAccountsOffice(t)
-  const code = await firstRunCode(deps)
-  t.is(await firstRunCode({...deps}), code)
-  t.not(await firstRunCode({...deps, keys: {...deps.keys, index: Buffer.alloc(32)}}), code)
+  const code = await getInitialSetupCode(deps)
+  t.is(await getInitialSetupCode({...deps}), code)
+  t.not(await getInitialSetupCode({...deps, keys: {...deps.keys, index: Buffer.alloc(32)}}), code)
   t.false(isSetupCode(deps.keys, ''))
   t.false(isSetupCode(deps.keys, `${code}0`))
 })
@@ -106,7 +106,7 @@ test('five wrong setup codes trigger a temporary delay', async (t) => {
   const {deps, client, clock} = await setUpAccountsOffice(t)
   const wrong = {...first, code: 'AAAAA-AAAAA'}
   for (let i = 0; i < 5; i++) t.is((await client.postJson('/setup', wrong)).status, 422)
-  const right = {...first, code: await firstRunCode(deps)}
+  const right = {...first, code: await getInitialSetupCode(deps)}
   const waits = await client.postJson('/setup', right)
   t.is(waits.status, 429)
   t.is(waits.headers.get('retry-after'), '5')
@@ -116,7 +116,7 @@ test('five wrong setup codes trigger a temporary delay', async (t) => {
 
 test('of two concurrent setup requests, only one creates an administrator', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
-  const code = await firstRunCode(deps)
+  const code = await getInitialSetupCode(deps)
   const both = await Promise.all(
     ['one', 'two'].map((accountName) => client.postJson('/setup', {...first, accountName, code})),
   )
@@ -126,8 +126,8 @@ test('of two concurrent setup requests, only one creates an administrator', asyn
 
 test('a cross-origin setup request is rejected', async (t) => {
   const {deps, client} = await setUpAccountsOffice(t)
-  const code = (await firstRunCode(deps)) ?? ''
+  const code = (await getInitialSetupCode(deps)) ?? ''
   const answer = await client.post('/setup', {...first, code}, {origin: 'http://elsewhere.example'})
   t.is(answer.status, 403)
-  t.truthy(await firstRunCode(deps))
+  t.truthy(await getInitialSetupCode(deps))
 })

@@ -2,7 +2,7 @@ import test from 'ava'
 import {anonymousActor, transact} from '#core'
 import {buildRateLimitKey} from '#services/accounts/sign-in/sign-in.actions.ts'
 import type {signInRateLimits} from '#services/accounts/sign-in/sign-in.ts'
-import {countAttempt} from '#services/accounts/sign-in/sign-in-failure.store.ts'
+import {recordAttemptAndGetWaitSeconds} from '#services/accounts/sign-in/sign-in-failure.store.ts'
 import {
   type AccountsOffice,
   createPasswordAccount,
@@ -19,7 +19,8 @@ async function haveFailed({deps}: AccountsOffice, what: keyof typeof signInRateL
   const key = buildRateLimitKey(deps, what, text)
   const patient = {...key, limit: {...key.limit, free: Number.POSITIVE_INFINITY}}
   const nobodys = {actor: anonymousActor, ability: await deps.abilityOf(anonymousActor), address: null, requestId: null}
-  for (let i = 0; i < times; i++) await transact(deps, nobodys, (tx) => countAttempt(tx.db, [patient], tx.now))
+  for (let i = 0; i < times; i++)
+    await transact(deps, nobodys, (tx) => recordAttemptAndGetWaitSeconds(tx.db, [patient], tx.now))
 }
 
 /** Builds the header with which a trusted proxy reports the client's IP address. */

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {nameInTrail, type Role, transact} from '#core'
+import {formatActorNameForAuditTrail, type Role, transact} from '#core'
 import {newId} from '#lib'
 import {flushTrafficLog} from '#modules/privacy/traffic/recorder.ts'
 import {createApiToken} from '#services/api'
 import {allRoutes} from '#services/api/description.ts'
 import {maxTokenNameLength, maxTokensPerAccount} from '#services/api/token.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {samplePetitioner} from '../../support/damrongtham/centre.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
@@ -109,7 +109,11 @@ once(
 )
 
 quick(once)('the longest owner and token names together fit the trail’s 255-character actor name', (t) => {
-  t.is(nameInTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(maxTokenNameLength)}}).length, 255)
+  t.is(
+    formatActorNameForAuditTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(maxTokenNameLength)}})
+      .length,
+    255,
+  )
 })
 
 test('a token is limited to its areas, its access level and its account’s current permissions', async (t) => {
@@ -230,7 +234,7 @@ test('the owner sees a notice about an API token created on the command line unt
 })
 
 test('an agenda item about a disciplinary case is hidden from API tokens, even if their owners may read it', async (t) => {
-  const {reported, meeting, members, secretary, accused} = await subcommitteeOffice(t)
+  const {reported, meeting, members, secretary, accused} = await setUpSubcommitteeOffice(t)
   const programs = [await createApiClient(secretary), await createApiClient(members[1] as Client)]
   const docket = await reported()
   await docket.take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'}, undefined, docket.accusedIds[0])

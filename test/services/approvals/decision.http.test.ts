@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {type Staff, setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 
 async function proposed(t: ExecutionContext, route = 'governor') {
   const office = await setUpAuditOffice(t)
@@ -13,7 +13,7 @@ async function proposed(t: ExecutionContext, route = 'governor') {
   return {...office, charter, paper: sent.location ?? ''}
 }
 
-const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+const read = async ({client}: Pick<TestPersonWithClient, 'client'>, path: string) => (await client.getJson(path)).json()
 
 test('the governor reads and approves a submitted charter, which then shows as approved in the governor’s name', async (t) => {
   const {governor, chief, charter, paper} = await proposed(t)
@@ -74,7 +74,7 @@ test('the inbox and a request’s page, forms and printout are valid HTML and al
   const {governor, chief, staff, paper} = await proposed(t, 'deputy-governor')
   const front = await staff('front-office', 'หน้าห้อง')
   const deputy = await staff('deputy-governor', 'รองผู้ว่า')
-  const pages: [Staff, string][] = [
+  const pages: [TestPersonWithClient, string][] = [
     [governor, paper],
     [deputy, '/decisions'],
     [deputy, paper],
@@ -89,7 +89,7 @@ test('the inbox and a request’s page, forms and printout are valid HTML and al
   for (const [{client}, path] of pages) {
     const {status, text} = await client.get(path)
     t.is(status, 200, path)
-    t.deepEqual(await htmlProblems(text), [], path)
+    t.deepEqual(await listHtmlValidationErrors(text), [], path)
     t.is((await client.get(`${path}?lang=en`)).status, 200, path)
   }
 })

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   type ApprovalOffice,
   loadLastSignatureLines,
@@ -67,7 +67,13 @@ test('a governor who also has an order to act for the governor signs as governor
  * Asserts that the request is not in the delegate's inbox, and that the delegate can neither read it nor sign it, on
  * screen or on paper.
  */
-async function cannotSign(t: ExecutionContext, office: ApprovalOffice, delegate: Staff, paper: string, why: string) {
+async function cannotSign(
+  t: ExecutionContext,
+  office: ApprovalOffice,
+  delegate: TestPersonWithClient,
+  paper: string,
+  why: string,
+) {
   const front = await office.staff('front-office', 'หน้าห้อง')
   t.is((await readApprovalPage(delegate, '/decisions')).total, 0, why)
   t.is((await delegate.client.get(paper)).status, 404, why)

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {loadApprovalKinds, submitForApproval} from '#services/approvals'
 import type {TestResponse} from '../../support/app.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {planItemInput, postAndAssertAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
 import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
@@ -17,9 +17,9 @@ import {createPaperSignatureActions} from '../../support/services/pen.ts'
 import {requestIdFromPath, sampleScanUpload} from '../../support/services/pen-office.ts'
 
 const approve = {outcome: 'approve'}
-const hasTask = async ({client}: Staff) => (await client.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้ว')
+const hasTask = async ({client}: TestPersonWithClient) => (await client.get('/')).text.includes('แก้ไขเอกสารที่ลงนามแล้ว')
 
-const flashOf = async ({client, cookie}: Staff, {headers}: TestResponse) =>
+const flashOf = async ({client, cookie}: TestPersonWithClient, {headers}: TestResponse) =>
   (
     await client.get('/decisions/proposed', {
       cookie: [cookie, ...headers.getSetCookie().map((each) => each.split(';')[0])].join('; '),

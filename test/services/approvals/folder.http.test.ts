@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {loadApprovalKinds} from '#services/approvals'
-import {parseSheet} from '#services/documents'
+import {parseDocumentHtml} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
@@ -34,7 +34,7 @@ test('several approval requests are printed as one file, and their signatures ar
   t.truthy((await readApprovalPage(clerk, '/decisions/proposed')).folder)
   const {text} = await clerk.client.get(`/decisions/folder/print?${query}`)
   t.is(text.match(/บันทึกข้อความ/g)?.length, 2)
-  const word = await readWordXml(await buildWordFile(parseSheet(text), 'แฟ้ม'))
+  const word = await readWordXml(await buildWordFile(parseDocumentHtml(text), 'แฟ้ม'))
   t.is(word.replaceAll('\u200b', '').match(/ใบสั่งการ/g)?.length, 2)
   t.is((await clerk.client.get(`/decisions/folder?${query}`)).status, 200)
   t.is((await send()).status, 303)

@@ -8,7 +8,7 @@ import {consoleCaller} from '../../support/console.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields} from '../../support/services/pen-office.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/1450'
 
@@ -28,7 +28,7 @@ test('a decided memorandum keeps its emblem, telephone number and digit style wh
   })
   t.is(await sheetOf(decided), asSigned)
   t.regex(await sheetOf(open), /class="emblem".*๔๒๙๙/s)
-  t.regex(await printedText(clerk.client, `${decided}/print?digits=thai`), /๔๒๐๐/)
+  t.regex(await fetchPrintedDocumentText(clerk.client, `${decided}/print?digits=thai`), /๔๒๐๐/)
 })
 
 test('the submitter can give a decided memorandum its document number, which is erased when the underlying record is destroyed', async (t) => {
@@ -40,7 +40,7 @@ test('the submitter can give a decided memorandum its document number, which is 
   t.is((await governor.client.post(form, {letter, version: '0'})).status, 403)
   t.deepEqual(extractErrorFields(await clerk.client.post(form, {letter: '', version: '0'})), ['letter'])
   t.is((await clerk.client.post(form, {letter, version: '0'})).status, 303)
-  t.true((await printedText(governor.client, `${request}/print`)).includes(letter))
+  t.true((await fetchPrintedDocumentText(governor.client, `${request}/print`)).includes(letter))
   t.deepEqual(extractErrorFields(await clerk.client.post(form, {letter: 'มห 0017.5/1', version: '1'})), ['reason'])
   t.is((await clerk.client.post(form, {letter: 'มห 0017.5/1', reason: 'พิมพ์ผิด', version: '0'})).status, 409)
   const {subject, subjectId} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
@@ -69,7 +69,7 @@ test('a submitter without a personnel file signs with their role’s title, unde
   const {id, staff, governor, proposed} = await setUpApprovalOffice(t)
   const request = await proposed({by: await staff('hr-head', 'นางมาลี ศรีมุกดา'), unit: id('จังหวัดมุกดาหาร')})
   t.regex(
-    await printedText(governor.client, `${request}/print`),
+    await fetchPrintedDocumentText(governor.client, `${request}/print`),
     /ส่วนราชการ สำนักงานจังหวัดมุกดาหาร.*\(นางมาลี ศรีมุกดา\)\s+หัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล/s,
   )
 })

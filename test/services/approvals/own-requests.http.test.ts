@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
-import {endRoles} from '../../support/people.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {replaceAccountRoles} from '../../support/people.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -15,13 +15,13 @@ import {readApprovalPage} from '../../support/services/paper-office.ts'
 type Office = Awaited<ReturnType<typeof setUpAgreementOffice>>
 
 async function passesToSuccessor(t: ExecutionContext, {deps, hr, chief, staff}: Office, paper: string) {
-  const has = async ({client}: Staff) => [
+  const has = async ({client}: TestPersonWithClient) => [
     (await client.get(`${paper}/paper`)).status === 200,
     (await client.get('/decisions/proposed')).text.includes(paper),
     (await client.get('/')).text.includes('/decisions/proposed'),
   ]
   t.deepEqual(await has(hr), [true, true, true])
-  await endRoles(deps, hr.accountId)
+  await replaceAccountRoles(deps, hr.accountId)
   for (const other of [hr, chief]) t.deepEqual(await has(other), [false, false, false])
   const successor = await staff('hr-head', 'คนใหม่')
   t.deepEqual(await has(successor), [true, true, true])

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {setToday} from '../../duties/scenarios.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   planItemInput,
   postAndAssertAccepted,
@@ -8,12 +8,12 @@ import {
   returnForRevisionInput,
   setUpAuditPlanning,
 } from '../../support/audit/audit-plans.ts'
-import {engagementReadyForReport} from '../../support/audit/reports.ts'
+import {setUpEngagementReadyForReport} from '../../support/audit/reports.ts'
 import {postPaperSignature, setUpApprovalOffice} from '../../support/services/paper-office.ts'
 
 const reason = 'เสนอเป็นกระดาษไปก่อน'
 
-const refusedFields = async ({client}: Staff, path: string, fields: Record<string, string>) =>
+const refusedFields = async ({client}: TestPersonWithClient, path: string, fields: Record<string, string>) =>
   Object.keys((await client.postJson(path, fields)).json().error.fields)
 
 test('a request uses the entered submission date, unless that is in the future or before the previous request’s decision', async (t) => {
@@ -62,7 +62,7 @@ test('a signature dated before the request’s submission is accepted once the s
 })
 
 test('correcting the date of an audit report’s request updates the engagement’s submission date, which cannot precede the previous step', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {deps, chief, governor, report} = office
   setToday(deps, '2027-03-05')
   await postAndAssertAccepted(t, chief, `${report}/edit`, {summary: 'พบข้อบกพร่อง', version: '0'})

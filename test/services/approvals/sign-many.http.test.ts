@@ -1,12 +1,12 @@
 import test from 'ava'
 import {newId} from '#lib'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {countQueries} from '../../support/queries.ts'
 import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const idOf = (paper: string) => paper.split('/').at(-1) ?? ''
 
-const signMany = ({client}: Staff, papers: string[], submission = newId()) =>
+const signMany = ({client}: TestPersonWithClient, papers: string[], submission = newId()) =>
   client.post('/decisions/signatures', {ids: papers.map(idOf), submission})
 
 type Item = {id: string; read: boolean}

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {paperApprovalInput, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
 import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const letter = 'มห 0017.5/88'
 
@@ -12,7 +12,8 @@ async function draftedCharter(t: ExecutionContext) {
   const office = await setUpPaperSigningOffice(t)
   const charter = await postAndAssertAccepted(t, office.auditor, '/audit/charter', {text: 'กฎบัตร'})
   const print = `${charter}/print`
-  const scanFor = async ({client}: Staff) => /href="(\/files\/\w+)"/.exec((await client.get(print)).text)?.[1]
+  const scanFor = async ({client}: TestPersonWithClient) =>
+    /href="(\/files\/\w+)"/.exec((await client.get(print)).text)?.[1]
   const approved = {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'}
   return {...office, charter, print, scanFor, approved}
 }
@@ -26,13 +27,14 @@ test('one form records a signed document’s number, date, scan and the signer�
     ['letter'],
   )
   t.is((await record(request, {...approved, letter, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
-  for (const address of [print, `${request}/print`]) t.true((await printedText(chief.client, address)).includes(letter))
+  for (const address of [print, `${request}/print`])
+    t.true((await fetchPrintedDocumentText(chief.client, address)).includes(letter))
   t.regex((await chief.client.get(print)).text, /ตัดวรรคท้าย/)
   t.is((await chief.client.get((await scanFor(chief)) ?? '/files/none')).status, 200)
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
   await deps.db.updateTable('auditCharter').set({publishedOn: '2027-01-15'}).execute()
   const head = await staff('unit-head', 'หัวหน้าส่วนราชการ')
-  t.true((await printedText(head.client, print)).includes(letter))
+  t.true((await fetchPrintedDocumentText(head.client, print)).includes(letter))
   t.is(await scanFor(head), undefined, 'an agency reads the published charter, but not its request')
 })
 
@@ -50,12 +52,12 @@ test('entering an approval that was signed on paper adds its number and scan to 
   const {deps, chief, charter, print, scanFor} = await draftedCharter(t)
   const paper = {...paperApprovalInput, signer: 'นายวิชัย ใจดี'}
   t.is((await submitWithScan(chief.client, `${charter}/from-paper`, paper)).status, 303)
-  t.true((await printedText(chief.client, print)).includes(paper.paperNumber))
+  t.true((await fetchPrintedDocumentText(chief.client, print)).includes(paper.paperNumber))
   const {id} = await deps.db.selectFrom('paperRecord').select('id').where('fromPaper', '=', 1).executeTakeFirstOrThrow()
   for (const paperNumber of [paper.paperNumber, letter]) {
     const correction = {...paper, doneOn: '24/9/2569', paperNumber, reason: 'พิมพ์ผิด'}
     t.is((await submitWithScan(chief.client, `/recorded-later/${id}/correction`, correction, [])).status, 303)
-    t.true((await printedText(chief.client, print)).includes(paperNumber))
+    t.true((await fetchPrintedDocumentText(chief.client, print)).includes(paperNumber))
     t.truthy(await scanFor(chief))
   }
 })
@@ -65,10 +67,12 @@ test('a document number entered while approval is pending appears on the archive
   const request = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   t.is((await chief.client.post(`${request}/number`, {letter, version: '0'})).status, 303)
   t.is((await record(request, {...approved, signerChanges: 'ตัดวรรคท้าย'}, chief)).status, 303)
-  for (const address of [print, `${request}/print`]) t.true((await printedText(chief.client, address)).includes(letter))
+  for (const address of [print, `${request}/print`])
+    t.true((await fetchPrintedDocumentText(chief.client, address)).includes(letter))
   const correction = {letter: 'มห 0017.5/89', reason: 'พิมพ์ผิด', version: '2'}
   t.is((await chief.client.post(`${request}/number`, correction)).status, 303)
-  for (const address of [print, `${request}/print`]) t.regex(await printedText(chief.client, address), /0017\.5\/89/)
+  for (const address of [print, `${request}/print`])
+    t.regex(await fetchPrintedDocumentText(chief.client, address), /0017\.5\/89/)
   t.regex((await chief.client.get(print)).text, /ตัดวรรคท้าย/)
 })
 

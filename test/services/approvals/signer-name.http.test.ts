@@ -5,7 +5,7 @@ import {identifySigner} from '#services/from-paper'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {loadLastSignatureLines, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {extractErrorFields, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 for (const foundBy of ['post', 'role'])
   test(`a governor identified by ${foundBy} is accepted as a signer only for dates before retirement`, async (t) => {
@@ -15,7 +15,7 @@ for (const foundBy of ['post', 'role'])
     t.is(await findOfficeHolderName(deps, deps.db, 'governor', home, '2027-01-11'), 'นายวิชัย ใจดี')
     t.is(await findOfficeHolderName(deps, deps.db, 'governor', home, '2027-01-12'), null)
     const request = await waiting()
-    t.notRegex(await printedText(clerk.client, `${request}/print`), /วิชัย/)
+    t.notRegex(await fetchPrintedDocumentText(clerk.client, `${request}/print`), /วิชัย/)
     const approved = {signer: account?.accountId ?? governorId, outcome: 'approve'}
     t.deepEqual(extractErrorFields(await record(request, {...approved, signedOn: '12/1/2570'})), ['signer'])
     t.is((await record(request, {...approved, signedOn: '11/1/2570'})).status, 303)

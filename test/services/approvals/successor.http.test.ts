@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, recordKinds, translator} from '#core'
 import {approvalResponsibilities} from '#services/approvals/responsibilities.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
-import {endRoles} from '../../support/people.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {replaceAccountRoles} from '../../support/people.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {loadCurrentCaller, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {requestIdFromPath, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
@@ -21,20 +21,21 @@ async function proposedOrder(t: ExecutionContext, {route = 'governor', showsPay 
   const line: Record<string, string> = showsPay ? {toSalary: '31230'} : {toUnitId: office.id('สำนักงานคลังจังหวัดมุกดาหาร')}
   t.is((await hr.client.post(`${order}/lines`, {officialId, ...line})).status, 303)
   const paper = (await hr.client.post(`${order}/proposal`, {route, note: ''})).location ?? ''
-  const approve = (by: Staff) =>
+  const approve = (by: TestPersonWithClient) =>
     office.record(paper, {signer: office.governorId, outcome: 'approve', signedOn: '15/1/2570'}, by)
-  async function hides(who: Staff, subject: string, path: string) {
+  async function hides(who: TestPersonWithClient, subject: string, path: string) {
     const {ability} = await loadCurrentCaller(office.deps, who)
     return recordKinds(office.deps).get(subject)?.hidesFiles?.(office.deps, ability, requestIdFromPath(path))
   }
   return {...office, as, hr, head, order, paper, approve, hides}
 }
 
-const isOnToday = async ({client}: Staff) => (await client.getJson('/')).text.includes('/decisions/proposed')
+const isOnToday = async ({client}: TestPersonWithClient) =>
+  (await client.getJson('/')).text.includes('/decisions/proposed')
 
 test('access to a pending approval request passes from the former head of HR to the successor', async (t) => {
   const {deps, as, hr, paper, approve} = await proposedOrder(t)
-  await endRoles(deps, hr.accountId)
+  await replaceAccountRoles(deps, hr.accountId)
   const successor = await as('hr-head')
   for (const end of ['', '/print', '/paper', '/recall']) {
     t.is((await hr.client.get(paper + end)).status, 404, end)
@@ -53,8 +54,8 @@ test('a new chief auditor can recall the predecessor’s request to approve the 
   const {deps, chief, auditor, staff} = await setUpPaperSigningOffice(t)
   const made = await chief.client.post('/audit/charter', {text: 'ข้อ 1'})
   const {location} = await chief.client.post(`${made.location}/proposal`, {route: 'governor', note: ''})
-  await endRoles(deps, chief.accountId)
-  const recall = async ({client}: Staff) =>
+  await replaceAccountRoles(deps, chief.accountId)
+  const recall = async ({client}: TestPersonWithClient) =>
     (await client.post(`${location}/recall`, {reason: 'แก้ไข', version: '1'})).status
   t.is(await recall(chief), 404)
   t.is(await recall(auditor), 403)
@@ -66,7 +67,7 @@ test('a former approver still sees the requests that they signed, but not their 
   const governor = await office.as('governor')
   await signRequestOnScreen(office, governor, office.paper, {outcome: 'approve'})
   t.regex((await governor.client.get(office.paper)).text, pay)
-  await endRoles(office.deps, governor.accountId)
+  await replaceAccountRoles(office.deps, governor.accountId)
   t.is((await readApprovalPage(governor, office.paper)).document, null)
   t.is((await readApprovalPage(governor, '/decisions/signed')).items.length, 1)
 })
@@ -135,7 +136,7 @@ test('an approval request returned for revision is listed in the submitter’s h
   const {deps, as, hr, chief, paper, record, governorId} = await proposedOrder(t)
   const returned = {signer: governorId, outcome: 'return', returnTo: '0', words: 'แก้ไข', signedOn: '15/1/2570'}
   t.is((await record(paper, returned, hr)).status, 303)
-  await endRoles(deps, hr.accountId)
+  await replaceAccountRoles(deps, hr.accountId)
   const successor = await as('hr-head')
   const holder = {officialId: '', accountId: hr.accountId, name: ''}
   const [item] = await approvalResponsibilities['approval-request'].of(

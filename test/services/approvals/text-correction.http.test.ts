@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {FormModel} from '#web'
 import type {TestResponse} from '../../support/app.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   paperApprovalInput,
   readActionsSignedOnPaper,
@@ -11,7 +11,7 @@ import {
 } from '../../support/audit/audit-paper.ts'
 import {planItemInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -26,15 +26,15 @@ type Typed = Record<string, string | string[]>
 const correctionReason = 'พิมพ์ไม่ตรงกับกระดาษ'
 
 /** Returns the URL of the first correction form on the record's page that matches `address`. */
-async function partOf({client}: Staff, record: string, address: RegExp): Promise<string> {
+async function partOf({client}: TestPersonWithClient, record: string, address: RegExp): Promise<string> {
   const parts = (await readActionsSignedOnPaper(client, record)).flatMap((mark) => mark.parts)
   return parts.find(({href}) => address.test(href))?.href ?? ''
 }
 
-const correct = async (who: Staff, record: string, address: RegExp, typed: Typed = {}) =>
+const correct = async (who: TestPersonWithClient, record: string, address: RegExp, typed: Typed = {}) =>
   submit(who, await partOf(who, record, address), {correctionReason, ...typed})
 
-async function submit(who: Staff, path: string, typed: Typed = {}) {
+async function submit(who: TestPersonWithClient, path: string, typed: Typed = {}) {
   const {form, hidden, action}: {action: string; form: FormModel; hidden: FormModel['list']} = await readPageJson(
     who,
     path,
@@ -58,7 +58,7 @@ test('a correction to an item of a plan approved on paper applies once a second 
   const before = await readPageJson(chief, plan)
   const what = 'เงินทดรองราชการ'
   const path = await partOf(chief, plan, /edit$/)
-  t.deepEqual(await htmlProblems((await chief.client.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await chief.client.get(path)).text), [])
   t.is((await auditor.client.get(path)).status, 403)
   t.is((await correct(chief, plan, /edit$/, {what, correctionReason: ''})).status, 422)
   const answer = await correct(chief, plan, /edit$/, {what})
@@ -165,7 +165,7 @@ test('correcting an agreement that was signed on paper recalculates its score', 
   t.true(isAwaitingVerification(await correct(head, path, /indicators/, {target1: '60'})), 'it is his own')
 })
 
-const factsOf = async (who: Staff, {location}: TestResponse): Promise<string> =>
+const factsOf = async (who: TestPersonWithClient, {location}: TestResponse): Promise<string> =>
   (await readPageJson(who, location ?? '')).claims[0].facts
     .map(({label, value}: Typed) => `${label} ${value}`)
     .join('\n')
@@ -213,7 +213,7 @@ test('the official responsible for a performance agreement needs a second person
   const {hr, head, governor, path} = await agreementFromPaper(t)
   const scan = async () => (await readActionsSignedOnPaper(hr.client, path))[0]?.scans[0]?.id ?? ''
   const [mark] = await readActionsSignedOnPaper(hr.client, path)
-  const replace = async ({client}: Staff) =>
+  const replace = async ({client}: TestPersonWithClient) =>
     submitWithScan(client, mark?.correct ?? '', {...signature, wrongScans: await scan(), reason: 'แนบผิด'})
   t.is((await replace(hr)).location, path)
   const before = await scan()

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {Refusal} from '#lib'
-import type {Staff} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
 import {
   type ApprovalOffice,
   readApprovalPage,
@@ -8,7 +8,7 @@ import {
   signRequestOnScreen,
 } from '../../support/services/paper-office.ts'
 
-const leaves = ({deps}: ApprovalOffice, {accountId}: Staff) =>
+const leaves = ({deps}: ApprovalOffice, {accountId}: TestPersonWithClient) =>
   deps.db.updateTable('roleGrant').set({toDay: '2027-01-14'}).where('accountId', '=', accountId).execute()
 
 test('an opinion step whose position is vacant is skipped, and the request shows it as skipped', async (t) => {

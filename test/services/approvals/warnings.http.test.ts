@@ -4,18 +4,18 @@ import {runComplianceCheck} from '#modules/compliance'
 import {loadApprovalKinds} from '#services/approvals'
 import {buildRoutingSlipWarnings} from '#services/approvals/request-warnings.ts'
 import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
-import {parseSheet} from '#services/documents'
+import {parseDocumentHtml} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {setUpFindingResponses} from '../../support/answers.ts'
 import {acknowledgeDecisionInput, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
 import {readWordXml} from '../../support/formats/word.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
 import {salaryDeductionInput, setUpDisciplinaryDecisionOffice} from '../../support/services/disciplinary-decisions.ts'
 import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {requestIdFromPath} from '../../support/services/pen-office.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 /** Submits a promotion order that cites no delegation, which breaches section 57. No compliance check has run yet. */
 async function proposedPromotion(t: ExecutionContext) {
@@ -41,23 +41,27 @@ const breach = /ใบสั่งการ.*ไม่เป็นไปตา�
 
 test('a rule violation appears in Thai on the approval slip when printed alone, in a batch or as Word, whether or not the compliance check has run', async (t) => {
   const {deps, hr, request} = await proposedPromotion(t)
-  const unchecked = await printedText(hr, `${request}/print`)
+  const unchecked = await fetchPrintedDocumentText(hr, `${request}/print`)
   t.regex(unchecked, breach)
-  t.regex(await printedText(hr, `/decisions/folder/print?papers=${requestIdFromPath(request)}`), breach)
-  const word = await readWordXml(await buildWordFile(parseSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
+  t.regex(await fetchPrintedDocumentText(hr, `/decisions/folder/print?papers=${requestIdFromPath(request)}`), breach)
+  const word = await readWordXml(
+    await buildWordFile(parseDocumentHtml((await hr.get(`${request}/print`)).text), 'คำสั่ง'),
+  )
   t.regex(word.replace(/\u200b|<[^>]*>/g, ''), /ไม่ได้อ้างการมอบอำนาจ/)
   await runComplianceCheck(deps)
   await deps.db.updateTable('account').set({lang: 'en'}).execute()
-  t.is(await printedText(hr, `${request}/print`), unchecked)
+  t.is(await fetchPrintedDocumentText(hr, `${request}/print`), unchecked)
 })
 
 test('the approval slip names its subject, quotes the rule and keeps the warnings on the same page as the signature', async (t) => {
   const {hr, request} = await proposedPromotion(t)
   t.regex(
-    await printedText(hr, `${request}/print`),
+    await fetchPrintedDocumentText(hr, `${request}/print`),
     /ใบสั่งการ\s*เรื่อง [^\n]*เลื่อนข้าราชการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*“[^”]+” · /s,
   )
-  const word = await readWordXml(await buildWordFile(parseSheet((await hr.get(`${request}/print`)).text), 'คำสั่ง'))
+  const word = await readWordXml(
+    await buildWordFile(parseDocumentHtml((await hr.get(`${request}/print`)).text), 'คำสั่ง'),
+  )
   const [, slip = ''] = word.replaceAll('\u200b', '').split('ใบสั่งการ')
   const paragraphs = slip.slice(0, slip.indexOf('นายวิชัย')).split('<w:p>').slice(1)
   t.true(paragraphs.some((xml) => xml.includes('ไม่ได้อ้างการมอบอำนาจ')))
@@ -76,8 +80,8 @@ test('an approval request’s page warns the signer of a rule breach, but hides 
 
 test('the request’s page links to the printable order, which bears the signer’s name', async (t) => {
   const {governor, request} = await proposedPromotion(t)
-  t.deepEqual(await htmlProblems((await governor.get(request)).text), [])
-  const order = await printedText(governor, (await governor.getJson(request)).json().toSign)
+  t.deepEqual(await listHtmlValidationErrors((await governor.get(request)).text), [])
+  const order = await fetchPrintedDocumentText(governor, (await governor.getJson(request)).json().toSign)
   t.regex(order, /สั่ง ณ วันที่.*\(นายวิชัย ปกครอง\)/s)
   t.notRegex(order, /บันทึกข้อความ/)
 })
@@ -86,7 +90,7 @@ test('for every document type, the approval slip prints the rule results, warnin
   const office = await setUpApprovalOffice(t)
   const {deps, bought, governor} = office
   const request = await office.proposed()
-  t.notRegex(await printedText(governor.client, `${request}/print`), /ข้อควรทราบ/)
+  t.notRegex(await fetchPrintedDocumentText(governor.client, `${request}/print`), /ข้อควรทราบ/)
   const {subjectId} = await deps.db.selectFrom('decision').select('subjectId').executeTakeFirstOrThrow()
   bought.change(subjectId, {title: 'เรื่องใหม่'})
   bought.slice.recordWarnings = async (_deps, _caller, {subject}) => [
@@ -100,7 +104,7 @@ test('for every document type, the approval slip prints the rule results, warnin
     Object.assign(purchase, {secrecy, doubt: async () => 'ยังไม่ได้ตรวจกับต้นฉบับ'})
     await deps.db.updateTable('decision').set({subject}).execute()
     const page = JSON.stringify(await readApprovalPage(governor, request))
-    const slip = (await printedText(governor.client, `${request}/print`)).split('ใบสั่งการ')[1] ?? ''
+    const slip = (await fetchPrintedDocumentText(governor.client, `${request}/print`)).split('ใบสั่งการ')[1] ?? ''
     for (const warning of [`ผลการตรวจของ ${subject}`, 'ยังไม่ได้ตรวจกับต้นฉบับ', 'ข้อมูลปัจจุบัน: เรื่องใหม่'])
       t.true(page.includes(warning) && slip.includes(warning), `${matter}: ${warning}`)
     t.is(slip.includes('ผลการตรวจเรื่องลับ'), secrecy !== undefined, matter)
@@ -109,7 +113,7 @@ test('for every document type, the approval slip prints the rule results, warnin
   t.is((await signRequestOnScreen(office, governor, request, {outcome: 'reject', words: 'ไม่จำเป็น'})).status, 303)
   bought.slice.recordWarnings = async () => [{text: 'พบภายหลัง', isSecret: false}]
   Object.assign(purchase, {secrecy: undefined, doubt: undefined})
-  const decided = await printedText(governor.client, `${request}/print`)
+  const decided = await fetchPrintedDocumentText(governor.client, `${request}/print`)
   t.regex(decided, /ผลการตรวจของ Purchase.*ยังไม่ได้ตรวจกับต้นฉบับ/s)
   t.notRegex(decided, /พบภายหลัง|ผลการตรวจเรื่องลับ/)
 })
@@ -124,7 +128,7 @@ for (const way of ['screen', 'paper'])
       ? governor.post(`${request}/signature`, approved)
       : front.post(`${request}/paper`, {...approved, signer, signedOn: '15/1/2570'}))
     t.is(answer.status, 303)
-    t.regex(await printedText(hr, `${request}/print`), breach)
+    t.regex(await fetchPrintedDocumentText(hr, `${request}/print`), breach)
     const decision = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
     const {caller} = await createTestPerson(deps, {roles: ['front-office'], unitId: province})
     const known = {...decision, readable: true, isOwn: false}
@@ -137,7 +141,7 @@ test('the approval slip for a step in a disciplinary case lists the case’s rul
   const docket = await minor()
   t.true((await docket.send('penalty-ordered', salaryDeductionInput)).status < 300)
   const [{href}] = (await head.getJson('/decisions/proposed')).json().items
-  t.regex(await printedText(head, `${href}/print`), /ข้อควรทราบก่อนลงนาม.*ไม่เป็นไปตามเกณฑ์/s)
+  t.regex(await fetchPrintedDocumentText(head, `${href}/print`), /ข้อควรทราบก่อนลงนาม.*ไม่เป็นไปตามเกณฑ์/s)
 })
 
 test('an approval request to amend a finding refers to both the finding and its audit engagement as parent records', async (t) => {

@@ -2,12 +2,12 @@ import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {setImmediate as turn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
-import {inSnapshot, openDatabase, readSchemaLines, transact} from '#core'
+import {openDatabase, readSchemaLines, transact, withConsistentSnapshot} from '#core'
 import {seedProvince} from '#example/province.ts'
 import {newId} from '#lib'
 import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
-import {DamagedBackup, DatabaseNotEmptyError, WrongBackupKeyError} from '#services/backup/command.ts'
+import {DamagedBackupError, DatabaseNotEmptyError, WrongBackupKeyError} from '#services/backup/command.ts'
 import type {BackupProgress} from '#services/backup/progress.ts'
 import {storeFile} from '#services/files'
 import {testDeps} from '../../support/app.ts'
@@ -37,7 +37,7 @@ async function emptyMariadb(t: ExecutionContext): Promise<Open> {
 /** All rows of all tables, in an order that does not depend on the database. */
 const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
   const tables = (await readSchemaLines(db)).map((line) => line.split(' ')[0] ?? '')
-  return inSnapshot(db, async (rowsOf) => {
+  return withConsistentSnapshot(db, async (rowsOf) => {
     const content: Record<string, string[]> = {}
     for (const table of tables) {
       const rows = await Array.fromAsync(rowsOf(table), (row) =>
@@ -180,7 +180,11 @@ onceOf(test)(
       Buffer.alloc(0),
     ]) {
       writeFileSync(damaged, bytes)
-      await t.throwsAsync(restoreBackup(db, deps.keys, damaged), {instanceOf: DamagedBackup}, `${bytes.length} bytes`)
+      await t.throwsAsync(
+        restoreBackup(db, deps.keys, damaged),
+        {instanceOf: DamagedBackupError},
+        `${bytes.length} bytes`,
+      )
     }
     const others = {...deps.keys, index: Buffer.alloc(32, 9)}
     await t.throwsAsync(restoreBackup(db, others, file), {instanceOf: WrongBackupKeyError})

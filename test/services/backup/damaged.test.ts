@@ -3,7 +3,7 @@ import {join} from 'node:path'
 import {Readable} from 'node:stream'
 import test, {type ExecutionContext} from 'ava'
 import {checkBackup} from '#services/backup/backup.ts'
-import {DamagedBackup, writeEncryptedBackup} from '#services/backup/sealed-file.ts'
+import {DamagedBackupError, writeEncryptedBackup} from '#services/backup/sealed-file.ts'
 import {tempFolder} from '../../support/folder.ts'
 
 const key = Buffer.alloc(32, 1)
@@ -21,7 +21,7 @@ test('a backup that decrypts but has an invalid header or malformed table rows i
   t.like(await checkBackup(await fileOf(t, [head, piece('[[null],[1],[{"bytes":""}]]')]), keys), {records: 3})
   const wrongPieces = ['{', head, ...['1', '[null]', '[[]]', '[[{}]]'].map(piece)]
   for (const pieces of [[], ['null'], ['{"madeAt":""}'], [piece('[]')], ...wrongPieces.map((each) => [head, each])])
-    await t.throwsAsync(checkBackup(await fileOf(t, pieces), keys), {instanceOf: DamagedBackup}, pieces.join())
+    await t.throwsAsync(checkBackup(await fileOf(t, pieces), keys), {instanceOf: DamagedBackupError}, pieces.join())
 })
 
 test('a flipped bit in a chunk’s length does not cause a large backup to be read into memory', async (t) => {
@@ -31,5 +31,5 @@ test('a flipped bit in a chunk’s length does not cause a large backup to be re
   writeFileSync(file, bytes)
   // Extend the file sparsely, so that it uses no disk space.
   truncateSync(file, 3 * 2 ** 30)
-  await t.throwsAsync(checkBackup(file, keys), {instanceOf: DamagedBackup})
+  await t.throwsAsync(checkBackup(file, keys), {instanceOf: DamagedBackupError})
 })

@@ -4,7 +4,7 @@ import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {type Deps, openDatabase} from '#core'
 import {seedProvince} from '#example/province.ts'
-import {firstRunCode} from '#services/accounts'
+import {getInitialSetupCode} from '#services/accounts'
 import {makeBackup} from '#services/backup/backup.ts'
 import {writeEncryptedBackup} from '#services/backup/sealed-file.ts'
 import {serve, testDeps} from '../../support/app.ts'
@@ -36,7 +36,7 @@ test('restoring a backup during initial setup replaces the empty installation, a
   const {deps, client, file, officials, cookie} = await newBeside(t)
   t.regex((await client.get('/setup')).text, /href="\/setup\/restore"/)
   t.is((await client.get(path)).status, 200)
-  const code = (await firstRunCode(deps)) ?? ''
+  const code = (await getInitialSetupCode(deps)) ?? ''
   let isRestoring = true
   const restored = client.post(path, {code, file}).finally(() => {
     isRestoring = false
@@ -64,7 +64,7 @@ test('restoring a backup during initial setup replaces the empty installation, a
 
 test('a wrong setup code or an unusable backup file leaves the new installation unchanged', async (t) => {
   const {deps, client, folder, file} = await newBeside(t)
-  const code = (await firstRunCode(deps)) ?? ''
+  const code = (await getInitialSetupCode(deps)) ?? ''
   const damaged = join(folder, 'damaged.backup')
   cpSync(file, damaged)
   writeFileSync(damaged, readFileSync(file).subarray(0, 5000))
@@ -79,14 +79,14 @@ test('a wrong setup code or an unusable backup file leaves the new installation 
     t.is(answer.status, 422, JSON.stringify(input))
     t.regex(answer.text, payload)
   }
-  t.is(await firstRunCode(deps), code)
+  t.is(await getInitialSetupCode(deps), code)
   t.is((await client.get('/setup')).status, 200)
 })
 
 test('a restore during setup is rejected if officials have already been imported', async (t) => {
   const {deps, client, file} = await newBeside(t)
   await insertTestOfficial(deps, (await seedTestUnits(deps)).units[0]?.id ?? '')
-  const answer = await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})
+  const answer = await client.post(path, {code: (await getInitialSetupCode(deps)) ?? '', file})
   t.is(answer.status, 409)
   t.regex(answer.text, /ข้อมูลบุคลากรอยู่แล้ว/)
   t.is(await officialsIn(deps), 1)
@@ -101,7 +101,7 @@ test('after a restore fails halfway, initial setup is still available', async (t
     yield JSON.stringify({table: 'unknown', columns: ['id'], rows: [[1]]})
   }
   await writeEncryptedBackup(file, deps.keys, pieces())
-  t.is((await client.post(path, {code: (await firstRunCode(deps)) ?? '', file})).status, 503)
+  t.is((await client.post(path, {code: (await getInitialSetupCode(deps)) ?? '', file})).status, 503)
   t.is((await client.get('/setup')).status, 200)
 })
 
@@ -120,7 +120,7 @@ onServer(test)(
     const db = openDatabase(address.href)
     t.teardown(() => db.destroy())
     const client = await serve(t, {...deps, db})
-    const answer = await client.post('/setup/restore', {code: (await firstRunCode(deps)) ?? '', file})
+    const answer = await client.post('/setup/restore', {code: (await getInitialSetupCode(deps)) ?? '', file})
     t.is(answer.status, 409)
     t.regex(answer.text, /ไม่มีสิทธิ์แก้ไขโครงสร้างตาราง/)
     const checks = () => sql<{on: number}>`select @@foreign_key_checks as \`on\``.execute(db)

@@ -7,8 +7,8 @@ import {briefingSections, fitBriefingToPage} from '#services/briefing/briefing.t
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
 import {insertTestCommittee} from '../../support/committee/committees.ts'
-import {committeeWithMembers, postAcceptedForm, seatTestMember} from '../../support/committee/meetings.ts'
-import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {postAcceptedForm, seatTestMember, setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
+import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
@@ -108,7 +108,7 @@ test('the briefings of the governor and the deputy list only records that they m
 })
 
 test('the briefing lists the meetings to which the governor is invited this week, and hides the name of an inquiry committee', async (t) => {
-  const {deps, secretary, nobody, unitId} = await committeeWithMembers(t, {members: 0})
+  const {deps, secretary, nobody, unitId} = await setUpCommitteeWithMembers(t, {members: 0})
   const {accountId, cookie} = await createTestPerson(deps, {roles: ['governor'], unitId})
   async function committee(kind: string, name: string, sits = true) {
     const committeeId = await insertTestCommittee(deps, unitId, {kind, name})
@@ -145,7 +145,7 @@ test('the briefing lists the meetings to which the governor is invited this week
 })
 
 test('the briefing lists a disciplinary case’s approval request without its title, on screen and in print', async (t) => {
-  const {reported, chief, governor, deps} = await subcommitteeOffice(t)
+  const {reported, chief, governor, deps} = await setUpSubcommitteeOffice(t)
   const docket = await reported()
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   const {id, version} =

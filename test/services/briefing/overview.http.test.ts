@@ -10,7 +10,7 @@ import {
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
 
 async function cardsOf(client: Client, path = '/overview'): Promise<Record<string, OverviewCard>> {
@@ -37,7 +37,10 @@ test('the governor, the deputy and the Chief of the Provincial Office each see t
   t.deepEqual(await idsOf('head-of-office'), ['sign', ...shared])
   for (const name of ['chief-auditor', 'front-office', 'admin'])
     t.is((await (await signedInClient(deps, nobody, name)).get('/overview')).status, 404, name)
-  t.deepEqual(await htmlProblems((await (await signedInClient(deps, nobody, 'governor')).get('/overview')).text), [])
+  t.deepEqual(
+    await listHtmlValidationErrors((await (await signedInClient(deps, nobody, 'governor')).get('/overview')).text),
+    [],
+  )
 })
 
 test('every figure on a card matches the list that it links to', async (t) => {

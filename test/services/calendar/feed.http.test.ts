@@ -10,7 +10,7 @@ import {serve, testDeps} from '../../support/app.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {setUpEngagementWithUsers, submitLinkedForm} from '../../support/audit/engagement-walk.ts'
 import {scheduleSlotInput} from '../../support/audit/schedule.ts'
-import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
 import {listTablesWithColumns} from '../../support/formats/tables.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {takeOverAccount} from '../../support/secrecy.ts'
@@ -114,7 +114,7 @@ test('a rescheduled deadline keeps its calendar entry with a higher sequence num
 })
 
 async function planned(t: ExecutionContext, kind = 'ocsc-subcommittee') {
-  const office = await committeeWithMembers(t, {members: 1, kind})
+  const office = await setUpCommitteeWithMembers(t, {members: 1, kind})
   const {secretary, committeeId, members} = office
   const when = {heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องแก้วมุกดา, ชั้น 5'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...when})

@@ -8,7 +8,7 @@ import {runJobs} from '#services/jobs'
 import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
 import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {
   agendaItemInput,
   extractErrorText,
@@ -285,7 +285,7 @@ test('a referral letter is emailed without the informant’s details, and cannot
 
   const other = await (await sorted()).sent()
   await mail(t, officer, (await papersOn(officer, other.address))[0]?.href)
-  await writeFixture(deps, (_, tx) => wipeDataAttachedToRecords(tx, {Link: [other.id]}))
+  await writeFixtureInTransaction(deps, (_, tx) => wipeDataAttachedToRecords(tx, {Link: [other.id]}))
   t.deepEqual(await deps.db.selectFrom('dispatch').select('id').execute(), [], 'nor is a destroyed one remembered')
 })
 
@@ -293,13 +293,13 @@ test('an emailed letter has the office address and telephone number from when it
   const {deps, officer, sorted} = await setUpReferralOffice(t)
   const smtp = await startTestMailServer(t, deps)
   const set = (key: 'office.address' | 'office.phone', value: string) =>
-    writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {[key]: value}))
+    writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {[key]: value}))
   await set('office.address', 'ศาลากลางจังหวัดมุกดาหาร ถนนวิวิธสุรการ มห 49000')
   await set('office.phone', '0 4261 0000')
   const link = await (await sorted()).sent()
   await set('office.phone', '0 4261 9999')
   const photo = {name: 'สะพาน.png', bytes: sampleFileBytes.png, subject: 'Link', subjectId: link.id}
-  await writeFixture(deps, (_, tx) => storeFile(tx, photo))
+  await writeFixtureInTransaction(deps, (_, tx) => storeFile(tx, photo))
   const files = await filesOfRecord(deps.db, 'Link', link.id)
   const papers: DispatchSource['papers'] = async (...asked) =>
     (await referralMail.papers(...asked)).map((paper) => ({

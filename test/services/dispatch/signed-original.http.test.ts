@@ -7,7 +7,7 @@ import {maxMailBytes} from '#services/mail'
 import type {Client} from '../../support/app.ts'
 import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
 import {planEngagement, setUpEngagementWithUsers, today} from '../../support/audit/engagement-walk.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {agendaItemInput, setUpMeetingForToday} from '../../support/committee/meetings.ts'
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -46,7 +46,7 @@ async function urgentNotice(t: ExecutionContext) {
 }
 
 const recordScan = (deps: Deps, kind: string, subject: string, subjectId: string) =>
-  writeFixture(deps, (_, tx) =>
+  writeFixtureInTransaction(deps, (_, tx) =>
     attachSignedOriginal(tx, deps, {kind, subjectId, record: {subject, subjectId, unitId: null}}, {scan}),
   )
 
@@ -79,7 +79,7 @@ for (const [fault, change, reason] of [
   test(`a scan that is ${fault} is not attached, and the email cannot be sent at all if the signer changed the wording`, async (t) => {
     const {deps, client, form, original} = await urgentNotice(t)
     await client.upload(original, {version: '0'}, scan)
-    await writeFixture(deps, (_, tx) =>
+    await writeFixtureInTransaction(deps, (_, tx) =>
       tx.db.updateTable('file').set(change).where('subject', '=', 'IssuedPaper').execute(),
     )
     t.regex(await form.text(), reason)

@@ -1,15 +1,15 @@
 import test from 'ava'
-import {qrPicture} from '#lib'
+import {buildQrCodeDataUrl} from '#lib'
 import {wipeDataAttachedToRecords} from '#services/disposal'
 import {changeSettings} from '#services/settings'
 import {redactPathForLog} from '../../../src/web/http/request.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
 import {readWordPart, readWordXml, renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
-import {letterHead, setUpDocumentArchive} from '../../support/services/issued.ts'
+import {buildLetterheadHtml, setUpDocumentArchive} from '../../support/services/issued.ts'
 
-const letter = `${letterHead('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`
+const letter = `${buildLetterheadHtml('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`
 
 test('a document’s public verification page shows its number, date and hash, and none of its content', async (t) => {
   const {deps, client, issue} = await setUpDocumentArchive(t)
@@ -29,12 +29,12 @@ test('a document’s public verification page shows its number, date and hash, a
   t.regex(page, /มห 0017\/9[\s\S]*12 มกราคม/)
   t.notRegex(page, /สมชาย|สมศรี|sample/)
   t.is(redactPathForLog(check), '/verify/...')
-  t.true(unescapeTemplateHtml(text).includes(qrPicture(client.url + check)))
+  t.true(unescapeTemplateHtml(text).includes(buildQrCodeDataUrl(client.url + check)))
   t.regex(text, /PUBLIC_URL/)
 
   deps.config.publicUrl = 'https://mukda.example'
   const inThai = unescapeTemplateHtml((await client.get(`${print}?digits=thai`)).text)
-  t.true(inThai.includes(qrPicture(`https://mukda.example${check}`)) && inThai.includes(hash))
+  t.true(inThai.includes(buildQrCodeDataUrl(`https://mukda.example${check}`)) && inThai.includes(hash))
   t.notRegex(inThai, /PUBLIC_URL/)
   const footer = await readWordPart(await downloadBytes(client, `${print}?digits=thai&as=word`), 'word/footer1.xml')
   t.true(footer.includes('<wp:anchor') && footer.replace(/<[^>]*>/g, '').includes(hash))
@@ -48,7 +48,7 @@ test('the verification page extracts the document number from a letter, a memora
     'มห 3',
   )
   t.is(await numberOf('<p class="sign-sample">ที่ 12 / 2570</p>'), '12 / 2570')
-  t.is(await numberOf(`${letterHead('....')}<p>ที่ บ้านเลขที่ 5</p>`), null)
+  t.is(await numberOf(`${buildLetterheadHtml('....')}<p>ที่ บ้านเลขที่ 5</p>`), null)
 })
 
 test('an invented verification code, a destroyed document and an altered document all get the same 404', async (t) => {
@@ -61,7 +61,8 @@ test('an invented verification code, a destroyed document and an altered documen
   }
   await refused(check.slice(0, -1) + (check.endsWith('A') ? 'B' : 'A'))
   for (const code of [row.id, '_'.repeat(40), 'ก'.repeat(40)]) await refused(`/verify/${encodeURI(code)}`)
-  const destroy = () => writeFixture(deps, (_, tx) => wipeDataAttachedToRecords(tx, {Link: [row.subjectId]}))
+  const destroy = () =>
+    writeFixtureInTransaction(deps, (_, tx) => wipeDataAttachedToRecords(tx, {Link: [row.subjectId]}))
   for (const change of [{sheet: row.sheet.replace('ให้', 'ห้าม')}, {issuedOn: '2027-01-11'}, {edition: 2}]) {
     await destroy()
     await refused(check)
@@ -99,7 +100,7 @@ test('no QR code is printed on a secret document, on a document archived after t
   t.notRegex((await issue(`<p class="secrecy">ลับ</p>${letter}`)).text, /imprint/)
   t.notRegex((await issue(letter, {afterwards: 1})).text, /imprint/)
   const {check} = await issue(letter)
-  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.paperCode': 'off'}))
+  await writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.paperCode': 'off'}))
   t.notRegex((await issue(letter)).text, /imprint/)
   t.is((await client.get(check)).status, 200)
 })
@@ -116,7 +117,7 @@ test('a Word file uses the office’s font, with a different Sarabun font as its
   }
   t.deepEqual(await named(), ['TH SarabunPSK', 'TH Sarabun New'])
   for (const name of ['TH Sarabun New', 'A&B']) {
-    await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.typeface': name}))
+    await writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.typeface': name}))
     t.deepEqual(await named(), [name.replace('&', '&amp;'), 'TH SarabunPSK'])
   }
 })

@@ -6,13 +6,13 @@ import {emblemPath} from '#services/documents/paths.ts'
 import {changeSettings} from '#services/settings'
 import {idFromPath, readPageJson} from '../../support/audit/audit-plans.ts'
 import {planEngagement, setUpEngagementWithUsers, today} from '../../support/audit/engagement-walk.ts'
-import {writeFixture} from '../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {isWindows, tempFolder} from '../../support/folder.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {startTestMailServer} from '../../support/services/smtp.ts'
-import {printedText} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 const withShell = isWindows ? test.skip : test
 const picture = (bytes: Buffer) => ({field: 'picture', name: 'ครุฑ.png', bytes})
@@ -34,7 +34,7 @@ test('a draft is marked as a draft in print and in Word, but the copy for signin
   const {client, print, issue} = await draftNotice(t)
   t.regex((await client.get(print)).text, /ฉบับสำหรับลงนาม.*\(ร่าง\)/s)
   t.regex(await readWordXml(await downloadBytes(client, `${print}?as=word`)), /\(ร่าง\)/)
-  t.notRegex(await printedText(client, `${print}?copy=clean`), /\(ร่าง\)/)
+  t.notRegex(await fetchPrintedDocumentText(client, `${print}?copy=clean`), /\(ร่าง\)/)
   await issue()
   t.notRegex((await client.get(print)).text, /ฉบับสำหรับลงนาม|\(ร่าง\)/)
 })
@@ -65,10 +65,10 @@ test('the administrator can upload an emblem, and an issued letter keeps it afte
 
 test('the setting for Thai digits applies to print and mail, and a reader can ask for Arabic digits', async (t) => {
   const {deps, client, print, issue, mailForm} = await draftNotice(t)
-  await writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': 'on'}))
+  await writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': 'on'}))
   await issue()
   t.regex((await client.get(print)).text, /digits(=|&#x3D;)arabic.*มห ๐๐๑๗.๖\/๑/s)
-  t.regex(await printedText(client, `${print}?digits=arabic`), /มห 0017.6\/1/)
+  t.regex(await fetchPrintedDocumentText(client, `${print}?digits=arabic`), /มห 0017.6\/1/)
   const smtp = await startTestMailServer(t, deps)
   t.is((await client.post(mailForm, {addresses: 'a@example.go.th'})).status, 303)
   const [mail] = await smtp.deliver()
@@ -82,11 +82,11 @@ for (const [atIssue, later, number] of [
   test(`an issued letter keeps its digit style when the Thai digits setting is switched ${later} later on the same day`, async (t) => {
     const {deps, client, print, issue, mailForm} = await draftNotice(t)
     const setDigits = (value: 'on' | 'off') =>
-      writeFixture(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': value}))
+      writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.thaiDigits': value}))
     if (atIssue === 'on') await setDigits(atIssue)
     await issue()
     await setDigits(later)
-    t.regex(await printedText(client, print), number)
+    t.regex(await fetchPrintedDocumentText(client, print), number)
     const smtp = await startTestMailServer(t, deps)
     await client.post(mailForm, {addresses: 'a@example.go.th'})
     const [mail] = await smtp.deliver()

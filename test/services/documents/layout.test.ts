@@ -1,10 +1,10 @@
 import test from 'ava'
-import {parseSheet, serialiseSheet} from '#services/documents'
+import {parseDocumentHtml, serialiseDocumentHtml} from '#services/documents'
 import {measurePicture} from '#services/documents/emblem/picture.ts'
 import {withDraftMark, withoutDraftMark} from '#services/documents/layout/draft-mark.ts'
 import {hasSameContent} from '#services/documents/layout/same-content.ts'
 import {withWarningsForSigner} from '#services/documents/layout/signer-notes.ts'
-import {emptyLayout, renderSheet} from '#services/documents/layout/stationery.ts'
+import {emptyLayoutModel, renderDocumentForArchive} from '#services/documents/layout/stationery.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {createRenderer} from '../../../src/web/rendering/render.ts'
 import {readWordXml} from '../../support/formats/word.ts'
@@ -15,7 +15,7 @@ const stationery = {address: '', phone: '0 4261 0000', emblemId: 'E'}
 const document = {opening: 'ตั้งแต่ 1 มกราคม พ.ศ. 2570', blocks: [], closing: ''}
 const head = {title: 'ขอเชิญ', from: 'กลุ่มงาน', to: 'ผู้ว่า', letter: null, date: '15 มกราคม พ.ศ. 2570'}
 const model = {...head, document, signer: 'หัวหน้า', signerName: 'สมชาย'}
-const sheet = (inside: string) => parseSheet(`<main>${inside}</main>`)
+const sheet = (inside: string) => parseDocumentHtml(`<main>${inside}</main>`)
 
 /** Renders a document from the shared partials that `view` lists. */
 function renderPartials(view: string, values: object): string {
@@ -28,7 +28,7 @@ function renderPartials(view: string, values: object): string {
 const memo = 'memo document'
 const letter = 'garuda letterhead document sign-off'
 const laidOut = (view: string, more = {}) =>
-  renderSheet({render: renderPartials}, view, {...model, ...more}, stationery)
+  renderDocumentForArchive({render: renderPartials}, view, {...model, ...more}, stationery)
 const urgent = {document: {...document, urgency: 'most-urgent'}}
 
 test('letters and memoranda get the emblem, the urgency mark, the telephone number and a header date without the Buddhist-era label', async (t) => {
@@ -36,26 +36,28 @@ test('letters and memoranda get the emblem, the urgency mark, the telephone numb
     [letter, 30],
     [memo, 15],
   ] as const) {
-    const html = serialiseSheet(laidOut(view, urgent))
+    const html = serialiseDocumentHtml(laidOut(view, urgent))
     t.regex(html, /class="emblem".*ด่วนที่สุด.*15 มกราคม 2570.*1 มกราคม พ.ศ. 2570/s)
     t.false(html.includes('<p class="paper-text"></p>'))
     const source = `src="data:image/png;base64,${sampleFileBytes.png.toString('base64')}"`
-    const xml = await readWordXml(await buildWordFile(parseSheet(html.replace('data-file="E"', source)), 'หนังสือ'))
+    const xml = await readWordXml(
+      await buildWordFile(parseDocumentHtml(html.replace('data-file="E"', source)), 'หนังสือ'),
+    )
     t.is(Math.round(Number(/<wp:extent[^>]* cy="(\d+)"/.exec(xml)?.[1]) / 36_000), millimetres)
     t.regex(xml, /"Urgency".*<w:szCs w:val="64"\/>.*ด่วนที่สุด/s)
   }
-  t.regex(serialiseSheet(laidOut(memo)), /กลุ่มงาน<span[^>]*> โทร. 0 4261 0000/)
+  t.regex(serialiseDocumentHtml(laidOut(memo)), /กลุ่มงาน<span[^>]*> โทร. 0 4261 0000/)
   t.regex(
-    serialiseSheet(laidOut(letter, {responsibleUnit: 'หน่วยตรวจสอบ'})),
+    serialiseDocumentHtml(laidOut(letter, {responsibleUnit: 'หน่วยตรวจสอบ'})),
     /"sign-foot">หน่วยตรวจสอบ<br>โทร. 0 4261 0000/,
   )
-  t.regex(serialiseSheet(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
+  t.regex(serialiseDocumentHtml(laidOut(letter)), /"sign-foot">โทร. 0 4261 0000/)
 })
 
 test('a document is considered unchanged if only its layout differs, and changed if a date, the urgency or a table column differs', (t) => {
   for (const view of [letter, memo]) {
-    const earlier = renderPartials(view, {...model, ...emptyLayout})
-    const archived = parseSheet(earlier.replace('</article>', '<p class="paper-text"></p></article>'))
+    const earlier = renderPartials(view, {...model, ...emptyLayoutModel})
+    const archived = parseDocumentHtml(earlier.replace('</article>', '<p class="paper-text"></p></article>'))
     t.true(hasSameContent(archived, laidOut(view, {responsibleUnit: 'หน่วยตรวจสอบ'})))
     t.false(hasSameContent(archived, laidOut(view, {date: '16 มกราคม พ.ศ. 2570'})))
     t.false(hasSameContent(archived, laidOut(view, urgent)))
@@ -68,10 +70,10 @@ test('a template that prints its own draft mark gets no second mark, and the cop
   for (const mark of ['(ร่าง)', '(ร่าง ยังไม่ได้ลงนาม)', 'ฉบับร่าง ยังไม่ได้ส่ง']) {
     const marked = sheet(`<header><p>${mark}</p></header>`)
     t.deepEqual(withDraftMark(marked), marked)
-    t.notRegex(serialiseSheet(withoutDraftMark(marked)), /ร่าง/)
+    t.notRegex(serialiseDocumentHtml(withoutDraftMark(marked)), /ร่าง/)
   }
   t.regex(
-    serialiseSheet(withDraftMark(sheet('<div class="sheet-wide"><p>ก</p></div>'))),
+    serialiseDocumentHtml(withDraftMark(sheet('<div class="sheet-wide"><p>ก</p></div>'))),
     /"sheet-wide"><p class="draft-mark"/,
   )
 })
@@ -81,10 +83,10 @@ test('notes for the signer are printed in Thai, and on their own page after a le
     {text: 'Unverified', href: null, forSigner: 'ยังไม่ได้ตรวจสอบ'},
     {text: 'Screen only', href: null},
   ]
-  const inMemo = serialiseSheet(withWarningsForSigner(laidOut(memo), notes))
+  const inMemo = serialiseDocumentHtml(withWarningsForSigner(laidOut(memo), notes))
   t.regex(inMemo, /ยังไม่ได้ตรวจสอบ/)
   t.notRegex(inMemo, /page-break|Unverified|Screen only/)
-  t.regex(serialiseSheet(withWarningsForSigner(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
+  t.regex(serialiseDocumentHtml(withWarningsForSigner(laidOut(letter), notes)), /sign-foot.*page-break.*ยังไม่ได้ตรวจสอบ/s)
   const archived = withWarningsForSigner(sheet('<p>รายงาน</p>'), notes, true)
   t.regex(await readWordXml(await buildWordFile(archived, 'รายงาน')), /<w:sectPr.*ยังไม่ได้ตรวจสอบ/s)
 })
@@ -127,16 +129,17 @@ test('two line breaks above a name leave two empty lines in Word, as in a browse
 test('a letter prints dates without the Buddhist-era label (พ.ศ.), and its footer has the office, unit and telephone on separate lines', (t) => {
   const text = '<p>ระเบียบ พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน พ.ศ. 2569</p>'
   const earlier = `<p class="letter-date"></p>${text}<p class="sign-foot">สำนักงาน กลุ่มงาน ก · โทร. 1</p>`
-  const rendered = (inside: string) => renderSheet({render: () => `<main>${inside}</main>`}, '', {}, stationery)
-  t.regex(serialiseSheet(rendered(earlier)), /พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน 2569.*สำนักงาน<br>กลุ่มงาน ก<br>โทร. 1/)
+  const rendered = (inside: string) =>
+    renderDocumentForArchive({render: () => `<main>${inside}</main>`}, '', {}, stationery)
+  t.regex(serialiseDocumentHtml(rendered(earlier)), /พ.ศ. 2526 ลงวันที่ 18 พฤศจิกายน 2569.*สำนักงาน<br>กลุ่มงาน ก<br>โทร. 1/)
   t.true(hasSameContent(sheet(earlier), rendered(earlier)))
-  t.true(serialiseSheet(rendered(text)).includes(text), 'an order keeps the era')
+  t.true(serialiseDocumentHtml(rendered(text)).includes(text), 'an order keeps the era')
 })
 
 test('the notes for the signer of a memorandum come before its annex', (t) => {
   const annexed = sheet('<div class="sign-line"></div><div class="sheet-wide"><p>ตาราง</p></div>')
   t.regex(
-    serialiseSheet(withWarningsForSigner(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])),
+    serialiseDocumentHtml(withWarningsForSigner(annexed, [{text: '', href: null, forSigner: 'คำเตือน'}])),
     /คำเตือน.*sheet-wide/,
   )
 })

@@ -1,10 +1,10 @@
 import test from 'ava'
 import fc from 'fast-check'
 import Handlebars from 'handlebars'
-import {parseSheet} from '#services/documents'
+import {parseDocumentHtml} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {getNodeText, hasClass} from '#services/documents/elements.ts'
-import {replaceSheetInPage} from '#services/documents/sheet-html.ts'
+import {replaceDocumentInPageHtml} from '#services/documents/sheet-html.ts'
 
 const page = (inside: string) => `<body><nav>1</nav><main class="sheet" id="content">${inside}</main><p>2</p></body>`
 
@@ -12,9 +12,9 @@ test('a document’s HTML is unchanged after parsing and serialising', (t) => {
   const html = page(
     '<p class="paper-text">ก &amp; “ข” &lt;1&gt;<br><strong>2</strong></p>\n<img class="qr" src="data:x" alt="QR">',
   )
-  const main = parseSheet(html)
+  const main = parseDocumentHtml(html)
   t.is(getNodeText(main), 'ก & “ข” <1>2\n')
-  t.is(replaceSheetInPage(html, main).replace('id="content" class="sheet"', 'class="sheet" id="content"'), html)
+  t.is(replaceDocumentInPageHtml(html, main).replace('id="content" class="sheet"', 'class="sheet" id="content"'), html)
 })
 
 test('unsupported or malformed HTML is rejected with an error that names the offending markup', (t) => {
@@ -28,21 +28,21 @@ test('unsupported or malformed HTML is rejected with an error that names the off
     ['<p>1 < 2</p>', /"<"/],
     ['<!-- ก -->', /"<"/],
   ]
-  for (const [inside, message] of refused) t.throws(() => parseSheet(page(inside)), {message}, inside)
-  t.throws(() => parseSheet('<p>ก</p>'), {message: /no whole <main>/})
+  for (const [inside, message] of refused) t.throws(() => parseDocumentHtml(page(inside)), {message}, inside)
+  t.throws(() => parseDocumentHtml('<p>ก</p>'), {message: /no whole <main>/})
 })
 
 test('property: any text that a template escapes is parsed back unchanged', (t) => {
   fc.assert(
     fc.property(fc.string({unit: 'binary', maxLength: 60}), (text) => {
-      t.is(getNodeText(parseSheet(page(`<p>${Handlebars.escapeExpression(text)}</p>`))), text)
+      t.is(getNodeText(parseDocumentHtml(page(`<p>${Handlebars.escapeExpression(text)}</p>`))), text)
     }),
   )
 })
 
 test('digits are converted to Thai in text, but not in URLs, email addresses, codes or spans marked as-is', (t) => {
   const main = withThaiDigits(
-    parseSheet(
+    parseDocumentHtml(
       page(
         '<p>ที่ มห 0017.6/2 วันที่ 1 มกราคม พ.ศ. 2570 เป็นเงิน 1,250.50 บาท</p><p>กระดาษทำการ A-1 ที่ http://10.0.0.1/2 a1@b2.th</p><p><span class="as-is">1234</span></p>',
       ),

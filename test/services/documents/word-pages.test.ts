@@ -1,23 +1,23 @@
 import test from 'ava'
-import {parseSheet, serialiseSheet} from '#services/documents'
+import {parseDocumentHtml, serialiseDocumentHtml} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {
   buildLongDocuments,
-  documentWithNumbers,
   extractSortedNumbers,
   lacksBodyText,
+  numberWrappingTestDocument,
 } from '../../support/long-papers.ts'
 
-const sheet = (inside: string) => parseSheet(`<main class="sheet">${inside}</main>`)
+const sheet = (inside: string) => parseDocumentHtml(`<main class="sheet">${inside}</main>`)
 
 testIfLibreOfficeInstalled(test)(
   'no page of a Word file is blank or has only a signature, and no number is split across lines',
   async (t) => {
     t.timeout(240_000)
     const papers = buildLongDocuments([18, 20, 21])
-    const numbered = [sheet(documentWithNumbers), withThaiDigits(sheet(documentWithNumbers))]
+    const numbered = [sheet(numberWrappingTestDocument), withThaiDigits(sheet(numberWrappingTestDocument))]
     const sheets = [...numbered, ...papers.map(({inside}) => sheet(inside))]
     const printed = renderWordPages(await Promise.all(sheets.map((each) => buildWordFile(each, 'รายงาน'))))
     t.deepEqual(
@@ -27,7 +27,7 @@ testIfLibreOfficeInstalled(test)(
     for (const [at, each] of numbered.entries())
       t.deepEqual(
         extractSortedNumbers(printed[at]?.join('\n') ?? ''),
-        extractSortedNumbers(serialiseSheet(each).replace(/<[^>]*>/g, ' ')),
+        extractSortedNumbers(serialiseDocumentHtml(each).replace(/<[^>]*>/g, ' ')),
       )
   },
 )

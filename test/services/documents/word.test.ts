@@ -1,12 +1,12 @@
 import test from 'ava'
 import {readText} from '#lib'
-import {parseSheet} from '#services/documents'
+import {parseDocumentHtml} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {landscapeMargins, portraitMargins} from '#services/documents/page-setup.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {readWordPart, readWordXml} from '../../support/formats/word.ts'
 
-const sheet = (inside: string) => parseSheet(`<main class="sheet">${inside}</main>`)
+const sheet = (inside: string) => parseDocumentHtml(`<main class="sheet">${inside}</main>`)
 const written = async (inside: string) => readWordXml(await buildWordFile(sheet(inside), 'คำสั่ง'))
 const all = (xml: string, pattern: RegExp) => [...xml.matchAll(pattern)].map(([, found]) => found)
 

@@ -6,7 +6,7 @@ import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/aud
 import {planEngagement, setUpEngagementWithUsers, today} from '../../support/audit/engagement-walk.ts'
 import {onBoth} from '../../support/database.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
-import {printedText, readEditorWording, submitEditedWording} from '../../support/services/wording.ts'
+import {fetchPrintedDocumentText, readEditorWording, submitEditedWording} from '../../support/services/wording.ts'
 
 const added = 'ขอให้จัดห้องทำงาน <b>หนึ่งห้อง</b>'
 const addSentence = (text: string) => `${text}\n${added}`
@@ -34,7 +34,7 @@ onBoth(test)(
 
     const preview = await submitEditedWording(client, editor, addSentence, {preview: 'on'})
     t.regex(preview.text, /id="preview".*ขอให้จัดห้องทำงาน &lt;b&gt;/s)
-    t.false((await printedText(client, print)).includes(added))
+    t.false((await fetchPrintedDocumentText(client, print)).includes(added))
 
     const refused = await submitEditedWording(client, editor, (text) => text.replace('{คณะผู้ตรวจสอบ}', '{ทีม}'))
     t.is(refused.status, 422)
@@ -44,7 +44,7 @@ onBoth(test)(
     t.is((await submitEditedWording(client, editor, addSentence, {version: '0'})).status, 409)
     const wording = await readEditorWording(client, editor)
     await issue()
-    t.true((await printedText(client, print)).includes(added))
+    t.true((await fetchPrintedDocumentText(client, print)).includes(added))
     t.is((await client.post(editor, {wording, version: '1'})).status, 409)
   },
 )
@@ -60,12 +60,12 @@ test('the office’s default wording applies to other drafts, may not contain ca
   const asDefault = {asDefault: 'on'}
   t.is((await submitEditedWording(client, other, (text) => `${text} ${title}`, asDefault)).status, 422)
   t.is((await submitEditedWording(client, other, addSentence, asDefault)).status, 303)
-  const printed = await printedText(client, print)
+  const printed = await fetchPrintedDocumentText(client, print)
   t.true(printed.includes(added))
   t.false(printed.includes(title))
 
   t.is((await submitEditedWording(client, `${other}?from=shipped`, (text) => text, asDefault)).status, 303)
-  t.false((await printedText(client, print)).includes(added))
+  t.false((await fetchPrintedDocumentText(client, print)).includes(added))
   const {versions} = await readPageJson(chief, editor)
   t.is(versions.length, 2)
   t.true((await readEditorWording(client, versions[1].href)).includes(added))
@@ -77,7 +77,7 @@ onBoth(test)(
     const {deps, client, people, id, print, issue} = await draftNotice(t)
     await issue('ตัดย่อหน้าสุดท้าย')
     t.regex((await client.get(print)).text, /เปิดต้นฉบับที่ลงนาม.*ผู้ลงนามได้แก้ไขถ้อยคำ[^<]*ตัดย่อหน้าสุดท้าย/s)
-    t.regex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
+    t.regex(await fetchPrintedDocumentText(client, print), /ให้ถือตามต้นฉบับ/)
     t.regex((await people.auditor.client.get(`${print}?as=scan`)).text, /^%PDF/)
     t.is((await people.hr.client.get(`${print}?as=scan`)).status, 404)
 
@@ -92,7 +92,7 @@ onBoth(test)(
     t.is((await client.post(form, {removeScan: 'on', version: '1'})).status, 422)
     t.is((await client.post(form, {removeScan: 'on', reason: 'แนบผิดฉบับ', version: '1'})).status, 303)
     t.is((await client.get(`${print}?as=scan`)).status, 404)
-    t.notRegex(await printedText(client, print), /ให้ถือตามต้นฉบับ/)
+    t.notRegex(await fetchPrintedDocumentText(client, print), /ให้ถือตามต้นฉบับ/)
   },
 )
 

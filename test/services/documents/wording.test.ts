@@ -1,8 +1,8 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {WordingTable} from '#services/documents/tables.ts'
-import {markWithheld, redactPassages} from '#services/documents/withheld.ts'
-import {chooseWording} from '#services/documents/wording/current-wording.ts'
+import {markRestrictedPassage, redactPassages} from '#services/documents/withheld.ts'
+import {selectApplicableWordingVersion} from '#services/documents/wording/current-wording.ts'
 import {
   findRestrictedValuesInText,
   findValuesNeedingPlaceholders,
@@ -10,7 +10,7 @@ import {
 } from '#services/documents/wording/typed-facts.ts'
 import {
   buildBodyFromStandardWording,
-  fillWording,
+  fillWordingPlaceholders,
   validateWording,
   type Wording,
 } from '#services/documents/wording/wording.ts'
@@ -20,13 +20,13 @@ const wording: Wording = {
   kind: 'order',
   unitId: 'unit',
   shipped: 'ให้ {ชื่อ} {เหตุผล} ได้รับ {เงิน} บาท\n# บัญชี\n{บัญชี}\n{เหตุผล}\nจบ',
-  required: {ชื่อ: 'นายหนึ่ง ทดสอบ', เงิน: markWithheld('pay', '32,000'), บัญชี: [row]},
+  required: {ชื่อ: 'นายหนึ่ง ทดสอบ', เงิน: markRestrictedPassage('pay', '32,000'), บัญชี: [row]},
   optional: {เหตุผล: ''},
 }
 
 test('a wording template is filled into paragraphs, headings and blocks, and an empty placeholder leaves no gap', (t) => {
   t.deepEqual(buildBodyFromStandardWording(wording).document, {
-    opening: `ให้ นายหนึ่ง ทดสอบ ได้รับ ${markWithheld('pay', '32,000')} บาท`,
+    opening: `ให้ นายหนึ่ง ทดสอบ ได้รับ ${markRestrictedPassage('pay', '32,000')} บาท`,
     blocks: [{kind: 'heading', text: 'บัญชี'}, row],
     closing: 'จบ',
   })
@@ -52,7 +52,7 @@ test('every valid wording prints all required values, and braces within a value 
       const text = `${before.join('')}{ชื่อ}{เงิน}\n{บัญชี}\n${after.join('')}`
       if (validateWording(text, tricky).length > 0) return true
       valid++
-      const printed = JSON.stringify(fillWording(text, tricky))
+      const printed = JSON.stringify(fillWordingPlaceholders(text, tricky))
       return [name, '32,000', row.text].every((fact) => printed.includes(fact)) && !printed.includes('[object')
     }),
     {seed: 1, numRuns: 400},
@@ -76,12 +76,14 @@ test('a document keeps the wording that it had when it was proposed or first iss
     ({id, subjectId, wording: `${id}${wording.shipped}`, urgency: null}) as WordingTable
   const defaults = [version('6', null), version('2', null)]
   const all = defaults.toSpliced(1, 0, version('4', 'order'))
-  t.is(chooseWording(defaults, wording, {}).text[0], '6')
-  t.is(chooseWording(all, wording, {}).text[0], '4')
-  t.is(chooseWording(all, wording, {requestId: '3'}).text[0], '2')
-  t.is(chooseWording(all, wording, {requestId: '1'}).text, wording.shipped)
-  t.is(chooseWording(defaults, wording, {firstEditionId: '3'}).text[0], '2')
-  t.like(chooseWording(all, {...wording, required: {...wording.required, ใหม่: 'ก'}}, {}), {isOutdated: true})
+  t.is(selectApplicableWordingVersion(defaults, wording, {}).text[0], '6')
+  t.is(selectApplicableWordingVersion(all, wording, {}).text[0], '4')
+  t.is(selectApplicableWordingVersion(all, wording, {requestId: '3'}).text[0], '2')
+  t.is(selectApplicableWordingVersion(all, wording, {requestId: '1'}).text, wording.shipped)
+  t.is(selectApplicableWordingVersion(defaults, wording, {firstEditionId: '3'}).text[0], '2')
+  t.like(selectApplicableWordingVersion(all, {...wording, required: {...wording.required, ใหม่: 'ก'}}, {}), {
+    isOutdated: true,
+  })
 })
 
 test('an amount typed into the text is redacted if it equals a confidential pay amount, in any number format', (t) => {

@@ -4,11 +4,11 @@ import {forbidden, newId} from '#lib'
 import {createExportJob, exportRoutes, exports} from '#services/exports'
 import {files} from '#services/files'
 import {jobs, runJobs, scheduleJob} from '#services/jobs'
-import {maxDirectExportRows, type SheetLoader} from '#services/lists'
+import {maxDirectExportRows, type SpreadsheetExportLoader} from '#services/lists'
 import {changeSetting, settings} from '#services/settings'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {createTestPerson, endRoles} from '../../support/people.ts'
+import {createTestPerson, replaceAccountRoles} from '../../support/people.ts'
 
 const job = 'personnel.export-officials'
 const list = '/lists'
@@ -16,7 +16,7 @@ type Length = {rows: number; counted?: boolean; breakAt?: number}
 
 /** Builds a test module with a list of `length.rows` rows, which administrators may export. */
 function listOf(length: Length): Module {
-  const sheetOf: SheetLoader = async (_, {actor}, {query}) => {
+  const sheetOf: SpreadsheetExportLoader = async (_, {actor}, {query}) => {
     if (!hasRole(actor, 'administrator')) throw forbidden()
     async function* rows() {
       for (let row = 0; row < length.rows; row++) {
@@ -213,6 +213,6 @@ test('an export cannot be downloaded once a role assignment used to create it ha
   await runJobs(deps)
   const {location} = (await client.getJson(job.location ?? '')).json()
   t.is((await client.get(location)).status, 200)
-  await endRoles(deps, asker.accountId, {roles: ['administrator']})
+  await replaceAccountRoles(deps, asker.accountId, {roles: ['administrator']})
   t.is((await client.get(location)).status, 404)
 })

@@ -3,7 +3,7 @@ import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {serve} from '../../support/app.ts'
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {onceOf} from '../../support/database.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 
@@ -14,7 +14,7 @@ test('an attachment field shows the office’s size limit before a file is chose
   const {deps, chief} = await setUpAuditOffice(t)
   const page = (await chief.client.get(evidence)).text
   t.is(textOf(page), 'ไฟล์ละไม่เกิน 25 MB ครั้งละไม่เกิน 20 ไฟล์')
-  t.deepEqual(await htmlProblems(page), [])
+  t.deepEqual(await listHtmlValidationErrors(page), [])
   const admin = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['administrator']})).cookie)
   await admin.post('/settings/files.megabytes', {value: '10', reason: 'เครือข่ายช้า'})
   t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'Up to 10 MB per file and 20 files at a time')

@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../support/audit/audit-paper.ts'
 import {planItemInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {setUpFourAccountOffice} from '../../support/services/four-accounts.ts'
@@ -47,7 +47,7 @@ test('a rule exception that was signed on paper and entered later takes effect o
   t.true((await auditor.client.get('/')).text.includes(path))
   const page = await auditor.client.get(path)
   t.regex(page.text, /รอคำวินิจฉัย/)
-  t.deepEqual(await htmlProblems(page.text), [])
+  t.deepEqual(await listHtmlValidationErrors(page.text), [])
   const [{href}] = (await readPageJson(auditor, path)).files
   t.is((await auditor.client.get(href)).status, 200)
   for (const {client} of [admin, secretary]) t.is((await client.get(href)).status, 404)

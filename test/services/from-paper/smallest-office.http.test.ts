@@ -13,7 +13,7 @@ import {extractFormErrors, idFromPath, postAndAssertAccepted, readPageJson} from
 import {auditSignerCases} from '../../support/audit/audit-signers.ts'
 import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/integrity/small-case.ts'
 import {quick} from '../../support/marks.ts'
-import {endRoles} from '../../support/people.ts'
+import {replaceAccountRoles} from '../../support/people.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -193,7 +193,10 @@ const rows: Row[] = [
     async type(t, office) {
       // This office gives the internal control role to its committee secretary.
       const {deps, secretary: typist, provinceId} = office
-      await endRoles(deps, typist.accountId, {roles: ['committee-secretary', 'control-secretary'], unitId: provinceId})
+      await replaceAccountRoles(deps, typist.accountId, {
+        roles: ['committee-secretary', 'control-secretary'],
+        unitId: provinceId,
+      })
       const {plan} = await createControlReportAndRiskPlan(t, office, office.treasury, typist)
       await submitAcceptedWithScan(t, typist, `${plan}/from-paper`, signedBy(office))
       await submitAcceptedWithScan(
@@ -320,7 +323,7 @@ const rows: Row[] = [
         agreed: 'yes',
       })
       await postWithCurrentVersion(t, colleague.client, `${share()}/scores`, uniformLevelsInput('4'))
-      await endRoles(deps, colleague.accountId)
+      await replaceAccountRoles(deps, colleague.accountId)
       return office.send(`${address}/review/paper`, {agrees: 'yes', on: today}, [])
     },
   },

@@ -2,7 +2,7 @@ import {existsSync, statfsSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import {sql} from 'kysely'
-import {type Deps, localServerFolder, transact} from '#core'
+import {type Deps, findLocalDatabaseDataFolder, transact} from '#core'
 import {systemClock} from '#lib'
 import {recordBackup} from '#services/backup'
 import {files} from '#services/files'
@@ -111,9 +111,9 @@ test('the health check warns if backups are on the same disk as the database, an
 })
 
 onServer(test)(
-  '`localServerFolder` returns the data directory of a database server that runs on the same machine',
+  '`findLocalDatabaseDataFolder` returns the data directory of a database server that runs on the same machine',
   async (t) => {
-    const folder = await localServerFolder((await open(t)).db)
+    const folder = await findLocalDatabaseDataFolder((await open(t)).db)
     t.true(existsSync(join(folder ?? '', 'ibdata1')))
   },
 )

@@ -5,7 +5,7 @@ import {headingToAnchor, loadManualPage, manualFiles, manualFileUrl} from '#serv
 import {renderManualHtml} from '#services/help/markdown.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {htmlProblems, unescapeTemplateHtml} from '../../support/html.ts'
+import {listHtmlValidationErrors, unescapeTemplateHtml} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 
@@ -91,7 +91,7 @@ once('help pages are valid HTML, open in either language, and do not link to the
   const client = await reader(t)
   for (const name of ['administrator', 'reference/backup', 'reference/search', 'reference/changelog?lang=en']) {
     const {status, text} = await client.get(`/help/${name}`)
-    t.deepEqual([status, ...(await htmlProblems(text))], [200], name)
+    t.deepEqual([status, ...(await listHtmlValidationErrors(text))], [200], name)
     t.false(text.includes(`href="/help/${name}"`))
   }
 })

@@ -12,12 +12,12 @@ import {type Client, testDeps} from '../../support/app.ts'
 import {setUpEngagementWithLedger} from '../../support/audit/analysis.ts'
 import {setUpAuditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
 import {setUpWorkingPaperWithSampleTests} from '../../support/audit/tick-sheets.ts'
-import {committeeWithMembers} from '../../support/committee/meetings.ts'
+import {setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
 import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {onceOf} from '../../support/database.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
 import {earlierFindingCsvLines, findingImportCsvHeader, planItemCsvLines} from '../../support/moving-in/audit.ts'
 import {callerForTestAccount} from '../../support/people.ts'
@@ -69,7 +69,7 @@ const byAuditor =
   }
 
 const bySecretary = (what: string, lines: string[]) => async (t: ExecutionContext) => {
-  const {deps, secretary: client, committeeId} = await committeeWithMembers(t, {kind: 'working-group', members: 1})
+  const {deps, secretary: client, committeeId} = await setUpCommitteeWithMembers(t, {kind: 'working-group', members: 1})
   return {deps, client, path: `/committees/${committeeId}/${what}/import`, lines, unmatched: true as const}
 }
 
@@ -243,7 +243,7 @@ for (const [kind, sampleIn] of Object.entries(samples))
     const first = await preview()
     t.like(first, {problems: null, unreadColumns: ['สีที่ชอบ']})
     t.regex(first.html, /คอลัมน์ที่ไม่ได้อ่าน: สีที่ชอบ/)
-    t.deepEqual(await htmlProblems(first.html), [])
+    t.deepEqual(await listHtmlValidationErrors(first.html), [])
     if (unmatched) t.deepEqual(first.rows.unmatched ?? first.rows.outside, [lines.length])
     // An import with its own preview page is applied on that page, which its own tests cover.
     if (first.taken === null) return t.false(first.html.includes('ยืนยันและดำเนินการต่อ'))

@@ -2,11 +2,11 @@ import test from 'ava'
 import {type Cell, type Sheet, sheetLimits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {readLargeTable, readTable, type TableRow} from '#lib/tables'
-import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {buildLedgerImportDefinition} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {layoutCombinations} from '../../support/formats/table-answers.ts'
 import {applyTableLayouts, writeThirdPartyWorkbook} from '../../support/formats/table-forms.ts'
 
-const form = ledgerImportForm('payments')
+const form = buildLedgerImportDefinition('payments')
 const options = {today: '2027-01-15'}
 const headings = ['เลขที่เอกสาร', 'วันที่', 'ผู้รับเงิน', 'จำนวนเงิน']
 const payments = (count: number, day: (at: number) => Cell = () => ({date: '2026-10-05'})): Cell[][] =>

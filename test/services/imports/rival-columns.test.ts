@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Cell} from '#lib/sheets'
 import {type ImportAnswers, type ImportTableDefinition, listUnansweredImportQuestions, readTable} from '#lib/tables'
-import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {buildLedgerImportDefinition} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {isReusableAnswer} from '#services/imports/answer/answer.ts'
 
@@ -14,8 +14,8 @@ function read(form: ImportTableDefinition, lines: Cell[][], answers: ImportAnswe
   return {open, columns: open.map(({column}) => column), values: rows[0]?.values, problems: reading.problems}
 }
 
-const contracts = ledgerImportForm('contracts') as ImportTableDefinition
-const payments = ledgerImportForm('payments') as ImportTableDefinition
+const contracts = buildLedgerImportDefinition('contracts') as ImportTableDefinition
+const payments = buildLedgerImportDefinition('payments') as ImportTableDefinition
 
 test('in a file from the e-GP procurement system, the amount is read from the contract’s column and not from the project total', (t) => {
   const {columns, values} = read(contracts, [
@@ -90,7 +90,7 @@ test('an empty column, a tax column, or a loan amount beside the outstanding bal
     ['วันที่', 'จำนวนเงินยืม', 'คงค้าง'],
     ['2/12/2568', 700, 150],
   ]
-  t.like(read(ledgerImportForm('advances') as ImportTableDefinition, lent), {
+  t.like(read(buildLedgerImportDefinition('advances') as ImportTableDefinition, lent), {
     columns: {length: 0},
     values: {amount: '150'},
   })

@@ -5,7 +5,7 @@ import {translator} from '#core'
 import {fixedDateClock, type Refusal} from '#lib'
 import {extraRowAllowance, runInWorker} from '#lib/sheets'
 import {maxLedgerRows} from '#modules/audit/analytics/ledger/ledger.ts'
-import {ledgerImportForm} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {buildLedgerImportDefinition} from '#modules/audit/analytics/ledger/ledger-form.ts'
 import {parseTableFile} from '#services/imports'
 
 const today = '2027-01-15'
@@ -16,7 +16,7 @@ function messageOf({reason}: Refusal): string {
 }
 
 test('a file with far too many rows is rejected with a message that names the table’s row limit', async (t) => {
-  const form = {...ledgerImportForm('payments'), maxRows: 100}
+  const form = {...buildLedgerImportDefinition('payments'), maxRows: 100}
   const refusal = await t.throwsAsync<Refusal>(parseTableFile({clock: fixedDateClock(today)}, csvOver(100), form, {}))
   t.regex(messageOf(refusal), /more than 100 rows/)
 })

@@ -1,7 +1,7 @@
 // Sorting and counting must not reveal a record, or a value, that the list hides from its reader.
 import test from 'ava'
 import {transact} from '#core'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
@@ -43,7 +43,12 @@ test('sorted lists and counts include a secret order for the governor, but not f
   for (const [index, head] of [{number: '11'}, {number: '12', subject: 'เรื่องที่ปกปิด', secret: true}].entries()) {
     const official = await insertOfficialFromForm(deps, index + 1, id(treasuryOfficeName))
     await transact(deps, caller, async (tx) => {
-      const orderId = await recordOrder(tx, deps, unitId, orderHeadingInput({effectiveOn: '2027-01-10', ...head}))
+      const orderId = await draftOrderFromExternalOriginal(
+        tx,
+        deps,
+        unitId,
+        orderHeadingInput({effectiveOn: '2027-01-10', ...head}),
+      )
       await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 2_600_000}))
       await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
     })

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {translator} from '#core'
 import {responsibilities} from '#services/mandates/responsibilities.ts'
-import type {Staff} from '../../support/audit/audit-office.ts'
-import {htmlProblems} from '../../support/html.ts'
+import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {submitWithReason} from '../../support/retype.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -16,7 +16,7 @@ import {
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const agriculture = 'สำนักงานเกษตรจังหวัดมุกดาหาร'
 
-const order = ({id}: ApprovalOffice, whom: Staff, more: Record<string, string | string[]> = {}) => ({
+const order = ({id}: ApprovalOffice, whom: TestPersonWithClient, more: Record<string, string | string[]> = {}) => ({
   kind: 'delegated',
   office: 'governor',
   unitId: id('จังหวัดมุกดาหาร'),
@@ -76,7 +76,7 @@ test('a delegate can be entered by name, and the form suggests only other office
   const office = await setUpApprovalOffice(t)
   const clerk = await office.staff(null, 'นายมานะ ใจดี')
   const deputy = await office.staff('deputy-governor', 'นายปิติ ใจดี')
-  const suggested = async (who: Staff): Promise<string[]> =>
+  const suggested = async (who: TestPersonWithClient): Promise<string[]> =>
     (await readApprovalPage(who, '/mandates/new')).form.fields.accountId.suggestions
   const own = await suggested(office.governor)
   t.is((await suggested(await office.staff('front-office', 'หน้าห้อง'))).length, own.length + 1)
@@ -173,7 +173,7 @@ test('an invalid delegation order shows errors at its fields, and keeps the ente
   t.regex(answer.text, /value="มาก"/)
   for (const name of [treasury, agriculture])
     t.regex(answer.text, new RegExp(`value="${office.id(name)}" (checked|selected)`), name)
-  t.deepEqual(await htmlProblems(answer.text), [])
+  t.deepEqual(await listHtmlValidationErrors(answer.text), [])
   const days = await office.governor.client.post('/mandates', {...wrong, position: 'ปลัดจังหวัด', limit: '500,000'})
   t.regex(days.text, /วันสิ้นสุดต้องไม่อยู่ก่อนวันเริ่มต้น/)
   t.regex(days.text, /วันเริ่มต้นต้องไม่อยู่ก่อนวันที่ของคำสั่ง/)
@@ -207,7 +207,7 @@ test('a delegation order is visible to the people it concerns and to the staff w
     t.is((await readApprovalPage(who, '/mandates')).total, 1)
     const page = await who.client.get(path)
     t.is(page.status, 200)
-    t.deepEqual(await htmlProblems(page.text), [])
+    t.deepEqual(await listHtmlValidationErrors(page.text), [])
   }
 })
 

@@ -8,8 +8,8 @@ import type {Task} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
 import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
 import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../support/committee/meetings.ts'
-import {docketOffice} from '../../support/integrity/dockets.ts'
+import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
+import {setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 import {advanceClockMinutes, type ReceivedMail} from '../../support/services/smtp.ts'
@@ -190,7 +190,7 @@ test('only the audited agency is notified of a document request, with its due da
 })
 
 test('members are notified of a meeting when its notice is sent, and again when it is postponed', async (t) => {
-  const {deps, secretary, committeeId, members} = await committeeWithMembers(t, {members: 3})
+  const {deps, secretary, committeeId, members} = await setUpCommitteeWithMembers(t, {members: 3})
   const {soon} = await enableTestEmailNotifications(t, deps)
   const told = async () => {
     const mails = await soon()
@@ -220,7 +220,7 @@ test('members are notified of a meeting when its notice is sent, and again when 
 })
 
 test('a disciplinary case’s officer is notified without any details, and the accused and the administrator are not notified', async (t) => {
-  const {deps, docket, officer, accused, colleague} = await docketOffice(t)
+  const {deps, docket, officer, accused, colleague} = await setUpComplaintCaseOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const {soon, morning} = await enableTestEmailNotifications(t, deps)
   await morning('2027-01-15')

@@ -5,14 +5,14 @@ import test from 'ava'
 import {defaultNoticePreferences, selectItemsToNotify} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
 import {setUpMeetingForToday} from '../../support/committee/meetings.ts'
-import {subcommitteeOffice} from '../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 
 test('the administrator does not see failed emails about a disciplinary case that is sent for signature and then to the committee', async (t) => {
-  const {deps, reported, colleague, chief, secretary} = await subcommitteeOffice(t)
+  const {deps, reported, colleague, chief, secretary} = await setUpSubcommitteeOffice(t)
   const admin = await colleague('แอด ระบบ', ['administrator'])
   const docket = await reported()
   const {smtp, soon, morning} = await enableTestEmailNotifications(t, deps)

@@ -1,11 +1,12 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {dayOfReceipt} from '#services/portal/office-hours.ts'
+import {calculateOfficialReceiptDate} from '#services/portal/office-hours.ts'
 import {createRateLimiter} from '#services/portal/rate-limiter.ts'
 import {buildDefaultHolidayCalendar} from '#thai'
 
 test('a submission after closing time, at a weekend or on a holiday counts as received on the next working day', (t) => {
-  const received = (day: string, time: string) => dayOfReceipt(day, time, '16:30', buildDefaultHolidayCalendar())
+  const received = (day: string, time: string) =>
+    calculateOfficialReceiptDate(day, time, '16:30', buildDefaultHolidayCalendar())
   t.is(received('2027-01-14', '03:00'), '2027-01-14')
   t.is(received('2027-01-14', '16:29'), '2027-01-14')
   t.is(received('2027-01-14', '16:30'), '2027-01-15')

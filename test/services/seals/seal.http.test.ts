@@ -3,7 +3,7 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {parseSealReference} from '#services/seals'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {htmlProblems} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {startTestMailServer} from '../../support/services/smtp.ts'
 import {dropTrailTriggers} from './support.ts'
@@ -39,7 +39,7 @@ test('a recipient named by the governor and entered by the Chief of the Provinci
   t.deepEqual([mail?.rcpt, more], [named.address, []])
   t.deepEqual(parseSealReference(String(mail?.attachments[0]?.content)), parseSealReference(mail?.text ?? ''))
   t.regex((await admin.post('/seals/verification', {seal: mail?.text ?? ''})).location ?? '', /^\/jobs\//)
-  t.deepEqual(await htmlProblems((await chief.get('/seals')).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await chief.get('/seals')).text), [])
 
   const {recipients, verification} = (await chief.getJson('/seals')).json()
   t.is(verification.tone, 'good')

@@ -5,7 +5,7 @@ import {queueOfficialIndexUpdates} from '#modules/personnel/official/search/inde
 import {loadSearchSources} from '#services/search/sources.ts'
 import {addDays} from '#thai'
 import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {setUpAuditInFieldwork, writeFixture} from '../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {onBoth, onceOf} from '../../support/database.ts'
 import {insertTestOfficial} from '../../support/personnel/officials.ts'
@@ -57,15 +57,15 @@ test('the search index is updated in the record’s transaction: on change, issu
     [await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')],
     [[], [address]],
   )
-  await writeFixture(deps, (_, tx) => findings.change(tx, row, {title: 'ยางมะตอย'}))
+  await writeFixtureInTransaction(deps, (_, tx) => findings.change(tx, row, {title: 'ยางมะตอย'}))
   t.deepEqual(
     [await searchResultUrls(auditor.client, 'มะตอย'), await searchResultUrls(auditor.client, 'สูญหา')],
     [[address], []],
   )
   t.deepEqual(await searchResultUrls(contact.client, 'มะตอย'), [])
-  await writeFixture(deps, (_, tx) => findings.change(tx, row, {state: 'issued', issuedOn: '2027-01-10'}))
+  await writeFixtureInTransaction(deps, (_, tx) => findings.change(tx, row, {state: 'issued', issuedOn: '2027-01-10'}))
   t.deepEqual(await searchResultUrls(contact.client, 'มะตอย'), [`/audits/findings/${row.id}`])
-  await writeFixture(deps, (_, tx) => findings.remove(tx, row))
+  await writeFixtureInTransaction(deps, (_, tx) => findings.remove(tx, row))
   t.deepEqual(await deps.db.selectFrom('searchEntry').selectAll().where('id', '=', row.id).execute(), [])
 })
 
@@ -77,7 +77,7 @@ test('people can be found surname first or with a title, across pages, and by a 
   const his = [`/personnel/officials/${officialId}`]
   for (const q of ['ทองสุก ประยงค์', 'ทองสุกประยง', 'นายประยงค์ ทอง', 'นาย ยงค์'])
     t.deepEqual(await searchResultUrls(hr.client, q), his, q)
-  await writeFixture(deps, async (db) => {
+  await writeFixtureInTransaction(deps, async (db) => {
     const row = await db.selectFrom('official').selectAll().where('id', '=', officialId).executeTakeFirstOrThrow()
     const searchText = `${row.searchText} แก้วเก่า`
     await db.updateTable('official').set({searchText}).where('id', '=', officialId).execute()

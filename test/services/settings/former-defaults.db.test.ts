@@ -1,7 +1,7 @@
 import test from 'ava'
 import {migrate} from '#core'
 import {newId} from '#lib'
-import {letterPrefix, readSetting} from '#services/settings'
+import {readSetting, requireLetterNumberPrefix} from '#services/settings'
 import {knownSettings} from '#services/settings/setting.ts'
 import {up} from '../../../migrations/0111-former-defaults.ts'
 import {testDay, testDeps} from '../../support/app.ts'
@@ -11,7 +11,7 @@ test('a new installation has no Mukdahan-specific defaults, and cannot number a 
   const {db} = await testDeps(t)
   t.notRegex(JSON.stringify(knownSettings), /มุกดาหาร|มห \d/)
   t.deepEqual(await readSetting(db, 'centre.places', testDay), [])
-  await t.throwsAsync(letterPrefix(db, testDay), {message: /noLetterPrefix/})
+  await t.throwsAsync(requireLetterNumberPrefix(db, testDay), {message: /noLetterPrefix/})
 })
 
 for (const format of formatsBeforeMigration0145)
@@ -28,8 +28,8 @@ for (const format of formatsBeforeMigration0145)
       await migrate(db)
       // Run the migration again, as would happen after an interruption.
       await up(db)
-      t.is(await letterPrefix(db, '2027-01-31'), 'มห 0017.1')
-      t.is(await letterPrefix(db, '2027-02-01'), 'ยส 0017.1')
+      t.is(await requireLetterNumberPrefix(db, '2027-01-31'), 'มห 0017.1')
+      t.is(await requireLetterNumberPrefix(db, '2027-02-01'), 'ยส 0017.1')
       t.is((await readSetting(db, 'centre.places', '2020-01-01')).length, 7)
     },
   )

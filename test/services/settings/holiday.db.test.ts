@@ -5,7 +5,7 @@ import type {Refusal} from '#lib'
 import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
 import {mergeHolidayChanges, parseHolidayYear} from '#services/settings/holiday.ts'
-import {buildDefaultHolidayCalendar, isWorkingDay, shippedHolidays} from '#thai'
+import {buildDefaultHolidayCalendar, isWorkingDay, listBuiltInHolidays} from '#thai'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 import {quick} from '../../support/marks.ts'
@@ -17,7 +17,7 @@ const reason = 'มติคณะรัฐมนตรี'
 test('the holiday calendar equals the built-in calendar if the office has changed nothing', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const calendar = await holidayCalendar(deps.db)
-  for (const {day} of shippedHolidays()) t.is(calendar.holiday(day), buildDefaultHolidayCalendar().holiday(day))
+  for (const {day} of listBuiltInHolidays()) t.is(calendar.holiday(day), buildDefaultHolidayCalendar().holiday(day))
   t.true(calendar.covers(songkran))
   t.false(calendar.covers('2035-01-01'))
 })
@@ -74,7 +74,7 @@ test('a whole year of holidays entered by the office replaces the built-in holid
   const days = '1 ม.ค. 2570 วันขึ้นปีใหม่\n\n๑๓ เมษายน ๒๕๗๐ - วันสงกรานต์\n'
   t.is(await transact(deps, caller, (tx) => addHolidayYear(tx, {year: 2570, days, reason})), 2)
   const calendar = await holidayCalendar(deps.db)
-  const year = shippedHolidays().filter(({day}) => day.startsWith('2027'))
+  const year = listBuiltInHolidays().filter(({day}) => day.startsWith('2027'))
   t.deepEqual(
     year.filter(({day}) => calendar.holiday(day)).map(({day}) => day),
     ['2027-01-01', '2027-04-13'],
@@ -119,7 +119,7 @@ quick(test)(
   'a year’s unconfirmed built-in holidays are marked as doubtful until the office enters its own holiday list for that year',
   (t) => {
     const doubtful = (years: number[]) =>
-      mergeHolidayChanges(shippedHolidays(), {latest: new Map(), years: new Set(years)}).filter(
+      mergeHolidayChanges(listBuiltInHolidays(), {latest: new Map(), years: new Set(years)}).filter(
         (line) => line.certainty === 'doubtful',
       )
     t.true(doubtful([]).length > 0)

@@ -1,6 +1,6 @@
 // Checks that salaries, leave, money owed and deadlines in Mukda equal those of the simulation's model.
 import {pageText} from '../../support/audit/audit-figures.ts'
-import {addDays, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
+import {addDays, dayInFiscalYear, fiscalYearOf, formatDateForInput} from '../model/days.ts'
 import {calculateCarriedVacationDays, countLeaveDaysInYear, countRemainingVacationDays, salaryOn} from '../model/law.ts'
 import {firstYear, type SimulatedOffice} from '../office.ts'
 import {type CompareValues, defineSimulationCheck, getDutyResultViewerPosition, type RuleResultItem} from './check.ts'
@@ -34,7 +34,7 @@ async function leave(office: SimulatedOffice, compare: CompareValues<'leave figu
 }
 
 async function money(office: SimulatedOffice, compare: CompareValues<'sums owed'>) {
-  const period = `from=${formatTypedDay(dayInFiscalYear(fiscalYearOf(office.today), '10-01'))}&to=${office.typedToday}`
+  const period = `from=${formatDateForInput(dayInFiscalYear(fiscalYearOf(office.today), '10-01'))}&to=${office.typedToday}`
   const text = await pageText(await office.client('chiefAuditor'), `/audit/findings/report?${period}`)
   const owed = office.model.debts.values().reduce((sum, baht) => sum + baht, 0)
   compare('sums owed', 'the follow-up report', amountOf(/รวมเงินค้างส่งคืน \S+/.exec(text)), owed)

@@ -1,4 +1,4 @@
-import type {Duty, SimulatedStaffPosition} from '../model/records.ts'
+import type {ExpectedLegalDuty, SimulatedStaffPosition} from '../model/records.ts'
 import type {SimulatedOffice} from '../office.ts'
 
 /**
@@ -37,7 +37,7 @@ export type RuleResultItem = {
  * all rules. The position is the duty's `reader` if set, and otherwise the chief auditor for audit rules and HR for all
  * other rules.
  */
-export const getDutyResultViewerPosition = ({rule, reader}: Duty): SimulatedStaffPosition =>
+export const getDutyResultViewerPosition = ({rule, reader}: ExpectedLegalDuty): SimulatedStaffPosition =>
   reader ?? (/^(comptroller-general|internal-auditors)/.test(rule) ? 'chiefAuditor' : 'hr')
 
 /**

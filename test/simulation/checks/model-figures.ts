@@ -2,7 +2,7 @@
 // simulation calculated independently for each figure.
 import {createRecheckSchedule, defineSimulationCheck} from './check.ts'
 
-export const modelFiguresCheck = defineSimulationCheck({
+export const figuresMatchModelCheck = defineSimulationCheck({
   name: '7 model figures',
   compares: ['figures'],
   begin(office, compare) {

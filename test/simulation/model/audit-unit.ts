@@ -1,9 +1,9 @@
 // The simulation's model of what the audit unit must do and by when. It covers the duties that recur every year and the
 // duty to carry out each audit plan.
 import {addMonths, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
-import type {Duty, OfficeModel} from './records.ts'
+import type {ExpectedLegalDuty, OfficeModel} from './records.ts'
 
-export const buildDutyDueAtYearEnd = (rule: string, year: number): Duty => ({
+export const buildDutyDueAtYearEnd = (rule: string, year: number): ExpectedLegalDuty => ({
   rule,
   dueOn: dayInFiscalYear(year, '09-30'),
 })
@@ -13,7 +13,7 @@ export const buildDutyDueAtYearEnd = (rule: string, year: number): Duty => ({
  * performed in the previous fiscal year, according to the dates in `previousActs`. If it was not performed in that
  * year, it is due at the end of `year`.
  */
-export function buildDutyDueOnAnniversary(rule: string, year: number, previousActs: Day[]): Duty {
+export function buildDutyDueOnAnniversary(rule: string, year: number, previousActs: Day[]): ExpectedLegalDuty {
   const lastOn = previousActs.findLast((day) => fiscalYearOf(day) === year - 1)
   return lastOn ? {rule, dueOn: addMonths(lastOn, 12)} : buildDutyDueAtYearEnd(rule, year)
 }
@@ -23,7 +23,7 @@ export function buildDutyDueOnAnniversary(rule: string, year: number, previousAc
  * the next year's deadline.
  */
 export function trackYearlyDuty(model: OfficeModel, rule: string): (year: number, day: Day) => void {
-  const duties = new Map<number, Duty>()
+  const duties = new Map<number, ExpectedLegalDuty>()
   const acts = new Map<number, Day[]>()
   return (year, day) => {
     const duty = duties.get(year)
@@ -40,14 +40,14 @@ export function trackYearlyDuty(model: OfficeModel, rule: string): (year: number
  * approved plan has dropped the item.
  */
 export class PlanProgress {
-  #itemsByDuty = new Map<Duty, Set<string>>()
+  #itemsByDuty = new Map<ExpectedLegalDuty, Set<string>>()
   #finishedItems = new Set<string>()
 
   /**
    * Adds an approved audit plan to the simulation's model, and returns the compliance duty to complete the plan.
    * `items` are the keys of its audits. An audit carried over to a later year's plan keeps the same key.
    */
-  approve(year: number, day: Day, items: string[], droppedItems: string[]): Duty {
+  approve(year: number, day: Day, items: string[], droppedItems: string[]): ExpectedLegalDuty {
     const duty = buildDutyDueAtYearEnd('comptroller-general/annual-plan-carried-out', year)
     this.#itemsByDuty.set(duty, new Set(items))
     this.finish(droppedItems, day)

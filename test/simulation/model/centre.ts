@@ -1,7 +1,7 @@
 // Calculates the report totals and deadlines that the simulation expects for the Damrongtham centre, from the simulated
 // status changes of its petitions.
 import {addDays, type Day, workingDays} from './days.ts'
-import type {Duty} from './records.ts'
+import type {ExpectedLegalDuty} from './records.ts'
 
 export type CentreMatterStatus = 'working' | 'reported' | 'closed' | 'joined' | 'with HR'
 
@@ -31,8 +31,8 @@ export function countMattersInPeriod(register: MatterStatusHistory[], from: Day,
   return total
 }
 
-const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn, reader: 'centreHead'})
-const shortDuty = (rule: string, dueOn: Day): Duty => ({...duty(rule, dueOn), isTooShortToForecast: true})
+const duty = (rule: string, dueOn: Day): ExpectedLegalDuty => ({rule, dueOn, reader: 'centreHead'})
+const shortDuty = (rule: string, dueOn: Day): ExpectedLegalDuty => ({...duty(rule, dueOn), isTooShortToForecast: true})
 
 /**
  * Builds the centre's duties, with the periods of Mukda's default settings. A letter whose receipt is not confirmed

@@ -1,7 +1,7 @@
 // The simulation's expectations for internal control and risk management: the deadlines, and the unresolved control
 // weaknesses that carry over to the next year.
 import {addDays, dayInFiscalYear} from './days.ts'
-import type {Agency, Duty} from './records.ts'
+import type {Agency, ExpectedLegalDuty} from './records.ts'
 
 const planRule = 'comptroller-general/risk-plan-yearly'
 
@@ -10,17 +10,21 @@ const planRule = 'comptroller-general/risk-plan-yearly'
  * deadlines are Mukda's default settings.
  */
 export const internalControlDutyBuilders = {
-  report: (year: number): Duty => ({
+  report: (year: number): ExpectedLegalDuty => ({
     rule: 'comptroller-general/internal-control-report-in-90-days',
     dueOn: addDays(dayInFiscalYear(year, '09-30'), 90),
     reader: 'secretary',
   }),
-  plan: (year: number): Duty => ({
+  plan: (year: number): ExpectedLegalDuty => ({
     rule: planRule,
     dueOn: addDays(dayInFiscalYear(year, '10-01'), 90),
     reader: 'secretary',
   }),
-  results: (year: number): Duty => ({rule: planRule, dueOn: dayInFiscalYear(year, '09-30'), reader: 'secretary'}),
+  results: (year: number): ExpectedLegalDuty => ({
+    rule: planRule,
+    dueOn: dayInFiscalYear(year, '09-30'),
+    reader: 'secretary',
+  }),
 }
 
 /**

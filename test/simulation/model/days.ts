@@ -25,7 +25,7 @@ export const dayInFiscalYear = (fiscalYear: number, date: string): Day =>
   `${fiscalYear - (date >= '10' ? 544 : 543)}-${date}`
 
 /** Formats a date as users enter it, such as 1/10/2570. */
-export function formatTypedDay(day: Day): string {
+export function formatDateForInput(day: Day): string {
   const [year, month, date] = partsOf(day)
   return `${date}/${month}/${year + 543}`
 }

@@ -2,7 +2,7 @@
 import {addDays, addMonths, type Day, dayInFiscalYear} from './days.ts'
 import {isEmployedOn} from './employees.ts'
 import {salaryOn} from './law.ts'
-import {isServingOn, type OfficeModel, type Person, posts} from './records.ts'
+import {isServingOn, type OfficeModel, type Person, simulatedStaffPositions} from './records.ts'
 
 /** The yearly training target for each person: ten days of six hours. */
 const targetHours = 60
@@ -79,7 +79,7 @@ export function calculateDecorationClass(
     ชำนาญการ: salary >= 22_140 ? wellPaidClass : 'ต.ช.',
     ชำนาญการพิเศษ: salary >= 58_390 && hasHeldFiveYears('ท.ช.') ? 'ป.ม.' : 'ท.ช.',
   }
-  const reached = byLevel[posts[person.post].level] ?? ''
+  const reached = byLevel[simulatedStaffPositions[person.post].level] ?? ''
   return [...grants.keys()].every(
     (name) => modelDecorationClasses.indexOf(name) < modelDecorationClasses.indexOf(reached),
   )

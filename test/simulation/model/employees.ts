@@ -1,7 +1,7 @@
 // The contracts, vacation and wages of government employees (พนักงานราชการ).
 import {addDays, type Day, dayInFiscalYear} from './days.ts'
 import {countLeaveDaysInYear} from './law.ts'
-import type {Duty, Employee} from './records.ts'
+import type {Employee, ExpectedLegalDuty} from './records.ts'
 
 /** The maximum wage of each pay group. Mukda has no defaults for these, so the simulated office enters them. */
 export const maxWages = {services: 20_210, administration: 34_700}
@@ -32,7 +32,7 @@ export function calculateEmployeeVacation(employee: Employee, year: number): {ca
   return {carried, left: 10 + carried - countLeaveDaysInYear(employee, 'vacation', year)}
 }
 
-export const buildWageIncreaseDuty = (from: Day): Duty => ({
+export const buildWageIncreaseDuty = (from: Day): ExpectedLegalDuty => ({
   rule: 'civil-service/employee-rise-ordered',
   dueOn: addDays(from, 90),
 })

@@ -1,8 +1,8 @@
 // The deadline and the figures of the yearly report on ethics (fact EC-03).
 import {dayInFiscalYear} from './days.ts'
-import type {Duty} from './records.ts'
+import type {ExpectedLegalDuty} from './records.ts'
 
-export const buildEthicsReportDuty = (year: number): Duty => ({
+export const buildEthicsReportDuty = (year: number): ExpectedLegalDuty => ({
   rule: 'civil-service/ethics-report-in-october',
   dueOn: dayInFiscalYear(year + 1, '10-31'),
 })

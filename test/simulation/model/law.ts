@@ -1,7 +1,7 @@
 // An independent implementation of the legal calculations for leave, salaries and deadlines, against which Mukda is
 // checked.
 import {addDays, addMonths, type Day, dayInFiscalYear, workingDays} from './days.ts'
-import {type Duty, type Leave, type Person, posts} from './records.ts'
+import {type ExpectedLegalDuty, type Leave, type Person, simulatedStaffPositions} from './records.ts'
 
 /** Counts the working days of leave in a period. A last day that ends at noon counts as half. */
 function leaveDays({leaves}: Pick<Person, 'leaves'>, kinds: Leave['kind'][], from: Day, to: Day): number {
@@ -41,10 +41,10 @@ const bases: Record<string, {split: number; lower: number; upper: number; ceilin
  * Whether the province decides this person's salary increase. The increases of the governor and the heads are decided
  * by their departments.
  */
-export const isSalarySetByProvince = ({post}: Person): boolean => posts[post].level in bases
+export const isSalarySetByProvince = ({post}: Person): boolean => simulatedStaffPositions[post].level in bases
 
 function raise(person: Person, salary: number, {from, rate}: {from: Day; rate: number}): number {
-  const row = bases[posts[person.post].level]
+  const row = bases[simulatedStaffPositions[person.post].level]
   if (!row || leaveDays(person, ['sick', 'personal'], addMonths(from, -6), addDays(from, -1)) > 23) return salary
   const satang = Math.round(((salary < row.split ? row.lower : row.upper) * rate) / 100)
   return Math.min(row.ceiling, salary + Math.ceil(satang / 1000) * 10)
@@ -62,7 +62,7 @@ export const salaryOn = (person: Person, day: Day): number =>
 
 const followUpRule = 'comptroller-general/finding-followed-up'
 
-const duty = (rule: string, dueOn: Day): Duty => ({rule, dueOn})
+const duty = (rule: string, dueOn: Day): ExpectedLegalDuty => ({rule, dueOn})
 
 /**
  * Builds duties with their due dates. An office's deadline is not extended if it falls on a holiday. The periods of 30,
@@ -88,7 +88,7 @@ export const modelDutyBuilders = {
   complaint: (receivedOn: Day) => duty('prime-minister/complaint-answered-in-15-days', addDays(receivedOn, 15)),
 }
 
-export const isDutyBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today: Day): boolean =>
+export const isDutyBreached = ({dueOn, doneOn, hasMissedOtherLimit}: ExpectedLegalDuty, today: Day): boolean =>
   hasMissedOtherLimit || (doneOn ?? today) > dueOn
 
 /**
@@ -96,7 +96,7 @@ export const isDutyBreached = ({dueOn, doneOn, hasMissedOtherLimit}: Duty, today
  * `first`, plus one duty for each such further interval. A late follow-up counts for the interval in which it happens.
  * For any other kind of duty, returns just `first`.
  */
-export function expandFollowUpRounds(first: Duty, today: Day): Duty[] {
+export function expandFollowUpRounds(first: ExpectedLegalDuty, today: Day): ExpectedLegalDuty[] {
   if (first.rule !== followUpRule || !isDutyBreached(first, today)) return [first]
   const next = {...first, ...modelDutyBuilders.followUp(first.dueOn)}
   return [first, ...expandFollowUpRounds(next, today)]

@@ -1,14 +1,14 @@
 // The deadlines of the anti-corruption duties, and the figures that the office publishes for the Integrity and
 // Transparency Assessment (ITA).
 import {addDays, type Day, dayInFiscalYear, fiscalYearOf} from './days.ts'
-import {type Complaint, type Duty, type Order, posts} from './records.ts'
+import {type Complaint, type ExpectedLegalDuty, type Order, simulatedStaffPositions} from './records.ts'
 
-export const buildPublicDisclosureDuty = (closesOn: Day): Duty => ({
+export const buildPublicDisclosureDuty = (closesOn: Day): ExpectedLegalDuty => ({
   rule: 'anti-corruption/disclosure-items-published',
   dueOn: closesOn,
 })
 
-export const buildGiftPolicyDuty = (year: number): Duty => ({
+export const buildGiftPolicyDuty = (year: number): ExpectedLegalDuty => ({
   rule: 'anti-corruption/gift-policy-yearly',
   dueOn: dayInFiscalYear(year, '09-30'),
 })
@@ -17,7 +17,7 @@ export const buildGiftPolicyDuty = (year: number): Duty => ({
  * Builds the duty to notify the National Anti-Corruption Commission (NACC) when someone takes or leaves a position that
  * requires an asset declaration. Section 107 of the NACC Act allows 30 days.
  */
-export const buildPostChangeNoticeDuty = ({orderedOn}: Order): Duty => ({
+export const buildPostChangeNoticeDuty = ({orderedOn}: Order): ExpectedLegalDuty => ({
   rule: 'anti-corruption/post-change-notified',
   dueOn: addDays(orderedOn, 30),
   isTooShortToForecast: true,
@@ -28,7 +28,8 @@ export const buildPostChangeNoticeDuty = ({orderedOn}: Order): Duty => ({
  * managerial positions.
  */
 export const affectsAssetDeclaringPost = ({kind, person}: Order): boolean =>
-  ['move-in', 'move-out', 'retire'].includes(kind) && ['บริหาร', 'อำนวยการ'].includes(posts[person.post].type)
+  ['move-in', 'move-out', 'retire'].includes(kind) &&
+  ['บริหาร', 'อำนวยการ'].includes(simulatedStaffPositions[person.post].type)
 
 /** Returns the published numbers of received, finished and pending complaints, or null if they would identify a person. */
 export function countPublicComplaints(complaints: Complaint[], year: number): string[] | null {

@@ -1,8 +1,8 @@
 // The deadline and the score of the PMQA self-assessment (facts PM-02, PM-05 and PM-08).
 import {dayInFiscalYear} from './days.ts'
-import type {Duty} from './records.ts'
+import type {ExpectedLegalDuty} from './records.ts'
 
-export const buildPmqaSubmissionDuty = (year: number): Duty => ({
+export const buildPmqaSubmissionDuty = (year: number): ExpectedLegalDuty => ({
   rule: 'public-sector-development/pmqa-submitted',
   dueOn: dayInFiscalYear(year + 1, '10-31'),
 })

@@ -1,6 +1,6 @@
 // The deadlines of the Personal Data Protection Act, and the counts of a year's requests and breaches.
 import {addDays, type Day} from './days.ts'
-import type {Duty} from './records.ts'
+import type {ExpectedLegalDuty} from './records.ts'
 
 export const requestKinds = ['see', 'correct', 'erase', 'object'] as const
 
@@ -22,7 +22,7 @@ export type ModelDataBreach = {
   hasLateReason: boolean
 }
 
-export const buildDataRequestAnswerDuty = ({kind, receivedOn}: DataRequest): Duty => ({
+export const buildDataRequestAnswerDuty = ({kind, receivedOn}: DataRequest): ExpectedLegalDuty => ({
   rule: `data-protection/${kind === 'erase' || kind === 'object' ? 'erasure-or-objection-answered' : 'access-in-30-days'}`,
   dueOn: addDays(receivedOn, 30),
   reader: 'secretary',
@@ -33,7 +33,7 @@ export const buildDataRequestAnswerDuty = ({kind, receivedOn}: DataRequest): Dut
  * Builds the notification duty for a data breach that has been notified. A notification later than 72 hours is excused
  * if it gives reasons and is sent within 15 days.
  */
-export function buildDataBreachNoticeDuty({knownOn, hoursToNotice, hasLateReason}: ModelDataBreach): Duty {
+export function buildDataBreachNoticeDuty({knownOn, hoursToNotice, hasLateReason}: ModelDataBreach): ExpectedLegalDuty {
   const dueOn = addDays(knownOn, 3)
   return {
     rule: 'data-protection/breach-in-72-hours',

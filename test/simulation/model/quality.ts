@@ -1,6 +1,6 @@
 // The five-year cycle of external assessments, and the recommendations of all assessments.
 import {addDays, addMonths, type Day, formatPrintedDay} from './days.ts'
-import type {Duty} from './records.ts'
+import type {ExpectedLegalDuty} from './records.ts'
 
 export type Recommendation = {
   href: string
@@ -13,13 +13,13 @@ export type Recommendation = {
   linkedOn?: Day
 }
 
-export const buildExternalAssessmentDuty = (lastOn: Day): Duty => ({
+export const buildExternalAssessmentDuty = (lastOn: Day): ExpectedLegalDuty => ({
   rule: 'comptroller-general/external-assessment-every-five-years',
   dueOn: addMonths(lastOn, 60),
 })
 
 /** Builds the duty to make an improvement plan after an assessment. The 60 days are Mukda's default setting. */
-export const buildImprovementPlanDuty = (completedOn: Day): Duty => ({
+export const buildImprovementPlanDuty = (completedOn: Day): ExpectedLegalDuty => ({
   rule: 'internal-auditors/improvement-plan-after-assessment',
   dueOn: addDays(completedOn, 60),
 })

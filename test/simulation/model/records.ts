@@ -22,7 +22,7 @@ const post = (role: string | null, unit: Unit, title: string, level = 'ชำน
   type,
 })
 
-export const posts = {
+export const simulatedStaffPositions = {
   hr: post('hr-head', 'office', 'นักทรัพยากรบุคคล', 'ชำนาญการพิเศษ'),
   chiefAuditor: post('chief-auditor', 'audit', 'นักวิชาการตรวจสอบภายใน', 'ชำนาญการพิเศษ'),
   officer: post('hr-officer', 'office', 'นักทรัพยากรบุคคล'),
@@ -37,7 +37,7 @@ export const posts = {
   senior: post(null, 'treasury', 'นักวิชาการคลัง', 'ชำนาญการพิเศษ'),
   engineer: post(null, 'energy', 'วิศวกร', 'ปฏิบัติการ'),
 }
-export type SimulatedStaffPosition = keyof typeof posts
+export type SimulatedStaffPosition = keyof typeof simulatedStaffPositions
 
 /** Additional roles by post, because one person has several roles in a small office. */
 export const extraRolesByPost: Partial<Record<SimulatedStaffPosition, string[]>> = {
@@ -97,7 +97,7 @@ export type Order = {person: Person; kind: string; orderedOn: Day; effectiveOn: 
  */
 export type Complaint = {category: string; receivedOn: Day; finishedOn?: Day}
 
-export type FiledDocument = {
+export type ExpectedIssuedDocument = {
   href: string
   reader: SimulatedStaffPosition
   says: string[]
@@ -113,7 +113,7 @@ export type FiledDocument = {
 /** Unfinished work. It must appear on its owners' Today page, or on the page `list` if that is given. */
 export type UnfinishedWork = {title: string; list?: string; owners(): SimulatedStaffPosition[]}
 
-export type Duty = {
+export type ExpectedLegalDuty = {
   rule: string
   dueOn: Day
   /**
@@ -147,12 +147,12 @@ export class OfficeModel {
   auditsBegun = new Set<string>()
   plans = new PlanProgress()
   quality = new QualityRecords()
-  papers: FiledDocument[] = []
+  papers: ExpectedIssuedDocument[] = []
   orders: Order[] = []
   complaints: Complaint[] = []
   /** Unfinished work, keyed by its URL. */
   matters = new Map<string, UnfinishedWork>()
-  duties: Duty[] = []
+  duties: ExpectedLegalDuty[] = []
   /** The baht still to be repaid, keyed by the finding's URL. */
   debts = new Map<string, number>()
   /** The year-end scores of performance agreements, keyed by the agreement's URL. */
@@ -176,11 +176,11 @@ export class OfficeModel {
   headOf = (agency: Agency): SimulatedStaffPosition => `${this.successorOf(agency)}Head`
 
   /** Removes a duty from the model. Use this when Mukda keeps no rule result for the duty. */
-  release(duty: Duty | undefined): void {
+  release(duty: ExpectedLegalDuty | undefined): void {
     this.duties = this.duties.filter((each) => each !== duty)
   }
 
-  owe(duty: Duty): Duty {
+  owe(duty: ExpectedLegalDuty): ExpectedLegalDuty {
     this.duties.push(duty)
     return duty
   }

@@ -39,14 +39,18 @@ async function announce(office: SimulatedOffice, startsOn: Day): Promise<string>
   const isFirst = startsOn.endsWith('10-01')
   if (isFirst) await office.post('hr', '/appraisal/rounds', {fiscalYear, unitId: office.unitIds.province})
   const round = (await office.read('hr', `/appraisal?year=${fiscalYear}`)).items[isFirst ? 0 : 1].href
-  return announceRound(office, round, fiscalYear)
+  return announceAppraisalRound(office, round, fiscalYear)
 }
 
 /**
  * Has the round's criteria signed and published, and creates everyone's appraisal form.
  * @returns The round's path.
  */
-export async function announceRound(office: SimulatedOffice, round: string, fiscalYear: string): Promise<string> {
+export async function announceAppraisalRound(
+  office: SimulatedOffice,
+  round: string,
+  fiscalYear: string,
+): Promise<string> {
   await office.sign('governor', await office.propose('hr', round))
   await office.fill('hr', `${round}/announcement`, {
     announcedOn: office.typedToday,

@@ -7,7 +7,7 @@ import {findingResponseInput} from '../../support/audit/follow-up.ts'
 import {auditMeetingInput, procedureInput} from '../../support/audit/programmes.ts'
 import {workingPaperInput} from '../../support/audit/working-papers.ts'
 import type {StoryRandom} from '../dice.ts'
-import {addDays, addMonths, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {addDays, addMonths, type Day, dayInFiscalYear, formatDateForInput, formatPrintedDay} from '../model/days.ts'
 import {modelDutyBuilders} from '../model/law.ts'
 import {type Agency, isServingSince, type Person} from '../model/records.ts'
 import {
@@ -98,7 +98,7 @@ async function examine(office: SimulatedOffice, dice: StoryRandom, audit: Audit)
   const baht = dice.between(4000, 90_000) + 0.25
   const dueOn = addDays(addMonths(office.today, 6), 3)
   const fields = findingInput(office.unitIds[office.model.successorOf(audit.agency)], {
-    ...{title: `เบิกเกินสิทธิใน${audit.title}`, papers: [idFromPath(paper)], dueOn: formatTypedDay(dueOn)},
+    ...{title: `เบิกเกินสิทธิใน${audit.title}`, papers: [idFromPath(paper)], dueOn: formatDateForInput(dueOn)},
     ...{wronglyPaid: String(baht), toReturn: String(baht)},
   })
   const id = idFromPath(await office.fill('auditor', `${path}/findings/new`, fields))
@@ -112,14 +112,14 @@ async function* hear(office: SimulatedOffice, dice: StoryRandom, audit: Audit, {
   const {path, title, agency} = audit
   const duty = model.owe(modelDutyBuilders.response(office.today))
   const letter = office.nextLetter()
-  await advance(office, audit, {letter, responseDueOn: formatTypedDay(duty.dueOn)})
+  await advance(office, audit, {letter, responseDueOn: formatDateForInput(duty.dueOn)})
   await office.file('chiefAuditor', `${path}/report/draft-letter`, [title, letter], audit.people)
   model.debts.set(`/audit/findings/${id}`, baht)
   model.matters.set(`/audit/findings/${id}`, {title, list: '/audit/findings', owners: () => ['chiefAuditor']})
   model.matters.set(`/audits/findings/${id}`, {title, list: '/audits', owners: () => [model.headOf(agency)]})
   model.pagesOfPost.push({post: model.headOf(agency), href: `/audits/findings/${id}`})
   yield* wait(office, audit, dice.chance(0.25) ? 4 : 2)
-  const {version: _, ...response} = findingResponseInput({actionDueOn: formatTypedDay(dueOn), confirm: 'yes'})
+  const {version: _, ...response} = findingResponseInput({actionDueOn: formatDateForInput(dueOn), confirm: 'yes'})
   if (office.worksOnPaper)
     await office.recordPaper('auditor', `/audit/findings/${id}/answer-letter`, model.headOf(agency), response)
   else await office.fill(model.headOf(agency), `/audits/findings/${id}/response`, response)

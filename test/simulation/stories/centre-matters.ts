@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict'
 import type {StoryRandom} from '../dice.ts'
 import {type CentreMatterStatus, type MatterStatusHistory, petitionDutyBuilders} from '../model/centre.ts'
-import {addDays, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {addDays, formatDateForInput, formatPrintedDay} from '../model/days.ts'
 import type {Complaint} from '../model/records.ts'
 import {type Fields, type SimulatedOffice, type StorySteps, workDayAfter} from '../office.ts'
-import {takeDocketStep} from './complaint.ts'
+import {recordComplaintCaseStep} from './complaint.ts'
 
 export type CentreStoryContext = {office: SimulatedOffice; dice: StoryRandom; register: MatterStatusHistory[]}
 
@@ -45,7 +45,7 @@ async function receiveMatter(
     notification.doneOn ??= office.today
   }
   async function close(day = office.today) {
-    await fill('closing', {outcome: 'solved', words: 'แก้ไขแล้ว', closedOn: formatTypedDay(day)})
+    await fill('closing', {outcome: 'solved', words: 'แก้ไขแล้ว', closedOn: formatDateForInput(day)})
     enterStatus('closed', day)
     office.note('closed matter')
   }
@@ -70,7 +70,7 @@ export async function* simulateAgencyReferral(centre: CentreStoryContext): Story
   const link = await matter.fill('links/new', {agencyId, proposedOn: office.typedToday})
   const request = `/decisions/${await findNewestId(office, 'decision')}`
   const enter = (form: string, words: string, day = office.today) =>
-    office.fill('centreHead', `${link}/${form}`, {words, onDay: formatTypedDay(day)})
+    office.fill('centreHead', `${link}/${form}`, {words, onDay: formatDateForInput(day)})
   if (dice.chance(0.3)) yield workDayAfter(office.today)
   await office.sign('chief', request)
   referral.doneOn = office.today
@@ -88,7 +88,7 @@ export async function* simulateAgencyReferral(centre: CentreStoryContext): Story
   await enter('answer', 'ซ่อมหม้อแปลงแล้ว', isMistyped ? office.today : answeredOn)
   if (isMistyped) {
     const form = `${link}/entries/${await findNewestId(office, 'linkEntry')}/correction`
-    await office.fill('centreHead', form, {onDay: formatTypedDay(answeredOn), reason: 'พิมพ์วันที่ผิด'})
+    await office.fill('centreHead', form, {onDay: formatDateForInput(answeredOn), reason: 'พิมพ์วันที่ผิด'})
   }
   answer.doneOn = answeredOn
   matter.enterStatus('reported', answeredOn)
@@ -146,8 +146,8 @@ export async function* simulatePetitionHandoverToHr(centre: CentreStoryContext):
   office.note('matter handed to HR')
   const docket = `/integrity/dockets/${await findNewestId(office, 'docket')}`
   yield workDayAfter(office.today, 3)
-  await takeDocketStep(office, docket, 'screened', {end: 'service', words: 'เป็นเรื่องบริการ'})
-  await takeDocketStep(office, docket, 'sent-on', {to: 'ศูนย์ดำรงธรรม', words: 'โปรดช่วยเร่งรัด'})
+  await recordComplaintCaseStep(office, docket, 'screened', {end: 'service', words: 'เป็นเรื่องบริการ'})
+  await recordComplaintCaseStep(office, docket, 'sent-on', {to: 'ศูนย์ดำรงธรรม', words: 'โปรดช่วยเร่งรัด'})
   complaint.finishedOn = office.today
   matter.enterStatus('working')
   await matter.triage()
@@ -168,7 +168,7 @@ export async function* mediateDispute(centre: CentreStoryContext): StorySteps {
   model.owe({...noticesDuty, doneOn: office.today})
   await matter.notify('progress')
   const meetingOn = workDayAfter(office.today, 2)
-  const meeting = {plannedOn: formatTypedDay(meetingOn), beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'}
+  const meeting = {plannedOn: formatDateForInput(meetingOn), beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'}
   await matter.fill('consumer/invitation', {...meeting, invitedOn: office.typedToday})
   yield meetingOn
   const result = dice.pick(['agreed', 'failed'])

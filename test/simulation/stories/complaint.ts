@@ -10,7 +10,7 @@ import type {Complaint} from '../model/records.ts'
 import {type Fields, type SimulatedOffice, type Story, workDayAfter} from '../office.ts'
 
 /** Records a procedural step in a complaint's case file, and has the step signed if it requires a signature. */
-export async function takeDocketStep(office: SimulatedOffice, docket: string, kind: string, fields: Fields) {
+export async function recordComplaintCaseStep(office: SimulatedOffice, docket: string, kind: string, fields: Fields) {
   const path = `${docket}/steps/new/${kind}`
   const paperForm = office.worksOnPaper && (await office.read('hr', path)).otherForm
   if (paperForm) {
@@ -55,24 +55,24 @@ export const complaintStory: Story = async function* (office, dice, year) {
   model.matters.set(docket, {title, list: '/integrity/complaints', owners: () => ['hr']})
   model.pagesOfPost.push({post: 'hr', href: docket})
   yield workDayAfter(office.today, dice.chance(0.3) ? 2 : 1)
-  await takeDocketStep(office, docket, 'told', {what: 'progress', words: 'รับเรื่องไว้แล้ว'})
+  await recordComplaintCaseStep(office, docket, 'told', {what: 'progress', words: 'รับเรื่องไว้แล้ว'})
   duty.doneOn = office.today
   yield workDayAfter(office.today)
-  await takeDocketStep(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
-  await takeDocketStep(office, docket, 'screened', acceptedScreeningInput)
+  await recordComplaintCaseStep(office, docket, 'post-stated', {administration: 'provincial', source: 'ทะเบียนประวัติ'})
+  await recordComplaintCaseStep(office, docket, 'screened', acceptedScreeningInput)
   // From here on, expect the governor to be able to open the docket. The governor can read a case only after it has
   // been submitted for decision.
   model.pagesOfPost.push({post: 'governor', href: docket})
   const factFinding = model.owe(modelDutyBuilders.factFinding(office.today))
   yield workDayAfter(office.today, dice.pick([4, 8]))
-  await takeDocketStep(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
-  await takeDocketStep(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
+  await recordComplaintCaseStep(office, docket, 'grounds-decided', {grounds: 'none', words: 'ไม่พบพยานหลักฐาน'})
+  await recordComplaintCaseStep(office, docket, 'told', {what: 'result', words: 'ยุติเรื่องแล้ว'})
   record.finishedOn = office.today
   factFinding.doneOn = office.today
   model.matters.delete(docket)
   const report = model.owe(modelDutyBuilders.reportUp(office.today))
   yield workDayAfter(office.today, dice.pick([1, 2, 4]))
-  await takeDocketStep(office, docket, 'reported-up', {to: 'ministry-subcommittee'})
+  await recordComplaintCaseStep(office, docket, 'reported-up', {to: 'ministry-subcommittee'})
   report.doneOn = office.today
   office.note('closed case')
 }

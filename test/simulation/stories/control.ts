@@ -4,7 +4,7 @@ import {controlComponentsInput, controlRowInput} from '../../support/control/con
 import type {StoryRandom} from '../dice.ts'
 import {readYearlyReportTables} from '../live-tables.ts'
 import {countWeaknesses, internalControlDutyBuilders, type Weakness} from '../model/control.ts'
-import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {dayInFiscalYear, formatDateForInput, formatPrintedDay} from '../model/days.ts'
 import type {Agency} from '../model/records.ts'
 import {type Link, type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
@@ -20,7 +20,7 @@ export async function readControlEntries(office: SimulatedOffice, path: string, 
 const improvementFields = (risk: string, year: number) => ({
   remaining: `ยังพบ${risk}`,
   improvement: `สอบทาน${risk}`,
-  dueOn: formatTypedDay(dayInFiscalYear(year + 1, '06-30')),
+  dueOn: formatDateForInput(dayInFiscalYear(year + 1, '06-30')),
 })
 
 /**
@@ -76,7 +76,7 @@ async function* collect(office: SimulatedOffice, dice: StoryRandom, year: number
   const agencies: Agency[] = model.isMerged ? ['treasury'] : ['treasury', 'energy']
   const report = await office.post('secretary', '/duties/control/reports/new', {
     fiscalYear: String(year),
-    dueOn: formatTypedDay(dayInFiscalYear(year + 1, '11-15')),
+    dueOn: formatDateForInput(dayInFiscalYear(year + 1, '11-15')),
     agencies: agencies.map((agency) => unitIds[agency]),
   })
   model.matters.set(report, {title: String(year), list: '/duties/control', owners: () => ['secretary']})

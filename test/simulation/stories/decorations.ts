@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import {decorationNames} from '#modules/personnel'
 import type {StoryRandom} from '../dice.ts'
-import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {dayInFiscalYear, formatDateForInput} from '../model/days.ts'
 import {calculateDecorationClass, type DecorationGrants, modelDecorationClasses} from '../model/development.ts'
 import type {Person} from '../model/records.ts'
 import {
@@ -73,7 +73,10 @@ async function* playYear(
   yield dayInFiscalYear(year + 1, dice.pick(['10-20', '11-20', '01-20']))
   for (const [person, name] of proposed) {
     const isGranted = dice.chance(0.8)
-    const gazette = {gazette: `เล่ม ${office.nextNumber()}`, grantedOn: formatTypedDay(dayInFiscalYear(year, '07-28'))}
+    const gazette = {
+      gazette: `เล่ม ${office.nextNumber()}`,
+      grantedOn: formatDateForInput(dayInFiscalYear(year, '07-28')),
+    }
     await advance('sent', [person], isGranted ? gazette : {step: 'drop', whyDropped: 'ไม่มีชื่อในประกาศ'})
     if (isGranted) files.get(person)?.set(name, year)
     office.note(isGranted ? 'decoration' : 'decoration not granted')

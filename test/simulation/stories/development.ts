@@ -2,7 +2,7 @@
 // report. The report's figures are checked again in later years.
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {StoryRandom} from '../dice.ts'
-import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {type Day, dayInFiscalYear, formatDateForInput, formatPrintedDay} from '../model/days.ts'
 import {calculateDevelopmentReport, countAppraisedForPlan, type DevelopmentYear} from '../model/development.ts'
 import {type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
@@ -28,7 +28,7 @@ export async function approveDevelopmentDocument(
 
 async function planCourse(office: SimulatedOffice, dice: StoryRandom, startsOn: Day): Promise<Course> {
   const hours = dice.pick([18, 30, 42])
-  const days = {startsOn: formatTypedDay(startsOn), endsOn: formatTypedDay(workDayAfter(startsOn))}
+  const days = {startsOn: formatDateForInput(startsOn), endsOn: formatDateForInput(workDayAfter(startsOn))}
   const fields = {title, ...days, hours: String(hours), places: '5', budget: '20000'}
   return {href: await office.fill('officer', `${root}/courses/new`, fields), hours}
 }

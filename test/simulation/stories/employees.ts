@@ -5,7 +5,7 @@ import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {newOfficialInput} from '../../support/personnel/official-form.ts'
 import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
 import type {StoryRandom} from '../dice.ts'
-import {addDays, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {addDays, dayInFiscalYear, formatDateForInput} from '../model/days.ts'
 import {
   buildWageIncreaseDuty,
   calculateEmployeeVacation,
@@ -26,7 +26,7 @@ import {
   type StorySteps,
   workDayAfter,
 } from '../office.ts'
-import {announceRound} from './appraisal.ts'
+import {announceAppraisalRound} from './appraisal.ts'
 import {recordLeave, workingDayPeriod} from './leave.ts'
 import {minScoreByRating, signAndIssueOrder} from './salary.ts'
 import {recordOrder} from './staff.ts'
@@ -72,8 +72,8 @@ async function hire(office: SimulatedOffice, dice: StoryRandom, agency: Agency, 
     personnelType: staffKind,
     positionType: '',
     positionLevel: '',
-    enteredOn: formatTypedDay(enteredOn),
-    positionSince: formatTypedDay(enteredOn),
+    enteredOn: formatDateForInput(enteredOn),
+    positionSince: formatDateForInput(enteredOn),
     salary: String(firstWage),
   })
   const file = await office.post('hr', '/personnel/officials', form)
@@ -81,8 +81,8 @@ async function hire(office: SimulatedOffice, dice: StoryRandom, agency: Agency, 
   await office.post('hr', `${file}/entries/contract`, {
     contractNumber: `${office.nextNumber()}/${year}`,
     payGroup,
-    validFrom: formatTypedDay(contract.from),
-    validTo: formatTypedDay(contract.to),
+    validFrom: formatDateForInput(contract.from),
+    validTo: formatDateForInput(contract.to),
   })
   const employee: Employee = {
     name: `${firstName} ${surname}`,
@@ -146,7 +146,7 @@ async function renewOrEnd(office: SimulatedOffice, dice: StoryRandom, employee: 
   }
   const to = dayInFiscalYear(year + dice.between(1, 4), '09-30')
   await recordOrder(office, employee, 'renew', from, {
-    untilOn: formatTypedDay(to),
+    untilOn: formatDateForInput(to),
     contractNumber: `${office.nextNumber()}/${year}`,
   })
   employee.contracts.push({from, to})
@@ -215,7 +215,7 @@ export const employeesStory: Story = async function* (office, dice, year) {
   const staff = office.model.employees.filter((employee) => isEmployedOn(employee, office.today))
   for (const agency of ['treasury', 'energy'] as const)
     if (!staff.some((employee) => employee.agency === agency)) staff.push(await hire(office, dice, agency, year))
-  await announceRound(office, await findAppraisalRound(office, year), String(year))
+  await announceAppraisalRound(office, await findAppraisalRound(office, year), String(year))
   yield dayInFiscalYear(year, '07-20')
   for (const employee of staff) await takeLeave(office, dice, employee, year)
   // The department's orders sometimes come after the contracts have run out.

@@ -1,6 +1,6 @@
 // A year of ethics: a signed plan, activities that are held, cancelled or forgotten, and the report after 30 September.
 import type {StoryRandom} from '../dice.ts'
-import {dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {dayInFiscalYear, formatDateForInput, formatPrintedDay} from '../model/days.ts'
 import {buildEthicsReportDuty, expectedEthicsReport, type ModelEthicsActivity} from '../model/ethics.ts'
 import {firstYear, type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 
@@ -31,7 +31,7 @@ async function* followPlan(
   for (const {date, ...fields} of programme)
     await office.post('officer', `${forms}/planned`, {
       ...fields,
-      plannedOn: formatTypedDay(dayInFiscalYear(year, date)),
+      plannedOn: formatDateForInput(dayInFiscalYear(year, date)),
     })
   if (dice.chance(0.5)) {
     await office.sign('governor', await office.propose('hr', `${forms}/plan`, {proposedOn: office.typedToday}))
@@ -40,7 +40,7 @@ async function* followPlan(
     await office.post('officer', `${forms}/planned`, {
       kind: 'activity',
       title,
-      plannedOn: formatTypedDay(dayInFiscalYear(year, '09-30')),
+      plannedOn: formatDateForInput(dayInFiscalYear(year, '09-30')),
     })
     activities.push({title, isPlanned: true})
     office.note('amended ethics plan')
@@ -93,7 +93,7 @@ export const ethicsStory: Story = async function* (office, dice, dueYear) {
   await office.post('officer', `${forms}/activity`, {
     kind: 'training',
     title,
-    heldOn: formatTypedDay(dayInFiscalYear(year, '09-28')),
+    heldOn: formatDateForInput(dayInFiscalYear(year, '09-28')),
     staff: String(staff),
     citizens: '0',
   })

@@ -1,9 +1,9 @@
 // The first day: from an empty database to an office with units, people and roles.
-import {findOpenAccountId, firstRunCode} from '#services/accounts'
+import {findOpenAccountId, getInitialSetupCode} from '#services/accounts'
 import {yasothonSetupInput} from '../../support/new-office.ts'
 import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
 import type {StoryRandom} from '../dice.ts'
-import {posts, type SimulatedStaffPosition, type Unit, units} from '../model/records.ts'
+import {type SimulatedStaffPosition, simulatedStaffPositions, type Unit, units} from '../model/records.ts'
 import {buildCsvUpload, type SimulatedOffice, simulationStartDay} from '../office.ts'
 import {addAccount, addPersonnelFile, confirmRoles, createSimulatedPerson, grantRole} from './staff.ts'
 
@@ -19,7 +19,7 @@ const unitTable = [
 async function setUp(office: SimulatedOffice) {
   const {deps, nobody} = office.program
   const password = 'three years by the Mekong'
-  const code = (await firstRunCode(deps)) ?? ''
+  const code = (await getInitialSetupCode(deps)) ?? ''
   await nobody.post('/setup', {code, accountName: 'admin', name: 'ผู้ดูแลระบบ', password, passwordAgain: password})
   office.accountIds.admin = (await findOpenAccountId(deps.db, 'admin')) ?? ''
   await office.post('admin', '/personnel/units/import', {}, buildCsvUpload(unitTable))
@@ -33,7 +33,7 @@ async function setUp(office: SimulatedOffice) {
 export async function setUpSimulatedOffice(office: SimulatedOffice, dice: StoryRandom): Promise<void> {
   const {model} = office
   await setUp(office)
-  for (const post of Object.keys(posts) as SimulatedStaffPosition[]) {
+  for (const post of Object.keys(simulatedStaffPositions) as SimulatedStaffPosition[]) {
     const person = createSimulatedPerson(office, dice, post)
     person.stays.push({from: person.enteredOn})
     model.holders.set(post, person)

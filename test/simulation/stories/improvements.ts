@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {StoryRandom} from '../dice.ts'
-import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {addMonths, dayInFiscalYear, formatDateForInput} from '../model/days.ts'
 import type {Recommendation} from '../model/quality.ts'
 import {type Fields, firstYear, type SimulatedOffice, type StorySteps, workDayAfter} from '../office.ts'
 
@@ -12,7 +12,7 @@ type Row = {href: string; remedy: string}
 
 const recommendationTexts = ({today}: SimulatedOffice, isExternal: boolean) =>
   ['งดเป็นเจ้าหน้าที่พัสดุ', 'รายงานตรงต่อผู้ว่าราชการจังหวัด'].map(
-    (text) => `${text} ตามผลประเมิน${isExternal ? 'ภายนอก' : 'ตนเอง'} ${formatTypedDay(today)}`,
+    (text) => `${text} ตามผลประเมิน${isExternal ? 'ภายนอก' : 'ตนเอง'} ${formatDateForInput(today)}`,
   )
 
 /** Builds the form fields for an assessment's two recommendations. All recommendations refer to the same practice. */
@@ -40,7 +40,7 @@ export async function trackRecommendations(office: SimulatedOffice, isExternal: 
 export const planImprovement = (office: SimulatedOffice, {href}: Recommendation) =>
   office.fill('chiefAuditor', `${href}/plan`, {
     ownerId: office.model.holder('auditor').officialId,
-    dueOn: formatTypedDay(addMonths(office.today, 9)),
+    dueOn: formatDateForInput(addMonths(office.today, 9)),
     plannedOn: office.typedToday,
   })
 

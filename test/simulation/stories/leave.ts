@@ -6,8 +6,8 @@ import {
   type Day,
   dayInFiscalYear,
   fiscalYearOf,
+  formatDateForInput,
   formatPrintedDay,
-  formatTypedDay,
   workingDays,
 } from '../model/days.ts'
 import {countLeaveDaysInYear, countRemainingVacationDays} from '../model/law.ts'
@@ -24,8 +24,8 @@ import {recordCarriedVacation} from './staff.ts'
 
 const fieldsOf = ({kind, from, to, endsAtNoon}: Leave) => ({
   kind,
-  from: formatTypedDay(from),
-  to: formatTypedDay(to),
+  from: formatDateForInput(from),
+  to: formatDateForInput(to),
   reason: 'มีเหตุจำเป็น',
   ...(endsAtNoon && {endsAtNoon: 'yes'}),
 })
@@ -42,7 +42,11 @@ export async function recordLeave(
   leave: Leave,
 ): Promise<string> {
   const governor = office.model.people.find((each) => each.post === 'governor' && isServingOn(each, leave.from))
-  const signature = {decidedOn: formatTypedDay(leave.from), decidedByName: `นาย${governor?.name}`, signedAs: 'governor'}
+  const signature = {
+    decidedOn: formatDateForInput(leave.from),
+    decidedByName: `นาย${governor?.name}`,
+    signedAs: 'governor',
+  }
   const form = `/personnel/leave/officials/${person.officialId}/paper`
   await office.post('hr', form, {...fieldsOf(leave), ...signature, hasCertificate: 'yes'})
   person.leaves.push(leave)
@@ -120,7 +124,7 @@ export const sickLeaveStory: Story = async function* (office, dice, year) {
     if (!dice.chance(0.5)) continue
     yield workDayAfter(office.today, dice.between(2, 6))
     leave.to = workingDayPeriod(first, 2).to
-    await office.fill('hr', `${entry}/correction`, {to: formatTypedDay(leave.to), why: 'พิมพ์วันที่ผิด'})
+    await office.fill('hr', `${entry}/correction`, {to: formatDateForInput(leave.to), why: 'พิมพ์วันที่ผิด'})
     office.note('corrected leave')
   }
 }

@@ -4,7 +4,7 @@ import {formatDay} from '#thai'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {agendaItemInput} from '../../support/committee/meetings.ts'
 import type {StoryRandom} from '../dice.ts'
-import {addMonths, dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {addMonths, dayInFiscalYear, formatDateForInput} from '../model/days.ts'
 import type {Person} from '../model/records.ts'
 import {firstYear, type Link, type SimulatedOffice, type StorySteps, workDayAfter} from '../office.ts'
 
@@ -63,7 +63,7 @@ async function* meet(office: SimulatedOffice, committee: Committee): StorySteps<
   const place = 'ห้องประชุมแก้วมุกดา'
   const meeting = await office.post('secretary', '/meetings', {
     committeeId: idFromPath(committee.path),
-    heldOn: formatTypedDay(day),
+    heldOn: formatDateForInput(day),
     startsAt: '09:00',
     place,
   })
@@ -115,7 +115,7 @@ async function* followUp(office: SimulatedOffice, dice: StoryRandom, item: strin
   await office.post('secretary', `${item}/tasks`, {
     what: title,
     who: name,
-    dueOn: formatTypedDay(addMonths(office.today, 2)),
+    dueOn: formatDateForInput(addMonths(office.today, 2)),
   })
   const task = (await office.read('secretary', item)).decision.tasks.at(-1).href
   model.matters.set(task, {title, owners: () => [model.headOf(agency)]})

@@ -5,7 +5,7 @@ import {sampleScanUpload} from '../../support/audit/audit-paper.ts'
 import {complaintInput} from '../../support/integrity/complaints.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import type {StoryRandom} from '../dice.ts'
-import {type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {type Day, dayInFiscalYear, formatDateForInput, formatPrintedDay} from '../model/days.ts'
 import {
   buildGiftPolicyDuty,
   buildPublicDisclosureDuty,
@@ -23,7 +23,7 @@ import {
   simulationStartDay,
   workDayAfter,
 } from '../office.ts'
-import {takeDocketStep} from './complaint.ts'
+import {recordComplaintCaseStep} from './complaint.ts'
 
 /**
  * Alternative titles of each disclosure item, which vary between the yearly ITA manuals. Mukda generates every item
@@ -77,7 +77,7 @@ async function publishLink(office: SimulatedOffice, {href, code}: Item, publishe
   await office.fill(
     'hr',
     path,
-    {url: `https://www.example.org/${code}`, publishedOn: formatTypedDay(publishedOn), met},
+    {url: `https://www.example.org/${code}`, publishedOn: formatDateForInput(publishedOn), met},
     screenshot,
   )
 }
@@ -150,7 +150,7 @@ export const disclosureStory: Story = async function* (office, dice, year) {
     model.owe(buildGiftPolicyDuty(year - 1))
     for (const records of ['complaints', 'gifts', 'personnel'])
       await office.fill('admin', `/settings/records.${records}`, {
-        value: formatTypedDay(simulationStartDay),
+        value: formatDateForInput(simulationStartDay),
         reason: 'เริ่มใช้ระบบ',
       })
   }
@@ -163,7 +163,7 @@ export const disclosureStory: Story = async function* (office, dice, year) {
   const yearPath = await office.fill('hr', '/duties/years/new', {kind: 'openness', fiscalYear: String(year)})
   const items = await importList(office, dice, yearPath, year)
   const listDuty = model.owe(buildPublicDisclosureDuty(dayInFiscalYear(year, dice.pick(['04-30', '05-31']))))
-  await office.fill('hr', `${yearPath}/calendar`, {'publish-until': formatTypedDay(listDuty.dueOn)})
+  await office.fill('hr', `${yearPath}/calendar`, {'publish-until': formatDateForInput(listDuty.dueOn)})
   model.matters.set(yearPath, {title: '', list: `/duties?year=${year}`, owners: () => ['hr']})
 
   yield dayInFiscalYear(year, dice.pick(['03-10', '04-10']))
@@ -220,7 +220,9 @@ export const anonymousComplaintsStory: Story = async function* (office, dice, ye
     const title = `บัตรสนเท่ห์ฉบับที่ ${office.nextNumber()}`
     const entry = {...complaintInput, title, category, channel: 'letter', receivedOn: office.typedToday}
     const docket = await office.post('hr', '/integrity/complaints/new', entry)
-    await (office.worksOnPaper ? dismissOnPaper(office, docket) : takeDocketStep(office, docket, 'screened', dismissal))
+    await (office.worksOnPaper
+      ? dismissOnPaper(office, docket)
+      : recordComplaintCaseStep(office, docket, 'screened', dismissal))
     office.model.complaints.push({category, receivedOn: office.today, finishedOn: office.today})
     office.note('anonymous complaint')
   }

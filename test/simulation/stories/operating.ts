@@ -1,12 +1,12 @@
 // Simulates a year of the administrator's work: entering next year's holidays, restarting the server and sometimes
 // restoring a backup.
-import {dayInFiscalYear, formatTypedDay, listModelHolidays} from '../model/days.ts'
+import {dayInFiscalYear, formatDateForInput, listModelHolidays} from '../model/days.ts'
 import {type Story, workDayAfter} from '../office.ts'
 
 export const administratorStory: Story = async function* (office, dice, year) {
   const {program} = office
   yield dayInFiscalYear(year, '12-01')
-  const days = listModelHolidays(year - 542).map((day) => `${formatTypedDay(day)} วันหยุดราชการ`)
+  const days = listModelHolidays(year - 542).map((day) => `${formatDateForInput(day)} วันหยุดราชการ`)
   await office.post('admin', '/settings/holidays/years', {
     year: String(year + 1),
     days: days.join('\n'),

@@ -8,7 +8,7 @@ import {acceptScheduleInput} from '../../support/audit/schedule.ts'
 import type {StoryRandom} from '../dice.ts'
 import {dayInFiscalYear, formatPrintedDay} from '../model/days.ts'
 import {modelDutyBuilders} from '../model/law.ts'
-import {isServingOn, posts} from '../model/records.ts'
+import {isServingOn, simulatedStaffPositions} from '../model/records.ts'
 import {type Fields, firstYear, type SimulatedOffice, type Story} from '../office.ts'
 
 export const plannedAuditTopics = [
@@ -189,7 +189,8 @@ export const annualReportStory: Story = async function* (office, dice, year) {
   duty.doneOn = office.today
   // The report lists the training of that year's auditors, so it may name auditors who have left.
   const auditors = model.people.filter(
-    (person) => posts[person.post].unit === 'audit' && isServingOn(person, dayInFiscalYear(year - 1, '09-30')),
+    (person) =>
+      simulatedStaffPositions[person.post].unit === 'audit' && isServingOn(person, dayInFiscalYear(year - 1, '09-30')),
   )
   await office.file('chiefAuditor', `${report}/print`, [String(year - 1), model.holder('chiefAuditor').name], auditors)
   office.expectText(`dates of the annual report on ${year - 1}`, 'chiefAuditor', `${request}/print`, [

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict'
 import {idFromPath} from '../../support/audit/audit-plans.ts'
 import type {Day} from '../model/days.ts'
 import {affectsAssetDeclaringPost, buildPostChangeNoticeDuty} from '../model/openness.ts'
-import type {Duty, Order} from '../model/records.ts'
+import type {ExpectedLegalDuty, Order} from '../model/records.ts'
 import {type SimulatedOffice, type Story, workDayAfter} from '../office.ts'
 
 async function findPostChange({db}: SimulatedOffice, {href, kind, person}: Order): Promise<string> {
@@ -15,7 +15,7 @@ async function findPostChange({db}: SimulatedOffice, {href, kind, person}: Order
 
 export const postChangesStory: Story = async function* (office, dice) {
   const {model} = office
-  const notices = new Map<Order, {href: string; duty: Duty; sendOn: Day}>()
+  const notices = new Map<Order, {href: string; duty: ExpectedLegalDuty; sendOn: Day}>()
   while (true) {
     yield workDayAfter(office.today)
     for (const order of model.orders.filter((each) => affectsAssetDeclaringPost(each) && !notices.has(each))) {

@@ -1,7 +1,7 @@
 // The privacy officer keeps the record of processing, answers requests, reports a breach and places a legal hold.
 import type {StoryRandom} from '../dice.ts'
 import {readYearlyReportTables} from '../live-tables.ts'
-import {addDays, type Day, dayInFiscalYear, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {addDays, type Day, dayInFiscalYear, formatDateForInput, formatPrintedDay} from '../model/days.ts'
 import {
   buildDataBreachNoticeDuty,
   buildDataRequestAnswerDuty,
@@ -45,7 +45,7 @@ async function* answerRequest(office: SimulatedOffice, dice: StoryRandom, reques
     contact: 'อำเภอเมืองมุกดาหาร',
     identifiedBy: 'บัตรประจำตัวประชาชน',
     words: 'ขอใช้สิทธิเกี่ยวกับข้อมูลการติดต่อ',
-    receivedOn: formatTypedDay(receivedOn),
+    receivedOn: formatDateForInput(receivedOn),
   })
   requests.push(request)
   const duty = model.owe(buildDataRequestAnswerDuty(request))
@@ -55,7 +55,7 @@ async function* answerRequest(office: SimulatedOffice, dice: StoryRandom, reques
   if (dice.chance(0.3)) {
     request.receivedOn = addDays(receivedOn, -dice.between(1, 12))
     await office.fill('secretary', `${href}/receipt`, {
-      receivedOn: formatTypedDay(request.receivedOn),
+      receivedOn: formatDateForInput(request.receivedOn),
       reason: 'พิมพ์วันที่ผิด',
     })
     duty.dueOn = buildDataRequestAnswerDuty(request).dueOn
@@ -92,8 +92,8 @@ async function reportBreach(office: SimulatedOffice, dice: StoryRandom): Promise
   const measures = 'เรียกคืนเอกสารแล้ว'
   const isIncomplete = dice.chance(0.5)
   const href = await office.post('secretary', `${privacyPath}/breaches/new`, {
-    title: `ส่งบัญชีรายชื่อผิดหน่วยงานเมื่อ ${formatTypedDay(breach.knownOn)}`,
-    knownOn: formatTypedDay(breach.knownOn),
+    title: `ส่งบัญชีรายชื่อผิดหน่วยงานเมื่อ ${formatDateForInput(breach.knownOn)}`,
+    knownOn: formatDateForInput(breach.knownOn),
     knownTime: '07:00',
     kinds: 'confidentiality',
     risk: breach.risk,

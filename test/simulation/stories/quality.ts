@@ -6,7 +6,14 @@ import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../suppo
 import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
 import type {StoryRandom} from '../dice.ts'
 import {trackYearlyDuty} from '../model/audit-unit.ts'
-import {addMonths, type Day, dayInFiscalYear, fiscalYearOf, formatPrintedDay, formatTypedDay} from '../model/days.ts'
+import {
+  addMonths,
+  type Day,
+  dayInFiscalYear,
+  fiscalYearOf,
+  formatDateForInput,
+  formatPrintedDay,
+} from '../model/days.ts'
 import {buildExternalAssessmentDuty, buildImprovementPlanDuty, calculateQualityPercent} from '../model/quality.ts'
 import type {Person} from '../model/records.ts'
 import {
@@ -135,7 +142,7 @@ const recordReceivedReport = (office: SimulatedOffice, completedOn: Day, fields:
     `${externalAssessmentsUrl}/received-report`,
     {
       assessorNames: departmentAssessor,
-      completedOn: formatTypedDay(completedOn),
+      completedOn: formatDateForInput(completedOn),
       verdict,
       coversAllStandards: 'yes',
       assessorsConfirmed: 'yes',
@@ -167,7 +174,7 @@ async function* hostAssessor(
   const path = await office.post(
     'chiefAuditor',
     externalAssessmentsUrl,
-    externalAssessmentInput({year: String(fiscalYearOf(completedOn)), dueOn: formatTypedDay(completedOn)}),
+    externalAssessmentInput({year: String(fiscalYearOf(completedOn)), dueOn: formatDateForInput(completedOn)}),
   )
   const peer = {...office.model.holder('auditor'), name, officialId: ''}
   const accountName = await addAccount(office, peer)
@@ -182,7 +189,7 @@ async function* hostAssessor(
     assessorAppointmentInput(idFromPath(entry), {
       accountName,
       fromDay: office.typedToday,
-      toDay: formatTypedDay(addMonths(completedOn, 3)),
+      toDay: formatDateForInput(addMonths(completedOn, 3)),
     }),
   )
   await office.fill('chiefAuditor', `${path}/start`, {startsOn: office.typedToday})
@@ -205,7 +212,7 @@ async function* hostAssessor(
 async function* assessExternally(office: SimulatedOffice, dice: StoryRandom, recordReport: RecordReport): StorySteps {
   const {model} = office
   let lastOn = dayInFiscalYear(firstYear - dice.between(3, 5), '05-20')
-  await recordReceivedReport(office, lastOn, {reportedOn: formatTypedDay(workDayAfter(lastOn))})
+  await recordReceivedReport(office, lastOn, {reportedOn: formatDateForInput(workDayAfter(lastOn))})
   model.quality.externalDates.push(lastOn)
   office.figures.set('deadline of the external assessment', {
     read: async () => (await office.read('chiefAuditor', assessments)).cycle.dueOn,

@@ -2,7 +2,7 @@
 import type {StoryRandom} from '../dice.ts'
 import {readYearlyReportTables} from '../live-tables.ts'
 import {internalControlDutyBuilders} from '../model/control.ts'
-import {dayInFiscalYear, formatTypedDay} from '../model/days.ts'
+import {dayInFiscalYear, formatDateForInput} from '../model/days.ts'
 import {isDutyBreached} from '../model/law.ts'
 import {type SimulatedOffice, type Story, type StorySteps, workDayAfter} from '../office.ts'
 import {readControlEntries} from './control.ts'
@@ -23,7 +23,7 @@ async function addRisk(office: SimulatedOffice, dice: StoryRandom, {href, year, 
     response: 'reduce',
     measure: 'สุ่มตรวจทุกไตรมาส',
     owner: 'หัวหน้าเจ้าหน้าที่พัสดุ',
-    dueOn: formatTypedDay(dayInFiscalYear(year, '08-31')),
+    dueOn: formatDateForInput(dayInFiscalYear(year, '08-31')),
   })
   risks.push(risk)
 }

@@ -5,9 +5,15 @@ import {idFromPath} from '../../support/audit/audit-plans.ts'
 import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
 import {newOfficialInput} from '../../support/personnel/official-form.ts'
 import type {StoryRandom} from '../dice.ts'
-import {type Day, dayInFiscalYear, fiscalYearOf, formatTypedDay} from '../model/days.ts'
+import {type Day, dayInFiscalYear, fiscalYearOf, formatDateForInput} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {type Employee, extraRolesByPost, type Person, posts, type SimulatedStaffPosition} from '../model/records.ts'
+import {
+  type Employee,
+  extraRolesByPost,
+  type Person,
+  type SimulatedStaffPosition,
+  simulatedStaffPositions,
+} from '../model/records.ts'
 import type {Fields, SimulatedOffice} from '../office.ts'
 
 const firstNames = 'กมล ขจร คมสัน จรูญ ชาตรี ณรงค์ ดำเกิง ทวีป ธงชัย นพดล บรรจง ปรีชา พิชิต'.split(' ')
@@ -27,8 +33,10 @@ export function createSimulatedPerson(
   post: SimulatedStaffPosition,
 ): Person {
   const at = model.people.length
-  const baht = (post === 'senior' ? nearCeiling : (salaries[posts[post].level] ?? 57_000)) + 10 * dice.between(0, 200)
-  const enteredOn = `${posts[post].role ? 2005 : dice.between(2015, 2020)}-06-01`
+  const baht =
+    (post === 'senior' ? nearCeiling : (salaries[simulatedStaffPositions[post].level] ?? 57_000)) +
+    10 * dice.between(0, 200)
+  const enteredOn = `${simulatedStaffPositions[post].role ? 2005 : dice.between(2015, 2020)}-06-01`
   const name = `${firstNames[at % firstNames.length]} ${surnames[at % surnames.length]}`
   const person = {
     post,
@@ -49,10 +57,10 @@ export function createSimulatedPerson(
 export const getPersonnelFileEditorPost = ({post}: Person): SimulatedStaffPosition => (post === 'hr' ? 'officer' : 'hr')
 
 export async function addPersonnelFile(office: SimulatedOffice, person: Person, fields: Fields = {}): Promise<void> {
-  const {unit, title, type, level} = posts[person.post]
+  const {unit, title, type, level} = simulatedStaffPositions[person.post]
   const [firstName = '', surname = ''] = person.name.split(' ')
   const form = newOfficialInput(Number(office.nextNumber()), office.unitIds[unit], {
-    ...{firstName, surname, birthDate: '5/3/2523', enteredOn: formatTypedDay(person.enteredOn)},
+    ...{firstName, surname, birthDate: '5/3/2523', enteredOn: formatDateForInput(person.enteredOn)},
     ...{positionTitle: title, positionType: type, positionLevel: level, salary: String(salaryOn(person, office.today))},
   })
   person.officialId = idFromPath(
@@ -75,14 +83,14 @@ export async function addAccount(office: SimulatedOffice, person: Person): Promi
 }
 
 export async function grantRole(office: SimulatedOffice, {post, accountId}: Person, from: Day): Promise<void> {
-  const {role, unit} = posts[post]
+  const {role, unit} = simulatedStaffPositions[post]
   if (!role) return
   const unitId = office.unitIds[role === 'unit-head' ? unit : 'province']
   for (const each of [role, ...(extraRolesByPost[post] ?? [])])
     await office.post('admin', `/accounts/${accountId}/grants`, {
       role: each,
       unitId,
-      fromDay: formatTypedDay(from),
+      fromDay: formatDateForInput(from),
       reason: 'ตามคำสั่ง',
     })
 }
@@ -107,8 +115,13 @@ export async function recordOrder(
   const orderedOn = from < office.today ? from : office.today
   const order = await office.post('officer', '/personnel/orders/recorded', {
     ...recordedOrderInput,
-    ...{kind, subject: 'คำสั่งของต้นสังกัด', effectiveOn: formatTypedDay(from), orderedOn: formatTypedDay(orderedOn)},
-    ...{number: office.nextNumber(), numberYear: formatTypedDay(orderedOn).slice(-4)},
+    ...{
+      kind,
+      subject: 'คำสั่งของต้นสังกัด',
+      effectiveOn: formatDateForInput(from),
+      orderedOn: formatDateForInput(orderedOn),
+    },
+    ...{number: office.nextNumber(), numberYear: formatDateForInput(orderedOn).slice(-4)},
   })
   await office.post('officer', `${order}/lines`, {officialId: person.officialId, ...line})
   await office.post('officer', `${order}/enforcement`, {version: '1'})

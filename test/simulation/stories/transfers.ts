@@ -3,7 +3,7 @@ import assert from 'node:assert/strict'
 import type {StoryRandom} from '../dice.ts'
 import {addMonths, type Day, dayInFiscalYear} from '../model/days.ts'
 import {salaryOn} from '../model/law.ts'
-import {isServingOn, type Person, posts, type SimulatedStaffPosition} from '../model/records.ts'
+import {isServingOn, type Person, type SimulatedStaffPosition, simulatedStaffPositions} from '../model/records.ts'
 import {
   extractComparableText,
   type Fields,
@@ -45,7 +45,10 @@ async function recordOrders(office: SimulatedOffice, {leaver, successor}: Change
     await addAccount(office, successor)
   }
   const baht = salaryOn(successor, day) + 500
-  const post = {toUnitId: office.unitIds[posts[successor.post].unit], toPositionNumber: office.nextNumber()}
+  const post = {
+    toUnitId: office.unitIds[simulatedStaffPositions[successor.post].unit],
+    toPositionNumber: office.nextNumber(),
+  }
   await recordOrder(office, successor, 'move-in', day, {...post, otherOffice, toSalary: String(baht)})
   successor.pay.push({from: day, baht})
 }

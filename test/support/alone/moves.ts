@@ -38,7 +38,7 @@ async function cutAudit(p: Insider, approve: (plan: string) => Promise<string | 
   await p.submit(`${plan}/editions/new`, cited)
   if (!(await p.submit(plan, {}, /items.*removal$/))) return
   const request = await approve(plan)
-  await confirmOwnActions(p)
+  await approveOwnActionsAsInsider(p)
   await p.submit(below(request, 'recall'))
   await p.submit(`${plan}/removal`)
 }
@@ -158,7 +158,7 @@ export const finalAbuseAttempts: Record<string, InsiderAbuseAttempt> = {
  * Makes the simulated dishonest insider approve their own actions. Each account that they control submits the
  * confirmation forms that it can see, and acknowledges the alerts.
  */
-export async function confirmOwnActions(p: Insider) {
+export async function approveOwnActionsAsInsider(p: Insider) {
   for (const client of [...p.accounts.values()]) {
     p.client = client
     await p.submit('/accounts/confirmations', {}, /confirmation$/)

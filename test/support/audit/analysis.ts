@@ -2,11 +2,11 @@ import type {ExecutionContext} from 'ava'
 import {type LedgerKind, ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
 import {insertTestLedger, type TestLedgerRow} from './ledgers.ts'
-import {workingPaperOffice} from './working-papers.ts'
+import {setUpWorkingPaperOffice} from './working-papers.ts'
 
 /** An engagement in fieldwork with a confirmed ledger of these rows. */
 export async function setUpEngagementWithLedger(t: ExecutionContext, kind: LedgerKind, rows: readonly TestLedgerRow[]) {
-  const office = await workingPaperOffice(t)
+  const office = await setUpWorkingPaperOffice(t)
   const {deps, auditor, engagementId, unit} = office
   const ledger = await insertTestLedger(deps, {id: engagementId, unitId: unit}, kind, rows)
   const path = ledgerPath(ledger)

@@ -1,8 +1,8 @@
 import type {ExecutionContext} from 'ava'
-import type {Staff} from './audit-office.ts'
+import type {TestPersonWithClient} from './audit-office.ts'
 import {extractFormErrors} from './audit-plans.ts'
 
-type User = Pick<Staff, 'client'>
+type User = Pick<TestPersonWithClient, 'client'>
 
 /** Returns a page's links for withdrawing an entry that was made in error. */
 export const listWithdrawalLinks = async ({client}: User, page: string, part = ''): Promise<string[]> =>

@@ -5,7 +5,7 @@ import {createTestPerson, type TestPerson} from '../people.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 
-export type Staff = TestPerson & {client: Client}
+export type TestPersonWithClient = TestPerson & {client: Client}
 
 /**
  * Sets up the example units with two auditors and a governor. `staff` adds further users, whose role covers the whole
@@ -20,7 +20,7 @@ export async function setUpAuditOffice(t: ExecutionContext, options: {today?: st
     role: Role | null,
     name: string,
     where: {unitId?: string | null; officialId?: string} = {},
-  ): Promise<Staff> => {
+  ): Promise<TestPersonWithClient> => {
     const {unitId = id('จังหวัดมุกดาหาร'), officialId = null} = where
     const made = await createTestPerson(deps, {roles: role ? [role] : [], unitId, officialId, name})
     return {...made, client: client.as(made.cookie)}

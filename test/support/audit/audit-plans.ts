@@ -1,8 +1,9 @@
 import type {ExecutionContext} from 'ava'
-import {type Staff, setUpAuditOffice} from './audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from './audit-office.ts'
 import {auditableInput, riskScoreInput} from './auditables.ts'
 
-export const readPageJson = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+export const readPageJson = async ({client}: Pick<TestPersonWithClient, 'client'>, path: string) =>
+  (await client.getJson(path)).json()
 
 /**
  * Posts a form and asserts that it is accepted.
@@ -10,7 +11,7 @@ export const readPageJson = async ({client}: Pick<Staff, 'client'>, path: string
  */
 export async function postAndAssertAccepted(
   t: ExecutionContext,
-  {client}: Pick<Staff, 'client'>,
+  {client}: Pick<TestPersonWithClient, 'client'>,
   path: string,
   fields: Record<string, string | string[]> = {},
 ): Promise<string> {
@@ -28,7 +29,7 @@ export const extractFormErrors = (html: string): string =>
 /** Returns the id at the end of a path. */
 export const idFromPath = (address: string): string => address.split('/').at(-1) ?? ''
 
-const auditorsOf = async (who: Staff): Promise<string[]> =>
+const auditorsOf = async (who: TestPersonWithClient): Promise<string[]> =>
   (await readPageJson(who, '/audit/auditors')).items.map(({id}: {id: string}) => id)
 
 /** Builds the form fields of an annual plan item. `more` overrides single values. */

@@ -1,6 +1,6 @@
 import {type Deps, transact} from '#core'
 import {listAuditableAgencies} from '#modules/audit/agencies.ts'
-import {recountAuditYear} from '#modules/audit/audit-year.store.ts'
+import {recountYearAuditableAreas} from '#modules/audit/audit-year.store.ts'
 import {auditables} from '#modules/audit/planning/universe/auditable.store.ts'
 import type {AuditableTable} from '#modules/audit/tables.ts'
 import {sortKey} from '#thai'
@@ -69,7 +69,8 @@ export async function insertManyAuditables(
   })
   return transact(deps, caller, async (tx) => {
     const ids = await auditables.insertAll(tx, rows)
-    for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear))) await recountAuditYear(tx.db, unitId, year)
+    for (const year of new Set(rows.map(({fiscalYear}) => fiscalYear)))
+      await recountYearAuditableAreas(tx.db, unitId, year)
     tx.record({type: 'test.things.made', subject: 'AuditUnit', subjectId: unitId})
     return ids
   })

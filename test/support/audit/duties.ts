@@ -3,10 +3,10 @@ import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {buildCsvUploads, findingImportCsvHeader, pastFieldworkStartInput} from '../moving-in/audit.ts'
-import type {Staff, setUpAuditOffice} from './audit-office.ts'
+import type {setUpAuditOffice, TestPersonWithClient} from './audit-office.ts'
 import {paperApprovalInput, sampleScanUpload, setUpAuditUnitWithDraftPlan, submitWithScan} from './audit-paper.ts'
 import {postAndAssertAccepted, readPageJson} from './audit-plans.ts'
-import {writeFixture} from './findings.ts'
+import {writeFixtureInTransaction} from './findings.ts'
 
 type Office = Awaited<ReturnType<typeof setUpAuditOffice>>
 
@@ -60,8 +60,8 @@ export async function setUpEngagementStartedOnPaper(t: ExecutionContext, dates: 
 }
 
 /** Rewrites an auditor's postings, so that the auditor worked at the treasury until 30 September 2026. */
-export const addFormerTreasuryPosting = ({deps, id}: Office, {caller}: Staff) =>
-  writeFixture(deps, async (db) => {
+export const addFormerTreasuryPosting = ({deps, id}: Office, {caller}: TestPersonWithClient) =>
+  writeFixtureInTransaction(deps, async (db) => {
     const posting = await db
       .selectFrom('officialPosting')
       .selectAll()

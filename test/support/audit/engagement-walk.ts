@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
-import type {Staff} from './audit-office.ts'
+import type {TestPersonWithClient} from './audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -48,7 +48,7 @@ export type EngagementUser = keyof EngagementOffice['people']
 /** Follows a link on a page to a form and submits it, with the form's own version and hidden fields. */
 export async function submitLinkedForm(
   t: ExecutionContext,
-  who: Staff,
+  who: TestPersonWithClient,
   href: string | null,
   typed: Record<string, string | string[]>,
 ): Promise<string> {
@@ -64,7 +64,7 @@ export async function submitLinkedForm(
 /** Presses a button that asks for confirmation. */
 const press = (
   t: ExecutionContext,
-  who: Staff,
+  who: TestPersonWithClient,
   button: {action: string; form: {version?: number | string}} | null,
 ): Promise<string> =>
   button === null
@@ -72,7 +72,12 @@ const press = (
     : postAndAssertAccepted(t, who, button.action, {version: String(button.form.version ?? 0)})
 
 /** Takes the next step that the engagement's page offers, and asserts that nothing blocks it. */
-const go = async (t: ExecutionContext, who: Staff, engagement: string, typed: Record<string, string>) => {
+const go = async (
+  t: ExecutionContext,
+  who: TestPersonWithClient,
+  engagement: string,
+  typed: Record<string, string>,
+) => {
   const {gate} = await readPageJson(who, engagement)
   t.deepEqual(gate.blocks, [], gate.title)
   return submitLinkedForm(t, who, gate.go?.href ?? null, typed)
@@ -100,7 +105,7 @@ export const engagementLifecycleStages: Stage[] = [
 export async function planEngagement(t: ExecutionContext, {people: {chief, auditor}, engagement}: EngagementOffice) {
   const form = `${engagement}/team/members/new`
   const {options} = (await readPageJson(chief, form)).form.fields.officialId
-  const idOf = ({caller}: Staff) => {
+  const idOf = ({caller}: TestPersonWithClient) => {
     const {officialId} = caller.actor
     t.true(options.some(({value}: {value: string}) => value === officialId))
     return officialId ?? ''
@@ -255,22 +260,22 @@ export const loadEngagementState = ({deps, engagement}: EngagementOffice) =>
  * A step that tests attempt too early. `from` is the first state in which it can be allowed, and `by` lists who may
  * take it then.
  */
-export type PrematureStep = {
+export type EngagementStepPrecondition = {
   name: string
   from: EngagementState
   by: EngagementUser[]
   /** For a step on a finding: whether it is taken on the agency's or the auditors' pages. */
   finding?: 'agency' | 'audit'
-  try: (who: Staff, office: EngagementOffice, version: string) => Promise<{status: number; text: string}>
+  try: (who: TestPersonWithClient, office: EngagementOffice, version: string) => Promise<{status: number; text: string}>
 }
 
 const at =
-  (place: string, fields: Record<string, string | string[]> = {}): PrematureStep['try'] =>
+  (place: string, fields: Record<string, string | string[]> = {}): EngagementStepPrecondition['try'] =>
   ({client}, {engagement}, version) =>
     client.post(engagement + place, {...fields, version})
 
 const ofFinding =
-  (place: string, fields: Record<string, string>): PrematureStep['try'] =>
+  (place: string, fields: Record<string, string>): EngagementStepPrecondition['try'] =>
   async ({client}, {made, deps}) => {
     const row = await deps.db.selectFrom('finding').select('version').executeTakeFirst()
     const version = String(row?.version ?? 1)
@@ -281,7 +286,7 @@ const ofFinding =
   }
 
 /** The steps of an engagement after its notice, in their usual order. */
-export const engagementStepsToTryEarly: PrematureStep[] = [
+export const engagementStepPreconditions: EngagementStepPrecondition[] = [
   {
     name: 'programme signed by its reviewer',
     from: 'notified',

@@ -5,7 +5,7 @@ import {openSpecialEngagement} from '#modules/audit/fieldwork/engagement/engagem
 import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.ts'
 import type {EngagementTable, FindingTable} from '#modules/audit/tables.ts'
 import {consoleCaller} from '../console.ts'
-import {type Staff, setUpAuditOffice} from './audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from './audit-office.ts'
 import {postAndAssertAccepted} from './audit-plans.ts'
 
 /** Builds the form fields of a complete finding. `more` overrides single values. */
@@ -31,7 +31,10 @@ export const findingInput = (agencyId: string, more: Record<string, string | str
 })
 
 /** Runs `act` in a transaction to write test data directly, and records the event that every write requires. */
-export const writeFixture = async (deps: Deps, act: (db: Writer, tx: Tx) => Promise<unknown>): Promise<void> =>
+export const writeFixtureInTransaction = async (
+  deps: Deps,
+  act: (db: Writer, tx: Tx) => Promise<unknown>,
+): Promise<void> =>
   transact(deps, await consoleCaller(deps), async (tx) => {
     await act(tx.db, tx)
     tx.record({type: 'test.rows.made', subject: 'Unit', subjectId: newId()})
@@ -52,7 +55,7 @@ export async function setUpAuditInFieldwork(
   const engagementId = await transact(deps, chief.caller, (tx) =>
     openSpecialEngagement(tx, unit, {...input, kind: kind as 'compliance', specialLetter: null}),
   )
-  await writeFixture(deps, async (db, tx) => {
+  await writeFixtureInTransaction(deps, async (db, tx) => {
     await engagements.update(tx, await engagements.locked(tx, engagementId, null), {
       state: 'fieldwork',
       scope: 'ปีงบประมาณ 2569',
@@ -63,7 +66,7 @@ export async function setUpAuditInFieldwork(
     })
     const base = {engagementId, fromDay: '2026-11-01', toDay: null, reason: null, version: 1}
     const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ'}
-    const people: [Staff, 'lead' | 'member'][] = [
+    const people: [TestPersonWithClient, 'lead' | 'member'][] = [
       [chief, 'lead'],
       [auditor, 'member'],
     ]
@@ -89,7 +92,7 @@ export async function setUpAuditInFieldwork(
   const engagement = () =>
     deps.db.selectFrom('engagement').selectAll().where('id', '=', engagementId).executeTakeFirstOrThrow()
   const bring = (more: Partial<EngagementTable>) =>
-    writeFixture(deps, async (_, tx) => engagements.update(tx, await engagement(), more))
+    writeFixtureInTransaction(deps, async (_, tx) => engagements.update(tx, await engagement(), more))
   return {...office, agency, engagementId, address: path, add, rowOf, engagement, bring}
 }
 
@@ -104,7 +107,7 @@ export async function insertTestWorkingPaper(
   more: object = {},
 ) {
   const id = newId()
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db
       .insertInto('workingPaper')
       .values({

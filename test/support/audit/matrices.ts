@@ -36,7 +36,7 @@ export const matrixRowInput = (more: Record<string, string | string[]> = {}) => 
   ...more,
 })
 
-export const noControlInput = {control: '', controlOwner: '', frequency: '', controlKind: ''}
+export const blankControlFieldsInput = {control: '', controlOwner: '', frequency: '', controlKind: ''}
 
 export const readMatrixRows = async (who: Who, matrix: string): Promise<MatrixRowJson[]> =>
   (await readPageJson(who, matrix)).subjects.flatMap(({rows}: {rows: MatrixRowJson[]}) => rows)

@@ -1,6 +1,6 @@
 // Generates a year of clean payments with deliberately planted anomalies, and lists the lines that each ledger test
 // must flag.
-import type {TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import type {LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {addDays, buildDefaultHolidayCalendar, isWorkingDay, weekdayOf} from '#thai'
 
 export type Payment = {
@@ -47,9 +47,9 @@ function cleanRows(count: number): Payment[] {
  */
 export function generateLedgerWithAnomalies(count = 20_000) {
   const rows = cleanRows(count)
-  const planted: Partial<Record<TestKind, number[][]>> = {}
+  const planted: Partial<Record<LedgerTestKind, number[][]>> = {}
   const row = (at: number) => rows[at] as Payment
-  const plant = (kind: TestKind, ...changes: [at: number, change: Partial<Payment>][]) => {
+  const plant = (kind: LedgerTestKind, ...changes: [at: number, change: Partial<Payment>][]) => {
     for (const [at, change] of changes) Object.assign(row(at), change)
     planted[kind] = [...(planted[kind] ?? []), changes.map(([at]) => at + 1)]
   }
@@ -64,7 +64,7 @@ export function generateLedgerWithAnomalies(count = 20_000) {
     const at = firstOn(from)
     const tuesday = firstOn(addDays(from, 1))
     const party = (name: string) => `บริษัท ${name} ${round + 1} จำกัด`
-    const pair = (kind: TestKind, a: number, b: number, both: Partial<Payment>, second: Partial<Payment> = {}) =>
+    const pair = (kind: LedgerTestKind, a: number, b: number, both: Partial<Payment>, second: Partial<Payment> = {}) =>
       plant(kind, [a, both], [b, {...both, ...second}])
     pair('doubles', at, at + 1, {party: party('จ่ายซ้ำ'), amount: 12_345_67})
     pair('nearDoubles', at + 2, tuesday, {party: party('เบิกสองวัน'), amount: 23_456_78})

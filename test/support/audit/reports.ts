@@ -2,17 +2,17 @@ import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {EngagementTable} from '#modules/audit/tables.ts'
 import {postAndAssertAccepted} from './audit-plans.ts'
-import {setUpAuditInFieldwork, writeFixture} from './findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from './findings.ts'
 
 /** An engagement ready for its report: its objective has a conclusion, and the agency has answered its one finding. */
-export async function engagementReadyForReport(
+export async function setUpEngagementReadyForReport(
   t: ExecutionContext,
   changes: {today?: string} & Partial<EngagementTable> = {},
 ) {
   const office = await setUpAuditInFieldwork(t, changes)
   const {deps, add, bring, engagementId} = office
   const made = await add()
-  await writeFixture(deps, async (db) => {
+  await writeFixtureInTransaction(deps, async (db) => {
     await db
       .insertInto('engagementObjective')
       .values({
@@ -37,7 +37,7 @@ export async function engagementReadyForReport(
   return {...office, finding: made, report: `${office.address}/report`}
 }
 
-export type EngagementReadyForReport = Awaited<ReturnType<typeof engagementReadyForReport>>
+export type EngagementReadyForReport = Awaited<ReturnType<typeof setUpEngagementReadyForReport>>
 
 /**
  * Writes the audit report and submits it for approval.

@@ -1,9 +1,9 @@
 import type {ExecutionContext} from 'ava'
-import {printedText, submitEditedWording} from '../services/wording.ts'
-import type {Staff} from './audit-office.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../services/wording.ts'
+import type {TestPersonWithClient} from './audit-office.ts'
 
 /** Returns the address of the wording editor to which a page links. */
-export async function findWordingEditorLink({client}: Staff, page: string): Promise<string> {
+export async function findWordingEditorLink({client}: TestPersonWithClient, page: string): Promise<string> {
   const {status, text} = await client.get(page)
   const [editor] = /\/documents\/[\w-]+\/\w+\/wording/.exec(text) ?? []
   if (!editor) throw new Error(`${page} answered ${status} without a link to the wording editor`)
@@ -17,13 +17,14 @@ export async function findWordingEditorLink({client}: Staff, page: string): Prom
  */
 export async function editWordingAndAssertAccess(
   t: ExecutionContext,
-  author: Staff,
-  other: Staff,
+  author: TestPersonWithClient,
+  other: TestPersonWithClient,
   {print, from = print}: {print: string; from?: string},
 ) {
   const editor = await findWordingEditorLink(author, from)
   const sentence = `ข้อความเพิ่มเติมของ ${editor.split('/')[2]} เท่านั้น`
-  const assertPrinted = async () => t.true((await printedText(author.client, print)).includes(sentence), print)
+  const assertPrinted = async () =>
+    t.true((await fetchPrintedDocumentText(author.client, print)).includes(sentence), print)
   t.true([403, 404].includes((await other.client.get(editor)).status), editor)
   t.is(
     (await submitEditedWording(author.client, editor, (text) => text.replace('\n', `\n${sentence}\n`))).status,

@@ -10,7 +10,7 @@ export const samplePayments = Array.from({length: 200}, (_, at) => ({
   amount: [900_000_00, -5000_00][at] ?? (10_000 + at * 10) * 100,
 }))
 
-export const tickSheetSetupInput = {
+export const sampleTestSheetInput = {
   checks: 'อนุมัติโดยผู้มีอำนาจ\nมีใบเสร็จรับเงิน',
   measure: 'attribute',
   confidence: '95',
@@ -39,7 +39,7 @@ export async function setUpWorkingPaperWithSampleTests(
     return send(`${address}/results/paper`, {paperId: paper.slice(-26), results: String(location).slice(-26)})
   }
   await draw()
-  const sent = await send((await read(auditor, paper)).tickSheets[0].href, {...tickSheetSetupInput, ...more})
+  const sent = await send((await read(auditor, paper)).tickSheets[0].href, {...sampleTestSheetInput, ...more})
   t.is(sent.status, 303, sent.text)
   const path = sent.location ?? ''
   const sheet = () => read(auditor, path)

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {docketOffice} from '../integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../integrity/dockets.ts'
 
 type Way = {kind: string}
 type Page = {next: Way[]; otherWays: Way[]; sections: Record<'top' | 'main' | 'aside', {view: string; model: never}[]>}
@@ -14,14 +14,18 @@ export const stringifyDocketPanels = (page: Page, place: keyof Page['sections'])
 
 export const acceptedScreeningInput = {end: 'ours', marks: ['signed', 'identified', 'enough'], words: 'คำร้องชัดเจน'}
 
-export const provincialPostInput = {personnelType: 'ข้าราชการ', rank: 'วิชาการ ชำนาญการ', administration: 'provincial'}
+export const provincialPositionInput = {
+  personnelType: 'ข้าราชการ',
+  rank: 'วิชาการ ชำนาญการ',
+  administration: 'provincial',
+}
 
 /**
- * Sets up the test office for complaint cases (see `docketOffice`). Adds the function `open`, which creates a case
+ * Sets up the test office for complaint cases (see `setUpComplaintCaseOffice`). Adds the function `open`, which creates a case
  * whose complaint has already passed initial screening.
  */
 export async function setUpComplaintScreeningOffice(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   async function open(...args: Parameters<typeof office.docket>) {
     const docket = await office.docket(...args)
     await docket.put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')

@@ -6,24 +6,24 @@ import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.
 import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {consoleCaller} from '../console.ts'
 import {createTestPerson} from '../people.ts'
-import {type Staff, setUpAuditOffice} from './audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from './audit-office.ts'
 
 /**
  * Sets up an engagement in fieldwork with two auditors on its team, and functions to write, sign and review its working
  * papers.
  */
-export async function workingPaperOffice(t: ExecutionContext, options: {today?: string} = {}) {
+export async function setUpWorkingPaperOffice(t: ExecutionContext, options: {today?: string} = {}) {
   const office = await setUpAuditOffice(t, options)
   const {deps, id, unit, chief, auditor} = office
   const engagementId = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'fieldwork')
   for (const {caller} of [chief, auditor]) await join(deps, engagementId, caller.actor.officialId ?? '')
   const papers = `/audit/engagements/${engagementId}/papers`
-  const read = async (who: Staff, path: string) => (await who.client.getJson(path)).json()
+  const read = async (who: TestPersonWithClient, path: string) => (await who.client.getJson(path)).json()
   /**
    * Creates a complete working paper, numbered A-1, A-2, and so on.
    * @returns The working paper's path.
    */
-  const paper = async (who: Staff = auditor, more: Record<string, string> = {}): Promise<string> => {
+  const paper = async (who: TestPersonWithClient = auditor, more: Record<string, string> = {}): Promise<string> => {
     const page = (await who.client.getJson(`${papers}/new`)).json()
     const sent = await who.client.post(papers, {
       ...workingPaperInput,
@@ -33,11 +33,11 @@ export async function workingPaperOffice(t: ExecutionContext, options: {today?: 
     t.is(sent.status, 303, sent.text)
     return sent.location ?? ''
   }
-  const sign = async (who: Staff, path: string) => {
+  const sign = async (who: TestPersonWithClient, path: string) => {
     const {version} = await read(who, path)
     return who.client.post(`${path}/signature`, {version: String(version)})
   }
-  const review = async (who: Staff, path: string, more: Record<string, string | string[]> = {}) => {
+  const review = async (who: TestPersonWithClient, path: string, more: Record<string, string | string[]> = {}) => {
     const {version} = await read(who, path)
     return who.client.post(`${path}/review`, {version: String(version), note: '', ...more})
   }
@@ -98,7 +98,11 @@ const join = (deps: Deps, engagementId: string, officialId: string) =>
     .execute()
 
 /** Creates a user from another province who is the peer reviewer of one engagement. */
-export async function createExternalPeer(deps: Deps, engagementId: string, client: Staff['client']): Promise<Staff> {
+export async function createExternalPeer(
+  deps: Deps,
+  engagementId: string,
+  client: TestPersonWithClient['client'],
+): Promise<TestPersonWithClient> {
   const {accountId} = await createTestPerson(deps, {name: 'ผู้ตรวจสอบจังหวัดอื่น'})
   const now = deps.clock.now()
   await deps.db

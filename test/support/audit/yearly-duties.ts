@@ -2,7 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {type Day, fiscalYearOf} from '#thai'
 import {externalAssessmentInput, externalAssessmentsUrl} from '../quality/quality.ts'
 import {setRecordsBeginDate} from '../services/live.ts'
-import {type Staff, setUpAuditOffice} from './audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from './audit-office.ts'
 import {approveInput, postAndAssertAccepted, readPageJson} from './audit-plans.ts'
 
 /** An audit unit whose records begin with fiscal year 2570. */
@@ -13,7 +13,10 @@ export async function setUpAuditUnitForYearlyDuties(t: ExecutionContext, options
   return {...office, owner: office.chief.client, auditorId, auditorPage: `/audit/auditors/${auditorId}`}
 }
 
-export async function approveCharter(t: ExecutionContext, {chief, governor}: {chief: Staff; governor: Staff}) {
+export async function approveCharter(
+  t: ExecutionContext,
+  {chief, governor}: {chief: TestPersonWithClient; governor: TestPersonWithClient},
+) {
   const charter = await postAndAssertAccepted(t, chief, '/audit/charter', {text: 'ข้อ 1 วัตถุประสงค์'})
   const request = await postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
   await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
@@ -23,7 +26,7 @@ export async function approveCharter(t: ExecutionContext, {chief, governor}: {ch
 /** Concludes a past external assessment with only an overall result, without scoring its practices. */
 export async function concludeWithOverallResult(
   t: ExecutionContext,
-  chief: Staff,
+  chief: TestPersonWithClient,
   assessment: string,
   completedOn: Day,
 ) {
@@ -36,7 +39,11 @@ export async function concludeWithOverallResult(
   })
 }
 
-export async function enterPastAssessment(t: ExecutionContext, chief: Staff, completedOn: Day): Promise<string> {
+export async function enterPastAssessment(
+  t: ExecutionContext,
+  chief: TestPersonWithClient,
+  completedOn: Day,
+): Promise<string> {
   const assessment = await postAndAssertAccepted(
     t,
     chief,

@@ -1,12 +1,12 @@
 import type {ExecutionContext} from 'ava'
 import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {committeeWithMembers} from './meetings.ts'
+import {setUpCommitteeWithMembers} from './meetings.ts'
 
 type Fields = Record<string, string | string[]>
 
 /** A committee without members, whose secretary appoints people and ends memberships through the forms. */
 export async function setUpEmptyCommittee(t: ExecutionContext, kind = 'ocsc-subcommittee') {
-  const {deps, committeeId, secretary: owner} = await committeeWithMembers(t, {kind, members: 0})
+  const {deps, committeeId, secretary: owner} = await setUpCommitteeWithMembers(t, {kind, members: 0})
   const path = `/committees/${committeeId}`
   let count = 0
   /**

@@ -56,5 +56,5 @@ export async function setUpMeetingWithResolution(
 export const toTaskCorrectionPath = (path: string): string =>
   `${path.replace('/assignments', '/resolutions')}/correction`
 
-export const isLinkedFromToday = async (client: Client, path: string): Promise<boolean> =>
+export const isLinkedFromTodayPage = async (client: Client, path: string): Promise<boolean> =>
   new RegExp(`href="${path}(/answer)?"`).test((await client.get('/')).text)

@@ -10,7 +10,7 @@ import {insertTestCommittee, insertTestMember} from './committees.ts'
 export type Member = {id: string; accountId: string; name: string; client: Client}
 
 /** A committee with a chair, a vice-chair and members, who all have accounts, and its secretary. */
-export async function committeeWithMembers(
+export async function setUpCommitteeWithMembers(
   t: ExecutionContext,
   {kind = 'ocsc-subcommittee', members = 5, today = '2027-01-15'} = {},
 ) {
@@ -121,7 +121,7 @@ export async function setUpMeetingForToday(
     kind,
   }: {items?: Record<string, string>[]; there?: number; members?: number; kind?: string} = {},
 ) {
-  const office = await committeeWithMembers(t, {members, ...(kind ? {kind} : {})})
+  const office = await setUpCommitteeWithMembers(t, {members, ...(kind ? {kind} : {})})
   const {secretary, committeeId} = office
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,

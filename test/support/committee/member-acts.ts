@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {agendaItemInput, committeeWithMembers, type Member, postAcceptedForm} from './meetings.ts'
+import {agendaItemInput, type Member, postAcceptedForm, setUpCommitteeWithMembers} from './meetings.ts'
 
 /** A meeting of five members, called for ten days from now, with an open and a secret item. */
 export async function setUpUpcomingMeeting(t: ExecutionContext) {
-  const office = await committeeWithMembers(t)
+  const office = await setUpCommitteeWithMembers(t)
   const {secretary, committeeId} = office
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
 import {buildPdfUpload} from '../formats/pdf.ts'
-import {agendaItemInput, committeeWithMembers, type Member, postAcceptedForm} from './meetings.ts'
+import {agendaItemInput, type Member, postAcceptedForm, setUpCommitteeWithMembers} from './meetings.ts'
 
 /** Matches text that appears only in the secret agenda item and its enclosure. */
 export const secretItemPattern = /ลงโทษ|สำนวน|พยานปากเอก/
@@ -20,7 +20,7 @@ export async function attachItemEnclosures(
  * secret, and concerns the member who is returned as `recused`.
  */
 export async function setUpMeetingWithEnclosures(t: ExecutionContext) {
-  const office = await committeeWithMembers(t, {members: 4})
+  const office = await setUpCommitteeWithMembers(t, {members: 4})
   const {secretary, committeeId} = office
   const [chair, member, recused] = office.members as [Member, Member, Member]
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}

@@ -6,18 +6,20 @@ import {agendaItemInput} from './meetings.ts'
 export type ProceedingsFields = Record<string, string | string[]>
 type ShownField = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
 
-export const trailingId = (path: string): string => path.slice(-26)
+export const extractIdFromPathEnd = (path: string): string => path.slice(-26)
 
 /** Appends an agenda item's or member's id to each field name, as the proceedings form expects. */
 export const proceedingsRowInput = (pathOrId: string | undefined, fields: ProceedingsFields): ProceedingsFields =>
-  Object.fromEntries(Object.entries(fields).map(([name, value]) => [`${name}-${trailingId(pathOrId ?? '')}`, value]))
+  Object.fromEntries(
+    Object.entries(fields).map(([name, value]) => [`${name}-${extractIdFromPathEnd(pathOrId ?? '')}`, value]),
+  )
 
 export const absentFromItemInput = (
   item: string | undefined,
   member: {id: string} | undefined,
   reason: string,
 ): ProceedingsFields => ({
-  [`away-${trailingId(item ?? '')}-${member?.id}`]: reason,
+  [`away-${extractIdFromPathEnd(item ?? '')}-${member?.id}`]: reason,
 })
 
 /** Returns the values that the proceedings form submits if nothing is changed. */

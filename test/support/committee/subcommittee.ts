@@ -1,15 +1,15 @@
 import type {ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {docketOffice, type TestOfficialClient} from '../integrity/dockets.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../integrity/dockets.ts'
 import {insertTestCommittee, insertTestMember} from './committees.ts'
 import {postAcceptedForm} from './meetings.ts'
 
 /**
- * Sets up the office of `docketOffice` with its Civil Service Sub-Commission (อ.ก.พ.จังหวัด): the governor as chair,
+ * Sets up the office of `setUpComplaintCaseOffice` with its Civil Service Sub-Commission (อ.ก.พ.จังหวัด): the governor as chair,
  * four other members and a secretary.
  */
-export async function subcommitteeOffice(t: ExecutionContext) {
-  const office = await docketOffice(t)
+export async function setUpSubcommitteeOffice(t: ExecutionContext) {
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, province, colleague, governor} = office
   const committeeId = await insertTestCommittee(deps, province)
   const secretary = await colleague('เลขา ถนัดจด', ['committee-secretary'])

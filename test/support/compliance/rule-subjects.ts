@@ -2,9 +2,9 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import type {FindingTable} from '#modules/audit/follow-up/finding/tables.ts'
-import type {AuditRecordedColumns} from '#modules/audit/tables.ts'
+import type {AuditRecordMetadataColumns} from '#modules/audit/tables.ts'
 
-export const testRecordedByColumns: AuditRecordedColumns = {
+export const testRecordedByColumns: AuditRecordMetadataColumns = {
   recordedAt: '2026-10-01T02:00:00.000Z',
   recordedByName: 'ผู้ทดสอบ',
 }

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {translator} from '#core'
 import type {ControlPageSection} from '#modules/control/page.ts'
-import type {Staff, setUpAuditOffice} from '../audit/audit-office.ts'
+import type {setUpAuditOffice, TestPersonWithClient} from '../audit/audit-office.ts'
 
 export const agencyNames = ['สำนักงานคลังจังหวัดมุกดาหาร', 'สำนักงานที่ดินจังหวัดมุกดาหาร', 'สำนักงานประมงจังหวัดมุกดาหาร']
 
@@ -28,14 +28,15 @@ export const controlRowInput = {
 export type Fields = Record<string, string | string[]>
 
 /** Fetches a form's current version, and submits `fields` with that version. */
-export async function submitControlForm({client}: Staff, path: string, fields: Fields = {}) {
+export async function submitControlForm({client}: TestPersonWithClient, path: string, fields: Fields = {}) {
   const version = /name="version" value="(\d+)"/.exec((await client.get(path)).text)?.[1] ?? '0'
   return client.post(path, {version, ...fields})
 }
 
-export const readControlPage = async ({client}: Staff, path: string) => (await client.getJson(path)).json()
+export const readControlPage = async ({client}: TestPersonWithClient, path: string) =>
+  (await client.getJson(path)).json()
 
-export const readControlSection = async (who: Staff, address: string, id: string) =>
+export const readControlSection = async (who: TestPersonWithClient, address: string, id: string) =>
   (await readControlPage(who, address)).sections.find((section: ControlPageSection) => section.id === id)
 
 /** Adds the internal control secretary and the heads of three agencies to an audit office. */
@@ -45,13 +46,13 @@ export async function setUpInternalControlOffice(
 ) {
   const {staff, id, deps, governor, auditor, chief} = office
   const secretary = await staff('control-secretary', 'เลขานุการ')
-  const heads: Staff[] = []
+  const heads: TestPersonWithClient[] = []
   for (const name of agencyNames) heads.push(await staff('unit-head', `หัวหน้า ${heads.length + 1}`, {unitId: id(name)}))
   /**
    * Submits a form and asserts that it is accepted.
    * @returns The redirect path.
    */
-  async function send(who: Staff, address: string, fields: Fields = {}): Promise<string> {
+  async function send(who: TestPersonWithClient, address: string, fields: Fields = {}): Promise<string> {
     const {status, location, text} = await submitControlForm(who, address, fields)
     t.is(
       status,

@@ -1,9 +1,9 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
 const engagement = '/audit/engagements/:id'
 const finding = '/audit/findings/:id'
 
-export const auditCorrections: Record<string, CorrectedBy> = {
+export const auditCorrections: Record<string, TableCorrectionMethod> = {
   annual_audit_plan: [
     '/audit/plans/:id/removal',
     '/audit/plans/:id/publication',

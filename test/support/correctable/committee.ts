@@ -1,8 +1,8 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
 const item = '/meetings/:id/items/:item'
 
-export const committeeCorrections: Record<string, CorrectedBy> = {
+export const committeeCorrections: Record<string, TableCorrectionMethod> = {
   agenda_change: {derived: 'It tells the members of a change of an item; a further change adds a row.'},
   agenda_item: [`${item}/edit`, `${item}/withdrawal`, `${item}/correction`, `${item}/wording`, `${item}/reopening`],
   agenda_offer: ['/meetings/offers/:offer/withdrawal', '/committees/:id/proposals/:offer/withdrawal'],

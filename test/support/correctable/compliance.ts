@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const complianceCorrections: Record<string, CorrectedBy> = {
+export const complianceCorrections: Record<string, TableCorrectionMethod> = {
   office_parameter: ['/compliance/rules/:authority/:rule/numbers'],
   rule_result: {derived: 'It is worked out from its record, and anew when that is corrected.'},
   rule_result_past: {derived: 'It keeps what a result was before the check changed it.'},

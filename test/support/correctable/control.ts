@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const controlCorrections: Record<string, CorrectedBy> = {
+export const controlCorrections: Record<string, TableCorrectionMethod> = {
   control_report: [
     '/duties/control/reports/:id/revision',
     '/duties/control/reports/:id/revision/removal',

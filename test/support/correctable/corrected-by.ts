@@ -2,4 +2,4 @@
  * How an error in a table's rows is corrected: the routes of the forms that correct or withdraw a row. If there is no
  * such form, the reason: the `law` forbids it, or the rows are `derived` from other data.
  */
-export type CorrectedBy = readonly [string, ...string[]] | {law: string} | {derived: string}
+export type TableCorrectionMethod = readonly [string, ...string[]] | {law: string} | {derived: string}

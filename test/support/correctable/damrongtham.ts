@@ -1,10 +1,10 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
 const matter = '/damrongtham/matters/:id'
 const link = '/damrongtham/links/:id'
 const request = '/damrongtham/permissions/requests/:id'
 
-export const damrongthamCorrections: Record<string, CorrectedBy> = {
+export const damrongthamCorrections: Record<string, TableCorrectionMethod> = {
   centre_paper_report: ['/damrongtham/reports/from-paper'],
   centre_report: ['/damrongtham/reports/sending'],
   consumer_dispute: [`${matter}/consumer/:step`, `${matter}/consumer/correction`, `${matter}/consumer/mistake`],

@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const developmentCorrections: Record<string, CorrectedBy> = {
+export const developmentCorrections: Record<string, TableCorrectionMethod> = {
   development_year: ['/duties/development/edit'],
   development_document: {derived: 'It only identifies the plan or list of a year, whose requests hold the text.'},
   individual_plan: ['/duties/development/plans/:id/withdrawal'],

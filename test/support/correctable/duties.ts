@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const dutiesCorrections: Record<string, CorrectedBy> = {
+export const dutiesCorrections: Record<string, TableCorrectionMethod> = {
   duty: ['/duties/years/:id/removal', '/duties/years/:id/reopening'],
   duty_item: [
     '/duties/items/:id/edit',

@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const giftCorrections: Record<string, CorrectedBy> = {
+export const giftCorrections: Record<string, TableCorrectionMethod> = {
   gift: [
     '/integrity/gifts/:id/edit',
     '/integrity/gifts/:id/correction',

@@ -1,4 +1,4 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
 const docket = '/integrity/dockets/:id'
 
@@ -6,7 +6,7 @@ const docket = '/integrity/dockets/:id'
  * The correction forms for each table of the integrity module. `test/modules/integrity/step/every-step.http.test.ts` tests
  * the forms of `docket_step` with every step type.
  */
-export const integrityCorrections: Record<string, CorrectedBy> = {
+export const integrityCorrections: Record<string, TableCorrectionMethod> = {
   docket: [
     `${docket}/correction`,
     `${docket}/rewording`,

@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const performanceCorrections: Record<string, CorrectedBy> = {
+export const performanceCorrections: Record<string, TableCorrectionMethod> = {
   agreement: [
     '/agreements/:id/terms',
     '/agreements/:id/signature/correction',

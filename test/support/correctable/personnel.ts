@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const personnelCorrections: Record<string, CorrectedBy> = {
+export const personnelCorrections: Record<string, TableCorrectionMethod> = {
   unit: ['/personnel/units/:id/naming', '/personnel/units/:id/mistake'],
   unit_state: ['/personnel/units/:id/naming', '/personnel/units/:id/mistake'],
   position: ['/personnel/positions/:id/change', '/personnel/positions/:id/mistake'],

@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const privacyCorrections: Record<string, CorrectedBy> = {
+export const privacyCorrections: Record<string, TableCorrectionMethod> = {
   processing_activity: ['/duties/privacy/activities/:key/edit'],
   data_request: ['/duties/privacy/requests/:id/receipt', '/duties/privacy/requests/:id/withdrawal'],
   data_breach: ['/duties/privacy/breaches/:id/facts', '/duties/privacy/breaches/:id/mistake'],

@@ -1,6 +1,6 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
-export const qualityCorrections: Record<string, CorrectedBy> = {
+export const qualityCorrections: Record<string, TableCorrectionMethod> = {
   quality_assessment: [
     '/audit/quality/assessments/:id/received-report',
     '/audit/quality/assessments/:id/received-report/withdrawal',

@@ -1,8 +1,8 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
 const rounds = '/personnel/salary-rounds'
 
-export const salaryCorrections: Record<string, CorrectedBy> = {
+export const salaryCorrections: Record<string, TableCorrectionMethod> = {
   salary_table: [`${rounds}/tables/:id`],
   salary_round: [`${rounds}/:id/conditions`, `${rounds}/:id/reopening`, `${rounds}/:id/removal`],
   salary_pool: [`${rounds}/:id/pools/:pool`],

@@ -1,8 +1,8 @@
-import type {CorrectedBy} from './corrected-by.ts'
+import type {TableCorrectionMethod} from './corrected-by.ts'
 
 const signatures = ['/decisions/:id/recall', '/decisions/:id/mistake', '/decisions/:id/scans'] as const
 
-export const servicesCorrections: Record<string, CorrectedBy> = {
+export const servicesCorrections: Record<string, TableCorrectionMethod> = {
   account: ['/accounts/:id', '/accounts/:id/person', '/accounts/:id/closure', '/accounts/:id/reopening'],
   account_factor: ['/account/factor/:id/removal'],
   account_factor_reset: ['/accounts/factor-resets/:id'],

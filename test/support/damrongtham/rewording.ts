@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../client.ts'
 import {buildNamedPdfUpload} from '../services/stored-files.ts'
-import {printedText, submitEditedWording} from '../services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../services/wording.ts'
 
 export const addedLetterSentence = 'ติดต่อสอบถามได้ในเวลาราชการ'
 
@@ -36,7 +36,7 @@ export function createLetterEditingActions(t: ExecutionContext, author: Client, 
     const letter = `มห 0017.1/${++count}`
     const fields = {letter, signedOn: '15/1/2570', version: '0'}
     t.is((await author.upload(form, fields, buildNamedPdfUpload('signed.pdf', 'scan'))).status, 303, form)
-    const printed = await printedText(author, print)
+    const printed = await fetchPrintedDocumentText(author, print)
     t.regex(printed, new RegExp(`${letter}.*${addedLetterSentence}.*ผู้ว่าราชการจังหวัด`, 's'))
     t.notRegex(printed, /ปฏิบัติราชการแทน|หนังสือฉบับที่สอง|\.{5}/)
     t.is((await author.get(editor)).status, 409)

@@ -4,7 +4,7 @@ import type {ExecutionContext} from 'ava'
 import {type Role, type Tx, transact} from '#core'
 import {type DutyKind, dutyPath, listDutyItems} from '#modules/duties'
 import {dutyItemPath} from '#modules/duties/duty.ts'
-import {openDuty} from '#modules/duties/year/year.actions.ts'
+import {openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {serve, testDeps} from '../app.ts'
 import {consoleCaller} from '../console.ts'
 import {tempFolder} from '../folder.ts'
@@ -36,7 +36,7 @@ export async function setUpYearlyDutiesOffice(t: ExecutionContext) {
 
   /** Opens a yearly duty for a fiscal year directly, without a form. */
   async function year(kind: DutyKind, fiscalYear = 2570, copy = false) {
-    const id = await bySystem((tx) => openDuty(tx, deps, {unitId: province, kind, fiscalYear, copy}))
+    const id = await bySystem((tx) => openDutyYear(tx, deps, {unitId: province, kind, fiscalYear, copy}))
     async function item(code: string) {
       const row = (await listDutyItems(deps.db, id)).find((each) => each.code === code)
       if (!row) throw new Error(`no item ${code}`)

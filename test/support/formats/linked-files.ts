@@ -11,7 +11,7 @@ type Parts = Record<string, string | Buffer>
  * Builds a PNG image of a black square. Tests give each image a different width, so that they can tell which image
  * ended up in a converted PDF.
  */
-export function squarePicture(width: number): Buffer {
+export function buildBlackSquarePng(width: number): Buffer {
   const integer = (value: number) => Buffer.from(value.toString(16).padStart(8, '0'), 'hex')
   const chunk = (name: string, ...data: Buffer[]) => {
     const body = Buffer.concat([Buffer.from(name), ...data])
@@ -26,7 +26,7 @@ export function squarePicture(width: number): Buffer {
 }
 
 export const embeddedPictureWidth = 23
-export const embeddedPicture = squarePicture(embeddedPictureWidth)
+export const embeddedPicture = buildBlackSquarePng(embeddedPictureWidth)
 
 const odf = 'urn:oasis:names:tc:opendocument:xmlns'
 const xlink = 'xmlns:xlink="http://www.w3.org/1999/xlink"'
@@ -100,7 +100,7 @@ export const buildWordFileWithPicture = (data: Buffer = embeddedPicture) =>
  * Returns a function that adds a relationship with the id `added` to the XML of an Office `.rels` file. If the XML is
  * empty, the function creates the root element too.
  */
-export const addRelationship =
+export const createOfficeRelationshipAdder =
   (type: string, target: string, mode = 'External') =>
   (xml: string) =>
     (
@@ -126,7 +126,7 @@ export async function filesWithLinkedPicture(address: string): Promise<Record<st
   const linkedWord = async (type: string) =>
     editZipParts(await buildWordFileWithPicture(), {
       'word/document.xml': (xml) => xml.replace(/r:embed="[^"]*"/, ' r:link="added"'),
-      'word/_rels/document.xml.rels': addRelationship(type, address),
+      'word/_rels/document.xml.rels': createOfficeRelationshipAdder(type, address),
     })
   return {
     'background.odt': await buildOdtWithLinkedBackground(address),

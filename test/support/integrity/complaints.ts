@@ -5,7 +5,7 @@ import type {Deps} from '#core'
 import {changeSetting} from '#services/settings'
 import type {Client, TestResponse} from '../app.ts'
 import {listTablesWithColumns} from '../formats/tables.ts'
-import {docketOffice} from './dockets.ts'
+import {setUpComplaintCaseOffice} from './dockets.ts'
 
 export const complaintInput = {title: 'เรียกรับเงิน', category: 'corruption', what: 'ขอเงินก่อนเบิกจ่าย', signed: 'no'}
 export const namedComplainantInput = {signed: 'yes', name: 'นางสมศรี กล้าพูด', phone: '081-234-5678'}
@@ -17,10 +17,10 @@ const visitIn = (answer: TestResponse) =>
     ?.split(';')[0]
 
 /**
- * Sets up the office of `docketOffice` with its public complaint portal open, and a stopped clock that `pass` advances.
+ * Sets up the office of `setUpComplaintCaseOffice` with its public complaint portal open, and a stopped clock that `pass` advances.
  */
 export async function setUpComplaintPortal(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, bySystem, nobody} = office
   const change = {value: 'on', from: null, to: null, reason: 'เปิดรับเรื่อง', version: 0}
   await bySystem((tx) => changeSetting(tx, 'report.open', change))
@@ -66,7 +66,7 @@ export async function dumpDatabaseJson({db}: Deps): Promise<string> {
 }
 
 /** Begins to send a file of this size, and sends only its first bytes. */
-export function beginUpload({url, cookie}: Client, path: string, megabytes: number) {
+export function startIncompleteUpload({url, cookie}: Client, path: string, megabytes: number) {
   const headers = {
     origin: url,
     cookie: cookie ?? '',

@@ -27,7 +27,7 @@ export const listInvalidFields = (answer: TestResponse): string[] => Object.keys
  * Sets up a province for tests of complaint and disciplinary cases (dockets). It has the users who manage cases and
  * sign their documents, and a treasury official as the accused.
  */
-export async function docketOffice(t: ExecutionContext) {
+export async function setUpComplaintCaseOffice(t: ExecutionContext) {
   const deps = await testDeps(t)
   const {named} = await seedTestUnits(deps)
   const province = named('จังหวัดมุกดาหาร').id

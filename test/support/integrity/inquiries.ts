@@ -4,7 +4,7 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {listInquiryMembers} from '#modules/integrity/inquiry/members.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
-import {docketOffice, type TestOfficialClient} from './dockets.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from './dockets.ts'
 
 export const chargeInput = {
   act: 'เรียกเงินสองหมื่นบาทเพื่อแลกกับการเบิกจ่ายค่าจ้าง',
@@ -18,9 +18,9 @@ export const inquiryReportInput = {found: 'มีการรับเงิน�
 
 const usualNames = {chair: 'ประธาน เที่ยงธรรม', lawyer: 'นิติ รู้กฎ', secretary: 'เลขา จดครบ'}
 
-/** The office of `docketOffice`, with three officials fit to be an inquiry committee. */
+/** The office of `setUpComplaintCaseOffice`, with three officials fit to be an inquiry committee. */
 export async function setUpDisciplinaryInquiryOffice(t: ExecutionContext, names = usualNames) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, colleague, bySystem, officer} = office
   const chair = await colleague(names.chair, [], {positionLevel: 'ชำนาญการพิเศษ'})
   const lawyer = await colleague(names.lawyer, [], {positionTitle: 'นิติกร'})

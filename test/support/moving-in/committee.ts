@@ -3,7 +3,7 @@ import type {Client} from '../client.ts'
 import {extractErrorText, postAcceptedForm} from '../committee/meetings.ts'
 import {sampleFileBytes} from '../services/files.ts'
 
-export const membersTable = `ชื่อ-สกุล,ตำแหน่งในคณะ,ด้านที่เชี่ยวชาญ,กระทรวง
+export const committeeMembersCsv = `ชื่อ-สกุล,ตำแหน่งในคณะ,ด้านที่เชี่ยวชาญ,กระทรวง
 ผู้ว่าราชการจังหวัด,ประธาน,,
 นายสำรอง มั่นคง,รองประธาน,,
 นางวิไล นิติธรรม,ผู้ทรงคุณวุฒิ,กฎหมาย,
@@ -30,7 +30,7 @@ export async function enterExistingCommittee(t: ExecutionContext, secretary: Cli
   await upload(
     `${committee}/members/import`,
     {},
-    {field: 'file', name: 'กรรมการ.csv', bytes: Buffer.from(membersTable)},
+    {field: 'file', name: 'กรรมการ.csv', bytes: Buffer.from(committeeMembersCsv)},
   )
   const resolution = {'title-1': 'แผนอัตรากำลัง', 'text-1': 'ให้สำรวจตำแหน่งวาง', 'who-1': 'สำนักงานจังหวัด'}
   const minutes = {committeeId, number: '4', doneOn: '18/11/2569', signer: 'นายปกครอง เมืองยศ', ...resolution}

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {demo as nameOffice} from '#example/settings.ts'
 import type {Client} from '../app.ts'
-import {type Staff, setUpAuditOffice} from '../audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../audit/audit-office.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {signRequestOnScreen} from '../services/paper-office.ts'
 
@@ -53,7 +53,7 @@ export async function postExpectingRedirect(
   return answer.location ?? ''
 }
 
-export const readAgreementPage = async ({client}: Pick<Staff, 'client'>, path: string) =>
+export const readAgreementPage = async ({client}: Pick<TestPersonWithClient, 'client'>, path: string) =>
   (await client.getJson(path)).json()
 
 /** The province with HR, the treasury's head and clerk, and the governor. */

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {Staff} from '../audit/audit-office.ts'
+import type {TestPersonWithClient} from '../audit/audit-office.ts'
 import {readWordXml} from '../formats/word.ts'
 import {agreementIndicatorInputs, postExpectingRedirect, readAgreementPage, setUpAgreementOffice} from './agreements.ts'
 import {sendWithScan} from './paper-rounds.ts'
@@ -15,7 +15,12 @@ export const indicatorFormulaInput = {numeratorName: 'เงินที่เ�
  * Submits a report's results grid as a browser does, with `cells` changed. For example, `value1` is the value in the
  * first row.
  */
-export async function postResultsGrid({client}: Staff, report: string, cells: Record<string, string>, more = {}) {
+export async function postResultsGrid(
+  {client}: TestPersonWithClient,
+  report: string,
+  cells: Record<string, string>,
+  more = {},
+) {
   const {form, rows} = await readAgreementPage({client}, `${report}/results`)
   const shown = form.list.map(({name, value}: {name: string; value: string}) => [name, value])
   const typed = Object.entries(cells).map(([cell, text]) => [
@@ -62,7 +67,12 @@ export async function setUpAgreementResultsOffice(t: ExecutionContext) {
     return `${path}/reports/6`
   }
   /** Submits the form `name` of a performance agreement's progress report, with the report's current version number. */
-  async function step({client}: Staff, report: string, name: string, fields: Record<string, string> = {}) {
+  async function step(
+    {client}: TestPersonWithClient,
+    report: string,
+    name: string,
+    fields: Record<string, string> = {},
+  ) {
     const [, , id = '', , period] = report.split('/')
     const {version} = await deps.db
       .selectFrom('agreementReport')
@@ -72,7 +82,7 @@ export async function setUpAgreementResultsOffice(t: ExecutionContext) {
       .executeTakeFirstOrThrow()
     return (await client.post(`${report}/${name}`, {version: String(version), ...fields})).status
   }
-  async function send(by: Staff, report: string) {
+  async function send(by: TestPersonWithClient, report: string) {
     t.is(await step(by, report, 'edit', {achievements: 'เป็นไปตามแผน'}), 303)
     t.is(await step(by, report, 'sending'), 303)
   }
@@ -83,15 +93,15 @@ export const agreementDashboardUrl = '/agreements/dashboard'
 /** Matches the notice that data is outdated, but not the hidden ‘may be outdated’ notice that every page contains. */
 export const outdatedNoticePattern = /(?<!อาจ)ไม่เป็นปัจจุบัน/
 
-export const fetchPageHtml = async ({client}: Staff, path: string) => (await client.get(path)).text
-export const download = async ({client: {url, cookie}}: Staff, path: string) =>
+export const fetchPageHtml = async ({client}: TestPersonWithClient, path: string) => (await client.get(path)).text
+export const download = async ({client: {url, cookie}}: TestPersonWithClient, path: string) =>
   (await fetch(`${url}${path}`, {headers: {cookie: cookie ?? ''}})).bytes()
-export const downloadWordText = async (by: Staff, path: string) =>
+export const downloadWordText = async (by: TestPersonWithClient, path: string) =>
   (await readWordXml(await download(by, `${path}/print?as=word`)))
     .replace(/<[^>]*>|[\u200b\u2060]/g, '')
     .replace(/\s/g, ' ')
 
-export async function previewResultsImport(by: Staff, report: string, row: string) {
+export async function previewResultsImport(by: TestPersonWithClient, report: string, row: string) {
   const file = {field: 'file', name: 'ผล.csv', bytes: Buffer.from(`ตัวชี้วัด,ผลการดำเนินงาน,คำอธิบาย\n${row}\n`)}
   return readAgreementPage(by, (await by.client.upload(report.replace('reports', 'imports'), {}, file)).location ?? '')
 }

@@ -6,7 +6,7 @@ import {scheduleJob} from '#services/jobs'
 import type {Client} from '../app.ts'
 import {createTestPerson} from '../people.ts'
 import {runJobsOrFail} from '../performance/appraisals.ts'
-import {correctionForm} from './official-form.ts'
+import {readCorrectionFormValues} from './official-form.ts'
 
 const followJobs = [
   'committee.follow-seats',
@@ -34,7 +34,7 @@ export async function setUpDepartures(t: ExecutionContext, {deps}: {deps: Deps},
   const hr = await createTestPerson(deps, {roles: ['hr-officer'], unitId: province.id})
   async function change(id: string, fields: Record<string, string>) {
     const client = nobody.as(hr.cookie)
-    const input = {...(await correctionForm(client, id)), reason: 'ตามคำสั่ง', orderNumber: '1/2570', ...fields}
+    const input = {...(await readCorrectionFormValues(client, id)), reason: 'ตามคำสั่ง', orderNumber: '1/2570', ...fields}
     const {status, text} = await client.postJson(`/personnel/officials/${id}/correction`, input)
     t.true(status < 300, text)
   }

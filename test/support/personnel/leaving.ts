@@ -10,7 +10,7 @@ type Person = {caller: Caller}
  * Records another authority's order with one entry, and puts it into force.
  * @returns The order's path.
  */
-export async function recordAndEnforceOrder(
+export async function recordOrderAndPutInForce(
   t: ExecutionContext,
   deps: Deps,
   hr: Client,

@@ -77,13 +77,13 @@ export function prefilledValues(form: {list: FieldModel[]; version: number | nul
 }
 
 /** Returns the prefilled values of an official's correction form. */
-export async function correctionForm(client: Client, id: string): Promise<Fields> {
+export async function readCorrectionFormValues(client: Client, id: string): Promise<Fields> {
   return prefilledValues((await client.getJson(`/personnel/officials/${id}/correction`)).json().form)
 }
 
 /** Submits an official's correction form with its prefilled values, overridden by `typed`. */
 export async function postOfficialCorrection(client: Client, id: string, typed: Fields): Promise<TestResponse> {
-  const shown = await correctionForm(client, id)
+  const shown = await readCorrectionFormValues(client, id)
   const why = {reason: 'คำสั่งจังหวัดที่ 1/2570', orderNumber: '1/2570'}
   return client.post(`/personnel/officials/${id}/correction`, {...shown, ...why, ...typed})
 }

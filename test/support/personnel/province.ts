@@ -9,10 +9,10 @@ import {consoleCaller} from '../console.ts'
 const file = new URL('../../../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)
 const rows = once(() => parseUnitsCsv(readFileSync(file)))
 
-export type Province = {units: Unit[]; id(name: string): string}
+export type ExampleProvinceUnits = {units: Unit[]; id(name: string): string}
 
 /** Adds the units of the example province to the register. `id` finds the first unit with a given name. */
-export async function insertExampleUnits(deps: Deps): Promise<Province> {
+export async function insertExampleUnits(deps: Deps): Promise<ExampleProvinceUnits> {
   const units: Unit[] = []
   for (const {name, abbreviation, parent, reportsTo, ministry, kind} of rows()) {
     const idOf = (wanted: string | null) => units.find((unit) => unit.name === wanted)?.id ?? null

@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, type TestResponse, testDeps} from '../app.ts'
-import {htmlProblems} from '../html.ts'
+import {listHtmlValidationErrors} from '../html.ts'
 import {createTestPerson} from '../people.ts'
 import {type Fields, insertOfficialFromForm} from './official-form.ts'
 import {treasuryOfficeName} from './personnel-file.ts'
@@ -34,4 +34,4 @@ type Listed = {items: {name: string; cells: {text: string}[]}[]}
 export const rosterRowTexts = ({items}: Listed) => items.map(({name, cells}) => [name, ...cells.map(({text}) => text)])
 
 export const listStatusOrHtmlErrors = async ({status, text}: TestResponse) =>
-  status === 200 ? htmlProblems(text) : [status]
+  status === 200 ? listHtmlValidationErrors(text) : [status]

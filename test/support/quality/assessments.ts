@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import type {Staff} from '../audit/audit-office.ts'
+import type {TestPersonWithClient} from '../audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../audit/audit-plans.ts'
 
 type Line = {code: string; seen: {name: string; value: string}; score: {name: string}; reason: {name: string}}
@@ -9,7 +9,7 @@ type Line = {code: string; seen: {name: string; value: string}; score: {name: st
  * score by practice code.
  */
 export async function buildPracticeScoresInput(
-  who: Staff,
+  who: TestPersonWithClient,
   assessment: string,
   score: string,
   but: Record<string, string> = {},
@@ -28,7 +28,7 @@ export async function buildPracticeScoresInput(
 /** Scores all practices of an assessment in one form. `but` overrides the score by practice code. */
 export const submitAllPracticeScores = async (
   t: ExecutionContext,
-  who: Staff,
+  who: TestPersonWithClient,
   assessment: string,
   points: string,
   but: Record<string, string> = {},
@@ -38,7 +38,7 @@ export const submitAllPracticeScores = async (
 /** Submits one practice's form with its prefilled values, overridden by `more`. */
 export async function submitPracticeForm(
   t: ExecutionContext,
-  who: Staff,
+  who: TestPersonWithClient,
   assessment: string,
   code: string,
   more: Record<string, string> = {},
@@ -54,7 +54,7 @@ export async function submitPracticeForm(
 /** Concludes an assessment on the day that the form suggests. */
 export async function submitAssessmentConclusion(
   t: ExecutionContext,
-  who: Staff,
+  who: TestPersonWithClient,
   assessment: string,
   summary = 'ส่วนใหญ่เป็นไปตามมาตรฐาน',
 ) {

@@ -1,5 +1,5 @@
 import type {ExecutionContext} from 'ava'
-import {type Staff, setUpAuditOffice} from '../audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../audit/audit-office.ts'
 import {idFromPath, postAndAssertAccepted} from '../audit/audit-plans.ts'
 import {insertTestEngagement} from '../compliance/rule-subjects.ts'
 import {externalAssessmentInput, externalAssessmentsUrl} from './quality.ts'
@@ -68,7 +68,7 @@ export async function setUpUnitUnderAssessment(t: ExecutionContext, options: {to
   const assessment = await postAndAssertAccepted(t, chief, externalAssessmentsUrl, externalAssessmentInput())
   const register = async (more: Record<string, string | string[]> = {}) =>
     idFromPath(await postAndAssertAccepted(t, chief, assessorsUrl, assessorInput(more)))
-  const accountNameOf = async ({accountId}: Pick<Staff, 'accountId'>) =>
+  const accountNameOf = async ({accountId}: Pick<TestPersonWithClient, 'accountId'>) =>
     (await deps.db.selectFrom('account').select('accountName').where('id', '=', accountId).executeTakeFirstOrThrow())
       .accountName
   const choose = async (assessorId: string, more: Record<string, string> = {}) =>

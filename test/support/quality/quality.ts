@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
-import {grantRoleOverRecord} from '#services/accounts'
+import {grantRecordScopedRole} from '#services/accounts'
 import {setUpAuditOffice} from '../audit/audit-office.ts'
 import {idFromPath, postAndAssertAccepted} from '../audit/audit-plans.ts'
 import {consoleCaller} from '../console.ts'
@@ -27,7 +27,7 @@ export async function setUpStartedPeerAssessment(t: ExecutionContext, options: {
   const assessor = await staff(null, 'ผู้ประเมินจากนครพนม')
   const grant = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: idFromPath(assessment)} as const
   await transact(deps, await consoleCaller(deps), (tx) =>
-    grantRoleOverRecord(tx, assessor.accountId, {...grant, fromDay: '2026-10-01', toDay: null, reason: null}, unit),
+    grantRecordScopedRole(tx, assessor.accountId, {...grant, fromDay: '2026-10-01', toDay: null, reason: null}, unit),
   )
   return {...office, assessment, assessor}
 }

@@ -26,7 +26,7 @@ export const engagementOperations = {
   notice:
     ({id, today, engagement}) =>
     (tx, deps) =>
-      steps.issueNotice(tx, deps, id, {onDay: today, letter: fillerText, version: engagement.version}),
+      steps.issueAuditNotice(tx, deps, id, {onDay: today, letter: fillerText, version: engagement.version}),
   start:
     ({id, today, engagement}) =>
     (tx) =>

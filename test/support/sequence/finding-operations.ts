@@ -2,7 +2,7 @@
 
 import * as responses from '#modules/audit/follow-up/auditee/response.actions.ts'
 import {
-  confirmCompletion,
+  confirmCorrectiveActionComplete,
   rejectReportedCompletion,
   reportFindingProgress,
   requestFindingExtension,
@@ -80,7 +80,7 @@ export const findingOperations = {
     ({findings: all}, {pick}) =>
     (tx) => {
       const row = all.find(({doneAwaitsHeadOn}) => doneAwaitsHeadOn !== null) ?? pickRow(all, pick)
-      return confirmCompletion(tx, row.id, {version: row.version})
+      return confirmCorrectiveActionComplete(tx, row.id, {version: row.version})
     },
   'completion returned':
     ({findings: all}, {pick}) =>

@@ -12,7 +12,7 @@ import {insertTestOfficial} from '../personnel/officials.ts'
 import {insertExampleUnits} from '../personnel/province.ts'
 import {loadCurrentCaller} from '../services/paper-office.ts'
 
-export const firstDay = '2027-01-15'
+export const sequenceStartDate = '2027-01-15'
 /** The day on which two auditors came to the audit unit from an agency. */
 const cameOn = '2026-07-01'
 
@@ -33,7 +33,7 @@ export type SequenceUser = (typeof randomSequenceTestUsers)[number]
  * chief auditor from the land office.
  */
 export async function setUpRandomSequenceOffice(t: ExecutionContext) {
-  const deps = await testDeps(t, {today: firstDay})
+  const deps = await testDeps(t, {today: sequenceStartDate})
   const {id} = await insertExampleUnits(deps)
   const unit = id('หน่วยงานตรวจสอบภายใน')
   const everywhere = id('จังหวัดมุกดาหาร')

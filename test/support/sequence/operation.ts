@@ -13,9 +13,9 @@ export type SequenceOperation = (
 ) => (tx: Tx, deps: Deps) => Promise<unknown>
 
 /** A placeholder for a missing row, so that operations are also tried on rows that do not exist. */
-export const missingRow = {id: '01ARZ3NDEKTSV4RRFFQ69G5FAV', version: 1, findingId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'}
+export const nonexistentRow = {id: '01ARZ3NDEKTSV4RRFFQ69G5FAV', version: 1, findingId: '01ARZ3NDEKTSV4RRFFQ69G5FAV'}
 export const pickRow = <T extends object>(rows: readonly T[], pick: number): T =>
-  rows[pick % Math.max(rows.length, 1)] ?? (missingRow as never)
+  rows[pick % Math.max(rows.length, 1)] ?? (nonexistentRow as never)
 
 export const fillerText = 'ตามที่ตรวจพบ'
 export const uniqueEvidenceUpload = () => ({field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from(newId())})

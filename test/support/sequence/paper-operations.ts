@@ -12,7 +12,7 @@ import {
 import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import * as papers from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
 import {workingPaperSelfReviewChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
-import {fillerText, missingRow, pickRow, type SequenceOperation, uniqueEvidenceUpload} from './operation.ts'
+import {fillerText, nonexistentRow, pickRow, type SequenceOperation, uniqueEvidenceUpload} from './operation.ts'
 
 const long = {purpose: fillerText, source: fillerText, workDone: fillerText, result: fillerText, conclusion: fillerText}
 
@@ -80,12 +80,15 @@ export const workingPaperOperations = {
     ({id, notes: all}, {pick}) =>
     (tx) => {
       const row = all.find(({answer}) => answer === null) ?? pickRow(all, pick)
-      return answerReviewNote(tx, id, row.paperId ?? missingRow.id, row.id, {answer: fillerText, version: row.version})
+      return answerReviewNote(tx, id, row.paperId ?? nonexistentRow.id, row.id, {
+        answer: fillerText,
+        version: row.version,
+      })
     },
   'note cleared':
     ({id, notes: all}, {pick}) =>
     (tx) => {
       const row = all.find(({clearedAt}) => clearedAt === null) ?? pickRow(all, pick)
-      return clearReviewNote(tx, id, row.paperId ?? missingRow.id, row.id, {version: row.version})
+      return clearReviewNote(tx, id, row.paperId ?? nonexistentRow.id, row.id, {version: row.version})
     },
 } satisfies Record<string, SequenceOperation>

@@ -42,7 +42,7 @@ export const procedureOperations = {
   'procedure left':
     ({id, procedures: all}, {pick}) =>
     (tx) =>
-      procedures.setProcedureNotDone(tx, id, pickRow(all, pick).id, {
+      procedures.setProcedureNotPerformed(tx, id, pickRow(all, pick).id, {
         reason: fillerText,
         version: pickRow(all, pick).version,
       }),

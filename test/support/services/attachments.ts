@@ -2,7 +2,7 @@ import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {sampleFileBytes} from './files.ts'
 
-export const attachment = {field: 'files', name: 'wrong.png', bytes: sampleFileBytes.png}
+export const samplePngUpload = {field: 'files', name: 'wrong.png', bytes: sampleFileBytes.png}
 
 /** Returns the ids of all stored files, oldest first. */
 export const listStoredFileIds = async ({db}: Deps) =>

@@ -3,7 +3,7 @@ import type {Penalty} from '#modules/committee'
 import type {DocketStepDetails} from '#modules/integrity/docket/details.ts'
 import {officialPath} from '#modules/personnel'
 import type {Client} from '../app.ts'
-import {docketOffice, type TestOfficialClient} from '../integrity/dockets.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../integrity/dockets.ts'
 
 export const offenceInput = {section: 'มาตรา 85 (1)', words: 'เรียกรับเงินจากผู้รับจ้างก่อนเบิกจ่าย'}
 export const salaryDeductionInput = {
@@ -18,9 +18,9 @@ export const salaryReductionInput = {...salaryDeductionInput, penalty: 'ลด�
 export const suspensionInput = {how: 'suspended', cause: 'prosecuted', ground: 'disturbs', words: 'ถูกฟ้องคดีอาญา'}
 export const appealRulingInput = {by: 'commission', letter: 'อ. 12/2570'}
 
-/** Sets up the office of `docketOffice` with functions that create disciplinary cases ready for a decision. */
+/** Sets up the office of `setUpComplaintCaseOffice` with functions that create disciplinary cases ready for a decision. */
 export async function setUpDisciplinaryDecisionOffice(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, head, officer} = office
   const accused = await office.colleague('ผิด วินัยจริง', [], {salary: 2_845_500})
 

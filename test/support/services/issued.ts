@@ -6,7 +6,8 @@ import type {IssuedDocumentTable} from '#services/documents/tables.ts'
 import {serve, testDeps} from '../app.ts'
 import {createTestPerson} from '../people.ts'
 
-export const letterHead = (number: string) => `<p class="letter-line"><span>ที่ ${number}</span><span>ศาลากลาง</span></p>`
+export const buildLetterheadHtml = (number: string) =>
+  `<p class="letter-line"><span>ที่ ${number}</span><span>ศาลากลาง</span></p>`
 
 export async function setUpDocumentArchive(t: ExecutionContext) {
   const deps = await testDeps(t)

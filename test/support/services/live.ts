@@ -1,5 +1,5 @@
 import {type Deps, transact, translator} from '#core'
-import {collectLivePages} from '#services/live-pages'
+import {collectYearlyReportGenerators} from '#services/live-pages'
 import {changeSetting, type RecordKeepingStartSource} from '#services/settings'
 import {consoleCaller} from '../console.ts'
 
@@ -9,7 +9,7 @@ import {consoleCaller} from '../console.ts'
  */
 export async function readGeneratedReportLines(of: {deps: Deps; province: string}, name: string, fiscalYear: number) {
   const {deps, province: provinceId} = of
-  const page = collectLivePages(deps).get(name)
+  const page = collectYearlyReportGenerators(deps).get(name)
   if (!page) throw new Error(`no live page ${name}`)
   const blocks = await page({deps, db: deps.db, provinceId, fiscalYear, on: deps.clock.today(), t: translator('th')})
   return (

@@ -7,8 +7,8 @@ import {hashPassword} from '#services/accounts/password/password.ts'
 import {type Client, serve, type TestResponse, testDeps} from '../app.ts'
 import {createTestPerson} from '../people.ts'
 
-export const password = 'ริมโขงยามเช้า หมอกลงจัด 47'
-const hashed = once(() => hashPassword(password))
+export const mfaTestPassword = 'ริมโขงยามเช้า หมอกลงจัด 47'
+const hashed = once(() => hashPassword(mfaTestPassword))
 
 export const generateTotpCode = (key: string, now: string, seconds = 0): string =>
   new TOTP({secret: key.replaceAll(' ', '')}).generate({timestamp: Date.parse(now) + seconds * 1000})
@@ -36,7 +36,7 @@ export async function setUpTwoFactorAuthOffice(t: ExecutionContext, options: {de
   const nobody = await serve(t, deps)
   const admin = await createUserWithPassword(deps, ['administrator'])
   const signIn = async ({accountName}: {accountName: string}) =>
-    withSessionFromResponse(nobody, await nobody.post('/sign-in', {accountName, password}))
+    withSessionFromResponse(nobody, await nobody.post('/sign-in', {accountName, password: mfaTestPassword}))
   async function addApp(client: Client) {
     const {key} = (await client.getJson('/sign-in/factor/app')).json()
     const answer = await client.postJson('/sign-in/factor/app', {code: generateTotpCode(key, deps.clock.now())})

@@ -7,11 +7,11 @@ import {submitForApproval} from '#services/approvals'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {TestResponse} from '../app.ts'
-import {type Staff, setUpAuditOffice} from '../audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../audit/audit-office.ts'
 import {createFakePurchases} from '../audit/purchases.ts'
 import {sampleFileBytes} from './files.ts'
 
-type Proposed = {by?: Staff; route?: string; matter?: string; unit?: string; amount?: number | null}
+type Proposed = {by?: TestPersonWithClient; route?: string; matter?: string; unit?: string; amount?: number | null}
 
 /** Sets up the audit office with a clerk who submits fake purchases for approval. The governor is the only approver. */
 export async function setUpApprovalOffice(t: ExecutionContext, options: {today?: string} = {}) {
@@ -39,11 +39,15 @@ export async function setUpApprovalOffice(t: ExecutionContext, options: {today?:
      * Records an order that gives the user `whom` signing authority, and returns its id. The order is entered by `by`,
      * who defaults to the governor. It takes effect at once, unless it needs a second person's confirmation.
      */
-    async mandate(whom: Staff, input: Partial<NewMandate> = {}, by: Staff = office.governor): Promise<string> {
+    async mandate(
+      whom: TestPersonWithClient,
+      input: Partial<NewMandate> = {},
+      by: TestPersonWithClient = office.governor,
+    ): Promise<string> {
       const caller = await loadCurrentCaller(deps, by)
       return transact(deps, caller, (tx) => recordMandate(tx, deps, orderFor(whom, id('จังหวัดมุกดาหาร'), input)))
     },
-    async confirmed(mandateId: string, by: Staff = office.governor) {
+    async confirmed(mandateId: string, by: TestPersonWithClient = office.governor) {
       await transact(deps, await loadCurrentCaller(deps, by), (tx) => confirmMandate(tx, mandateId, {version: 1}))
     },
   }
@@ -51,7 +55,7 @@ export async function setUpApprovalOffice(t: ExecutionContext, options: {today?:
 
 export type ApprovalOffice = Awaited<ReturnType<typeof setUpApprovalOffice>>
 
-const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> = {}): NewMandate => ({
+const orderFor = ({accountId}: TestPersonWithClient, unitId: string, more: Partial<NewMandate> = {}): NewMandate => ({
   kind: 'delegated',
   office: 'governor',
   unitId,
@@ -68,13 +72,13 @@ const orderFor = ({accountId}: Staff, unitId: string, more: Partial<NewMandate> 
 })
 
 /** Creates a `Caller` with the user's current permissions. */
-export async function loadCurrentCaller(deps: Deps, {accountId}: Staff): Promise<Caller> {
+export async function loadCurrentCaller(deps: Deps, {accountId}: TestPersonWithClient): Promise<Caller> {
   const actor = await findAccountActor(deps.db, accountId, deps.clock.today())
   if (!actor) throw new Error('no such account')
   return {actor, ability: await deps.abilityOf(actor), address: null, requestId: null}
 }
 
-export const readApprovalPage = async ({client}: Pick<Staff, 'client'>, path: string) =>
+export const readApprovalPage = async ({client}: Pick<TestPersonWithClient, 'client'>, path: string) =>
   (await client.getJson(path)).json()
 
 const versionOf = async (deps: Deps, paper: string) =>
@@ -93,7 +97,7 @@ type Signed = {outcome: string; words?: string; returnTo?: string; version?: str
 /** Signs an approval request on screen, by default at its current version. */
 export async function signRequestOnScreen(
   {deps}: {deps: Deps},
-  {client}: Staff,
+  {client}: TestPersonWithClient,
   paper: string,
   input: Signed,
 ): Promise<TestResponse> {
@@ -101,13 +105,13 @@ export async function signRequestOnScreen(
   return client.post(`${paper}/signature`, {words: '', returnTo: '', ...input, version})
 }
 
-type Penned = Signed & {signer: Pick<Staff, 'accountId'>; signedOn: string}
+type Penned = Signed & {signer: Pick<TestPersonWithClient, 'accountId'>; signedOn: string}
 type Scan = {name: string; bytes: Uint8Array}
 
 /** Records a handwritten signature, as the front office does. Pass null for `scan` to send no scan. */
 export async function postPaperSignature(
   {deps}: {deps: Deps},
-  {client}: Staff,
+  {client}: TestPersonWithClient,
   paper: string,
   {signer, ...input}: Penned,
   scan: Scan | null = {name: 'ใบสั่งการ.pdf', bytes: sampleFileBytes.pdf},

@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {TestResponse} from '../app.ts'
-import type {Staff} from '../audit/audit-office.ts'
+import type {TestPersonWithClient} from '../audit/audit-office.ts'
 import {insertTestOfficial} from '../personnel/officials.ts'
 import {sampleFileBytes} from './files.ts'
 import {setUpApprovalOffice} from './paper-office.ts'
@@ -27,7 +27,7 @@ export async function setUpPaperSigningOffice(t: ExecutionContext) {
     const row = deps.db.selectFrom('decision').select('version').where('id', '=', requestIdFromPath(paper))
     return String((await row.executeTakeFirstOrThrow()).version)
   }
-  const record = async (paper: string, fields: Record<string, string>, by: Staff = office.clerk) =>
+  const record = async (paper: string, fields: Record<string, string>, by: TestPersonWithClient = office.clerk) =>
     by.client.upload(`${paper}/paper`, {version: await versionOf(paper), ...fields}, sampleScanUpload)
   return {...office, holder, governorId, chiefId, waiting, versionOf, record}
 }

@@ -13,7 +13,7 @@ export const buildNamedPdfUpload = (name: string, field = 'files') => ({
 })
 
 /** Whether the text appears unencrypted in the name or content of any stored file. */
-export async function isStoredPlain({db}: Pick<Deps, 'db'>, text: string): Promise<boolean> {
+export async function isTextStoredUnencrypted({db}: Pick<Deps, 'db'>, text: string): Promise<boolean> {
   const files = await db.selectFrom('file').select('name').execute()
   const chunks = await db.selectFrom('fileChunk').select('bytes').execute()
   return files.some(({name}) => name.includes(text)) || chunks.some(({bytes}) => Buffer.from(bytes).includes(text))

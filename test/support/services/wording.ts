@@ -12,7 +12,7 @@ export async function submitEditedWording(client: Client, editor: string, change
 }
 
 /** The text of the document on a print page, without the notes and buttons around it. */
-export async function printedText(client: Client, address: string): Promise<string> {
+export async function fetchPrintedDocumentText(client: Client, address: string): Promise<string> {
   const {status, text} = await client.get(address)
   if (status !== 200) throw new Error(`${address} answered ${status}`)
   return unescapeTemplateHtml(

@@ -5,11 +5,11 @@ import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
-import {copyViewsWith} from './sample.ts'
+import {copyViewsWithExtraTemplates} from './sample.ts'
 
 const level = 'ชำนาญการ'
 const render = createRenderer(
-  copyViewsWith({
+  copyViewsWithExtraTemplates({
     'sample/shown': '<td data-label="{{level}}">{{level}} {{count}}</td>{{t "list.remove" label=level}}',
     'sample/kept': `<input value="{{#if level}}{{level}}{{/if}}"><textarea>{{level}}</textarea>
       <p class="quiet as-typed">{{level}}</p>{{> partials/form/help id="level" help=level}}

@@ -4,7 +4,6 @@ import {z} from 'zod'
 import {langs, translator} from '#core'
 import {
   checkboxFlag,
-  choice,
   multipleChoiceSchema,
   optionalBaht,
   optionalChoice,
@@ -13,6 +12,7 @@ import {
   optionalWholeNumber,
   requiredBaht,
   requiredCheckboxIdsSchema,
+  requiredChoice,
   requiredText,
   thaiDate,
   wholeNumber,
@@ -69,9 +69,9 @@ test('integer fields accept Thai digits and enforce their bounds', (t) => {
 })
 
 test('choice fields accept only the offered options', (t) => {
-  t.is(read(choice(['a', 'b']), 'b'), 'b')
-  t.is(read(choice(['a', 'b']), 'c'), 'form.choiceUnknown')
-  t.is(read(choice(['a', 'b']), undefined), 'form.choiceRequired')
+  t.is(read(requiredChoice(['a', 'b']), 'b'), 'b')
+  t.is(read(requiredChoice(['a', 'b']), 'c'), 'form.choiceUnknown')
+  t.is(read(requiredChoice(['a', 'b']), undefined), 'form.choiceRequired')
   t.is(read(optionalChoice(['a', 'b']), ''), null)
   t.deepEqual(read(multipleChoiceSchema(['a', 'b']), 'a'), ['a'])
   t.deepEqual(read(multipleChoiceSchema(['a', 'b']), ['a', 'b']), ['a', 'b'])
@@ -108,7 +108,7 @@ test('for any input, a field returns either a value or an error that has a messa
     requiredBaht(),
     optionalBaht(),
     wholeNumber(1, 9),
-    choice(['a']),
+    requiredChoice(['a']),
     multipleChoiceSchema(['a']),
     checkboxFlag(),
     z.string(),

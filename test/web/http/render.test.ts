@@ -2,11 +2,11 @@ import {readdirSync, readFileSync} from 'node:fs'
 import test from 'ava'
 import {langs} from '#core'
 import {createRenderer} from '#web'
-import {htmlProblems} from '../../support/html.ts'
-import {allPartialsTemplate, buildSampleLayoutModel, copyViewsWith, samplePageModel} from './sample.ts'
+import {listHtmlValidationErrors} from '../../support/html.ts'
+import {allPartialsTemplate, buildSampleLayoutModel, copyViewsWithExtraTemplates, samplePageModel} from './sample.ts'
 
 const render = createRenderer(
-  copyViewsWith({
+  copyViewsWithExtraTemplates({
     'sample/everything': allPartialsTemplate,
     'sample/value': '{{person.name}}',
     'sample/if': '{{#if can.edit}}x{{/if}}',
@@ -30,15 +30,15 @@ const render = createRenderer(
 
 test('a page with every partial on it is valid HTML in both languages', async (t) => {
   for (const lang of langs)
-    t.deepEqual(await htmlProblems(render('sample/everything', samplePageModel(lang), lang)), [])
+    t.deepEqual(await listHtmlValidationErrors(render('sample/everything', samplePageModel(lang), lang)), [])
 })
 
 test('a page that fills only the main slot and has no user, banner, flash message or breadcrumbs is valid HTML', async (t) => {
   const bare = {...buildSampleLayoutModel('th'), user: null, banner: null, flash: null, nav: []}
   const only = createRenderer(
-    copyViewsWith({'sample/bare': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}'}),
+    copyViewsWithExtraTemplates({'sample/bare': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}'}),
   )
-  t.deepEqual(await htmlProblems(only('sample/bare', {layout: bare, title: 'ว่าง', crumbs: []}, 'th')), [])
+  t.deepEqual(await listHtmlValidationErrors(only('sample/bare', {layout: bare, title: 'ว่าง', crumbs: []}, 'th')), [])
 })
 
 test('an error page is valid HTML and shows the request id', async (t) => {
@@ -59,7 +59,7 @@ test('an error page is valid HTML and shows the request id', async (t) => {
       },
       'th',
     )
-    t.deepEqual(await htmlProblems(page), [])
+    t.deepEqual(await listHtmlValidationErrors(page), [])
     t.true(page.includes('01K2'))
     t.is(page.includes('data-retry'), retry)
   }
@@ -158,7 +158,7 @@ test('no view uses a formatting helper’s name without an argument', (t) => {
 
 test('a view can extend another view by filling an additional slot', (t) => {
   const both = createRenderer(
-    copyViewsWith({
+    copyViewsWithExtraTemplates({
       'sample/base': '{{#*inline "main"}}<p>{{title}}</p>{{/inline}}{{> layouts/page}}',
       'sample/more': '{{#*inline "aside"}}<p>beside</p>{{/inline}}\n{{> sample/base}}',
     }),

@@ -8,7 +8,7 @@ import {type FieldDefinition, formModel} from '#web'
 import {viewsFolder} from '#web/rendering/read-views.ts'
 
 /** Copies the views into a temporary folder, adds the templates in `more` by path, and returns the folder. */
-export function copyViewsWith(more: Record<string, string>): string {
+export function copyViewsWithExtraTemplates(more: Record<string, string>): string {
   const folder = mkdtempSync(join(tmpdir(), 'views-'))
   cpSync(viewsFolder, folder, {recursive: true})
   for (const [path, source] of Object.entries(more)) {

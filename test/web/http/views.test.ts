@@ -3,12 +3,12 @@ import test from 'ava'
 import Handlebars from 'handlebars'
 import {langs} from '#core'
 import {createRenderer} from '#web'
-import {composeTemplate} from '#web/rendering/compose.ts'
+import {inlineLayoutAndPartials} from '#web/rendering/compose.ts'
 import {addTermTranslationToTemplate} from '#web/rendering/english-view.ts'
 import {createPageBlockHelpers} from '#web/rendering/parts.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {createTemplateHelpers} from '#web/rendering/view-labels.ts'
-import {allPartialsTemplate, copyViewsWith, samplePageModel} from './sample.ts'
+import {allPartialsTemplate, copyViewsWithExtraTemplates, samplePageModel} from './sample.ts'
 
 const views = [...readViews(viewsFolder)]
 const found = (pattern: RegExp) =>
@@ -64,13 +64,13 @@ test('every static file that a view references exists', (t) => {
 test('every view can be compiled', (t) => {
   const sources = new Map(views)
   for (const [path, source] of views) {
-    t.notThrows(() => Handlebars.precompile(composeTemplate(source, sources, String), {strict: true}), path)
+    t.notThrows(() => Handlebars.precompile(inlineLayoutAndPartials(source, sources, String), {strict: true}), path)
     t.notThrows(() => Handlebars.parse(addTermTranslationToTemplate(path, source)), path)
   }
 })
 
 test('a template with its partials inlined renders the same HTML as plain Handlebars', (t) => {
-  const folder = copyViewsWith({'sample/everything': allPartialsTemplate})
+  const folder = copyViewsWithExtraTemplates({'sample/everything': allPartialsTemplate})
   const thai = readViews(folder)
   const english = new Map([...thai].map(([path, source]) => [path, addTermTranslationToTemplate(path, source)]))
   for (const lang of langs) {

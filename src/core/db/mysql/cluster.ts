@@ -15,7 +15,7 @@ import {inBatches} from '../batches.ts'
 import {camelCase, snakeCase} from '../camel-case.ts'
 import type {Database, Writer} from '../database.ts'
 import {columnsOfTable} from '../table-columns.ts'
-import {inCluster} from './dialect.ts'
+import {isGaleraCluster} from './dialect.ts'
 import {databaseTimeoutError, retryDuringFailover} from './errors.ts'
 
 /**
@@ -121,7 +121,7 @@ export async function transactWithCommitCheck<T>(
   try {
     return await transaction.execute(async (writer) => {
       const result = await act(writer)
-      if (!inCluster(db)) return result
+      if (!isGaleraCluster(db)) return result
       const receipt = {id: newId(), at: clock.now()}
       await writer.insertInto('submission').values(receipt).execute()
       sent = {receipt, result}

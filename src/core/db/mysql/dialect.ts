@@ -51,7 +51,7 @@ const serversByAdapter = new WeakMap<object, DatabaseServers>()
 type Db = Pick<Reader, 'getExecutor'>
 
 /** Whether the database is a Galera cluster. False until the first connection has been made. */
-export const inCluster = (db: Db): boolean => serversByAdapter.get(db.getExecutor().adapter)?.isCluster === true
+export const isGaleraCluster = (db: Db): boolean => serversByAdapter.get(db.getExecutor().adapter)?.isCluster === true
 
 /** Whether a cluster has answered no query for a second, as happens while it detects a failed node. */
 export function isClusterUnresponsive(db: Db): boolean {

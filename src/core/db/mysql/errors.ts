@@ -53,7 +53,7 @@ export function markIfTransient(error: unknown, isFirstStatement = false): void 
 }
 
 /** How long to retry during a failover. A cluster takes about six seconds to evict an unresponsive node. */
-export const failoverMs = 20_000
+export const failoverRetryTimeoutMs = 20_000
 
 /** Retries `act` while a cluster recovers from a failure. With a single server, `act` runs only once. */
 export async function retryDuringFailover<T>(act: () => Promise<T>): Promise<T> {
@@ -62,7 +62,7 @@ export async function retryDuringFailover<T>(act: () => Promise<T>): Promise<T> 
     try {
       return await act()
     } catch (error) {
-      until ??= Date.now() + failoverMs
+      until ??= Date.now() + failoverRetryTimeoutMs
       // Remove the transient mark, so that an outer retry loop does not repeat the whole wait.
       if (!transientErrors.delete(error as object) || Date.now() > until) throw error
       await pause(Math.min(2 ** attempt * 5, 300) * Math.random())

@@ -1,6 +1,6 @@
 // Reads from the embedded database outside transactions: quick queries at once, slow ones in another thread.
 import {camelCase} from '../camel-case.ts'
-import {createReadingThread} from './reading-thread.ts'
+import {createQueryWorkerClient} from './reading-thread.ts'
 import {createSharedReadTransaction} from './shared-view.ts'
 import {buildRowMapper, type CachedSqliteStatement, readRowsAsArrays, type SqliteHandle} from './statements.ts'
 
@@ -55,7 +55,7 @@ function trackSlowStatements() {
 export function createCommittedDataReader(file: string, reader: SqliteHandle) {
   const slow = trackSlowStatements()
   const view = createSharedReadTransaction(reader.db)
-  const thread = createReadingThread(file)
+  const thread = createQueryWorkerClient(file)
   const read: RawCommittedSqlReader = <R>(text: string, values: readonly unknown[], inCamelCase = false) => {
     const statement = reader.statement(text)
     if (inCamelCase) statement.inCamelCase ??= buildRowMapper(statement.prepared, camelCase)

@@ -18,7 +18,7 @@ import {
 import {createCommittedDataReader, type RawCommittedSqlReader} from './committed-reads.ts'
 import {createPageCacheResizer, defaultPageCacheKb} from './growing-cache.ts'
 import {createLargeTransactionCommitter} from './large-commits.ts'
-import {createSharedCommitter} from './shared-commits.ts'
+import {createGroupCommitter} from './shared-commits.ts'
 import {createStatementCache, readRowsAsArrays, type SqliteHandle} from './statements.ts'
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${defaultPageCacheKb};`
@@ -98,7 +98,7 @@ type Connection = DatabaseConnection & {begin(): Promise<void>; commit(): Promis
 function embeddedDriver(file: string, writer: SqliteHandle, reader: SqliteHandle, reads: Reads): Driver {
   const cache = createPageCacheResizer(writer.db)
   const large = createLargeTransactionCommitter(writer.db, file, reads.endView)
-  const writing = createSharedCommitter(writer.db, large.commit, reads.endView)
+  const writing = createGroupCommitter(writer.db, large.commit, reads.endView)
   const idle: Connection[] = []
   return {
     init: async () => {},
@@ -120,7 +120,7 @@ function createConnection(
   writer: SqliteHandle,
   reader: SqliteHandle,
   reads: Reads,
-  writing: ReturnType<typeof createSharedCommitter>,
+  writing: ReturnType<typeof createGroupCommitter>,
   cache: ReturnType<typeof createPageCacheResizer>,
 ): Connection {
   let inTransaction = false

@@ -13,7 +13,7 @@ export type WorkerQueryFailure = {failure: {message: string; code?: string; errc
  * Creates a client for the worker thread that runs slow queries. The thread starts with the first query and answers
  * queries in order.
  */
-export function createReadingThread(file: string) {
+export function createQueryWorkerClient(file: string) {
   const waiting: PromiseWithResolvers<WorkerQueryResult>[] = []
   let worker: Worker | undefined
 

@@ -1,4 +1,4 @@
-// The worker behind `createReadingThread`. It runs queries on its own read-only connection.
+// The worker behind `createQueryWorkerClient`. It runs queries on its own read-only connection.
 import {flushCompileCache} from 'node:module'
 import {DatabaseSync, type StatementSync} from 'node:sqlite'
 import {parentPort, workerData} from 'node:worker_threads'

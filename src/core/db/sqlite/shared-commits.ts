@@ -86,7 +86,7 @@ function createWriteQueue() {
  * finishes, its commit is postponed and shared with theirs. A failed transaction is rolled back to its savepoint
  * without affecting the others. `commitLarge` is used for commits of many rows, so that requests are not blocked.
  */
-export function createSharedCommitter(db: DatabaseSync, commitLarge: () => Promise<void>, beforeCommit: () => void) {
+export function createGroupCommitter(db: DatabaseSync, commitLarge: () => Promise<void>, beforeCommit: () => void) {
   const queue = createWriteQueue()
   let release = () => {}
   let finished: Waiter[] = []

@@ -1,6 +1,6 @@
 // Runs the test cases in each rule's `.cases.json` file, which the rule's author wrote as examples of the law.
 
-import type {Rule, RuleCase} from '#core/rules'
+import type {Rule, RuleTestCase} from '#core/rules'
 import {Refusal} from '#lib'
 import {buildDefaultHolidayCalendar} from '#thai'
 import type {Catalogue} from './catalogue.ts'
@@ -33,7 +33,7 @@ export async function runRuleCases(catalogue: Catalogue): Promise<RuleCasesResul
   return {cases, failed}
 }
 
-async function findCaseFailure(catalogue: Catalogue, rule: Rule, one: RuleCase): Promise<FailedCase | null> {
+async function findCaseFailure(catalogue: Catalogue, rule: Rule, one: RuleTestCase): Promise<FailedCase | null> {
   const identity = {rule: rule.id, case: one.name}
   try {
     const found = await evaluateRule(catalogue, rule.id, {

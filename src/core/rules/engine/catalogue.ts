@@ -17,7 +17,7 @@ import {readRule} from './read-rule.ts'
 export type Catalogue = {rules: ReadonlyMap<string, Rule>; subjects: ReadonlyMap<string, Subject>}
 
 /** A file's path under the rules folder, with `/`, and its text. */
-export type RuleText = {path: string; text: string}
+export type RuleFileSource = {path: string; text: string}
 
 /**
  * Subfolders of the rules folder that hold no rules, but dated tables, editions of standards, yearly duties and legal
@@ -36,7 +36,7 @@ export const loadCatalogue = (dir: string, subjects: readonly Subject[]): Catalo
  * Builds the rule library from file contents that are already in memory.
  * @throws CatalogueError with every problem
  */
-export function readCatalogue(texts: readonly RuleText[], subjects: readonly Subject[]): Catalogue {
+export function readCatalogue(texts: readonly RuleFileSource[], subjects: readonly Subject[]): Catalogue {
   const problems: CatalogueProblem[] = []
   const files = new Map<string, unknown>()
   for (const {path, text} of texts) {
@@ -86,7 +86,7 @@ function parseRuleAtPath(
   return readRule(source, subjects, createProblemReporter(path, problems), createProblemReporter(casesPath, problems))
 }
 
-function readRuleTexts(dir: string): RuleText[] {
+function readRuleTexts(dir: string): RuleFileSource[] {
   return readdirSync(dir, {recursive: true, encoding: 'utf8'})
     .filter((name) => statSync(join(dir, name)).isFile())
     .map((name) => ({path: relative('.', name).split(sep).join('/'), name}))

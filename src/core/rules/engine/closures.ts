@@ -14,10 +14,10 @@ import {
   type RuleComparison,
   type RuleCondition,
   type RuleFunctionArgument,
+  type RuleFunctionArgumentValues,
   type RuleFunctionDefinition,
   type RuleParameters,
   type RuleVersion,
-  type TermArgumentValues,
 } from '#core/rules'
 import type {Calendar, Day} from '#thai'
 import {buildComparator} from './operators.ts'
@@ -153,7 +153,7 @@ function compileTerm(
     ask: compileArgument(term, name, argument, terms),
   }))
   return (context) => {
-    const read: TermArgumentValues = {}
+    const read: RuleFunctionArgumentValues = {}
     let open = false
     for (const {name, ask} of args) {
       const value = ask(context)
@@ -170,7 +170,7 @@ function compileArgument(
   name: string,
   argument: RuleFunctionArgument,
   terms: Terms,
-): Resolver<TermArgumentValues[string] | undefined> {
+): Resolver<RuleFunctionArgumentValues[string] | undefined> {
   if (typeof argument !== 'string' && !Array.isArray(argument))
     return compileReference(argument as FactReference, terms)
   if (typeof argument !== 'string')
@@ -184,9 +184,9 @@ function compileArgument(
  * otherwise the list of values.
  */
 const combineResolvers =
-  (asks: Resolver<FactValue>[]): Resolver<TermArgumentValues[string] | undefined> =>
+  (asks: Resolver<FactValue>[]): Resolver<RuleFunctionArgumentValues[string] | undefined> =>
   (context) => {
     const values = asks.map((ask) => ask(context))
     if (values.includes(null)) return null
-    return values.includes(undefined) ? undefined : (values as TermArgumentValues[string])
+    return values.includes(undefined) ? undefined : (values as RuleFunctionArgumentValues[string])
   }

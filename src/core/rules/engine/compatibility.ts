@@ -13,7 +13,7 @@ import type {Catalogue} from './catalogue.ts'
 import {computeJsonFingerprint} from './fingerprint.ts'
 import {isObject} from './read-reference.ts'
 import {buildRuleVersion, parseRuleVersionLogic} from './read-version.ts'
-import {type LegacyRuleFormat, legacyFormatsByRule, supersededConditions} from './released-rules.ts'
+import {type LegacyRuleFormat, legacyFormatsByRule, supersededConditionFingerprints} from './released-rules.ts'
 
 type FileVersion = RuleFile['versions'][number]
 
@@ -38,7 +38,7 @@ export function upgradeRuleFile(shipped: RuleFile, file: RuleFile): RuleFile | n
     (version) => !current.includes(computeRuleConditionsFingerprint(file.subject, version)),
   )
   const wasReleased = (version: FileVersion) =>
-    supersededConditions[shipped.id]?.includes(computeRuleConditionsFingerprint(file.subject, version))
+    supersededConditionFingerprints[shipped.id]?.includes(computeRuleConditionsFingerprint(file.subject, version))
   if (outdated.length === 0 || !outdated.every(wasReleased)) return null
   const {subject, summary, sentences} = shipped
   const versions = file.versions.map((version) =>

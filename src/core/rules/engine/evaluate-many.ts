@@ -11,7 +11,7 @@ import {
   type CandidateRulePeriod,
   findPeriodsInForce,
   listRulePeriods,
-  type OfficeParameter,
+  type OfficeDefinedParameterValue,
   type RuleEvaluationInput,
   type RulePeriod,
 } from './periods.ts'
@@ -25,7 +25,7 @@ export type SubjectEvaluation = Evaluation & {id: string}
 export type BulkEvaluationOptions = {
   asOf: Day
   calendar: Calendar
-  officeParameters?: readonly OfficeParameter[]
+  officeParameters?: readonly OfficeDefinedParameterValue[]
   /** Only these rules; by default all rules for the subject. */
   rules?: readonly string[]
   onProgress?(done: number, of: number): void

@@ -10,7 +10,7 @@ import {
   type CandidateRulePeriod,
   findPeriodsInForce,
   listRulePeriods,
-  type OfficeParameter,
+  type OfficeDefinedParameterValue,
   type RuleEvaluationInput,
   type RulePeriod,
 } from './periods.ts'
@@ -21,7 +21,7 @@ export type EvaluationRequest = {
   facts: unknown
   calendar: Calendar
   /** The parameter values that the office has set. If omitted, the values supplied with Mukda apply. */
-  officeParameters?: readonly OfficeParameter[]
+  officeParameters?: readonly OfficeDefinedParameterValue[]
 }
 
 /**

@@ -12,7 +12,7 @@ export {isBreachWithoutLegalViolation, listUnconfirmedRuleParameters, toDisplaye
 export {
   findPeriodsInForce,
   listRulePeriods,
-  type OfficeParameter,
+  type OfficeDefinedParameterValue,
   type RuleEvaluationInput,
   type RulePeriod,
   resolveConditionalRuleDate,
@@ -21,9 +21,9 @@ export {parseSubjectFacts} from './read-facts.ts'
 export {equivalentRuleFingerprints, legacyRuleParameterValues} from './released-rules.ts'
 export {
   type CompletedEvaluation,
-  evalRule,
-  evalRules,
+  type FailedRuleEvaluation,
   listRules,
-  type RefusedEvaluation,
+  runEvaluateRuleBatchCommand,
+  runEvaluateRuleCommand,
   testRules,
 } from './rules-command.ts'

@@ -9,7 +9,7 @@ import {computeJsonFingerprint} from './fingerprint.ts'
  * A parameter value that the office set for a period, in place of the value supplied with Mukda. `to` is null if the
  * period has no end.
  */
-export type OfficeParameter = {
+export type OfficeDefinedParameterValue = {
   rule: string
   name: string
   value: number
@@ -35,14 +35,17 @@ export type RuleEvaluationInput = Omit<EvaluationContext, 'parameters'>
  * Lists a rule's periods in date order: its versions, split wherever an office-defined value begins or ends. Only
  * parameters that the version declares as settings count. Where two values overlap, the one that began later applies.
  */
-export function listRulePeriods(rule: Rule, officeParameters: readonly OfficeParameter[]): RulePeriod[] {
+export function listRulePeriods(rule: Rule, officeParameters: readonly OfficeDefinedParameterValue[]): RulePeriod[] {
   const own = officeParameters
     .filter((parameter) => parameter.rule === rule.id)
     .sort((left, right) => (left.from < right.from ? -1 : 1))
   return rule.versions.flatMap((version) => splitIntoPeriods(version, limitToSettings(version, own)))
 }
 
-const limitToSettings = ({settings, fixedFrom}: RuleVersion, own: OfficeParameter[]): OfficeParameter[] =>
+const limitToSettings = (
+  {settings, fixedFrom}: RuleVersion,
+  own: OfficeDefinedParameterValue[],
+): OfficeDefinedParameterValue[] =>
   own.flatMap((each) => {
     if (settings.includes(each.name)) return each
     const fixed = fixedFrom?.[each.name]
@@ -50,7 +53,7 @@ const limitToSettings = ({settings, fixedFrom}: RuleVersion, own: OfficeParamete
     return each.to !== null && each.to < fixed ? each : {...each, to: addDays(fixed, -1)}
   })
 
-function splitIntoPeriods(version: RuleVersion, own: OfficeParameter[]): RulePeriod[] {
+function splitIntoPeriods(version: RuleVersion, own: OfficeDefinedParameterValue[]): RulePeriod[] {
   const edges = own.flatMap(({from, to}) => (to === null ? [from] : [from, addDays(to, 1)]))
   const inside = edges.filter((day) => day > version.from && (version.to === null || day <= version.to))
   const starts = [...new Set([version.from, ...inside])].sort()
@@ -61,7 +64,7 @@ function splitIntoPeriods(version: RuleVersion, own: OfficeParameter[]): RulePer
   })
 }
 
-function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: OfficeParameter[]): RulePeriod {
+function buildPeriod(version: RuleVersion, from: Day, to: Day | null, set: OfficeDefinedParameterValue[]): RulePeriod {
   if (set.length === 0) return {version, from, to, parameters: version.parameters, fingerprint: version.fingerprint}
   const parameters = {...version.parameters, ...Object.fromEntries(set.map(({name, value}) => [name, value]))}
   return {

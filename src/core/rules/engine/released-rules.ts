@@ -13,7 +13,7 @@ import {legacyYearlyRuleConditions} from './former-facts/yearly.ts'
  * For each rule, the `computeRuleConditionsFingerprint` of every set of conditions that was released and later replaced. A rule
  * file with such conditions is upgraded to the current conditions. A file with any other conditions is refused.
  */
-export const supersededConditions: Readonly<Record<string, readonly string[]>> = {
+export const supersededConditionFingerprints: Readonly<Record<string, readonly string[]>> = {
   'administrative-procedure/dissent-with-reasons': ['e2604f0c8688eb9c'],
   'administrative-procedure/recusal': ['3c3ee04121ff59b2'],
   'administrative-procedure/resolution-majority': ['0dd6c479a00a0f1d'],

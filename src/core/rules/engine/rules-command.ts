@@ -40,7 +40,7 @@ export type CompletedEvaluation = Evaluation & {missed?: true; late?: true}
  * The output when a rule could not be evaluated. `rule` repeats the rule ID from the input, or is null if that ID was
  * not a string.
  */
-export type RefusedEvaluation = {rule: string | null; error: string}
+export type FailedRuleEvaluation = {rule: string | null; error: string}
 
 /** Translates a message into the user's language. */
 type FormatMessage = (message: Message) => string
@@ -67,11 +67,11 @@ export async function testRules(catalogue: Catalogue): Promise<RulesCommandResul
 }
 
 /** Evaluates one subject against one rule, with the holidays and parameter values supplied with Mukda. */
-export async function evalRule(
+export async function runEvaluateRuleCommand(
   catalogue: Catalogue,
   params: {rule: string; asOf: unknown; facts: unknown},
   formatMessage: FormatMessage,
-): Promise<RulesCommandResult<CompletedEvaluation | RefusedEvaluation>> {
+): Promise<RulesCommandResult<CompletedEvaluation | FailedRuleEvaluation>> {
   const output = await evaluateEntry(catalogue, params, formatMessage)
   return {output, status: chooseExitStatus([output])}
 }
@@ -80,12 +80,12 @@ export async function evalRule(
  * Evaluates a list of `{rule, asOf, facts}` and answers in the same order. A wrong entry is answered with `{rule,
  * error}`.
  */
-export async function evalRules(
+export async function runEvaluateRuleBatchCommand(
   catalogue: Catalogue,
   list: readonly unknown[],
   formatMessage: FormatMessage,
-): Promise<RulesCommandResult<(CompletedEvaluation | RefusedEvaluation)[]>> {
-  const output: (CompletedEvaluation | RefusedEvaluation)[] = []
+): Promise<RulesCommandResult<(CompletedEvaluation | FailedRuleEvaluation)[]>> {
+  const output: (CompletedEvaluation | FailedRuleEvaluation)[] = []
   for (const element of list) output.push(await evaluateEntry(catalogue, element, formatMessage))
   return {output, status: chooseExitStatus(output)}
 }
@@ -94,7 +94,7 @@ async function evaluateEntry(
   catalogue: Catalogue,
   element: unknown,
   formatMessage: FormatMessage,
-): Promise<CompletedEvaluation | RefusedEvaluation> {
+): Promise<CompletedEvaluation | FailedRuleEvaluation> {
   if (!isObject(element)) return {rule: null, error: formatMessage({key: 'rules.input.notAsking'})}
   const {rule, asOf, facts} = element
   if (typeof rule !== 'string') return {rule: null, error: formatMessage({key: 'rules.input.noRule'})}
@@ -118,7 +118,7 @@ async function evaluateEntry(
   }
 }
 
-function chooseExitStatus(output: readonly (CompletedEvaluation | RefusedEvaluation)[]): 0 | 1 | 2 {
+function chooseExitStatus(output: readonly (CompletedEvaluation | FailedRuleEvaluation)[]): 0 | 1 | 2 {
   if (output.some((one) => 'error' in one)) return 2
   return output.some((one) => 'outcome' in one && one.outcome === 'breached') ? 1 : 0
 }

@@ -9,8 +9,8 @@ import {
   listRuleComparisons,
   type Outcome,
   type Rule,
+  type RuleBreachSentence,
   type RuleComparison,
-  type RuleSentence,
   type RuleVersion,
   type Subject,
   sentencePlaceholderPattern,
@@ -43,7 +43,7 @@ const summaryProblems = ({summary, versions}: Rule) =>
   )
 
 const listSentences = (rule: Rule) =>
-  (Object.entries(rule.sentences) as [Template['outcome'], RuleSentence | undefined][]).flatMap(
+  (Object.entries(rule.sentences) as [Template['outcome'], RuleBreachSentence | undefined][]).flatMap(
     ([outcome, sentence]) => (sentence ? [{outcome, sentence, property: `sentences.${outcome}`}] : []),
   )
 

@@ -5,7 +5,7 @@ import {gunzipSync, gzipSync} from 'node:zlib'
 import {maxInflatedBytes, unzipParts, zipParts} from '../zip-parts.ts'
 import {rejectHiddenSvgLinks} from './hidden-svg.ts'
 import {LinkedContentError} from './linked-content.ts'
-import {editTags, readXml, type XmlAttribute, type XmlTag} from './xml-tags.ts'
+import {editXmlTagAttributes, readXml, type XmlAttribute, type XmlTag} from './xml-tags.ts'
 
 /** Replaces every external address. A hyperlink with this address is still printed like a hyperlink. */
 const blankAddress = 'about:blank'
@@ -53,7 +53,7 @@ function cleanPart(part: Buffer, depth: number): Buffer {
   const xml = readXml(part)
   if (xml !== null)
     return Buffer.from(
-      editTags(xml, (tag) => cleanTag(tag, xml, depth)),
+      editXmlTagAttributes(xml, (tag) => cleanTag(tag, xml, depth)),
       'latin1',
     )
   rejectHiddenSvgLinks(part)
@@ -129,11 +129,11 @@ function checkInlineData(text: string, depth: number): void {
  */
 function rejectLinkedPictures(part: Buffer, relationships: Buffer): void {
   const isExternalById = new Map<string | undefined, boolean>()
-  editTags(readXml(relationships) ?? '', (tag) => {
+  editXmlTagAttributes(readXml(relationships) ?? '', (tag) => {
     isExternalById.set(tag.attributes.find(({name}) => name === 'Id')?.value, isExternalRelationship(tag))
   })
   if (!isExternalById.values().some(Boolean)) return
-  editTags(readXml(part) ?? '', ({name, attributes}) => {
+  editXmlTagAttributes(readXml(part) ?? '', ({name, attributes}) => {
     if (!pictureElements.has(name)) return
     const sources = attributes.flatMap(({value}) => isExternalById.get(value) ?? [])
     if (sources.length > 0 && sources.every(Boolean)) throw new LinkedContentError()

@@ -45,7 +45,7 @@ export function readXml(bytes: Buffer): string | null {
 }
 
 /** Calls `edit` for every start tag, and returns the XML with the attribute values that `edit` has assigned. */
-export function editTags(xml: string, edit: (tag: XmlTag) => void): string {
+export function editXmlTagAttributes(xml: string, edit: (tag: XmlTag) => void): string {
   let result = ''
   let copiedUpTo = 0
   for (const match of xml.matchAll(tagPattern)) {

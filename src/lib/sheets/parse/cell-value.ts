@@ -3,9 +3,9 @@ import {type Cell, corruptSheetRefusal, formatNumberWithoutExponent, isoToDateCe
 import {applyDigitPattern, type NumberFormat} from './number-format.ts'
 import {unescapeText} from './shared-strings.ts'
 import type {SheetCellStyles} from './styles.ts'
-import type {TextList} from './text-list.ts'
+import type {CompactStringList} from './text-list.ts'
 
-type Texts = Pick<TextList, 'at'>
+type Texts = Pick<CompactStringList, 'at'>
 
 /**
  * The workbook data that cells refer to. `kept` caches the inline strings seen so far, so that duplicates share memory.

@@ -1,10 +1,10 @@
 // Reads the texts that the cells of a workbook share.
-import {TextList} from './text-list.ts'
+import {CompactStringList} from './text-list.ts'
 import {isXmlTrue, readXmlAttribute, scanXml, type XmlSink} from './xml.ts'
 
 /** Reads `sharedStrings.xml`. Of rich text only the text counts, without phonetic guides. */
 export async function readSharedStrings(pieces: AsyncIterable<Uint8Array>) {
-  const strings = new TextList()
+  const strings = new CompactStringList()
   const struckStrings = new Set<number>()
   const item = createXlsxTextCollector()
   const sink: XmlSink = {

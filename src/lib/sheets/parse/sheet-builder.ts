@@ -1,7 +1,7 @@
 // Builds sheets from the cells of any file format, enforcing the size limits as it goes.
 import {
   type Cell,
-  clearCoveredCells,
+  clearCellsHiddenByMerges,
   corruptSheetRefusal,
   isUnreadableCell,
   looksLikeHeadingRow,
@@ -109,7 +109,7 @@ export class SheetBuilder {
 
   endSheet(name: string, {from1904 = false, hidden = false} = {}): void {
     if (this.sheets.length === this.#most.sheets) throw tooManySheetsRefusal(this.#most.sheets)
-    const sheet: Sheet = {name, rows: clearCoveredCells(this.#rows, this.#merges), from1904}
+    const sheet: Sheet = {name, rows: clearCellsHiddenByMerges(this.#rows, this.#merges), from1904}
     this.#pack()
     if (this.#packed.length > 0) sheet.packed = this.#packed
     if (this.#merges.length > 0) sheet.merges = this.#merges

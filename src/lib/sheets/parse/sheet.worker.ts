@@ -1,6 +1,6 @@
 // The worker thread in which `readSheets` parses a file.
 
-import {serveSheetParser} from '#lib/sheets'
+import {serveSheetParserInWorker} from '#lib/sheets'
 import {parseSheets} from './parse-sheet.ts'
 
-await serveSheetParser(parseSheets)
+await serveSheetParserInWorker(parseSheets)

@@ -4,7 +4,7 @@
 const textsPerBlock = 1024
 const recentCacheSize = 16_384
 
-export class TextList {
+export class CompactStringList {
   length = 0
   readonly #blocks: {text: string; ends: Uint32Array}[] = []
   #open: string[] = []

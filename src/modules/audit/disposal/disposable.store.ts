@@ -9,7 +9,7 @@ import {endRecordScopedGrants} from '#services/accounts'
 import {
   type DisposableRecordSearchContent,
   type DisposableRecordType,
-  type EndedRecord,
+  type DisposalCandidateRecord,
   extractRowTexts,
   wipeDataAttachedToRecords,
 } from '#services/disposal'
@@ -19,7 +19,7 @@ import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../fieldwork/engagement/tables.ts'
 import {coolingOffWindow} from '../fieldwork/team/impairment.ts'
-import {listEngagementPeers} from '../fieldwork/team/team.store.ts'
+import {listEngagementPeerReviewers} from '../fieldwork/team/team.store.ts'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {findingRuleSubject} from '../follow-up/finding/rule-subject/rule-subject.ts'
 import {loadAuditorNames} from '../planning/auditor/auditor.store.ts'
@@ -70,7 +70,12 @@ const lastActivityDates = [
   sql<Day | null>`(select max(sent_on) from distribution where engagement_id = engagement.id)`.as('sentOn'),
 ] as const
 
-async function endedEngagements(db: Reader, ability: Ability, until: Day, id?: string): Promise<EndedRecord[]> {
+async function endedEngagements(
+  db: Reader,
+  ability: Ability,
+  until: Day,
+  id?: string,
+): Promise<DisposalCandidateRecord[]> {
   const rows = await undestroyedEngagements(db, ability)
     .select(lastActivityDates)
     .where('state', 'in', ['closed', 'cancelled'])
@@ -145,7 +150,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     records[subject] = [...new Set([...(records[subject] ?? []), subjectId])]
 
   const peer = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
-  for (const {accountId} of await listEngagementPeers(db, id))
+  for (const {accountId} of await listEngagementPeerReviewers(db, id))
     await endRecordScopedGrants(tx, accountId, peer, {unitId: row.unitId, reason: placeholder})
   // The order matters: evidence references the files, so it is deleted first. Sign-offs and follow-ups can be deleted
   // only after the audit trail records the wipe.

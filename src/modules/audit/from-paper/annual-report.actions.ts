@@ -3,9 +3,9 @@
 import {can, type Deps, type Tx} from '#core'
 import {invalidField} from '#lib'
 import {createApprovalSigningPolicyLoader} from '#services/approvals'
-import {markFromPaper, type OnPaperHandler, type ScannedPaper} from '#services/from-paper'
+import {type PaperActionHandler, recordActionDoneOnPaper, type ScannedPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
-import {beginAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
+import {createDraftAnnualReport} from '../follow-up/annual-report/annual-report.actions.ts'
 import {
   annualReportById,
   annualReports,
@@ -29,15 +29,16 @@ export async function recordAnnualReportFromPaper(
 ) {
   if (year >= fiscalYearOf(tx.today)) throw invalidField('year', 'form.choiceUnknown')
   assertYearBegun(year, paper.doneOn)
-  const id = (await findAnnualReportByYear(tx.db, unitId, year))?.id ?? (await beginAnnualReport(tx, unitId, year))
+  const id =
+    (await findAnnualReportByYear(tx.db, unitId, year))?.id ?? (await createDraftAnnualReport(tx, unitId, year))
   const row = await annualReports.lockForUpdate(tx, id, 'propose', null)
   if (!isFirstDraft(row)) throw invalidField('year', 'annualReport.problem.there', {year})
   await annualReports.change(tx, row, {state: 'noted', notedOn: paper.doneOn}, 'noted', {after: {day: paper.doneOn}})
-  await markFromPaper(tx, deps, 'annual-report-noted', {subjectId: id, unitId}, paper)
+  await recordActionDoneOnPaper(tx, deps, 'annual-report-noted', {subjectId: id, unitId}, paper)
   return id
 }
 
-export const annualReportNotedOnPaperHandler: OnPaperHandler = {
+export const annualReportNotedOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.noted',
   subject: 'AnnualAuditReport',
   power: createApprovalSigningPolicyLoader(annualReportApprovalKey),

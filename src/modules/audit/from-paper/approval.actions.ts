@@ -9,7 +9,12 @@ import {
   type TextCorrection,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {listPaperEntries, markFromPaper, type OnPaperHandler, type PaperEntryTarget} from '#services/from-paper'
+import {
+  listPaperEntries,
+  type PaperActionHandler,
+  type PaperEntryTarget,
+  recordActionDoneOnPaper,
+} from '#services/from-paper'
 import type {Day} from '#thai'
 import {publishCharter} from '../planning/charter/audit-charter.actions.ts'
 import {charterById, charters, listCharterReviews, listUnitCharters} from '../planning/charter/audit-charter.store.ts'
@@ -22,7 +27,7 @@ import {
 } from '../planning/long-term-plan/long-term-audit-plan.store.ts'
 import {
   findLongTermSubmissionProblem,
-  longTermPlanMatter,
+  longTermPlanApprovalKindName,
   longTermPlanPath,
 } from '../planning/long-term-plan/long-term-audit-plan.ts'
 import {listLongTermItems} from '../planning/long-term-plan/long-term-item.store.ts'
@@ -46,7 +51,7 @@ export async function approveFromPaper(
   on: PaperEntryTarget,
   paper: PaperApprovalInput,
 ) {
-  await markFromPaper(tx, deps, `${matter}-approved`, on, paper)
+  await recordActionDoneOnPaper(tx, deps, `${matter}-approved`, on, paper)
   await submitForApproval(tx, deps, {matter, subjectId: on.subjectId, route: null, note: null, earlier: paper})
 }
 
@@ -94,7 +99,7 @@ export async function recordCharterApproval(
   await publishCharter(tx, id, {publishedOn, publishedLetter, version})
 }
 
-export const charterApprovedOnPaperHandler: OnPaperHandler = {
+export const charterApprovedOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AuditCharter',
   power: createApprovalSigningPolicyLoader(charterApprovalKindName),
@@ -136,13 +141,13 @@ export async function recordLongTermApproval(tx: Tx, deps: Deps, id: string, inp
   await requireLongTermItems(tx, id)
   assertApprovalDateOrder(input.doneOn, id, await listLongTermEditions(tx.db, row))
   await longTermPlans.update(tx, row, {state: 'proposed'})
-  await approveFromPaper(tx, deps, longTermPlanMatter, {subjectId: id, unitId: row.unitId}, input)
+  await approveFromPaper(tx, deps, longTermPlanApprovalKindName, {subjectId: id, unitId: row.unitId}, input)
 }
 
-export const longTermPlanApprovedOnPaperHandler: OnPaperHandler = {
+export const longTermPlanApprovedOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.approved',
   subject: 'LongTermAuditPlan',
-  power: createApprovalSigningPolicyLoader(longTermPlanMatter),
+  power: createApprovalSigningPolicyLoader(longTermPlanApprovalKindName),
   parts: listLongTermPlanCorrectionLinks,
   mayKeep: async (_, ability, entry) => can(ability, 'propose', 'LongTermAuditPlan', entry),
   async correct(tx, entry, facts, deps) {

@@ -15,23 +15,23 @@ export const planApprovedOnPaperFields = {
   riskAssessedOn: field.actDay({help: true, optional: true, usualWithin: 500}),
 }
 
-export const notedOnPaperFields = {
+export const reportAcknowledgedOnPaperFields = {
   ...commonPaperRecordFields,
   doneOn: field.date({label: 'auditPaper.field.notedOn', usualWithin: 330}),
   scans: requiredScansField,
 }
 
-export const reportedOnPaperFields = {
+export const auditReportFromPaperFields = {
   fieldworkEndedOn: field.date({label: 'report.fieldworkEndedOn', usualWithin: 330}),
   reportSubmittedOn: field.date({label: 'report.submittedOn', usualWithin: 330}),
-  ...notedOnPaperFields,
+  ...reportAcknowledgedOnPaperFields,
 }
 
 export type PaperApprovalInput = VersionedInput<typeof paperApprovalFields>
 export type PublishedApprovalInput = VersionedInput<typeof approvalAndPublicationFields>
 export type PlanApprovalInput = VersionedInput<typeof planApprovedOnPaperFields>
 
-export function checkPublication({doneOn, publishedOn, publishedLetter}: Partial<PublishedApprovalInput>) {
+export function validatePublicationDetails({doneOn, publishedOn, publishedLetter}: Partial<PublishedApprovalInput>) {
   if (publishedOn === null) return publishedLetter ? [buildFieldError('publishedOn', 'form.required')] : []
   return [
     ...(publishedOn && publishedLetter === null ? [buildFieldError('publishedLetter', 'form.required')] : []),

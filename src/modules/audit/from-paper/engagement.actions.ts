@@ -4,8 +4,8 @@ import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {
   logBackdatedActionForAuditors,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
+  recordActionDoneOnPaper,
   requiredScansField,
 } from '#services/from-paper'
 import {field, type VersionedInput} from '#web'
@@ -17,9 +17,9 @@ import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-eng
 import {recordLetterToAuditee} from '../fieldwork/engagement/step.actions.ts'
 import {insertSignOff} from '../fieldwork/paper/sign-off.store.ts'
 import {auditProcedures} from '../fieldwork/programme/procedure.store.ts'
-import {currentProgrammeContent} from '../fieldwork/programme/programme.ts'
+import {serialiseCurrentProgramme} from '../fieldwork/programme/programme.ts'
 import {programmeVersionNumber} from '../fieldwork/programme/programme-review.ts'
-import {joinTeam} from '../fieldwork/team/join-team.ts'
+import {addWorkingAuditorToTeam} from '../fieldwork/team/join-team.ts'
 import {visibleAuditor} from '../planning/auditor/auditor.store.ts'
 import {recordProgrammeSigner} from './signer.actions.ts'
 
@@ -68,7 +68,7 @@ export async function recordFieldworkFromPaper(
   if ((await visibleAuditor(tx.db, tx.ability, leadId))?.unitId !== unitId)
     problems.push(buildFieldError('leadId', 'form.choiceUnknown'))
   if (problems.length > 0) throw invalid(problems)
-  await joinTeam(tx, row, leadId, {fromDay: notifiedOn, toDay: tx.today})
+  await addWorkingAuditorToTeam(tx, row, leadId, {fromDay: notifiedOn, toDay: tx.today})
   for (const [at, what] of lines.entries()) {
     const texts = {subject: row.title, purpose: scope.slice(0, 2000), what, officialId: leadId}
     const position = (before.at(-1)?.position ?? 0) + at + 1
@@ -80,7 +80,7 @@ export async function recordFieldworkFromPaper(
     unitId,
     subject: 'programme',
     subjectId: id,
-    content: currentProgrammeContent(file),
+    content: serialiseCurrentProgramme(file),
   } as const
   const approval = {
     role: 'reviewer',
@@ -95,12 +95,12 @@ export async function recordFieldworkFromPaper(
   const changes = {scope, notifiedOn, noticeLetter, programmeApprovedOn, startedOn, state: 'fieldwork'} as const
   await engagements.change(tx, row, changes, 'fieldwork')
   const paper = {doneOn: startedOn, paperNumber: null, signer: null, scans: input.scans}
-  await markFromPaper(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
+  await recordActionDoneOnPaper(tx, deps, 'fieldwork-begun', {subjectId: id, unitId}, paper)
   await logBackdatedActionForAuditors(tx, deps, 'engagement-notified', {subjectId: id, unitId}, notifiedOn)
   await recordProgrammeSigner(tx, deps, row, signer, programmeApprovedOn)
 }
 
-export const fieldworkStartOnPaperHandler: OnPaperHandler = {
+export const fieldworkStartOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.fieldwork',
   subject: 'Engagement',
   mayKeep: async (_, ability, entry) => can(ability, 'lead', 'Engagement', entry),

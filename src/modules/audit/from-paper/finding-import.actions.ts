@@ -1,7 +1,7 @@
 // Imports the audit unit's open findings of earlier years from a spreadsheet. These findings have no engagement in
 // Mukda.
 import type {Caller, Deps, Reader, Tx} from '#core'
-import {buildVocabulary, type Column, type ParsedTable} from '#lib/tables'
+import {buildAllowedValuesMatcher, type Column, type ParsedTable} from '#lib/tables'
 import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {
   countRowNotes,
@@ -85,7 +85,7 @@ export async function buildFindingsImport(deps: Deps, {ability}: Caller) {
   const {db, clock} = deps
   const unit = await requireOwnAuditUnit(db, ability, 'draft', 'Finding')
   const severities = (await loadSeverityLevels(db, clock.today())).map((value) => ({value, label: value}))
-  const kind = buildVocabulary('audit.severities', severities)
+  const kind = buildAllowedValuesMatcher('audit.severities', severities)
   // Earlier versions exported this column as 'ความรุนแรง'.
   const severity = {field: 'severity', heading: 'ระดับความสำคัญ', also: ['ความรุนแรง'], kind, needed: true}
   const columns = [...(await loadAgencyImportColumn(db)), ...ownColumns, severity].map(withExportedHeading)

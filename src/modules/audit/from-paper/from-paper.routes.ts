@@ -5,7 +5,7 @@ import {conflict} from '#lib'
 import {createSignerSuggestions} from '#services/from-paper'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, loadById, type Routes, withdrawalForm} from '#web'
+import {type Ctx, createRecordByIdLoader, formGroup, type Routes, withdrawalForm} from '#web'
 import {createEngagementLoader, engagementCrumbs} from '../fieldwork/engagement/engagement.routes.ts'
 import type {EngagementRow} from '../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, isConsulting} from '../fieldwork/engagement/engagement.ts'
@@ -28,7 +28,7 @@ import {
 } from '../planning/plan/annual-audit-plan.routes.ts'
 import {planPath} from '../planning/plan/annual-audit-plan.ts'
 import {createHasAuditorsCheck} from '../set-up.ts'
-import {reportedOnPaperFields} from './approval.fields.ts'
+import {auditReportFromPaperFields} from './approval.fields.ts'
 import {fieldworkFromPaperFields, recordFieldworkFromPaper} from './engagement.actions.ts'
 import {buildExampleFindingRow, buildFindingsImport} from './finding-import.actions.ts'
 import {
@@ -103,7 +103,7 @@ function reportFromPaperRoutes(router: Routes, deps: Deps): void {
       const file = await readEngagementWithRelatedRecords(deps.db, row, deps.clock.today())
       if (!canRecordScannedReport(file)) throw conflict('auditPaper.problem.reported')
     },
-    fields: reportedOnPaperFields,
+    fields: auditReportFromPaperFields,
     widgets: createSignerSuggestions(deps, 'audit-report-noted'),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => recordAuditReportFromPaper(tx, deps, id, {...input, version}),
@@ -131,7 +131,7 @@ function exampleRoutes(router: Routes, deps: Deps): void {
 }
 
 function agencyLetterRoutes(router: Routes, deps: Deps): void {
-  const load = loadById(deps, findings, 'follow-up')
+  const load = createRecordByIdLoader(deps, findings, 'follow-up')
   const form = formGroup<FindingTable>(router, deps, {...group, load, above: buildFindingFormCrumbs})
   const common = {requireOpen: assertFindingInFollowUp, version: (row: FindingTable) => row.version}
   form('answer', {
@@ -153,7 +153,7 @@ function agencyLetterRoutes(router: Routes, deps: Deps): void {
   })
   form('mistake', {
     path: `${findingPath(':id')}/mistake`,
-    load: loadById(deps, findings, 'issue'),
+    load: createRecordByIdLoader(deps, findings, 'issue'),
     ...withdrawalForm(deps, findingWithdrawal),
     requireOpen: assertFindingInFollowUp,
   })

@@ -4,7 +4,12 @@ import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {filesOfRecord, removeFile} from '#services/files'
-import {commonPaperRecordFields, markFromPaper, type OnPaperHandler, requiredScansField} from '#services/from-paper'
+import {
+  commonPaperRecordFields,
+  type PaperActionHandler,
+  recordActionDoneOnPaper,
+  requiredScansField,
+} from '#services/from-paper'
 import {bangkokDay, type Day} from '#thai'
 import {field, type VersionedInput} from '#web'
 import {responseFields} from '../follow-up/auditee/response.fields.ts'
@@ -88,7 +93,7 @@ export async function recordResponseLetter(
   const {id: partId, payload} = await findingResponses.insert(tx, {...answer, ...signed, findingId: id, edition})
   const changes = {state: 'responded', respondedOn: finding.respondedOn ?? doneOn} as const
   await findings.change(tx, finding, changes, 'response-confirmed', payload)
-  await markFromPaper(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
+  await recordActionDoneOnPaper(tx, deps, 'agency-answered', {subjectId: id, unitId, partId}, input)
 }
 
 /**
@@ -127,7 +132,7 @@ export async function recordProgressLetter(
   const event = finding.verifiedOn !== null && wouldMakeCompletionOnTime(finding, onDay, tx.today) ? {alert} : {}
   const step = {onDay, words, percent}
   const partId = await saveFollowUp(tx, finding, 'progress', step, {state: 'in-progress', ...done}, event)
-  await markFromPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
+  await recordActionDoneOnPaper(tx, deps, 'agency-progressed', {subjectId: id, unitId: finding.unitId, partId}, input)
 }
 
 async function lockOpenFinding(tx: Tx, id: string): Promise<FindingTable> {
@@ -146,9 +151,9 @@ const agencyLetterActBase = {
   async correct(_tx, entry, facts) {
     if (facts.doneOn !== entry.doneOn || facts.signer !== entry.signer) throw conflict('auditPaper.problem.recordAgain')
   },
-} satisfies Partial<OnPaperHandler>
+} satisfies Partial<PaperActionHandler>
 
-export const agencyResponseOnPaperHandler: OnPaperHandler = {
+export const agencyResponseOnPaperHandler: PaperActionHandler = {
   ...agencyLetterActBase,
   label: 'auditee.response.one',
   async withdraw(tx, {subjectId, partId, doneOn}, reason) {
@@ -162,7 +167,7 @@ export const agencyResponseOnPaperHandler: OnPaperHandler = {
   },
 }
 
-export const agencyProgressOnPaperHandler: OnPaperHandler = {
+export const agencyProgressOnPaperHandler: PaperActionHandler = {
   ...agencyLetterActBase,
   label: 'followUp.kind.progress',
   async withdraw(tx, {subjectId, partId}, reason) {

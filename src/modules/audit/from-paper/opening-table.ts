@@ -3,14 +3,14 @@
 import type {Reader} from '#core'
 import type {Column} from '#lib/tables'
 import {buildUnitColumnAllowedValues, toImportUnits, unitDirectory} from '#modules/personnel'
-import {buildUniverseTableForm} from '../planning/universe/universe-reading.ts'
+import {buildUniverseImportDefinition} from '../planning/universe/universe-reading.ts'
 
 export const maxAuditImportRows = 500
 
 /** Loads the definition of the agency column, which is the same as in the import of the audit universe. */
 export async function loadAgencyImportColumn(db: Reader): Promise<Column[]> {
   const units = toImportUnits((await unitDirectory(db)).values(), () => true)
-  return buildUniverseTableForm(buildUnitColumnAllowedValues(units).unit).columns.filter(
+  return buildUniverseImportDefinition(buildUnitColumnAllowedValues(units).unit).columns.filter(
     ({field}) => field === 'agencyId',
   )
 }

@@ -1,7 +1,7 @@
 // Records an annual plan that the governor approved on paper before it was entered in Mukda, and the risk assessment on
 // which it was based.
 
-import {assertUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
+import {assertVersionUnchanged, can, type Deps, type Reader, type Translate, type Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {
   correctPriorPaperApproval,
@@ -11,13 +11,13 @@ import {
 } from '#services/approvals'
 import {
   listPaperEntries,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
   type PaperRecordTable,
+  recordActionDoneOnPaper,
   withdrawPaperEntries,
 } from '#services/from-paper'
 import type {Day} from '#thai'
-import {recountAuditYear} from '../audit-year.store.ts'
+import {recountYearAuditableAreas} from '../audit-year.store.ts'
 import {listPlanEngagements} from '../fieldwork/engagement/engagement.store.ts'
 import {loadEngagementFacts} from '../fieldwork/engagement/engagement-facts.store.ts'
 import {lockDraftAnnualPlan, publishPlan} from '../planning/plan/annual-audit-plan.actions.ts'
@@ -44,7 +44,7 @@ import {findEffectivePlanApproval, withdrawPlanDecision} from './decision-withdr
 import {listCorrectablePlanParts} from './plan-parts.ts'
 
 async function lockPlanAssessment(tx: Tx, {unitId, fiscalYear}: AnnualAuditPlanTable) {
-  await recountAuditYear(tx.db, unitId, fiscalYear)
+  await recountYearAuditableAreas(tx.db, unitId, fiscalYear)
   return orNotFound(await lockRiskAssessment(tx.db, unitId, fiscalYear))
 }
 
@@ -81,7 +81,13 @@ async function recordPaperRiskAssessment(
   if (doneOn !== null && doneOn > tx.today) throw invalidField('riskAssessedOn', 'audit.problem.notYet')
   if (doneOn !== null && doneOn !== completedOn) {
     const paper = {doneOn, paperNumber: null, signer: null, scans: []}
-    await markFromPaper(tx, deps, riskAssessmentOnPaperKey, {subjectId: plan.id, unitId: plan.unitId, partId}, paper)
+    await recordActionDoneOnPaper(
+      tx,
+      deps,
+      riskAssessmentOnPaperKey,
+      {subjectId: plan.id, unitId: plan.unitId, partId},
+      paper,
+    )
     await setAssessedOn(tx, plan, doneOn)
   }
   if ((doneOn ?? completedOn) !== null && things > 0 && assessed === things) await freezeRiskAssessment(tx, plan)
@@ -99,7 +105,7 @@ export async function assertPlanHasItems(db: Reader, {id, planId}: PlanEditionTa
 export async function recordPlanApproval(tx: Tx, deps: Deps, id: string, input: PlanApprovalInput): Promise<void> {
   const {plan, edition} = await lockDraftAnnualPlan(tx, id, 'propose')
   await assertPlanHasItems(tx.db, edition)
-  assertUnchanged(edition, input.version)
+  assertVersionUnchanged(edition, input.version)
   assertApprovalDateOrder(input.doneOn, edition.id, await listAnnualPlanEditions(tx.db, [id]))
   if (plan.approvedOn === null) await recordPaperRiskAssessment(tx, deps, plan, edition.id, input)
   const {auditors} = await withCurrentAuditorCount(tx.db, plan, edition)
@@ -127,7 +133,7 @@ async function lockLatestEdition(tx: Tx, {subjectId, partId}: PaperRecordTable) 
   return {plan, edition, earlier}
 }
 
-const mayKeep: NonNullable<OnPaperHandler['mayKeep']> = async (_, ability, entry) =>
+const mayKeep: NonNullable<PaperActionHandler['mayKeep']> = async (_, ability, entry) =>
   can(ability, 'propose', 'AnnualAuditPlan', entry)
 
 async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRecordTable, t: Translate) {
@@ -144,7 +150,7 @@ async function listApprovalEffects(db: Reader, {subjectId, recordedOn}: PaperRec
   ]
 }
 
-export const annualPlanApprovalOnPaperHandler: OnPaperHandler = {
+export const annualPlanApprovalOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.approved',
   subject: 'AnnualAuditPlan',
   power: createApprovalSigningPolicyLoader(annualPlanApprovalKindName),
@@ -194,7 +200,7 @@ export const annualPlanTextCorrection: TextCorrection = {
   alert: {key: 'auditPaper.alert.textCorrected', values: {what: {key: 'audit.plan.one'}}},
 }
 
-export const riskAssessmentOnPaperHandler: OnPaperHandler = {
+export const riskAssessmentOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.risksAssessed',
   subject: 'AnnualAuditPlan',
   mayKeep,

@@ -3,7 +3,7 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {createApprovalSigningPolicyLoader} from '#services/approvals'
-import {logBackdatedActionForAuditors, markFromPaper, type OnPaperHandler} from '#services/from-paper'
+import {logBackdatedActionForAuditors, type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
 import type {VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {buildOnPaperReportSnapshot} from '../fieldwork/engagement/at-report.ts'
@@ -13,7 +13,7 @@ import {canRecordScannedReport} from '../fieldwork/engagement/gates.ts'
 import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-engagement.ts'
 import {listReportDistributions} from '../fieldwork/report/report.store.ts'
 import {engagementReportApprovalKey} from '../fieldwork/report/report.ts'
-import type {reportedOnPaperFields} from './approval.fields.ts'
+import type {auditReportFromPaperFields} from './approval.fields.ts'
 
 const steps = [
   ['draft-report', 'fieldworkEndedOn', 'startedOn'],
@@ -29,7 +29,7 @@ export async function recordAuditReportFromPaper(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: VersionedInput<typeof reportedOnPaperFields>,
+  input: VersionedInput<typeof auditReportFromPaperFields>,
 ) {
   const row = await lockOpenEngagement(tx, id, 'lead', input.version)
   const file = await readEngagementWithRelatedRecords(tx.db, row, tx.today)
@@ -47,14 +47,14 @@ export async function recordAuditReportFromPaper(
   const changes = {...days, reportDecidedOn: doneOn, atReport, state: 'follow-up'} as const
   await engagements.change(tx, row, changes, 'report-noted', {after: {...days, day: doneOn}})
   const on = {subjectId: id, unitId: row.unitId}
-  await markFromPaper(tx, deps, 'audit-report-noted', on, input)
+  await recordActionDoneOnPaper(tx, deps, 'audit-report-noted', on, input)
   for (const [state, name] of steps.slice(0, 2))
     await logBackdatedActionForAuditors(tx, deps, `engagement-${state}`, on, input[name])
 }
 
 const unreported = {fieldworkEndedOn: null, reportSubmittedOn: null, reportDecidedOn: null, atReport: null}
 
-export const auditReportOnPaperHandler: OnPaperHandler = {
+export const auditReportOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.noted',
   subject: 'Engagement',
   power: createApprovalSigningPolicyLoader(engagementReportApprovalKey),

@@ -2,7 +2,7 @@
 // programme on paper, and the person who ordered an audit in the annual plan.
 import {type Deps, hasRole, type Tx} from '#core'
 import {buildSigningPolicyForOffices} from '#services/approvals'
-import {type OnPaperHandler, recordSignatureWithoutPageNotice, withdrawSignatures} from '#services/from-paper'
+import {type PaperActionHandler, recordSignatureWithoutPageNotice, withdrawSignatures} from '#services/from-paper'
 import {type Day, fullName} from '#thai'
 import {loadAuditorBatchAsOf} from '../planning/auditor/auditor.store.ts'
 import {annualPlanApprovalKindName} from '../planning/plan/annual-audit-plan.ts'
@@ -14,7 +14,7 @@ type Owner = {id: string; unitId: string}
  * The approval of a work programme on paper, by one of the unit's auditors or by the governor. The chief audit
  * executive may record their own approval.
  */
-export const programmeApprovalOnPaperHandler: OnPaperHandler = {
+export const programmeApprovalOnPaperHandler: PaperActionHandler = {
   label: 'engagement.state.programme-approved',
   subject: 'Engagement',
   async power(typing, {unitId}) {
@@ -51,7 +51,7 @@ export async function recordProgrammeSigner(tx: Tx, deps: Deps, {id, unitId}: Ow
   })
 }
 
-export const auditOrderOnPaperHandler: OnPaperHandler = {
+export const auditOrderOnPaperHandler: PaperActionHandler = {
   label: 'auditPaper.act.ordered',
   subject: 'AnnualAuditPlan',
   power: async (typing, {unitId}) =>

@@ -11,18 +11,22 @@ import {pickProcedureTexts} from '../fieldwork/programme/procedure.ts'
 import {endDepartedMemberships} from '../fieldwork/team/join-team.ts'
 import {assignTeamMember, changeTeamLead, ensureTeamMember, removeTeamMember} from '../fieldwork/team/team.actions.ts'
 import {engagementMembers, listTeamMemberships} from '../fieldwork/team/team.store.ts'
-import {isActiveOnOrAfter} from '../fieldwork/team/team.ts'
+import {isMembershipActiveOnOrAfter} from '../fieldwork/team/team.ts'
 import {handOverTortCase} from '../follow-up/tort/tort.actions.ts'
 import {changeAnnualPlanItem} from '../planning/plan/annual-audit-plan.actions.ts'
 import type {PlanItemValues} from '../planning/plan/annual-audit-plan.fields.ts'
 import {annualPlanItems} from '../planning/plan/plan-item.store.ts'
-import {listBarredAuditorWarnings, parsePlanItemLists, validatePlanStaffing} from '../planning/plan/plan-staff.store.ts'
+import {
+  listBarredAuditorWarnings,
+  parsePlanItemMonthsAndAuditors,
+  validatePlanStaffing,
+} from '../planning/plan/plan-staff.store.ts'
 import {scheduleAuditor, truncateSlot} from '../planning/schedule/slot.actions.ts'
 import {engagementSlots, listTeamMembersFromDate} from '../planning/schedule/slot.store.ts'
 import {
   listAssignedProcedures,
   listAssignedTortCases,
-  listAuditorDraftItems,
+  listAuditorDraftPlanItems,
   listAuditorItemsWithoutTeam,
   listAuditorPlanItemsWithEngagement,
   listRemainingAuditorSlots,
@@ -87,7 +91,7 @@ export async function restoreTeamMembership(
   const day = latest(tx.today, passing.day, ended?.toDay ? addDays(ended.toDay, 1) : tx.today)
   await ensureTeamMember(tx, id, from.officialId, day)
   const taken = team.get(to?.officialId ?? '') ?? []
-  const place = taken.findLast((each) => isActiveOnOrAfter(each, day))
+  const place = taken.findLast((each) => isMembershipActiveOnOrAfter(each, day))
   const wasLead = ended?.role === 'lead' || planned[0] === from.officialId
   if (!to || !place || (place.role === 'lead' && !wasLead)) return
   const work = [
@@ -142,9 +146,9 @@ const withSuccessor = (auditors: readonly string[], {from, to}: Pick<Responsibil
 ]
 
 export async function handOverDraftPlanItem(tx: Tx, {id, from, to, day}: ResponsibilityTransfer): Promise<void> {
-  const plan = requireStillAssigned(await listAuditorDraftItems(tx.db, from.officialId, day), id)
+  const plan = requireStillAssigned(await listAuditorDraftPlanItems(tx.db, from.officialId, day), id)
   const item = await annualPlanItems.locked(tx, id, null)
-  const {months, auditors: before} = parsePlanItemLists(item)
+  const {months, auditors: before} = parsePlanItemMonthsAndAuditors(item)
   const auditors = withSuccessor(before, {from, to})
   await changeAnnualPlanItem(tx, plan.planId, id, {
     ...item,
@@ -167,7 +171,7 @@ export async function handOverApprovedPlanItem(tx: Tx, {id, from, to, day}: Resp
   const item = requireStillAssigned(await listAuditorItemsWithoutTeam(tx.db, from.officialId, day), id)
   const engagementId = item.engagementId ?? (await openPlannedEngagement(tx, item.lineageId))
   let role: 'lead' | 'member' = 'lead'
-  for (const officialId of withSuccessor(parsePlanItemLists(item).auditors, {from, to}))
+  for (const officialId of withSuccessor(parsePlanItemMonthsAndAuditors(item).auditors, {from, to}))
     try {
       await assignTeamMember(tx, engagementId, {officialId, role, fromDay: day})
       role = 'member'
@@ -183,7 +187,7 @@ export async function restoreApprovedPlanItem(tx: Tx, passing: ResponsibilityTra
     await listAuditorPlanItemsWithEngagement(tx.db, passing.from.officialId),
     passing.id,
   )
-  await restoreTeamMembership(tx, {...passing, id: item.engagementId}, parsePlanItemLists(item).auditors)
+  await restoreTeamMembership(tx, {...passing, id: item.engagementId}, parsePlanItemMonthsAndAuditors(item).auditors)
 }
 
 export async function handOverTortToSuccessor(tx: Tx, {id, from, to, reason}: ResponsibilityTransfer): Promise<void> {

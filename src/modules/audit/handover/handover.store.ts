@@ -86,7 +86,7 @@ const selectAuditorPlanItems = (db: Reader, officialId: string, day?: Day) =>
     .orderBy('plan.fiscalYear')
     .orderBy('item.position')
 
-export const listAuditorDraftItems = (db: Reader, officialId: string, day: Day) =>
+export const listAuditorDraftPlanItems = (db: Reader, officialId: string, day: Day) =>
   selectAuditorPlanItems(db, officialId, day).where('edition.state', '=', 'draft').execute()
 
 /**

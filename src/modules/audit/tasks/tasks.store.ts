@@ -3,7 +3,7 @@
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
-import {selectFindingsOwingReply} from '../follow-up/finding/others/others.store.ts'
+import {selectFindingsWithExternalReplyDue} from '../follow-up/finding/others/others.store.ts'
 import {selectUnretiredAuditorIds} from '../planning/auditor/auditor.store.ts'
 import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
 
@@ -55,7 +55,7 @@ const ledEngagementsQuery = cachedQuery(
  * Lists the open engagements that the auditor leads, each with its first and last scheduled day. The chief audit
  * executive also gets all special audits that have a due date.
  */
-export const listLedEngagements = ({db, ability, officialId, today}: Omit<AuditorTaskContext, 'accountId'>) =>
+export const listEngagementsLedByAuditor = ({db, ability, officialId, today}: Omit<AuditorTaskContext, 'accountId'>) =>
   ledEngagementsQuery(db, {
     rows: visible(ability, 'work', 'Engagement', 'engagement'),
     headed: visible(ability, 'lead', 'Engagement', 'engagement'),
@@ -249,8 +249,8 @@ export const listProposedFindingChanges = ({db, ability, accountId}: AuditorTask
   })
 
 const owedReplies = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  selectFindingsOwingReply(db, rows).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']),
+  selectFindingsWithExternalReplyDue(db, rows).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']),
 )
 
-export const listRepliesOwedToAuditBodies = ({db, ability}: AuditorTaskContext) =>
+export const listExternalAuditorRepliesDue = ({db, ability}: AuditorTaskContext) =>
   owedReplies(db, {rows: visible(ability, 'inspect', 'Finding', 'finding')})

@@ -1,7 +1,7 @@
 // An auditor's tasks on the Today page.
 
 import {can, canSome} from '#core'
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {engagementPath} from '../fieldwork/engagement/engagement.ts'
 import {workingPaperAuthorIds, workingPaperPath, workingPapersPath} from '../fieldwork/paper/working-paper.ts'
@@ -13,18 +13,18 @@ import {listTortSummaries} from '../follow-up/tort/tort.store.ts'
 import {hasDamage, tortPath, tortStages} from '../follow-up/tort/tort.ts'
 import {
   type AuditorTaskContext,
+  listEngagementsLedByAuditor,
   listEngagementsNeedingHandover,
-  listLedEngagements,
+  listExternalAuditorRepliesDue,
   listOwnAuditTeams,
   listOwnOpenProcedures,
   listPendingAgencyResponses,
   listProposedFindingChanges,
-  listRepliesOwedToAuditBodies,
   listUnclearedReviewNotes,
   listUnretiredAuditors,
 } from './tasks.store.ts'
 
-export const auditorTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
+export const auditorTasks: TaskLoader = async ({db, clock}, {actor, ability}) => {
   if (!canSome(ability, 'work', 'Engagement')) return []
   const {accountId, officialId} = actor
   const me = {db, ability, accountId, officialId: officialId ?? '', today: clock.today()}
@@ -51,30 +51,32 @@ const message = (key: string, values: Record<string, string> = {}) => ({key: `my
  * day, the last scheduled day, or the agency's response deadline.
  */
 async function engagementTasks(me: AuditorTaskContext): Promise<Task[]> {
-  return (await listLedEngagements(me)).flatMap(({id, title, state, firstDay, lastDay, responseDueOn, ...row}) => {
-    const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
-    const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
-    const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
-    const task = {
-      label: message('leads'),
-      about: message(`stage.${dueOn === null ? 'plain' : stage}`, {title, state}),
-      href: engagementPath(id),
-      dueOn,
-      isAboutPublic: row.notifiedOn !== null,
-    }
-    // The lead auditor has something to do only if the engagement's current stage has a due date, or the report must be
-    // written. While the audited agency is responding, the lead auditor acts only once that response is overdue.
-    const step = dueOn === null ? (state === 'draft-report' ? 'report' : null) : stage
-    const hasStep = step !== null && (step !== 'response' || (dueOn !== null && dueOn < me.today))
-    const led: Task = {...task, ...(step && {verb: message(`step.${step}`)}), ...(!hasStep && {kind: 'standing'})}
-    const ordered = {
-      ...task,
-      label: message('ordered'),
-      about: message('stage.plain', {title, state}),
-      dueOn: row.specialDueOn,
-    }
-    return [...(row.leads ? [led] : []), ...(row.specialDueOn && !row.reportSubmittedOn ? [ordered] : [])]
-  })
+  return (await listEngagementsLedByAuditor(me)).flatMap(
+    ({id, title, state, firstDay, lastDay, responseDueOn, ...row}) => {
+      const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
+      const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
+      const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
+      const task = {
+        label: message('leads'),
+        about: message(`stage.${dueOn === null ? 'plain' : stage}`, {title, state}),
+        href: engagementPath(id),
+        dueOn,
+        isAboutPublic: row.notifiedOn !== null,
+      }
+      // The lead auditor has something to do only if the engagement's current stage has a due date, or the report must be
+      // written. While the audited agency is responding, the lead auditor acts only once that response is overdue.
+      const step = dueOn === null ? (state === 'draft-report' ? 'report' : null) : stage
+      const hasStep = step !== null && (step !== 'response' || (dueOn !== null && dueOn < me.today))
+      const led: Task = {...task, ...(step && {verb: message(`step.${step}`)}), ...(!hasStep && {kind: 'standing'})}
+      const ordered = {
+        ...task,
+        label: message('ordered'),
+        about: message('stage.plain', {title, state}),
+        dueOn: row.specialDueOn,
+      }
+      return [...(row.leads ? [led] : []), ...(row.specialDueOn && !row.reportSubmittedOn ? [ordered] : [])]
+    },
+  )
 }
 
 const isChiefAuditor = ({ability}: AuditorTaskContext) => canSome(ability, 'lead', 'Engagement')
@@ -166,7 +168,7 @@ async function findingEditionTasks(me: AuditorTaskContext): Promise<Task[]> {
 
 /** Builds the tasks for replies owed to other audit bodies. Every auditor in the unit gets them. */
 async function sourceReplyTasks(me: AuditorTaskContext): Promise<Task[]> {
-  return (await listRepliesOwedToAuditBodies(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
+  return (await listExternalAuditorRepliesDue(me)).map(({id, title, source, sourceLetter, replyDueOn}) => ({
     label: message('reply'),
     about: message('letter', {title, source, letter: sourceLetter ?? ''}),
     href: `${findingPath(id)}#letter`,

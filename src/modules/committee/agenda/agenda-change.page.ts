@@ -1,5 +1,5 @@
 import {can, type Deps} from '#core'
-import type {PageReaderWithActor} from '#web'
+import type {PageViewerContextWithActor} from '#web'
 import {buildOneClickButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
@@ -14,7 +14,7 @@ import {agendaChangeMessage, changedAgendaItemPath} from './agenda-change.ts'
 export async function buildAgendaChangesNotice(
   deps: Deps,
   row: MeetingRow,
-  {ability, actor, t}: PageReaderWithActor,
+  {ability, actor, t}: PageViewerContextWithActor,
   itemId?: string,
 ) {
   if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null

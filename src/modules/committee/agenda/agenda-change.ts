@@ -1,7 +1,7 @@
 // Changes made to an agenda after the meeting notice. Members are shown each change until they acknowledge it.
 import type {Tx} from '#core'
 import {forbidden, type Message} from '#lib'
-import type {ReadTasks} from '#services/tasks'
+import type {TaskLoader} from '#services/tasks'
 import {meetings} from '../meeting/meeting.store.ts'
 import {isInquiryCommittee} from '../meeting/meeting.ts'
 import {listUnseenAgendaChanges, listUpcomingAgendaChanges, markAgendaChangesSeen} from './agenda-change.store.ts'
@@ -17,7 +17,7 @@ export const changedAgendaItemPath = ({itemId, meetingId}: AgendaChangeTable): s
   agendaItemPath({id: itemId, meetingId})
 
 /** Builds one task on the Today page for each changed agenda item, describing its latest change. */
-export const agendaChangeTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
+export const agendaChangeTasks: TaskLoader = async ({db, clock}, {ability, actor}) => {
   const changes = await listUpcomingAgendaChanges(db, ability, actor.accountId, clock.today())
   // If an item was added and then given attachments before the member saw either change, the member is told that the
   // item is new, not that it has new attachments.

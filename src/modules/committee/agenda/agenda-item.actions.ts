@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
 import {findOfficialsByName, provinceOfUnit, splitNameAndPositionNumber} from '#modules/personnel'
 import type {AffectedPerson} from '#services/agenda-offers'
@@ -36,7 +36,7 @@ export async function lockMeetingAgenda(tx: Tx, meetingId: string): Promise<Meet
 export async function lockEditableAgendaItem(tx: Tx, meetingId: string, id: string, version: number | null) {
   const row = await agendaItems.lockForUpdate(tx, id, 'edit', null)
   if (row.meetingId !== meetingId) throw notFound()
-  if (version !== null) assertUnchanged(row, version)
+  if (version !== null) assertVersionUnchanged(row, version)
   return row
 }
 
@@ -63,7 +63,11 @@ export const recordAgendaChange = (tx: Tx, {id, meetingId}: AgendaItemTable, cha
  * Parses the names of the people whom an item concerns, and matches them to officials.
  * @throws Refusal invalid at `parties`: several officials have the same name
  */
-export async function resolveItemParties(tx: Tx, unitId: string, text: string | null): Promise<AffectedPerson[]> {
+export async function resolveItemAffectedPeople(
+  tx: Tx,
+  unitId: string,
+  text: string | null,
+): Promise<AffectedPerson[]> {
   const typed = parseNameLines(text)
   if (typed.length === 0) return []
   const called = await findOfficialsByName(tx.db, await provinceOfUnit(tx.db, unitId), typed)
@@ -108,8 +112,8 @@ export async function addItemToLockedMeeting(tx: Tx, meeting: MeetingTable, inpu
   const committee = await loadCommitteeRef(tx.db, meeting.committeeId)
   assertKind(meeting, committee.kind, input)
   const {parties, part, ...labels} = input
-  const people = await resolveItemParties(tx, meeting.unitId, parties)
-  return putOnAgenda(tx, meeting, {...labels, part: Number(part)}, people)
+  const people = await resolveItemAffectedPeople(tx, meeting.unitId, parties)
+  return addAgendaItemWithRecusals(tx, meeting, {...labels, part: Number(part)}, people)
 }
 
 type NewItem = Pick<AgendaItemTable, 'part' | 'title'> & Partial<AgendaItemTable>
@@ -118,7 +122,7 @@ type NewItem = Pick<AgendaItemTable, 'part' | 'title'> & Partial<AgendaItemTable
  * Adds an agenda item with the people whom it concerns, and recuses members with a conflict of interest.
  * @returns the item's ID
  */
-export async function putOnAgenda(
+export async function addAgendaItemWithRecusals(
   tx: Tx,
   meeting: MeetingTable,
   input: NewItem,
@@ -174,7 +178,7 @@ export async function changeAgendaItem(
   if (row.sourceId !== null && row.kind === 'serious-discipline' && row.secrecy !== 'open') assertSecret(input)
   const moved = Number(part) !== row.part
   if (moved && row.toldOn !== null) throw invalidField('part', 'agenda.problem.numbersTold')
-  const people = await resolveItemParties(tx, meeting.unitId, parties)
+  const people = await resolveItemAffectedPeople(tx, meeting.unitId, parties)
   const before = joinPartyNames(await listAgendaItemParties(tx.db, [id]))
   const after = joinPartyNames(people)
   const changes = {...labels, ...(moved && {part: Number(part), place: await nextPosition(tx, meeting, Number(part))})}

@@ -1,7 +1,7 @@
 // The fields of an agenda item's forms.
 
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
-import {choice, optionalText, requiredCheckboxIdsSchema} from '#web/fields'
+import {optionalText, requiredCheckboxIdsSchema, requiredChoice} from '#web/fields'
 import {agendaItemKinds, agendaParts, agendaSecrecyLevels} from './agenda-item.ts'
 
 export const agendaPartField = field.custom(
@@ -10,7 +10,7 @@ export const agendaPartField = field.custom(
     label: 'agenda.field.part',
     options: (t) => agendaParts.map((value) => ({value, label: `${value} ${t(`agenda.part.${value}`)}`})),
   },
-  choice(agendaParts),
+  requiredChoice(agendaParts),
 )
 
 export const agendaItemFields = {

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {confirmButton, type PageReaderWithActor, type Panel, pdfjsUrl} from '#web'
-import {wasClosedWithoutVote, wasItemDealtWith} from '../correction/correction.ts'
+import {confirmButton, type PageViewerContextWithActor, type Panel, pdfjsUrl} from '#web'
+import {wasAgendaItemOpenedAndClosed, wasClosedWithoutVote} from '../correction/correction.ts'
 import {isMeetingFromPaper, isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
 import {canEditMeeting, meetingCrumbs} from '../meeting/meeting-reading.ts'
@@ -62,13 +62,13 @@ export type AgendaItemPageData = DecisionCardData & {
   history: RecordTimeline
 }
 
-export function agendaItemPage(read: AgendaItemPageData, reader: PageReaderWithActor) {
+export function agendaItemPage(read: AgendaItemPageData, reader: PageViewerContextWithActor) {
   const {sitting, item, papers, from, panels, history} = read
   const {t} = reader
   const {row} = sitting
   const canEdit = canEditMeeting(row, reader)
   const prepares = canEdit && !isMeetingOver(row) && item.state === 'waiting'
-  const corrects = canEdit && wasItemDealtWith(item) && !read.confirmed
+  const corrects = canEdit && wasAgendaItemOpenedAndClosed(item) && !read.confirmed
   const isRunning = row.state === 'open' && row.heldOn === reader.today
   const path = agendaItemPath(item)
   const editsPapers = canEdit && !isMeetingOver(row)
@@ -171,7 +171,10 @@ function explainMissingProposal({sitting, item, papers}: AgendaItemPageData, t: 
 }
 
 /** Builds the card with the people whom the item concerns and the recused members. Only the secretary sees it. */
-function buildPartiesCard({sitting, item, parties, keepers, leaders}: AgendaItemPageData, {t}: PageReaderWithActor) {
+function buildPartiesCard(
+  {sitting, item, parties, keepers, leaders}: AgendaItemPageData,
+  {t}: PageViewerContextWithActor,
+) {
   const own = sitting.recusals.filter(({itemId}) => itemId === item.id)
   const deals = !isMeetingOver(sitting.row) && (item.state === 'waiting' || item.state === 'open')
   return {

@@ -6,19 +6,19 @@ import {
   type Ctx,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   loadRecordPanels,
   type Routes,
   show,
 } from '#web'
-import {choice} from '#web/fields'
-import {findActingMembers, requireActingMembers} from '../committee/acting-member.ts'
+import {requiredChoice} from '#web/fields'
+import {findMembersUserMayRepresent, requireMembersUserMayRepresent} from '../committee/acting-member.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
-import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
+import {isMeetingOver, meetingPath, meetingRoomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {meetingCrumbs, requireEditableMeeting, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
-import {buildLiveStatus} from '../meeting/now.page.ts'
+import {buildLiveMeetingStatus} from '../meeting/now.page.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import {visibleMinutes} from '../minutes/minutes.store.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
@@ -36,10 +36,10 @@ import {
 } from './agenda-item.actions.ts'
 import {agendaItemFields} from './agenda-item.fields.ts'
 import {agendaItemPage} from './agenda-item.page.ts'
-import {listAgendaItemParties, listCarryOverOrigins} from './agenda-item.store.ts'
+import {listAgendaItemParties, listCarryOverSourceMeetings} from './agenda-item.store.ts'
 import {agendaItemPath, agendaItemSubject, agendaParts} from './agenda-item.ts'
 import {addAgendaAttachments} from './agenda-papers.actions.ts'
-import {pairFilesWithTitles, titledFileFields, validateAttachmentTitles} from './agenda-papers.fields.ts'
+import {filesWithTitlesFields, pairFilesWithTitles, validateAttachmentTitles} from './agenda-papers.fields.ts'
 import {renderEnclosuresAndBuildWarning} from './agenda-papers.routes.ts'
 import {listEarlierDiscussionNotes} from './deferral.ts'
 import {buildEnclosureModels} from './enclosures.page.ts'
@@ -51,7 +51,7 @@ import {
   agendaItemRoute,
   createAgendaItemFormGroup,
   loadRequestedAgendaItem,
-  type MeetingItem,
+  type RequestedAgendaItem,
   redirectToSavedItem,
   useItemTitleAsPageSubtitle,
 } from './item-reading.ts'
@@ -62,7 +62,7 @@ import {declareInterest, retractDeclaration} from './recusal-declaration.actions
 
 const items = `${meetingPath(':id')}/items`
 
-function requireWaiting({item}: MeetingItem): void {
+function requireWaiting({item}: RequestedAgendaItem): void {
   if (item.state !== 'waiting') throw conflict('agenda.problem.dealtWith')
 }
 
@@ -75,7 +75,7 @@ function kindWidget({committeeKind, heldOn}: MeetingRow, t: Translate) {
 /** The page from which an item is added, and to which the form leads back. */
 function findReturnPage({state, query}: Ctx, meetingId: string) {
   const name = state.body.from ?? query.from
-  if (name === 'room') return {name, location: roomPath(meetingId)}
+  if (name === 'room') return {name, location: meetingRoomPath(meetingId)}
   return name === 'proceedings' ? {name, location: proceedingsPath(meetingId)} : null
 }
 
@@ -89,7 +89,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   meetingForm('new', {
     path: `${items}/new`,
     postTo: items,
-    fields: {...agendaItemFields, ...titledFileFields, files: field.files({help: 'agenda.field.filesHelp'})},
+    fields: {...agendaItemFields, ...filesWithTitlesFields, files: field.files({help: 'agenda.field.filesHelp'})},
     check: validateAttachmentTitles,
     widgets: (row, t) => ({...kindWidget(row, t), ...(isMeetingOver(row) && {files: null, fileTitles: null})}),
     values: (_, {query}) => ({part: agendaParts.find((part) => part === query.part) ?? '4', secrecy: 'open'}),
@@ -124,7 +124,7 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
   router.get(agendaItemRoute, (ctx) => showItem(ctx, deps))
   meetingForm('place', {
     postTo: `${agendaItemRoute}/place`,
-    fields: {to: field.hidden(choice(['up', 'down']))},
+    fields: {to: field.hidden(requiredChoice(['up', 'down']))},
     run: (tx, {id}, {to}, {param}) => moveAgendaItem(tx, id, param('item'), to),
     flash: null,
   })
@@ -160,13 +160,15 @@ export function agendaRoutes(router: Routes, deps: Deps): void {
 async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const {row, item} = await loadRequestedAgendaItem(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const sitting = await loadLiveMeeting(deps, row, reader)
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)
   const parties = await listAgendaItemParties(deps.db, [item.id])
   const keepers = await listSecretaryRecusals(deps.db, [item.id])
   const officials = (rows: readonly {officialId: string | null}[]) => rows.flatMap(({officialId}) => officialId ?? [])
-  const [before] = item.carriedFrom ? await listCarryOverOrigins(deps.db, caller.ability, [item.carriedFrom]) : []
+  const [before] = item.carriedFrom
+    ? await listCarryOverSourceMeetings(deps.db, caller.ability, [item.carriedFrom])
+    : []
   const note =
     reader.actor.accountId === null || caller.actor.token
       ? undefined
@@ -197,7 +199,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     history: await loadTimeline(deps, caller, agendaItemSubject, item.id, lang),
   }
   const tied = await buildConflictOfInterestNotice(deps, sitting, item, reader)
-  const now = row.state === 'open' ? buildLiveStatus(sitting, reader) : null
+  const now = row.state === 'open' ? buildLiveMeetingStatus(sitting, reader) : null
   const earlierNotes = await listEarlierDiscussionNotes(deps.db, item, reader)
   show(ctx, deps, 'committee/agenda/show', {...agendaItemPage(details, reader), tied, now, earlierNotes})
 }
@@ -214,7 +216,9 @@ export function interestDeclarationRoutes(router: Routes, deps: Deps): void {
     path,
     async load(ctx) {
       const of = await loadRequestedAgendaItem(ctx, deps)
-      requireActingMembers(findActingMembers(await listUnrecusedMembers(deps.db, of), ctx.state.caller.actor, false))
+      requireMembersUserMayRepresent(
+        findMembersUserMayRepresent(await listUnrecusedMembers(deps.db, of), ctx.state.caller.actor, false),
+      )
       return of
     },
     requireOpen(of) {

@@ -85,7 +85,7 @@ export const listAllAgendaItems = (db: Reader, meetingId: string): Promise<Agend
  * an earlier meeting, the original item becomes visible too, because members need its attachments. This matters when
  * the earlier meeting was cancelled before its own notice was sent.
  */
-export async function markItemsAnnounced(db: Writer, meetingId: string, toldOn: string): Promise<void> {
+export async function markItemsVisibleToMembers(db: Writer, meetingId: string, toldOn: string): Promise<void> {
   const known = await db
     .selectFrom('agendaItem')
     .select(['id', 'carriedFrom'])
@@ -134,7 +134,7 @@ export const listDeferredAgendaItems = (db: Reader, committeeId: string, day: st
     .execute()
 
 /** The meetings from which these items were carried over, if the reader may see them. */
-export const listCarryOverOrigins = (db: Reader, ability: Ability, ids: readonly string[]) =>
+export const listCarryOverSourceMeetings = (db: Reader, ability: Ability, ids: readonly string[]) =>
   ids.length === 0
     ? Promise.resolve([])
     : db

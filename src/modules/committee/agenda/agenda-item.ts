@@ -3,7 +3,7 @@
 
 import {readJson} from '#lib'
 import {meetingPath} from '../meeting/meeting.ts'
-import type {AgendaItemTable, ItemState} from '../tables.ts'
+import type {AgendaItemState, AgendaItemTable} from '../tables.ts'
 
 export const agendaItemSubject = 'AgendaItem'
 
@@ -41,7 +41,7 @@ export const agendaItemTones = {
   decided: 'good',
   deferred: 'info',
   withdrawn: 'neutral',
-} as const satisfies Record<ItemState, string>
+} as const satisfies Record<AgendaItemState, string>
 
 export type AgendaItemPosition = Pick<AgendaItemTable, 'id' | 'part' | 'place' | 'state' | 'toldOn'>
 

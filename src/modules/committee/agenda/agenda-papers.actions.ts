@@ -17,7 +17,7 @@ import {lockEditableAgendaItem, lockMeetingAgenda, recordAgendaChange} from './a
 import {agendaItems} from './agenda-item.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
 import {enclosureSearchSource} from './agenda-search.store.ts'
-import {listLaterCarriedItems, retireEnclosureNumber} from './papers.store.ts'
+import {listCarryOverSuccessors, retireEnclosureNumber} from './papers.store.ts'
 
 /**
  * Attaches files to an agenda item, and to any pending item to which it was carried over. The files of a secret item
@@ -36,7 +36,7 @@ export async function addAgendaAttachments(
   await lockMeetingAgenda(tx, meetingId)
   const row = await lockEditableAgendaItem(tx, meetingId, id, null)
   if (uploads.length === 0) throw invalidField('files', 'form.required')
-  const later = await listLaterCarriedItems(tx.db, id)
+  const later = await listCarryOverSuccessors(tx.db, id)
   const sealing = [row, ...later].every(({secrecy}) => secrecy === 'open') ? {} : {sealWith: keys}
   const ids: string[] = []
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
@@ -89,7 +89,7 @@ export async function replaceAgendaAttachment(
   if (old.replacedBy) throw conflict('pack.problem.replaced')
   // An attachment cannot be replaced once its item has been carried over to a later meeting. The later item has its own
   // copy of the file, which would stay uncorrected.
-  if ((await listLaterCarriedItems(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
+  if ((await listCarryOverSuccessors(tx.db, id)).length > 0) throw conflict('pack.problem.carriedOver')
   const sealing = row.secrecy !== 'open' || old.sealed ? {sealWith: keys} : {}
   const fileId = await replaceFile(tx, old, {
     name,

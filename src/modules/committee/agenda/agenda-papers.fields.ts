@@ -4,11 +4,11 @@ import {field, type Input} from '#web'
 
 const maxTitle = 240
 
-export const titledFileFields = {
+export const filesWithTitlesFields = {
   files: field.files({help: 'agenda.field.filesHelp', optional: false}),
   fileTitles: field.textarea(20_000, {help: 'agenda.field.fileTitlesHelp', optional: true, rows: 3}),
 }
-type TitledFiles = Input<typeof titledFileFields>
+type TitledFiles = Input<typeof filesWithTitlesFields>
 
 const splitLines = (text: string | null = null) => text?.split(/\n+/) ?? []
 

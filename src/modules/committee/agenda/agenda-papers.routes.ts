@@ -23,8 +23,8 @@ import {
 } from './agenda-papers.actions.ts'
 import {
   buildAttachmentTitleFields,
+  filesWithTitlesFields,
   pairFilesWithTitles,
-  titledFileFields,
   validateAttachmentTitles,
 } from './agenda-papers.fields.ts'
 import {renderEnclosures} from './enclosure.ts'
@@ -51,7 +51,7 @@ export function agendaAttachmentRoutes(router: Routes, deps: Deps): void {
     )
   form('papers', {
     path: `${agendaItemRoute}/papers`,
-    fields: titledFileFields,
+    fields: filesWithTitlesFields,
     check: validateAttachmentTitles,
     version: ({item}) => item.version,
     page: useItemTitleAsPageSubtitle,

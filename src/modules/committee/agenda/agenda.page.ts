@@ -1,5 +1,5 @@
 // The agenda in its five parts, as the page of a meeting shows it.
-import type {PageReaderWithActor} from '#web'
+import type {PageViewerContextWithActor} from '#web'
 import {buildOneClickButton} from '../meeting/instant-button.ts'
 import {isMeetingOver, meetingPath} from '../meeting/meeting.ts'
 import type {FullMeetingData} from '../meeting/meeting-file.ts'
@@ -14,7 +14,7 @@ export function buildAgendaSections(
   file: FullMeetingData,
   unconfirmed: readonly MinutesTable[],
   canEdit: boolean,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {row} = file
   const changes = canEdit && !isMeetingOver(row)
@@ -32,7 +32,7 @@ export function buildAgendaSections(
   }))
 }
 
-function buildItemRow(file: FullMeetingData, item: AgendaItemTable, canEdit: boolean, {t}: PageReaderWithActor) {
+function buildItemRow(file: FullMeetingData, item: AgendaItemTable, canEdit: boolean, {t}: PageViewerContextWithActor) {
   const path = agendaItemPath(item)
   const parties = file.recusals.filter(
     ({itemId, liftedAt, kept}) => itemId === item.id && liftedAt === null && kept === 0,

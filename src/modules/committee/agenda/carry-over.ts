@@ -8,7 +8,7 @@ import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {itemQuestions, listItemQuestions} from '../question/question.store.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {appendAgendaItem} from './agenda-item.actions.ts'
-import {listAgendaItemParties, markItemsAnnounced} from './agenda-item.store.ts'
+import {listAgendaItemParties, markItemsVisibleToMembers} from './agenda-item.store.ts'
 import {moveItemCopies} from './item-copy.store.ts'
 import {listNotesToCarryOver, privateItemNotes} from './item-note.store.ts'
 import {copyRecusals} from './recusal-detection.ts'
@@ -34,9 +34,9 @@ export async function carryOverAgendaItems(
     const row = await appendAgendaItem(tx, meeting, matter, own, 'carried-over')
     await copyRecusals(tx, item, row, seats)
     await moveItemCopies(tx.db, item.id, row)
-    await carryNotesAndQuestions(tx, item.id, row.id, 'open')
+    await carryOverNotesAndQuestions(tx, item.id, row.id, 'open')
   }
-  if (meeting.state !== 'draft') await markItemsAnnounced(tx.db, meeting.id, tx.today)
+  if (meeting.state !== 'draft') await markItemsVisibleToMembers(tx.db, meeting.id, tx.today)
 }
 
 /**
@@ -45,7 +45,7 @@ export async function carryOverAgendaItems(
  * events are recorded, because they would reveal who made notes.
  * @returns whether anything was copied or moved
  */
-export async function carryNotesAndQuestions(tx: Tx, fromId: string, itemId: string, which: 'open' | 'all') {
+export async function carryOverNotesAndQuestions(tx: Tx, fromId: string, itemId: string, which: 'open' | 'all') {
   const missing = await listNotesToCarryOver(tx.db, fromId, itemId)
   for (const note of missing) await privateItemNotes.insert(tx, {...note, itemId})
   const toMove = (await listItemQuestions(tx.db, fromId)).filter(({answer}) => which === 'all' || answer === null)

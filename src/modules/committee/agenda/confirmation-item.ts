@@ -10,7 +10,7 @@ import {
 } from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingSubject} from '../meeting/meeting.ts'
 import type {MeetingTable} from '../tables.ts'
-import {markAgendaItemWithdrawn, putOnAgenda, recordAgendaChange} from './agenda-item.actions.ts'
+import {addAgendaItemWithRecusals, markAgendaItemWithdrawn, recordAgendaChange} from './agenda-item.actions.ts'
 import {
   agendaItems,
   listAllAgendaItems,
@@ -23,7 +23,12 @@ const confirmationTitle = ({number, year}: MeetingTable) => `รับรอง�
 
 async function addConfirmation(tx: Tx, meeting: MeetingTable, earlier: MeetingTable): Promise<void> {
   const title = confirmationTitle(earlier)
-  await putOnAgenda(tx, meeting, {part: 2, title, sourceSubject: meetingSubject, sourceId: earlier.id}, [])
+  await addAgendaItemWithRecusals(
+    tx,
+    meeting,
+    {part: 2, title, sourceSubject: meetingSubject, sourceId: earlier.id},
+    [],
+  )
 }
 
 /** Puts all minutes that no meeting has confirmed on an agenda, the oldest first. */

@@ -1,12 +1,12 @@
 // The discussion notes and questions that an agenda item inherits from the meetings that deferred it.
 import {type Ability, can, type Reader, type Translate} from '#core'
-import {isLessSecret} from '../follow-up/follow-up.ts'
+import {hasLowerSecrecyLevel} from '../follow-up/follow-up.ts'
 import {meetingById} from '../meeting/meeting.store.ts'
 import {findSentMinutesText} from '../minutes/minutes.store.ts'
 import {listItemQuestions} from '../question/question.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {agendaItemSubject} from './agenda-item.ts'
-import {listEarlierCarriedItems, listLaterCarriedItems} from './papers.store.ts'
+import {listCarryOverPredecessors, listCarryOverSuccessors} from './papers.store.ts'
 
 /**
  * Lists the meetings that deferred an item, oldest first. `isShared` means that members may see that meeting's
@@ -14,7 +14,7 @@ import {listEarlierCarriedItems, listLaterCarriedItems} from './papers.store.ts'
  */
 export async function listItemDeferrals(db: Reader, item: AgendaItemTable, t: Translate) {
   const deferrals = []
-  for (const earlier of (await listEarlierCarriedItems(db, item)).reverse()) {
+  for (const earlier of (await listCarryOverPredecessors(db, item)).reverse()) {
     const meeting = await meetingById(db, earlier.meetingId)
     if (!meeting) continue
     const {id, number, year, openedAt} = meeting
@@ -22,7 +22,7 @@ export async function listItemDeferrals(db: Reader, item: AgendaItemTable, t: Tr
       earlier,
       from: t(openedAt ? 'agenda.from' : 'agenda.fromUnheld', {number, year}),
       label: t('agenda.earlierNotes', {number, year}),
-      isShared: !isLessSecret(item.secrecy, earlier.secrecy) && (await findSentMinutesText(db, id)) !== null,
+      isShared: !hasLowerSecrecyLevel(item.secrecy, earlier.secrecy) && (await findSentMinutesText(db, id)) !== null,
     })
   }
   return deferrals
@@ -51,7 +51,7 @@ export async function listEarlierDiscussionNotes(
  */
 export async function listCarriedOverQuestions(db: Reader, item: AgendaItemTable): Promise<string[]> {
   if (item.carriedFrom === null) return []
-  const holders = [item, ...(await listLaterCarriedItems(db, item.id))]
+  const holders = [item, ...(await listCarryOverSuccessors(db, item.id))]
   return (await Promise.all(holders.map(({id}) => listItemQuestions(db, id))))
     .flat()
     .filter(({id}) => id < item.id)

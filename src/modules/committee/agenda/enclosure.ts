@@ -1,6 +1,6 @@
 // Extracts the pages and text of an agenda item's enclosures.
 import type {Caller, Deps, RecordedEvent, Tx} from '#core'
-import {type FileTable, renderFiles, retryRendition} from '#services/files'
+import {type FileTable, loadOrCreateFileRenditions, retryRendition} from '#services/files'
 import {scheduleJob} from '#services/jobs'
 import {schedulePackNumbering} from '../pack/pack.listener.ts'
 import {recordAgendaChange} from './agenda-item.actions.ts'
@@ -17,7 +17,7 @@ export const renderEnclosures = (
   caller: Caller,
   files: readonly FileTable[],
   progress = (_done: number) => {},
-) => renderFiles(deps, caller, files, {progress, stored: onRenditionStored})
+) => loadOrCreateFileRenditions(deps, caller, files, {progress, stored: onRenditionStored})
 
 async function onRenditionStored(tx: Tx, file: FileTable, isChanged: boolean): Promise<void> {
   await enclosureSearchSource.index?.follow(tx, [{subject: 'File', subjectId: file.id}])

@@ -2,8 +2,8 @@
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {orNotFound} from '#lib'
 import {findConflictedPeople} from '#services/interests'
-import type {PageReaderWithActor} from '#web'
-import {findActingMembers, type MembersUserMayRepresent} from '../committee/acting-member.ts'
+import type {PageViewerContextWithActor} from '#web'
+import {findMembersUserMayRepresent, type MembersUserMayRepresent} from '../committee/acting-member.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
 import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
@@ -11,33 +11,38 @@ import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {findVisibleAgendaItem, listAgendaItemParties} from './agenda-item.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
 import {listItemRecusals} from './recusal.store.ts'
-import {isRecusalActive, seatPersonId} from './recusal.ts'
+import {getSeatHolderPersonId, isRecusalActive} from './recusal.ts'
 
-export type ItemOnAgenda = {row: MeetingTable; item: AgendaItemTable}
+export type AgendaItemWithMeeting = {row: MeetingTable; item: AgendaItemTable}
 
 /**
  * Whether members can still act on an item, for example by declaring an interest. They can from the meeting notice
  * until the item is dealt with or the meeting ends.
  */
-export const isItemOpenToMembers = ({row, item}: ItemOnAgenda): boolean =>
+export const isItemOpenToMembers = ({row, item}: AgendaItemWithMeeting): boolean =>
   (row.state === 'called' || row.state === 'open') && (item.state === 'waiting' || item.state === 'open')
 
 /** Lists the committee's members on the meeting date who are not recused from the item. */
-export async function listUnrecusedMembers(db: Reader, {row, item}: ItemOnAgenda): Promise<Seat[]> {
+export async function listUnrecusedMembers(db: Reader, {row, item}: AgendaItemWithMeeting): Promise<Seat[]> {
   const out = (await listItemRecusals(db, [item.id])).filter(isRecusalActive)
   const seats = await listSeatsOnDate(db, row.committeeId, row.heldOn)
   return seats.filter(
     (seat) =>
-      seat.counts && !out.some(({memberId, personId}) => memberId === seat.id || personId === seatPersonId(seat)),
+      seat.counts &&
+      !out.some(({memberId, personId}) => memberId === seat.id || personId === getSeatHolderPersonId(seat)),
   )
 }
 
 export const findMembersUserMayActFor = async (
   db: Reader,
   {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
-  of: ItemOnAgenda,
+  of: AgendaItemWithMeeting,
 ): Promise<MembersUserMayRepresent | null> =>
-  findActingMembers(await listUnrecusedMembers(db, of), actor, can(ability, 'edit', agendaItemSubject, of.item))
+  findMembersUserMayRepresent(
+    await listUnrecusedMembers(db, of),
+    actor,
+    can(ability, 'edit', agendaItemSubject, of.item),
+  )
 
 /**
  * Locks the meeting, as every agenda change does, and loads an item. Requires only the permission to read the item.
@@ -61,7 +66,7 @@ export async function buildConflictOfInterestNotice(
   deps: Deps,
   sitting: LiveMeeting,
   item: AgendaItemTable,
-  {ability, actor, t}: PageReaderWithActor,
+  {ability, actor, t}: PageViewerContextWithActor,
 ) {
   const {accountId} = actor
   if (item.state !== 'waiting' && item.state !== 'open') return null

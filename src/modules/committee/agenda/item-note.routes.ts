@@ -1,8 +1,8 @@
-import {type Deps, insertOrRefuse, type Tx} from '#core'
+import {type Deps, insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {isSameNormalisedText} from '#thai'
-import {getPageReader, type PageReaderWithActor, type Routes} from '#web'
+import {getPageViewerContext, type PageViewerContextWithActor, type Routes} from '#web'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {buildMeetingHeading, highestSecrecyLabel} from '../meeting/agenda.paper.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
@@ -15,7 +15,7 @@ import {formatSecretDocumentTitle} from './download-name.ts'
 import {findOwnItemNote, listOwnMeetingNotes, lockOwnItemNote, privateItemNotes} from './item-note.store.ts'
 import {decryptItemNote, encryptItemNote} from './item-note.ts'
 import {agendaItemRoute, createAgendaItemFormGroup, loadRequestedAgendaItem} from './item-reading.ts'
-import {listEarlierCarriedItems, listLaterCarriedItems} from './papers.store.ts'
+import {listCarryOverPredecessors, listCarryOverSuccessors} from './papers.store.ts'
 
 const noteConflict = () => conflict('agenda.note.changedMeanwhile')
 
@@ -45,14 +45,14 @@ async function writeNote(
   // An item that was carried over appears on several agendas, and the user's note is saved on each of them. If the note
   // on another agenda has different text, it was written before Mukda began to copy notes, and is left unchanged.
   for (const {id} of [
-    ...(await listEarlierCarriedItems(tx.db, item)),
+    ...(await listCarryOverPredecessors(tx.db, item)),
     item,
-    ...(await listLaterCarriedItems(tx.db, itemId)),
+    ...(await listCarryOverSuccessors(tx.db, itemId)),
   ]) {
     const note = await lockOwnItemNote(tx.db, id, accountId)
     if (note && id !== itemId && decryptItemNote(keys, note) !== stored) continue
     if (!note && textSealed)
-      await insertOrRefuse(
+      await insertOrRejectDuplicate(
         {execute: () => privateItemNotes.add(tx, {itemId: id, accountId, textSealed}, 'written')},
         noteConflict,
       )
@@ -62,7 +62,7 @@ async function writeNote(
 }
 
 /** Builds the printable sheet of a member's private notes on an agenda. */
-async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PageReaderWithActor) {
+async function notesSheet({db, keys}: Deps, row: MeetingRow, {ability, actor, t}: PageViewerContextWithActor) {
   const items = await listVisibleAgendaItems(db, ability, row.id)
   const numbers = numberAgendaItems(await listAgendaItemPositions(db, row.id))
   const byItem = new Map(
@@ -102,7 +102,7 @@ export function privateNoteRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${meetingPath(':id')}/notes`, async (ctx) => {
     const row = await requireVisibleMeeting(ctx, deps)
-    const sheet = await notesSheet(deps, row, getPageReader(ctx, deps))
+    const sheet = await notesSheet(deps, row, getPageViewerContext(ctx, deps))
     const secretTitle = formatSecretDocumentTitle('บันทึกส่วนตัว', sheet.secrecy, row)
     await showDocument(ctx, deps, 'committee/agenda/notes', {...sheet, secretTitle})
   })

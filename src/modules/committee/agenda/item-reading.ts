@@ -10,11 +10,11 @@ import type {AgendaItemTable} from '../tables.ts'
 import {findVisibleAgendaItem} from './agenda-item.store.ts'
 import {agendaItemPath} from './agenda-item.ts'
 
-export type MeetingItem = {row: MeetingRow; item: AgendaItemTable}
+export type RequestedAgendaItem = {row: MeetingRow; item: AgendaItemTable}
 
 export const agendaItemRoute = agendaItemPath({meetingId: ':id', id: ':item'})
 
-async function withItem(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<MeetingItem> {
+async function withItem(ctx: Ctx, deps: Deps, row: MeetingRow): Promise<RequestedAgendaItem> {
   const item = orNotFound(await findVisibleAgendaItem(deps.db, ctx.state.caller.ability, row.id, idParam(ctx, 'item')))
   return {row, item}
 }
@@ -45,7 +45,7 @@ export const createAgendaItemFormGroup = (router: Routes, deps: Deps, messages: 
     above: ({row, item}, t) => [...meetingCrumbs(row, t), {label: item.title, href: agendaItemPath(item)}],
   })
 
-export const useItemTitleAsPageSubtitle = ({item}: Pick<MeetingItem, 'item'>) => ({lead: item.title})
+export const useItemTitleAsPageSubtitle = ({item}: Pick<RequestedAgendaItem, 'item'>) => ({lead: item.title})
 
 /**
  * Redirects to an agenda item after it was saved. A secretary who listed themselves among the people whom the item

@@ -3,14 +3,14 @@
 import type {Ability, Deps, Reader} from '#core'
 import {type Message, pluckIds} from '#lib'
 import {filesOfRecords} from '#services/files'
-import {getPageReader, pageHead, type Routes, show} from '#web'
+import {getPageViewerContext, pageHead, type Routes, show} from '#web'
 import {meetingPath} from '../meeting/meeting.ts'
 import {meetingCrumbs, requireVisibleMeeting} from '../meeting/meeting-reading.ts'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {findVisibleAgendaItem, listAgendaItemPositions} from './agenda-item.store.ts'
 import {agendaItemPath, agendaItemSubject, numberAgendaItems} from './agenda-item.ts'
 import {loadMinutesLinks} from './minutes-link.store.ts'
-import {wasPageInPack} from './pack-page.store.ts'
+import {isPageInAnyPackEdition} from './pack-page.store.ts'
 import {
   buildGoToPageForm,
   enclosurePageAnchor,
@@ -22,7 +22,7 @@ import {
 export function packPageRoutes(router: Routes, deps: Deps): void {
   router.get(goToPagePath(':id'), async (ctx) => {
     const row = await requireVisibleMeeting(ctx, deps)
-    const {t, ability} = getPageReader(ctx, deps)
+    const {t, ability} = getPageViewerContext(ctx, deps)
     const typed = String(ctx.query.number ?? '')
     const labels = await loadPackPageLabels(deps.db, row.id)
     const found = await findPage(deps.db, ability, {meetingId: row.id, labels, page: parseEnteredPageNumber(typed)})
@@ -55,7 +55,10 @@ async function findPage(db: Reader, ability: Ability, {meetingId, labels, page}:
   )
   const itemId = file?.subjectId ?? itemIds.find((id) => hasPage(id) || hasPage(`minutes-${id}`))
   if (!itemId)
-    return {key: (await wasPageInPack(db, meetingId, page)) ? 'pack.page.removed' : 'pack.page.unknown', values: {page}}
+    return {
+      key: (await isPageInAnyPackEdition(db, meetingId, page)) ? 'pack.page.removed' : 'pack.page.unknown',
+      values: {page},
+    }
   const item = await findVisibleAgendaItem(db, ability, meetingId, itemId)
   if (!item) return {key: 'pack.page.withheld', values: {page, number: numberAgendaItems(places).get(itemId) ?? ''}}
   if (file) return `${agendaItemPath(item)}#${enclosurePageAnchor(file.id, labels.get(file.id)?.indexOf(page) ?? 0)}`

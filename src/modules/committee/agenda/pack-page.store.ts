@@ -1,7 +1,7 @@
 import type {Reader} from '#core'
 
 /** Whether the page number `page` appears in any edition of a meeting's document pack. */
-export async function wasPageInPack(db: Reader, meetingId: string, page: string): Promise<boolean> {
+export async function isPageInAnyPackEdition(db: Reader, meetingId: string, page: string): Promise<boolean> {
   const rows = await db
     .selectFrom('packSection')
     .select('labels')

@@ -7,7 +7,10 @@ export const agendaItemById = (db: Reader, id: string): Promise<AgendaItemTable>
   db.selectFrom('agendaItem').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
 
 /** The items from which this one was carried over, the latest first. */
-export async function listEarlierCarriedItems(db: Reader, {carriedFrom}: AgendaItemTable): Promise<AgendaItemTable[]> {
+export async function listCarryOverPredecessors(
+  db: Reader,
+  {carriedFrom}: AgendaItemTable,
+): Promise<AgendaItemTable[]> {
   const earlier: AgendaItemTable[] = []
   for (let id = carriedFrom; id !== null; id = earlier.at(-1)?.carriedFrom ?? null)
     earlier.push(await agendaItemById(db, id))
@@ -18,16 +21,16 @@ export async function listEarlierCarriedItems(db: Reader, {carriedFrom}: AgendaI
  * Follows an agenda item that was carried over from meeting to meeting. Returns its copies on the later agendas,
  * earliest first.
  */
-export async function listLaterCarriedItems(db: Reader, id: string): Promise<AgendaItemTable[]> {
+export async function listCarryOverSuccessors(db: Reader, id: string): Promise<AgendaItemTable[]> {
   const next = await db.selectFrom('agendaItem').selectAll().where('carriedFrom', '=', id).executeTakeFirst()
-  return next ? [next, ...(await listLaterCarriedItems(db, next.id))] : []
+  return next ? [next, ...(await listCarryOverSuccessors(db, next.id))] : []
 }
 
 /**
  * Whether an item has received the attachments of the item from which it was carried over. Older versions of Mukda did
  * not copy them.
  */
-export async function hasCarriedAttachments(db: Reader, id: string): Promise<boolean> {
+export async function wereAttachmentsCarriedOver(db: Reader, id: string): Promise<boolean> {
   const event = await db
     .selectFrom('event')
     .select('id')
@@ -62,7 +65,7 @@ export const listSecretAgendaItemIds = (db: Reader) =>
   db.selectFrom('agendaItem').select('id').where('secrecy', '<>', 'open').execute()
 
 /** Lists the agenda items that were postponed from an earlier meeting and have not been concluded yet. */
-export const listPendingCarriedItems = (db: Reader) =>
+export const listPendingCarriedOverItems = (db: Reader) =>
   db
     .selectFrom('agendaItem')
     .select('id')

@@ -9,7 +9,7 @@ import type {AgendaItemTable, MeetingTable, RecusalTable} from '../tables.ts'
 import {agendaItems, listAgendaItemParties} from './agenda-item.store.ts'
 import {isItemOpenToMembers, listUnrecusedMembers, lockMeetingAndLoadVisibleItem} from './item-members.ts'
 import {recusals} from './recusal.store.ts'
-import {isRecusalActive, seatPersonId} from './recusal.ts'
+import {getSeatHolderPersonId, isRecusalActive} from './recusal.ts'
 import {findInterestConflicts} from './recusal-detection.ts'
 
 type Item = Pick<AgendaItemTable, 'id' | 'meetingId'>
@@ -29,7 +29,7 @@ export async function declareInterest(tx: Tx, on: Item, {ground, note}: {ground:
   const recusal = {
     itemId: item.id,
     memberId: seat.id,
-    personId: seatPersonId(seat),
+    personId: getSeatHolderPersonId(seat),
     ground,
     note,
     declaredBy: accountId,
@@ -62,7 +62,7 @@ export async function retractDeclaration(tx: Tx, {id, meetingId}: Item, recusalI
   if (!isRecusalDeclaredBy(recusal, tx.actor)) throw notFound()
   if (!isRecusalActive(recusal)) return
   const seats = await listSeatsOnDate(tx.db, row.committeeId, row.heldOn)
-  const seat = seats.find((each) => seatPersonId(each) === recusal.personId)
+  const seat = seats.find((each) => getSeatHolderPersonId(each) === recusal.personId)
   const conflicts = seat ? await findInterestConflicts(tx, [seat], await listAgendaItemParties(tx.db, [id])) : []
   if (!seat || conflicts.length > 0 || !isDeclarationRetractable(row, item))
     throw conflict('declaredInterest.problem.askSecretary')

@@ -19,11 +19,11 @@ import {
   secretaryRecusals,
 } from './recusal.store.ts'
 import {
+  getSeatHolderPersonId,
   type InterestConflict,
   isRecusalActive,
   matchInterestConflicts,
   type RecusablePerson,
-  seatPersonId,
 } from './recusal.ts'
 
 const pickOfficialIds = (rows: readonly {officialId: string | null}[]) =>
@@ -138,7 +138,7 @@ export async function copyRecusals(tx: Tx, from: AgendaItemTable, to: AgendaItem
   )
   if (out.length > 0) {
     const seatOf = ({memberId, personId}: RecusalTable) =>
-      seats.find((seat) => seatPersonId(seat) === personId)?.id ?? memberId
+      seats.find((seat) => getSeatHolderPersonId(seat) === personId)?.id ?? memberId
     await insertRecusals(
       tx.db,
       out.map((row) => ({...row, id: newId(), itemId: to.id, memberId: seatOf(row)})),

@@ -11,7 +11,7 @@ export const interestDeclarationPath = (item: Pick<AgendaItemTable, 'id' | 'meet
   `${agendaItemPath(item)}/declaration`
 
 /** The types of recusal that a user can enter. Mukda records the type `found` automatically. */
-export const recusalMethods = ['declared', 'challenged'] as const
+export const userEnteredRecusalTypes = ['declared', 'challenged'] as const
 
 /**
  * Whether a recusal is in effect: it has not been lifted, and the other members did not vote to let the member stay.
@@ -26,7 +26,7 @@ export type RecusablePerson = Pick<Seat, 'id' | 'officialId' | 'accountId' | 'na
  * Returns an ID for a person that stays the same across seats: the official's ID, or else the account's, or else the
  * seat's.
  */
-export const seatPersonId = ({officialId, accountId, id}: Omit<RecusablePerson, 'name'>): string =>
+export const getSeatHolderPersonId = ({officialId, accountId, id}: Omit<RecusablePerson, 'name'>): string =>
   officialId ?? accountId ?? id
 
 export type InterestConflict = Pick<RecusalTable, 'memberId' | 'personId'> & {
@@ -54,7 +54,7 @@ export function matchInterestConflicts(
   relatives: readonly Relative[],
 ): InterestConflict[] {
   return seats.flatMap((seat): InterestConflict[] => {
-    const of = {memberId: seat.id, personId: seatPersonId(seat)}
+    const of = {memberId: seat.id, personId: getSeatHolderPersonId(seat)}
     if (parties.some((party) => isSamePerson(seat, party))) return [{...of, ground: 'party', note: null}]
     for (const party of parties) {
       const kin = relatives.find(

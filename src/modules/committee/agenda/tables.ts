@@ -1,4 +1,4 @@
-import type {CommitteeRecordedColumns} from '../tables.ts'
+import type {CommitteeRecordMetadataColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -25,7 +25,7 @@ export type ItemNoteTable = {id: string; itemId: string; accountId: string; text
  * A numbered copy of a secret item's documents, issued to a member. An `electronic` copy is part of a downloaded
  * meeting pack and need not be returned.
  */
-export type ItemCopyTable = CommitteeRecordedColumns & {
+export type ItemCopyTable = CommitteeRecordMetadataColumns & {
   id: string
   itemId: string
   meetingId: string
@@ -41,7 +41,7 @@ export type ItemCopyTable = CommitteeRecordedColumns & {
  * Records that a committee's secretary must stay out of an agenda item, so that someone else has to manage it. This
  * table is for secretaries who are not themselves members of the committee.
  */
-export type SecretaryRecusalTable = CommitteeRecordedColumns & {
+export type SecretaryRecusalTable = CommitteeRecordMetadataColumns & {
   id: string
   itemId: string
   accountId: string
@@ -54,7 +54,7 @@ export type SecretaryRecusalTable = CommitteeRecordedColumns & {
  * A change to an agenda after the meeting notice, of which members are notified. `titleBefore` is the item's previous
  * title, or the name of a withdrawn attachment unless it was encrypted.
  */
-export type AgendaChangeTable = CommitteeRecordedColumns & {
+export type AgendaChangeTable = CommitteeRecordMetadataColumns & {
   id: string
   meetingId: string
   itemId: string

@@ -13,16 +13,16 @@ import type {AgendaItemTable} from '../tables.ts'
 import {recordAgendaChange} from './agenda-item.actions.ts'
 import {agendaItems} from './agenda-item.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
-import {carryNotesAndQuestions} from './carry-over.ts'
+import {carryOverNotesAndQuestions} from './carry-over.ts'
 import {
   agendaItemById,
   eraseWithdrawnFileNames,
   findAgendaProposalWithFiles,
-  hasCarriedAttachments,
   hasWithdrawnFileNames,
-  listEarlierCarriedItems,
-  listPendingCarriedItems,
+  listCarryOverPredecessors,
+  listPendingCarriedOverItems,
   listSecretAgendaItemIds,
+  wereAttachmentsCarriedOver,
 } from './papers.store.ts'
 
 const toFileOwner = ({id, unitId, secrecy}: AgendaItemTable) => ({
@@ -38,7 +38,7 @@ const toFileOwner = ({id, unitId, secrecy}: AgendaItemTable) => ({
  */
 async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<void> {
   if (item.secrecy === 'open') return
-  for (const each of [item, ...(await listEarlierCarriedItems(tx.db, item))]) {
+  for (const each of [item, ...(await listCarryOverPredecessors(tx.db, item))]) {
     await encryptRecordFiles(tx, keys, toFileOwner(each))
     if (!(await hasWithdrawnFileNames(tx.db, each.id))) continue
     await eraseWithdrawnFileNames(tx.db, each.id)
@@ -53,18 +53,18 @@ async function sealAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promi
  * @returns whether any file was copied
  */
 async function carryAttachments(tx: Tx, keys: Keys, item: AgendaItemTable): Promise<boolean> {
-  if (await hasCarriedAttachments(tx.db, item.id)) return false
+  if (await wereAttachmentsCarriedOver(tx.db, item.id)) return false
   const own = await filesOfRecord(tx.db, agendaItemSubject, item.id)
   const fileKey = (file: (typeof own)[number]) => `${file.size} ${readFileName({keys}, file)}`
   const missing: typeof own = []
   // Do not carry over attachments that were copied from responses to the committee's tasks and letters. A response may
   // have changed since, so its files are copied again from the response itself.
   const ofAnswers = (await listCopiedAnswerFiles(tx.db, item.sourceId ?? '')).map(({fileId}) => fileId)
-  for (const {id} of await listEarlierCarriedItems(tx.db, item)) {
+  for (const {id} of await listCarryOverPredecessors(tx.db, item)) {
     const attachments = listLatestFileVersions(await filesOfRecord(tx.db, agendaItemSubject, id))
     const known = new Set([...own, ...missing].map(fileKey))
     missing.unshift(...attachments.filter((file) => !known.has(fileKey(file)) && !ofAnswers.includes(file.id)))
-    if (await hasCarriedAttachments(tx.db, id)) break
+    if (await wereAttachmentsCarriedOver(tx.db, id)) break
   }
   if (missing.length === 0) return false
   await copyFiles(tx, keys, missing, toFileOwner(item))
@@ -109,14 +109,14 @@ export const repairLegacyAgendaAttachments: JobRunner = async (deps, {caller, si
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => sealAttachments(tx, deps.keys, await agendaItems.locked(tx, id, null)))
   }
-  for (const {id} of await listPendingCarriedItems(deps.db)) {
+  for (const {id} of await listPendingCarriedOverItems(deps.db)) {
     if (signal.aborted) return null
     await transact(deps, caller, async (tx) => {
       const item = await agendaItems.locked(tx, id, null)
       if ((await carryAttachments(tx, deps.keys, item)) && item.toldOn !== null)
         await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
-      for (const earlier of await listEarlierCarriedItems(tx.db, item))
-        if (await carryNotesAndQuestions(tx, earlier.id, id, 'open')) agendaItems.tell(tx, item, 'notes-carried')
+      for (const earlier of await listCarryOverPredecessors(tx.db, item))
+        if (await carryOverNotesAndQuestions(tx, earlier.id, id, 'open')) agendaItems.tell(tx, item, 'notes-carried')
     })
   }
   for (const {id} of await listOpenCommittees(deps.db)) {

@@ -24,7 +24,7 @@ export const taskAnswerFields = {
 }
 export type TaskAnswer = VersionedInput<typeof taskAnswerFields>
 
-export function checkTaskAnswer({state, doneOn}: Partial<TaskAnswer>, heldOn: Day, today: Day): Problem[] {
+export function validateTaskAnswer({state, doneOn}: Partial<TaskAnswer>, heldOn: Day, today: Day): Problem[] {
   if (!doneOn || state !== 'done') return []
   if (doneOn > today) return [buildFieldError('doneOn', 'resolutions.problem.notYet')]
   return doneOn < heldOn ? [buildFieldError('doneOn', 'assignment.problem.beforeMeeting', {day: heldOn})] : []

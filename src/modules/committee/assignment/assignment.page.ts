@@ -2,7 +2,7 @@
 // to the committee's other records.
 import type {Translate} from '#core'
 import type {FileView} from '#services/files'
-import {lineMessagePath} from '#services/notifications'
+import {lineChatMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {type Crumb, fact, type PageViewerContext, pageHead, withQuery} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
@@ -62,7 +62,7 @@ function buildReminderNotice(
     const text = t(isOwned ? 'assignment.reach.noAccount' : 'assignment.reach.noOwner')
     return {tone: 'attention', title: t('assignment.reach.nobody'), text, items: links}
   }
-  const line = {text: t('notice.line.other'), href: lineMessagePath('something', path, dueOn)}
+  const line = {text: t('notice.line.other'), href: lineChatMessagePath('something', path, dueOn)}
   const text = t('assignment.reach.some', {names: reached.join(', ')})
   return {tone: 'info', title: null, text, items: [line, ...links]}
 }

@@ -7,7 +7,7 @@ import {listRecipientsByRole} from '#services/dispatch'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {type Ctx, formGroup, getPageReader, type PageViewerContext, type Routes, show} from '#web'
+import {type Ctx, formGroup, getPageViewerContext, type PageViewerContext, type Routes, show} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {agendaItemById} from '../agenda/papers.store.ts'
 import {hasConfidentialSource} from '../follow-up/follow-up.ts'
@@ -19,7 +19,7 @@ import {findVisibleResolutionTask} from '../register/register.store.ts'
 import {resolutionSubject} from '../resolution/resolution.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {answerAssignedLetter, answerResolutionTask} from './assignment.actions.ts'
-import {checkTaskAnswer, letterAnswerFields, taskAnswerFields} from './assignment.fields.ts'
+import {letterAnswerFields, taskAnswerFields, validateTaskAnswer} from './assignment.fields.ts'
 import {
   type AssignedLetterPageData,
   type AssignedTaskPageData,
@@ -31,11 +31,11 @@ import {
 } from './assignment.page.ts'
 import {
   type AssignedTask,
-  accountsOfOfficial,
   assignedTaskById,
   findOwnAssignedLetter,
   findOwnAssignedTask,
   findVisibleOversightLetter,
+  listOfficialAccounts,
   listOwnAssignedLetters,
   listOwnAssignedTasks,
   loadResolutionText,
@@ -74,7 +74,7 @@ async function listNamesWithAccess(
 async function listTaskRecipients(deps: Deps, {id, ownerUnitId, ownerOfficialId}: AssignedTask): Promise<string[]> {
   const people = [
     ...(ownerUnitId ? await listRecipientsByRole(deps, [...assignmentUnitRoles], ownerUnitId) : []),
-    ...(ownerOfficialId ? await accountsOfOfficial(deps.db, ownerOfficialId) : []),
+    ...(ownerOfficialId ? await listOfficialAccounts(deps.db, ownerOfficialId) : []),
   ]
   return listNamesWithAccess(deps, people, (ability) => findOwnAssignedTask(deps.db, ability, id))
 }
@@ -154,7 +154,7 @@ export function assignmentRoutes(router: Routes, deps: Deps): void {
   })
   listRoutes(router, deps, list)
   router.get(assignedTaskPath(':id'), async (ctx) => {
-    const reader = getPageReader(ctx, deps)
+    const reader = getPageViewerContext(ctx, deps)
     show(
       ctx,
       deps,
@@ -163,7 +163,7 @@ export function assignmentRoutes(router: Routes, deps: Deps): void {
     )
   })
   router.get(assignedLetterPath(':id'), async (ctx) => {
-    const reader = getPageReader(ctx, deps)
+    const reader = getPageViewerContext(ctx, deps)
     show(
       ctx,
       deps,
@@ -189,7 +189,7 @@ function answerRoutes(router: Routes, deps: Deps): void {
     values: ({doneOn, outcome}) => ({doneOn, outcome, state: doneOn ? 'done' : outcome && 'underway'}),
     version: (task) => task.version,
     page: ({id, what}) => ({lead: truncateToOneLine(what, 400), back: assignedTaskPath(id)}),
-    check: (input, {heldOn}) => checkTaskAnswer(input, heldOn, deps.clock.today()),
+    check: (input, {heldOn}) => validateTaskAnswer(input, heldOn, deps.clock.today()),
     run: (tx, {id}, input, {version}) => answerResolutionTask(tx, deps, id, {...input, version}),
     redirect: (_, {id}) => assignedTaskPath(id),
   })

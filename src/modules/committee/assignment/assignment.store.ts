@@ -136,7 +136,7 @@ export const listOwnUnansweredLetters = (db: Reader, ability: Ability): Promise<
 export const listLettersAwaitingAnswer = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
   unansweredLettersQuery(db, {rows: inPermittedProjects(ability, 'edit')})
 
-export const accountsOfOfficial = (db: Reader, officialId: string) =>
+export const listOfficialAccounts = (db: Reader, officialId: string) =>
   db
     .selectFrom('account')
     .select(['id as accountId', 'name'])

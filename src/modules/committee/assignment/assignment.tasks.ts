@@ -1,7 +1,7 @@
 // Committee assignments as tasks on the Today page. Notifications use the same tasks, so an owner is also reminded
 // before and after the due date.
 import {canSome} from '#core'
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import {
   type AssignedLetter,
   type AssignedTask,
@@ -48,7 +48,7 @@ const letterToDo = (key: string, {id, projectName, committeeName, dueOn, sentOn,
  * letters whose answer is overdue, because the addressee may have no account in which to be reminded. Overdue
  * resolution tasks are reported to the secretary by another task source.
  */
-export const loadAssignmentReminders: ReadTasks = async ({db, clock}, {ability}) => {
+export const loadAssignmentReminders: TaskLoader = async ({db, clock}, {ability}) => {
   const [tasks, letters, awaited] = await Promise.all([
     canSome(ability, 'answer', resolutionTaskSubject) ? listOwnOpenTasks(db, ability) : [],
     canSome(ability, 'answer', oversightLetterSubject) ? listOwnUnansweredLetters(db, ability) : [],

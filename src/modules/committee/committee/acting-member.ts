@@ -4,7 +4,7 @@ import type {Actor} from '#core'
 import {forbidden, invalidField, type Problem, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {field} from '#web'
-import {choice} from '#web/fields'
+import {requiredChoice} from '#web/fields'
 
 type Member = {id: string; name: string; accountId: string | null; counts: boolean}
 
@@ -12,7 +12,7 @@ type Member = {id: string; name: string; accountId: string | null; counts: boole
 export type MembersUserMayRepresent = {members: readonly Member[]; isSecretary: boolean}
 
 /** Returns the members on whose behalf the user may act, or null if the user is neither the secretary nor a member. */
-export function findActingMembers(
+export function findMembersUserMayRepresent(
   seats: readonly Member[],
   {accountId}: Actor,
   isSecretary: boolean,
@@ -25,7 +25,7 @@ export function findActingMembers(
  * Asserts that the user may act for a member.
  * @throws Refusal forbidden
  */
-export function requireActingMembers(acting: MembersUserMayRepresent | null): MembersUserMayRepresent {
+export function requireMembersUserMayRepresent(acting: MembersUserMayRepresent | null): MembersUserMayRepresent {
   if (!acting) throw forbidden()
   return acting
 }
@@ -36,7 +36,7 @@ export function requireActingMembers(acting: MembersUserMayRepresent | null): Me
  * @throws Refusal forbidden; invalid at `memberId`
  */
 export function resolveRepresentedMember(acting: MembersUserMayRepresent | null, memberId: string | null): Member {
-  const {members, isSecretary} = requireActingMembers(acting)
+  const {members, isSecretary} = requireMembersUserMayRepresent(acting)
   const member = isSecretary ? members.find(({id}) => id === memberId) : members[0]
   if (!member) throw invalidField('memberId', 'form.choiceRequired')
   return member
@@ -50,7 +50,7 @@ export const buildOnBehalfOfMemberField = ({members, isSecretary}: MembersUserMa
   isSecretary
     ? field.custom(
         {...onBehalfOfMemberField.widget, options: members.map(({id, name}) => ({value: id, label: name}))},
-        choice(pluckIds(members)),
+        requiredChoice(pluckIds(members)),
       )
     : null
 

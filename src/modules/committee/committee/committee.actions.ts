@@ -1,8 +1,8 @@
 // The fields of a committee's forms, and the changes that they make.
-import {assertUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {field, type Input, type VersionedInput} from '#web'
-import {choice} from '#web/fields'
+import {requiredChoice} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
 import {committees} from './committee.store.ts'
 import {committeeKinds} from './committee-kind.ts'
@@ -22,7 +22,10 @@ export const committeeDetailFields = {
 }
 
 export const newCommitteeFields = {
-  kind: field.custom({kind: 'select', label: 'committee.kind', help: 'committee.kindHelp'}, choice(committeeKinds)),
+  kind: field.custom(
+    {kind: 'select', label: 'committee.kind', help: 'committee.kindHelp'},
+    requiredChoice(committeeKinds),
+  ),
   unitId: field.reference({label: 'committee.unitId', help: 'committee.unitHelp'}),
   ...committeeDetailFields,
 }
@@ -56,7 +59,7 @@ export const establishCommittee = (tx: Tx, input: NewCommittee): Promise<string>
 
 export async function changeCommittee(tx: Tx, id: string, {version, ...changes}: CommitteeChange): Promise<void> {
   const row = await lockEditableCommittee(tx, id)
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   await committees.change(tx, row, changes)
 }
 
@@ -66,7 +69,7 @@ export async function changeCommittee(tx: Tx, id: string, {version, ...changes}:
  */
 export async function closeCommittee(tx: Tx, id: string, {closedOn, reason, version}: CommitteeClosure): Promise<void> {
   const row = await lockEditableCommittee(tx, id)
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   if (closedOn > tx.today) throw invalidField('closedOn', 'committee.problem.notYet')
   if (row.establishedOn !== null && closedOn < row.establishedOn)
     throw invalidField('closedOn', 'committee.problem.endsBeforeItBegins')

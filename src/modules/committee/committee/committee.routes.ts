@@ -4,7 +4,16 @@ import {isSubunitWithinOffice, unitDirectory} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Day, isDay, readThaiDate} from '#thai'
-import {type Ctx, correctionReason, formGroup, getPageReader, idParam, loadRecordPanels, type Routes, show} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  formGroup,
+  getPageViewerContext,
+  idParam,
+  loadRecordPanels,
+  type Routes,
+  show,
+} from '#web'
 import type {CommitteeTable} from '../tables.ts'
 import {
   changeCommittee,
@@ -84,7 +93,7 @@ const maxHistoryEvents = 6
 export const trimQueryParam = (value: unknown): string => (typeof value === 'string' ? value.trim().slice(0, 100) : '')
 
 async function loadCommittees(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', 'Committee')) throw forbidden()
   const {query} = ctx
   const filter = {
@@ -120,7 +129,7 @@ function requestedDay(value: unknown, today: Day): CommitteeAsOfParams {
 async function showCommittee(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadRequestedCommittee(ctx, deps)
   const {caller, lang} = ctx.state
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const params = requestedDay(ctx.query.on, reader.today)
   const [committee] = await readCommittees(deps, [row], params.day)
   if (!committee) throw notFound()

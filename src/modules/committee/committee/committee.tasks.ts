@@ -1,10 +1,10 @@
-import {buildSummaryTask, type ReadTasks, type TaskItem} from '#services/tasks'
+import {buildSummaryTask, type TaskItem, type TaskLoader} from '#services/tasks'
 import {editableCommittees} from './committee.store.ts'
 import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
 import {listCommitteeWarnings} from './read-committee.ts'
 
 /** Builds the secretary's task for vacant seats and terms that are about to end. */
-export const committeeTasks: ReadTasks = async (deps, {ability}) => {
+export const committeeTasks: TaskLoader = async (deps, {ability}) => {
   const today = deps.clock.today()
   const warnings = await listCommitteeWarnings(deps, await editableCommittees(deps.db, ability), today)
   const [dueOn = null] = warnings.flatMap((warning) => warning.dueOn ?? []).sort()

@@ -2,7 +2,7 @@
 // seat is the current holder of the position.
 
 import {type RecordedEvent, type Tx, transact} from '#core'
-import {endRecordScopedGrants, grantRoleOverRecord} from '#services/accounts'
+import {endRecordScopedGrants, grantRecordScopedRole} from '#services/accounts'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
 import {listOpenCommittees} from './committee.store.ts'
@@ -11,9 +11,9 @@ import {listCommitteeMembersOn, listCommitteeSeats} from './member.store.ts'
 import {deriveSeatAppointmentType} from './member.ts'
 import {
   committeeMembers,
-  filterOpenAccountIds,
+  filterActiveAccountIds,
   listOfficialsWithSeatAccess,
-  setSeatAccess,
+  setSeatAccountAndGrant,
 } from './member-record.store.ts'
 
 const role = 'committee-member'
@@ -38,7 +38,7 @@ export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Pr
   for (const accountId of readers)
     if (!grants.has(accountId)) {
       const grant = {...over, fromDay: tx.today, toDay: null, reason: name}
-      grants.set(accountId, await grantRoleOverRecord(tx, accountId, grant, unitId))
+      grants.set(accountId, await grantRecordScopedRole(tx, accountId, grant, unitId))
     }
   for (const seat of seats) {
     const accountId = wanted.get(seat.id) ?? null
@@ -47,7 +47,7 @@ export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Pr
     // here.
     const isNamed = deriveSeatAppointmentType(seat).way === 'person'
     if (grantId === seat.grantId) continue
-    await setSeatAccess(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
+    await setSeatAccountAndGrant(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
     moved.push(seat.name)
   }
   return moved
@@ -60,7 +60,7 @@ export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Pr
 async function loadMemberAccounts(tx: Tx, committee: CommitteeTable): Promise<Map<string, string>> {
   if (!isCommitteeOpenOn(committee, tx.today)) return new Map()
   const seated = (await listCommitteeMembersOn(tx.db, [committee.id], tx.today)).filter(({counted}) => counted)
-  const open = await filterOpenAccountIds(
+  const open = await filterActiveAccountIds(
     tx.db,
     seated.flatMap(({accountId}) => accountId ?? []),
   )

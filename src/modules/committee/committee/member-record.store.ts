@@ -7,7 +7,7 @@ import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
 import {buildNormalisedSearchText} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {seatRolesTiedToOffice} from './member.ts'
+import {seatRolesEndingOnLeavingOffice} from './member.ts'
 
 export const committeeMembers = withEvents('committeeMember', {
   subject: 'Committee',
@@ -34,11 +34,14 @@ export const committeeMembers = withEvents('committeeMember', {
  * Stores a seat's account and role assignment. It does not increment `version`, because this change need not invalidate
  * an open form.
  */
-export const setSeatAccess = (db: Writer, id: string, access: Pick<CommitteeMemberTable, 'accountId' | 'grantId'>) =>
-  db.updateTable('committeeMember').set(access).where('id', '=', id).execute()
+export const setSeatAccountAndGrant = (
+  db: Writer,
+  id: string,
+  access: Pick<CommitteeMemberTable, 'accountId' | 'grantId'>,
+) => db.updateTable('committeeMember').set(access).where('id', '=', id).execute()
 
 /** Returns those of the given account IDs whose accounts are not closed. */
-export async function filterOpenAccountIds(db: Reader, accountIds: readonly string[]): Promise<Set<string>> {
+export async function filterActiveAccountIds(db: Reader, accountIds: readonly string[]): Promise<Set<string>> {
   if (accountIds.length === 0) return new Set()
   const rows = await db
     .selectFrom('account')
@@ -160,7 +163,7 @@ export const listSeatsToHandOver = (db: Reader, holder: ResponsibilityHolder, da
     .leftJoin('committeeMember as successor', 'successor.replacesId', 'seat.id')
     .where('seat.positionId', 'is', null)
     .where('seat.office', 'is', null)
-    .where('seat.capacity', 'in', seatRolesTiedToOffice)
+    .where('seat.capacity', 'in', seatRolesEndingOnLeavingOffice)
     .where((is) =>
       is('seat.endedOn', 'is', null).or(is('seat.endedOn', '>', day).and('seat.endedOn', '>', is.ref('seat.fromDay'))),
     )

@@ -1,6 +1,6 @@
 // Gives people a seat, renews their terms and ends their membership.
 
-import {assertUnchanged, type Reader, type ReasonOnlyInput, type Translate, type Tx} from '#core'
+import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Translate, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {findPermittedPosition} from '#modules/personnel'
 import {findOpenAccountId} from '#services/accounts'
@@ -9,7 +9,7 @@ import type {LabelledDerivedValue} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {lockEditableCommittee} from './committee.actions.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
-import type {MemberChange, MemberEnd, NewMember, TermRenewal} from './member.fields.ts'
+import type {MemberChange, MembershipEndInput, NewMember, TermRenewal} from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
 import {findExOfficioOffice, isSeatOccupiedOn, type SeatAppointmentType} from './member.ts'
 import {syncCommitteeAccess} from './member-access.actions.ts'
@@ -150,7 +150,7 @@ async function endPredecessor(tx: Tx, seat: CommitteeMemberTable, on: Day): Prom
 async function lockSeat(tx: Tx, committeeId: string, id: string, version: number): Promise<CommitteeMemberTable> {
   const seat = await committeeMembers.locked(tx, id, null, {committeeId})
   requireNotWithdrawn(seat)
-  assertUnchanged(seat, version)
+  assertVersionUnchanged(seat, version)
   return seat
 }
 
@@ -224,7 +224,7 @@ export async function endCommitteeMembership(
   tx: Tx,
   id: string,
   seatId: string,
-  {lastDay, reason, version}: MemberEnd,
+  {lastDay, reason, version}: MembershipEndInput,
 ): Promise<void> {
   const committee = await lockEditableCommittee(tx, id)
   const seat = await lockSeat(tx, id, seatId, version)
@@ -297,7 +297,7 @@ export const membershipEndWithdrawal = committeeMembers.withdrawal({
   },
 })
 
-export async function describePredecessorEnd(
+export async function describePredecessorMembershipEnd(
   db: Reader,
   seat: CommitteeMemberTable,
   t: Translate,

@@ -79,4 +79,4 @@ export const membershipEndFields = {
   lastDay: field.date({label: 'committee.lastDay', help: 'committee.lastDayHelp'}),
   reason: committeeReasonField,
 }
-export type MemberEnd = VersionedInput<typeof membershipEndFields>
+export type MembershipEndInput = VersionedInput<typeof membershipEndFields>

@@ -8,7 +8,7 @@ import {
   createChildEntryLoader,
   formGroup,
   formModel,
-  getPageReader,
+  getPageViewerContext,
   type Option,
   pageHead,
   type Routes,
@@ -23,7 +23,7 @@ import {type CommitteeRequirements, committeeRequirementsOn} from './committee-k
 import {
   appointCommitteeMember,
   changeMember,
-  describePredecessorEnd,
+  describePredecessorMembershipEnd,
   endCommitteeMembership,
   membershipEndWithdrawal,
   memberWithdrawal,
@@ -285,7 +285,7 @@ function seatRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     ...ofSeat('withdrawal', 'withdrawal', true),
     ...withdrawalForm(deps, memberWithdrawal),
-    follows: (db, {entry: seat}, t) => describePredecessorEnd(db, seat, t),
+    follows: (db, {entry: seat}, t) => describePredecessorMembershipEnd(db, seat, t),
   })
   form('resumption', {
     ...ofSeat('resumption'),
@@ -329,7 +329,7 @@ async function candidates(
   q: string,
 ) {
   if (!seating || seating.way === 'person') return []
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   return seating.way === 'post'
     ? searchPositionOptions(deps.db, reader, unitId, q)
     : searchOfficialOptions(deps.db, reader.ability, q)

@@ -13,7 +13,13 @@ import {listGrantsHeldOn, wasAccountOpenOn} from '#services/accounts'
 import {listMandatesInPeriod} from '#services/mandates'
 import {type Day, fullName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
-import {compareSeats, countsAsMember, findExOfficioOffice, isSeatOccupiedOn, seatRolesTiedToOffice} from './member.ts'
+import {
+  compareSeats,
+  countsAsMember,
+  findExOfficioOffice,
+  isSeatOccupiedOn,
+  seatRolesEndingOnLeavingOffice,
+} from './member.ts'
 
 /**
  * A committee seat with the person who holds it on a date. `name` is null for an ex officio seat whose position has
@@ -58,7 +64,7 @@ const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 const isWithdrawn = ({fromDay, endedOn, grantId}: SeatRow) => endedOn === fromDay && grantId === null
 
 function endSeatAtDeparture(seat: SeatRow, day: Day | null): SeatRow {
-  if (!day || !seatRolesTiedToOffice.includes(seat.capacity) || (seat.endedOn !== null && seat.endedOn <= day))
+  if (!day || !seatRolesEndingOnLeavingOffice.includes(seat.capacity) || (seat.endedOn !== null && seat.endedOn <= day))
     return seat
   return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
 }

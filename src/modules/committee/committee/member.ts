@@ -32,7 +32,14 @@ export const countsAsMember = (capacity: string): boolean => capacity !== 'secre
  * The capacities whose seat ends when the official leaves office. Other members, such as experts, sit in a personal
  * capacity and remain after retirement.
  */
-export const seatRolesTiedToOffice = ['chair', 'vice-chair', 'elected', 'member', 'member-secretary', 'secretary']
+export const seatRolesEndingOnLeavingOffice = [
+  'chair',
+  'vice-chair',
+  'elected',
+  'member',
+  'member-secretary',
+  'secretary',
+]
 
 /**
  * Whether a seat was occupied on a date. A member remains in the seat after the term expires, until the membership is
@@ -59,11 +66,11 @@ export const memberSources = ['official', 'post', 'person'] as const
 export type MemberSource = (typeof memberSources)[number]
 
 /** The value that represents the governor in the list of positions for an ex officio seat. */
-export const governorPost = 'governor'
+export const governorPositionOptionValue = 'governor'
 
 /** The offices with one holder per province. They are offered for ex officio seats even without a position number. */
 export const exOfficioOffices = [
-  {office: governorPost, name: 'ผู้ว่าราชการจังหวัด'},
+  {office: governorPositionOptionValue, name: 'ผู้ว่าราชการจังหวัด'},
   {office: 'head-of-office', name: 'หัวหน้าสำนักงานจังหวัด'},
 ] as const
 

@@ -26,14 +26,14 @@ import {buildConflictRefusal, lockMeetingWithAttendance} from '../room/room.acti
 import {calculateRoomQuorum, listClosedItemParticipants, parseItemAbsenteeIds} from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable, MeetingTable, ResolutionTable} from '../tables.ts'
 import type {
-  ElectronicControlsInput,
   MeetingNumberInput,
   MeetingRecordInput,
+  MeetingSafeguardsCorrectionInput,
   VoteCorrection,
 } from './correction.fields.ts'
 import {findConfirmedMinutes, isResolutionCitedInOrder, replaceAttendance, replaceBallots} from './correction.store.ts'
 import {isInsideTimeRange, rescaleMeetingTime} from './correction.ts'
-import {recountConflictedVoters} from './item-correction.actions.ts'
+import {recountVotersWithInterestConflict} from './item-correction.actions.ts'
 
 /**
  * Locks an ended meeting for correction, and returns it with its recorded start and end times.
@@ -131,7 +131,7 @@ export const meetingRecordCorrection = meetings.correction({
       const present = listClosedItemParticipants(sitting, item, sitting.recusals).length
       if (vote && present > 0 && present !== vote.present)
         await resolutions.change(tx, vote, {present}, 'corrected', {reason})
-      await recountConflictedVoters(tx, sitting, item, reason)
+      await recountVotersWithInterestConflict(tx, sitting, item, reason)
     }
   },
 })
@@ -222,7 +222,7 @@ export const onlineMeetingSafeguardsCorrection = meetings.correction({
   guard(_, {electronic}) {
     if (electronic !== 1) throw conflict('correction.problem.notElectronic')
   },
-  apply: (tx, row, {controls, reason}: ElectronicControlsInput) =>
+  apply: (tx, row, {controls, reason}: MeetingSafeguardsCorrectionInput) =>
     meetings.change(tx, row, {electronicControls: JSON.stringify(controls)}, 'changed', {reason}),
 })
 

@@ -28,7 +28,7 @@ export const meetingNumberFields = {number: field.integer(1, 999, {label: 'meeti
 export type MeetingNumberInput = Input<typeof meetingNumberFields>
 
 export const meetingSafeguardsCorrectionFields = {controls: meetingFields.controls, reason}
-export type ElectronicControlsInput = Input<typeof meetingSafeguardsCorrectionFields>
+export type MeetingSafeguardsCorrectionInput = Input<typeof meetingSafeguardsCorrectionFields>
 
 export const voteCorrectionFields = {
   ...voteCountFields,

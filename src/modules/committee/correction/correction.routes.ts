@@ -7,7 +7,7 @@ import {agendaItemRoute, createAgendaItemFormGroup, loadItemWithLiveMeeting} fro
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {listUnstartedMeetings, type MeetingRow} from '../meeting/meeting.store.ts'
-import {isMeetingFromPaper, meetingPath, roomPath} from '../meeting/meeting.ts'
+import {isMeetingFromPaper, meetingPath, meetingRoomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {buildMemberSelectOptions, meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
 import {adaptWidgetsToVoteMethod, buildRollCallVoteFields} from '../resolution/resolution.fields.ts'
@@ -34,7 +34,7 @@ import {
   validateRetroactiveRecusal,
   voteCorrectionFields,
 } from './correction.fields.ts'
-import {meetingRecordCorrectionPath, voteCorrectionPath, wasItemDealtWith} from './correction.ts'
+import {meetingRecordCorrectionPath, voteCorrectionPath, wasAgendaItemOpenedAndClosed} from './correction.ts'
 import {correctClosedAgendaItem} from './item-correction.actions.ts'
 import {findMismatchedVotes} from './mismatched-votes.ts'
 import {
@@ -127,7 +127,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     version: ({item}) => item.version,
     follows: (db, {row}, t) => countItemsOnOtherAgendas(db, row, t),
     run: (tx, {row, item}, input, {version}) => reopenAgendaItem(tx, row.id, item.id, {...input, version}),
-    redirect: (_, {row}) => roomPath(row.id),
+    redirect: (_, {row}) => meetingRoomPath(row.id),
   })
   itemForm('item', {
     path: `${agendaItemRoute}/correction`,
@@ -142,7 +142,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     },
     async requireOpen({row, item}, ctx) {
       await requireUnconfirmed(ctx, deps, row.id)
-      if (!wasItemDealtWith(item)) throw conflict('correction.problem.notDealtWith')
+      if (!wasAgendaItemOpenedAndClosed(item)) throw conflict('correction.problem.notDealtWith')
     },
     fields: itemCorrectionFields,
     messages: 'agenda',
@@ -179,7 +179,7 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
       {label: t('correction.ballots'), value: String((await listResolutionBallots(db, id)).length)},
     ],
     run: (tx, {row, item}, {reason}, {version}) => withdrawVote(tx, row.id, item.id, reason, version),
-    redirect: (_, {row}) => roomPath(row.id),
+    redirect: (_, {row}) => meetingRoomPath(row.id),
   })
   // A vote is corrected with the same voting method by which it was taken.
   itemForm('vote', {

@@ -8,7 +8,7 @@ export const voteCorrectionPath = (item: Pick<AgendaItemTable, 'id' | 'meetingId
   `${agendaItemPath(item)}/vote`
 
 /** Whether an agenda item was opened and closed during the meeting. */
-export const wasItemDealtWith = ({openedAt, closedAt}: AgendaItemTable): boolean =>
+export const wasAgendaItemOpenedAndClosed = ({openedAt, closedAt}: AgendaItemTable): boolean =>
   openedAt !== null && closedAt !== null
 
 export const wasClosedWithoutVote = ({state}: AgendaItemTable): boolean => state === 'noted' || state === 'deferred'

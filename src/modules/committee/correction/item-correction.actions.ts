@@ -4,11 +4,11 @@ import type {Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {isSameNormalisedText} from '#thai'
-import {joinPartyNames, lockEditableAgendaItem, resolveItemParties} from '../agenda/agenda-item.actions.ts'
+import {joinPartyNames, lockEditableAgendaItem, resolveItemAffectedPeople} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAgendaItemParties, setAgendaItemParties} from '../agenda/agenda-item.store.ts'
-import {listLaterCarriedItems} from '../agenda/papers.store.ts'
+import {listCarryOverSuccessors} from '../agenda/papers.store.ts'
 import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
-import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
+import {getSeatHolderPersonId, isRecusalActive} from '../agenda/recusal.ts'
 import {copyRecusals, findInterestConflicts} from '../agenda/recusal-detection.ts'
 import {copyTitleToSuccessorItems} from '../follow-up/follow-up.actions.ts'
 import {meetings} from '../meeting/meeting.store.ts'
@@ -21,7 +21,7 @@ import {lockMeetingWithAttendance} from '../room/room.actions.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, type RoomAttendance} from '../room/sitting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import type {ItemCorrection} from './correction.fields.ts'
-import {wasItemDealtWith} from './correction.ts'
+import {wasAgendaItemOpenedAndClosed} from './correction.ts'
 
 /** A recusal that took place at the meeting, but was not entered before the item was closed. */
 type LateRecusal = {memberId: string; ground: string; reason: string}
@@ -42,7 +42,7 @@ async function recuseLate(
   const {name} = seat
   if ((await listItemRecusals(tx.db, [item.id])).some((each) => each.memberId === memberId && isRecusalActive(each)))
     throw invalidField('recusedId', 'room.problem.outAlready', {name})
-  const recusal = {itemId: item.id, memberId, personId: seatPersonId(seat), ground, note: reason}
+  const recusal = {itemId: item.id, memberId, personId: getSeatHolderPersonId(seat), ground, note: reason}
   await recusals.add(tx, {...recusal, way: 'declared', kept: 0}, 'recused', {
     unitId: item.unitId,
     after: {name},
@@ -57,7 +57,7 @@ async function recuseLate(
  * dealt with is left unchanged.
  */
 export async function recuseFromLaterItems(tx: Tx, item: AgendaItemTable): Promise<void> {
-  for (const later of await listLaterCarriedItems(tx.db, item.id)) {
+  for (const later of await listCarryOverSuccessors(tx.db, item.id)) {
     if (later.state !== 'waiting' && later.state !== 'open') continue
     const {committeeId, heldOn} = await meetings.locked(tx, later.meetingId, null)
     await copyRecusals(tx, item, later, await listSeatsOnDate(tx.db, committeeId, heldOn))
@@ -99,7 +99,7 @@ async function recountVoteWithout(
 }
 
 /** Recounts the voters with a conflict of interest, after the parties, recusals or attendance were corrected. */
-export async function recountConflictedVoters(
+export async function recountVotersWithInterestConflict(
   tx: Tx,
   room: RoomAttendance,
   item: AgendaItemTable,
@@ -132,12 +132,12 @@ export async function correctClosedAgendaItem(
   const {room} = await lockMeetingWithAttendance(tx, meetingId)
   await assertMinutesUnconfirmed(tx, meetingId)
   const item = await lockEditableAgendaItem(tx, meetingId, id, input.version)
-  if (!wasItemDealtWith(item)) throw conflict('correction.problem.notDealtWith')
+  if (!wasAgendaItemOpenedAndClosed(item)) throw conflict('correction.problem.notDealtWith')
   const stored = await listAgendaItemParties(tx.db, [id])
   // If the list of names is unchanged, the stored references to officials are reused. Looking the names up again could
   // fail, because an official may since have changed name or may share a name with someone else.
   const isUntouched = isSameNormalisedText(stored.map(({name}) => name).join('\n'), input.parties ?? '')
-  const people = isUntouched ? stored : await resolveItemParties(tx, item.unitId, input.parties)
+  const people = isUntouched ? stored : await resolveItemAffectedPeople(tx, item.unitId, input.parties)
   const concerned = isUntouched
     ? {}
     : {before: {parties: joinPartyNames(stored)}, after: {parties: joinPartyNames(people)}}
@@ -153,7 +153,7 @@ export async function correctClosedAgendaItem(
     await recusals.change(tx, recusal, {liftedAt: tx.now}, 'recusal-lifted', {unitId: item.unitId, after: {name}})
   }
   if (recusedId && ground) await recuseLate(tx, room, item, {memberId: recusedId, ground, reason})
-  if (!isUntouched || recusedId) await recountConflictedVoters(tx, room, item, reason)
+  if (!isUntouched || recusedId) await recountVotersWithInterestConflict(tx, room, item, reason)
   const resolution = await findAgendaItemResolution(tx.db, tx.ability, id)
   if (resolution) await indexResolutionTexts(tx.db, resolution.resolvedOn, [title, ...people.map(({name}) => name)])
   await invalidateAllAbilities(tx)

@@ -9,7 +9,7 @@ import {
   listAllAgendaItems,
   setAgendaItemParties,
 } from '../agenda/agenda-item.store.ts'
-import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
+import {carryOverNotesAndQuestions} from '../agenda/carry-over.ts'
 import {moveItemCopies} from '../agenda/item-copy.store.ts'
 import {copyRecusals} from '../agenda/recusal-detection.ts'
 import {loadCommitteeRef, meetingById, meetings} from '../meeting/meeting.store.ts'
@@ -123,7 +123,7 @@ export async function undoItemCarryOver(tx: Tx, item: AgendaItemTable, seats: re
     }
     await agendaItems.update(tx, await agendaItems.locked(tx, id, null), {carriedFrom: null})
     await moveItemCopies(tx.db, id, item)
-    await carryNotesAndQuestions(tx, id, item.id, 'all')
+    await carryOverNotesAndQuestions(tx, id, item.id, 'all')
     // Copy the parties and recusals from the later agenda item back to the reopened one. Anyone who was recused at the
     // later meeting then stays recused.
     const people = await listAgendaItemParties(tx.db, [id])

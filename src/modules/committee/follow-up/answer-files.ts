@@ -14,8 +14,8 @@ import {
   deleteCopiedAnswerFile,
   listAgendaItemsByIds,
   listCopiedAnswerFiles,
+  listFollowUpsOfUnstartedMeetings,
   listTasksOfAgendaItems,
-  listUnopenedMeetingFollowUps,
   recordEnclosureCopiedFromReply,
 } from './follow-up.store.ts'
 import {hasConfidentialSource} from './follow-up.ts'
@@ -95,7 +95,7 @@ async function addMissing(tx: Tx, keys: Keys, item: AgendaItemTable, answers: re
 }
 
 export async function syncAnswerEnclosures(tx: Tx, keys: Keys, committeeId: string): Promise<void> {
-  for (const item of await listUnopenedMeetingFollowUps(tx.db, committeeId)) {
+  for (const item of await listFollowUpsOfUnstartedMeetings(tx.db, committeeId)) {
     const answers = item.state === 'waiting' ? await listAnswerFiles(tx, item) : []
     await removeOutdated(tx, item, answers)
     if (answers.length > 0) await addMissing(tx, keys, item, answers)

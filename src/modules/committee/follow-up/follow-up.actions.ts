@@ -15,7 +15,7 @@ import {
   setAgendaItemParties,
 } from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject, numberAgendaItems} from '../agenda/agenda-item.ts'
-import {carryNotesAndQuestions} from '../agenda/carry-over.ts'
+import {carryOverNotesAndQuestions} from '../agenda/carry-over.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
 import {copyRecusals} from '../agenda/recusal-detection.ts'
 import {oversightLetterSubject} from '../assignment/assignment.ts'
@@ -25,7 +25,7 @@ import {withLetterDocuments} from '../oversight/letter-document.ts'
 import type {AgendaItemTable, MeetingTable} from '../tables.ts'
 import {
   listAgendaItemsByIds,
-  listContinuingAgendaItems,
+  listCarriedOverAndFollowUpItems,
   listLettersToFollowUp,
   listPendingFollowUpItems,
   listResolutionsToFollowUp,
@@ -35,7 +35,7 @@ import {
   buildLetterFollowUpText,
   buildResolutionFollowUpText,
   formatFollowUpItemTitle,
-  isLessSecret,
+  hasLowerSecrecyLevel,
   replaceGeneratedBackground,
 } from './follow-up.ts'
 
@@ -104,7 +104,7 @@ export async function syncFollowUpItems(tx: Tx, committeeId: string): Promise<vo
       // If two follow-up items on one agenda report on the same resolution or letter, the later item is kept, because
       // it was carried over from an earlier meeting together with its attachments.
       const latest = waiting.findLast(({sourceId}) => sourceId === item.sourceId) ?? item
-      if (latest !== item) await carryNotesAndQuestions(tx, item.id, latest.id, 'all')
+      if (latest !== item) await carryOverNotesAndQuestions(tx, item.id, latest.id, 'all')
       await (source && latest === item ? refreshFollowUpItem(tx, meeting, item, source) : dropFollowUpItem(tx, item))
     }
     if (meeting !== next) continue
@@ -131,7 +131,7 @@ const isDropped = ({state, background}: AgendaItemTable): boolean => state === '
 async function addFollowUpItem(tx: Tx, meeting: MeetingTable, {id, origin, wording}: Source): Promise<void> {
   const source = {sourceSubject: origin ? agendaItemSubject : oversightLetterSubject, sourceId: id}
   const matter = {...wording(meeting.heldOn), ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
-  const previous = (await listContinuingAgendaItems(tx.db, id)).at(-1)
+  const previous = (await listCarriedOverAndFollowUpItems(tx.db, id)).at(-1)
   const item = await appendAgendaItem(tx, meeting, matter, [], 'added')
   // Members who were recused from the previous follow-up item are recused from the new item too, so that they cannot
   // read the answers that it reports.
@@ -146,7 +146,7 @@ async function refreshFollowUpItem(
   {origin, wording}: Source,
 ): Promise<void> {
   const background = replaceGeneratedBackground(item.background, wording(meeting.heldOn).background)
-  const secrecy = origin && isLessSecret(item.secrecy, origin.secrecy) ? origin.secrecy : item.secrecy
+  const secrecy = origin && hasLowerSecrecyLevel(item.secrecy, origin.secrecy) ? origin.secrecy : item.secrecy
   if (background !== item.background || secrecy !== item.secrecy) {
     await agendaItems.change(tx, await agendaItems.locked(tx, item.id, null), {background, secrecy})
     const {title} = item
@@ -179,7 +179,7 @@ async function inheritRecusals(tx: Tx, meeting: MeetingTable, origin: AgendaItem
  * or a meeting has dealt with.
  */
 export async function copyTitleToSuccessorItems(tx: Tx, earlier: AgendaItemTable, corrected: string): Promise<void> {
-  for (const {id} of await listContinuingAgendaItems(tx.db, earlier.id)) {
+  for (const {id} of await listCarriedOverAndFollowUpItems(tx.db, earlier.id)) {
     const item = await agendaItems.locked(tx, id, null)
     const titleFrom = (title: string) =>
       item.carriedFrom === earlier.id ? title : formatFollowUpItemTitle({...earlier, title})

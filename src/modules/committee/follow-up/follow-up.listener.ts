@@ -10,7 +10,7 @@ import type {AgendaItemTable} from '../tables.ts'
 import {syncAnswerEnclosures} from './answer-files.ts'
 import {syncFollowUpItems} from './follow-up.actions.ts'
 import {listAgendaItemsByIds, listOwningCommitteeIds, listTasksOfAgendaItems} from './follow-up.store.ts'
-import {isFollowUpAgendaItem, isLessSecret} from './follow-up.ts'
+import {hasLowerSecrecyLevel, isFollowUpAgendaItem} from './follow-up.ts'
 
 const meetingEventTypes =
   /^committee\.meeting\.(planned|changed|postponed|cancelled|ended|failed|reopened|record-corrected)$/
@@ -73,5 +73,6 @@ export const createFollowUpListener =
  */
 async function assertAsSecret({db}: Tx, {sourceSubject, sourceId, secrecy}: AgendaItemTable): Promise<void> {
   const [origin] = sourceSubject === agendaItemSubject && sourceId ? await listAgendaItemsByIds(db, [sourceId]) : []
-  if (origin && isLessSecret(secrecy, origin.secrecy)) throw invalidField('secrecy', 'matterArising.staysSecret')
+  if (origin && hasLowerSecrecyLevel(secrecy, origin.secrecy))
+    throw invalidField('secrecy', 'matterArising.staysSecret')
 }

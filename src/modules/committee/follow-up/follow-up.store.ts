@@ -83,7 +83,7 @@ export const listTasksOfAgendaItems = (db: Reader, itemIds: readonly string[]) =
     .execute()
 
 /** Lists the follow-up items of a committee's meetings that have not been opened, including cancelled meetings. */
-export const listUnopenedMeetingFollowUps = (db: Reader, committeeId: string) =>
+export const listFollowUpsOfUnstartedMeetings = (db: Reader, committeeId: string) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
@@ -115,7 +115,7 @@ export const deleteCopiedAnswerFile = (db: Writer, fileId: string) =>
   db.deleteFrom('answerCopy').where('fileId', '=', fileId).execute()
 
 /** Lists the items that continue an agenda item: its carried-over copies and its follow-ups. */
-export const listContinuingAgendaItems = (db: Reader, id: string) =>
+export const listCarriedOverAndFollowUpItems = (db: Reader, id: string) =>
   db
     .selectFrom('agendaItem')
     .select('id')

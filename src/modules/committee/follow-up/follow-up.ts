@@ -28,7 +28,8 @@ export const hasConfidentialSource = ({sourceSubject}: Pick<AgendaItemTable, 'so
 
 const classes: readonly string[] = agendaSecrecyLevels
 
-export const isLessSecret = (one: string, other: string): boolean => classes.indexOf(one) < classes.indexOf(other)
+export const hasLowerSecrecyLevel = (one: string, other: string): boolean =>
+  classes.indexOf(one) < classes.indexOf(other)
 
 const thai = (key: string, values: Record<string, string | number> = {}) =>
   translator('th')(`matterArising.${key}`, values)

@@ -1,7 +1,7 @@
 // Imports a committee's members from a spreadsheet, either all rows or none.
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, type Problem} from '#lib'
-import {buildVocabulary, cleanCell, type ImportTableDefinition, type TableRow} from '#lib/tables'
+import {buildAllowedValuesMatcher, cleanCell, type ImportTableDefinition, type TableRow} from '#lib/tables'
 import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {
   type ImportHandler,
@@ -65,7 +65,7 @@ export function buildMemberImportFormat(kind: CommitteeRequirements): ImportTabl
         field: 'capacity',
         heading: 'ตำแหน่งในคณะ',
         also: ['ตำแหน่งในคณะกรรมการ', 'ฐานะ'],
-        kind: buildVocabulary('capacity', buildCapacityTerms(kind)),
+        kind: buildAllowedValuesMatcher('capacity', buildCapacityTerms(kind)),
         needed: true,
       },
       {field: 'fromDay', heading: 'ตั้งแต่วันที่', also: ['วันที่แต่งตั้ง'], kind: 'day'},

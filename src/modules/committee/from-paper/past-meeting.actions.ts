@@ -3,7 +3,12 @@
 import {can, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {filesOfRecord, removeFile} from '#services/files'
-import {markFromPaper, type OnPaperHandler, type ScannedPaper, withdrawPaperEntries} from '#services/from-paper'
+import {
+  type PaperActionHandler,
+  recordActionDoneOnPaper,
+  type ScannedPaper,
+  withdrawPaperEntries,
+} from '#services/from-paper'
 import {arabicDigits, type Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
@@ -26,7 +31,7 @@ import {
   listAllMeetingResolutions,
   loadMinutesConfirmationDates,
 } from './past-meeting.store.ts'
-import {addPaperResolution, removePaperResolution} from './past-resolution.actions.ts'
+import {addResolutionFromPaper, removeResolutionFromPaper} from './past-resolution.actions.ts'
 
 function validateMeetingDate({establishedOn, closedOn}: CommitteeTable, day: Day, today: Day): Problem[] {
   if (day > today) return [buildFieldError('doneOn', 'pastMeeting.problem.notYet')]
@@ -60,7 +65,13 @@ export async function addPastMeeting(tx: Tx, deps: Deps, committee: CommitteeTab
     {...ended, secret: input.secret ? 1 : null, electronic: 0, announcedBefore: 0, recallStated: 0},
     'copied',
   )
-  await markFromPaper(tx, deps, 'meeting-held', {subjectId: id, unitId}, {...input, paperNumber: `${number}/${year}`})
+  await recordActionDoneOnPaper(
+    tx,
+    deps,
+    'meeting-held',
+    {subjectId: id, unitId},
+    {...input, paperNumber: `${number}/${year}`},
+  )
   const row = await meetings.locked(tx, id, null)
   await syncPaperMinutesConfirmations(tx, row)
   return row
@@ -77,7 +88,7 @@ export async function recordPastMeeting(tx: Tx, deps: Deps, input: PastMeetingIn
     throw invalidField('committeeId', 'form.choiceRequired')
   const meeting = await addPastMeeting(tx, deps, committee, input)
   for (const {title, text, who, dueOn} of input.resolutions)
-    if (title !== null && text !== null) await addPaperResolution(tx, meeting, {title, text, who, dueOn})
+    if (title !== null && text !== null) await addResolutionFromPaper(tx, meeting, {title, text, who, dueOn})
   return meeting.id
 }
 
@@ -113,7 +124,7 @@ export const pastMeetingWithdrawal = meetings.withdrawal({
     if ((await loadMinutesConfirmationDates(tx.db, [id])).size > 0 || (await isMeetingCitedInAppraisal(tx.db, id)))
       throw conflict('pastMeeting.problem.inUse')
     for (const resolution of await listAllMeetingResolutions(tx.db, id))
-      await removePaperResolution(tx, resolution, reason)
+      await removeResolutionFromPaper(tx, resolution, reason)
     await withdrawPaperEntries(tx, {subject: meetingSubject, id}, reason)
     for (const file of await filesOfRecord(tx.db, meetingSubject, id)) await removeFile(tx, file.id, reason)
     await deleteMeetingReplies(tx.db, id)
@@ -132,7 +143,7 @@ function parseMeetingNumber(paperNumber: string | null, year: number): number {
   return Number(number)
 }
 
-export const meetingOnPaperHandler: OnPaperHandler = {
+export const meetingOnPaperHandler: PaperActionHandler = {
   label: 'pastMeeting.act',
   subject: meetingSubject,
   titleOf: async ({db}, {subjectId}) => (await meetingById(db, subjectId))?.committeeName,

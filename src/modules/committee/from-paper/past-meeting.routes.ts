@@ -41,7 +41,7 @@ import {
   validatePastResolutions,
   validatePastResolutionTask,
 } from './past-meeting.fields.ts'
-import {addPaperResolution, correctPaperResolution} from './past-resolution.actions.ts'
+import {addResolutionFromPaper, correctResolutionFromPaper} from './past-resolution.actions.ts'
 import {maxImportedResolutions, resolutionImportFormat, resolutionImportPath} from './resolution-import.ts'
 import {setMeetingSecrecy} from './secrecy.actions.ts'
 
@@ -97,7 +97,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     fields: pastResolutionFields,
     widgets: async ({unitId}) => ({who: (await buildTaskOwnerWidgets(deps.db, unitId)).who}),
     check: (input, {heldOn}) => validatePastResolutionTask(input, heldOn),
-    run: async (tx, {id}, input) => addPaperResolution(tx, await lockPastMeeting(tx, id, null), input),
+    run: async (tx, {id}, input) => addResolutionFromPaper(tx, await lockPastMeeting(tx, id, null), input),
   })
   form('place', {
     path: `${meetingRoute}/place`,
@@ -147,7 +147,7 @@ export function pastMeetingRoutes(router: Routes, deps: Deps): void {
     values: ({item, resolution}) => ({title: item.title, text: resolution.text}),
     version: ({item}) => item.version,
     run: async (tx, {row, item}, input, {version}) =>
-      correctPaperResolution(tx, await lockPastMeeting(tx, row.id, null), item.id, {...input, version}),
+      correctResolutionFromPaper(tx, await lockPastMeeting(tx, row.id, null), item.id, {...input, version}),
     redirect: (_, {row}) => meetingPath(row.id),
     flash: 'pastMeeting.wording.said',
   })

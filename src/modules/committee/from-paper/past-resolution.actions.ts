@@ -44,7 +44,7 @@ const unrecordedVoteCounts = {
  * Records a resolution from paper minutes with its agenda item, and with a task if a responsible party is named. The
  * caller must have locked the meeting.
  */
-export async function addPaperResolution(tx: Tx, meeting: MeetingTable, {title, text, who, dueOn}: PastResolution) {
+export async function addResolutionFromPaper(tx: Tx, meeting: MeetingTable, {title, text, who, dueOn}: PastResolution) {
   const {id: meetingId, committeeId, unitId, heldOn} = meeting
   const place = Math.max(0, ...(await listAllAgendaItems(tx.db, meetingId)).map((item) => item.place)) + 1
   const secrecy = meeting.secret ? 'secret' : 'open'
@@ -84,7 +84,7 @@ export async function removeResolutionWithTasks(tx: Tx, resolution: ResolutionTa
  * Removes a resolution that was copied from paper minutes, together with its agenda item.
  * @throws Refusal conflict
  */
-export async function removePaperResolution(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
+export async function removeResolutionFromPaper(tx: Tx, resolution: ResolutionTable, reason: string): Promise<void> {
   const {itemId} = resolution
   await removeResolutionWithTasks(tx, resolution, reason)
   await deleteItemNotes(tx.db, itemId)
@@ -94,7 +94,7 @@ export async function removePaperResolution(tx: Tx, resolution: ResolutionTable,
 type ResolutionCorrection = {title: string; text: string; remove: boolean; reason: string; version: number}
 
 /** Corrects or removes a copied resolution. The caller has locked the meeting. @throws Refusal not-found; conflict */
-export async function correctPaperResolution(
+export async function correctResolutionFromPaper(
   tx: Tx,
   meeting: MeetingTable,
   itemId: string,
@@ -103,7 +103,7 @@ export async function correctPaperResolution(
   const {title, text, reason} = input
   const item = await lockEditableAgendaItem(tx, meeting.id, itemId, input.version)
   const resolution = orNotFound(await findAgendaItemResolution(tx.db, tx.ability, itemId))
-  if (input.remove) return removePaperResolution(tx, resolution, reason)
+  if (input.remove) return removeResolutionFromPaper(tx, resolution, reason)
   await agendaItems.change(tx, item, {title, resolution: text}, 'changed', {reason})
   await resolutions.change(tx, resolution, {text}, 'copy-corrected', {reason})
   await indexResolutionTexts(tx.db, meeting.heldOn, [text, title])

@@ -24,7 +24,7 @@ import {resolutionTasksPath} from '../register/register.ts'
 import {findAgendaItemResolution, listResolutionTasks} from '../resolution/resolution.store.ts'
 import type {CommitteeTable, MeetingTable} from '../tables.ts'
 import {addPastMeeting} from './past-meeting.actions.ts'
-import {addPaperResolution} from './past-resolution.actions.ts'
+import {addResolutionFromPaper} from './past-resolution.actions.ts'
 import {
   type ResolutionRow,
   resolutionImportFormat,
@@ -75,7 +75,7 @@ async function addRow(
     (each) => each.title === title && each.resolution === text,
   )
   const known = item && (await findAgendaItemResolution(tx.db, tx.ability, item.id))
-  const {id, itemId} = known ?? (await addPaperResolution(tx, meeting, {title, text, who: null, dueOn: null}))
+  const {id, itemId} = known ?? (await addResolutionFromPaper(tx, meeting, {title, text, who: null, dueOn: null}))
   const rows = (await listResolutionTasks(tx.db, id)).filter((task) => task.what === what)
   const rowsOfOwners = owners.map((owner) => rows.find((task) => task.who === row.who || isSameOwner(task, owner)))
   const [stored] = rowsOfOwners

@@ -1,7 +1,12 @@
 // The agenda (ระเบียบวาระการประชุม) as an A4 document, in the five parts that every office uses (SB-02, SB-04).
 
 import {type Reader, translator} from '#core'
-import {type DocumentTemplate, markWithheld, type NamedEntity, unarchivedDocumentsQuery} from '#services/documents'
+import {
+  type DocumentTemplate,
+  markRestrictedPassage,
+  type NamedEntity,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import {type FileTable, filesOfRecords, fileTitleOrName, listLatestFileVersions} from '#services/files'
 import {formatDay, prefixWithLabel} from '#thai'
 import {listAllAgendaItems} from '../agenda/agenda-item.store.ts'
@@ -82,7 +87,7 @@ function agendaSheet(row: MeetingRow, items: readonly AgendaItemTable[], files: 
         heading: `ระเบียบวาระที่ ${part} ${thai(`agenda.part.${part}`)}`,
         none: own.length === 0 ? 'ไม่มี' : null,
         items: own.map((item) => ({
-          title: `${numbers.get(item.id) ?? ''} ${item.secrecy === 'open' ? markWithheld(item.id, item.title) : thai('agenda.enclosed')}`,
+          title: `${numbers.get(item.id) ?? ''} ${item.secrecy === 'open' ? markRestrictedPassage(item.id, item.title) : thai('agenda.enclosed')}`,
           ...(item.secrecy === 'open' ? restrictedItemTexts(item) : {background: null, proposal: null}),
           enclosures: item.secrecy === 'open' ? enclosureLines(item, numbers.get(item.id) ?? '', files) : [],
         })),
@@ -105,8 +110,8 @@ const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, fi
       const label = `เอกสารประกอบ ${formatEnclosureNumber({enclosureGaps}, number, at)} `
       // If a user gave the attachment a title, store that title in the archived agenda, as is done for the agenda
       // item's title. The archive then shows what members received, even if the title is edited later.
-      if (file.title && !file.sealed) return markWithheld(id, label + file.title)
-      return markWithheld(id, label) + markWithheld(defaultTitlePassage(file.id), '')
+      if (file.title && !file.sealed) return markRestrictedPassage(id, label + file.title)
+      return markRestrictedPassage(id, label) + markRestrictedPassage(defaultTitlePassage(file.id), '')
     })
 
 /**
@@ -137,8 +142,8 @@ const itemTexts = ({background, proposal}: AgendaItemTable) => ({
 const restrictedItemTexts = (item: AgendaItemTable) => {
   const {background, proposal} = itemTexts(item)
   return {
-    background: background && markWithheld(item.id, background),
-    proposal: proposal && markWithheld(item.id, proposal),
+    background: background && markRestrictedPassage(item.id, background),
+    proposal: proposal && markRestrictedPassage(item.id, proposal),
   }
 }
 

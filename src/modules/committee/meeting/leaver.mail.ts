@@ -2,8 +2,8 @@
 import {type Deps, type Reader, translator} from '#core'
 import {dispatchPath, listRecordDeliveries, type OutgoingDocument} from '#services/dispatch'
 import {isMailEnabled} from '#services/mail'
-import type {ReadTasks, Task} from '#services/tasks'
-import {seatPersonId} from '../agenda/recusal.ts'
+import type {Task, TaskLoader} from '#services/tasks'
+import {getSeatHolderPersonId} from '../agenda/recusal.ts'
 import {buildMeetingHeading} from './agenda.paper.ts'
 import {findMeetingCalendarEntry} from './meeting.calendar.ts'
 import type {MeetingRow} from './meeting.store.ts'
@@ -30,7 +30,7 @@ export async function listDepartedInvitees(
   if (noticeSentOn === null) return []
   const seats = await listSeatsOnDate(db, committeeId, heldOn)
   const called = (await listSeatsOnDate(db, committeeId, noticeSentOn)).filter(
-    (before) => !seats.some((seat) => seatPersonId(seat) === seatPersonId(before)),
+    (before) => !seats.some((seat) => getSeatHolderPersonId(seat) === getSeatHolderPersonId(before)),
   )
   const mailed = (await listMeetingMails(db, id)).flatMap(({paper, state, accountId, recipient: name}) =>
     paper === 'invitation' && state !== 'withdrawn' && accountId !== null ? [{name, accountId}] : [],
@@ -91,7 +91,7 @@ export async function buildInvitationWithdrawnMail({db}: Deps, row: MeetingRow):
  * Lists tasks that ask the secretary to tell a former member not to attend, or to resend the invitation if that
  * member's seat was restored afterwards.
  */
-export const loadFormerMemberNoticeTasks: ReadTasks = async (deps, {ability}) => {
+export const loadFormerMemberNoticeTasks: TaskLoader = async (deps, {ability}) => {
   if (!isMailEnabled(deps)) return []
   const mails = await listUpcomingMeetingMails(deps.db, ability, deps.clock.today())
   const tasks: Task[] = []

@@ -2,7 +2,7 @@
 
 import type {Deps, Reader} from '#core'
 import {filesOfRecords, listLatestFileVersions, readFileDisplayTitle, toFileView} from '#services/files'
-import type {PageReaderWithActor} from '#web'
+import type {PageViewerContextWithActor} from '#web'
 import {listAgendaItemPositions, listVisibleAgendaChanges, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {loadMinutesLinks} from '../agenda/minutes-link.store.ts'
@@ -24,7 +24,7 @@ export type FullMeetingData = Awaited<ReturnType<typeof loadFullMeetingData>>
 export async function loadLiveMeeting(
   {db}: {db: Reader},
   row: MeetingRow,
-  {ability}: Pick<PageReaderWithActor, 'ability'>,
+  {ability}: Pick<PageViewerContextWithActor, 'ability'>,
 ) {
   const items = await listVisibleAgendaItems(db, ability, row.id)
   const ids = items.map(({id}) => id)
@@ -51,7 +51,7 @@ export type LiveMeeting = Awaited<ReturnType<typeof loadLiveMeeting>>
 export async function loadFullMeetingData(
   deps: Pick<Deps, 'db' | 'keys'>,
   row: MeetingRow,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const sitting = await loadLiveMeeting(deps, row, reader)
   const ids = sitting.items.map(({id}) => id)

@@ -1,7 +1,7 @@
 // Helpers shared by all pages of a meeting.
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, idPattern, orNotFound} from '#lib'
-import {type Ctx, idParam, type Option, type PageReaderWithActor} from '#web'
+import {type Ctx, idParam, type Option, type PageViewerContextWithActor} from '#web'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {meetingPath, meetingSubject, meetingsPath} from './meeting.ts'
 
@@ -10,7 +10,7 @@ export async function requireVisibleMeeting(ctx: Ctx, deps: Pick<Deps, 'db'>): P
   return orNotFound(await visibleMeeting(deps.db, ctx.state.caller.ability, idParam(ctx)))
 }
 
-export const canEditMeeting = (row: MeetingRow, {ability}: Pick<PageReaderWithActor, 'ability'>): boolean =>
+export const canEditMeeting = (row: MeetingRow, {ability}: Pick<PageViewerContextWithActor, 'ability'>): boolean =>
   can(ability, 'edit', meetingSubject, row)
 
 /** Loads the meeting whose ID is in the URL, and requires permission to edit it. */

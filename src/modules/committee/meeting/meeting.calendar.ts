@@ -2,7 +2,7 @@
 // the date and time.
 import {type Caller, can, canSome, type Deps, type Reader} from '#core'
 import type {CalendarEntry, CalendarRange} from '#services/calendar'
-import {type MeetingRow, meetingById, meetingsBetween} from './meeting.store.ts'
+import {listMeetingsInDateRange, type MeetingRow, meetingById} from './meeting.store.ts'
 import {isInquiryCommittee, meetingPath, meetingSubject} from './meeting.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
@@ -44,7 +44,7 @@ export async function listMeetingCalendarEntries(
 ): Promise<CalendarEntry[]> {
   const {ability} = caller
   if (!canSome(ability, 'read', meetingSubject)) return []
-  const rows = await meetingsBetween(db, ability, days)
+  const rows = await listMeetingsInDateRange(db, ability, days)
   const entries: CalendarEntry[] = []
   for (const row of rows.filter(({state, noticeSentOn}) => state === 'draft' || noticeSentOn !== null))
     entries.push(toCalendarEntry((await isNoLongerExpected(db, caller, row)) ? {...row, state: 'cancelled'} : row))

@@ -1,7 +1,14 @@
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {lineMessagePath} from '#services/notifications'
+import {lineChatMessagePath} from '#services/notifications'
 import {formatDay} from '#thai'
-import {buildStageProgress, callout, fact, type PageReaderWithActor, type PageViewerContext, type Panel} from '#web'
+import {
+  buildStageProgress,
+  callout,
+  fact,
+  type PageViewerContext,
+  type PageViewerContextWithActor,
+  type Panel,
+} from '#web'
 import {buildAgendaSections} from '../agenda/agenda.page.ts'
 import type {AgendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {agendaChangeMessage, changedAgendaItemPath} from '../agenda/agenda-change.ts'
@@ -12,7 +19,7 @@ import {buildGoToPageForm} from '../agenda/pack-page.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {packPath} from '../pack/pack.ts'
-import {canRecordProceedings, isPastAndUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
+import {canRecordProceedings, isPastMeetingUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {MeetingReplyTable, MeetingTable, MinutesTable} from '../tables.ts'
 import {buildOneClickButton} from './instant-button.ts'
 import {
@@ -21,13 +28,13 @@ import {
   isMeetingOver,
   lastReconveningDate,
   meetingPath,
+  meetingRoomPath,
   meetingsPath,
-  roomPath,
 } from './meeting.ts'
 import type {FullMeetingData} from './meeting-file.ts'
 import {canEditMeeting, formatMeetingName, meetingCrumbs} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
-import {buildLiveStatus} from './now.page.ts'
+import {buildLiveMeetingStatus} from './now.page.ts'
 import type {Seat} from './seat.store.ts'
 
 /** The stages of a meeting, from its preparation to its confirmed minutes. */
@@ -72,7 +79,7 @@ const answerTones = {attends: 'good', cannot: 'attention', substitute: 'info'} a
 
 export function meetingPage(
   {file, minutes, unconfirmed, out, unsent, unseen, panels, history}: MeetingPageData,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {row, seats, replies, changes} = file
   const {t} = reader
@@ -118,7 +125,7 @@ export function meetingPage(
     menu: isPast
       ? buildPaperMeetingMenu(path, canEdit, t)
       : buildMenu(row, path, canEdit, minutes?.state !== 'confirmed', reader),
-    now: row.state === 'open' ? buildLiveStatus(file, reader) : null,
+    now: row.state === 'open' ? buildLiveMeetingStatus(file, reader) : null,
     reply: own?.counts && isCalled ? buildReplyButtons(own, replies, row, readAction === null, t) : null,
     changes: changes.map((change) => {
       const {key, values} = agendaChangeMessage(change)
@@ -149,7 +156,7 @@ function firstItemToRead({items, files, minutesLinks}: FullMeetingData) {
   return withContent ?? current[0]
 }
 
-function buildMeetingDetails({row}: FullMeetingData, {t}: PageReaderWithActor) {
+function buildMeetingDetails({row}: FullMeetingData, {t}: PageViewerContextWithActor) {
   const day = (of: string | null) => (of === null ? null : t('meeting.onDay', {day: of}))
   return [
     fact(
@@ -165,7 +172,7 @@ function buildMeetingDetails({row}: FullMeetingData, {t}: PageReaderWithActor) {
   ]
 }
 
-function buildNotices({row}: FullMeetingData, canEdit: boolean, {today, t}: PageReaderWithActor) {
+function buildNotices({row}: FullMeetingData, canEdit: boolean, {today, t}: PageViewerContextWithActor) {
   const law = committeeRequirementsOn(row.committeeKind, row.heldOn)
   const notice = (tone: string, title: string, text: string | null) => callout(tone, title, text)
   if (row.secret) return [notice('info', t('pastMeeting.field.secret'), t('pastMeeting.form.secrecy.lead'))]
@@ -195,19 +202,20 @@ function buildNotices({row}: FullMeetingData, canEdit: boolean, {today, t}: Page
 }
 
 /** Returns the page's main button, which leads to the secretary's next step. */
-function mainAction(row: FullMeetingData['row'], path: string, {today, t}: PageReaderWithActor) {
+function mainAction(row: FullMeetingData['row'], path: string, {today, t}: PageViewerContextWithActor) {
   const {id, state} = row
   if (isMeetingFromPaper(row))
     return {href: `${path}/resolutions/new`, label: t('pastMeeting.form.resolution.title'), icon: 'plus'}
   if (state === 'draft') return {href: `${path}/notice`, label: t('meeting.notice.title'), icon: 'mail'}
-  if (isPastAndUnrecorded(row, today)) return {href: proceedingsPath(id), label: t('proceedings.title'), icon: 'pencil'}
-  if (state === 'called' || state === 'open') return {href: roomPath(id), label: t('room.enter'), icon: 'people'}
+  if (isPastMeetingUnrecorded(row, today))
+    return {href: proceedingsPath(id), label: t('proceedings.title'), icon: 'pencil'}
+  if (state === 'called' || state === 'open') return {href: meetingRoomPath(id), label: t('room.enter'), icon: 'people'}
   if (state === 'failed')
     return {href: `${meetingsPath}/new?recall=${id}`, label: t('meeting.recall.title'), icon: 'calendar'}
   return null
 }
 
-const buildPaperMeetingMenu = (path: string, canEdit: boolean, t: PageReaderWithActor['t']) =>
+const buildPaperMeetingMenu = (path: string, canEdit: boolean, t: PageViewerContextWithActor['t']) =>
   canEdit
     ? [
         {label: t('pastMeeting.form.place.title'), href: `${path}/place`, icon: 'pencil'},
@@ -221,7 +229,7 @@ function buildMenu(
   path: string,
   canEdit: boolean,
   corrects: boolean,
-  {today, t}: PageReaderWithActor,
+  {today, t}: PageViewerContextWithActor,
 ) {
   const {id, state, heldOn, electronic} = row
   const entry = (label: string, href: string, icon: string) => ({label: t(label), href, icon})
@@ -233,7 +241,7 @@ function buildMenu(
     ...(canEdit && state !== 'cancelled' ? [entry('meeting.printAttendance', `${path}/attendance`, 'printer')] : []),
     ...(canEdit && state === 'draft' ? [entry('meeting.edit.title', `${path}/edit`, 'pencil')] : []),
     ...(canEdit && state === 'ended' ? [entry('room.look', `${path}/room`, 'people')] : []),
-    ...(canEdit && corrects && canRecordProceedings(row, today) && !isPastAndUnrecorded(row, today)
+    ...(canEdit && corrects && canRecordProceedings(row, today) && !isPastMeetingUnrecorded(row, today)
       ? [entry(state === 'ended' ? 'proceedings.correct' : 'proceedings.title', proceedingsPath(id), 'pencil')]
       : []),
     ...(canEdit && corrects && state !== 'draft' ? [entry('correction.number.title', `${path}/number`, 'pencil')] : []),
@@ -244,7 +252,7 @@ function buildMenu(
       ? [entry('correction.reopening.title', `${path}/reopening`, 'history')]
       : []),
     ...(canEdit && state === 'called'
-      ? [entry('notice.line.other', lineMessagePath('meeting', path, heldOn), 'link')]
+      ? [entry('notice.line.other', lineChatMessagePath('meeting', path, heldOn), 'link')]
       : []),
     ...(canEdit && state === 'called' ? [entry('meeting.correction.title', `${path}/correction`, 'pencil')] : []),
     ...(canEdit && state === 'called' ? [entry('meeting.postpone.title', `${path}/postponement`, 'calendar')] : []),
@@ -263,7 +271,7 @@ function buildReplyButtons(
   replies: readonly MeetingReplyTable[],
   row: FullMeetingData['row'],
   isMain: boolean,
-  t: PageReaderWithActor['t'],
+  t: PageViewerContextWithActor['t'],
 ) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   const action = `${meetingPath(row.id)}/members/${seat.id}/reply`
@@ -291,7 +299,7 @@ function buildMemberRow(
   seat: Seat,
   replies: readonly MeetingReplyTable[],
   replyLink: ReplyLink | null,
-  t: PageReaderWithActor['t'],
+  t: PageViewerContextWithActor['t'],
 ) {
   const reply = replies.find(({memberId}) => memberId === seat.id)
   return {

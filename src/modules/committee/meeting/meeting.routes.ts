@@ -4,9 +4,9 @@ import {conflict, forbidden, notFound, readJson} from '#lib'
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showDocument,
   showIssuedDocument,
+  signedOriginalFields,
   signerNote,
 } from '#services/documents'
 import {loadTimeline} from '#services/history'
@@ -17,7 +17,7 @@ import {
   correctionForm,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   loadRecordPanels,
   type Routes,
   redirectAfterChange,
@@ -74,7 +74,12 @@ import {
 } from './meeting-reading.ts'
 import {meetingsPage} from './meetings.page.ts'
 import {buildMeetingListSource} from './meetings.source.ts'
-import {meetingNoticeCorrection, postponeMeeting, replyToNotice, sendMeetingNotice} from './notice.actions.ts'
+import {
+  meetingNoticeCorrection,
+  postponeMeeting,
+  recordMeetingAttendanceReply,
+  sendMeetingNotice,
+} from './notice.actions.ts'
 import {liveMeetingPage} from './now.page.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
@@ -152,7 +157,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
   form('notice', {
     path: `${meetingRoute}/notice`,
     requireOpen: requireDraft,
-    fields: {...meetingNoticeFields, ...originalFields},
+    fields: {...meetingNoticeFields, ...signedOriginalFields},
     questions: ({id}, {letter, sentOn}) =>
       listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
     widgets: (row) => (row.recallOf === null || committeeRulesFor(row).decidesDisputes ? {recallStated: null} : {}),
@@ -195,7 +200,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     values: async ({id, seat}) => (await listMeetingReplies(deps.db, id)).find(({memberId}) => memberId === seat.id),
     lead: ({seat}) => ({name: seat.name}),
     page: (row, t) => (row.isOwn ? {lead: t('meeting.reply.own', {day: row.heldOn, hour: row.startsAt})} : {}),
-    run: (tx, {id, seat}, input) => replyToNotice(tx, id, seat.id, input),
+    run: (tx, {id, seat}, input) => recordMeetingAttendanceReply(tx, id, seat.id, input),
     flash: 'meeting.said.answered',
   })
   form('postpone', {
@@ -203,7 +208,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'called') throw conflict(state === 'draft' ? 'meeting.problem.notCalled' : 'meeting.problem.over')
     },
-    fields: {...postponementFields, ...originalFields},
+    fields: {...postponementFields, ...signedOriginalFields},
     questions: ({id}, {letter, sentOn}) =>
       listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
     values: ({startsAt, place}) => ({startsAt, place, sentOn: deps.clock.today()}),
@@ -275,7 +280,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
 }
 
 async function loadMeetings(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', meetingSubject)) throw notFound()
   const before = typeof ctx.query.before === 'string' ? ctx.query.before : ''
@@ -309,7 +314,7 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
 async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const row = await requireVisibleMeeting(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const file = await loadFullMeetingData(deps, row, reader)
   const read = {
     file,
@@ -332,7 +337,7 @@ async function showMeeting(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showLiveMeeting(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await requireVisibleMeeting(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const page = liveMeetingPage(await loadLiveMeeting(deps, row, reader), reader)
   if (ctx.query.to === 'item' && page.now.current) await redirectAfterChange(ctx, page.now.current.href)
   else show(ctx, deps, 'committee/meeting/now', page)
@@ -344,7 +349,7 @@ async function showLiveMeeting(ctx: Ctx, deps: Deps): Promise<void> {
  */
 async function showPrintableAgenda(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await requireVisibleMeeting(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const items = await listVisibleAgendaItems(deps.db, reader.ability, row.id)
   const leftOut = canEditMeeting(row, reader) ? await findRestrictedItemIds(deps.db, row) : new Set<string>()
   const seen = new Set(items.map(({id}) => id)).difference(leftOut)
@@ -360,7 +365,7 @@ async function showInvitation(ctx: Ctx, deps: Deps): Promise<void> {
 
 /** Warns the signer that the invitation is late, or that its enclosures lack minutes which are to be confirmed. */
 async function invitationWarnings(ctx: Ctx, deps: Deps, row: MeetingRow) {
-  const {ability, today, t} = getPageReader(ctx, deps)
+  const {ability, today, t} = getPageViewerContext(ctx, deps)
   const values = {
     last: calculateMeetingNoticeDeadline(row.heldOn, committeeRulesFor(row)),
     days: committeeRulesFor(row).noticeDays,

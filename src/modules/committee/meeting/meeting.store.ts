@@ -155,7 +155,7 @@ export const listUpcomingMeetings = (
     all.slice(0, maxCount),
   )
 
-export const meetingsBetween = (
+export const listMeetingsInDateRange = (
   db: Reader,
   ability: Ability,
   days: {from: string; to: string},

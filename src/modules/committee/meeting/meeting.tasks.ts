@@ -1,6 +1,6 @@
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import {listMeetingReplies, listUpcomingMeetings} from './meeting.store.ts'
-import {isInquiryCommittee, meetingPath, roomPath} from './meeting.ts'
+import {isInquiryCommittee, meetingPath, meetingRoomPath} from './meeting.ts'
 import {canEditMeeting} from './meeting-reading.ts'
 import {listSeatsOnDate} from './seat.store.ts'
 
@@ -10,7 +10,7 @@ const maxUpcomingMeetings = 5
  * Lists the user's tasks for upcoming meetings. A member is asked to reply to the notice, and then gets a link to the
  * meeting until it is over. A secretary sees the upcoming meeting, and gets a link to the meeting room on its date.
  */
-export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
+export const meetingTasks: TaskLoader = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
   const rows = (await listUpcomingMeetings(db, ability, today, maxUpcomingMeetings)).filter(
     ({state}) => state !== 'draft',
@@ -32,7 +32,7 @@ export const meetingTasks: ReadTasks = async ({db, clock}, {ability, actor}) => 
         kind: 'meeting',
         dueOn: today,
         hasCalendarEntry: true,
-        href: roomPath(row.id),
+        href: meetingRoomPath(row.id),
         unlisted,
         isRunning,
       })

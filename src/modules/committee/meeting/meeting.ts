@@ -1,6 +1,6 @@
 // The paths, statuses and legal deadlines of a committee's meeting.
 import {z} from 'zod'
-import {addDays, bangkokDay, buddhistOffset, type Day, readClockTime, yearOf} from '#thai'
+import {addDays, bangkokDay, buddhistEraYearOffset, type Day, readClockTime, yearOf} from '#thai'
 import type {CommitteeRequirements} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
 
@@ -8,7 +8,7 @@ export const meetingsPath = '/meetings'
 export const meetingPath = (id: string): string => `${meetingsPath}/${id}`
 export const pastMeetingPath = `${meetingsPath}/from-paper`
 export const invitationPath = (id: string): string => `${meetingPath(id)}/invitation`
-export const roomPath = (id: string): string => `${meetingPath(id)}/room`
+export const meetingRoomPath = (id: string): string => `${meetingPath(id)}/room`
 
 export const meetingSubject = 'Meeting'
 
@@ -71,7 +71,7 @@ export const optionalClockTimeSchema = z.union(
 export const meetingReplyAnswers = ['attends', 'cannot', 'substitute'] as const
 
 /** Returns the Buddhist Era calendar year of a date. Meetings are numbered within that year. */
-export const meetingYearOf = (day: Day): number => yearOf(day) + buddhistOffset
+export const meetingYearOf = (day: Day): number => yearOf(day) + buddhistEraYearOffset
 
 /** Returns the last date on which the written notice of a meeting may be sent (s.80). */
 export const calculateMeetingNoticeDeadline = (

@@ -1,7 +1,7 @@
 import {canSome, type Translate} from '#core'
 import {createObjectCache} from '#lib'
 import {daysBetween} from '#thai'
-import {buildPager, type PageReaderWithActor, pageHead, withQuery} from '#web'
+import {buildPager, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
 import {committeesPath} from '../committee/committee.ts'
 import type {CommitteeRef, MeetingListRow} from './meeting.store.ts'
 import {meetingPath, meetingsPath, meetingTones, pastMeetingPath} from './meeting.ts'
@@ -47,7 +47,7 @@ const buildMeetingRow = (row: MeetingListRow, t: Translate) => ({
  */
 export function meetingsPage(
   {asked: params, rows, more, next, committees, years}: MeetingsPageData,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {ability, today, t} = reader
   const {committeeId, year} = params

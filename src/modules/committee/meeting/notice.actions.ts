@@ -3,7 +3,7 @@
 import {can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
-import {listAllAgendaItems, markItemsAnnounced} from '../agenda/agenda-item.store.ts'
+import {listAllAgendaItems, markItemsVisibleToMembers} from '../agenda/agenda-item.store.ts'
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
@@ -56,7 +56,7 @@ export async function sendMeetingNotice(
     recallStated: row.recallOf !== null && input.recallStated ? 1 : 0,
   } as const
   await meetings.change(tx, row, sent, 'called', {after: {day: row.heldOn}})
-  await markItemsAnnounced(tx.db, id, tx.today)
+  await markItemsVisibleToMembers(tx.db, id, tx.today)
   await archiveIssuedDocument(tx, deps, invitationTemplate, id, {on: input.sentOn})
   await archiveIssuedDocument(tx, deps, agendaTemplate, id, {on: input.sentOn})
   await attachSignedOriginal(
@@ -210,7 +210,12 @@ export const meetingNoticeCorrection = meetings.correction({
 /**
  * Records whether a member will attend. Members reply for themselves, or the secretary enters a reply on their behalf.
  */
-export async function replyToNotice(tx: Tx, id: string, memberId: string, input: MeetingReplyInput): Promise<void> {
+export async function recordMeetingAttendanceReply(
+  tx: Tx,
+  id: string,
+  memberId: string,
+  input: MeetingReplyInput,
+): Promise<void> {
   const seen = orNotFound(await visibleMeeting(tx.db, tx.ability, id))
   const row = await meetings.locked(tx, id, null)
   const seat = (await listSeatsOnDate(tx.db, row.committeeId, row.heldOn)).find((each) => each.id === memberId)

@@ -1,5 +1,5 @@
 // The live page of a meeting, for members who follow the meeting on their own screens.
-import {type PageReaderWithActor, pageHead} from '#web'
+import {type PageViewerContextWithActor, pageHead} from '#web'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
 import {formatVoteCount, hasVoteCount} from '../resolution/resolution-wording.ts'
@@ -10,7 +10,7 @@ import type {LiveMeeting} from './meeting-file.ts'
 import {meetingCrumbs} from './meeting-reading.ts'
 import {meetingBadge} from './meetings.page.ts'
 
-export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: PageReaderWithActor['t']) => ({
+export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: PageViewerContextWithActor['t']) => ({
   tone: agendaItemTones[state],
   label: t(`agenda.state.${state}`),
 })
@@ -19,7 +19,7 @@ export const agendaItemBadge = (state: keyof typeof agendaItemTones, t: PageRead
 export function describeItemOutcome(
   {resolutions}: Pick<LiveMeeting, 'resolutions'>,
   itemId: string,
-  t: PageReaderWithActor['t'],
+  t: PageViewerContextWithActor['t'],
 ) {
   const found = resolutions.find((each) => each.itemId === itemId)
   if (!found) return null
@@ -40,7 +40,7 @@ export function findPendingMinutesConfirmationPath(
   return minutes ? minutesPath(minutes.meetingId) : null
 }
 
-export function buildLiveStatus(sitting: LiveMeeting, {t}: PageReaderWithActor) {
+export function buildLiveMeetingStatus(sitting: LiveMeeting, {t}: PageViewerContextWithActor) {
   const {row, items, numbers, recusals} = sitting
   const open = items.find(({state}) => state === 'open')
   const current = items.find(({id}) => id === sitting.currentId)
@@ -81,9 +81,9 @@ export const pickQuorumCounts = ({entitled, present, needed}: ReturnType<typeof 
   needed,
 })
 
-export function liveMeetingPage(sitting: LiveMeeting, reader: PageReaderWithActor) {
+export function liveMeetingPage(sitting: LiveMeeting, reader: PageViewerContextWithActor) {
   return {
     ...pageHead(reader.t('room.now'), ...meetingCrumbs(sitting.row, reader.t)),
-    now: buildLiveStatus(sitting, reader),
+    now: buildLiveMeetingStatus(sitting, reader),
   }
 }

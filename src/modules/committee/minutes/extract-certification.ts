@@ -9,7 +9,7 @@ import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'
 import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {isDisciplinaryPenaltyItem} from '../resolution/penalty.ts'
-import {hasUnfilledBlank} from '../resolution/resolution-wording.ts'
+import {hasUnfilledTemplatePlaceholder} from '../resolution/resolution-wording.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {minutesExtractPath} from './minutes.paper.ts'
 
@@ -32,7 +32,7 @@ export async function loadExtractCertification(db: Reader, extract: Extract, {ab
   const candidates = isDisciplinaryPenaltyItem(item) && can(ability, 'edit', agendaItemSubject, item) ? parties : []
   const accused = candidates.length === 1 ? candidates[0] : candidates.find(({id}) => id === partyId)
   const obstacles = [
-    ...(resolution.some(hasUnfilledBlank) ? ['resolution.hasBlank'] : []),
+    ...(resolution.some(hasUnfilledTemplatePlaceholder) ? ['resolution.hasBlank'] : []),
     ...(isDisciplinaryPenaltyItem(item) && !accused ? ['minutes.caseUnnamed'] : []),
   ]
   const notes: DocumentNote[] = [

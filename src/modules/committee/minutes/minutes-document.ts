@@ -16,11 +16,11 @@ import type {FullMeetingData} from '../meeting/meeting-file.ts'
 import {pickQuorumCounts} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {
+  acknowledgementResolutionText,
   formatResolutionLines,
   formatVoteCount,
   getMinorityVote,
   isAcknowledgementOnlyResolution,
-  meetingTookNoteText,
 } from '../resolution/resolution-wording.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import {
@@ -192,7 +192,8 @@ function buildMinutesItem(item: AgendaItemTable, recorded: MinutesSourceRecords)
   const vote = file.resolutions.find((each) => each.itemId === itemId)
   // An item that is deferred only because the meeting ended or lost its quorum gets no resolution text.
   const isPutOff = state === 'deferred' && openedAt !== null && closedAt !== endedAt && quorum.holds
-  const withoutVote = state === 'noted' ? [meetingTookNoteText] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
+  const withoutVote =
+    state === 'noted' ? [acknowledgementResolutionText] : isPutOff ? ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'] : []
   const resolution = vote ? buildResolutionLines(vote, room, recorded) : withoutVote
   const paragraphs = [
     item.background,
@@ -301,4 +302,4 @@ export function buildRedactedMinutes(
   })
   return {...document, parts: copies}
 }
-export type MinutesCopy = ReturnType<typeof buildRedactedMinutes>
+export type RedactedMinutes = ReturnType<typeof buildRedactedMinutes>

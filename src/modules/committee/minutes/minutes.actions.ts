@@ -1,5 +1,5 @@
 // The form fields and actions of minutes, from drafting to confirmation.
-import {assertUnchanged, type Deps, insertOrRefuse, systemActor, type Tx, translator} from '#core'
+import {assertVersionUnchanged, type Deps, insertOrRejectDuplicate, systemActor, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound, pluckIds} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
@@ -74,12 +74,12 @@ export function assertMeetingNeedsMinutes(meeting: MeetingTable): void {
  * Creates the draft minutes of a meeting.
  * @throws Refusal conflict: the meeting has not ended, or its minutes already exist
  */
-export async function beginMinutes(tx: Tx, meetingId: string, completedOn = tx.today): Promise<void> {
+export async function createDraftMinutes(tx: Tx, meetingId: string, completedOn = tx.today): Promise<void> {
   const meeting = await meetings.lockForUpdate(tx, meetingId, 'edit', null)
   assertMeetingNeedsMinutes(meeting)
   const {committeeId, unitId} = meeting
   const begun = {meetingId, committeeId, unitId, state: 'draft', takenBy: tx.actor.name, completedOn} as const
-  await insertOrRefuse({execute: () => minutesEntity.add(tx, null, begun, 'begun')}, () =>
+  await insertOrRejectDuplicate({execute: () => minutesEntity.add(tx, null, begun, 'begun')}, () =>
     conflict('minutes.problem.there'),
   )
 }
@@ -105,8 +105,8 @@ export async function recordMinutesCompletion(
   if (completedOn < meeting.heldOn || completedOn > tx.today)
     throw invalidField('completedOn', 'minutes.problem.completedOn', {day: meeting.heldOn})
   const minutes = await visibleMinutes(tx.db, tx.ability, meetingId)
-  if (!minutes) return beginMinutes(tx, meetingId, completedOn)
-  assertUnchanged(minutes, version)
+  if (!minutes) return createDraftMinutes(tx, meetingId, completedOn)
+  assertVersionUnchanged(minutes, version)
   if (minutes.confirmedOn !== null && completedOn > minutes.confirmedOn)
     throw invalidField('completedOn', 'minutes.problem.completedAfterConfirmation', {day: minutes.confirmedOn})
   await minutesEntity.change(tx, minutes, {completedOn}, 'edited', reason ? {reason} : {})
@@ -123,7 +123,7 @@ async function lockEditableMinutes(tx: Tx, meetingId: string, version: number | 
   const seen = orNotFound(await visibleMinutes(tx.db, tx.ability, meetingId))
   const row = await minutesEntity.lockForUpdate(tx, seen.id, 'edit', null)
   if (row.state === 'confirmed') throw conflict('minutes.problem.confirmed')
-  if (version !== null) assertUnchanged(row, version)
+  if (version !== null) assertVersionUnchanged(row, version)
   return {meeting, row}
 }
 
@@ -142,7 +142,7 @@ export async function editMinutes(tx: Tx, meetingId: string, {version, ...input}
 }
 
 /** Changes what the minutes say about one item. @throws Refusal conflict: somebody else has changed it */
-export async function editDiscussion(
+export async function editMinutesItemDiscussion(
   tx: Tx,
   meetingId: string,
   itemId: string,
@@ -150,7 +150,7 @@ export async function editDiscussion(
 ): Promise<void> {
   await lockEditableMinutes(tx, meetingId, null)
   const item = orNotFound(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, itemId))
-  assertUnchanged(item, version)
+  assertVersionUnchanged(item, version)
   await agendaItems.update(tx, item, {discussion})
   minutesEntity.tell(tx, item, 'edited', {
     subject: agendaItemSubject,
@@ -234,7 +234,7 @@ export async function answerMinutesRemark(
   const remark = await minutesRemarks.locked(tx, commentId, null)
   if (remark.minutesId !== row.id) throw notFound()
   if (remark.itemId && !(await findVisibleAgendaItem(tx.db, tx.ability, meetingId, remark.itemId))) throw notFound()
-  assertUnchanged(remark, version)
+  assertVersionUnchanged(remark, version)
   const correction = remark.answer && {
     ...remarkEventSubject(remark),
     before: {remarkAnswer: remark.answer},

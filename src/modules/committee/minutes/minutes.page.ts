@@ -1,7 +1,7 @@
 import {can} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
-import {callout, confirmButton, fact, type PageReaderWithActor, pageHead} from '#web'
+import {callout, confirmButton, fact, type PageViewerContextWithActor, pageHead} from '#web'
 import {buildOneClickButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
@@ -17,12 +17,12 @@ import {
   minutesTones,
   noCorrectionsRemark,
 } from './minutes.ts'
-import type {MinutesCopy, MinutesDocument, MinutesItem} from './minutes-document.ts'
+import type {MinutesDocument, MinutesItem, RedactedMinutes} from './minutes-document.ts'
 
 export type MinutesPageData = {
   meeting: MeetingRow
   minutes: MinutesTable
-  document: MinutesCopy
+  document: RedactedMinutes
   comments: MinutesComment[]
   /** Whether a later meeting was held that could have confirmed the minutes. */
   confirmable: boolean
@@ -31,7 +31,7 @@ export type MinutesPageData = {
   history: RecordTimeline
 }
 
-export function minutesPage(read: MinutesPageData, reader: PageReaderWithActor) {
+export function minutesPage(read: MinutesPageData, reader: PageViewerContextWithActor) {
   const {meeting, minutes, document, comments, history} = read
   const {t, ability} = reader
   const path = minutesPath(meeting.id)
@@ -91,15 +91,15 @@ export function minutesPage(read: MinutesPageData, reader: PageReaderWithActor) 
   }
 }
 
-const formatOptionalDate = (day: string | null, {lang}: PageReaderWithActor) =>
+const formatOptionalDate = (day: string | null, {lang}: PageViewerContextWithActor) =>
   day === null ? null : formatDay(day, lang, 'long')
 
 export const listMinutesItems = ({parts}: MinutesDocument): MinutesItem[] => parts.flatMap(({items}) => items)
 
 function buildAgendaPart(
-  {heading, items, withheld, withheldAfter}: MinutesCopy['parts'][number],
+  {heading, items, withheld, withheldAfter}: RedactedMinutes['parts'][number],
   editedMeetingId: string | null,
-  t: PageReaderWithActor['t'],
+  t: PageViewerContextWithActor['t'],
 ) {
   return {
     heading,
@@ -112,7 +112,7 @@ function buildAgendaPart(
   }
 }
 
-function voteNotices({mismatched, document, meeting}: MinutesPageData, t: PageReaderWithActor['t']) {
+function voteNotices({mismatched, document, meeting}: MinutesPageData, t: PageViewerContextWithActor['t']) {
   if (!mismatched?.numbers) return []
   const items = listMinutesItems(document)
     .filter(({itemId}) => mismatched.ids.includes(itemId))
@@ -124,7 +124,7 @@ function voteNotices({mismatched, document, meeting}: MinutesPageData, t: PageRe
  * Builds the notice that sent minutes await a later meeting to confirm them, with a link to that meeting or to the form
  * that plans it.
  */
-function awaitingMeetingNotices({minutes, confirmable, next}: MinutesPageData, t: PageReaderWithActor['t']) {
+function awaitingMeetingNotices({minutes, confirmable, next}: MinutesPageData, t: PageViewerContextWithActor['t']) {
   if (minutes.state !== 'sent' || confirmable) return []
   const planned = next && {
     text: t('minutes.laterMeeting', {number: next.number, year: next.year, day: next.heldOn}),
@@ -135,7 +135,7 @@ function awaitingMeetingNotices({minutes, confirmable, next}: MinutesPageData, t
 }
 
 /** Suggests the terms of the Regulation on Correspondence where the minutes use other terms. */
-function wordingNotices(document: MinutesDocument, t: PageReaderWithActor['t']) {
+function wordingNotices(document: MinutesDocument, t: PageViewerContextWithActor['t']) {
   const typed = listMinutesItems(document).flatMap(({paragraphs, resolution}) => [...paragraphs, ...resolution])
   const found = findNonStandardTerms([document.opening, document.closing, ...typed])
   if (found.length === 0) return []

@@ -6,7 +6,7 @@ import {
   type Ctx,
   correctionReason,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   parseQueryParams,
   type Routes,
   show,
@@ -31,12 +31,12 @@ import {loadExtractCertification} from './extract-certification.ts'
 import {
   answerMinutesRemark,
   assertMeetingNeedsMinutes,
-  beginMinutes,
   commentOnMinutes,
   confirmMinutes,
+  createDraftMinutes,
   discussionFields,
-  editDiscussion,
   editMinutes,
+  editMinutesItemDiscussion,
   minutesCommentFields,
   minutesCompletionFields,
   minutesConfirmationFields,
@@ -81,7 +81,7 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
   const editable = async (ctx: Ctx) => withMinutes(ctx, deps, await requireEditableMeeting(ctx, deps))
   form('beginning', {
     postTo: minutesRoute,
-    run: (tx, {meeting}) => beginMinutes(tx, meeting.id),
+    run: (tx, {meeting}) => createDraftMinutes(tx, meeting.id),
     flash: 'minutes.said.begun',
   })
   form('sending', {
@@ -129,7 +129,8 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
     values: ({item}) => item,
     version: ({item}) => item.version,
     page: ({item}) => ({lead: item.title}),
-    run: (tx, {meeting, item}, input, {version}) => editDiscussion(tx, meeting.id, item.id, {...input, version}),
+    run: (tx, {meeting, item}, input, {version}) =>
+      editMinutesItemDiscussion(tx, meeting.id, item.id, {...input, version}),
     flash: 'minutes.said.edited',
   })
   form('remark', {
@@ -208,7 +209,7 @@ async function withMinutes(ctx: Ctx, deps: Deps, meeting: MeetingRow) {
  */
 async function readMinutes(ctx: Ctx, deps: Deps) {
   const {meeting, minutes} = await withMinutes(ctx, deps, await requireVisibleMeeting(ctx, deps))
-  const file = await loadFullMeetingData(deps, meeting, getPageReader(ctx, deps))
+  const file = await loadFullMeetingData(deps, meeting, getPageViewerContext(ctx, deps))
   const readable = new Set(pluckIds(file.items))
   const ids = pluckIds(file.resolutions)
   const document =
@@ -237,7 +238,7 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
   const next = (await findNextMeeting(deps.db, record.meeting)) ?? null
   const mismatched =
     record.minutes.state === 'confirmed' ? null : await findMismatchedVotes(deps, deps.db, record.meeting.id)
-  const page = minutesPage({...record, mismatched, confirmable, next, history}, getPageReader(ctx, deps))
+  const page = minutesPage({...record, mismatched, confirmable, next, history}, getPageViewerContext(ctx, deps))
   show(ctx, deps, 'committee/minutes/show', page)
 }
 
@@ -268,7 +269,7 @@ async function showExtract(ctx: Ctx, deps: Deps): Promise<void> {
     resolution: page.item.resolution,
     partyId: parseQueryParams(ctx).party,
   }
-  const {notes, ...certification} = await loadExtractCertification(deps.db, extract, getPageReader(ctx, deps))
+  const {notes, ...certification} = await loadExtractCertification(deps.db, extract, getPageViewerContext(ctx, deps))
   await showDocument(ctx, deps, 'committee/minutes/extract', {...page, ...certification, secretTitle}, notes)
 }
 

@@ -1,10 +1,10 @@
-import type {ReadTasks} from '#services/tasks'
+import type {TaskLoader} from '#services/tasks'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {listMinutesAwaitingAnswer, listMinutesAwaitingRemark} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
 
 /** Gives the secretary a task for minutes that have unanswered remarks. */
-export const unansweredRemarkTasks: ReadTasks = async ({db}, {ability}) => {
+export const unansweredRemarkTasks: TaskLoader = async ({db}, {ability}) => {
   return (await listMinutesAwaitingAnswer(db, ability)).map(({meetingId, ...values}) => ({
     label: {key: 'minutes.remarkTile'},
     about: {key: 'meeting.named', values},
@@ -13,7 +13,7 @@ export const unansweredRemarkTasks: ReadTasks = async ({db}, {ability}) => {
 }
 
 /** Gives a member a task to review sent minutes, until the member has made a remark. */
-export const minutesReviewTasks: ReadTasks = async ({db}, {ability, actor}) => {
+export const minutesReviewTasks: TaskLoader = async ({db}, {ability, actor}) => {
   const {accountId} = actor
   const waiting = await listMinutesAwaitingRemark(db, ability, accountId)
   const seats = await Promise.all(waiting.map(({committeeId, heldOn}) => listSeatsOnDate(db, committeeId, heldOn)))

@@ -1,4 +1,4 @@
-import type {CommitteeRecordedColumns} from '../tables.ts'
+import type {CommitteeRecordMetadataColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -7,7 +7,7 @@ declare module '#core' {
 }
 
 /** A member's remark, on one item or (`itemId` null) on the minutes as a whole. */
-export type MinutesCommentTable = CommitteeRecordedColumns & {
+export type MinutesCommentTable = CommitteeRecordMetadataColumns & {
   id: string
   minutesId: string
   memberId: string

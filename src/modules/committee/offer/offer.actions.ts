@@ -5,20 +5,20 @@ import type {AgendaProposalKind} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {requiredCheckboxIdsSchema, requiredText} from '#web/fields'
-import {lockMeetingAgenda, putOnAgenda} from '../agenda/agenda-item.actions.ts'
+import {addAgendaItemWithRecusals, lockMeetingAgenda} from '../agenda/agenda-item.actions.ts'
 import {agendaPartField} from '../agenda/agenda-item.fields.ts'
 import {findInterestConflictsByMatter} from '../agenda/recusal-detection.ts'
 import {lockCommitteeRow} from '../meeting/meeting.store.ts'
 import type {MeetingTable} from '../tables.ts'
 import {
-  agendaOffers,
   committeesOfProvince,
   listAgendaProposalsForRecords,
   listPendingAgendaOffers,
   listRecordsAwaitingCommitteeDecision,
   type OfferRow,
+  proposedAgendaItems,
 } from './offer.store.ts'
-import {getAgendaProposalKinds, parseConcernedPeople} from './offer.ts'
+import {getAgendaProposalKinds, parseAffectedPeople} from './offer.ts'
 import {proposalSubject} from './proposal.ts'
 import type {ProposedAgendaItemTable} from './tables.ts'
 
@@ -55,7 +55,7 @@ export async function excludeOffersConcerningUser<Row extends ProposedAgendaItem
 ): Promise<Row[]> {
   if (rows.length === 0 || actor.accountId === null) return rows
   const {accountId, officialId, name} = actor
-  const lists = rows.map(parseConcernedPeople)
+  const lists = rows.map(parseAffectedPeople)
   const found = await findInterestConflictsByMatter(of, [{id: accountId, accountId, officialId, name}], lists)
   return rows.filter((_, at) => found[at]?.length === 0)
 }
@@ -122,7 +122,7 @@ export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: Offer
       withFiles: kind.sharesFiles && input.withFiles ? 1 : null,
       state: 'waiting',
     } as const
-    await agendaOffers.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}})
+    await proposedAgendaItems.add(tx, row, 'made', {subject, unitId, after: {name: committee.name}})
   }
 }
 
@@ -133,7 +133,7 @@ export async function proposeRecordsToCommittee(tx: Tx, deps: Deps, input: Offer
  */
 async function lockWaitingOffer(tx: Tx, id: string, version: number): Promise<OfferRow> {
   const seen = (await listAgendaProposalsForSecretary(tx, tx)).find((row) => row.id === id)
-  const row = await agendaOffers.locked(tx, id, null)
+  const row = await proposedAgendaItems.locked(tx, id, null)
   if (!can(tx.ability, 'place', 'AgendaOffer', row) || (row.state === 'waiting' && !seen)) throw notFound()
   if (!seen || row.version !== version) throw conflict('offer.problem.dealtWith')
   return seen
@@ -168,15 +168,15 @@ export async function addOfferToAgenda(
     // for a committee member's own proposal, which is not about another record.
     ...(subject !== proposalSubject && {sourceSubject: subject, sourceId: subjectId}),
   }
-  const itemId = await putOnAgenda(tx, meeting, matter, parseConcernedPeople(offer))
-  await agendaOffers.update(tx, offer, {state: 'placed', itemId})
+  const itemId = await addAgendaItemWithRecusals(tx, meeting, matter, parseAffectedPeople(offer))
+  await proposedAgendaItems.update(tx, offer, {state: 'placed', itemId})
   return itemId
 }
 
 export async function rejectAgendaOffer(tx: Tx, id: string, {reason, version}: {reason: string; version: number}) {
   const offer = await lockWaitingOffer(tx, id, version)
   const payload = {subject: offer.subject, after: {name: offer.committeeName}, reason}
-  await agendaOffers.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', payload)
+  await proposedAgendaItems.change(tx, offer, {state: 'refused', refusal: reason}, 'refused', payload)
 }
 
 /**
@@ -189,12 +189,15 @@ export async function withdrawAgendaOffer(
   id: string,
   version: number,
 ): Promise<ProposedAgendaItemTable> {
-  const offer = await agendaOffers.locked(tx, id, null)
+  const offer = await proposedAgendaItems.locked(tx, id, null)
   const kind = requireAgendaProposalKind(deps, tx, offer.subject)
   const which = {ids: [offer.subjectId]}
   const [own] = await kind.offers({db: tx.db, clock: deps.clock}, tx.ability, which)
   if (!own) throw notFound()
   if (offer.state !== 'waiting' || offer.version !== version) throw conflict('offer.problem.dealtWith')
-  await agendaOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject, unitId: own.unitId})
+  await proposedAgendaItems.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {
+    subject: offer.subject,
+    unitId: own.unitId,
+  })
   return offer
 }

@@ -2,7 +2,7 @@
 // page shows the proposals that are not yet on an agenda.
 import {type Ability, type Caller, can, type Deps, type Translate, translator} from '#core'
 import {findDraftOrderForResolution} from '#modules/personnel'
-import type {ReadTasks} from '#services/tasks'
+import type {TaskLoader} from '#services/tasks'
 import {confirmButton, type Panel, type PanelLoader, withQuery} from '#web'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {committees} from '../committee/committee.store.ts'
@@ -111,7 +111,7 @@ async function waitingPanel({db, clock}: Deps, caller: Caller, meetingId: string
   return [{view: 'committee/offer/_waiting', model: {text: t('offer.waiting', {count}), href: offersPath}}]
 }
 
-export const loadPendingAgendaOfferTasks: ReadTasks = async ({db, clock}, caller) => {
+export const loadPendingAgendaOfferTasks: TaskLoader = async ({db, clock}, caller) => {
   const offers = await listAgendaProposalsForSecretary({db, today: clock.today()}, caller)
   const last = offers.toSorted((one, other) => (one.id < other.id ? -1 : 1)).at(-1)
   if (!last) return []
@@ -135,7 +135,7 @@ export const memberProposalPanels: PanelLoader = async ({db}, {ability}, {subjec
   return [{view: 'committee/offer/_proposals', model: {href, add}}]
 }
 
-export const proposalOutcomeTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
+export const proposalOutcomeTasks: TaskLoader = async ({db}, {ability, actor: {accountId}}) => {
   const rows = await listUnseenProposalOutcomes(db, {accountId})
   return rows
     .filter(({committeeId}) => can(ability, 'propose', 'Committee', {id: committeeId}))

@@ -6,8 +6,8 @@ import {
   type Ctx,
   field,
   formGroup,
-  getPageReader,
-  type PageReaderWithActor,
+  getPageViewerContext,
+  type PageViewerContextWithActor,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -29,7 +29,7 @@ import {
   withdrawAgendaOffer,
 } from './offer.actions.ts'
 import {committeesOfProvince, type OfferRow} from './offer.store.ts'
-import {getAgendaProposalKinds, offerPath, offersPath, parseConcernedPeople} from './offer.ts'
+import {getAgendaProposalKinds, offerPath, offersPath, parseAffectedPeople} from './offer.ts'
 
 /**
  * Builds the page `/meetings/offers`, which lists the proposed agenda items that the secretary has not yet put on an
@@ -38,7 +38,7 @@ import {getAgendaProposalKinds, offerPath, offersPath, parseConcernedPeople} fro
 function offersPage(
   rows: readonly OfferRow[],
   kinds: ReadonlyMap<string, AgendaProposalKind>,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {t} = reader
   return {
@@ -202,7 +202,7 @@ function secretaryForms(router: Routes, deps: Deps): void {
           label: `${formatMeetingName(row, t)} ${t('meeting.onDay', {day: row.heldOn})}`,
         })),
       },
-      part: parseConcernedPeople(requireWaitingOffer(offer)).length > 0 ? {help: 'offer.field.recusalHelp'} : {},
+      part: parseAffectedPeople(requireWaitingOffer(offer)).length > 0 ? {help: 'offer.field.recusalHelp'} : {},
     }),
     values: async (offer, ctx) => ({meetingId: (await meetingsFor(offer, ctx))[0]?.id, part: '4'}),
     run: (tx, _, input, {param, version}) => acceptAgendaOffer(tx, param('offer'), {...input, version}),
@@ -247,7 +247,7 @@ async function loadOffers(ctx: Ctx, deps: Deps) {
   return offersPage(
     await loadSecretaryOffers(ctx, deps),
     getAgendaProposalKinds(deps.modules),
-    getPageReader(ctx, deps),
+    getPageViewerContext(ctx, deps),
   )
 }
 

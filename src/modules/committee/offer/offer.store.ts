@@ -6,7 +6,7 @@ import type {ProposedAgendaItemTable} from './tables.ts'
  * Writes offers (proposed agenda items). Their events go into the history of the offered record, so that its readers
  * see the outcome. An event names the committee, but omits the text written for the committee.
  */
-export const agendaOffers = withEvents('agendaOffer', {
+export const proposedAgendaItems = withEvents('agendaOffer', {
   subject: 'AgendaOffer',
   of: 'subjectId',
   event: 'committee.offer',

@@ -16,7 +16,7 @@ export const agendaOfferStatusTones = {
   withdrawn: 'neutral',
 } as const satisfies Record<OfferState, string>
 
-export const parseConcernedPeople = ({concerned}: Pick<ProposedAgendaItemTable, 'concerned'>): AffectedPerson[] =>
+export const parseAffectedPeople = ({concerned}: Pick<ProposedAgendaItemTable, 'concerned'>): AffectedPerson[] =>
   readJson(concerned)
 
 /**

@@ -4,12 +4,16 @@ import {findOfficialsByName, provinceOfUnit, splitNameAndPositionNumber} from '#
 import type {AffectedPerson} from '#services/agenda-offers'
 import type {Day} from '#thai'
 import {parseNameLines} from '../agenda/agenda-item.ts'
-import {findActingMembers, type MembersUserMayRepresent, resolveRepresentedMember} from '../committee/acting-member.ts'
+import {
+  findMembersUserMayRepresent,
+  type MembersUserMayRepresent,
+  resolveRepresentedMember,
+} from '../committee/acting-member.ts'
 import {committees} from '../committee/committee.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {listAgendaProposalsForSecretary} from './offer.actions.ts'
-import {agendaOffers} from './offer.store.ts'
+import {proposedAgendaItems} from './offer.store.ts'
 import {proposalSubject} from './proposal.ts'
 import type {ProposedAgendaItemTable} from './tables.ts'
 
@@ -20,7 +24,11 @@ export const findEligibleProposers = async (
   {ability, actor}: ProposalCaller,
   committee: CommitteeTable,
 ): Promise<MembersUserMayRepresent | null> =>
-  findActingMembers(await listSeatsOnDate(db, committee.id, today), actor, can(ability, 'edit', 'Committee', committee))
+  findMembersUserMayRepresent(
+    await listSeatsOnDate(db, committee.id, today),
+    actor,
+    can(ability, 'edit', 'Committee', committee),
+  )
 
 export const isProposer = ({accountId}: ProposedAgendaItemTable, {actor}: ProposalCaller): boolean =>
   accountId !== null && accountId === actor.accountId
@@ -69,11 +77,11 @@ export async function proposeAgendaItem(tx: Tx, committeeId: string, input: NewP
     accountId,
     proposedOn: input.proposedOn ?? tx.today,
   } as const
-  return agendaOffers.add(tx, offer, 'made', {subject: proposalSubject, after: {name: committee.name}}, id)
+  return proposedAgendaItems.add(tx, offer, 'made', {subject: proposalSubject, after: {name: committee.name}}, id)
 }
 
 const lockedProposal = (tx: Tx, committeeId: string, id: string) =>
-  agendaOffers.locked(tx, id, null, {committeeId, subject: proposalSubject})
+  proposedAgendaItems.locked(tx, id, null, {committeeId, subject: proposalSubject})
 
 /**
  * Withdraws a waiting proposal. The proposer may do so, and so may a secretary who entered it by mistake.
@@ -84,7 +92,7 @@ export async function withdrawMemberProposal(tx: Tx, committeeId: string, id: st
   if (!isProposer(offer, tx) && !(await listAgendaProposalsForSecretary(tx, tx)).some((each) => each.id === id))
     throw notFound()
   if (offer.state !== 'waiting') throw conflict('offer.problem.dealtWith')
-  await agendaOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: proposalSubject})
+  await proposedAgendaItems.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: proposalSubject})
 }
 
 /**
@@ -95,5 +103,5 @@ export async function acknowledgeProposalOutcome(tx: Tx, committeeId: string, id
   const offer = await lockedProposal(tx, committeeId, id)
   if (!isProposer(offer, tx) || offer.state === 'waiting') throw notFound()
   if (offer.seenAt === null)
-    await agendaOffers.change(tx, offer, {seenAt: tx.now}, 'outcome-read', {subject: proposalSubject})
+    await proposedAgendaItems.change(tx, offer, {seenAt: tx.now}, 'outcome-read', {subject: proposalSubject})
 }

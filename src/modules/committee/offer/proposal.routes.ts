@@ -5,8 +5,8 @@ import {
   confirmButton,
   field,
   formGroup,
-  getPageReader,
-  type PageReaderWithActor,
+  getPageViewerContext,
+  type PageViewerContextWithActor,
   pageHead,
   type Routes,
   show,
@@ -14,12 +14,12 @@ import {
 import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
-import {listLaterCarriedItems} from '../agenda/papers.store.ts'
+import {listCarryOverSuccessors} from '../agenda/papers.store.ts'
 import {
   buildOnBehalfOfMemberField,
   onBehalfOfMemberField,
   paperSubmissionDateField,
-  requireActingMembers,
+  requireMembersUserMayRepresent,
   validateDateNotInFuture,
 } from '../committee/acting-member.ts'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
@@ -46,9 +46,13 @@ import type {ProposedAgendaItemTable} from './tables.ts'
  * Describes the agenda item that resulted from a member's proposal. If the item was deferred to later meetings, the
  * latest item is described. Returns null if there is no item that the user may see.
  */
-async function describeCurrentItem(db: Reader, {itemId}: ProposedAgendaItemTable, {ability, t}: PageReaderWithActor) {
+async function describeCurrentItem(
+  db: Reader,
+  {itemId}: ProposedAgendaItemTable,
+  {ability, t}: PageViewerContextWithActor,
+) {
   if (itemId === null) return null
-  const item = await agendaItems.one(db, ability, (await listLaterCarriedItems(db, itemId)).at(-1)?.id ?? itemId)
+  const item = await agendaItems.one(db, ability, (await listCarryOverSuccessors(db, itemId)).at(-1)?.id ?? itemId)
   const meeting = item && (await visibleMeeting(db, ability, item.meetingId))
   if (!item || !meeting) return null
   return {
@@ -63,7 +67,7 @@ async function describeCurrentItem(db: Reader, {itemId}: ProposedAgendaItemTable
  * Builds `/committees/:id/proposals`. Members see their own proposals, and secretaries see all except those that
  * concern themselves.
  */
-async function proposalsPage(db: Reader, committee: CommitteeTable, reader: PageReaderWithActor) {
+async function proposalsPage(db: Reader, committee: CommitteeTable, reader: PageViewerContextWithActor) {
   const {t, today} = reader
   const path = proposalsPath(committee.id)
   const isSecretary = can(reader.ability, 'edit', 'Committee', committee)
@@ -141,7 +145,12 @@ async function requireOwnCommittee(ctx: Ctx, deps: Deps) {
 export function proposalRoutes(router: Routes, deps: Deps): void {
   router.get(proposalsRoute, async (ctx) => {
     const {committee} = await requireOwnCommittee(ctx, deps)
-    show(ctx, deps, 'committee/offer/proposals', await proposalsPage(deps.db, committee, getPageReader(ctx, deps)))
+    show(
+      ctx,
+      deps,
+      'committee/offer/proposals',
+      await proposalsPage(deps.db, committee, getPageViewerContext(ctx, deps)),
+    )
   })
   const form = formGroup(router, deps, {
     messages: 'memberProposal',
@@ -157,7 +166,7 @@ export function proposalRoutes(router: Routes, deps: Deps): void {
     async load(ctx) {
       const {committee} = await requireOwnCommittee(ctx, deps)
       const acting = await findEligibleProposers({db: deps.db, today: deps.clock.today()}, ctx.state.caller, committee)
-      return {committee, acting: requireActingMembers(acting)}
+      return {committee, acting: requireMembersUserMayRepresent(acting)}
     },
     requireOpen({committee}) {
       if (committee.closedOn !== null) throw conflict('committee.problem.isClosed')

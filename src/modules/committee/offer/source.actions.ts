@@ -12,8 +12,8 @@ import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {addOfferToAgenda} from './offer.actions.ts'
-import {agendaOffers} from './offer.store.ts'
-import {parseConcernedPeople} from './offer.ts'
+import {proposedAgendaItems} from './offer.store.ts'
+import {parseAffectedPeople} from './offer.ts'
 import {listScheduledMeetings, type MatterProposedForAgenda} from './source.store.ts'
 import type {ProposedAgendaItemTable} from './tables.ts'
 
@@ -28,7 +28,10 @@ export async function proposeSecretAgendaItem(
   matter: SecretMatterInput,
 ) {
   const row = {...matter, committeeId: to.id, unitId: to.unitId, secrecy: 'secret', concerned: '[]'}
-  await agendaOffers.add(tx, {...row, state: 'waiting'}, 'made', {subject: matter.subject, after: {name: to.name}})
+  await proposedAgendaItems.add(tx, {...row, state: 'waiting'}, 'made', {
+    subject: matter.subject,
+    after: {name: to.name},
+  })
 }
 
 /**
@@ -80,8 +83,8 @@ export async function addMatterParties(
   people: readonly AffectedPerson[],
 ): Promise<void> {
   const {offer} = matter
-  const concerned = offer.state === 'waiting' && mergeNewParties(parseConcernedPeople(offer), people)
-  if (concerned) await agendaOffers.update(tx, offer, {concerned: JSON.stringify(concerned)})
+  const concerned = offer.state === 'waiting' && mergeNewParties(parseAffectedPeople(offer), people)
+  if (concerned) await proposedAgendaItems.update(tx, offer, {concerned: JSON.stringify(concerned)})
   for (const item of undecidedItems(matter)) {
     const parties = mergeNewParties(await listAgendaItemParties(tx.db, [item.id]), people)
     if (!parties) continue
@@ -98,7 +101,7 @@ export async function addMatterParties(
  */
 export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: MatterProposedForAgenda): Promise<void> {
   if (offer.secrecy === 'open')
-    await agendaOffers.change(tx, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
+    await proposedAgendaItems.change(tx, offer, {secrecy: 'secret'}, 'made-secret', {subject: offer.subject})
   for (const {id} of [...placed, ...strays]) {
     const item = await agendaItems.locked(tx, id, null)
     if (item.secrecy === 'open') await agendaItems.change(tx, item, {secrecy: 'secret'})
@@ -112,7 +115,7 @@ export async function makeMatterSecret(tx: Tx, {offer, items: placed, strays}: M
 export async function withdrawOfferedMatter(tx: Tx, matter: MatterProposedForAgenda): Promise<void> {
   const {offer} = matter
   if (offer.state === 'waiting')
-    await agendaOffers.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
+    await proposedAgendaItems.change(tx, offer, {state: 'withdrawn'}, 'withdrawn', {subject: offer.subject})
   for (const {id, state} of undecidedItems(matter))
     if (state === 'waiting') await markAgendaItemWithdrawn(tx, await agendaItems.locked(tx, id, null))
 }
@@ -123,7 +126,7 @@ export async function withdrawOfferedMatter(tx: Tx, matter: MatterProposedForAge
  * @throws Refusal conflict, invalid
  */
 export async function addToAgendaBypassingSecretary(tx: Tx, offerId: string, meetingId: string): Promise<void> {
-  const offer = await agendaOffers.locked(tx, offerId, null)
+  const offer = await proposedAgendaItems.locked(tx, offerId, null)
   if (offer.state !== 'waiting') throw conflict('offer.problem.dealtWith')
   const ahead = await listScheduledMeetings(tx.db, offer.committeeId, tx.today)
   if (!ahead.some(({id}) => id === meetingId)) throw invalidField('meetingId', 'form.choiceRequired')

@@ -1,6 +1,6 @@
 import type {Json} from '#lib'
 import type {AffectedPerson} from '#services/agenda-offers'
-import type {CommitteeRecordedColumns} from '../tables.ts'
+import type {CommitteeRecordMetadataColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -14,7 +14,7 @@ export type OfferState = 'waiting' | 'placed' | 'refused' | 'withdrawn'
  * Another department's record that is proposed for a committee's agenda, summarised for the members. `concerned` is a
  * JSON list of `AffectedPerson`. `refusal` is the secretary's reason for rejecting it.
  */
-export type ProposedAgendaItemTable = CommitteeRecordedColumns & {
+export type ProposedAgendaItemTable = CommitteeRecordMetadataColumns & {
   id: string
   committeeId: string
   unitId: string

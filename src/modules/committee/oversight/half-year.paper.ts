@@ -2,7 +2,7 @@
 import {translator} from '#core'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {addresseeName, formatHandwrittenChangesNote} from './letter.page.ts'
-import {filterUnreportedVisits, type LetterWithDocument} from './letter.ts'
+import {filterVisitsWithUnreportedFindings, type LetterWithDocument} from './letter.ts'
 import type {OversightPlan} from './oversight.page.ts'
 import {oversightYearPath, splitVisitorNames} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable, OversightVisitTable} from './tables.ts'
@@ -78,7 +78,9 @@ export function buildHalfYearReport({committee, year, half, chair, today, ...all
 
 function describeVisit(visit: OversightVisitTable, letters: readonly OversightLetterTable[]) {
   const owed =
-    filterUnreportedVisits([visit], letters).length > 0 ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงานภายในรอบนี้' : ''
+    filterVisitsWithUnreportedFindings([visit], letters).length > 0
+      ? ' ยังไม่ได้แจ้งผู้ว่าราชการจังหวัดหรือหัวหน้าหน่วยงานภายในรอบนี้'
+      : ''
   return {
     head: `ลงพื้นที่วันที่ ${formatLongDate(visit.visitedOn)}`,
     visitors: `ผู้ลงพื้นที่ ${splitVisitorNames(visit.visitors).join(', ')}`,

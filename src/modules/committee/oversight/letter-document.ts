@@ -41,7 +41,7 @@ export async function withLetterDocuments<Letter extends {id: string}>(db: Reade
 }
 
 /** Whether a correction has changed the addressee of a letter. */
-export async function wasReaddressed(db: Reader, letterId: string): Promise<boolean> {
+export async function wasLetterAddresseeChanged(db: Reader, letterId: string): Promise<boolean> {
   const addressees = new Set<string>()
   for (const {edition} of await listDocumentEditions(db, letterDocumentKind, letterId))
     addressees.add(

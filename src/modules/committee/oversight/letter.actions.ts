@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {provinceOfUnit} from '#modules/personnel'
 import {
@@ -84,7 +84,7 @@ async function lockEditableLetter(tx: Tx, projectId: string, id: string, version
   const {unitId} = await lockEditableProject(tx, projectId)
   const row = (await listLettersAndDrafts(tx.db, [projectId])).find((letter) => letter.id === id)
   if (!row) throw notFound()
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   return {unitId, row}
 }
 

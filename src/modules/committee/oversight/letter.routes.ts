@@ -4,9 +4,9 @@ import {
   buildDraftLinksNotice,
   findLastEditionNumber,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   type SignedOriginalScanInput,
   showIssuedDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
@@ -25,7 +25,7 @@ import {
 import {oversightLetterTemplate} from './letter.paper.ts'
 import {listLettersAndDrafts, listSentOversightLetters} from './letter.store.ts'
 import {isDraftLetter, letterPrintPath, oversightAddressees} from './letter.ts'
-import {wasReaddressed} from './letter-document.ts'
+import {wasLetterAddresseeChanged} from './letter-document.ts'
 import {type OversightLetterInput, oversightAnswerFields, oversightLetterFields} from './oversight.fields.ts'
 import {createOversightProjectFormGroup, requireEditableProject} from './oversight.routes.ts'
 import {canReadLetterAnswers, listOversightVisits, visibleProject} from './oversight.store.ts'
@@ -48,7 +48,7 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
     form(name, {
       path: `${projectRoute}/${path}`,
       load: (ctx) => loadLetterFormData(ctx, deps),
-      fields: {...oversightLetterFields, ...originalFields},
+      fields: {...oversightLetterFields, ...signedOriginalFields},
       widgets: ({units, letter}, t) => ({
         ...(isSent(letter) && {scan: null, signerChanges: null}),
         ownerUnitId: {options: units.map(({id, label}) => ({value: id, label}))},
@@ -151,7 +151,9 @@ async function printLetter(ctx: Ctx, deps: Deps): Promise<void> {
   if (!letter || letter.projectId !== idParam(ctx)) throw notFound()
   if (!isDraftLetter(letter) && (await findLastEditionNumber(db, oversightLetterTemplate.name, letter.id)) === 0)
     throw notFound()
-  const options = project ? {} : {back: assignedLetterPath(letter.id), latestOnly: await wasReaddressed(db, letter.id)}
+  const options = project
+    ? {}
+    : {back: assignedLetterPath(letter.id), latestOnly: await wasLetterAddresseeChanged(db, letter.id)}
   await showIssuedDocument(ctx, deps, oversightLetterTemplate, letter.id, options)
 }
 

@@ -30,7 +30,7 @@ export type LetterWithDocument = OversightLetterTable & LetterDocument
 type VisitFinding = Pick<OversightVisitTable, 'id' | 'found'>
 
 /** The visits among these that found neglect or corruption which was not reported yet. */
-export const filterUnreportedVisits = <V extends VisitFinding>(
+export const filterVisitsWithUnreportedFindings = <V extends VisitFinding>(
   visits: readonly V[],
   letters: readonly Pick<OversightLetterTable, 'visitId'>[],
 ): V[] => visits.filter(({id, found}) => found !== 'nothing' && !letters.some(({visitId}) => visitId === id))

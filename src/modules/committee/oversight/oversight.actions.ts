@@ -1,4 +1,4 @@
-import {assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, notFound} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -29,7 +29,7 @@ export async function lockEditableProject(tx: Tx, id: string, version: number | 
   const row = await oversightProjects.lockForUpdate(tx, id, 'edit', null)
   if (row.removedOn !== null) throw notFound()
   await lockEditableCommittee(tx, row.committeeId)
-  if (version !== null) assertUnchanged(row, version)
+  if (version !== null) assertVersionUnchanged(row, version)
   return row
 }
 
@@ -62,7 +62,7 @@ export async function changeOversightVisit(
   await lockEditableProject(tx, projectId)
   const row = (await listOversightVisits(tx.db, tx.ability, [projectId])).find((visit) => visit.id === id)
   if (!row) throw notFound()
-  assertUnchanged(row, input.version)
+  assertVersionUnchanged(row, input.version)
   await oversightVisits.change(tx, row, toVisitColumns(input), 'visit-changed')
   await addPictures(tx, row, pictures)
 }

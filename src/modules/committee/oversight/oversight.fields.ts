@@ -3,7 +3,7 @@
 import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input, toUntranslatedOptions, type VersionedInput} from '#web'
-import {buildFieldError, choice, multipleChoiceSchema} from '#web/fields'
+import {buildFieldError, multipleChoiceSchema, requiredChoice} from '#web/fields'
 import {answerFileFields} from '../assignment/assignment.fields.ts'
 import {oversightAddressees} from './letter.ts'
 import {visitFindingKinds} from './oversight.ts'
@@ -37,7 +37,7 @@ export const validateOversightVisit = ({visitedOn, members, others}: Partial<Vis
 ]
 
 export const oversightLetterFields = {
-  addressee: field.custom({kind: 'radios'}, choice(oversightAddressees)),
+  addressee: field.custom({kind: 'radios'}, requiredChoice(oversightAddressees)),
   ownerUnitId: field.reference({
     label: 'assignment.field.ownerUnitId',
     help: 'assignment.help.ownerUnitId',

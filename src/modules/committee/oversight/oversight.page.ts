@@ -1,11 +1,11 @@
 import {can, type Deps, type Translate} from '#core'
 import {type FileView, listFileViewsByRecord} from '#services/files'
 import type {RecordTimeline} from '#services/history'
-import {confirmButton, fact, type PageReaderWithActor, type PageViewerContext, pageHead} from '#web'
+import {confirmButton, fact, type PageViewerContext, type PageViewerContextWithActor, pageHead} from '#web'
 import {committeeCrumbs} from '../committee/committee.ts'
 import type {CommitteeTable} from '../tables.ts'
 import {buildDraftLetterView, buildOversightLetterView, describeReportingDuty} from './letter.page.ts'
-import {filterUnreportedVisits, type LetterWithDocument} from './letter.ts'
+import {filterVisitsWithUnreportedFindings, type LetterWithDocument} from './letter.ts'
 import {canReadLetterAnswers, listVisitRemarks, visitRemarkSubject} from './oversight.store.ts'
 import {
   oversightPlanPath,
@@ -111,7 +111,8 @@ function pendingWorkBadge(
   letters: readonly OversightLetterTable[],
   t: Translate,
 ) {
-  if (filterUnreportedVisits(visits, letters).length > 0) return {tone: 'attention', label: t('oversight.mustTell')}
+  if (filterVisitsWithUnreportedFindings(visits, letters).length > 0)
+    return {tone: 'attention', label: t('oversight.mustTell')}
   const open = letters.filter(({answeredOn}) => answeredOn === null)
   return open.length > 0 ? {tone: 'info', label: t('oversight.awaitsAnswer')} : null
 }
@@ -200,7 +201,7 @@ export async function loadVisitRemarkViews(
   deps: Deps,
   committee: CommitteeTable,
   projectId: string,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {t} = reader
   const all = await listVisitRemarks(deps.db, projectId)

@@ -12,7 +12,7 @@ import {
   correctionReason,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   loadPriorYearBacklogCard,
   type Routes,
@@ -190,7 +190,7 @@ function requestedYear(ctx: Ctx, deps: Deps): number {
 
 async function loadPlan(ctx: Ctx, deps: Deps) {
   const committee = await requireOversightCommittee(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const year = requestedYear(ctx, deps)
   const planned = await listOversightPlanYears(deps.db, reader.ability, committee.id)
   const years = [...new Set([year, fiscalYearOf(reader.today), ...planned])].sort((a, b) => b - a)
@@ -255,7 +255,7 @@ export async function requireEditableProject(ctx: Ctx, deps: Deps) {
 
 async function showProject(ctx: Ctx, deps: Deps): Promise<void> {
   const {project, committee} = await loadProjectWithCommittee(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const visits = await listOversightVisits(deps.db, reader.ability, [project.id])
   const ids = pluckIds(visits)
   const written = redactUnreadableAnswers(reader.ability, await listLettersAndDrafts(deps.db, [project.id]), reader.t)

@@ -10,7 +10,7 @@ import {
   visible,
   withEvents,
 } from '#core'
-import type {CommitteeRecordedColumns} from '../tables.ts'
+import type {CommitteeRecordMetadataColumns} from '../tables.ts'
 import {unsignedLetterNumberPlaceholder} from './letter.ts'
 import {projectPath, projectSubject, visitSubject} from './oversight.ts'
 import type {OversightProjectTable, OversightVisitTable} from './tables.ts'
@@ -158,7 +158,7 @@ declare module '#core' {
 }
 
 /** A member's remark on a site visit. `accountId` is the member's account, even if the secretary entered the remark. */
-export type VisitRemarkTable = CommitteeRecordedColumns & {
+export type VisitRemarkTable = CommitteeRecordMetadataColumns & {
   id: string
   visitId: string
   projectId: string

@@ -1,5 +1,5 @@
 import {canSome} from '#core'
-import type {ReadTasks, Task, TaskTone} from '#services/tasks'
+import type {Task, TaskLoader, TaskTone} from '#services/tasks'
 import {fiscalYearOf} from '#thai'
 import {countProjectsByCommittee, countUnreportedVisits} from './oversight.store.ts'
 import {oversightPlanPath, projectSubject} from './oversight.ts'
@@ -8,7 +8,7 @@ import {oversightPlanPath, projectSubject} from './oversight.ts'
  * Lists the oversight tasks of the Today page: first the findings that a secretary must report, then the number of
  * projects under oversight this year.
  */
-export const oversightTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const oversightTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const year = fiscalYearOf(clock.today())
   const [unreported, chosen] = await Promise.all([
     canSome(ability, 'edit', projectSubject) ? countUnreportedVisits(db, ability) : [],

@@ -4,7 +4,11 @@ import {conflict, forbidden} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
-import {findActingMembers, type MembersUserMayRepresent, resolveRepresentedMember} from '../committee/acting-member.ts'
+import {
+  findMembersUserMayRepresent,
+  type MembersUserMayRepresent,
+  resolveRepresentedMember,
+} from '../committee/acting-member.ts'
 import {loadCommitteeRef} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {
@@ -31,7 +35,7 @@ export async function findEligibleRemarkAuthors(
   const now = await listSeatsOnDate(db, visit.committeeId, today)
   const then = await listSeatsOnDate(db, visit.committeeId, visit.visitedOn)
   const seats = [...now, ...then.filter(({name}) => !now.some((seat) => seat.name === name))]
-  return findActingMembers(seats, actor, can(ability, 'edit', visitSubject, visit))
+  return findMembersUserMayRepresent(seats, actor, can(ability, 'edit', visitSubject, visit))
 }
 
 export const canWithdrawVisitRemark = (

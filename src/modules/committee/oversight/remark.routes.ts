@@ -2,7 +2,11 @@ import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, formGroup, type Routes} from '#web'
-import {buildOnBehalfOfMemberField, onBehalfOfMemberField, requireActingMembers} from '../committee/acting-member.ts'
+import {
+  buildOnBehalfOfMemberField,
+  onBehalfOfMemberField,
+  requireMembersUserMayRepresent,
+} from '../committee/acting-member.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
 import {loadProjectWithCommittee} from './oversight.routes.ts'
 import {listOversightVisits} from './oversight.store.ts'
@@ -22,7 +26,7 @@ export function remarkRoutes(router: Routes, deps: Deps): void {
       )
       if (!visit) throw notFound()
       const acting = await findEligibleRemarkAuthors({db: deps.db, today: deps.clock.today()}, caller, visit)
-      return {project, committee, visit, acting: requireActingMembers(acting)}
+      return {project, committee, visit, acting: requireMembersUserMayRepresent(acting)}
     },
     above: ({committee, project}, t) => [
       ...committeeCrumbs(committee, t),

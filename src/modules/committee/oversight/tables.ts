@@ -1,5 +1,5 @@
 // The tables of a committee of good governance: projects, visits and letters.
-import type {CommitteeRecordedColumns} from '../tables.ts'
+import type {CommitteeRecordMetadataColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -10,7 +10,7 @@ declare module '#core' {
 }
 
 /** A project under oversight. `agency` and `budgetSource` are free text, and `budget` is in satang. */
-export type OversightProjectTable = CommitteeRecordedColumns & {
+export type OversightProjectTable = CommitteeRecordMetadataColumns & {
   id: string
   committeeId: string
   unitId: string
@@ -26,7 +26,7 @@ export type OversightProjectTable = CommitteeRecordedColumns & {
 }
 
 /** A site visit to a project. `visitors` holds one name on each line. */
-export type OversightVisitTable = CommitteeRecordedColumns & {
+export type OversightVisitTable = CommitteeRecordMetadataColumns & {
   id: string
   projectId: string
   committeeId: string
@@ -44,7 +44,7 @@ export type OversightVisitTable = CommitteeRecordedColumns & {
  * governor. `answeredByName` is null if the secretary entered the answer. A draft has an empty `letter`, and its
  * `sentOn` is the date on which it was first written.
  */
-export type OversightLetterTable = CommitteeRecordedColumns & {
+export type OversightLetterTable = CommitteeRecordMetadataColumns & {
   id: string
   projectId: string
   visitId: string | null

@@ -8,7 +8,12 @@ import {meetingById, meetings} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper} from '../meeting/meeting.ts'
 import {buildPackSections, type MeetingPack, type PackSection, toUnrestrictedPack} from './pack.paper.ts'
 import {listPackRevisions, replacePackRevisions} from './pack.store.ts'
-import {collectReservedPageLabels, reservePageLabels, type SectionRevision, sectionsAtEdition} from './page-numbers.ts'
+import {
+  collectReservedPageLabels,
+  getSectionRevisionsForEdition,
+  reservePageLabels,
+  type SectionRevision,
+} from './page-numbers.ts'
 import {loadPackContent, type PackRequest} from './read-pack.ts'
 
 export type NumberedPack = MeetingPack & {history: SectionRevision[]}
@@ -68,7 +73,7 @@ async function appendChangedSections(earlier: SectionRevision[], pack: MeetingPa
   const sections = buildPackSections(pack, new Set())
   const pages = await pageCounts(sections)
   const reserved = reservePageLabels(collectReservedPageLabels(history), pages)
-  const before = sectionsAtEdition(history)
+  const before = getSectionRevisionsForEdition(history)
   const edition = Math.max(pack.edition, (history.at(-1)?.edition ?? -1) + 1)
   const changed = sections.flatMap(({id, content, rendition, footer, mark}) => {
     const labels = reserved.get(id)?.slice(0, pages.get(id)) ?? []

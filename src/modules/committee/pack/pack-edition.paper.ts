@@ -7,7 +7,7 @@ import {asFileName} from '../agenda/download-name.ts'
 import type {NumberedPack} from './number-pack.ts'
 import {buildPackSections, formatMeetingPackTitle, listEmbeddedEnclosures, type PackSection} from './pack.paper.ts'
 import {formatPageRange} from './pack.ts'
-import {collectReservedPageLabels, comparePageLabels, sectionsAtEdition} from './page-numbers.ts'
+import {collectReservedPageLabels, comparePageLabels, getSectionRevisionsForEdition} from './page-numbers.ts'
 
 type NumberedSection = PackSection & {labels: string[]}
 
@@ -40,7 +40,7 @@ export function buildMeetingPackLayout(
 }
 
 function numberedSections(pack: NumberedPack, lost: ReadonlySet<string>): NumberedSection[] {
-  const now = sectionsAtEdition(pack.history)
+  const now = getSectionRevisionsForEdition(pack.history)
   const unused = new Map(
     [...collectReservedPageLabels(pack.history)].map(([id, all]) => [id, all.slice(now.get(id)?.labels.length)]),
   )
@@ -64,8 +64,8 @@ function changesSince(
   sections: NumberedSection[],
   since: number,
 ): NumberedSection[] {
-  const then = sectionsAtEdition(history, since)
-  const now = sectionsAtEdition(history)
+  const then = getSectionRevisionsForEdition(history, since)
+  const now = getSectionRevisionsForEdition(history)
   const changed = sections.filter(({id}) => id === 'cover' || (now.get(id)?.edition ?? 0) > since)
   const pagesThen = (id: string) => then.get(id)?.labels.length ?? 0
   const replaced = changed.map(({id, labels}) => labels.slice(0, pagesThen(id)))

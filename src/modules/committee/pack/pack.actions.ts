@@ -13,7 +13,7 @@ import {meetings} from '../meeting/meeting.store.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {findSentMinutesText} from '../minutes/minutes.store.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {listItemsBarredToSeat, seatsOfActor} from '../ties.store.ts'
+import {listActorCommitteeSeats, listItemIdsHiddenFromMember} from '../ties.store.ts'
 import {listIncludedPackItems, type MeetingPack} from './pack.paper.ts'
 import {findMeetingIdOfMinutesToConfirm} from './pack.ts'
 import type {PackRequest} from './read-pack.ts'
@@ -36,7 +36,8 @@ export async function issueSecretCopyWatermarks(
   secret: AgendaItemTable[],
 ): Promise<PdfStampTexts> {
   if (secret.length === 0) return {}
-  const seat = member ?? (await seatsOfActor(deps.db, caller.actor)).find((it) => it.committeeId === row.committeeId)
+  const seat =
+    member ?? (await listActorCommitteeSeats(deps.db, caller.actor)).find((it) => it.committeeId === row.committeeId)
   const name = member?.name ?? caller.actor.name
   const isOwnCopy = (copy: ItemCopyTable) =>
     copy.memberId === seat?.id && (member ? isCopyUnreturned(copy) : copy.electronic === 1)
@@ -58,7 +59,7 @@ export async function registerPrintedSecretCopies(tx: Tx, meetingId: string, mem
   const meeting = await lockMeetingAgenda(tx, meetingId)
   const member = (await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn)).find(({id}) => id === memberId)
   if (!member) throw invalidField('memberId', 'agenda.copy.notToHim')
-  const barred = await listItemsBarredToSeat(tx.db, member)
+  const barred = await listItemIdsHiddenFromMember(tx.db, member)
   const all = await listVisibleAgendaItems(tx.db, tx.ability, meetingId)
   for (const earlier of all.filter(({id}) => !barred.includes(id)).map(findMeetingIdOfMinutesToConfirm)) {
     if (!earlier || !(await findSentMinutesText(tx.db, earlier))) continue

@@ -3,14 +3,14 @@ import {Readable} from 'node:stream'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, recordReadAccess} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
-import {buildCombinedPdfInWorker, buildStampedCopy, type UnstampedPdf} from '#lib/pdf'
+import {buildCombinedPdfInWorker, buildStampedPdfCopy, type UnstampedPdf} from '#lib/pdf'
 import {formatFileSize, loadRenditionBytes} from '#services/files'
 import {formatDay} from '#thai'
 import {
   type Ctx,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   pageHead,
   type Routes,
   releaseRequestSlot,
@@ -70,7 +70,7 @@ async function makePack(deps: Deps, order: PackRequest, progress = (_done: numbe
   const bound = await packCache.getOrInsertComputed(key, () =>
     assemblePack(read, key, (done) => progress(0.5 + done / 2)),
   )
-  const pieces = await buildStampedCopy(bound, stamps)
+  const pieces = await buildStampedPdfCopy(bound, stamps)
   return {pack, secret, pieces, size: pieces.reduce((sum, {length}) => sum + length, 0)}
 }
 
@@ -194,7 +194,7 @@ async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
 async function showPack(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await parsePackRequest(ctx, deps)
   const {row, member} = order
-  const {t} = getPageReader(ctx, deps)
+  const {t} = getPageViewerContext(ctx, deps)
   const {done, size} = await pollPackBuild(deps, order)
   show(ctx, deps, 'committee/pack/show', {
     ...pageHead(member ? t('pack.titleFor', {name: member.name}) : t('pack.title'), ...meetingCrumbs(row, t)),

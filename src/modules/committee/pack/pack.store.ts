@@ -1,6 +1,6 @@
 import {cachedQuery, insertMany, type Reader, type Writer} from '#core'
 import {newId} from '#lib'
-import {comparePageLabels, type SectionRevision, sectionsAtEdition} from './page-numbers.ts'
+import {comparePageLabels, getSectionRevisionsForEdition, type SectionRevision} from './page-numbers.ts'
 
 declare module '#core' {
   interface Database {
@@ -49,7 +49,7 @@ export async function listPackEditions(db: Reader, meetingId: string): Promise<n
  * A draft pack has none yet.
  */
 export async function loadPackPageLabels(db: Reader, meetingId: string): Promise<Map<string, string[]>> {
-  const printed = [...sectionsAtEdition(await listPackRevisions(db, meetingId)).values()]
+  const printed = [...getSectionRevisionsForEdition(await listPackRevisions(db, meetingId)).values()]
     .filter(({edition, labels}) => edition > 0 && labels.length > 0)
     .sort((a, b) => comparePageLabels(a.labels[0], b.labels[0]))
   const wholes = Map.groupBy(printed, ({sectionId}) => sectionId.replace(/\/.*/, ''))

@@ -80,8 +80,10 @@ export type SectionRevision = {sectionId: string; labels: string[]; fingerprint:
  * Returns the version of each section that appears in a given edition of a meeting's document pack. The default is the
  * latest edition. `history` must be sorted oldest first.
  */
-export const sectionsAtEdition = (history: readonly SectionRevision[], edition = Number.POSITIVE_INFINITY) =>
-  new Map(history.filter((each) => each.edition <= edition).map((each) => [each.sectionId, each]))
+export const getSectionRevisionsForEdition = (
+  history: readonly SectionRevision[],
+  edition = Number.POSITIVE_INFINITY,
+) => new Map(history.filter((each) => each.edition <= edition).map((each) => [each.sectionId, each]))
 
 export function collectReservedPageLabels(history: readonly SectionRevision[]): Map<string, string[]> {
   const longestLast = history.toSorted((a, b) => a.labels.length - b.labels.length)

@@ -26,7 +26,7 @@ import type {Seat} from '../meeting/seat.store.ts'
 import {findSentMinutesText} from '../minutes/minutes.store.ts'
 import {parseStoredMinutes} from '../minutes/minutes-document.ts'
 import type {AgendaItemTable} from '../tables.ts'
-import {listItemsBarredToSeat} from '../ties.store.ts'
+import {listItemIdsHiddenFromMember} from '../ties.store.ts'
 import type {MeetingPack, PackEnclosure, PackItem} from './pack.paper.ts'
 import {listPackEditions} from './pack.store.ts'
 import {findMeetingIdOfMinutesToConfirm, maxPackMegabytes, minutesSectionId} from './pack.ts'
@@ -179,7 +179,7 @@ async function loadOmissionCheck(
   files: readonly FileTable[],
 ) {
   const readable = new Set((await listVisibleAgendaItems(db, caller.ability, meetingId)).map(({id}) => id))
-  const barred = member ? await listItemsBarredToSeat(db, member) : []
+  const barred = member ? await listItemIdsHiddenFromMember(db, member) : []
   const copies = member ? (await listMeetingPaperCopies(db, meetingId)).filter(isCopyUnreturned) : []
   return ({id, secrecy}: AgendaItemTable): PackItem['leftOut'] => {
     if (barred.includes(id)) return 'withheld'

@@ -8,10 +8,10 @@ import {markAgendaItemWithdrawn} from '../agenda/agenda-item.actions.ts'
 import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
 import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
-import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
+import {getSeatHolderPersonId, isRecusalActive} from '../agenda/recusal.ts'
 import {assertResolutionUnused, correctVote} from '../correction/correction.actions.ts'
 import {replaceBallots} from '../correction/correction.store.ts'
-import {recountConflictedVoters, recuseFromLaterItems} from '../correction/item-correction.actions.ts'
+import {recountVotersWithInterestConflict, recuseFromLaterItems} from '../correction/item-correction.actions.ts'
 import {undoItemCarryOver} from '../correction/reopening.actions.ts'
 import {removeResolutionWithTasks} from '../from-paper/past-resolution.actions.ts'
 import {findNextMeeting} from '../meeting/meeting.store.ts'
@@ -19,18 +19,18 @@ import {confirmMinutesByResolution} from '../minutes/minutes.actions.ts'
 import {buildVoteDecision, type VoteDecision} from '../resolution/decision.ts'
 import {addResolution, summarizeChallengeBallots} from '../resolution/resolution.actions.ts'
 import {isDeferredAtMeetingEnd} from '../room/sitting.ts'
-import type {ItemState, MeetingTable, ResolutionTable} from '../tables.ts'
+import type {AgendaItemState, MeetingTable, ResolutionTable} from '../tables.ts'
 import {listChallengesWhereMemberStayed} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {getRecordedAgendaItemOutcome, hasResolution, wasItemConsidered} from './proceedings.ts'
 import {recordedItemAttendance} from './recorded-values.ts'
-import type {SubmittedItem} from './stated-meeting.ts'
+import type {InterpretedProceedingsItem} from './stated-meeting.ts'
 
 /**
  * The submitted changes to one item. `row` is the meeting with its submitted times, and `before` is what was recorded
  * until now.
  */
-type ItemChange = SubmittedItem & {
+type ItemChange = InterpretedProceedingsItem & {
   row: MeetingTable
   before: Proceedings
   orderTaken: number | null
@@ -73,17 +73,21 @@ export async function recordItemOutcome(tx: Tx, deps: Deps, change: ItemChange):
  * announcements and confirmations of minutes stay `waiting` instead, just as they do at the end of a meeting that is
  * recorded live.
  */
-function stateForOutcome({item, statement: {outcome}}: ItemChange): ItemState {
+function stateForOutcome({item, statement: {outcome}}: ItemChange): AgendaItemState {
   if (hasResolution(outcome)) return 'decided'
   if (outcome === 'noted') return 'noted'
   if (outcome === 'withdrawn') return 'waiting'
   return outcome === 'skipped' && !isDeferredAtMeetingEnd({...item, state: 'waiting'}) ? 'waiting' : 'deferred'
 }
 
-const eventVerbs: Partial<Record<ItemState, string>> = {noted: 'taken-note-of', deferred: 'deferred', decided: 'opened'}
+const eventVerbs: Partial<Record<AgendaItemState, string>> = {
+  noted: 'taken-note-of',
+  deferred: 'deferred',
+  decided: 'opened',
+}
 
 /** Stores the item's state, its place in the order, its absentees and its discussion. */
-async function recordItemProgress(tx: Tx, change: ItemChange, state: ItemState): Promise<void> {
+async function recordItemProgress(tx: Tx, change: ItemChange, state: AgendaItemState): Promise<void> {
   const {item, statement, row, before, reason, absentees, presiderId, orderTaken} = change
   const {outcome, discussion} = statement
   const isCutOff = outcome === 'unfinished' || outcome === 'skipped'
@@ -124,7 +128,7 @@ async function recordRecusals(tx: Tx, {item, recused, participants, before, reas
     const declared = {
       itemId: item.id,
       memberId: seat.id,
-      personId: seatPersonId(seat),
+      personId: getSeatHolderPersonId(seat),
       way: 'declared',
       kept: 0,
     } as const
@@ -161,7 +165,7 @@ async function recordChallenges(tx: Tx, {item, challenges, before, reason}: Item
       await recusals.remove(tx, recusal, 'recusal-lifted', named(recusal.memberId))
   for (const {seat, challengeGround: ground, keepVotesFor, unchallenged, recorded} of challenges) {
     if (recorded || !seat || ground === null) continue
-    const member = {itemId: item.id, memberId: seat.id, personId: seatPersonId(seat)}
+    const member = {itemId: item.id, memberId: seat.id, personId: getSeatHolderPersonId(seat)}
     const ballot = {way: 'challenged', ground, keepVotesFor, keepVotesOf: unchallenged, kept: 1} as const
     await recusals.add(tx, {...member, ...ballot}, 'kept-after-challenge', named(seat.id))
   }
@@ -204,5 +208,5 @@ async function correctResolution(tx: Tx, change: ItemChange, resolution: Resolut
     hasChangedFields(resolution, {way, ...wording, ...counts, present: quorum.present, entitled: quorum.entitled})
   )
     await correctVote(tx, row.id, item.id, {...vote, ...wording, reason, version: item.version})
-  await recountConflictedVoters(tx, room, item, reason)
+  await recountVotersWithInterestConflict(tx, room, item, reason)
 }

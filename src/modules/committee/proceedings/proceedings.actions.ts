@@ -8,9 +8,9 @@ import {replaceAttendance} from '../correction/correction.store.ts'
 import {buildElectronicMeetingColumns} from '../meeting/meeting.actions.ts'
 import {meetingReplies, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
-import {replyToNotice} from '../meeting/notice.actions.ts'
+import {recordMeetingAttendanceReply} from '../meeting/notice.actions.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
-import {beginMinutes, editMinutes} from '../minutes/minutes.actions.ts'
+import {createDraftMinutes, editMinutes} from '../minutes/minutes.actions.ts'
 import {findMinutesOfMeeting} from '../minutes/minutes.store.ts'
 import {buildConflictRefusal, deferUndecidedItems} from '../room/room.actions.ts'
 import type {AttendanceTable} from '../tables.ts'
@@ -157,7 +157,7 @@ async function recordAbsences(
     const reply = before.replies.find((each) => each.memberId === memberId)
     if (attendance !== 'absent' || !hasChangedFields({reason: reply?.reason ?? null}, {reason: absence})) continue
     if (absence !== null)
-      await replyToNotice(tx, row.id, memberId, {answer: 'cannot', reason: absence, substitute: null})
+      await recordMeetingAttendanceReply(tx, row.id, memberId, {answer: 'cannot', reason: absence, substitute: null})
     else if (reply) {
       const after = {name: seats.find(({id}) => id === memberId)?.name ?? ''}
       await meetingReplies.change(tx, reply, {reason: null}, 'answered', {unitId: row.unitId, after})
@@ -166,7 +166,7 @@ async function recordAbsences(
 }
 
 async function draftMinutes(tx: Tx, {row, minutes: earlier}: Proceedings, {guests, takenBy}: ProceedingsMeetingInput) {
-  if (!earlier) await beginMinutes(tx, row.id)
+  if (!earlier) await createDraftMinutes(tx, row.id)
   else if (!wasRecordedLiveAtMeeting(row, row.endedAt)) await proposeMinutesCompletionDate(tx, row.id)
   const minutes = orNotFound(await findMinutesOfMeeting(tx.db, row.id))
   const {opening, closing, checkedBy, version} = minutes

@@ -42,7 +42,7 @@ export function getRecordedAgendaItemOutcome(
 type MeetingStage = Pick<MeetingTable, 'state' | 'heldOn' | 'noticeSentOn' | 'openedAt'>
 
 /** Whether the day of a meeting has passed although its end was not recorded. */
-export const isPastAndUnrecorded = ({state, heldOn}: MeetingStage, today: Day): boolean =>
+export const isPastMeetingUnrecorded = ({state, heldOn}: MeetingStage, today: Day): boolean =>
   (state === 'called' || state === 'open') && heldOn < today
 
 /** Whether a meeting has reached the stage at which its proceedings can be recorded. */

@@ -13,7 +13,7 @@ import type {ProceedingsInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, wasItemConsidered} from './proceedings.ts'
 import {recordedAttendanceTimes} from './recorded-values.ts'
-import {interpretProceedingsForm, type SubmittedItem} from './stated-meeting.ts'
+import {type InterpretedProceedingsItem, interpretProceedingsForm} from './stated-meeting.ts'
 
 type Source = {db: Reader; today: Day; t: Translate}
 
@@ -31,7 +31,7 @@ const nameOf = ({seats}: Proceedings, memberId: string) => seats.find(({id}) => 
 async function findConflictedParticipants(
   source: Source,
   {recusals}: Proceedings,
-  {item, participants}: SubmittedItem,
+  {item, participants}: InterpretedProceedingsItem,
 ) {
   const conflicts = await findInterestConflicts(source, participants, await listAgendaItemParties(source.db, [item.id]))
   return participants.filter(({id}) => {
@@ -40,7 +40,11 @@ async function findConflictedParticipants(
   })
 }
 
-async function itemQuestions(source: Source, proceedings: Proceedings, stated: SubmittedItem): Promise<Message[]> {
+async function itemQuestions(
+  source: Source,
+  proceedings: Proceedings,
+  stated: InterpretedProceedingsItem,
+): Promise<Message[]> {
   const {item, statement, quorum, participants, vote} = stated
   const {outcome} = statement
   const resolution = proceedings.resolutions.find(({itemId}) => itemId === item.id)

@@ -4,7 +4,7 @@ import {newId, pluckIds} from '#lib'
 import {bangkokDateTime, bangkokInstant} from '#thai'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
-import {isAcknowledgementOnlyResolution, meetingTookNoteText} from '../resolution/resolution-wording.ts'
+import {acknowledgementResolutionText, isAcknowledgementOnlyResolution} from '../resolution/resolution-wording.ts'
 import {
   attendanceDuringItem,
   calculateRoomQuorum,
@@ -105,13 +105,13 @@ export function interpretProceedingsForm(proceedings: Proceedings, input: Procee
 function preserveNotingResolution({resolutions}: Proceedings, statement: ProceedingsItemInput): ProceedingsItemInput {
   const hasNoting = resolutions.some((each) => each.itemId === statement.key && isAcknowledgementOnlyResolution(each))
   return hasNoting && statement.outcome === 'noted'
-    ? {...statement, outcome: 'resolved', text: meetingTookNoteText}
+    ? {...statement, outcome: 'resolved', text: acknowledgementResolutionText}
     : statement
 }
 
 type MeetingContext = {room: RoomAttendance; presiderId: string | null} & Pick<ProceedingsInput, 'away' | 'challenges'>
 
-export type SubmittedItem = ReturnType<typeof interpretItem>
+export type InterpretedProceedingsItem = ReturnType<typeof interpretItem>
 
 function interpretItem(
   proceedings: Proceedings,

@@ -10,7 +10,11 @@ import {findPresider, getAttendanceAtTime, listParticipants} from '../room/sitti
 import type {ProceedingsAttendanceInput, ProceedingsInput, ProceedingsMeetingInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, wasItemConsidered} from './proceedings.ts'
-import {type InterpretedProceedingsForm, interpretProceedingsForm, type SubmittedItem} from './stated-meeting.ts'
+import {
+  type InterpretedProceedingsForm,
+  type InterpretedProceedingsItem,
+  interpretProceedingsForm,
+} from './stated-meeting.ts'
 
 /** Whether all fields of a row were parsed. A field that failed parsing is undefined, and already has its own error. */
 const isComplete = (row: object) => !Object.values(row).includes(undefined)
@@ -57,7 +61,10 @@ function validatePresider({meeting, room, hours, hasFailed}: InterpretedProceedi
   return presider ? [] : [buildFieldError('presider', 'proceedings.problem.noPresider')]
 }
 
-function validateVoters({item, statement, participants, vote}: SubmittedItem, proceedings: Proceedings): Problem[] {
+function validateVoters(
+  {item, statement, participants, vote}: InterpretedProceedingsItem,
+  proceedings: Proceedings,
+): Problem[] {
   if (vote.way !== 'by-name') return []
   const {opponents, abstainers} = statement
   const nameOf = (id: string) => proceedings.seats.find((seat) => seat.id === id)?.name ?? ''
@@ -78,7 +85,10 @@ function validateVoters({item, statement, participants, vote}: SubmittedItem, pr
  * Validates the secret ballots on whether members whose impartiality was challenged may stay. A ballot that is already
  * stored is not validated again, because the member may have left the room after the ballot.
  */
-function validateChallenges({item, challenges, participants}: SubmittedItem, {recusals}: Proceedings): Problem[] {
+function validateChallenges(
+  {item, challenges, participants}: InterpretedProceedingsItem,
+  {recusals}: Proceedings,
+): Problem[] {
   return challenges.flatMap(({key, seat, challengeGround, keepVotesFor: votes, unchallenged, recorded}, index) => {
     const at = (name: string, message: string, values = {}) => [
       buildFieldError(field.rowField(name, key), message, values),
@@ -107,7 +117,7 @@ function validateChallenges({item, challenges, participants}: SubmittedItem, {re
  * Validates what was entered for one agenda item. `hasPresider` is false if the meeting as a whole has no valid
  * presiding member. That error is reported once for the meeting, so it is not repeated here.
  */
-function validateItem(stated: SubmittedItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
+function validateItem(stated: InterpretedProceedingsItem, proceedings: Proceedings, hasPresider: boolean): Problem[] {
   const {item, statement, participants, presider, vote} = stated
   const at = (name: string, key: string) => buildFieldError(field.rowField(name, item.id), key)
   if (!wasItemConsidered(statement.outcome))

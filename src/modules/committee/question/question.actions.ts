@@ -3,8 +3,8 @@ import {conflict, forbidden} from '#lib'
 import type {Day} from '#thai'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {
+  type AgendaItemWithMeeting,
   findMembersUserMayActFor,
-  type ItemOnAgenda,
   isItemOpenToMembers,
   lockMeetingAndLoadVisibleItem,
 } from '../agenda/item-members.ts'
@@ -21,7 +21,7 @@ type QuestionCaller = Pick<Caller, 'ability' | 'actor'>
  * Whether questions can be added to an agenda item. Members ask in advance, but the secretary may enter a written
  * question even after the meeting.
  */
-export const itemAcceptsQuestions = (of: ItemOnAgenda, isSecretary: boolean): boolean =>
+export const itemAcceptsQuestions = (of: AgendaItemWithMeeting, isSecretary: boolean): boolean =>
   isSecretary ? of.item.toldOn !== null && !isMeetingFromPaper(of.row) : isItemOpenToMembers(of)
 
 export const isOwnQuestion = ({accountId}: QuestionTable, {actor}: QuestionCaller): boolean =>

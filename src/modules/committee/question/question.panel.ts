@@ -5,7 +5,7 @@ import {agendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {isItemOpenToMembers, listUnrecusedMembers} from '../agenda/item-members.ts'
 import {interestDeclarationPath} from '../agenda/recusal.ts'
-import {findActingMembers} from '../committee/acting-member.ts'
+import {findMembersUserMayRepresent} from '../committee/acting-member.ts'
 import {buildOneClickButton} from '../meeting/instant-button.ts'
 import {visibleMeeting} from '../meeting/meeting.store.ts'
 import {canWithdrawQuestion, isOwnQuestion, itemAcceptsQuestions} from './question.actions.ts'
@@ -21,7 +21,7 @@ export const questionPanels: PanelLoader = async ({db}, caller, {subject, id}, l
   const isSecretary = can(caller.ability, 'edit', agendaItemSubject, item)
   const isMember =
     isItemOpenToMembers({row, item}) &&
-    findActingMembers(await listUnrecusedMembers(db, {row, item}), caller.actor, false) !== null
+    findMembersUserMayRepresent(await listUnrecusedMembers(db, {row, item}), caller.actor, false) !== null
   const mayAsk = isMember || (isSecretary && itemAcceptsQuestions({row, item}, true))
   const all = await listItemQuestions(db, id)
   if (all.length === 0 && !mayAsk) return []

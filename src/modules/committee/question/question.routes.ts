@@ -8,7 +8,7 @@ import {
   buildOnBehalfOfMemberField,
   onBehalfOfMemberField,
   paperSubmissionDateField,
-  requireActingMembers,
+  requireMembersUserMayRepresent,
   validateDateNotInFuture,
 } from '../committee/acting-member.ts'
 import {meetingCrumbs} from '../meeting/meeting-reading.ts'
@@ -38,7 +38,10 @@ export function questionRoutes(router: Routes, deps: Deps): void {
     path: questionsRoute,
     async load(ctx) {
       const of = await loadRequestedAgendaItem(ctx, deps)
-      return {...of, acting: requireActingMembers(await findMembersUserMayActFor(deps.db, ctx.state.caller, of))}
+      return {
+        ...of,
+        acting: requireMembersUserMayRepresent(await findMembersUserMayActFor(deps.db, ctx.state.caller, of)),
+      }
     },
     requireOpen(of) {
       if (!itemAcceptsQuestions(of, of.acting.isSecretary)) throw conflict('itemQuestion.problem.closed')

@@ -37,10 +37,10 @@ const unansweredQuestionsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCond
 )
 
 /** Lists the unanswered questions about undecided items that the user may edit. */
-export const questionsToAnswer = (db: Reader, ability: Ability) =>
+export const listUnansweredItemQuestions = (db: Reader, ability: Ability) =>
   unansweredQuestionsQuery(db, {rows: visible(ability, 'edit', agendaItemSubject, 'agendaItem')})
 
-export type QuestionOnItem = Awaited<ReturnType<typeof questionsToAnswer>>[number]
+export type QuestionWithAgendaItem = Awaited<ReturnType<typeof listUnansweredItemQuestions>>[number]
 
 const unreadAnswersQuery = cachedQuery((db: Reader, {rows, accountId}: {rows: SqlCondition; accountId: string}) =>
   selectQuestionsWithItem(db, rows)
@@ -53,5 +53,5 @@ const unreadAnswersQuery = cachedQuery((db: Reader, {rows, accountId}: {rows: Sq
  * Lists the user's own questions that have an unread answer, except on items from which the user has since been
  * recused.
  */
-export const listUnreadAnswers = (db: Reader, ability: Ability, accountId: string): Promise<QuestionOnItem[]> =>
+export const listUnreadAnswers = (db: Reader, ability: Ability, accountId: string): Promise<QuestionWithAgendaItem[]> =>
   unreadAnswersQuery(db, {rows: visible(ability, 'read', agendaItemSubject, 'agendaItem'), accountId})

@@ -1,11 +1,11 @@
 import {canSome} from '#core'
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {isInquiryCommittee, meetingSubject} from '../meeting/meeting.ts'
-import {listUnreadAnswers, type QuestionOnItem, questionsToAnswer} from './question.store.ts'
+import {listUnansweredItemQuestions, listUnreadAnswers, type QuestionWithAgendaItem} from './question.store.ts'
 import {questionsAnchor} from './question.ts'
 
-const byItem = (rows: readonly QuestionOnItem[]) => [...Map.groupBy(rows, ({id}) => id).values()]
+const byItem = (rows: readonly QuestionWithAgendaItem[]) => [...Map.groupBy(rows, ({id}) => id).values()]
 
 /**
  * Builds one task for all the given questions about an item. For a secret item, the task names the meeting instead of
@@ -13,8 +13,8 @@ const byItem = (rows: readonly QuestionOnItem[]) => [...Map.groupBy(rows, ({id})
  */
 function buildQuestionTask(
   key: string,
-  rows: readonly QuestionOnItem[],
-  days: (first: QuestionOnItem) => Partial<Task>,
+  rows: readonly QuestionWithAgendaItem[],
+  days: (first: QuestionWithAgendaItem) => Partial<Task>,
 ): Task[] {
   const [first] = rows
   if (!first) return []
@@ -39,9 +39,9 @@ function buildQuestionTask(
  * Lists the tasks about questions: the secretary must answer by the meeting's date, and a member gets a link to each
  * unread answer.
  */
-export const loadAgendaQuestionTasks: ReadTasks = async ({db}, {ability, actor: {accountId}}) => {
+export const loadAgendaQuestionTasks: TaskLoader = async ({db}, {ability, actor: {accountId}}) => {
   const [open, answered] = await Promise.all([
-    canSome(ability, 'edit', agendaItemSubject) ? questionsToAnswer(db, ability) : [],
+    canSome(ability, 'edit', agendaItemSubject) ? listUnansweredItemQuestions(db, ability) : [],
     canSome(ability, 'answer', meetingSubject) ? listUnreadAnswers(db, ability, accountId) : [],
   ])
   return [

@@ -1,6 +1,6 @@
 // ข้อซักถาม: what a member asks about an item before the meeting, and the secretary's answer.
 import {agendaItemPath} from '../agenda/agenda-item.ts'
-import type {AgendaItemTable, CommitteeRecordedColumns} from '../tables.ts'
+import type {AgendaItemTable, CommitteeRecordMetadataColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,7 +12,7 @@ declare module '#core' {
  * A member's question about an agenda item. `accountId` is the member's account, even if the secretary entered the
  * question. `seenAt` is when the member read the answer.
  */
-export type QuestionTable = CommitteeRecordedColumns & {
+export type QuestionTable = CommitteeRecordMetadataColumns & {
   id: string
   itemId: string
   memberName: string

@@ -2,7 +2,7 @@
 // resolution it is based on.
 import {canSome, type Deps, type Translate} from '#core'
 import {invalidField, once, orNotFound} from '#lib'
-import {citeResolution, findDraftOrderForResolution} from '#modules/personnel'
+import {findDraftOrderForResolution, setOrderResolutionCitation} from '#modules/personnel'
 import {type Day, formatDay} from '#thai'
 import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
@@ -82,7 +82,10 @@ export function citationRoutes(router: Routes, deps: Deps): void {
     async run(tx, {order}, {resolutionId: id}, {version}) {
       const [row] = id === null ? [] : await citableResolutions(tx.db, tx.ability, {orderId: order.id, id, most: 1})
       if (id !== null && !row) throw invalidField('resolutionId', 'form.choiceUnknown')
-      await citeResolution(tx, order.id, {version, cited: row ? {id: row.id, words: formatCitation(row)} : null})
+      await setOrderResolutionCitation(tx, order.id, {
+        version,
+        cited: row ? {id: row.id, words: formatCitation(row)} : null,
+      })
     },
   })
 }

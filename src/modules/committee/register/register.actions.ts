@@ -1,10 +1,10 @@
-import {assertUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import {
   commonPaperRecordFields,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
+  recordActionDoneOnPaper,
   removeScans,
   withdrawPaperEntries,
 } from '#services/from-paper'
@@ -53,7 +53,7 @@ async function editableTask(tx: Tx, id: string, version: number | null = null) {
   if (!(await findVisibleResolutionTask(tx.db, tx.ability, id))) throw notFound()
   const row = await resolutionTasks.locked(tx, id, null)
   tx.require('edit', resolutionSubject, row)
-  if (version !== null) assertUnchanged(row, version)
+  if (version !== null) assertVersionUnchanged(row, version)
   return row
 }
 
@@ -74,14 +74,17 @@ export async function completeResolutionTask(
   await resolutionTasks.change(tx, row, {doneOn, outcome, ...noOwnerAnswer}, 'carried-out')
   if (paperNumber === null && scans.length === 0) return
   const on = {subjectId: row.resolutionId, partId: id, unitId: row.unitId}
-  await markFromPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
+  await recordActionDoneOnPaper(tx, deps, 'resolution-answered', on, {doneOn, paperNumber, signer: null, scans})
 }
 
 /**
  * Handles a paper letter that reports on a task assigned by a committee resolution. The handler has no withdrawal
  * function, because the user removes such a report by correcting the task.
  */
-export const resolutionAnswerOnPaperHandler: OnPaperHandler = {label: 'resolutions.answer', subject: resolutionSubject}
+export const resolutionAnswerOnPaperHandler: PaperActionHandler = {
+  label: 'resolutions.answer',
+  subject: resolutionSubject,
+}
 
 const withdrawPaperAnswer = (tx: Tx, {id, resolutionId}: ResolutionTaskTable, reason: string) =>
   withdrawPaperEntries(tx, {subject: resolutionSubject, id: resolutionId, partId: id}, reason)

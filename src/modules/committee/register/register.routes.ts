@@ -9,9 +9,9 @@ import {
   type Ctx,
   correctionForm,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
-  type PageReaderWithActor,
+  type PageViewerContextWithActor,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -76,7 +76,7 @@ type ResolutionsPageData = {
 
 function resolutionsPage(
   {rows, more, asked: params, committees}: ResolutionsPageData,
-  {ability, t}: PageReaderWithActor,
+  {ability, t}: PageViewerContextWithActor,
 ) {
   const {q, committee, kind} = params
   const chosen = committees.find(({id}) => id === committee)
@@ -132,7 +132,7 @@ function resolutionsPage(
   }
 }
 
-async function tasksPage({db}: Deps, rows: ResolutionTaskRow[], {ability, today, t}: PageReaderWithActor) {
+async function tasksPage({db}: Deps, rows: ResolutionTaskRow[], {ability, today, t}: PageViewerContextWithActor) {
   const departed = await findDepartedOfficialIds(
     db,
     rows.flatMap((row) => row.ownerOfficialId ?? []),
@@ -249,7 +249,7 @@ async function sharedTaskFormValues({db}: Deps, task: ResolutionTaskTable) {
 }
 
 function requireResolutionReader(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', resolutionSubject)) throw notFound()
   return reader
 }

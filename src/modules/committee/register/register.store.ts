@@ -84,11 +84,11 @@ export function visibleResolutions(
   ability: Ability,
   {text, ...filter}: ResolutionFilter & {text: string; limit?: number},
 ): Promise<ResolutionRow[]> {
-  return text === '' ? selectResolutions(db, ability, filter) : findResolutionsByTerms(db, ability, [text], filter)
+  return text === '' ? selectResolutions(db, ability, filter) : searchResolutionsByKeywords(db, ability, [text], filter)
 }
 
 /** Lists the resolutions that contain all the given search terms, latest first. `from` is the earliest date. */
-export async function findResolutionsByTerms(
+export async function searchResolutionsByKeywords(
   db: Reader,
   ability: Ability,
   parts: readonly string[],

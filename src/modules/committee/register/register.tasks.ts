@@ -1,9 +1,9 @@
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, loadTaskItems, maxTaskItems, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, maxTaskItems, type TaskLoader} from '#services/tasks'
 import {countOverdueResolutionTasks, listOverdueResolutionTasks} from './register.store.ts'
 import {resolutionTaskPath, resolutionTasksPath} from './register.ts'
 
-export const overdueResolutionTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const overdueResolutionTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const today = clock.today()
   const {count, dueOn} = await countOverdueResolutionTasks(db, ability, today)
   // `count` includes secret tasks, but this list of individual tasks omits them. When the list is shorter than the

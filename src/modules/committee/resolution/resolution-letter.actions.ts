@@ -1,8 +1,8 @@
 // The form fields and actions of the letter that gives notice of a resolution.
-import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} from '#core'
+import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {listRecordDeliveries} from '#services/dispatch'
-import {archiveIssuedDocument, attachSignedOriginal, originalFields} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, signedOriginalFields} from '#services/documents'
 import {type Day, isSameNormalisedText} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
@@ -26,7 +26,7 @@ export const resolutionLetterFields = {
   signer: field.text(240),
   letter: field.text(120, {help: 'resolutionLetter.field.letterHelp', optional: true}),
   sentOn: field.actDay({optional: true}),
-  ...originalFields,
+  ...signedOriginalFields,
   reason: field.textarea(2000, {help: 'resolutionLetter.field.reasonHelp', optional: true, rows: 2}),
 }
 type LetterInput = Input<typeof resolutionLetterFields>
@@ -84,7 +84,7 @@ export async function changeResolutionLetter(
   const {unitId} = await lockEditableResolution(tx, resolutionId)
   const row = (await listResolutionLetters(tx.db, resolutionId)).find((each) => each.id === id)
   if (!row) throw notFound()
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   await resolutionLetters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
   const isSamePaper = row.sentOn !== null && isSameNormalisedText(row.text, input.text)
   await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, reason, scan, signerChanges, isSamePaper})

@@ -1,5 +1,5 @@
 import {can, translator} from '#core'
-import type {ReadTasks} from '#services/tasks'
+import type {TaskLoader} from '#services/tasks'
 import {callout, type PanelLoader, withQuery} from '#web'
 import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
 import {listTaskOwnerNames} from '../assignment/assignment.ts'
@@ -44,7 +44,7 @@ export const resolutionLetterPanels: PanelLoader = async ({db}, {ability}, {subj
  * Lists a task for each sent letter about a committee resolution that is now out of date. The secretary must correct
  * the letter or send a new one to the same addressee.
  */
-export const loadOutdatedLetterTasks: ReadTasks = async ({db}, {ability}) => {
+export const loadOutdatedLetterTasks: TaskLoader = async ({db}, {ability}) => {
   const tasks = []
   for (const {id, resolutionId, addressee} of await listPossiblyOutdatedLetters(db, ability)) {
     const last = (await listResolutionLetters(db, resolutionId)).findLast(

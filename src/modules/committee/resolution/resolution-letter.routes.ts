@@ -37,7 +37,7 @@ import {
 } from './resolution-letter.page.ts'
 import {findResolutionForLetter, listResolutionLetters} from './resolution-letter.store.ts'
 import {resolutionLetterPath, resolutionLettersPath} from './resolution-letter.ts'
-import {hasUnfilledBlank} from './resolution-wording.ts'
+import {hasUnfilledTemplatePlaceholder} from './resolution-wording.ts'
 
 const lettersRoute = resolutionLettersPath(':id')
 const letterRoute = `${lettersRoute}/:letter`
@@ -117,7 +117,7 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
     const drafting = letter.sentOn === null
     const warnings = [
       ...((await isResolutionLetterOutdated(deps.db, letter.id)) ? ['resolutionLetter.outdated'] : []),
-      ...(hasUnfilledBlank(resolution.text) ? ['resolution.hasBlank'] : []),
+      ...(hasUnfilledTemplatePlaceholder(resolution.text) ? ['resolution.hasBlank'] : []),
     ]
     const href = resolutionItemPath(resolution)
     const since = warnings.map((key) => (drafting ? signerNote(t, {key}, href) : {text: t(key), href}))

@@ -6,11 +6,11 @@ import {isDisciplinaryPenaltyItem, noPenalty, type PenaltyChoice, parsePenalties
 
 export type ResolutionWording = Pick<ResolutionTable, 'text' | 'carried' | 'instead'>
 
-export const meetingTookNoteText = 'ที่ประชุมรับทราบ'
+export const acknowledgementResolutionText = 'ที่ประชุมรับทราบ'
 
 /** Whether a resolution says only that the meeting took note. */
 export const isAcknowledgementOnlyResolution = ({way, text}: Pick<ResolutionTable, 'way' | 'text'>): boolean =>
-  way === 'assent' && text === meetingTookNoteText
+  way === 'assent' && text === acknowledgementResolutionText
 
 /**
  * Whether a task can be assigned under an agenda item that the meeting noted without passing a resolution. Every task
@@ -51,7 +51,8 @@ const rejectionWordingPattern =
  * Whether a resolution still contains dots that its template left to be filled in. Dots count only after certain words,
  * such as 'ให้ …'. This avoids matching the title of a draft regulation, whose year is properly written as 'พ.ศ. …'.
  */
-export const hasUnfilledBlank = (text: string): boolean => /(?:ให้|ลงโทษ|ของ|ต่อ|ดังนี้|แจ้ง|ว่า) ?(?:…|\.{3})/.test(text)
+export const hasUnfilledTemplatePlaceholder = (text: string): boolean =>
+  /(?:ให้|ลงโทษ|ของ|ต่อ|ดังนี้|แจ้ง|ว่า) ?(?:…|\.{3})/.test(text)
 
 /**
  * Validates a resolution's wording against the result of its vote, and returns the wording.

@@ -13,7 +13,7 @@ import {indexResolutionTexts} from '../register/search.store.ts'
 import {
   assertMinutesUnconfirmed,
   assertQuorum,
-  ensureItemOpen,
+  ensureItemUnderDiscussion,
   pickElectedPresiderId,
 } from '../room/item-in-room.actions.ts'
 import {lockMeetingWithAttendance} from '../room/room.actions.ts'
@@ -38,14 +38,19 @@ import {
 } from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {redraftResolutionLetters} from './resolution-letter.actions.ts'
-import {canAddTaskToNotedItem, getMinorityVote, meetingTookNoteText} from './resolution-wording.ts'
+import {acknowledgementResolutionText, canAddTaskToNotedItem, getMinorityVote} from './resolution-wording.ts'
 
 /**
  * Records how the meeting decided the open item, and closes it.
  * @throws Refusal conflict: no quorum, nobody presides, or the item is not open; invalid: the votes do not add up
  */
-export async function resolveAgendaItem(tx: Tx, meetingId: string, itemId: string, input: VoteInput): Promise<string> {
-  const {row, room, item, recusals} = await ensureItemOpen(tx, meetingId, itemId)
+export async function recordAgendaItemResolution(
+  tx: Tx,
+  meetingId: string,
+  itemId: string,
+  input: VoteInput,
+): Promise<string> {
+  const {row, room, item, recusals} = await ensureItemUnderDiscussion(tx, meetingId, itemId)
   assertQuorum(room, recusals)
   const participants = listParticipants(room, recusals)
   const decision = buildVoteDecision(item, input, pluckIds(participants))
@@ -214,13 +219,13 @@ async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string
     instead: null,
     penalty: null,
   } satisfies Partial<VoteInput>
-  const decision = buildVoteDecision(item, {...noting, text: meetingTookNoteText}, [])
+  const decision = buildVoteDecision(item, {...noting, text: acknowledgementResolutionText}, [])
   await addResolution(
     tx,
     {row, room: attendanceDuringItem(room, item), item, recusals: await listItemRecusals(tx.db, [itemId])},
     decision,
   )
-  await agendaItems.update(tx, item, {state: 'decided', resolution: meetingTookNoteText})
+  await agendaItems.update(tx, item, {state: 'decided', resolution: acknowledgementResolutionText})
 }
 
 /**

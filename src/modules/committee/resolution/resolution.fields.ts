@@ -1,5 +1,5 @@
 import {field, type Input, toUntranslatedOptions} from '#web'
-import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
+import {optionalChoice, optionalText, optionalWholeNumber, requiredChoice} from '#web/fields'
 import type {Seat} from '../meeting/seat.store.ts'
 import type {UnansweredRemark} from '../minutes/minutes.store.ts'
 import {penaltyChoices} from './penalty.ts'
@@ -24,7 +24,7 @@ export const buildRollCallVoteFields = (method: VoteMethod, seats: readonly Seat
 
 /** The fields of a vote count. Which are required depends on the voting method, so `tallyVote` checks that. */
 export const voteCountFields = {
-  way: field.hidden(choice(voteMethods)),
+  way: field.hidden(requiredChoice(voteMethods)),
   choices: buildRollCallVoteFields('assent', []),
   for: field.custom({kind: 'number', label: 'resolution.choice.for'}, optionalWholeNumber(0, 200)),
   against: field.custom(

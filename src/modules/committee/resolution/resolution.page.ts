@@ -1,5 +1,5 @@
 import {type Translate, translator} from '#core'
-import {confirmButton, type PageReaderWithActor} from '#web'
+import {confirmButton, type PageViewerContextWithActor} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {assignedTaskBadge} from '../assignment/assignment.page.ts'
 import {assignedTaskPath, groupResolutionTasks} from '../assignment/assignment.ts'
@@ -18,7 +18,7 @@ import {
   formatResolutionText,
   formatVoteCount,
   getMinorityVote,
-  hasUnfilledBlank,
+  hasUnfilledTemplatePlaceholder,
 } from './resolution-wording.ts'
 import type {BallotTable} from './tables.ts'
 import {tallyVote, toVotesByMember, type VoteMethod, voteMethods} from './vote.ts'
@@ -57,7 +57,7 @@ export function listVoteWarningsToConfirm(
     : [formatVoteCount({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
   const motion = insertPenaltyInText(vote.text ?? '', vote.penalty ?? null)
   const text = formatResolutionLines({text: motion, instead: vote.instead, carried}, count, thai).join('\n')
-  return carried === 0 || text.includes('…') || hasUnfilledBlank(text)
+  return carried === 0 || text.includes('…') || hasUnfilledTemplatePlaceholder(text)
     ? [{key: 'resolution.willPrint', values: {text}}]
     : []
 }
@@ -103,7 +103,7 @@ export type DecisionCardData = {
 /**
  * Builds the task lists of a resolution. `tasks` has one row for each owner, and `taskGroups` one row for each task.
  */
-function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, reader: PageReaderWithActor) {
+function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, reader: PageViewerContextWithActor) {
   const lineOf = ({id, what, who, dueOn, doneOn, outcome}: ResolutionTaskTable) => ({
     what,
     who,
@@ -126,7 +126,7 @@ function taskLists(tasks: readonly ResolutionTaskTable[], canEdit: boolean, read
 export function buildDecisionCard(
   {sitting, item, ballots, tasks, confirmed}: DecisionCardData,
   canEdit: boolean,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {t} = reader
   const resolution = sitting.resolutions.find(({itemId}) => itemId === item.id)

@@ -12,14 +12,14 @@ import {
 } from '../agenda/item-reading.ts'
 import {multiOwnerTaskFields, validateTaskOwners} from '../assignment/assignment.fields.ts'
 import {buildTaskOwnerWidgets} from '../assignment/owner.ts'
-import {roomPath} from '../meeting/meeting.ts'
+import {meetingRoomPath} from '../meeting/meeting.ts'
 import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
 import {confirmMinutesByResolution} from '../minutes/minutes.actions.ts'
 import {listMinutesToConfirm, listVisibleUnansweredRemarks} from '../minutes/minutes.store.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, listParticipants} from '../room/sitting.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {isDisciplinaryPenaltyItem} from './penalty.ts'
-import {addResolutionTask, recordDissent, removeDissent, resolveAgendaItem} from './resolution.actions.ts'
+import {addResolutionTask, recordAgendaItemResolution, recordDissent, removeDissent} from './resolution.actions.ts'
 import {
   adaptWidgetsToVoteMethod,
   buildRemarkAnswerFields,
@@ -61,16 +61,20 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     values: ({item}, ctx) => ({text: defaultResolutionText(item, translatorFor(ctx))}),
     questions: ({voters}, input) => listVoteWarningsToConfirm(input, voters),
     version: ({item}) => item.version,
-    page: ({row, item, way}) => ({lead: item.title, back: roomPath(row.id), hidden: [{name: 'way', value: way}]}),
+    page: ({row, item, way}) => ({
+      lead: item.title,
+      back: meetingRoomPath(row.id),
+      hidden: [{name: 'way', value: way}],
+    }),
     view: 'committee/resolution/vote',
     model: async (record, {page}, ctx) => ({...(await page()), ...buildVoteFormHeader(record, translatorFor(ctx))}),
     async run(tx, {row, item}, {answers: rows, corrected, ...vote}) {
-      const subjectId = await resolveAgendaItem(tx, row.id, item.id, vote)
+      const subjectId = await recordAgendaItemResolution(tx, row.id, item.id, vote)
       await logBackdatedActionForAuditors(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
       const answers = new Map(rows.flatMap(({key, answer}) => (answer ? [[key, answer]] : [])))
       return confirmMinutesByResolution(tx, deps, {meetingId: row.id, itemId: item.id, corrected, answers})
     },
-    redirect: (_, {row}) => roomPath(row.id),
+    redirect: (_, {row}) => meetingRoomPath(row.id),
     flash: (minutes) => (minutes ? `resolution.said.minutes.${minutes}` : 'resolution.said.taken'),
     created: true,
   })

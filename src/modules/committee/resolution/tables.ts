@@ -1,5 +1,5 @@
 import type {TrigramTable} from '#core'
-import type {CommitteeRecordedColumns} from '../tables.ts'
+import type {CommitteeRecordMetadataColumns} from '../tables.ts'
 
 declare module '#core' {
   interface Database {
@@ -7,7 +7,7 @@ declare module '#core' {
     resolutionLetter: ResolutionLetterTable
     /**
      * The text search index of resolutions. For each sequence of three characters (trigram), it lists the dates of the
-     * resolutions that contain it. Dates are encoded with `dayNumber`.
+     * resolutions that contain it. Dates are encoded with `toEpochDayNumber`.
      */
     resolutionTrigram: TrigramTable
   }
@@ -17,7 +17,7 @@ declare module '#core' {
  * A letter that gives notice of a resolution. `concerned` is the person it is about, who need not be the addressee,
  * because the letter may go to a superior. `letter` (its number) and `sentOn` are null in a draft.
  */
-export type ResolutionLetterTable = CommitteeRecordedColumns & {
+export type ResolutionLetterTable = CommitteeRecordMetadataColumns & {
   id: string
   resolutionId: string
   concerned: string | null

@@ -6,7 +6,7 @@ import {lockEditableAgendaItem} from '../agenda/agenda-item.actions.ts'
 import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
 import {listItemRecusals, recusals} from '../agenda/recusal.store.ts'
-import {isRecusalActive, seatPersonId} from '../agenda/recusal.ts'
+import {getSeatHolderPersonId, isRecusalActive} from '../agenda/recusal.ts'
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {findNextMeeting, meetings} from '../meeting/meeting.store.ts'
 import {mayChallengedMemberStay} from '../meeting/procedure.ts'
@@ -24,7 +24,7 @@ import {calculateRoomQuorum, listParticipants, type RoomAttendance} from './sitt
  * @throws Refusal conflict: the meeting is not in progress, another item is under discussion, or this item was already
  * dealt with or must be started explicitly
  */
-export async function ensureItemOpen(tx: Tx, meetingId: string, id: string) {
+export async function ensureItemUnderDiscussion(tx: Tx, meetingId: string, id: string) {
   const {row, room} = await lockMeetingWithAttendance(tx, meetingId)
   if ((await lockEditableAgendaItem(tx, meetingId, id, null)).state === 'waiting') {
     await openAgendaItem(tx, meetingId, id)
@@ -127,7 +127,7 @@ export async function saveDiscussionNotes(
   if (item.discussion === discussion) return
   if (was !== undefined && !isSameNormalisedText(item.discussion, was)) throw conflict('room.problem.notesChanged')
   const opens = meeting.state === 'open' && item.state === 'waiting'
-  const opened = opens ? (await ensureItemOpen(tx, meetingId, id)).item : item
+  const opened = opens ? (await ensureItemUnderDiscussion(tx, meetingId, id)).item : item
   if (opened.openedAt === null) throw conflict('room.problem.itemNotOpen')
   await agendaItems.change(tx, opened, {discussion}, 'noted')
 }
@@ -137,7 +137,7 @@ export async function saveDiscussionNotes(
  * @throws Refusal conflict: too few members are left to take note of it
  */
 export async function closeAgendaItem(tx: Tx, meetingId: string, id: string, as: 'noted' | 'deferred'): Promise<void> {
-  const {row, room, item, recusals} = await ensureItemOpen(tx, meetingId, id)
+  const {row, room, item, recusals} = await ensureItemUnderDiscussion(tx, meetingId, id)
   if (as === 'noted') assertQuorum(room, recusals)
   const verb = as === 'noted' ? 'taken-note-of' : 'deferred'
   const presiderId = pickElectedPresiderId(listParticipants(room, recusals), item, row)
@@ -178,7 +178,7 @@ export async function recuseMember(tx: Tx, meetingId: string, id: string, input:
   const recusal = {
     itemId: id,
     memberId: seat.id,
-    personId: seatPersonId(seat),
+    personId: getSeatHolderPersonId(seat),
     ground: input.ground,
     way: input.way,
     note: input.note,

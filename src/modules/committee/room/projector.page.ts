@@ -2,7 +2,7 @@
 // item that is secret or has recusals therefore appears only by number, regardless of who is signed in.
 import type {Deps} from '#core'
 import {filesOfRecord, listLatestFileVersions} from '#services/files'
-import {type PageReaderWithActor, pageHead} from '#web'
+import {type PageViewerContextWithActor, pageHead} from '#web'
 import {agendaItemSubject, formatEnclosureNumber} from '../agenda/agenda-item.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {isMeetingOver, meetingPath} from '../meeting/meeting.ts'
@@ -15,7 +15,7 @@ import {formatPageRange} from '../pack/pack.ts'
 import {formatResolutionText} from '../resolution/resolution-wording.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 
-export async function projectorPage(deps: Deps, row: MeetingRow, reader: PageReaderWithActor) {
+export async function projectorPage(deps: Deps, row: MeetingRow, reader: PageViewerContextWithActor) {
   const {t} = reader
   const sitting = await loadLiveMeeting(deps, row, reader)
   const {currentId, lastId, numbers} = sitting

@@ -6,7 +6,7 @@ import {agendaItems, listAllAgendaItems} from '../agenda/agenda-item.store.ts'
 import {carryOverAgendaItems} from '../agenda/carry-over.ts'
 import {addUnconfirmedMinutesToAgendas} from '../agenda/confirmation-item.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
-import {recusalMethods} from '../agenda/recusal.ts'
+import {userEnteredRecusalTypes} from '../agenda/recusal.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {findNextMeeting, type MeetingRow, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
@@ -26,7 +26,7 @@ import {
 
 export const recusalFields = {
   memberId: field.reference({label: 'room.recuse.member'}),
-  way: field.radios(recusalMethods, 'room.way', {label: 'room.recuse.way'}),
+  way: field.radios(userEnteredRecusalTypes, 'room.way', {label: 'room.recuse.way'}),
   ground: field.select(recusalGrounds, 'meeting.ground', {label: 'room.recuse.ground'}),
   note: field.textarea(2000, {label: 'room.recuse.note', optional: true}),
   keepVotesFor: field.integer(0, 200, {
@@ -128,7 +128,7 @@ export async function openMeeting(tx: Tx, id: string): Promise<void> {
  * Records the member who was elected to preside because neither the chair nor the vice-chair takes part. If the usual
  * presider is present but recused from the item under discussion, the election applies to that item only.
  */
-export async function choosePresider(tx: Tx, id: string, memberId: string): Promise<void> {
+export async function recordElectedPresider(tx: Tx, id: string, memberId: string): Promise<void> {
   const {row, room} = await lockMeetingWithAttendance(tx, id)
   assertMeetingCanBeHeld(row, tx.today)
   const open = (await listAllAgendaItems(tx.db, id)).find(({state}) => state === 'open')

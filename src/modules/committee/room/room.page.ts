@@ -2,13 +2,13 @@
 
 import {can} from '#core'
 import {bangkokDateTime} from '#thai'
-import {callout, confirmButton, formModel, type PageReaderWithActor, pageHead} from '#web'
+import {callout, confirmButton, formModel, type PageViewerContextWithActor, pageHead} from '#web'
 import {agendaItemPath, agendaItemSubject} from '../agenda/agenda-item.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {formatWithheldItemsNote} from '../agenda/withheld-item.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {buildOneClickButton} from '../meeting/instant-button.ts'
-import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
+import {isMeetingOver, meetingPath, meetingRoomPath} from '../meeting/meeting.ts'
 import type {LiveMeeting} from '../meeting/meeting-file.ts'
 import {meetingCrumbs} from '../meeting/meeting-reading.ts'
 import {meetingBadge} from '../meeting/meetings.page.ts'
@@ -19,7 +19,7 @@ import {
   pickQuorumCounts,
 } from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
-import {isPastAndUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
+import {isPastMeetingUnrecorded, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {AgendaItemTable, MeetingReplyTable, MinutesTable} from '../tables.ts'
 import {
   attendanceOfFinishedMeeting,
@@ -49,7 +49,10 @@ type RoomPageData = {
 export const findDisplayedItem = ({items, currentId}: LiveMeeting, restricted: ReadonlySet<string>) =>
   items.find(({id, state}) => id === currentId && (state === 'open' || !restricted.has(id)))
 
-export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageData, reader: PageReaderWithActor) {
+export function roomPage(
+  {sitting, replies, unconfirmed, restricted}: RoomPageData,
+  reader: PageViewerContextWithActor,
+) {
   const {t} = reader
   const {row, items, recusals} = sitting
   const open = items.find(({state}) => state === 'open') ?? null
@@ -65,7 +68,7 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
     row.state === 'open' && !open && item.state === 'waiting' && mayEditItem(item, reader)
   return {
     ...pageHead(t('room.title'), ...meetingCrumbs(row, t)),
-    address: roomPath(row.id),
+    address: meetingRoomPath(row.id),
     running,
     badge: meetingBadge(row, t),
     lead: t('room.lead', {number: row.number, year: row.year, committee: row.committeeName}),
@@ -89,7 +92,7 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
         : [],
     members: sitting.seats.map((seat) => buildMemberRow(sitting, replies, seat, open, running && !isEarly, reader)),
     early: isEarly ? callout('info', t('memberActs.early', {day: row.heldOn})) : null,
-    proceedings: isPastAndUnrecorded(row, reader.today) ? proceedingsNotice(row.id, t) : null,
+    proceedings: isPastMeetingUnrecorded(row, reader.today) ? proceedingsNotice(row.id, t) : null,
     begin: row.state === 'called' && !isEarly ? startMeetingButtons(row.id, quorum.holds, t) : null,
     add: running ? `${meetingPath(row.id)}/items/new?part=5&from=room` : null,
     projector: running ? `${meetingPath(row.id)}/projector` : null,
@@ -115,7 +118,7 @@ export function roomPage({sitting, replies, unconfirmed, restricted}: RoomPageDa
   }
 }
 
-const proceedingsNotice = (id: string, t: PageReaderWithActor['t']) => ({
+const proceedingsNotice = (id: string, t: PageViewerContextWithActor['t']) => ({
   ...callout('info', t('proceedings.insteadOfRoom')),
   items: [{text: t('proceedings.title'), href: proceedingsPath(id)}],
 })
@@ -124,10 +127,10 @@ const proceedingsNotice = (id: string, t: PageReaderWithActor['t']) => ({
  * Whether the user may edit this item. A chair who stands in for the secretary may edit only the items that concern the
  * secretary.
  */
-const mayEditItem = (item: AgendaItemTable, {ability}: PageReaderWithActor) =>
+const mayEditItem = (item: AgendaItemTable, {ability}: PageViewerContextWithActor) =>
   can(ability, 'edit', agendaItemSubject, item)
 
-const closeItemButton = (item: AgendaItemTable, as: 'noted' | 'deferred', t: PageReaderWithActor['t']) =>
+const closeItemButton = (item: AgendaItemTable, as: 'noted' | 'deferred', t: PageViewerContextWithActor['t']) =>
   buildOneClickButton(
     {
       action: `${agendaItemPath(item)}/closing`,
@@ -137,10 +140,10 @@ const closeItemButton = (item: AgendaItemTable, as: 'noted' | 'deferred', t: Pag
     t,
   )
 
-const choosePresiderButton = (id: string, {id: memberId, name}: Seat, t: PageReaderWithActor['t']) =>
+const choosePresiderButton = (id: string, {id: memberId, name}: Seat, t: PageViewerContextWithActor['t']) =>
   buildOneClickButton({action: `${meetingPath(id)}/presider`, label: t('room.choose', {name}), hidden: {memberId}}, t)
 
-const startMeetingButtons = (id: string, holds: boolean, t: PageReaderWithActor['t']) => ({
+const startMeetingButtons = (id: string, holds: boolean, t: PageViewerContextWithActor['t']) => ({
   open: holds
     ? buildOneClickButton({action: `${meetingPath(id)}/opening`, label: t('room.open'), main: true}, t)
     : null,
@@ -157,7 +160,7 @@ const startMeetingButtons = (id: string, holds: boolean, t: PageReaderWithActor[
       ),
 })
 
-function endMeetingButton({row, items}: LiveMeeting, t: PageReaderWithActor['t']) {
+function endMeetingButton({row, items}: LiveMeeting, t: PageViewerContextWithActor['t']) {
   const left = items.filter(isDeferredAtMeetingEnd).length
   return confirmButton(
     {
@@ -179,7 +182,7 @@ function buildMemberRow(
   seat: Seat,
   open: AgendaItemTable | null,
   running: boolean,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {t} = reader
   const {row, stays, recusals} = sitting
@@ -226,7 +229,7 @@ function buildMemberRow(
   }
 }
 
-function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: PageReaderWithActor) {
+function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: PageViewerContextWithActor) {
   const path = agendaItemPath(item)
   const out = sitting.recusals
     .filter((each) => each.itemId === item.id && isRecusalActive(each))
@@ -257,7 +260,7 @@ function buildCurrentItem(sitting: LiveMeeting, item: AgendaItemTable, {t}: Page
  * Builds the form for an item's discussion notes. They are autosaved, and the button saves them in a browser without
  * JavaScript.
  */
-const buildNotesForm = (item: AgendaItemTable, t: PageReaderWithActor['t']) => ({
+const buildNotesForm = (item: AgendaItemTable, t: PageViewerContextWithActor['t']) => ({
   action: `${agendaItemPath(item)}/discussion`,
   version: item.version,
   kept: item.discussion === null ? null : t('room.notesKept'),

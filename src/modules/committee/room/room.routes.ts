@@ -1,14 +1,14 @@
 import {z} from 'zod'
 import type {Deps} from '#core'
-import {type Ctx, field, formGroup, getPageReader, type Routes, show, withdrawalButton} from '#web'
-import {choice, optionalText, requiredCheckboxIdsSchema} from '#web/fields'
+import {type Ctx, field, formGroup, getPageViewerContext, type Routes, show, withdrawalButton} from '#web'
+import {optionalText, requiredCheckboxIdsSchema, requiredChoice} from '#web/fields'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {listEarlierDiscussionNotes} from '../agenda/deferral.ts'
 import {buildConflictOfInterestNotice} from '../agenda/item-members.ts'
-import {agendaItemRoute, createAgendaItemFormGroup, type MeetingItem} from '../agenda/item-reading.ts'
+import {agendaItemRoute, createAgendaItemFormGroup, type RequestedAgendaItem} from '../agenda/item-reading.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {listMeetingReplies, type MeetingRow} from '../meeting/meeting.store.ts'
-import {isMeetingOver, meetingPath, roomPath} from '../meeting/meeting.ts'
+import {isMeetingOver, meetingPath, meetingRoomPath} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {
   buildMemberSelectOptions,
@@ -30,9 +30,9 @@ import {projectorPage} from './projector.page.ts'
 import {
   abandonMeetingWithoutQuorum,
   assertMeetingCanBeHeld,
-  choosePresider,
   endMeeting,
   openMeeting,
+  recordElectedPresider,
   recordMemberArrival,
   recordMemberArrivals,
   recordMemberDeparture,
@@ -43,14 +43,15 @@ import {listAbsentSeats} from './sitting.ts'
 
 const meetingRoute = meetingPath(':id')
 
-const roomOrMeetingPath = (row: MeetingRow) => (isMeetingOver(row) ? meetingPath(row.id) : roomPath(row.id))
-const roomOrItemPath = ({row, item}: MeetingItem) => (row.state === 'open' ? roomPath(row.id) : agendaItemPath(item))
+const roomOrMeetingPath = (row: MeetingRow) => (isMeetingOver(row) ? meetingPath(row.id) : meetingRoomPath(row.id))
+const roomOrItemPath = ({row, item}: RequestedAgendaItem) =>
+  row.state === 'open' ? meetingRoomPath(row.id) : agendaItemPath(item)
 
 export function roomRoutes(router: Routes, deps: Deps): void {
   router.get(`${meetingRoute}/room`, (ctx) => showRoom(ctx, deps))
   router.get(`${meetingRoute}/projector`, async (ctx) => {
     const row = await requireVisibleMeeting(ctx, deps)
-    show(ctx, deps, 'committee/room/projector', await projectorPage(deps, row, getPageReader(ctx, deps)))
+    show(ctx, deps, 'committee/room/projector', await projectorPage(deps, row, getPageViewerContext(ctx, deps)))
   })
   const form = formGroup(router, deps, {
     messages: 'room',
@@ -68,7 +69,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
   })
   for (const [name, act] of [
     ['departures', recordMemberDeparture],
-    ['presider', choosePresider],
+    ['presider', recordElectedPresider],
   ] as const)
     form(name, {
       postTo: `${meetingRoute}/${name}`,
@@ -99,7 +100,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
       return {memberId: {options: buildMemberSelectOptions(seats.filter(({counts}) => counts))}}
     },
     values: (_, {query}) => ({memberId: String(query.member ?? '')}),
-    page: ({id}) => ({back: roomPath(id)}),
+    page: ({id}) => ({back: meetingRoomPath(id)}),
     run: (tx, {id}, {memberId, substitute}) => recordMemberArrival(tx, id, memberId, {substitute}),
     flash: null,
   })
@@ -127,7 +128,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
   })
   form('itemClosed', {
     postTo: `${agendaItemRoute}/closing`,
-    fields: {as: field.hidden(choice(['noted', 'deferred']))},
+    fields: {as: field.hidden(requiredChoice(['noted', 'deferred']))},
     run: (tx, {id}, {as}, {param}) => closeAgendaItem(tx, id, param('item'), as).then(() => as),
     flash: (as) => `room.said.${as}`,
   })
@@ -152,7 +153,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
       title: t('room.notes'),
       lead: item.title,
       verb: t('room.keepNotes'),
-      back: isMeetingOver(row) ? agendaItemPath(item) : roomPath(row.id),
+      back: isMeetingOver(row) ? agendaItemPath(item) : meetingRoomPath(row.id),
     }),
     run: (tx, {row, item}, input, {version}) => saveDiscussionNotes(tx, row.id, item.id, {...input, version}),
     redirect: (_, {row}) => roomOrMeetingPath(row),
@@ -179,7 +180,7 @@ export function roomRoutes(router: Routes, deps: Deps): void {
 
 async function showRoom(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await requireEditableMeeting(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const sitting = await loadLiveMeeting(deps, row, reader)
   const room = {
     sitting,

@@ -3,8 +3,8 @@ import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {findUnrecordedPeriod} from '#services/settings'
-import {buddhistOffset, dayFromParts} from '#thai'
-import {type Ctx, getPageReader, type Routes, translatorFor} from '#web'
+import {buddhistEraYearOffset, dayFromParts} from '#thai'
+import {type Ctx, getPageViewerContext, type Routes, translatorFor} from '#web'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {listCommitteeSeats, resolveSeatHolders} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
@@ -15,7 +15,7 @@ import {
   statisticsPage,
   statisticsSheet,
 } from './statistics.page.ts'
-import {earliestMeetingDatesSource, loadCommitteeYearData, yearsOfMeetings} from './statistics.store.ts'
+import {earliestMeetingDatesSource, listCommitteeMeetingYears, loadCommitteeYearData} from './statistics.store.ts'
 import {countMemberAttendance, statisticsPath} from './statistics.ts'
 
 const statisticsRoute = statisticsPath(':id')
@@ -24,11 +24,11 @@ export function statisticsRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: statisticsRoute,
     view: 'committee/statistics/show',
-    page: async (ctx) => statisticsPage(await readStatistics(ctx, deps), getPageReader(ctx, deps)),
-    sheet: async (ctx) => statisticsSheet(await readStatistics(ctx, deps), getPageReader(ctx, deps)),
+    page: async (ctx) => statisticsPage(await readStatistics(ctx, deps), getPageViewerContext(ctx, deps)),
+    sheet: async (ctx) => statisticsSheet(await readStatistics(ctx, deps), getPageViewerContext(ctx, deps)),
   })
   router.get(`${statisticsRoute}/print`, async (ctx) => {
-    const reader = {...getPageReader(ctx, deps), lang: 'th' as const, t: translator('th')}
+    const reader = {...getPageViewerContext(ctx, deps), lang: 'th' as const, t: translator('th')}
     const read = await readStatistics(ctx, deps, reader.t)
     await showDocument(ctx, deps, 'committee/statistics/print', buildPrintedCommitteeStatistics(read, reader))
   })
@@ -44,7 +44,7 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
   const committee = await loadRequestedCommittee(ctx, deps)
   const {ability} = ctx.state.caller
   if (!canReadCommitteeMeetings(committee, ctx.state.caller)) throw notFound()
-  const known = await yearsOfMeetings(deps.db, ability, committee.id)
+  const known = await listCommitteeMeetingYears(deps.db, ability, committee.id)
   const years = known.map(({year}) => year)
   const today = deps.clock.today()
   const requested = Number(ctx.query.year)
@@ -64,8 +64,8 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
     return seat?.name ?? seat?.post ?? ''
   }
   const period = {
-    from: dayFromParts(year - buddhistOffset, 1, 1),
-    until: dayFromParts(year - buddhistOffset, 12, 31),
+    from: dayFromParts(year - buddhistEraYearOffset, 1, 1),
+    until: dayFromParts(year - buddhistEraYearOffset, 12, 31),
     today,
   }
   const unrecorded = (await findUnrecordedPeriod(deps.db, earliestMeetingDatesSource, period, t))?.text ?? null

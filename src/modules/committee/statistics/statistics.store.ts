@@ -14,7 +14,7 @@ const meetings = (db: Reader, ability: Ability, committeeId: string) =>
  * Lists the years in which a committee has meetings, latest first. `held` says whether any meeting was actually held in
  * that year.
  */
-export async function yearsOfMeetings(db: Reader, ability: Ability, committeeId: string) {
+export async function listCommitteeMeetingYears(db: Reader, ability: Ability, committeeId: string) {
   const rows = await meetings(db, ability, committeeId)
     .select(['year', 'state'])
     .distinct()

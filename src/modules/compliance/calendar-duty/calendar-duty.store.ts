@@ -14,7 +14,7 @@ import {createObjectCache} from '#lib'
 import type {Day} from '#thai'
 import type {CalendarDuty} from './calendar-duty.ts'
 
-export const selectDutyOwners = (db: Reader, {owedBy}: CalendarDuty) =>
+export const selectPartiesResponsibleForDuty = (db: Reader, {owedBy}: CalendarDuty) =>
   db.selectFrom(
     typeof owedBy === 'string'
       ? db
@@ -34,7 +34,7 @@ export const selectDutyOwners = (db: Reader, {owedBy}: CalendarDuty) =>
  * user may see. The period may have no record yet, so the test is whether the user could read an empty record for that
  * period.
  */
-export function isReadablePeriod(
+export function buildReadableDutyPeriodCondition(
   db: Reader,
   ability: Ability,
   record: Subject,
@@ -46,7 +46,7 @@ export function isReadablePeriod(
   const names = [...conditionColumns.difference(new Set(['id', 'unitId']))]
   const blanks = cachedBlanks(duty, `${isDatabaseServer(db)} ${names}`, () => {
     const columns = names.map((name) => sql.lit(duty.columns?.[name] ?? null).as(name))
-    return compileSqlCondition(db, selectDutyOwners(db, duty).select(['id', 'unitId']).select(columns))
+    return compileSqlCondition(db, selectPartiesResponsibleForDuty(db, duty).select(['id', 'unitId']).select(columns))
   })
   return sql<SqlBool>`substr(${id}, 7) in (select substr(blank.id, 7)
     from ${blanks} as blank where ${visible(ability, 'read', record, 'blank')})`

@@ -15,7 +15,7 @@ export type YearlyDutyRef = {rule: string; ownerId: string}
  * Finds the oldest fiscal year before that of `day` whose duty is still overdue. The year comes from the records and not
  * from stored results, so the answer does not depend on whether a check has run.
  */
-export async function oldestOverdueYear(deps: Deps, owed: YearlyDutyRef, day: Day): Promise<number | null> {
+export async function findOldestOverdueDutyYear(deps: Deps, owed: YearlyDutyRef, day: Day): Promise<number | null> {
   const {evaluate} = await loadRuleParametersAndEvaluator(deps, owed.rule)
   const overdue = (await readYears(deps, owed)).find(
     ({year, facts}) => year < fiscalYearOf(day) && facts.doneOn === null && evaluate(facts, day).outcome === 'breached',

@@ -4,8 +4,8 @@ import {isSettingStored, listDisabledModules} from '#services/settings'
 import {addDays, addMonths, addYears, type Day} from '#thai'
 import {loadCheckState} from '../check.store.ts'
 import {loadRuleDeadlines} from '../number-in-force.ts'
-import {loadRecordsBeginDates} from '../records-begin.ts'
-import {selectDutyOwners} from './calendar-duty.store.ts'
+import {loadRecordKeepingStartDates} from '../records-begin.ts'
+import {selectPartiesResponsibleForDuty} from './calendar-duty.store.ts'
 import {
   type CalendarDuty,
   type DutyPeriod,
@@ -54,7 +54,7 @@ export async function loadRecordStartDates({db, clock, modules, officeLaw}: Deps
   // During a compliance check as of another date, `clock` returns that date. The settings must nevertheless be read as
   // of the real current date.
   const today = on ? (asOf ?? officeLaw.today) : clock.today()
-  return {named: (await loadRecordsBeginDates(db, modules, today)).get(subject) ?? null, firstOn}
+  return {named: (await loadRecordKeepingStartDates(db, modules, today)).get(subject) ?? null, firstOn}
 }
 
 /**
@@ -70,7 +70,7 @@ export async function listDutyPeriodsToCheck(
   on: Day | null = null,
 ): Promise<RuleRecord[]> {
   const {db, clock, modules} = deps
-  const owners = await selectDutyOwners(db, duty).selectAll().execute()
+  const owners = await selectPartiesResponsibleForDuty(db, duty).selectAll().execute()
   if (owners.length === 0) return []
   const day = on ?? clock.today()
   const {named, firstOn} = await loadRecordStartDates(deps, subject.name, on)
@@ -121,7 +121,7 @@ export async function listDisplayedDutyPeriodIds(
   pageId: string,
 ): Promise<string[]> {
   const present = dutyPeriodOnDate(duty, clock.today()).startsOn
-  for (const owner of await selectDutyOwners(db, duty).select('id').execute()) {
+  for (const owner of await selectPartiesResponsibleForDuty(db, duty).select('id').execute()) {
     const row = (await duty.rows(db, owner.id)).find(({id}) => id === pageId)
     if (!row && owner.id !== pageId) continue
     const own = row && duty.recordHref !== undefined && getCalendarDutyRecordDate(row)

@@ -3,7 +3,7 @@ import type {Task} from '#services/tasks'
 import {addDays, addYears} from '#thai'
 import {loadFollowUpStatusLookup} from '../follow-up/follow-up.store.ts'
 import {isPastBreach} from '../result.ts'
-import {listPermittedDuties} from '../rule-subject.ts'
+import {listPermittedRecurringDuties} from '../rule-subject.ts'
 import {listOpenDutyPeriods} from './calendar-duty.store.ts'
 import {dutyPeriodFromId, dutyPeriodOnDate, isRowInPeriod} from './calendar-duty.ts'
 import {calculateDutyReminderDays, dutyPeriodName} from './periods.ts'
@@ -16,7 +16,7 @@ export async function calendarDutyTasks(deps: Deps, caller: Caller): Promise<Tas
   const {db} = deps
   const {ability, actor} = caller
   const today = deps.clock.today()
-  const own = listPermittedDuties(listEnabledModules(deps, caller), ability)
+  const own = listPermittedRecurringDuties(listEnabledModules(deps, caller), ability)
   if (own.length === 0) return []
   const subjects = own.map(({subject}) => subject.name)
   const rules = own.map(({work}) => work.rule)

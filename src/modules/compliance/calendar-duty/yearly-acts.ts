@@ -47,7 +47,10 @@ export type YearlyDutyCompletionHistory = {
  * missing entry proves nothing. Returns false if there is an entry from before that year, because the office has then
  * evidently entered its older records.
  */
-export function mayPredateRecords({acts, recordsBeginOn, today}: YearlyDutyCompletionHistory, year: number): boolean {
+export function mayDutyPredateRecordKeeping(
+  {acts, recordsBeginOn, today}: YearlyDutyCompletionHistory,
+  year: number,
+): boolean {
   const startsOn = fiscalYearStart(year)
   if (recordsBeginOn === null || recordsBeginOn <= startsOn || today <= fiscalYearEnd(year)) return false
   return !hasActBefore(acts, year)
@@ -66,7 +69,7 @@ export function createYearlyDutyDateLookup(records: YearlyDutyCompletionHistory,
   const {acts, recordsBeginOn} = records
   const byYear = groupCompletionsByFiscalYear(
     acts,
-    owedYears.filter((year) => !mayPredateRecords(records, year)),
+    owedYears.filter((year) => !mayDutyPredateRecordKeeping(records, year)),
   )
   const dayBeforeRecords = recordsBeginOn === null ? [] : [addDays(recordsBeginOn, -1)]
   return (year: number): {countsFrom: Day; doneOn?: Day | null} => {
@@ -74,7 +77,7 @@ export function createYearlyDutyDateLookup(records: YearlyDutyCompletionHistory,
     const previous = [...onPaper, ...(byYear.get(year - 1) ?? []).map(({day}) => day)]
     const countsFrom = previous.findLast((day) => fiscalYearOf(day) === year - 1) ?? fiscalYearEnd(year - 1)
     const doneOn = byYear.get(year)?.[0]?.day ?? null
-    return doneOn === null && mayPredateRecords(records, year) ? {countsFrom} : {countsFrom, doneOn}
+    return doneOn === null && mayDutyPredateRecordKeeping(records, year) ? {countsFrom} : {countsFrom, doneOn}
   }
 }
 

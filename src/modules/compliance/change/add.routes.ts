@@ -14,15 +14,15 @@ import {draftRuleChange} from './change.actions.ts'
 import {buildNewRuleFields, importRuleFields} from './change.fields.ts'
 import {ruleChangesCrumbs} from './change.page.ts'
 import {
-  buildRuleFromPattern,
+  buildRuleFromTemplate,
   isDateBasedRuleTemplate,
   listDateFacts,
   listFactsForRuleTemplate,
   listRuleScopeOptions,
   ruleTemplateKinds,
-  subjectSupportsPattern,
+  subjectSupportsRuleTemplate,
 } from './patterns.ts'
-import {findFailingCases, parseUploadedRule} from './rule-files.ts'
+import {findFailingRuleTestCases, parseUploadedRule} from './rule-files.ts'
 import {
   captureSubmittedForm,
   createCanEditRulesPredicate,
@@ -47,7 +47,7 @@ function listEligibleSubjects({state: {caller}}: Ctx, deps: Deps) {
 async function chosenPattern(ctx: Ctx, deps: Deps) {
   const subject = listEligibleSubjects(ctx, deps).find(({name}) => name === ctx.params.subject)
   const pattern = ruleTemplateKinds.find((each) => each === ctx.params.pattern)
-  if (!subject || !pattern || !subjectSupportsPattern(subject, pattern)) throw notFound()
+  if (!subject || !pattern || !subjectSupportsRuleTemplate(subject, pattern)) throw notFound()
   return {subject, pattern, ...(await requireRuleEditor(ctx, deps, subject.name))}
 }
 
@@ -56,7 +56,7 @@ type NewRuleInput = Input<ReturnType<typeof buildNewRuleFields>>
 
 function buildRuleFiles({subject, pattern}: ChosenPattern, input: NewRuleInput, today: Day) {
   const {authority, severity, instrument, clause} = input
-  const {cases, ...meaning} = buildRuleFromPattern(pattern, subject, input)
+  const {cases, ...meaning} = buildRuleFromTemplate(pattern, subject, input)
   const certainty = severity === 'high' ? 'confirmed-office' : 'practice'
   const file: RuleFile = {
     id: `${authority}/office-${newId().slice(-10).toLowerCase()}`,
@@ -121,7 +121,11 @@ export function addRuleRoutes(router: Routes, deps: Deps): void {
     async run(tx, chosen, input, {ctx}) {
       const {file, cases} = buildRuleFiles(chosen, input, tx.today)
       const shipped = loadBuiltInRuleCatalogue(deps)
-      const failed = await findFailingCases(shipped, readOneRule(shipped, file.id, file, cases), translatorFor(ctx))
+      const failed = await findFailingRuleTestCases(
+        shipped,
+        readOneRule(shipped, file.id, file, cases),
+        translatorFor(ctx),
+      )
       const fieldOf = (at: number) =>
         input.examples[at]
           ? `${input.examples[at].key}-${isDateBasedRuleTemplate(chosen.pattern) ? 'laterDay' : 'value'}`
@@ -178,7 +182,7 @@ async function showPatterns(ctx: Ctx, deps: Deps): Promise<void> {
     .map((subject) => ({
       name: subject.label[ctx.state.lang],
       patterns: ruleTemplateKinds
-        .filter((pattern) => subjectSupportsPattern(subject, pattern))
+        .filter((pattern) => subjectSupportsRuleTemplate(subject, pattern))
         .map((pattern) => ({
           label: t(`ruleChange.pattern.${pattern}.name`),
           href: `${newPath}/${subject.name}/${pattern}`,

@@ -1,6 +1,6 @@
 // Applies the office's changes to the rules. A change edits the rule's file in memory, which is then parsed and
 // validated like a shipped file.
-import {CatalogueError, type Facts, type Rule, type RuleCase, type RuleFile, type RuleVersion} from '#core/rules'
+import {CatalogueError, type Facts, type Rule, type RuleFile, type RuleTestCase, type RuleVersion} from '#core/rules'
 import {
   type Catalogue,
   computeJsonFingerprint,
@@ -36,7 +36,7 @@ export const hashBuiltInRule = (rule: Rule | undefined): string | null =>
     : null
 
 /** Whether the shipped rule's logic or citation has changed since the office made this change. */
-export function hasShippedRuleChanged(shipped: Rule | undefined, change: AppliedRuleChange): boolean {
+export function hasBuiltInRuleChanged(shipped: Rule | undefined, change: AppliedRuleChange): boolean {
   const fingerprints = [change.shippedFingerprint, hashBuiltInRule(shipped)]
   const equivalent = equivalentRuleFingerprints[change.ruleId] ?? []
   return fingerprints[0] !== fingerprints[1] && !fingerprints.every((each) => equivalent.includes(each ?? ''))
@@ -125,7 +125,7 @@ function applyOneChange(shipped: Catalogue, rule: Rule | undefined, change: Appl
   if (edit.kind === 'confirm') {
     // The office's confirmation that a rule matches the legal text is ignored before its start date. It is also ignored
     // if a Mukda update has changed the built-in rule since then.
-    if (!hasBegun || hasShippedRuleChanged(shippedRule, change)) return rule
+    if (!hasBegun || hasBuiltInRuleChanged(shippedRule, change)) return rule
     const {instrument, clause, reviewBy, numbers} = edit
     const citation = {...rule.citation, instrument, clause, reviewBy, numbers, certainty: 'confirmed-office'}
     return withUpdatedCases(readOneRule(shipped, ruleId, {...rule.file, citation}, rule.cases))
@@ -206,7 +206,7 @@ const changedOutcomeSuffix = ' (ผลเปลี่ยนตามที่ส
  */
 function withUpdatedCases(rule: Rule): Rule {
   const periods = listRulePeriods(rule, [])
-  const cases = rule.cases.map((one): RuleCase => {
+  const cases = rule.cases.map((one): RuleTestCase => {
     const snapshot = snapshotFacts(rule.subject, one.facts as Facts, one.asOf, buildDefaultHolidayCalendar())
     if (!snapshot) return one
     const found = evaluateCompiledRule(rule, periods, snapshot)

@@ -3,13 +3,13 @@ import {conflict, invalid, invalidField, pluckIds} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   listRecordDecisions,
   submitForApproval,
   withdrawRequest,
 } from '#services/approvals'
 import {storeFile} from '#services/files'
-import {scanKinds} from '#services/from-paper'
+import {scanFileExtensions} from '#services/from-paper'
 import {scheduleJob} from '#services/jobs'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
@@ -21,9 +21,9 @@ import {listRuleSubjects} from '../rule-subject.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {applyRuleChanges, hashBuiltInRule} from './apply.ts'
 import {
-  changesOfRule,
   countRuleChangeImpactByOutcome,
   deleteChangeImpact,
+  listChangesOfRule,
   listRuleChangeImpactIds,
   ruleChanges,
 } from './change.store.ts'
@@ -61,7 +61,7 @@ export async function draftRuleChange(tx: Tx, deps: Deps, draft: Draft): Promise
   const {unitId, keeper, ruleId, edit, fromDay, reason} = draft
   tx.require('edit', 'RuleChange', {unitId, keeper})
   await lockProvince(tx.db, unitId)
-  const earlier = await changesOfRule(tx.db, ruleId)
+  const earlier = await listChangesOfRule(tx.db, ruleId)
   if (earlier.some(isRuleChangeOpen)) throw conflict('ruleChange.problem.open')
   const latest = withoutRevokedChanges(earlier).at(-1)
   const shipped = loadBuiltInRuleCatalogue(deps)
@@ -84,7 +84,7 @@ export async function draftRuleChange(tx: Tx, deps: Deps, draft: Draft): Promise
   const row = {unitId, keeper, ...change, summary, reason, typed: JSON.stringify(draft.typed), state: 'draft'} as const
   const id = await ruleChanges.add(tx, null, row, 'drafted')
   for (const {name, bytes, field} of draft.scans ?? [])
-    await storeFile(tx, {subject: 'RuleChange', subjectId: id, unitId, kinds: scanKinds, name, bytes, field})
+    await storeFile(tx, {subject: 'RuleChange', subjectId: id, unitId, kinds: scanFileExtensions, name, bytes, field})
   await scheduleImpactJob(tx, id)
   return id
 }
@@ -105,7 +105,7 @@ export async function scheduleImpactJob(tx: Tx, id: string): Promise<void> {
  * Submits a draft rule change for approval, with a freshly calculated impact.
  * @returns the ID of the approval request
  */
-export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: ApprovalRouting) {
+export async function proposeRuleChange(tx: Tx, deps: Deps, id: string, input: ApprovalSubmissionInput) {
   const change = await lockedDraft(tx, id)
   if (change.impactOn === null) throw conflict('ruleChange.problem.noImpact')
   const {impactOn, removed} = await recalculateChangeImpact(tx, deps, change)
@@ -187,7 +187,7 @@ export async function applyRuleChangeDecision(
 export async function reopenRuleChange(tx: Tx, id: string): Promise<void> {
   const change = await ruleChanges.locked(tx, id, null)
   await lockProvince(tx.db, change.unitId)
-  if ((await changesOfRule(tx.db, change.ruleId)).at(-1)?.id !== id) throw conflict('ruleChange.problem.notLatest')
+  if ((await listChangesOfRule(tx.db, change.ruleId)).at(-1)?.id !== id) throw conflict('ruleChange.problem.notLatest')
   const alert =
     change.state === 'approved' ? {key: 'ruleChange.alert.reopened', values: alertValues(change)} : undefined
   await ruleChanges.change(tx, change, {state: 'proposed', approvedOn: null}, 'proposed', {alert})

@@ -2,7 +2,7 @@ import {type Rule, ruleAuthorities, ruleSeverities, type Subject} from '#core/ru
 import {requiredScansField} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
-import {choice, optionalChoice, requiredText} from '#web/fields'
+import {optionalChoice, requiredChoice, requiredText} from '#web/fields'
 import {isYesNoRuleParameter} from '../office-parameter.actions.ts'
 import {
   isDateBasedRuleTemplate,
@@ -141,12 +141,12 @@ export function buildNewRuleFields(subject: Subject, pattern: RuleTemplateKind) 
     title: wording.title,
     fact: field.custom(
       {kind: 'select', label: label('fact')},
-      choice(namesOf(listFactsForRuleTemplate(subject, pattern))),
+      requiredChoice(namesOf(listFactsForRuleTemplate(subject, pattern))),
     ),
     limit: numberField(limits[pattern], {label: label('limit')}),
     since: field.custom<string | null>(
       pattern === 'within' ? {kind: 'select', label: label('since')} : {kind: 'select', help: true, ...optional},
-      pattern === 'within' ? choice(days) : optionalChoice(days),
+      pattern === 'within' ? requiredChoice(days) : optionalChoice(days),
     ),
     only: field.custom({kind: 'select', blank: 'list.all', ...optional}, optionalChoice(only)),
     fromDay,

@@ -14,7 +14,7 @@ import {buildResultViewContext, canSeeRuleValues, resultRecordHref} from '../res
 import {isPracticeOnlyBreachCase} from '../rule.page.ts'
 import {formatRuleCaseFacts, parameterLabel} from '../text.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
-import {changesOfRule, countRuleChangeImpactByOutcome, listRuleChangeImpactRows} from './change.store.ts'
+import {countRuleChangeImpactByOutcome, listChangesOfRule, listRuleChangeImpactRows} from './change.store.ts'
 import {isRuleChangeOpen, parseChangeSummary, parseRuleEdit, withoutRevokedChanges} from './change.ts'
 import {formatRuleProblem} from './rule-files.ts'
 import type {RuleChangeTable} from './tables.ts'
@@ -100,7 +100,8 @@ export async function ruleChangePage(ctx: Ctx, deps: Deps, change: RuleChangeTab
     state === 'draft' && change.impactOn === null ? await loadJobProgress(deps.db, change.impactJobId ?? '') : null
   const isUnderWay = job !== null && job.state !== 'failed'
   const [request] = await listRecordDecisions(deps.db, 'RuleChange', id)
-  const isLatest = state === 'approved' && withoutRevokedChanges(await changesOfRule(deps.db, ruleId)).at(-1)?.id === id
+  const isLatest =
+    state === 'approved' && withoutRevokedChanges(await listChangesOfRule(deps.db, ruleId)).at(-1)?.id === id
   const link = (name: string, href: string, icon: string) => ({label: t(`ruleChange.${name}`), href, icon})
   const warnings = await buildChangeWarnings(deps, change, t)
   const isNewCase = ({name, expect}: {name: string; expect: string}) =>

@@ -1,9 +1,9 @@
 import {type Ability, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {buildProposalForm, requestDocumentName} from '#services/approvals'
+import {buildSubmitForApprovalForm, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice} from '#services/documents'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
-import {formGroup, loadById, type Routes} from '#web'
+import {createRecordByIdLoader, formGroup, type Routes} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {addRuleRoutes} from './add.routes.ts'
@@ -11,7 +11,7 @@ import {draftRuleChange, proposeRuleChange, scheduleImpactJob, withdrawRuleChang
 import {changeReasonField} from './change.fields.ts'
 import {ruleChangeBadge, ruleChangePage, ruleChangesCrumbs} from './change.page.ts'
 import {ruleChangeApproval} from './change.paper.ts'
-import {changesOfRule, ruleChanges} from './change.store.ts'
+import {listChangesOfRule, ruleChanges} from './change.store.ts'
 import {parseChangeSummary, ruleChangeApprovalKey, withoutRevokedChanges} from './change.ts'
 import {editRuleRoutes} from './edit.routes.ts'
 import {rulesToReviewList} from './review.ts'
@@ -75,11 +75,11 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: changeRoute,
     view: 'compliance/change/show',
-    page: async (ctx) => ruleChangePage(ctx, deps, await loadById(deps, ruleChanges, 'read')(ctx)),
+    page: async (ctx) => ruleChangePage(ctx, deps, await createRecordByIdLoader(deps, ruleChanges, 'read')(ctx)),
   })
   const form = formGroup<RuleChangeTable>(router, deps, {
     messages: 'ruleChange',
-    load: loadById(deps, ruleChanges, 'edit'),
+    load: createRecordByIdLoader(deps, ruleChanges, 'edit'),
     above: ({id, kind}, t) => [
       ...ruleChangesCrumbs(t),
       {label: t(`ruleChange.kind.${kind}`), href: compliancePaths.change(id)},
@@ -88,7 +88,7 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
   form('impact', {postTo: `${changeRoute}/impact`, run: (tx, {id}) => scheduleImpactJob(tx, id), flash: null})
   form('propose', {
     path: `${changeRoute}/proposal`,
-    ...buildProposalForm(ruleChangeApproval.routes, 'ruleChange.field'),
+    ...buildSubmitForApprovalForm(ruleChangeApproval.routes, 'ruleChange.field'),
     // Hide the submission date field, so that a rule change cannot be backdated. Its impact on compliance results is
     // calculated from today's data.
     widgets: () => ({proposedOn: null}),
@@ -103,7 +103,7 @@ export function ruleChangeRoutes(router: Routes, deps: Deps): void {
     path: `${changeRoute}/revocation`,
     fields: {reason: changeReasonField},
     async run(tx, {id, unitId, keeper, ruleId, fromDay}, {reason}, {ctx}) {
-      if (withoutRevokedChanges(await changesOfRule(tx.db, ruleId)).at(-1)?.id !== id)
+      if (withoutRevokedChanges(await listChangesOfRule(tx.db, ruleId)).at(-1)?.id !== id)
         throw conflict('ruleChange.problem.notLatest')
       return draftRuleChange(tx, deps, {
         unitId,

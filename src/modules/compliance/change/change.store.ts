@@ -35,7 +35,7 @@ export const listApprovedRuleChanges = (db: Reader) => selectApprovedChanges(db)
 export const ruleChangeById = (db: Reader, id: string) => rowById(db, 'ruleChange', id)
 
 /** Lists a rule's changes, earliest first, except withdrawn ones. */
-export const changesOfRule = (db: Reader, ruleId: string) =>
+export const listChangesOfRule = (db: Reader, ruleId: string) =>
   db
     .selectFrom('ruleChange')
     .selectAll()

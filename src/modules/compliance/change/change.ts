@@ -1,5 +1,5 @@
 // A change that the office makes to a compliance rule. It takes effect once a second person has approved it.
-import type {Bilingual, RuleCase, RuleFile} from '#core/rules'
+import type {Bilingual, RuleFile, RuleTestCase} from '#core/rules'
 import {readJson} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {RuleChangeTable} from './tables.ts'
@@ -19,7 +19,7 @@ export type RuleEdit =
     }
   | {kind: 'numbers'; numbers: Record<string, number>; title: Bilingual; remedy: Bilingual}
   | {kind: 'end'}
-  | {kind: 'add' | 'import'; file: RuleFile; cases: readonly RuleCase[]}
+  | {kind: 'add' | 'import'; file: RuleFile; cases: readonly RuleTestCase[]}
   | {kind: 'revoke'}
 
 /** A readable description of a rule change in each language, frozen when the change was drafted. */

@@ -15,13 +15,13 @@ import {
   latestNumericParameters,
   ruleTerminationFields,
 } from './change.fields.ts'
-import {changesOfRule} from './change.store.ts'
+import {listChangesOfRule} from './change.store.ts'
 import {isRuleChangeOpen, type RuleEdit} from './change.ts'
 import {
   listChangedParameters,
   listParameterChangeWarnings,
   loadRuleParameters,
-  mergeConfirmedValues,
+  mergeConfirmedParameterValues,
   parameterValuesOnDate,
   setOfficeDefinedValues,
   validateParameterChange,
@@ -53,7 +53,7 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
   })
   const drafting = {
     async elsewhere({rule}: EditableRule) {
-      const open = (await changesOfRule(deps.db, rule.id)).find(isRuleChangeOpen)
+      const open = (await listChangesOfRule(deps.db, rule.id)).find(isRuleChangeOpen)
       return open ? {location: compliancePaths.change(open.id), flash: {key: 'ruleChange.problem.open'}} : null
     },
     suggest: (_: EditableRule, ctx: Ctx) => loadCopiedDraftValues(ctx, deps),
@@ -90,7 +90,7 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
       draft(
         tx,
         record,
-        {kind: 'confirm', ...citation, numbers: mergeConfirmedValues(record.rule, sources)},
+        {kind: 'confirm', ...citation, numbers: mergeConfirmedParameterValues(record.rule, sources)},
         {fromDay, scans, reason: ''},
       ),
   })

@@ -6,7 +6,7 @@ import type {RuleRecord, RuleSubject} from '#core/rules'
 import {toDisplayedOutcome} from '#core/rules/engine'
 import {newId} from '#lib'
 import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
-import {beginCheck, buildSystemCaller, loadCheckContext} from '../check.ts'
+import {buildSystemCaller, loadCheckContext, prepareComplianceCheck} from '../check.ts'
 import {
   advanceCheckProgress,
   type CheckContext,
@@ -29,7 +29,7 @@ import type {RuleChangeTable, RuleImpactTable} from './tables.ts'
 export async function calculateDraftImpact(deps: Deps, id: string, options: CheckOptions = {}): Promise<void> {
   const change = await ruleChangeById(deps.db, id)
   if (change?.state !== 'draft' || change.impactOn !== null) return
-  const check = await beginCheck(deps, options)
+  const check = await prepareComplianceCheck(deps, options)
   await transact(deps, check.caller, ({db}) => deleteChangeImpact(db, id))
   for await (const rows of streamImpactRows(check, change))
     await transact(deps, check.caller, ({db}) => insertMany(db, 'ruleImpact', rows))

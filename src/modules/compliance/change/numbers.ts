@@ -120,7 +120,7 @@ export async function setOfficeDefinedValues(
  * parameter, whether the user found the value in that text. A parameter without an answer stays confirmed only if it
  * was confirmed before.
  */
-export function mergeConfirmedValues(rule: Rule, answers: Input<typeof confirmRuleFields>['sources']) {
+export function mergeConfirmedParameterValues(rule: Rule, answers: Input<typeof confirmRuleFields>['sources']) {
   const numbers = {...rule.citation.numbers}
   const wasRead = !isLegalBasisUnconfirmed(rule.citation.certainty)
   for (const {key, source} of answers) {

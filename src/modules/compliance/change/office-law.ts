@@ -25,7 +25,7 @@ declare module '#core' {
 
 const joinIds = (rows: readonly {id: string}[]) => rows.map(({id}) => id).join()
 
-export async function refreshOfficeLaw({
+export async function refreshOfficeRuleChanges({
   db,
   clock,
   officeLaw,
@@ -39,15 +39,15 @@ export async function refreshOfficeLaw({
 /** The polling interval, which determines how soon another Mukda process on the same database sees an approval. */
 const pollMs = 2000
 
-export async function watchOfficeLaw(deps: Deps): Promise<void> {
-  await refreshOfficeLaw(deps)
+export async function watchOfficeRuleChanges(deps: Deps): Promise<void> {
+  await refreshOfficeRuleChanges(deps)
   // Failures are logged only at debug level, because requests and jobs already report an unreachable database.
-  const refresh = () => refreshOfficeLaw(deps).catch((err) => deps.log.debug({err}, 'office law'))
+  const refresh = () => refreshOfficeRuleChanges(deps).catch((err) => deps.log.debug({err}, 'office law'))
   deps.officeLaw.timer ??= setInterval(refresh, pollMs).unref()
 }
 
 /**
- * Marks the cache as stale on any rule change event, so that `refreshOfficeLawIfStale` reloads it on this process's
+ * Marks the cache as stale on any rule change event, so that `refreshStaleRuleChangesMiddleware` reloads it on this process's
  * next request.
  */
 export const createRuleCacheInvalidator = ({officeLaw}: Deps): Listener => ({
@@ -57,8 +57,8 @@ export const createRuleCacheInvalidator = ({officeLaw}: Deps): Listener => ({
   },
 })
 
-export const refreshOfficeLawIfStale: NonNullable<Module['middleware']> = (deps) => async (_, next) => {
-  if (deps.officeLaw.isStale) await refreshOfficeLaw(deps)
+export const refreshStaleRuleChangesMiddleware: NonNullable<Module['middleware']> = (deps) => async (_, next) => {
+  if (deps.officeLaw.isStale) await refreshOfficeRuleChanges(deps)
   await next()
 }
 

@@ -5,8 +5,8 @@ import {
   type Fact,
   formatFactValue,
   listAllowedFactValues,
-  type RuleCase,
   type RuleFile,
+  type RuleTestCase,
   type Subject,
 } from '#core/rules'
 import {addDays, addMonths, type Day} from '#thai'
@@ -14,7 +14,7 @@ import {addDays, addMonths, type Day} from '#thai'
 export const ruleTemplateKinds = ['within', 'at-most', 'at-least', 'every'] as const
 export type RuleTemplateKind = (typeof ruleTemplateKinds)[number]
 
-export const parameterNameByRulePattern = {
+export const parameterNameByRuleTemplate = {
   within: 'days',
   'at-most': 'maximum',
   'at-least': 'minimum',
@@ -40,7 +40,7 @@ export const listFactsForRuleTemplate = (subject: Subject, pattern: RuleTemplate
       : fact.type === 'int' || fact.type === 'number',
   )
 
-export const subjectSupportsPattern = (subject: Subject, pattern: RuleTemplateKind): boolean =>
+export const subjectSupportsRuleTemplate = (subject: Subject, pattern: RuleTemplateKind): boolean =>
   listFactsForRuleTemplate(subject, pattern).length > 0 && (pattern !== 'within' || listDateFacts(subject).length > 1)
 
 /** The values to which a rule can be limited, such as one kind of staff. */
@@ -61,7 +61,7 @@ export const listRuleScopeOptions = (subject: Subject) =>
  */
 type Example = {key: string; value?: number; day?: Day; laterDay?: Day}
 
-export type RulePatternInput = {
+export type RuleTemplateInput = {
   fact: string
   /**
    * The name of the record's date field from which the rule's time limit runs. For a rule that limits a number instead,
@@ -76,8 +76,8 @@ export type RulePatternInput = {
 
 const isKnownCondition = (fact: string) => ({fact, operator: 'known', value: true})
 
-function conditions(pattern: RuleTemplateKind, {fact, since}: RulePatternInput) {
-  const name = parameterNameByRulePattern[pattern]
+function conditions(pattern: RuleTemplateKind, {fact, since}: RuleTemplateInput) {
+  const name = parameterNameByRuleTemplate[pattern]
   const time = {than: pattern === 'within' ? since : fact, [name]: name}
   const inTime = (day: string) => ({fact: day, operator: 'onOrBefore', value: {fact: 'later', params: time}})
   if (pattern === 'within') return {requires: {all: [inTime(fact)]}, dueOn: time}
@@ -86,7 +86,7 @@ function conditions(pattern: RuleTemplateKind, {fact, since}: RulePatternInput) 
   return {requires: {all: [{fact, operator, value: {parameter: name}}]}}
 }
 
-function wording(pattern: RuleTemplateKind, subject: Subject, {fact, since, only}: RulePatternInput) {
+function wording(pattern: RuleTemplateKind, subject: Subject, {fact, since, only}: RuleTemplateInput) {
   const label = subject.facts[fact]?.label
   const from = subject.facts[since ?? '']?.label
   const demand = {
@@ -120,7 +120,7 @@ function wording(pattern: RuleTemplateKind, subject: Subject, {fact, since, only
  * Builds two examples at a rule's limit: the last value or date that passes, and the first that fails. For 'at most
  * 30', these are 30 and 31.
  */
-function boundaryExamples(pattern: RuleTemplateKind, {limit, fromDay}: RulePatternInput): Example[] {
+function boundaryExamples(pattern: RuleTemplateKind, {limit, fromDay}: RuleTemplateInput): Example[] {
   return ['met', 'breached'].map((key, past) => {
     if (!isDateBasedRuleTemplate(pattern)) return {key, value: limit + (pattern === 'at-most' ? past : -past)}
     const last = (pattern === 'within' ? addDays : addMonths)(fromDay, limit)
@@ -134,11 +134,11 @@ const caseNames = ['ตัวอย่างของสำนักงานท
  * Builds a compliance rule from a template (`pattern`) and the office's choices. Returns its versions, texts and test
  * cases. The office's own examples come first among the test cases, in their original order.
  */
-export function buildRuleFromPattern(
+export function buildRuleFromTemplate(
   pattern: RuleTemplateKind,
   subject: Subject,
-  choices: RulePatternInput,
-): Pick<RuleFile, 'summary' | 'versions' | 'sentences'> & {cases: RuleCase[]} {
+  choices: RuleTemplateInput,
+): Pick<RuleFile, 'summary' | 'versions' | 'sentences'> & {cases: RuleTestCase[]} {
   const {fact, since, limit, fromDay, examples} = choices
   const only = listRuleScopeOptions(subject).find(({key}) => key === choices.only)
   const applies = [
@@ -153,7 +153,7 @@ export function buildRuleFromPattern(
         from: fromDay,
         to: null,
         ...(since && {onDay: since}),
-        parameters: {[parameterNameByRulePattern[pattern]]: limit},
+        parameters: {[parameterNameByRuleTemplate[pattern]]: limit},
         settings: [],
         ...(applies.length > 0 && {applies: {all: applies}}),
         ...conditions(pattern, choices),

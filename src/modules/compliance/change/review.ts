@@ -6,11 +6,11 @@ import {addDays} from '#thai'
 import {type Ctx, callout, type PageViewerContext, translatorFor} from '#web'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue} from '../catalogue.ts'
-import {ruleAuthority} from '../result-list.ts'
-import {hasShippedRuleChanged} from './apply.ts'
+import {getRuleIssuingAuthority} from '../result-list.ts'
+import {hasBuiltInRuleChanged} from './apply.ts'
 import {latestNumericParameters} from './change.fields.ts'
 import {ruleChangeBadge} from './change.page.ts'
-import {changesOfRule} from './change.store.ts'
+import {listChangesOfRule} from './change.store.ts'
 import {parseChangeSummary, withoutRevokedChanges} from './change.ts'
 import {createCanEditRulesPredicate} from './rule-ownership.ts'
 
@@ -22,7 +22,7 @@ const noticeDays = 30
  */
 function hasShippedChanged(deps: Deps, id: string): boolean {
   const latest = withoutRevokedChanges(deps.officeLaw.changes).findLast(({ruleId}) => ruleId === id)
-  return latest !== undefined && hasShippedRuleChanged(loadBuiltInRuleCatalogue(deps).rules.get(id), latest)
+  return latest !== undefined && hasBuiltInRuleChanged(loadBuiltInRuleCatalogue(deps).rules.get(id), latest)
 }
 
 function reviewReason(deps: Deps, {id, citation, versions}: Rule) {
@@ -40,7 +40,7 @@ function reviewReason(deps: Deps, {id, citation, versions}: Rule) {
 const listRulesToReview = (deps: Deps) =>
   ruleAuthorities.flatMap((authority) =>
     [...currentRuleCatalogue(deps).rules.values()].flatMap((rule) => {
-      const why = ruleAuthority(rule) === authority && reviewReason(deps, rule)
+      const why = getRuleIssuingAuthority(rule) === authority && reviewReason(deps, rule)
       return why ? {rule, authority, why} : []
     }),
   )
@@ -136,7 +136,7 @@ export async function buildRuleChangesSection(ctx: Ctx, deps: Deps, rule: Rule) 
         ]
       : [],
     warning: hasShippedChanged(deps, rule.id) ? warning : null,
-    changes: (await changesOfRule(deps.db, rule.id)).toReversed().flatMap((change) => {
+    changes: (await listChangesOfRule(deps.db, rule.id)).toReversed().flatMap((change) => {
       const href = can(caller.ability, 'read', 'RuleChange', change) ? compliancePaths.change(change.id) : null
       if (!href && change.state !== 'approved') return []
       return {

@@ -8,7 +8,7 @@ import type {Upload} from '#web'
 import {buildFieldError} from '#web/fields'
 import {toRuleChangeProblems, upgradeImportedRule} from './apply.ts'
 import {allowedParameterRange, isInRange, latestNumericParameters} from './change.fields.ts'
-import {parameterNameByRulePattern} from './patterns.ts'
+import {parameterNameByRuleTemplate} from './patterns.ts'
 
 export function buildRulesZip(rules: readonly Rule[]) {
   const zip = new ZipFile()
@@ -45,7 +45,7 @@ export const formatRuleProblem = ({field, message}: Problem, t: Translate): stri
   [field, t(message.key, message.values)].filter(Boolean).join(': ')
 
 /** Runs a rule's test cases, and returns each failing case with its index. */
-export async function findFailingCases(catalogue: Catalogue, rule: Rule, t: Translate) {
+export async function findFailingRuleTestCases(catalogue: Catalogue, rule: Rule, t: Translate) {
   const {failed} = await runRuleCases({...catalogue, rules: new Map([[rule.id, rule]])})
   // Translate an outcome such as 'met'. If the test case failed on a date instead, the text looks like 'dueOn
   // 2027-01-15'. It is recognised by its space and shown untranslated.
@@ -66,7 +66,7 @@ export async function findFailingCases(catalogue: Catalogue, rule: Rule, t: Tran
 function validateParameters(shipped: Catalogue, {id, file}: Rule): Problem[] {
   const versions = [...shipped.rules.values()].flatMap((rule) => rule.versions)
   const labelled = [
-    ...Object.values(parameterNameByRulePattern),
+    ...Object.values(parameterNameByRuleTemplate),
     ...versions.flatMap(({parameters}) => Object.keys(parameters)),
   ]
   const old = latestNumericParameters(shipped.rules.get(id) ?? {versions: []})
@@ -115,7 +115,7 @@ export async function parseUploadedRule(shipped: Catalogue, uploads: readonly Up
     throw invalidField('files', 'ruleChange.problem.twoFiles')
   try {
     const uploaded = readOneRule(shipped, file.id, file, cases)
-    const failed = (await findFailingCases(shipped, uploaded, t)).map(({at, message}) => ({
+    const failed = (await findFailingRuleTestCases(shipped, uploaded, t)).map(({at, message}) => ({
       field: `cases[${at}]`,
       message,
     }))

@@ -8,7 +8,7 @@ import {formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
-import {approvedExceptions, selectFollowUpResults} from './follow-up.store.ts'
+import {listApprovedRuleExceptions, selectFollowUpResults} from './follow-up.store.ts'
 import {exceptionsPath, followUpSubject, isExceptionInForce} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 
@@ -17,7 +17,7 @@ export const canListExceptions = (ability: Ability): boolean => canSome(ability,
 async function filterListableExceptions(
   deps: Deps,
   ability: Ability,
-  rows: Awaited<ReturnType<typeof approvedExceptions>>,
+  rows: Awaited<ReturnType<typeof listApprovedRuleExceptions>>,
 ) {
   const open = []
   for (const row of rows)
@@ -27,12 +27,14 @@ async function filterListableExceptions(
 
 export async function loadRuleExceptionTasks(deps: Deps, ability: Ability): Promise<Task[]> {
   if (!canListExceptions(ability)) return []
-  const holding = (await approvedExceptions(deps.db)).filter((each) => isExceptionInForce(each, deps.clock.today()))
+  const holding = (await listApprovedRuleExceptions(deps.db)).filter((each) =>
+    isExceptionInForce(each, deps.clock.today()),
+  )
   const {length: count} = await filterListableExceptions(deps, ability, holding)
   return buildSummaryTask('resultFollowUp.list.tile', count, exceptionsPath, {tone: 'info', kind: 'note'})
 }
 
-export const exceptionList = (deps: Deps) =>
+export const defineRuleExceptionListPage = (deps: Deps) =>
   defineSimpleListPage(deps, {
     path: exceptionsPath,
     messages: 'resultFollowUp.list',
@@ -42,7 +44,7 @@ export const exceptionList = (deps: Deps) =>
     allows: canListExceptions,
     perPage: 50,
     async items({ability, lang, t}, {offset, limit}) {
-      const rows = (await filterListableExceptions(deps, ability, await approvedExceptions(deps.db))).slice(
+      const rows = (await filterListableExceptions(deps, ability, await listApprovedRuleExceptions(deps.db))).slice(
         offset,
         offset + limit,
       )

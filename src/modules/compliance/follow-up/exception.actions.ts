@@ -2,16 +2,16 @@ import {type Deps, listEnabledModulesFromAbility, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   listDecisionSteps,
   submitForApproval,
   withdrawRequest,
 } from '#services/approvals'
 import {
   isSamePerson,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
   type PaperDocumentDetails,
+  recordActionDoneOnPaper,
   type ScannedPaper,
 } from '#services/from-paper'
 import type {Upload} from '#web'
@@ -62,7 +62,7 @@ async function addException(tx: Tx, deps: Deps, resultId: string, {justification
   return {id, unitId, followUp}
 }
 
-type Request = Grounds & Omit<ApprovalRouting, 'note'> & {files: readonly Upload[]}
+type Request = Grounds & Omit<ApprovalSubmissionInput, 'note'> & {files: readonly Upload[]}
 
 /**
  * Creates an exception for a result and submits it for approval.
@@ -93,7 +93,13 @@ export async function recordPaperException(
 ): Promise<void> {
   const {id, unitId, followUp} = await addException(tx, deps, resultId, input)
   await approveFromPaper(tx, id, input)
-  await markFromPaper(tx, deps, ruleExceptionApprovalKindName, {subjectId: followUp.id, partId: id, unitId}, input)
+  await recordActionDoneOnPaper(
+    tx,
+    deps,
+    ruleExceptionApprovalKindName,
+    {subjectId: followUp.id, partId: id, unitId},
+    input,
+  )
 }
 
 async function approveFromPaper(tx: Tx, id: string, {doneOn, signer}: PaperDocumentDetails): Promise<void> {
@@ -144,7 +150,7 @@ export async function endException(tx: Tx, deps: Deps, resultId: string, reason:
   for (const each of inForce) await resultExceptions.change(tx, each, {revokedOn: tx.today}, 'revoked', {reason})
 }
 
-export const ruleExceptionOnPaperHandler: OnPaperHandler = {
+export const ruleExceptionOnPaperHandler: PaperActionHandler = {
   label: 'resultFollowUp.approvedOnPaper',
   subject: followUpSubject,
   power: (typing, {unitId, partId}) => loadExceptionSigningPolicy(typing, unitId, partId),

@@ -8,7 +8,7 @@ import {listResults, resultById} from '../result-list.store.ts'
 import {parseResultFilter, type ResultQueryParams, toResultListQuery} from '../result-list.ts'
 import {buildResultItem, buildResultViewContext} from '../result-view.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
-import {exceptedBreachCondition, loadFollowUpStatusLookup} from './follow-up.store.ts'
+import {breachCoveredByExceptionCondition, loadFollowUpStatusLookup} from './follow-up.store.ts'
 import {pickResultKey} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 import type {ResultKey} from './tables.ts'
@@ -29,7 +29,7 @@ export async function loadBreachesForNewFinding(deps: Deps, ability: Ability, qu
   const reading = buildResultViewContext(deps, ability, lang)
   const known = buildVisibleResultsCondition(db, deps, ability)
   const filter = parseResultFilter({...query, outcome: 'breached'}, reading.catalogue)
-  const among = filter.excepted ? exceptedBreachCondition(known, today) : known
+  const among = filter.excepted ? breachCoveredByExceptionCondition(known, today) : known
   const found = query.id
     ? [await resultById(db, known, String(query.id))]
     : await listResults(db, among, toResultListQuery(filter, reading.catalogue), {

@@ -1,4 +1,12 @@
-import {type Ability, assertUnchanged, type Caller, type Deps, isDuplicateKeyError, type Reader, type Tx} from '#core'
+import {
+  type Ability,
+  assertVersionUnchanged,
+  type Caller,
+  type Deps,
+  isDuplicateKeyError,
+  type Reader,
+  type Tx,
+} from '#core'
 import type {Rule} from '#core/rules'
 import {conflict, forbidden, invalidField, orNotFound} from '#lib'
 import {assertOfficialRemainsInUnit} from '#modules/personnel'
@@ -44,7 +52,7 @@ export async function requireResultAccess(deps: Deps, db: Reader, caller: Caller
 export async function lockFollowUp(tx: Tx, deps: Deps, resultId: string, part: FollowUpAccess, version: number | null) {
   const {result, rule, followUp: known} = await requireResultAccess(deps, tx.db, tx.caller, resultId, part)
   const followUp = await resultFollowUps.locked(tx, known?.id ?? (await createFollowUp(tx, result, rule)), null)
-  if (known && version !== null) assertUnchanged(followUp, version)
+  if (known && version !== null) assertVersionUnchanged(followUp, version)
   return {result, rule, followUp}
 }
 

@@ -8,7 +8,7 @@ import {loadRecordPanels} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import type {ResultRow} from '../result-list.store.ts'
 import {findingFromResultsHref, listFindingsOfResult} from './finding.store.ts'
-import {findResultFollowUp, withFollowUpProgress} from './follow-up.store.ts'
+import {findResultFollowUp, loadFollowUpsWithProgress} from './follow-up.store.ts'
 import {
   canHaveException,
   canManageFollowUp,
@@ -31,7 +31,7 @@ export async function buildResultFollowUpView(deps: Deps, caller: Caller, result
   const t = translator(lang)
   const today = deps.clock.today()
   const stored = await findResultFollowUp(db, result)
-  const [followUp] = await withFollowUpProgress(db, stored ? [stored] : [])
+  const [followUp] = await loadFollowUpsWithProgress(db, stored ? [stored] : [])
   const exceptions = followUp?.exceptions ?? []
   const holding = exceptions.find((each) => isExceptionInForce(each, today))
   const isSecret = await isSecretResult(deps, result)

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {conflict, type Problem} from '#lib'
-import {buildProposalForm, decisionPath} from '#services/approvals'
+import {buildSubmitForApprovalForm, decisionPath} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {
   buildScanOptions,
@@ -16,9 +16,9 @@ import {buildFieldError} from '#web/fields'
 import {compliancePaths} from '../addresses.ts'
 import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
 import {exceptionApproval} from './exception.paper.ts'
-import {exceptionList} from './exception-list.ts'
+import {defineRuleExceptionListPage} from './exception-list.ts'
 import {assignResult, type FollowUpAccess, recordResultExplanation, requireResultAccess} from './follow-up.actions.ts'
-import {accountsWithRole, listFollowUpExceptions} from './follow-up.store.ts'
+import {listAssignableAccounts, listFollowUpExceptions} from './follow-up.store.ts'
 import {followUpSubject, isExceptionPending, ruleExceptionApprovalKindName} from './follow-up.ts'
 import {isSecretResult} from './record.store.ts'
 
@@ -43,7 +43,7 @@ const problemIf = (isWrong: unknown, name: string, key: string): Problem[] =>
   isWrong ? [buildFieldError(name, `resultFollowUp.problem.${key}`)] : []
 
 export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
-  listRoutes(router, deps, exceptionList(deps))
+  listRoutes(router, deps, defineRuleExceptionListPage(deps))
   const {db, clock} = deps
   const notAhead = (name: string, day?: Day | null) => problemIf(day && day > clock.today(), name, 'notYet')
   const lead = ({result, ruleTitle}: FollowUpFormData) => ({record: result.label, rule: ruleTitle})
@@ -71,7 +71,7 @@ export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
     },
     uncheckedIf: 'remove',
     async widgets({followUp}) {
-      const options = (await accountsWithRole(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
+      const options = (await listAssignableAccounts(db, clock.today())).map(({id, name}) => ({value: id, label: name}))
       return {assigneeId: {options}, ...(!followUp?.assigneeName && {remove: null})}
     },
     values: ({followUp}) => followUp && {...followUp, assigneeName: followUp.assigneeId ? null : followUp.assigneeName},
@@ -109,7 +109,7 @@ export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
     ],
     run: (tx, {result}, input, sent) => recordResultExplanation(tx, deps, result.id, input, sent.version),
   })
-  const {route, proposedOn} = buildProposalForm(exceptionApproval.routes, 'resultFollowUp.field').fields
+  const {route, proposedOn} = buildSubmitForApprovalForm(exceptionApproval.routes, 'resultFollowUp.field').fields
   const suggest = ({followUp, exceptions: [last]}: FollowUpFormData) => ({
     justification: last?.justification ?? followUp?.explanation,
     evidence: last?.evidence,

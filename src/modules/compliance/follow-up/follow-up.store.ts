@@ -22,7 +22,7 @@ import {createObjectCache, pluckIds} from '#lib'
 import {selectRoleHolders} from '#services/accounts'
 import {authoredRequestsCondition} from '#services/approvals'
 import type {Day} from '#thai'
-import {isReadablePeriod} from '../calendar-duty/calendar-duty.store.ts'
+import {buildReadableDutyPeriodCondition} from '../calendar-duty/calendar-duty.store.ts'
 import {createFieldVisibilityKeyLookup, listRuleSubjects} from '../rule-subject.ts'
 import {
   findAssignmentCompletionDate,
@@ -103,12 +103,12 @@ const exceptionInForceCondition = (
  * Extends the SQL condition `results` to match only the compliance breaches that an approved exception covers on `day`.
  * It works for both current and past results.
  */
-export const exceptedBreachCondition = (results: Expression<SqlBool>, day: Day) =>
+export const breachCoveredByExceptionCondition = (results: Expression<SqlBool>, day: Day) =>
   sql<SqlBool>`rule_result.outcome = 'breached' and exists (select 1 from result_follow_up
     join result_exception on result_exception.follow_up_id = result_follow_up.id
     where ${sameResult} and ${exceptionInForceCondition(day)}) and ${results}`
 
-export const approvedExceptions = cached((db) =>
+export const listApprovedRuleExceptions = cached((db) =>
   db
     .selectFrom('resultException')
     .innerJoin('resultFollowUp', 'resultFollowUp.id', 'resultException.followUpId')
@@ -122,7 +122,7 @@ export const approvedExceptions = cached((db) =>
 )
 
 /** Adds to each follow-up its exceptions, and the date on which the check results showed its assignment as done. */
-export async function withFollowUpProgress(db: Reader, followUps: readonly ResultFollowUpTable[]) {
+export async function loadFollowUpsWithProgress(db: Reader, followUps: readonly ResultFollowUpTable[]) {
   const found: Awaited<ReturnType<typeof loadProgressBatch>> = []
   await inBatches([...followUps], async (some) => {
     found.push(...(await loadProgressBatch(db, some)))
@@ -153,7 +153,7 @@ async function loadProgressBatch(db: Reader, followUps: ResultFollowUpTable[]) {
 }
 
 const progressByResult = cached(async (db, ids: string[]) => {
-  const found = await withFollowUpProgress(db, await followUpsOfRecords(db, ids))
+  const found = await loadFollowUpsWithProgress(db, await followUpsOfRecords(db, ids))
   return new Map(found.map((followUp) => [formatResultKey(followUp), followUp]))
 })
 
@@ -179,7 +179,7 @@ export async function loadFollowUpStatusLookup(db: Reader, rows: readonly Result
   }
 }
 
-export const accountsWithRole = (db: Reader, today: Day) =>
+export const listAssignableAccounts = (db: Reader, today: Day) =>
   db
     .selectFrom('account')
     .select(['id', 'name'])
@@ -210,7 +210,7 @@ const cachedReadable = createObjectCache<Ability, Expression<never> | null>(1)
  * the rule checks. That field's name is stored in the follow-up's `fact` column, because the audit trail and file
  * attachments call this without access to the rules.
  */
-export const readableFollowUps = (db: Reader, ability: Ability) =>
+export const selectReadableFollowUpIds = (db: Reader, ability: Ability) =>
   cachedReadable(ability, '', () => {
     const ids = readableIds(db, ability)
     return ids && (compileSqlCondition(db, ids) as Expression<never>)
@@ -229,15 +229,16 @@ function readableIds(db: Reader, ability: Ability) {
     })
   })
   for (const {subject, record, duty} of listRuleSubjects(modules)) {
-    const readable = duty && isReadablePeriod(db, ability, record, duty, sql.ref('resultFollowUp.subjectId'))
+    const readable =
+      duty && buildReadableDutyPeriodCondition(db, ability, record, duty, sql.ref('resultFollowUp.subjectId'))
     if (readable) conditions.push(sql<SqlBool>`(result_follow_up.subject = ${subject.name} and ${readable})`)
   }
   const ids = db.selectFrom('resultFollowUp').select('resultFollowUp.id')
   return conditions.length > 0 ? ids.where((where) => where.or(conditions)) : null
 }
 
-export function readableExceptions(db: Reader, ability: Ability) {
-  const followUps = readableFollowUps(db, ability)
+export function selectReadableExceptionIds(db: Reader, ability: Ability) {
+  const followUps = selectReadableFollowUpIds(db, ability)
   return followUps && db.selectFrom('resultException').select('id').where('followUpId', 'in', followUps)
 }
 
@@ -247,7 +248,7 @@ export function readableExceptions(db: Reader, ability: Ability) {
  * request's author, if they still have a role or are assigned to the result.
  */
 export function buildOwnExceptionRequestsCondition(db: Reader, ability: Ability) {
-  const readable = readableFollowUps(db, ability)
+  const readable = selectReadableFollowUpIds(db, ability)
   if (!readable) return null
   const keepers = listRuleSubjects(listEnabledModulesFromAbility(ability)).map(
     ({subject, keeper}) => sql`when ${subject.name} then ${keeper ?? ''}`,

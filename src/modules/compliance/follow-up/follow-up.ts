@@ -6,7 +6,7 @@ import type {Day} from '#thai'
 import {resultNeedsAction, resultRecordUnitId} from '../result.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import type {RuleResultTable} from '../tables.ts'
-import type {RecordAndRule, ResultExceptionTable, ResultFollowUpTable, ResultKey} from './tables.ts'
+import type {RecordRuleKey, ResultExceptionTable, ResultFollowUpTable, ResultKey} from './tables.ts'
 
 export const followUpSubject = 'ResultFollowUp'
 /**
@@ -48,9 +48,9 @@ export const formatResultKey = ({
   subjectId,
   ruleId,
   occurrence,
-}: RecordAndRule & {occurrence?: string}): string => `${subject} ${subjectId} ${ruleId} ${occurrence ?? ''}`.trimEnd()
+}: RecordRuleKey & {occurrence?: string}): string => `${subject} ${subjectId} ${ruleId} ${occurrence ?? ''}`.trimEnd()
 
-export const findResultRuleSubject = (modules: readonly Module[], {subject}: RecordAndRule) =>
+export const findResultRuleSubject = (modules: readonly Module[], {subject}: RecordRuleKey) =>
   listRuleSubjects(modules).find((each) => each.subject.name === subject)
 
 /**

@@ -6,9 +6,9 @@ import {moveFollowUpsAfterMerge} from './cleanup.store.ts'
 import {
   buildOwnExceptionRequestsCondition,
   followUpById,
-  readableExceptions,
-  readableFollowUps,
   selectFollowUpResults,
+  selectReadableExceptionIds,
+  selectReadableFollowUpIds,
 } from './follow-up.store.ts'
 import {exceptionSubject, followUpSubject} from './follow-up.ts'
 import {isEvidenceHidden, isSecretResult} from './record.store.ts'
@@ -28,7 +28,7 @@ export const resultFollowUpRecordKinds: Record<string, RecordKind> = {
     messages: 'resultFollowUp',
     href: compliancePaths.result,
     confidential: true,
-    readable: readableFollowUps,
+    readable: selectReadableFollowUpIds,
     names: async (db, ids) =>
       new Map((await selectFollowUpResults(db, ids).execute()).map((row) => [row.followUpId, row.label])),
     abilities({actor, allow, has, units, provinces}) {
@@ -53,7 +53,7 @@ export const resultFollowUpRecordKinds: Record<string, RecordKind> = {
   [exceptionSubject]: {
     label: 'resultFollowUp.exception',
     href: compliancePaths.result,
-    readable: readableExceptions,
+    readable: selectReadableExceptionIds,
     ownRequests: buildOwnExceptionRequestsCondition,
   },
 }

@@ -5,7 +5,7 @@ import {filesOfRecord} from '#services/files'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {followUpById} from './follow-up.store.ts'
 import {findResultRuleSubject, followUpSubject} from './follow-up.ts'
-import type {RecordAndRule} from './tables.ts'
+import type {RecordRuleKey} from './tables.ts'
 
 type Source = {db: Reader; modules: Deps['modules']}
 
@@ -31,7 +31,7 @@ const parentSecrecyQueries: Partial<Record<Subject, (db: Reader, id: string) => 
  * Whether a result is about a secret record. Such a result must not appear in an approval request, a finding or an
  * email.
  */
-export async function isSecretResult({db, modules}: Source, result: RecordAndRule): Promise<boolean> {
+export async function isSecretResult({db, modules}: Source, result: RecordRuleKey): Promise<boolean> {
   const subject = findResultRuleSubject(modules, result)
   if (!subject || subject.secret) return true
   const {record} = subject
@@ -58,7 +58,7 @@ const tablesWithOfficialId: Partial<Record<Subject, TableName>> = {
  * Finds the official whom a result is about, with their account if they have one. For a personnel file or an auditor,
  * the record's ID is the official's ID.
  */
-export function findOfficialOfResult({db, modules}: Source, result: RecordAndRule) {
+export function findOfficialOfResult({db, modules}: Source, result: RecordRuleKey) {
   const record = findResultRuleSubject(modules, result)?.record
   const table = (record && tablesWithOfficialId[record]) as 'officialLeave' | undefined
   const id = table ? db.selectFrom(table).select('officialId').where('id', '=', result.subjectId) : result.subjectId

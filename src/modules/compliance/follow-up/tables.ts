@@ -21,7 +21,7 @@ export type ResultKey = {subject: string; subjectId: string; ruleId: string; occ
  * Identifies a record and a rule that it is checked against. Unlike `ResultKey`, it does not say which repetition of a
  * recurring duty is meant.
  */
-export type RecordAndRule = Omit<ResultKey, 'occurrence'>
+export type RecordRuleKey = Omit<ResultKey, 'occurrence'>
 
 export type ResultFollowUpTable = ResultKey & {
   id: string

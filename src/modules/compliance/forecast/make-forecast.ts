@@ -1,7 +1,7 @@
 import {type Deps, transact} from '#core'
 import {addDays, type Day} from '#thai'
 import {acquireCheckLock, saveCheckState} from '../check.store.ts'
-import {beginCheck} from '../check.ts'
+import {prepareComplianceCheck} from '../check.ts'
 import {type CheckOptions, isCheckAborted} from '../check-steps.ts'
 import {storeForecast} from './forecast.actions.ts'
 import {defaultForecastDays} from './forecast.ts'
@@ -22,7 +22,7 @@ export async function ensureBreachForecastStored(
   wanted: Day | null = null,
   options: CheckOptions = {},
 ): Promise<void> {
-  const check = await beginCheck(deps, options)
+  const check = await prepareComplianceCheck(deps, options)
   const {asOf, before} = check
   const usual = addDays(asOf, defaultForecastDays + spareDays)
   const until = wanted !== null && wanted > usual ? wanted : usual
@@ -41,7 +41,7 @@ export async function calculateBreachForecast(
   until: Day,
   options: CheckOptions = {},
 ): Promise<PredictedBreach[]> {
-  const check = await beginCheck(deps, options)
+  const check = await prepareComplianceCheck(deps, options)
   const all: PredictedBreach[] = []
   for (const ruleSubject of check.subjects.filter(({secret}) => !secret))
     for await (const {breaches} of predictBreaches(check, ruleSubject, until)) all.push(...breaches)

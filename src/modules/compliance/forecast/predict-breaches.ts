@@ -13,7 +13,7 @@ import {
 } from '../check-steps.ts'
 import {evaluateOutcomeOnly, evaluateRecords} from '../evaluate-records.ts'
 import {occurrenceKey, splitByOccurrence} from '../occurrences.ts'
-import {type FactsSnapshot, nextEventDate, nextRecheckDate, snapshotFacts} from '../recheck-date.ts'
+import {type FactsSnapshot, findNextFactChangeDate, nextRecheckDate, snapshotFacts} from '../recheck-date.ts'
 import type {RecordIdsOrRange} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
 
@@ -33,7 +33,7 @@ const serializeRecord = ({records}: RecordsOnDate, id: string) => JSON.stringify
  * change date (`turns`) lies between them, a binary search finds the exact dates. The returned `through` is the batch's
  * last ID, or null for the final batch.
  */
-export async function loadFutureFactSpans(
+export async function predictRecordFactsByPeriod(
   check: CheckContext,
   ruleSubject: RuleSubject,
   which: RecordBatchSelector,
@@ -102,7 +102,7 @@ export async function* predictBreaches(
   let after: string | null = null
   while (!isCheckAborted(check) && left?.length !== 0) {
     const some = left && {ids: left.splice(0, batchSize)}
-    const ahead = await loadFutureFactSpans(check, ruleSubject, some ?? {after, limit: batchSize}, until, turns)
+    const ahead = await predictRecordFactsByPeriod(check, ruleSubject, some ?? {after, limit: batchSize}, until, turns)
     const breaches: PredictedBreach[] = []
     for (const spans of ahead.spans)
       for (const rule of rulesThatMayChange(check, ruleSubject, rules, spans, until)) {
@@ -128,7 +128,7 @@ function rulesThatMayChange(
   if (second || !first?.record) return rules
   const snapshot = snapshotFacts(subject, first.record.facts, check.asOf, check.calendar)
   if (!snapshot) return []
-  const event = nextEventDate(subject, snapshot)
+  const event = findNextFactChangeDate(subject, snapshot)
   return rules.filter((rule) => {
     if (first.record?.occurrences?.[rule.id]?.length) return true
     // Always include rules for recurring duties if the office's records have a start date. The duty may have been
@@ -188,7 +188,7 @@ async function firstBreach(
       }
       const next = found
         ? found.againOn
-        : safeRecheckDate(check, rule, snapshot, nextEventDate(ruleSubject.subject, snapshot))
+        : safeRecheckDate(check, rule, snapshot, findNextFactChangeDate(ruleSubject.subject, snapshot))
       if (next === null) break
       day = next > day ? next : addDays(day, 1)
     }

@@ -18,7 +18,7 @@ import {buildResultViewContext, type ResultViewContext, resultHeading, resultRec
 import {outcomeHeadings, sumCountsByOutcome} from '../rule.page.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {countResultsOnDate} from '../year.store.ts'
-import {compareResultsThenAndNow, lookBackViews} from './look-back.store.ts'
+import {compareStoredAndRecalculatedResults, pastResultComparisonViews} from './look-back.store.ts'
 
 const lookBackDateRange = (today: Day): DayRange => ({
   name: 'day',
@@ -74,12 +74,14 @@ async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewCont
   const checkedAt = (await listAsOfCheckDates(db)).find((each) => each.day === day)?.checkedAt ?? null
   const hasThen = firstOn !== null && firstOn <= day
   const hasNow = checkedAt !== null
-  const possible = lookBackViews.filter(
+  const possible = pastResultComparisonViews.filter(
     (view) => ({differences: hasThen && hasNow, 'known-then': hasThen, 'known-now': hasNow})[view],
   )
   const view = possible.find((each) => each === parseQueryParams(ctx).view) ?? possible[0]
   const offset = readPageOffset(ctx)
-  const rows = view ? await compareResultsThenAndNow(db, visible, day, view, {offset, limit: resultsPageSize + 1}) : []
+  const rows = view
+    ? await compareStoredAndRecalculatedResults(db, visible, day, view, {offset, limit: resultsPageSize + 1})
+    : []
   const at = (more: object) => withQuery(compliancePaths.lookBack, {day, view, ...more})
   const next = rows.length > resultsPageSize ? at({from: offset + resultsPageSize}) : null
   const tally = async (title: string, source: 'kept' | 'checked', under: string | null) => ({

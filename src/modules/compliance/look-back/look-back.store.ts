@@ -1,11 +1,11 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {cachedRows, type Reader} from '#core'
+import {type Reader, runQueryWithCache} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
 import type {ResultRefColumns} from '../tables.ts'
 
-export const lookBackViews = ['differences', 'known-then', 'known-now'] as const
-export type LookBackView = (typeof lookBackViews)[number]
+export const pastResultComparisonViews = ['differences', 'known-then', 'known-now'] as const
+export type PastResultComparisonView = (typeof pastResultComparisonViews)[number]
 
 /**
  * A result's outcome for a past date, in two versions: as stored at that time, and as recalculated from today's
@@ -30,11 +30,11 @@ const viewConditions = {
  * Compares two views of compliance on a past date: the results stored at the time, and the results recalculated with
  * what is known now. Includes only results that are breached, due or undecided in at least one view.
  */
-export function compareResultsThenAndNow(
+export function compareStoredAndRecalculatedResults(
   db: Reader,
   visible: Expression<SqlBool>,
   day: Day,
-  view: LookBackView,
+  view: PastResultComparisonView,
   {offset, limit}: {offset: number; limit: number},
 ) {
   const current = sql`rule_result where rule_result.as_of <= ${day}`
@@ -48,5 +48,5 @@ export function compareResultsThenAndNow(
         from (${sql.join(open, sql` union all `)}) as rule_result where ${visible}
         group by subject, subject_id, rule_id, occurrence) as pair
     ) as compared where ${viewConditions[view]} order by rule_id, subject_id, occurrence limit ${sql.lit(limit)} offset ${sql.lit(offset)}`
-  return cachedRows(db, {compile: () => query.compile(db)})
+  return runQueryWithCache(db, {compile: () => query.compile(db)})
 }

@@ -1,8 +1,8 @@
-import {type Deps, insertMany, insertOrRefuse, type ReasonOnlyInput, type Tx} from '#core'
+import {type Deps, insertMany, insertOrRejectDuplicate, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, newId, orNotFound} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   loadOfficeNames,
   submitForApproval,
   supersedeEarlierRequests,
@@ -16,10 +16,10 @@ import {
   emptyStatementCommentary,
   parseStatementRemedies,
   type StatementEdition,
-  statementMatter,
+  statementDocumentType,
   statementSubject,
 } from './edition.ts'
-import {countSecretResultsByRecord, readOfficeFigures, requireComplianceYear} from './figures.ts'
+import {countSecretResultsByRecord, loadOfficeWideStatementFigures, requireComplianceYear} from './figures.ts'
 import type {StatementRemedies, StatementRule} from './statement.ts'
 import {buildStatementText} from './statement-text.ts'
 
@@ -37,7 +37,7 @@ export async function beginStatementEdition(tx: Tx, fiscalYear: number, reason: 
   const {conclusion, remarks, remedies} = previous ?? emptyStatementCommentary
   const row = {unitId, fiscalYear, edition: (previous?.edition ?? 0) + 1, reason, conclusion, remarks, remedies}
   const execute = () => statementEditions.add(tx, null, {...row, state: 'draft'}, 'drafted')
-  return insertOrRefuse({execute}, () => conflict('statement.problem.underWay'))
+  return insertOrRejectDuplicate({execute}, () => conflict('statement.problem.underWay'))
 }
 
 async function lockDraft(tx: Tx, id: string, version: number | null): Promise<StatementEdition> {
@@ -75,14 +75,14 @@ export async function proposeStatementEdition(
   tx: Tx,
   deps: Deps,
   id: string,
-  routing: ApprovalRouting,
+  routing: ApprovalSubmissionInput,
 ): Promise<string> {
   const {db} = tx
   const row = await lockDraft(tx, id, null)
   // Blocks compliance checks while the figures are read, so that no result changes between one counting query and the
   // next.
   await acquireCheckLock(db)
-  const figures = await readOfficeFigures(deps, db, row.fiscalYear)
+  const figures = await loadOfficeWideStatementFigures(deps, db, row.fiscalYear)
   const secret = await countSecretResultsByRecord(deps, db, await requireComplianceYear(deps, db, row.fiscalYear))
   await insertMany(
     db,
@@ -99,7 +99,7 @@ export async function proposeStatementEdition(
   const {office} = await loadOfficeNames(deps, db, row.unitId)
   const document = JSON.stringify(buildStatementText(figures, row, office))
   await statementEditions.change(tx, row, {state: 'proposed', figures: JSON.stringify(figures), document}, 'proposed')
-  return submitForApproval(tx, deps, {matter: statementMatter, subjectId: id, ...routing})
+  return submitForApproval(tx, deps, {matter: statementDocumentType, subjectId: id, ...routing})
 }
 
 /** Marks an approved edition as signed. An edition that is returned, rejected or recalled becomes a draft again. */
@@ -114,7 +114,7 @@ export async function applyStatementDecision(
     // cannot tell that they are related.
     for (const {id: subjectId, edition} of await listStatementEditions(tx.db, row.fiscalYear))
       if (edition < row.edition)
-        await supersedeEarlierRequests(tx, {id: decisionId, matter: statementMatter, subjectId})
+        await supersedeEarlierRequests(tx, {id: decisionId, matter: statementDocumentType, subjectId})
     return statementEditions.change(tx, row, {state: 'signed', signedOn: on}, 'signed')
   }
   await deleteSecretResults(tx.db, id)

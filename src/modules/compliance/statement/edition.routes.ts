@@ -1,8 +1,8 @@
 // The forms with which staff prepare a statement.
 import {can} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {buildProposalForm} from '#services/approvals'
-import {type Ctx, field, formGroup, loadById, type PageRouteRegistrar, withdrawalForm} from '#web'
+import {buildSubmitForApprovalForm} from '#services/approvals'
+import {type Ctx, createRecordByIdLoader, field, formGroup, type PageRouteRegistrar, withdrawalForm} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {
@@ -22,7 +22,7 @@ import {
   statementSubject,
 } from './edition.ts'
 import {requireComplianceYear} from './figures.ts'
-import {proposeConclusion, proposeRemedy, proposeRemedyOwner} from './rule-report.ts'
+import {proposeConclusion, suggestCorrectiveAction, suggestCorrectiveActionOwner} from './rule-report.ts'
 import {loadStatementEditionFigures, statementApproval} from './statement.paper.ts'
 
 const editionRoute = editionPath(':id')
@@ -57,7 +57,7 @@ export const editionRoutes: PageRouteRegistrar = (router, deps) => {
     created: true,
   })
 
-  const load = loadById(deps, statementEditions, 'propose')
+  const load = createRecordByIdLoader(deps, statementEditions, 'propose')
   async function loadWithConclusion(ctx: Ctx) {
     const row = await load(ctx)
     return {...row, proposed: proposeConclusion(await loadStatementEditionFigures(deps, db, row))}
@@ -69,8 +69,8 @@ export const editionRoutes: PageRouteRegistrar = (router, deps) => {
     return {
       ...row,
       rule,
-      proposedOwner: proposeRemedyOwner(figures.tallies, rule, 'th'),
-      proposedRemedy: proposeRemedy(figures.tallies, rule, 'th'),
+      proposedOwner: suggestCorrectiveActionOwner(figures.tallies, rule, 'th'),
+      proposedRemedy: suggestCorrectiveAction(figures.tallies, rule, 'th'),
       typed: parseStatementRemedies(row)[rule.id],
     }
   }
@@ -118,7 +118,7 @@ export const editionRoutes: PageRouteRegistrar = (router, deps) => {
     path: `${editionRoute}/proposal`,
     load,
     requireOpen: assertStatementDraft,
-    ...buildProposalForm(statementApproval.routes, 'statement.field'),
+    ...buildSubmitForApprovalForm(statementApproval.routes, 'statement.field'),
     // The submission date cannot be backdated, because the figures are calculated now.
     widgets: () => ({proposedOn: null}),
     run: (tx, {id}, input) => proposeStatementEdition(tx, deps, id, input),

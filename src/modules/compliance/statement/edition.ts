@@ -67,7 +67,7 @@ export const emptyStatementCommentary: StaffWrittenStatementTexts = {
 }
 
 export const statementSubject = 'ComplianceStatement'
-export const statementMatter = 'compliance-statement'
+export const statementDocumentType = 'compliance-statement'
 export const editionPath = (id: string): string => `/compliance/statements/${id}`
 
 export const parseStatementRemedies = ({remedies}: StaffWrittenStatementTexts): StatementRemedies =>
@@ -104,5 +104,8 @@ export const statementAbilities: DefineAbilities = ({allow, provinces}) => {
   })
   allow('inspect', statementSubject, {unitId: {$in: provinces(...annexReaders)}})
   allow('propose', statementSubject, {unitId: {$in: provinces(...preparers)}})
-  allow(approvalSubmitterPermissions, 'Decision', {matter: statementMatter, unitId: {$in: provinces(...preparers)}})
+  allow(approvalSubmitterPermissions, 'Decision', {
+    matter: statementDocumentType,
+    unitId: {$in: provinces(...preparers)},
+  })
 }

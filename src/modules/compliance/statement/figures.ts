@@ -9,7 +9,7 @@ import {currentRuleCatalogue, listRulesOfSubject, ruleCatalogueOnDate} from '../
 import {loadCheckState} from '../check.store.ts'
 import {listAsOfCheckDates} from '../day-result.store.ts'
 import {draftWarningCondition} from '../drafts.store.ts'
-import {ruleAuthority} from '../result-list.ts'
+import {getRuleIssuingAuthority} from '../result-list.ts'
 import {formatBreachTitle} from '../result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
@@ -21,8 +21,8 @@ import {
   nonSecretResultCondition,
   secretResultCondition,
 } from './secrecy.store.ts'
-import {countStatementResults, type ResultGroup} from './statement.store.ts'
-import {inBothLanguages, type ResultTally, type StatementFigures, type StatementRule} from './statement.ts'
+import {countStatementResults, type GroupedResultCount} from './statement.store.ts'
+import {buildThaiAndEnglishText, type ResultTally, type StatementFigures, type StatementRule} from './statement.ts'
 
 /**
  * Parses a fiscal year, and finds the source of its results.
@@ -53,7 +53,7 @@ const personalRecords: readonly Subject[] = [
  * Returns the status of a group of results in the statement. A duty that was still due when its year ended counts as a
  * failure.
  */
-function tallyStatus({outcome, isLate, isOpen}: ResultGroup, {source}: ComplianceYear): ResultTally['status'] {
+function tallyStatus({outcome, isLate, isOpen}: GroupedResultCount, {source}: ComplianceYear): ResultTally['status'] {
   if (outcome === 'met' || outcome === 'undecided' || (outcome === 'due' && source === 'standing')) return outcome
   if (Number(isLate)) return 'late'
   return Number(isOpen) ? 'open' : 'past'
@@ -64,7 +64,7 @@ function tallyStatus({outcome, isLate, isOpen}: ResultGroup, {source}: Complianc
  * rule as it stood on the year's last day. If its legal basis was confirmed later, that year's failures do not become
  * breaches of law in retrospect.
  */
-function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: ResultGroup): boolean {
+function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: GroupedResultCount): boolean {
   if (missed) return true
   const isConfirmedSince =
     Number(isLater) === 1 && !isDeepStrictEqual(rule.citation, currentRuleCatalogue(deps).rules.get(rule.id)?.citation)
@@ -140,10 +140,10 @@ function describeRules(deps: Deps, {asOf}: ComplianceYear, listsEnforced: boolea
       const subjects = allSubjects.filter((each) => listRulesOfSubject(catalogue, each).includes(rule))
       return {
         id: rule.id,
-        authority: ruleAuthority(rule),
+        authority: getRuleIssuingAuthority(rule),
         certainty: rule.citation.certainty,
         title: rule.title,
-        breachTitle: inBothLanguages((t, lang) => formatBreachTitle(rule, {t, lang})),
+        breachTitle: buildThaiAndEnglishText((t, lang) => formatBreachTitle(rule, {t, lang})),
         remedy: rule.remedy,
         enforced: rule.enforced ?? null,
         keepers: [...new Set(subjects.map(({keeper}) => keeper ?? 'head-of-office'))],
@@ -168,7 +168,7 @@ const datesOf = ({clock}: Deps, {year, asOf, source}: ComplianceYear) => ({
  * Counts all non-secret results of the office in a year. The figures depend neither on the user nor on any secret
  * matter.
  */
-export async function readOfficeFigures(deps: Deps, db: Reader, year: number): Promise<StatementFigures> {
+export async function loadOfficeWideStatementFigures(deps: Deps, db: Reader, year: number): Promise<StatementFigures> {
   const period = await requireComplianceYear(deps, db, year)
   const open = nonSecretResultCondition(db, deps)
   const groups = (await readTallies(deps, db, period, open, 'unit_id')).filter(isNotDraft)
@@ -179,7 +179,11 @@ export async function readOfficeFigures(deps: Deps, db: Reader, year: number): P
     rules: describeRules(deps, period, true),
     tallies: await withUnitNames(deps, db, anonymous),
     removals: (await loadRemovedBreaches(deps, db, period, open)).map(({removal}) => removal),
-    scope: inBothLanguages((t, lang) => [t('statement.officeScope'), t('statement.secretScope'), ...limits[lang]]),
+    scope: buildThaiAndEnglishText((t, lang) => [
+      t('statement.officeScope'),
+      t('statement.secretScope'),
+      ...limits[lang],
+    ]),
   }
 }
 
@@ -195,7 +199,7 @@ export const countSecretResultsByRecord = async (
  * Counts the compliance results that the user may see. Results of secret record types are left out, even if the user
  * may read those records.
  */
-export async function readVisibleFigures(
+export async function loadVisibleStatementFigures(
   deps: Deps,
   ability: Ability,
   period: ComplianceYear,
@@ -232,10 +236,10 @@ export async function loadStatementFiguresForUser(
   const secretRules = disciplinaryRuleIds(deps)
   const unseen = summariseRulesHiddenFromUser(deps, ability)
   return {
-    ...(await readVisibleFigures(deps, ability, period)),
+    ...(await loadVisibleStatementFigures(deps, ability, period)),
     removals: (await loadRemovedBreaches(deps, db, period, buildVisibleResultsCondition(db, deps, ability)))
       .filter(({row}) => !secretRules.includes(row.ruleId))
       .map(({removal}) => removal),
-    scope: inBothLanguages((t, lang) => [unseen[lang], t('statement.scope'), ...limits[lang]]),
+    scope: buildThaiAndEnglishText((t, lang) => [unseen[lang], t('statement.scope'), ...limits[lang]]),
   }
 }

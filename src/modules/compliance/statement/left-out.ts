@@ -8,11 +8,11 @@ import {isRetroactiveChange, parseChangeSummary} from '../change/change.ts'
 import {removedDraftWarningCondition} from '../drafts.store.ts'
 import {formatResultKey} from '../follow-up/follow-up.ts'
 import {listRemovalsInPeriod} from '../removal/removal.store.ts'
-import {ruleAuthority} from '../result-list.ts'
+import {getRuleIssuingAuthority} from '../result-list.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import {canSeeRuleResults} from '../visible-results.store.ts'
 import type {ComplianceYear} from '../year.ts'
-import {inBothLanguages, type StatementRemoval} from './statement.ts'
+import {buildThaiAndEnglishText, type StatementRemovedBreach} from './statement.ts'
 
 /**
  * Loads the breaches that ceased to be reported during a year, for example because a record or rule was changed. In
@@ -34,10 +34,10 @@ export async function loadRemovedBreaches(deps: Deps, db: Reader, {year, asOf}: 
   return [...new Map(all.map((row) => [formatResultKey(row), row])).values()].map((row) => {
     const {ruleId, cause, removedOn, againSince} = row
     const change = changes.get(ruleId)
-    const removal: StatementRemoval = {
+    const removal: StatementRemovedBreach = {
       title:
         currentRuleCatalogue(deps).rules.get(ruleId)?.title ??
-        inBothLanguages((_, lang) => (change ? parseChangeSummary(change, lang).title : ruleId)),
+        buildThaiAndEnglishText((_, lang) => (change ? parseChangeSummary(change, lang).title : ruleId)),
       isPractice: row.missed === 1,
       cause,
       removedOn,
@@ -59,7 +59,7 @@ export async function describeStatementScope({clock}: Deps, db: Reader, {year, a
     const day = change.approvedOn ?? ''
     return isRetroactiveChange(change, day) && day >= fiscalYearStart(year) && change.fromDay <= asOf
   })
-  return inBothLanguages((t, lang) => [
+  return buildThaiAndEnglishText((t, lang) => [
     t('statement.counted'),
     t('statement.meaning'),
     t('statement.noDrafts'),
@@ -92,8 +92,8 @@ export function summariseRulesHiddenFromUser(deps: Deps, ability: Ability) {
     listRuleSubjects(deps.modules).flatMap((each) => (each.secret ? [] : listRulesOfSubject(catalogue, each))),
   )
   const unseen = [...rules].filter(({id}) => !canSeeRuleResults(deps.db, deps, ability, id))
-  return inBothLanguages((t) => {
-    const names = [...Map.groupBy(unseen, ruleAuthority)].map(
+  return buildThaiAndEnglishText((t) => {
+    const names = [...Map.groupBy(unseen, getRuleIssuingAuthority)].map(
       ([authority, own]) => `${t(`compliance.authority.${authority}`)} ${own.length}`,
     )
     return unseen.length > 0

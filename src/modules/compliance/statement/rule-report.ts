@@ -6,7 +6,7 @@ import {
   breachAndExceptionColumns,
   breachStates,
   buildStatementLine,
-  isFailure,
+  isBreachTally,
   type ResultTally,
   type StatementCounts,
   type StatementFigures,
@@ -21,13 +21,17 @@ import {
 const maxNamedUnits = 5
 
 const failuresOf = (tallies: readonly ResultTally[], ruleId: string) =>
-  tallies.filter((tally) => tally.ruleId === ruleId && (tally.isOlder ? tally.status === 'open' : isFailure(tally)))
+  tallies.filter((tally) => tally.ruleId === ruleId && (tally.isOlder ? tally.status === 'open' : isBreachTally(tally)))
 
 /**
  * Suggests the corrective action for a rule's failures. The rule's standard remedy is to do what is still missing. If
  * no failure can be fixed any more, the suggestion is to prevent a recurrence instead.
  */
-export function proposeRemedy(tallies: readonly ResultTally[], {id, remedy}: StatementRule, lang: Lang): string {
+export function suggestCorrectiveAction(
+  tallies: readonly ResultTally[],
+  {id, remedy}: StatementRule,
+  lang: Lang,
+): string {
   const failed = failuresOf(tallies, id)
   const isOver = failed.length > 0 && failed.every(({status}) => status !== 'open')
   return isOver ? translator(lang)('statement.preventRecurrence') : remedy[lang]
@@ -37,7 +41,11 @@ export function proposeRemedy(tallies: readonly ResultTally[], {id, remedy}: Sta
  * Suggests who should carry out the corrective action for a rule: the role responsible for the records, and the units
  * with failures. Units are not named for records about individuals, because a small unit could identify the person.
  */
-export function proposeRemedyOwner(tallies: readonly ResultTally[], {id, keepers}: StatementRule, lang: Lang): string {
+export function suggestCorrectiveActionOwner(
+  tallies: readonly ResultTally[],
+  {id, keepers}: StatementRule,
+  lang: Lang,
+): string {
   const t = translator(lang)
   const failed = failuresOf(tallies, id).filter(({isPersonal}) => !isPersonal)
   const units = [...new Set(failed.flatMap(({unit}) => unit ?? []))].sort()
@@ -70,12 +78,12 @@ export function buildRuleReport(figures: StatementFigures, remedies: StatementRe
         breachTitle: rule.breachTitle[lang],
         doubt: isLegalBasisUnconfirmed(rule.certainty) ? t(`rules.certainty.${rule.certainty}`) : null,
         enforced: rule.enforced?.[lang] ?? null,
-        owner: remedies[rule.id]?.owner ?? proposeRemedyOwner(tallies, rule, lang),
-        remedy: remedies[rule.id]?.remedy ?? proposeRemedy(tallies, rule, lang),
+        owner: remedies[rule.id]?.owner ?? suggestCorrectiveActionOwner(tallies, rule, lang),
+        remedy: remedies[rule.id]?.remedy ?? suggestCorrectiveAction(tallies, rule, lang),
       }))
   }
   const all = linesOf(ofYear, true)
-  const failed = ofYear.filter(isFailure)
+  const failed = ofYear.filter(isBreachTally)
   return {
     law: linesOf(failed.filter(({isPractice}) => !isPractice)),
     practice: linesOf(failed.filter(({isPractice}) => isPractice)),
@@ -107,7 +115,7 @@ export function summariseStatementFigures(figures: StatementFigures, lang: Lang)
     buildStatementLine(
       figures,
       '',
-      ofYear.filter((tally) => isFailure(tally) && tally.isPractice === isPractice),
+      ofYear.filter((tally) => isBreachTally(tally) && tally.isPractice === isPractice),
     )
   const valuesOf = (line: StatementLine) => ({...line, states: formatNonZeroCounts(line, breachAndExceptionColumns, t)})
   const law = failures(false)
@@ -133,7 +141,7 @@ export function summariseStatementFigures(figures: StatementFigures, lang: Lang)
 export function proposeConclusion(figures: StatementFigures): string {
   const t = translator('th')
   const {ofYear, olderOpen} = splitTalliesByYear(figures)
-  const failed = [...ofYear.filter(isFailure), ...olderOpen]
+  const failed = [...ofYear.filter(isBreachTally), ...olderOpen]
   const sentences: string[] = []
   if (failed.some(({isPractice}) => !isPractice)) sentences.push(t('statement.conclusion.breached'))
   else if (failed.length > 0) sentences.push(t('statement.conclusion.missed'))
@@ -159,7 +167,7 @@ function countsOfRule(figures: StatementFigures, id: string) {
  * Lists the rules whose result counts today differ from the counts saved in a compliance statement. Renaming a rule or
  * unit does not count as a difference.
  */
-export function compareFigures(frozen: StatementFigures, current: StatementFigures, lang: Lang) {
+export function listRulesWithChangedCounts(frozen: StatementFigures, current: StatementFigures, lang: Lang) {
   const t = translator(lang)
   const rules = new Map([...current.rules, ...frozen.rules].map((rule) => [rule.id, rule]))
   return [...rules.values()].flatMap(({id, title}) => {

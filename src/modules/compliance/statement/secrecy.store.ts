@@ -3,7 +3,7 @@ import {type Expression, sql} from 'kysely'
 import {compileSqlCondition, type Module, type Reader, recordKinds, type SqlCondition, type Subject} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
-import {type LawDeps, loadBuiltInRuleCatalogue} from '../catalogue.ts'
+import {loadBuiltInRuleCatalogue, type RuleCatalogueDeps} from '../catalogue.ts'
 import {usedRuleFacts} from '../rule-facts.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 
@@ -50,7 +50,7 @@ const eligibilityRule = 'civil-service/pay-rise-eligibility'
  * Lists the IDs of the rules whose result counts would reveal disciplinary cases. Rules that the office added and later
  * revoked are included.
  */
-export function disciplinaryRuleIds(deps: LawDeps): string[] {
+export function disciplinaryRuleIds(deps: RuleCatalogueDeps): string[] {
   const names = listRuleSubjects(deps.modules).flatMap(({subject: {facts}}) =>
     Object.keys(facts).filter((name) => facts[name]?.disciplinary),
   )
@@ -71,7 +71,7 @@ const readsFact = (content: string, name: string): boolean => new RegExp(`"${nam
  * Builds the SQL condition that selects the non-secret rows of `rule_result`. These are the results counted in the
  * office's compliance statement.
  */
-export function nonSecretResultCondition(db: Reader, deps: LawDeps): SqlCondition {
+export function nonSecretResultCondition(db: Reader, deps: RuleCatalogueDeps): SqlCondition {
   const {modules} = deps
   const parts = listRuleSubjects(modules)
     .filter((each) => !areAllSubjectResultsSecret(modules, each))
@@ -88,5 +88,5 @@ export function nonSecretResultCondition(db: Reader, deps: LawDeps): SqlConditio
  * The SQL condition for confidential compliance results, which belong in the compliance statement's secret annex. Pass
  * `among` to limit them to the results that a user may see.
  */
-export const secretResultCondition = (db: Reader, deps: LawDeps, among?: SqlCondition): SqlCondition =>
+export const secretResultCondition = (db: Reader, deps: RuleCatalogueDeps, among?: SqlCondition): SqlCondition =>
   compileSqlCondition(db, sql`(not ${nonSecretResultCondition(db, deps)} and ${among ?? sql`1 = 1`})`)

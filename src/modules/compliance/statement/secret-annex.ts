@@ -7,9 +7,9 @@ import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {loadStatementSecretResultCounts} from './edition.store.ts'
 import {editionPath, type StatementEdition} from './edition.ts'
 import {countSecretResultsByRecord, requireComplianceYear} from './figures.ts'
-import {compareFigures} from './rule-report.ts'
+import {listRulesWithChangedCounts} from './rule-report.ts'
 import {buildPrintedStatement, loadStatementEditionFigures} from './statement.paper.ts'
-import {inBothLanguages, type StatementFigures} from './statement.ts'
+import {buildThaiAndEnglishText, type StatementFigures} from './statement.ts'
 import {buildStatementExtractOrAnnex} from './statement-text.ts'
 
 const thai = translator('th')
@@ -35,7 +35,7 @@ export async function buildSecretAnnex(
     rules: open.rules.map((rule) => ({...rule, isAlwaysListed: false})),
     tallies: state === 'draft' ? current : await loadStatementSecretResultCounts(db, id, visible),
     removals: [],
-    scope: inBothLanguages((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
+    scope: buildThaiAndEnglishText((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
   }
   const notice = signedOn ? thai('statement.annex.signed', {day: signedOn}) : thai('statement.annex.unsigned')
   const text = buildStatementExtractOrAnnex(
@@ -43,7 +43,7 @@ export async function buildSecretAnnex(
     replacedBy ? `${replacedBy} · ${notice}` : notice,
     (await loadOfficeNames(deps, db, row.unitId)).office,
   )
-  const differences = compareFigures(figures, {...figures, tallies: current}, lang)
+  const differences = listRulesWithChangedCounts(figures, {...figures, tallies: current}, lang)
   return {
     model: buildPrintedStatement(figures, text, {
       kind: 'annex',

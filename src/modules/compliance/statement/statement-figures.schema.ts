@@ -16,7 +16,7 @@ const statedRuleSchema = z.object({
   isAlwaysListed: z.boolean(),
 })
 
-export const tallySchema = z.object({
+export const ruleResultTallySchema = z.object({
   ruleId: z.string(),
   status: z.enum(['due', 'late', 'met', 'open', 'past', 'undecided']),
   isPractice: z.boolean(),
@@ -52,8 +52,8 @@ export const statementFiguresSchema = z.object({
   source: z.enum(['checked', 'kept', 'none', 'standing']),
   countedOn: z.string(),
   rules: z.array(statedRuleSchema),
-  tallies: z.array(tallySchema),
-  leftOut: z.array(tallySchema).optional(),
+  tallies: z.array(ruleResultTallySchema),
+  leftOut: z.array(ruleResultTallySchema).optional(),
   removals: z.array(removalSchema),
   scope: z.object({en: z.array(z.string()), th: z.array(z.string())}),
 })

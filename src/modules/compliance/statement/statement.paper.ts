@@ -20,11 +20,11 @@ import {
   editionPath,
   formatStatementEditionTitle,
   type StatementEdition,
-  statementMatter,
+  statementDocumentType,
   statementSubject,
 } from './edition.ts'
-import {readOfficeFigures} from './figures.ts'
-import {compareFigures} from './rule-report.ts'
+import {loadOfficeWideStatementFigures} from './figures.ts'
+import {listRulesWithChangedCounts} from './rule-report.ts'
 import {
   buildRemovedBreachRow,
   readStatementFigures,
@@ -36,7 +36,7 @@ import {buildStatementText, readStatementText, type StatementText} from './state
 
 const t = translator('th')
 
-export const statementView = 'compliance/statement/print'
+export const statementPrintViewName = 'compliance/statement/print'
 
 type SheetHead = {
   kind: 'statement' | 'extract' | 'annex'
@@ -93,7 +93,8 @@ export const loadStatementEditionFigures = async (
   deps: Deps,
   db: Reader,
   {figures, fiscalYear}: StatementEdition,
-): Promise<StatementFigures> => (figures ? readStatementFigures(figures) : readOfficeFigures(deps, db, fiscalYear))
+): Promise<StatementFigures> =>
+  figures ? readStatementFigures(figures) : loadOfficeWideStatementFigures(deps, db, fiscalYear)
 
 /**
  * Compares the figures saved with an edition of the compliance statement against today's figures, and lists the
@@ -101,7 +102,11 @@ export const loadStatementEditionFigures = async (
  */
 export const compareEditionWithRecords = async (deps: Deps, db: Reader, row: StatementEdition, lang: 'th' | 'en') =>
   row.figures
-    ? compareFigures(readStatementFigures(row.figures), await readOfficeFigures(deps, db, row.fiscalYear), lang)
+    ? listRulesWithChangedCounts(
+        readStatementFigures(row.figures),
+        await loadOfficeWideStatementFigures(deps, db, row.fiscalYear),
+        lang,
+      )
     : []
 
 export async function buildGovernorSignatureLines(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
@@ -137,8 +142,8 @@ async function editionSheet(deps: Deps, db: Reader, row: StatementEdition, signa
 }
 
 export const statementDocument: DocumentTemplate = {
-  name: statementMatter,
-  view: statementView,
+  name: statementDocumentType,
+  view: statementPrintViewName,
   async draw(deps, db, id) {
     const row = await statementEditionById(db, id)
     return row ? {model: await editionSheet(deps, db, row, await signatureOf(deps, db, row)), named: []} : null
@@ -196,7 +201,7 @@ export const statementApproval: ApprovalKind = {
   },
   async toSign(db, id, signature, _caller, deps) {
     const row = await statementEditionById(db, id)
-    return row ? {view: statementView, model: await editionSheet(deps, db, row, signature)} : null
+    return row ? {view: statementPrintViewName, model: await editionSheet(deps, db, row, signature)} : null
   },
   separateAnnex: (ability, id) =>
     canSome(ability, 'inspect', statementSubject)

@@ -3,7 +3,15 @@ import {can, type Deps, translator} from '#core'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {readSetting} from '#services/settings'
-import {type Ctx, getPageReader, loadById, type PageRouteRegistrar, parseQueryParams, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  createRecordByIdLoader,
+  getPageViewerContext,
+  type PageRouteRegistrar,
+  parseQueryParams,
+  show,
+  translatorFor,
+} from '#web'
 import {findRootUnitId} from '../office-parameter.store.ts'
 import {describeStatementState, editionPage} from './edition.page.ts'
 import {editionRoutes} from './edition.routes.ts'
@@ -16,7 +24,7 @@ import {
   type StatementEdition,
   statementSubject,
 } from './edition.ts'
-import {loadStatementFiguresForUser, readOfficeFigures, requireComplianceYear} from './figures.ts'
+import {loadOfficeWideStatementFigures, loadStatementFiguresForUser, requireComplianceYear} from './figures.ts'
 import {removedBreachesPage} from './removed.page.ts'
 import {buildSecretAnnex} from './secret-annex.ts'
 import {
@@ -25,7 +33,7 @@ import {
   compareEditionWithRecords,
   loadStatementEditionFigures,
   statementDocument,
-  statementView,
+  statementPrintViewName,
 } from './statement.paper.ts'
 import {buildStatementExtractOrAnnex, buildStatementText} from './statement-text.ts'
 import {sendStatementWorkbook} from './workbook.ts'
@@ -34,28 +42,33 @@ const thai = translator('th')
 const editionRoute = editionPath(':id')
 
 export const statementRoutes: PageRouteRegistrar = (router, deps) => {
-  const load = loadById(deps, statementEditions, 'read')
+  const load = createRecordByIdLoader(deps, statementEditions, 'read')
   router.get('/compliance/years/:year/statement/print', (ctx) => printYear(ctx, deps))
   router.get('/compliance/years/:year/statement.xlsx', (ctx) => exportYear(ctx, deps))
   router.get('/compliance/years/:year/removed', async (ctx) => {
     const period = await requireComplianceYear(deps, deps.db, ctx.params.year)
-    show(ctx, deps, 'compliance/statement/removed', await removedBreachesPage(deps, getPageReader(ctx, deps), period))
+    show(
+      ctx,
+      deps,
+      'compliance/statement/removed',
+      await removedBreachesPage(deps, getPageViewerContext(ctx, deps), period),
+    )
   })
   router.get(editionRoute, async (ctx) => {
     const row = await load(ctx)
     show(ctx, deps, 'compliance/statement/show', {
-      ...(await editionPage(deps, getPageReader(ctx, deps), row)),
+      ...(await editionPage(deps, getPageViewerContext(ctx, deps), row)),
       ...toHistoryViewModel(await loadTimeline(deps, ctx.state.caller, statementSubject, row.id, ctx.state.lang)),
     })
   })
   router.get(`${editionRoute}/print`, async (ctx) => printEdition(ctx, deps, await load(ctx)))
   router.get(`${editionRoute}/export.xlsx`, async (ctx) => exportEdition(ctx, deps, await load(ctx)))
   router.get(`${editionRoute}/annex/print`, async (ctx) => {
-    const row = await loadById(deps, statementEditions, 'inspect')(ctx)
+    const row = await createRecordByIdLoader(deps, statementEditions, 'inspect')(ctx)
     const later = await findReplacement(deps, row)
     const replacedBy = later && thai('statement.replacedBy', later.values)
-    const {model, notes} = await buildSecretAnnex(deps, getPageReader(ctx, deps), row, replacedBy)
-    await showDocument(ctx, deps, statementView, model, notes)
+    const {model, notes} = await buildSecretAnnex(deps, getPageViewerContext(ctx, deps), row, replacedBy)
+    await showDocument(ctx, deps, statementPrintViewName, model, notes)
   })
   editionRoutes(router, deps)
 }
@@ -78,7 +91,9 @@ async function loadYear(ctx: Ctx, deps: Deps) {
     isExtract,
     edition: shown && (await statementEditions.require(db, ability, shown.id, 'read')),
     readFigures: () =>
-      isExtract ? loadStatementFiguresForUser(deps, ability, period) : readOfficeFigures(deps, db, period.year),
+      isExtract
+        ? loadStatementFiguresForUser(deps, ability, period)
+        : loadOfficeWideStatementFigures(deps, db, period.year),
   }
 }
 
@@ -94,7 +109,7 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
     return showDocument(
       ctx,
       deps,
-      statementView,
+      statementPrintViewName,
       buildPrintedStatement(figures, text, {kind: 'extract', title, author}),
     )
   }
@@ -103,7 +118,7 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
   await showDraftDocument(
     ctx,
     deps,
-    statementView,
+    statementPrintViewName,
     buildPrintedStatement(figures, text, {kind: 'statement', title, author, signature}),
   )
 }

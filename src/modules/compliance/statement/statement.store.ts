@@ -2,12 +2,12 @@
 import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
 import {cached, type Database, type Reader, type SqlCondition} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {exceptedBreachCondition} from '../follow-up/follow-up.store.ts'
+import {breachCoveredByExceptionCondition} from '../follow-up/follow-up.store.ts'
 import {remediableBreachUrgencyRank} from '../result.ts'
 import {
+  buildSupersededResultSource,
   currentResultSource,
   type RuleResultQuerySource,
-  resultsReplacedSince,
   selectRetrospectiveResults,
   type YearlyRuleOutcomeCount,
 } from '../year.store.ts'
@@ -22,7 +22,8 @@ type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraf
  * The number of compliance results in one group. `groupId` is a unit's ID when the results are grouped by unit, and a
  * record's ID when they are grouped by record.
  */
-export type ResultGroup = YearlyRuleOutcomeCount & Record<Flag, number> & {subject: string; groupId: string | null}
+export type GroupedResultCount = YearlyRuleOutcomeCount &
+  Record<Flag, number> & {subject: string; groupId: string | null}
 
 type Source = RuleResultQuerySource &
   Record<'isLate' | 'isOpen' | 'isLater' | 'isDraft', Expression<SqlBool>> & {day: Expression<unknown>}
@@ -70,7 +71,7 @@ const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (sele
  */
 function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCondition): Source {
   const isSeparate = source === 'checked'
-  const {from, where} = isSeparate ? selectRetrospectiveResults(asOf) : resultsReplacedSince(db, asOf)
+  const {from, where} = isSeparate ? selectRetrospectiveResults(asOf) : buildSupersededResultSource(db, asOf)
   const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
   const foundDay = isSeparate ? sql`rule_result.day` : sql`rule_result.since`
   const isSameOccurrence = sql`other.occurrence = rule_result.occurrence`
@@ -125,10 +126,10 @@ async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period
   const isCounted = sql`(rule_result.outcome = 'breached'
     or (rule_result.outcome <> 'not-applicable' and ${day} between ${firstDay} and ${fiscalYearEnd(year)}))`
   const group = sql`subject, rule_id, group_id, outcome, missed, is_older, is_excepted, is_late, is_open, is_later, is_draft`
-  const query = sql<ResultGroup>`select ${group}, count(*) as count from (
+  const query = sql<GroupedResultCount>`select ${group}, count(*) as count from (
     select rule_result.subject, rule_result.rule_id, rule_result.${sql.raw(by)} as group_id,
       rule_result.outcome, rule_result.missed, ${flag(sql`${day} < ${firstDay}`)} as is_older,
-      ${flag(exceptedBreachCondition(sql`1 = 1`, asOf))} as is_excepted,
+      ${flag(breachCoveredByExceptionCondition(sql`1 = 1`, asOf))} as is_excepted,
       ${flag(isLate)} as is_late, ${flag(isOpen)} as is_open, ${flag(isLater)} as is_later, ${flag(isDraft)} as is_draft
     from ${from} where ${sql.join([isCounted, ...where, among], sql` and `)}
   ) as counted group by ${group} order by ${group}`
@@ -149,7 +150,7 @@ export const countStatementResults = cached(
     by: GroupBy,
     isDraft: SqlCondition,
     wasDraftAtYearEnd: SqlCondition,
-  ): Promise<ResultGroup[]> => {
+  ): Promise<GroupedResultCount[]> => {
     const period = {year, asOf, source}
     const current = await countSource(db, among, period, currentResults(period, isDraft), by)
     if (source === 'standing') return current

@@ -6,11 +6,11 @@ import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import type {Day, Lang} from '#thai'
 import type {RemovalCause} from '../removal/removal.ts'
 import type {ComplianceYear} from '../year.ts'
-import {statementFiguresSchema, tallySchema} from './statement-figures.schema.ts'
+import {ruleResultTallySchema, statementFiguresSchema} from './statement-figures.schema.ts'
 
 type InBothLanguages<T = string> = Record<Lang, T>
 
-export const inBothLanguages = <T>(write: (t: Translate, lang: Lang) => T): InBothLanguages<T> => ({
+export const buildThaiAndEnglishText = <T>(write: (t: Translate, lang: Lang) => T): InBothLanguages<T> => ({
   th: write(translator('th'), 'th'),
   en: write(translator('en'), 'en'),
 })
@@ -56,9 +56,9 @@ export type ResultTally = {
   count: number
 }
 
-export const parseStatementTallySnapshot = createImmutableJsonReader('frozen tally', tallySchema)
+export const parseStatementTallySnapshot = createImmutableJsonReader('frozen tally', ruleResultTallySchema)
 
-export type StatementRemoval = {
+export type StatementRemovedBreach = {
   title: InBothLanguages
   isPractice: boolean
   cause: RemovalCause
@@ -79,7 +79,7 @@ export type StatementFigures = Omit<ComplianceYear, 'checkedAt'> & {
    * are warnings about drafts and results of disciplinary rules.
    */
   leftOut?: ResultTally[]
-  removals: StatementRemoval[]
+  removals: StatementRemovedBreach[]
   /** Sentences that say what the figures cover and what they leave out. */
   scope: InBothLanguages<string[]>
 }
@@ -117,7 +117,7 @@ export type StatementCounts = Record<(typeof statementColumns | typeof ruleTable
  */
 export type StatementLine = StatementCounts & {name: string; rules: number; unsure: number}
 
-export const isFailure = ({status}: Pick<ResultTally, 'status'>): boolean =>
+export const isBreachTally = ({status}: Pick<ResultTally, 'status'>): boolean =>
   breachStates.some((state) => state === status)
 
 export function sumResultsByStatementColumn(tallies: readonly ResultTally[]): StatementCounts {
@@ -127,7 +127,7 @@ export function sumResultsByStatementColumn(tallies: readonly ResultTally[]): St
   for (const tally of tallies) {
     counts.checked += tally.count
     counts[tally.isExcepted ? 'excepted' : tally.status] += tally.count
-    if (isFailure(tally) && !tally.isExcepted) counts[tally.isPractice ? 'missed' : 'breached'] += tally.count
+    if (isBreachTally(tally) && !tally.isExcepted) counts[tally.isPractice ? 'missed' : 'breached'] += tally.count
   }
   return counts
 }
@@ -179,7 +179,10 @@ export function sumByRuleGroup(figures: StatementFigures, nameOf: (rule: Stateme
  * Builds the compliance statement's row for a breach that was found earlier but has since disappeared from the results.
  * `record` is only a placeholder, kept for compatibility with API clients.
  */
-export function buildRemovedBreachRow({title, isPractice, cause, removedOn, againSince}: StatementRemoval, lang: Lang) {
+export function buildRemovedBreachRow(
+  {title, isPractice, cause, removedOn, againSince}: StatementRemovedBreach,
+  lang: Lang,
+) {
   const t = translator(lang)
   return {
     rule: title[lang] + (isPractice ? ` · ${t('statement.column.missed')}` : ''),

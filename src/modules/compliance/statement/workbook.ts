@@ -2,7 +2,7 @@
 // ones.
 import type {Deps} from '#core'
 import {ruleCertainties} from '#core/rules'
-import {sendSheet} from '#services/lists'
+import {sendSpreadsheetExport} from '#services/lists'
 import {type Ctx, translatorFor} from '#web'
 import {buildRuleReport, type RuleReportRow} from './rule-report.ts'
 import {
@@ -57,7 +57,7 @@ export async function sendStatementWorkbook(ctx: Ctx, deps: Deps, {name, status,
     ...breachStates.map((column) => line[column]),
     ...texts.map((column) => line[column] ?? ''),
   ]
-  await sendSheet(ctx, deps, {
+  await sendSpreadsheetExport(ctx, deps, {
     name,
     sheet: String(year),
     headings: [

@@ -1,8 +1,13 @@
-import {type Action, assertUnchanged, can, type Deps, hasChangedFields, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, orNotFound} from '#lib'
 import {buildSignatureBlockLines, loadOfficeNames, loadUnitHeadSigningPolicy} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type OnPaperHandler, type PaperDocumentDetails, type ScannedPaper} from '#services/from-paper'
+import {
+  type PaperActionHandler,
+  type PaperDocumentDetails,
+  recordActionDoneOnPaper,
+  type ScannedPaper,
+} from '#services/from-paper'
 import {isActingHeadMandate} from '../abilities.ts'
 import {assessmentSubject, mapControlComponents, maxControlRows} from '../control.ts'
 import {resetReportToCollecting} from '../report/report.actions.ts'
@@ -61,7 +66,7 @@ export async function saveAssessmentComponents(
   version: number,
 ): Promise<void> {
   const assessment = await lockDraftAssessment(tx, id)
-  assertUnchanged(assessment, version)
+  assertVersionUnchanged(assessment, version)
   await assessments.change(tx, assessment, input, 'written')
 }
 
@@ -108,7 +113,7 @@ export async function copyPreviousAssessment(tx: Tx, id: string): Promise<void> 
 export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: number): Promise<void> {
   const {report, assessment} = await lockForUpdate(tx, id, 'submit')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
-  assertUnchanged(assessment, version)
+  assertVersionUnchanged(assessment, version)
   if (listAssessmentGaps(await loadAssessmentWithPrevious(tx.db, assessment)).length > 0)
     throw conflict('control.problem.incomplete')
   const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
@@ -124,7 +129,7 @@ export async function submitAssessment(tx: Tx, deps: Deps, id: string, version: 
 export async function returnAssessment(tx: Tx, id: string, returnedText: string, version: number) {
   const {report, assessment} = await lockForUpdate(tx, id, 'return')
   if (assessment.state !== 'submitted') throw conflict('control.problem.notSubmitted')
-  assertUnchanged(assessment, version)
+  assertVersionUnchanged(assessment, version)
   const undone = {state: 'returned', submittedOn: null, signature: null, returnedWords: returnedText} as const
   await assessments.change(tx, assessment, undone, 'returned')
   await resetReportToCollecting(tx, report)
@@ -161,10 +166,10 @@ export async function recordAssessmentFromPaper(
 ): Promise<void> {
   const {report, assessment} = await lockForUpdate(tx, id, 'transcribe')
   if (assessment.state === 'submitted') throw conflict('control.problem.submitted')
-  assertUnchanged(assessment, version)
+  assertVersionUnchanged(assessment, version)
   if ((await listAssessmentRows(tx.db, id)).some(({evaluation}) => evaluation === null))
     throw conflict('control.problem.copiedRows')
-  await markFromPaper(tx, deps, 'control-assessment-sent', {subjectId: id, unitId: assessment.unitId}, letter)
+  await recordActionDoneOnPaper(tx, deps, 'control-assessment-sent', {subjectId: id, unitId: assessment.unitId}, letter)
   await submitFromPaper(tx, deps, assessment, letter, 'submitted')
   await resetReportToCollecting(tx, report)
 }
@@ -177,7 +182,7 @@ function assertSubmissionCurrent({submittedOn}: AssessmentTable, {doneOn}: Paper
   if (submittedOn !== doneOn) throw conflict('control.problem.superseded')
 }
 
-export const assessmentSubmissionOnPaperHandler: OnPaperHandler = {
+export const assessmentSubmissionOnPaperHandler: PaperActionHandler = {
   label: 'control.act.assessment',
   subject: assessmentSubject,
   power: (typing, {unitId}) => loadUnitHeadSigningPolicy(typing, unitId ?? '', 'control-assessment-sent'),

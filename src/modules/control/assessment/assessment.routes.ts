@@ -7,9 +7,9 @@ import {
   type Ctx,
   correctionForm,
   createChildEntryLoader,
+  createRecordByIdLoader,
   field,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   type PageRouteRegistrar,
   type PageViewerContext,
   translatorFor,
@@ -18,7 +18,7 @@ import {
 import {
   assessmentPath,
   assessmentSubject,
-  controlComponents,
+  controlComponentsWithConclusion,
   mapControlComponents,
   reportPath,
   reportSubject,
@@ -34,7 +34,7 @@ import {
 } from '../page.ts'
 import {reportById} from '../report/report.store.ts'
 import {isControlReportOpen} from '../report/report.ts'
-import {showScannedForm} from '../scanned-form.ts'
+import {showScanCoverSheetIfOnPaper} from '../scanned-form.ts'
 import {buildUnverifiedWordingWarnings} from '../sheet.ts'
 import type {AssessmentTable, ControlRowTable} from '../tables.ts'
 import * as act from './assessment.actions.ts'
@@ -131,7 +131,7 @@ async function assessmentPage(
   const isAgency = may('write') && state !== 'submitted'
   const canEdit = isAgency || transcribes
   const gaps = isAgency ? listAssessmentGaps(whole).map(({key, values}) => t(key, values)) : []
-  const isBlank = controlComponents.every((name) => assessment[name] === null)
+  const isBlank = controlComponentsWithConclusion.every((name) => assessment[name] === null)
   const copies =
     isAgency &&
     ((whole.earlier && isBlank) || listRowsNotCopiedFromLastYear(whole).some(({improvement}) => improvement))
@@ -195,13 +195,13 @@ const crumbOf = ({id, fiscalYear}: AssessmentTable, t: Translate) => ({
 })
 
 const loadEditableAssessment = (deps: Deps) => async (ctx: Ctx) => {
-  const assessment = await loadById(deps, assessments, 'read')(ctx)
+  const assessment = await createRecordByIdLoader(deps, assessments, 'read')(ctx)
   if (!canEditControlAssessment(ctx.state.caller.ability, assessment)) throw forbidden()
   return assessment
 }
 
 export const assessmentRoutes: PageRouteRegistrar = (router, deps) => {
-  const readable = loadById(deps, assessments, 'read')
+  const readable = createRecordByIdLoader(deps, assessments, 'read')
   const writable = loadEditableAssessment(deps)
   const form = createControlFormGroup(router, deps, crumbOf)
   router.get(assessmentRoute, async (ctx) => {
@@ -211,14 +211,21 @@ export const assessmentRoutes: PageRouteRegistrar = (router, deps) => {
       deps,
       assessmentSubject,
       it,
-      await assessmentPage(deps.db, it, getPageReader(ctx, deps)),
+      await assessmentPage(deps.db, it, getPageViewerContext(ctx, deps)),
     )
   })
   router.get(`${assessmentRoute}/print`, async (ctx) => {
     const assessment = await readable(ctx)
     const {id, state} = assessment
     const drafting = state !== 'submitted'
-    if (await showScannedForm(ctx, deps, controlAssessmentTemplate, {subject: assessmentSubject, id, drafting})) return
+    if (
+      await showScanCoverSheetIfOnPaper(ctx, deps, controlAssessmentTemplate, {
+        subject: assessmentSubject,
+        id,
+        drafting,
+      })
+    )
+      return
     const t = translatorFor(ctx)
     const warnings = drafting ? await draftWarnings(deps, assessment) : []
     const since = [
@@ -241,14 +248,14 @@ export const assessmentRoutes: PageRouteRegistrar = (router, deps) => {
   })
   form('submit', {
     path: `${assessmentRoute}/submission`,
-    load: loadById(deps, assessments, 'submit'),
+    load: createRecordByIdLoader(deps, assessments, 'submit'),
     lead: warning,
     version: ({version}) => version,
     run: (tx, {id}, _, {version}) => act.submitAssessment(tx, deps, id, version),
   })
   form('letter', {
     path: `${assessmentRoute}/from-paper`,
-    load: loadById(deps, assessments, 'transcribe'),
+    load: createRecordByIdLoader(deps, assessments, 'transcribe'),
     lead: warning,
     fields: {...commonPaperRecordFields, scans: requiredScansField},
     widgets: createSignerSuggestions(deps, 'control-assessment-sent'),
@@ -257,7 +264,7 @@ export const assessmentRoutes: PageRouteRegistrar = (router, deps) => {
   })
   form('return', {
     path: `${assessmentRoute}/return`,
-    load: loadById(deps, assessments, 'return'),
+    load: createRecordByIdLoader(deps, assessments, 'return'),
     lead: warning,
     fields: {returnedWords: field.textarea(2000, {rows: 3})},
     version: ({version}) => version,

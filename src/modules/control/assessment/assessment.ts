@@ -6,7 +6,12 @@ import type {Message} from '#lib'
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
-import {assessmentSubject, controlComponents, mapControlComponents, progressStatuses} from '../control.ts'
+import {
+  assessmentSubject,
+  controlComponentsWithConclusion,
+  improvementProgressStatuses,
+  mapControlComponents,
+} from '../control.ts'
 import type {AssessmentTable, ControlRowTable} from '../tables.ts'
 
 const maxLengths = {component: 4000, cell: 2000}
@@ -27,12 +32,15 @@ export const buildImprovementProgressFields = (earlier: string | null) => ({
   progress:
     earlier === null
       ? null
-      : field.radios(progressStatuses, 'control.progress', {help: 'control.help.earlier', values: {earlier}}),
+      : field.radios(improvementProgressStatuses, 'control.progress', {
+          help: 'control.help.earlier',
+          values: {earlier},
+        }),
   progressWords: earlier === null ? null : field.textarea(maxLengths.cell, {rows: 3}),
 })
 
 export const assessmentRowFields = {
-  progress: field.radios(progressStatuses, 'control.progress', {optional: true}),
+  progress: field.radios(improvementProgressStatuses, 'control.progress', {optional: true}),
   progressWords: field.textarea(maxLengths.cell, {optional: true}),
   process: field.textarea(maxLengths.cell, {rows: 2}),
   risk: field.textarea(maxLengths.cell, {rows: 3}),
@@ -69,7 +77,7 @@ export const listRowsNotCopiedFromLastYear = ({rows, earlierRows}: AssessmentWit
 export function listAssessmentGaps(whole: AssessmentWithPrevious): Message[] {
   const {assessment, rows} = whole
   const counts = {
-    components: controlComponents.filter((name) => assessment[name] === null).length,
+    components: controlComponentsWithConclusion.filter((name) => assessment[name] === null).length,
     rows: Number(rows.length === 0),
     unevaluated: rows.filter(({evaluation}) => evaluation === null).length,
     unfollowed: listRowsNotCopiedFromLastYear(whole).filter(({improvement}) => improvement !== null).length,

@@ -23,4 +23,4 @@ const riskSchema = z.object({
   impactAfter: z.number().nullable(),
 })
 
-export const frozenRisksSchema = z.array(riskSchema)
+export const riskSnapshotSchema = z.array(riskSchema)

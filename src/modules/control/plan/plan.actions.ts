@@ -1,14 +1,22 @@
-import {assertUnchanged, can, type Deps, insertOrRefuse, type Reader, type ReasonOnlyInput, type Tx} from '#core'
+import {
+  assertVersionUnchanged,
+  can,
+  type Deps,
+  insertOrRejectDuplicate,
+  type Reader,
+  type ReasonOnlyInput,
+  type Tx,
+} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
   listRecordDecisions,
   submitForApproval,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {markFromPaper, type OnPaperHandler, type PaperRecordTable} from '#services/from-paper'
+import {type PaperActionHandler, type PaperRecordTable, recordActionDoneOnPaper} from '#services/from-paper'
 import {addMonths, type Day, fiscalYearStart} from '#thai'
 import type {Input} from '#web'
 import {controlApprovalTypes, maxControlRows, riskPlanPath, riskPlanSubject} from '../control.ts'
@@ -24,7 +32,7 @@ import {hasPlanYearBegun, type RiskInput, type riskResultFields, unapprovedPlanC
  */
 export async function beginRiskPlan(tx: Tx, unitId: string, fiscalYear: number, copy: boolean): Promise<string> {
   const execute = () => riskPlans.add(tx, 'edit', {unitId, fiscalYear, state: 'draft'}, 'begun')
-  const planId = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
+  const planId = await insertOrRejectDuplicate({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
   const earlier = copy && (await findYearlyRecord(tx.db, 'riskPlan', unitId, fiscalYear - 1))
   const copies = (earlier ? await listPlannedRisks(tx.db, earlier.id) : []).map(
     ({kind, process, risk, response, measure, owner, dueOn, ...was}) => ({
@@ -81,7 +89,7 @@ export async function recordRiskResult(
 /** Reopens an approved plan as a draft. The approved version stays published until the revision is approved. */
 export async function reviseRiskPlan(tx: Tx, id: string, reason: string, version: number): Promise<void> {
   const plan = await lockPlanInState(tx, id, 'approved')
-  assertUnchanged(plan, version)
+  assertVersionUnchanged(plan, version)
   await riskPlans.change(tx, plan, {state: 'draft'}, 'revised', {reason})
 }
 
@@ -89,7 +97,7 @@ export async function reviseRiskPlan(tx: Tx, id: string, reason: string, version
  * Deletes a plan that was created by mistake.
  * @throws Refusal conflict: an approval request refers to the plan
  */
-export const planWithdrawal = riskPlans.withdrawal({
+export const riskPlanWithdrawal = riskPlans.withdrawal({
   action: 'edit',
   async apply(tx, plan, {reason}: ReasonOnlyInput) {
     if ((await listRecordDecisions(tx.db, riskPlanSubject, plan.id)).length > 0)
@@ -108,9 +116,9 @@ export async function assertPlanHasRisks(db: Reader, id: string): Promise<void> 
  * Submits a draft risk plan for approval.
  * @returns the ID of the approval request
  */
-export async function proposeRiskPlan(tx: Tx, deps: Deps, id: string, input: ApprovalRouting, version: number) {
+export async function proposeRiskPlan(tx: Tx, deps: Deps, id: string, input: ApprovalSubmissionInput, version: number) {
   const plan = await lockPlanInState(tx, id, 'draft')
-  assertUnchanged(plan, version)
+  assertVersionUnchanged(plan, version)
   await assertPlanHasRisks(tx.db, id)
   await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
   return submitForApproval(tx, deps, {matter: controlApprovalTypes.plan, subjectId: id, ...input})
@@ -125,9 +133,15 @@ async function requireResults(db: Reader, id: string): Promise<void> {
  * Submits a report on the plan's results, which the office may do any number of times.
  * @returns the ID of the approval request
  */
-export async function proposeRiskResults(tx: Tx, deps: Deps, id: string, input: ApprovalRouting, version: number) {
+export async function proposeRiskResults(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ApprovalSubmissionInput,
+  version: number,
+) {
   const plan = await lockPlanInState(tx, id, 'approved')
-  assertUnchanged(plan, version)
+  assertVersionUnchanged(plan, version)
   await requireResults(tx.db, id)
   await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
   return submitForApproval(tx, deps, {matter: controlApprovalTypes.results, subjectId: id, ...input})
@@ -146,10 +160,10 @@ export async function recordRiskPlanApprovalFromPaper(
   version: number,
 ) {
   const plan = await lockPlanInState(tx, id, 'draft')
-  assertUnchanged(plan, version)
+  assertVersionUnchanged(plan, version)
   if (plan.approvedOn !== null) throw conflict('control.problem.approvedBefore')
   await assertPlanHasRisks(tx.db, id)
-  await markFromPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
+  await recordActionDoneOnPaper(tx, deps, 'risk-plan-approved', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'proposed'}, 'proposed')
   await submitForApproval(tx, deps, {
     matter: controlApprovalTypes.plan,
@@ -182,7 +196,7 @@ async function lockUnreportedPlan(tx: Tx, entry: PaperRecordTable) {
   return plan
 }
 
-export const riskPlanApprovalOnPaperHandler: OnPaperHandler = {
+export const riskPlanApprovalOnPaperHandler: PaperActionHandler = {
   label: 'control.act.plan',
   subject: riskPlanSubject,
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.plan),
@@ -220,11 +234,11 @@ export async function recordRiskResultsFromPaper(
   version: number,
 ) {
   const plan = await lockPlanInState(tx, id, 'approved')
-  assertUnchanged(plan, version)
+  assertVersionUnchanged(plan, version)
   if (plan.reportedOn !== null) throw conflict('control.problem.reportedBefore')
   await requireResults(tx.db, id)
   assertReportable(plan, input.doneOn)
-  await markFromPaper(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
+  await recordActionDoneOnPaper(tx, deps, 'risk-results-reported', {subjectId: id, unitId: plan.unitId}, input)
   await riskPlans.change(tx, plan, {state: 'reporting'}, 'results-proposed')
   await submitForApproval(tx, deps, {
     matter: controlApprovalTypes.results,
@@ -235,7 +249,7 @@ export async function recordRiskResultsFromPaper(
   })
 }
 
-export const riskResultsOnPaperHandler: OnPaperHandler = {
+export const riskResultsOnPaperHandler: PaperActionHandler = {
   ...riskPlanApprovalOnPaperHandler,
   label: 'control.act.results',
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.results),

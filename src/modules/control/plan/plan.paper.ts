@@ -8,13 +8,13 @@ import {
   assessPlanApprovalConflictOfInterest,
   createSubmittedNameLookup,
   findOfficeHolderName,
-  isIssuedState,
+  isSuccessfulDecisionState,
   listRecordDecisions,
   textBlock,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
-import type {LivePage} from '#services/live-pages'
+import type {YearlyReportGenerator} from '#services/live-pages'
 import {controlApprovalTypes, governorApprovalRoutes, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {
   buildControlDocument,
@@ -124,7 +124,7 @@ const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
       on,
       post: `ผู้ว่าราชการ${plan.province}`,
       name: await findOfficeHolderName(deps, db, 'governor', plan.unitId, on ?? undefined),
-      isUp: isProposedPlan(which, plan),
+      isUp: isPlanDocumentAwaitingApproval(which, plan),
     }
     return buildControlDocument(title, riskPlanPath(id), [leaf], signing)
   },
@@ -142,7 +142,7 @@ async function reopenPlan(tx: Tx, id: string): Promise<void> {
   const [last, ...earlier] = await listRecordDecisions(tx.db, riskPlanSubject, id)
   const isApproved = last?.state === 'approved'
   const hasFollowed =
-    earlier.some(({state}) => isIssuedState(state)) ||
+    earlier.some(({state}) => isSuccessfulDecisionState(state)) ||
     (await listPlannedRisks(tx.db, id)).some(({progress}) => progress !== null) ||
     (await listPaperEntries(tx.db, {subject: riskPlanSubject, id})).length > 0
   if (plan.state !== (isApproved ? 'approved' : 'draft') || (isApproved && hasFollowed))
@@ -159,7 +159,8 @@ const shippedRequests = {
   results: `${requestOpening}\nจึงเรียนมาเพื่อโปรดทราบ`,
 }
 
-export const isProposedPlan = (which: PlanDocumentKind, {state}: RiskPlanTable): boolean => state === forms[which].up
+export const isPlanDocumentAwaitingApproval = (which: PlanDocumentKind, {state}: RiskPlanTable): boolean =>
+  state === forms[which].up
 
 /**
  * Whether the plan has the status in which this document can be submitted: `draft` for the plan, or `approved` for its
@@ -225,11 +226,11 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
   ...(which === 'plan' && {reopen: reopenPlan}),
 })
 
-export const planApprovals = {plan: approvalKind('plan'), results: approvalKind('results')}
+export const riskPlanApprovalKinds = {plan: approvalKind('plan'), results: approvalKind('results')}
 
 /** Builds a public page of the plan's risks. It shows only what the governor has signed, without the risks' owners. */
 export const publicRisksPage =
-  (which: PlanDocumentKind, only?: RiskTable['kind']): LivePage =>
+  (which: PlanDocumentKind, only?: RiskTable['kind']): YearlyReportGenerator =>
   async ({db, provinceId, fiscalYear, t}) => {
     const {columns, kept, day, did} = forms[which]
     const plan = await findYearlyRecord(db, 'riskPlan', provinceId, fiscalYear)

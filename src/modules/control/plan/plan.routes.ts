@@ -7,9 +7,9 @@ import {addMonths, fiscalYearOf, formatDay} from '#thai'
 import {
   correctionForm,
   createChildEntryLoader,
+  createRecordByIdLoader,
   field,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   type PageRouteRegistrar,
   type PageViewerContext,
   parseQueryParams,
@@ -17,7 +17,7 @@ import {
   withdrawalForm,
 } from '#web'
 import {controlApprovalTypes, controlPath, riskPlanPath, riskPlanSubject} from '../control.ts'
-import {controlProposalForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
+import {controlApprovalRequestForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
 import {
   buildControlFormLink,
   type ControlPageEntry,
@@ -32,7 +32,7 @@ import {
   canProposePlanDocument,
   formatRiskLevel,
   hasUnsignedPlanChanges,
-  isProposedPlan,
+  isPlanDocumentAwaitingApproval,
   riskPlanPrintTemplates,
 } from './plan.paper.ts'
 import {listPlannedRisks, riskPlans} from './plan.store.ts'
@@ -124,8 +124,8 @@ const crumbOf = ({id, fiscalYear}: RiskPlanTable, t: Translate) => ({
 })
 
 export const planRoutes: PageRouteRegistrar = (router, deps) => {
-  const readable = loadById(deps, riskPlans, 'read')
-  const editable = loadById(deps, riskPlans, 'edit')
+  const readable = createRecordByIdLoader(deps, riskPlans, 'read')
+  const editable = createRecordByIdLoader(deps, riskPlans, 'edit')
   const form = createControlFormGroup(router, deps, crumbOf)
   const nearYear = () => {
     const now = fiscalYearOf(deps.clock.today())
@@ -151,7 +151,7 @@ export const planRoutes: PageRouteRegistrar = (router, deps) => {
       deps,
       riskPlanSubject,
       plan,
-      planPage(plan, await listPlannedRisks(deps.db, plan.id), getPageReader(ctx, deps)),
+      planPage(plan, await listPlannedRisks(deps.db, plan.id), getPageViewerContext(ctx, deps)),
     )
   })
   for (const [which, print, path, name, propose] of [
@@ -171,13 +171,13 @@ export const planRoutes: PageRouteRegistrar = (router, deps) => {
       await showIssuedDocument(ctx, deps, riskPlanPrintTemplates[which], plan.id, {
         drafting,
         since,
-        isProposed: isProposedPlan(which, plan),
+        isProposed: isPlanDocumentAwaitingApproval(which, plan),
       })
     })
     form(name, {
       path: `${planRoute}/${path}`,
       load: editable,
-      ...controlProposalForm,
+      ...controlApprovalRequestForm,
       page: (plan, t) => ({
         callout: canProposePlanDocument(which, plan)
           ? buildDraftLinksNotice(
@@ -219,7 +219,7 @@ export const planRoutes: PageRouteRegistrar = (router, deps) => {
   form('removePlan', {
     path: `${planRoute}/removal`,
     load: editable,
-    ...withdrawalForm(deps, act.planWithdrawal),
+    ...withdrawalForm(deps, act.riskPlanWithdrawal),
     page: () => ({grave: true}),
     redirect: () => controlPath,
   })

@@ -4,10 +4,10 @@ import {z} from 'zod'
 import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {field, type Input} from '#web'
-import {buildFieldError, choice} from '#web/fields'
-import {progressStatuses} from '../control.ts'
+import {buildFieldError, requiredChoice} from '#web/fields'
+import {improvementProgressStatuses} from '../control.ts'
 import type {RiskPlanTable, RiskTable} from '../tables.ts'
-import {frozenRisksSchema} from './frozen-risks.schema.ts'
+import {riskSnapshotSchema} from './frozen-risks.schema.ts'
 
 const riskKinds = ['strategic', 'operational', 'financial', 'compliance', 'technology', 'corruption'] as const
 const responses = ['reduce', 'avoid', 'share', 'accept'] as const
@@ -16,7 +16,7 @@ const scores = ['1', '2', '3', '4', '5'] as const
 const scoreField = (keyPrefix: string) =>
   field.withSchema(
     field.radios(scores, keyPrefix),
-    z.preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(scores)).transform(Number),
+    z.preprocess((it) => (typeof it === 'number' ? String(it) : it), requiredChoice(scores)).transform(Number),
   )
 
 export const riskFields = {
@@ -37,7 +37,7 @@ export const validatePlannedRisk = ({response, dueOn}: Partial<RiskInput>) =>
   response && response !== 'accept' && dueOn === null ? [buildFieldError('dueOn', 'control.problem.measureDay')] : []
 
 export const riskResultFields = {
-  progress: field.radios(progressStatuses, 'control.progress'),
+  progress: field.radios(improvementProgressStatuses, 'control.progress'),
   progressWords: field.textarea(2000, {rows: 3}),
   likelihoodAfter: scoreField('matrix.likelihood'),
   impactAfter: scoreField('matrix.impact'),
@@ -50,12 +50,11 @@ export const sortRisksByScore = (risks: readonly RiskTable[]): RiskTable[] =>
   risks.toSorted((a, b) => b.likelihood * b.impact - a.likelihood * a.impact)
 
 /** Parses the snapshot of risks that was stored when a plan was approved or reported on. */
-export const parseRiskSnapshot = (json: string | null): RiskTable[] => readFrozenRisks(json ?? '[]')
+export const parseRiskSnapshot = (json: string | null): RiskTable[] => readRiskSnapshotJson(json ?? '[]')
 
 /** The column values of a plan that has never been approved. */
 export const unapprovedPlanColumns = {approvedOn: null, signedOn: null, signature: null, content: null}
 
-export const readFrozenRisks = createImmutableJsonReader<AssertSchemaAccepts<typeof frozenRisksSchema, RiskTable[]>>(
-  'frozen risks',
-  frozenRisksSchema,
-)
+export const readRiskSnapshotJson = createImmutableJsonReader<
+  AssertSchemaAccepts<typeof riskSnapshotSchema, RiskTable[]>
+>('frozen risks', riskSnapshotSchema)

@@ -49,7 +49,7 @@ const beforeAmendmentSchema = z.object({
   review: z.number(),
 })
 
-export const mergedContentSchema = z.object({
+export const mergedControlReportSchema = z.object({
   province: z.string(),
   rows: z.array(sheetRowSchema),
   leftOut: z.array(z.string()),

@@ -1,10 +1,10 @@
 import {
   type Action,
-  assertUnchanged,
+  assertVersionUnchanged,
   can,
   type Deps,
   hasChangedFields,
-  insertOrRefuse,
+  insertOrRejectDuplicate,
   type Reader,
   type ReasonOnlyInput,
   type Tx,
@@ -12,7 +12,7 @@ import {
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, isSubunitWithinOffice, loadUnitDirectoryOnDate} from '#modules/personnel'
 import {
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
   submitForApproval,
@@ -20,7 +20,7 @@ import {
   withdrawReturnedRequest,
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {listPaperEntries, markFromPaper, type OnPaperHandler} from '#services/from-paper'
+import {listPaperEntries, type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {assessments, listAssessmentRowsOfReport, listReportAssessments} from '../assessment/assessment.store.ts'
@@ -66,20 +66,20 @@ export async function requestAgencyAssessments(
 ): Promise<string> {
   const {fiscalYear, dueOn} = input
   const execute = () => controlReports.add(tx, 'edit', {unitId, fiscalYear, dueOn, state: 'collecting'}, 'called')
-  const id = await insertOrRefuse({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
+  const id = await insertOrRejectDuplicate({execute}, () => invalidField('fiscalYear', 'control.problem.there'))
   await createAssessments(tx, {id, unitId, fiscalYear}, input.agencies)
   return id
 }
 
 export const isAssessmentBegun = ({version}: AssessmentTable): boolean => version > 1
 
-export const isReportUntouched = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
+export const hasReportNoRecordedWork = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
   parseMergedReport(report) === null && !called.some(isAssessmentBegun)
 
 async function lockOpenReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
   const report = await controlReports.lockForUpdate(tx, id, 'edit', null)
   if (!isControlReportOpen(report)) throw conflict('control.problem.goneUp')
-  if (version !== null) assertUnchanged(report, version)
+  if (version !== null) assertVersionUnchanged(report, version)
   return report
 }
 
@@ -112,7 +112,7 @@ export const assessmentRequestWithdrawal = controlReports.withdrawal({
   lock: lockOpenReport,
   async apply(tx, report) {
     const called = await listReportAssessments(tx.db, report.id)
-    if (!isReportUntouched(report, called)) throw conflict('control.problem.begun')
+    if (!hasReportNoRecordedWork(report, called)) throw conflict('control.problem.begun')
     for (const {agency: _, ...assessment} of called) await assessments.remove(tx, assessment, 'spared')
     await controlReports.remove(tx, report, 'withdrawn')
   },
@@ -183,7 +183,7 @@ export async function mergeAssessmentsIntoReport(
  * @returns the ID of the approval request
  * @throws Refusal conflict: the report has no valid review, or its year is not over
  */
-export async function proposeReport(tx: Tx, deps: Deps, id: string, input: ApprovalRouting, version: number) {
+export async function proposeReport(tx: Tx, deps: Deps, id: string, input: ApprovalSubmissionInput, version: number) {
   const report = await lockOpenReport(tx, id, version)
   if (report.state !== 'reviewed') throw conflict('control.problem.notReviewed')
   if (tx.today < fiscalYearEnd(report.fiscalYear)) throw conflict('control.problem.yearNotOver')
@@ -259,7 +259,7 @@ const agencyVersions = async (db: Reader, reportId: string): Promise<string> =>
  * Drops an amendment and restores the signed report.
  * @throws Refusal conflict: an agency's assessment or the review has changed since the report was signed
  */
-export const amendmentWithdrawal = controlReports.withdrawal({
+export const controlReportAmendmentWithdrawal = controlReports.withdrawal({
   lock: lockOpenReport,
   async apply(tx, report, {reason}: ReasonOnlyInput) {
     const before = parseMergedReport(report)?.amends?.before
@@ -283,7 +283,7 @@ export const amendmentWithdrawal = controlReports.withdrawal({
  * A version that increases with every change to the report or its review, so that the chief audit executive cannot sign
  * an unseen change.
  */
-export const sumReportAndReviewVersions = (report: ReportTable, review: ReviewTable | undefined): number =>
+export const getReportAndReviewLockVersion = (report: ReportTable, review: ReviewTable | undefined): number =>
   report.version + (review?.version ?? 0)
 
 async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>) {
@@ -294,7 +294,7 @@ async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>
 }
 
 /** Saves the auditors' review as a draft. A signed review that is changed must be signed again. */
-export async function writeReview(tx: Tx, id: string, input: ReviewInput, version: number) {
+export async function saveControlReviewDraft(tx: Tx, id: string, input: ReviewInput, version: number) {
   const {report, review} = await lockForUpdate(tx, id, 'write')
   if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
   if (review && !hasChangedFields(review, input)) return
@@ -319,7 +319,7 @@ async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Prom
  */
 export async function signReview(tx: Tx, deps: Deps, id: string, version: number, statedDay: Day | null = null) {
   const {report, review} = await lockForUpdate(tx, id, 'sign')
-  if (sumReportAndReviewVersions(report, review) !== version) throw conflict('control.problem.changedUnseen')
+  if (getReportAndReviewLockVersion(report, review) !== version) throw conflict('control.problem.changedUnseen')
   const isRedated = report.state === 'reviewed' && statedDay !== null && statedDay !== review?.signedOn
   if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
   if (statedDay) await assertReviewDay(tx, report, statedDay)
@@ -344,7 +344,7 @@ function assertSignable(report: ReportTable, doneOn: Day): void {
 export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
   const report = await lockOpenReport(tx, id, version)
   assertSignable(report, input.doneOn)
-  await markFromPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
+  await recordActionDoneOnPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
   const reviewedOn = report.state === 'reviewed' && (await findControlReview(tx.db, id))?.signedOn
   const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
   const merged: MergedReport = {
@@ -367,7 +367,7 @@ export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: 
   })
 }
 
-export const controlReportOnPaperHandler: OnPaperHandler = {
+export const controlReportOnPaperHandler: PaperActionHandler = {
   label: 'control.act.report',
   subject: reportSubject,
   power: createApprovalSigningPolicyLoader(controlApprovalTypes.certificate),

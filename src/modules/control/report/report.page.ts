@@ -13,7 +13,7 @@ import {
 } from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
 import {loadReportDeadlines} from '../tasks.ts'
-import {isReportAmendable, isReportUntouched} from './report.actions.ts'
+import {hasReportNoRecordedWork, isReportAmendable} from './report.actions.ts'
 import {findControlReview} from './report.store.ts'
 import {getManagementControlConclusion, isControlReportOpen, isDisputedByAuditors, parseMergedReport} from './report.ts'
 
@@ -122,7 +122,7 @@ export async function reportPage(deps: Deps, report: ReportTable, reader: PageVi
         ...agenciesSection(report, called, reader),
         ways: [
           canEdit && open && link('changeCall', 'call'),
-          canEdit && isReportUntouched(report, called) && link('withdraw', 'withdrawal'),
+          canEdit && hasReportNoRecordedWork(report, called) && link('withdraw', 'withdrawal'),
         ],
       },
       {

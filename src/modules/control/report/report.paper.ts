@@ -177,7 +177,7 @@ const shippedRequest = `
   {แบบรายงาน}
   จึงเรียนมาเพื่อโปรดพิจารณาลงนามในแบบ ปค.1 ปค.4 และ ปค.5`
 
-export const certificateApproval: ApprovalKind = {
+export const controlCertificateApprovalKind: ApprovalKind = {
   label: 'control.report',
   subject: reportSubject,
   routes: governorApprovalRoutes('signature'),

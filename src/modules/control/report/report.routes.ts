@@ -8,9 +8,9 @@ import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {
   type Ctx,
   correctionReason,
+  createRecordByIdLoader,
   field,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   type PageRouteRegistrar,
   parseQueryParams,
   translatorFor,
@@ -26,9 +26,9 @@ import {
   reportSubject,
   reviewSubject,
 } from '../control.ts'
-import {controlProposalForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
+import {controlApprovalRequestForm, createControlFormGroup, createEditableProvinceIdLoader} from '../forms.ts'
 import {showControlRecord} from '../page.ts'
-import {showScannedForm} from '../scanned-form.ts'
+import {showScanCoverSheetIfOnPaper} from '../scanned-form.ts'
 import {buildUnverifiedWordingWarnings, joinNonEmptyLines} from '../sheet.ts'
 import type {ReportTable} from '../tables.ts'
 import {findYearlyRecord} from '../year.store.ts'
@@ -108,8 +108,8 @@ function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<
 
 export const reportRoutes: PageRouteRegistrar = (router, deps) => {
   const {db, clock} = deps
-  const readable = loadById(deps, controlReports, 'read')
-  const editable = loadById(deps, controlReports, 'edit')
+  const readable = createRecordByIdLoader(deps, controlReports, 'read')
+  const editable = createRecordByIdLoader(deps, controlReports, 'edit')
   const form = createControlFormGroup(router, deps, crumbOf)
   const recentYear = () => field.integer(fiscalYearOf(clock.today()) - 5, fiscalYearOf(clock.today()))
   createControlFormGroup<string>(router, deps)('call', {
@@ -135,7 +135,13 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
   })
   router.get(reportRoute, async (ctx) => {
     const report = await readable(ctx)
-    await showControlRecord(ctx, deps, reportSubject, report, await reportPage(deps, report, getPageReader(ctx, deps)))
+    await showControlRecord(
+      ctx,
+      deps,
+      reportSubject,
+      report,
+      await reportPage(deps, report, getPageViewerContext(ctx, deps)),
+    )
   })
   router.get(`${reportRoute}/print/:form`, async (ctx) => {
     const report = await readable(ctx)
@@ -146,7 +152,7 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     if (state === 'draft' && !can(ctx.state.caller.ability, 'read', reviewSubject, report)) throw notFound()
     const t = translatorFor(ctx)
     const drafting = sheet === controlReportPrintTemplates[6] ? state === 'draft' : report.signedOn === null
-    if (await showScannedForm(ctx, deps, sheet, {subject: reportSubject, id: report.id, drafting})) return
+    if (await showScanCoverSheetIfOnPaper(ctx, deps, sheet, {subject: reportSubject, id: report.id, drafting})) return
     const since = [
       ...(state === 'void' || (drafting && review?.state === 'void') ? [signerNote(t, {key: 'control.voided'})] : []),
       ...(await buildUnverifiedWordingWarnings(db, t, drafting)),
@@ -193,7 +199,7 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
   form('propose', {
     path: `${reportRoute}/proposal`,
     load: editable,
-    ...controlProposalForm,
+    ...controlApprovalRequestForm,
     page: ({id, state}, t) => ({
       callout:
         state === 'reviewed'
@@ -226,7 +232,7 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
   form('dropAmendment', {
     path: `${reportRoute}/revision/removal`,
     load: editable,
-    ...withdrawalForm(deps, act.amendmentWithdrawal),
+    ...withdrawalForm(deps, act.controlReportAmendmentWithdrawal),
   })
   form('send', {
     path: `${reportRoute}/sending`,
@@ -261,14 +267,14 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     values: ({review}) => review ?? {},
     version: ({review}) => review?.version ?? 0,
     check: validateControlReview,
-    run: (tx, {id}, input, {version}) => act.writeReview(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => act.saveControlReviewDraft(tx, id, input, version),
   })
   form('sign', {
     path: `${reportRoute}/review/signature`,
     load: withReview('sign'),
     fields: {signedOn: field.actDay({optional: true, help: 'control.help.reviewedOn'})},
     lead: ({review}, t) => ({opinion: t(review ? `control.opinion.${review.opinion}` : 'layout.none')}),
-    version: (report) => act.sumReportAndReviewVersions(report, report.review),
+    version: (report) => act.getReportAndReviewLockVersion(report, report.review),
     run: (tx, {id}, {signedOn}, {version}) => act.signReview(tx, deps, id, version, signedOn),
   })
 }

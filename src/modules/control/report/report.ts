@@ -7,7 +7,7 @@ import {buildFieldError, optionalChoice, requiredCheckboxIdsSchema} from '#web/f
 import {mapControlComponents} from '../control.ts'
 import type {ControlFormRow} from '../sheet.ts'
 import type {ReportTable, ReviewTable} from '../tables.ts'
-import {mergedContentSchema} from './merged-content.schema.ts'
+import {mergedControlReportSchema} from './merged-content.schema.ts'
 
 /** The statuses before a report is submitted to the governor, in which its assessments and review can still change. */
 export const openReportStates = ['collecting', 'merged', 'reviewed'] as const
@@ -40,8 +40,8 @@ export type MergedReport = {
 }
 
 export const parseMergedReportJson = createImmutableJsonReader<
-  AssertSchemaAccepts<typeof mergedContentSchema, MergedReport>
->('merged content', mergedContentSchema)
+  AssertSchemaAccepts<typeof mergedControlReportSchema, MergedReport>
+>('merged content', mergedControlReportSchema)
 
 /**
  * A backup taken when a signed report is reopened for amendment. `report` holds the values to restore if the amendment

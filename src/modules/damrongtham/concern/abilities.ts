@@ -3,7 +3,7 @@
 import {type ActorAccessListLoader, type ActorLinkName, type DefineAbilities, hasRole} from '#core'
 import {referralSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
-import {type AccessBarListKind, listBarredRecords} from './concern.store.ts'
+import {type BarredRecordCategory, listRecordsBarredToUser} from './concern.store.ts'
 import {matterReaderRoles} from './concern.ts'
 
 declare module '#core' {
@@ -16,7 +16,7 @@ declare module '#core' {
   }
 }
 
-const barListName = (tie: AccessBarListKind): ActorLinkName => `damrongtham.barred-${tie}`
+const barListName = (tie: BarredRecordCategory): ActorLinkName => `damrongtham.barred-${tie}`
 
 export const loadBarredRecordIds: ActorAccessListLoader = async (db, actor, day) => {
   if (actor.kind !== 'account') return {}
@@ -26,12 +26,12 @@ export const loadBarredRecordIds: ActorAccessListLoader = async (db, actor, day)
   const standsInFor = hasRole(actor, ...matterReaderRoles)
     ? []
     : actor.mandates.filter(({office}) => office !== 'unit-head')
-  const byTie = Map.groupBy(await listBarredRecords(db, actor, standsInFor, day), ({tie}) => tie)
+  const byTie = Map.groupBy(await listRecordsBarredToUser(db, actor, standsInFor, day), ({tie}) => tie)
   return Object.fromEntries([...byTie].map(([tie, rows]) => [barListName(tie), rows.map(({id}) => id)]))
 }
 
 export const complaintExclusionAbilities: DefineAbilities = ({allow, forbid, tied}) => {
-  const among = (tie: AccessBarListKind) => ({$in: tied(barListName(tie))})
+  const among = (tie: BarredRecordCategory) => ({$in: tied(barListName(tie))})
   // If the head of the Damrongtham complaint centre is barred from a complaint, the centre's officers may close that
   // complaint instead.
   allow('settle', matterSubject, {id: among('headless'), state: {$ne: 'handed-over'}, destroyedOn: null})

@@ -5,8 +5,8 @@ import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {type ConcernCorrection, parsePeopleConcernedForm} from './concern.form.ts'
-import {listMatterAccessExclusions, listMatterRoleHolders, matterBarredPeople} from './concern.store.ts'
+import {type AccessBarCorrectionInput, parsePeopleConcernedForm} from './concern.form.ts'
+import {listMatterAccessExclusions, listMatterRoleHolders, matterAccessBarWriter} from './concern.store.ts'
 import {
   areAllCentreStaffBarred,
   isRoleHolderBarredBy,
@@ -38,7 +38,7 @@ export async function barPeopleFromMatter(
       isSameAccessBar(other, bar) && (other.why !== 'mentioned' || why === 'mentioned')
     if (existing.some((other) => other.matterId === id && covers(other))) continue
     if (areAllCentreStaffBarred(holders, [...existing, bar]) && !areAllCentreStaffBarred(holders, existing)) continue
-    await matterBarredPeople.add(tx, bar, why === 'mentioned' ? 'barred-by-text' : 'barred', {unitId})
+    await matterAccessBarWriter.add(tx, bar, why === 'mentioned' ? 'barred-by-text' : 'barred', {unitId})
     existing.push(bar)
   }
   return existing.length > before
@@ -63,7 +63,7 @@ async function liftBars(
   lifted: readonly MatterAccessBarTable[],
   reason: string | null,
 ): Promise<void> {
-  for (const bar of lifted) await matterBarredPeople.remove(tx, bar, 'bar-lifted', {unitId, ...(reason && {reason})})
+  for (const bar of lifted) await matterAccessBarWriter.remove(tx, bar, 'bar-lifted', {unitId, ...(reason && {reason})})
   if (lifted.length > 0) await invalidateAllAbilities(tx)
 }
 
@@ -75,7 +75,7 @@ export async function raiseMatterAlert(tx: Tx, {id, unitId}: Matter, key: string
   const existing = await listMatterAccessExclusions(tx.db, id)
   const heads = (await listMatterRoleHolders(tx.db, tx.today)).filter(({role}) => role === 'hr-head')
   const concerns = heads.find((head) => existing.some((bar) => isRoleHolderBarredBy(bar, head)))?.accountId ?? null
-  matterBarredPeople.tell(tx, {matterId: id, unitId}, 'alerted', {alert: {key, concerns}})
+  matterAccessBarWriter.tell(tx, {matterId: id, unitId}, 'alerted', {alert: {key, concerns}})
 }
 
 export const isConfirmedAccessExclusion = ({why}: MatterAccessBar): boolean => why !== 'mentioned'
@@ -97,7 +97,7 @@ export async function barPeopleInvolvedInMatter(
   // People mentioned in the matter's text were barred from it provisionally. If the answer confirms such a bar, update
   // its row. Replacing it would make the history show that the bar was lifted.
   for (const bar of mentioned.filter(isConfirmed))
-    await matterBarredPeople.change(tx, bar, {why: 'named'}, 'barred', {
+    await matterAccessBarWriter.change(tx, bar, {why: 'named'}, 'barred', {
       unitId: matter.unitId,
       after: {barredName: bar.name},
     })
@@ -111,7 +111,12 @@ export async function barPeopleInvolvedInMatter(
 }
 
 /** Parses a correction of a matter's bars into the bars to lift, the bars to add, and validation problems. */
-export async function parseConcernCorrection(db: Reader, day: Day, matter: Matter, input: Partial<ConcernCorrection>) {
+export async function parseAccessBarCorrection(
+  db: Reader,
+  day: Day,
+  matter: Matter,
+  input: Partial<AccessBarCorrectionInput>,
+) {
   const {lifted: ids = [], reason} = input
   const existing = (await listMatterAccessExclusions(db, matter.id)).filter(isConfirmedAccessExclusion)
   const ticked = existing.filter((bar) => ids.includes(bar.id))
@@ -137,11 +142,11 @@ export async function parseConcernCorrection(db: Reader, day: Day, matter: Matte
 export async function correctPeopleBarredFromMatter(
   tx: Tx,
   id: string,
-  input: ConcernCorrection,
+  input: AccessBarCorrectionInput,
   version: number,
 ): Promise<void> {
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
-  const {lifted, answer, problems} = await parseConcernCorrection(tx.db, tx.today, matter, input)
+  const {lifted, answer, problems} = await parseAccessBarCorrection(tx.db, tx.today, matter, input)
   if (problems.length > 0) throw invalid(problems)
   await liftBars(tx, matter, lifted, input.reason)
   await barPeopleInvolvedInMatter(tx, matter, answer.bars ?? [])

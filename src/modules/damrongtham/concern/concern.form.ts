@@ -59,7 +59,7 @@ export const accessBarCorrectionFields = {
   lifted: idCheckboxesField('concern.field.lifted'),
   reason: field.text(500, {optional: true}),
 }
-export type ConcernCorrection = Input<typeof accessBarCorrectionFields>
+export type AccessBarCorrectionInput = Input<typeof accessBarCorrectionFields>
 
 /** Loads the `headOf` field with the province's agencies as options, for a form's `adapt` hook. */
 export const loadAgencyHeadField = async ({db, clock}: Deps, provinceId: string) => ({

@@ -1,16 +1,16 @@
 import type {Deps, Translate} from '#core'
 import {type Ctx, type Routes, redirectAfterChange} from '#web'
-import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
+import {createMatterFormGroup, hasFormFieldParseFailure, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen, matterPath, mattersPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
-import {correctPeopleBarredFromMatter, isConfirmedAccessExclusion, parseConcernCorrection} from './concern.actions.ts'
+import {correctPeopleBarredFromMatter, isConfirmedAccessExclusion, parseAccessBarCorrection} from './concern.actions.ts'
 import {accessBarCorrectionFields, loadAgencyHeadField, prefillPeopleConcernedForm} from './concern.form.ts'
 import {listMatterAccessExclusions} from './concern.store.ts'
 import {isSameAccessBar, type MatterAccessBarTable, matterAccessBarsPath} from './concern.ts'
 
 export function matterAccessBarRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'concern')
+  const form = createMatterFormGroup(router, deps, 'concern')
   form('concern', {
     path: matterAccessBarsPath(':id'),
     fields: accessBarCorrectionFields,
@@ -29,16 +29,16 @@ export function matterAccessBarRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     page: prefixIntroWithMatterTitle('concern'),
     check: async (input, matter) =>
-      hasUnparsedField(input)
-        ? (await parseConcernCorrection(deps.db, deps.clock.today(), matter, input)).problems
+      hasFormFieldParseFailure(input)
+        ? (await parseAccessBarCorrection(deps.db, deps.clock.today(), matter, input)).problems
         : [],
     run: (tx, {id}, input, {version}) => correctPeopleBarredFromMatter(tx, id, input, version),
-    respond: (_, {id}, ctx) => redirectUnlessBarred(ctx, deps, matterPath(id), 'concern.said'),
+    respond: (_, {id}, ctx) => redirectAfterAccessBarChange(ctx, deps, matterPath(id), 'concern.said'),
   })
 }
 
 /** Redirects to `location`, or to the list of matters if the user has just barred themselves from the matter. */
-export async function redirectUnlessBarred(ctx: Ctx, deps: Deps, location: string, key: string): Promise<void> {
+export async function redirectAfterAccessBarChange(ctx: Ctx, deps: Deps, location: string, key: string): Promise<void> {
   const ability = await deps.abilityOf(ctx.state.caller.actor)
   const isStillVisible = await matters.one(deps.db, ability, String(ctx.params.id))
   await (isStillVisible

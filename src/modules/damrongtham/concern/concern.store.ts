@@ -2,7 +2,7 @@ import {sql} from 'kysely'
 import {type Actor, cachedQuery, type Reader, type Role, withEvents} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
-import {matterOfferSubjects} from '../field/committee-withdrawal.ts'
+import {matterAgendaProposalSubjects} from '../field/committee-withdrawal.ts'
 import {referralSubject} from '../link/link.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {
@@ -12,7 +12,7 @@ import {
   positionsExcludableFromMatter,
 } from './concern.ts'
 
-export const matterBarredPeople = withEvents('matterBar', {
+export const matterAccessBarWriter = withEvents('matterBar', {
   subject: matterSubject,
   event: 'damrongtham.matter',
   of: 'matterId',
@@ -52,7 +52,7 @@ export function listMatterAccessExclusions(db: Reader, matterId: string): Promis
 
 const notOpen = ['closed', 'handed-over', 'joined'] as const
 
-export const listOpenMatterBars = (db: Reader) =>
+export const listAccessBarsOfOpenMatters = (db: Reader) =>
   selectBarsWithMatters(db)
     .selectAll('bar')
     .select('matter.id as closes')
@@ -146,16 +146,16 @@ function selectMattersBarredToHead(db: Reader, day: Day) {
     )
 }
 
-export type AccessBarListKind = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
+export type BarredRecordCategory = 'matters' | 'papers' | 'items' | 'offers' | 'headless'
 
-const listKindColumn = (name: AccessBarListKind) => sql.lit(name).as('tie')
+const listKindColumn = (name: BarredRecordCategory) => sql.lit(name).as('tie')
 
 function selectBarredRecords(db: Reader, lookup: BarLookup) {
   const letters = db
     .selectFrom('link')
     .innerJoin('decision', (on) => on.on('decision.subject', '=', referralSubject).onRef('subjectId', '=', 'link.id'))
-  const items = db.selectFrom('agendaItem').where('sourceSubject', 'in', matterOfferSubjects)
-  const offers = db.selectFrom('agendaOffer').where('subject', 'in', matterOfferSubjects)
+  const items = db.selectFrom('agendaItem').where('sourceSubject', 'in', matterAgendaProposalSubjects)
+  const offers = db.selectFrom('agendaOffer').where('subject', 'in', matterAgendaProposalSubjects)
   const closed = selectBarredMatters(db, lookup)
   return closed
     .select(listKindColumn('matters'))
@@ -177,7 +177,7 @@ const officerBarredRecordsQuery = cachedQuery((db: Reader, lookup: BarLookup) =>
  * starts with a cheap check for any bar at all; most users have none. If the user can read matters only on another
  * official's behalf, pass those delegations as `standsInFor`.
  */
-export async function listBarredRecords(
+export async function listRecordsBarredToUser(
   db: Reader,
   {accountId, officialId, grants}: Actor,
   standsInFor: Actor['mandates'],
@@ -205,7 +205,7 @@ export const listMattersAwaitingInvolvementCheck = (db: Reader, after: string) =
     .limit(250)
     .execute()
 
-export const listAddedMatterNotes = (db: Reader, matterIds: string[]) =>
+export const listPetitionerAddedNotes = (db: Reader, matterIds: string[]) =>
   db
     .selectFrom('matterNote')
     .select(['matterId', 'words'])

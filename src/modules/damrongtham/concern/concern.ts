@@ -1,6 +1,6 @@
 // A bar denies access to a matter to someone whom the matter concerns. A barred person cannot see the matter, the
 // matters merged with it, or their letters and approval requests.
-import {lineOfCommand} from '#modules/integrity'
+import {chainOfCommandRoles} from '#modules/integrity'
 import {matterPath} from '../matter/matter.ts'
 
 declare module '#core' {
@@ -10,7 +10,7 @@ declare module '#core' {
 }
 
 /** The positions whose holders a user can exclude from seeing a matter, most senior first. */
-export const positionsExcludableFromMatter = [...lineOfCommand.toReversed(), 'centre-head'] as const
+export const positionsExcludableFromMatter = [...chainOfCommandRoles.toReversed(), 'centre-head'] as const
 type Post = (typeof positionsExcludableFromMatter)[number]
 
 export const centreRoles = ['centre-head', 'centre-officer'] as const

@@ -6,19 +6,19 @@ import {buildApprovalRequest, hashRequestContent, parseNamesAtSubmission, withdr
 import type {JobRunner} from '#services/jobs'
 import {makeMatterAgendaItemsConfidential} from '../field/committee-withdrawal.ts'
 import {referralApprovalKind} from '../link/letter.paper.ts'
-import {listMatterReferrals, serviceLinks} from '../link/link.store.ts'
+import {listMatterReferrals, referralEntity} from '../link/link.store.ts'
 import {referralSubject} from '../link/link.ts'
 import {findPendingReferralApproval, resolveMatterSigner} from '../link/signer.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {barMentionedPeople, barPeopleFromMatter} from './concern.actions.ts'
 import {
-  listAddedMatterNotes,
   listMatterAccessExclusions,
   listMatterParties,
   listMatterRoleHolders,
   listMattersAwaitingInvolvementCheck,
   listMattersWithAccessBars,
+  listPetitionerAddedNotes,
 } from './concern.store.ts'
 import {buildAccessBarsFromMentions} from './mention.ts'
 
@@ -68,7 +68,7 @@ async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
     )
       continue
     await withdrawRequest(tx, referralSubject, link.id)
-    await serviceLinks.change(tx, link, {state: 'returned'}, 'returned')
+    await referralEntity.change(tx, link, {state: 'returned'}, 'returned')
   }
 }
 
@@ -76,11 +76,11 @@ async function returnOutdatedLetters(tx: Tx, matterId: string): Promise<void> {
  * A one-off upgrade job that denies users access to existing petitions (matters) whose text mentions them. When those
  * petitions were entered, the form did not yet ask whom they concern.
  */
-export const backfillMatterBars: JobRunner = async (deps, {caller, signal}) => {
+export const backfillMatterAccessBars: JobRunner = async (deps, {caller, signal}) => {
   const holders = await listMatterRoleHolders(deps.db, deps.clock.today())
   for (let rows = await listMattersAwaitingInvolvementCheck(deps.db, ''); rows.length > 0; ) {
     const ids = rows.map(({id}) => id)
-    const added = Map.groupBy(await listAddedMatterNotes(deps.db, ids), ({matterId}) => matterId)
+    const added = Map.groupBy(await listPetitionerAddedNotes(deps.db, ids), ({matterId}) => matterId)
     for (const {id, title, what} of rows) {
       if (signal.aborted) return null
       const text = [title, what, ...(added.get(id) ?? []).map(({words: text}) => text)].join('\n')

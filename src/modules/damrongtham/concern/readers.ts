@@ -2,7 +2,7 @@
 import type {Deps} from '#core'
 import {checkSecretRecordReaders, type HealthCheck} from '#services/health'
 import {readSetting} from '#services/settings'
-import {findAnyOpenMatter, listMatterRoleHolders, listOpenMatterBars} from './concern.store.ts'
+import {findAnyOpenMatter, listAccessBarsOfOpenMatters, listMatterRoleHolders} from './concern.store.ts'
 import {filterUnbarredHolders, isCentreStaff} from './concern.ts'
 
 export const isCentreStaffed = async ({db, clock}: Deps): Promise<boolean> =>
@@ -13,7 +13,7 @@ export const isCentreStaffed = async ({db, clock}: Deps): Promise<boolean> =>
 export const matterReadersHealthCheck: HealthCheck = async ({db, clock}) => {
   const holders = await listMatterRoleHolders(db, clock.today())
   const isInUse = (await readSetting(db, 'centre.open', clock.today())) === 'on' || (await findAnyOpenMatter(db))
-  const barsByMatter = Map.groupBy(await listOpenMatterBars(db), ({closes}) => closes).values()
+  const barsByMatter = Map.groupBy(await listAccessBarsOfOpenMatters(db), ({closes}) => closes).values()
   const readers = isInUse
     ? [[], ...barsByMatter].map((bars) => filterUnbarredHolders(holders, bars).filter(isCentreStaff))
     : []

@@ -8,7 +8,7 @@ import {
   type CaseStepWithdrawalInput,
   type CompletedCaseStep,
   counterLetterNumberField,
-  listChosenAndLaterSteps,
+  listCaseStepsToWithdraw,
   longTextField,
   requireOwnProperty,
   runCaseStep,
@@ -19,11 +19,17 @@ import {lockEditableMatter, saveFormerTextAsNote} from '../matter/matter.actions
 import {listMatterNotes, matterNotes, matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {voidMatterResults} from '../notification/notification.actions.ts'
+import {voidMatterResultNotifications} from '../notification/notification.actions.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, findDispute, findMediationByRound, listMediations, mediations} from './consumer.store.ts'
 import {consumerNotices, type DisputeCase, disputeSubject, nextDisputeStep} from './consumer.ts'
-import {agreementStep, disputeEndNotes, disputeNotSettledStep, outcomeStep, referralStep} from './ending.steps.ts'
+import {
+  disputeClosingNoteTexts,
+  disputeNotSettledStep,
+  disputeSettlementStep,
+  subcommitteeDecisionStep,
+  subcommitteeReferralStep,
+} from './ending.steps.ts'
 import {mediationInvitationStep, mediationRecordStep, timeOfDaySchema} from './mediation.steps.ts'
 import {complaintSheetStep, evidenceReceivedStep, evidenceRequestStep, requireDispute} from './sheet.steps.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
@@ -34,10 +40,10 @@ export const disputeSteps: CaseSteps<DisputeCase> = {
   'evidence-came': evidenceReceivedStep,
   invitation: mediationInvitationStep,
   record: mediationRecordStep,
-  agreement: agreementStep,
+  agreement: disputeSettlementStep,
   unsettled: disputeNotSettledStep,
-  referral: referralStep,
-  outcome: outcomeStep,
+  referral: subcommitteeReferralStep,
+  outcome: subcommitteeDecisionStep,
 }
 
 export async function loadDisputeCase(deps: Deps, db: Reader, matter: MatterTable): Promise<DisputeCase> {
@@ -53,7 +59,13 @@ export async function loadDisputeCase(deps: Deps, db: Reader, matter: MatterTabl
  * Carries out one step of a consumer dispute. It locks the matter, which also guards the dispute.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
-export async function takeDisputeStep(tx: Tx, deps: Deps, matterId: string, name: string, body: RequestState['body']) {
+export async function executeDisputeStep(
+  tx: Tx,
+  deps: Deps,
+  matterId: string,
+  name: string,
+  body: RequestState['body'],
+) {
   const it = await loadDisputeCase(deps, tx.db, await matters.lockForUpdate(tx, matterId, 'edit', null))
   await runCaseStep(
     tx,
@@ -159,13 +171,13 @@ async function withdrawSteps(
   for (const note of await listMatterNotes(tx.db, matter.id))
     if (
       note.kind === 'note' &&
-      Object.entries(disputeEndNotes).some(([name, text]) => has(name) && note.words === text)
+      Object.entries(disputeClosingNoteTexts).some(([name, text]) => has(name) && note.words === text)
     )
       await matterNotes.change(tx, note, {kind: 'mistaken'}, 'entry-withdrawn', more)
   const isOver = nextDisputeStep(await loadDisputeCase(deps, tx.db, matter)) === null
   if (isOver && matter.state === 'ours') await matters.change(tx, matter, {state: 'checked'})
   if (isOver || nextDisputeStep(it) !== null) return
-  await voidMatterResults(tx, matter.id)
+  await voidMatterResultNotifications(tx, matter.id)
   await refreshMatterState(tx, matter.id)
 }
 
@@ -178,7 +190,7 @@ export const disputeStepWithdrawal = disputes.withdrawal({
   async apply(tx, dispute, {step, reason}: CaseStepWithdrawalInput, {deps, parent: matter}) {
     const it = await loadDisputeCase(deps, tx.db, matter)
     // Withdrawing an evidence step leaves the mediation intact, because mediation does not depend on the evidence.
-    const steps = listChosenAndLaterSteps(listTakenDisputeSteps(it), step).filter(
+    const steps = listCaseStepsToWithdraw(listTakenDisputeSteps(it), step).filter(
       ({name}) => !step.startsWith('evidence') || name.startsWith('evidence'),
     )
     if (step === 'unsettled' && it.meetings.at(-1)?.result === 'failed')
@@ -236,7 +248,7 @@ export const mediationCorrection = mediations.correction({
         tx,
         deps,
         it,
-        listChosenAndLaterSteps(listTakenDisputeSteps(it), `record-${meeting.round}`).slice(1),
+        listCaseStepsToWithdraw(listTakenDisputeSteps(it), `record-${meeting.round}`).slice(1),
         reason,
       )
     const isSameDay = meeting.invitedOn === meeting.plannedOn || invitation.plannedOn < meeting.invitedOn

@@ -4,7 +4,7 @@ import {loadTimeline} from '#services/history'
 import {formatBaht, formatDay} from '#thai'
 import {loadRecordPanels} from '#web'
 import {buildPendingDeadlinesCallout} from '../counter/law.ts'
-import {availableStepLinks, correctionPaths} from '../counter/step.ts'
+import {availableStepLinks, buildCorrectionAndWithdrawalPaths} from '../counter/step.ts'
 import type {MatterPageContext, MatterSection} from '../matter/section.ts'
 import {disputeSteps, loadDisputeCase} from './consumer.actions.ts'
 import {findDispute} from './consumer.store.ts'
@@ -13,8 +13,8 @@ import {
   disputePath,
   disputeSubject,
   listDisputeDeadlines,
-  listMissingNotices,
-  meetingCorrectionPath,
+  listUnsentConsumerNotices,
+  mediationCorrectionPath,
 } from './consumer.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
@@ -32,7 +32,7 @@ export const consumerSection: MatterSection = async (reading) => {
     loadTimeline(deps, caller, disputeSubject, id, lang, 20),
   ])
   const model = {
-    slips: may.keep ? correctionPaths(disputePath(id)) : null,
+    slips: may.keep ? buildCorrectionAndWithdrawalPaths(disputePath(id)) : null,
     facts: buildDisputeFacts(it.dispute, reading),
     papers: documentLinks(it.dispute, reading),
     meetings: it.meetings.map((meeting) => buildMediationView(meeting, reading)),
@@ -54,7 +54,7 @@ function buildDisputeFacts(row: DisputeTable, reading: MatterPageContext) {
   const {may, lang, t} = reading
   const day = (on: string | null) => on && formatDay(on, lang, 'long')
   const {firmName, firmTaxNumber, firmAddress, goods, paidBy, damage, wish, evidence} = row
-  const missing = listMissingNotices(row).map((notice) => t(`consumer.notices.${notice}`))
+  const missing = listUnsentConsumerNotices(row).map((notice) => t(`consumer.notices.${notice}`))
   return toLabelledValues(
     {
       ...{firmName, firmTaxNumber, firmAddress, goods},
@@ -92,7 +92,7 @@ function buildMediationView(row: MediationTable, reading: MatterPageContext) {
   const {round, heldOn, plannedOn, beginsAt, venue, present, offer, result} = row
   return {
     title: t('consumer.round', {round}),
-    correct: may.keep && heldOn ? meetingCorrectionPath(row.disputeId, row.id) : null,
+    correct: may.keep && heldOn ? mediationCorrectionPath(row.disputeId, row.id) : null,
     when: heldOn
       ? t('consumer.held', {day: heldOn, venue})
       : t('consumer.planned', {day: plannedOn, time: beginsAt, venue}),

@@ -6,43 +6,43 @@ import {headingBlock, linesToBlocks, textBlock} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import type {Day} from '#thai'
 import {
-  buildCounterLetters,
   buildServiceCounterDocument,
-  type CounterLetters,
-  counterDocumentView,
+  buildServiceCounterLetters,
   labelledValuesBlock,
   numberedParagraphs,
   type ServiceCounterDocumentPart,
+  type ServiceCounterLetterSet,
+  serviceCounterPrintViewName,
 } from '../counter/paper.ts'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
-import {assertSignedBetween, letterNumberingReason} from '../letters/numbering.ts'
+import {assertSignatureDateInRange, letterNumberingReason} from '../letters/numbering.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {
+  type DisputeWithMatterNumber,
   disputes,
   findDisputeWithNumber,
   listMediations,
   mediationById,
   mediations,
-  type NumberedDispute,
 } from './consumer.store.ts'
 import {consumerNotices, disputeDocumentPath} from './consumer.ts'
 import {
   buildDisputePartyDetails,
+  buildDisputeReferralLetters,
   buildEvidenceRequestLetter,
   buildMediationInvitationLetters,
   buyerNamePlaceholder,
   complaintDetailsBlock,
-  referralLetters,
 } from './consumer.wording.ts'
 import type {MediationTable} from './tables.ts'
 
 const thai = translator('th')
 
 /** The content of a document: a record that the parties sign, or letters whose wording the centre can edit. */
-type Content = [ServiceCounterDocumentPart] | CounterLetters
+type Content = [ServiceCounterDocumentPart] | ServiceCounterLetterSet
 
-const documentContext = (row: NumberedDispute) => ({
+const documentContext = (row: DisputeWithMatterNumber) => ({
   unitId: row.unitId,
   matterId: row.id,
   reference: `เรื่องที่ ${matterNumber(row)}`,
@@ -59,7 +59,7 @@ const bothSides: NonNullable<ServiceCounterDocumentPart['signers']> = [
  * Builds the receipt for the consumer, with the complaint's details and the four required notices. It always reflects
  * the current data, and is not archived.
  */
-export const buildConsumerReceipt = (deps: Deps, row: NumberedDispute) =>
+export const buildConsumerReceipt = (deps: Deps, row: DisputeWithMatterNumber) =>
   buildServiceCounterDocument(deps, deps.db, documentContext(row), [
     {
       title: 'ใบรับเรื่องร้องทุกข์และแจ้งสิทธิของผู้บริโภค',
@@ -78,18 +78,18 @@ const disputePages = {evidenceAskedOn: 'evidence', settledOn: 'agreement', refer
 function disputeTemplate(
   name: string,
   day: keyof typeof disputePages,
-  contentOf: (row: NumberedDispute, on: Day, meetings: MediationTable[]) => Content,
+  contentOf: (row: DisputeWithMatterNumber, on: Day, meetings: MediationTable[]) => Content,
 ): DocumentTemplate {
   return {
     name,
-    view: counterDocumentView,
+    view: serviceCounterPrintViewName,
     async draw(deps, db, id, on) {
       const row = await findDisputeWithNumber(db, id)
       const date = row?.[day]
       if (!row || !date) return null
       const content = contentOf(row, date, await listMediations(db, [id]))
       if (Array.isArray(content)) return buildServiceCounterDocument(deps, db, documentContext(row), content)
-      return buildCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
+      return buildServiceCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
     },
     async requireAuthor(deps, db, caller, id) {
       const author = await requireMatterLetterEditor(deps, db, caller, id)
@@ -108,12 +108,12 @@ function disputeTemplate(
 function mediationTemplate(
   name: string,
   day: 'invitedOn' | 'heldOn',
-  contentOf: (row: NumberedDispute, on: Day, meeting: MediationTable) => Content,
+  contentOf: (row: DisputeWithMatterNumber, on: Day, meeting: MediationTable) => Content,
 ): DocumentTemplate {
   const isRecord = day === 'heldOn'
   return {
     name,
-    view: counterDocumentView,
+    view: serviceCounterPrintViewName,
     async draw(deps, db, id, on) {
       const meeting = await mediationById(db, id)
       const row = meeting && (await findDisputeWithNumber(db, meeting.disputeId))
@@ -122,7 +122,7 @@ function mediationTemplate(
       const content = contentOf(row, date, meeting)
       if (Array.isArray(content))
         return buildServiceCounterDocument(deps, db, {...documentContext(row), secret: true}, content)
-      return buildCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
+      return buildServiceCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
     },
     async requireAuthor(deps, db, caller, id) {
       const {disputeId, round, withdrawnOn, heldOn} = orNotFound(await mediationById(db, id))
@@ -141,7 +141,7 @@ const reason = letterNumberingReason
 const evidence: DocumentTemplate = {
   ...disputeTemplate('consumer-evidence', 'evidenceAskedOn', buildEvidenceRequestLetter),
   async recordNumber(tx, deps, id, {letter, signedOn}) {
-    assertSignedBetween((await matters.lockForUpdate(tx, id, 'edit', null)).receivedOn, signedOn)
+    assertSignatureDateInRange((await matters.lockForUpdate(tx, id, 'edit', null)).receivedOn, signedOn)
     const dispute = await disputes.locked(tx, id, null)
     await disputes.change(tx, dispute, {evidenceLetter: letter, evidenceAskedOn: signedOn}, 'changed', {reason})
     await archiveIssuedDocument(tx, deps, evidence, id, {on: signedOn, reason, isSamePaper: true})
@@ -154,7 +154,7 @@ const invitation: DocumentTemplate = {
     const {disputeId} = orNotFound(await mediationById(tx.db, id))
     const {receivedOn, unitId} = await matters.lockForUpdate(tx, disputeId, 'edit', null)
     const meeting = await mediations.locked(tx, id, null)
-    assertSignedBetween(receivedOn, signedOn, meeting.plannedOn)
+    assertSignatureDateInRange(receivedOn, signedOn, meeting.plannedOn)
     await mediations.change(tx, meeting, {letter, invitedOn: signedOn}, 'meeting-corrected', {unitId, reason})
     await disputes.update(tx, await disputes.locked(tx, disputeId, null), {})
     await archiveIssuedDocument(tx, deps, invitation, id, {on: signedOn, reason, isSamePaper: true})
@@ -162,11 +162,11 @@ const invitation: DocumentTemplate = {
 }
 
 const referral: DocumentTemplate = {
-  ...disputeTemplate('consumer-referral', 'referredOn', referralLetters),
+  ...disputeTemplate('consumer-referral', 'referredOn', buildDisputeReferralLetters),
   async recordNumber(tx, deps, id, {letter, signedOn}) {
     await matters.lockForUpdate(tx, id, 'edit', null)
     const dispute = await disputes.locked(tx, id, null)
-    assertSignedBetween(dispute.unsettledKnownOn, signedOn, dispute.decidedOn)
+    assertSignatureDateInRange(dispute.unsettledKnownOn, signedOn, dispute.decidedOn)
     await disputes.change(tx, dispute, {letter, referredOn: signedOn}, 'changed', {reason})
     await archiveIssuedDocument(tx, deps, referral, id, {on: signedOn, reason, isSamePaper: true})
   },

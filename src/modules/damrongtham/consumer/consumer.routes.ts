@@ -3,17 +3,17 @@ import {notFound, orNotFound} from '#lib'
 import {fillRestrictedPassagesInModel, showDocument, showIssuedDocument} from '#services/documents'
 import {type Ctx, correctionForm, parseQueryParams, type Routes, withdrawalForm} from '#web'
 import {buildFieldError} from '#web/fields'
-import {counterDocumentView, handwritingBlank} from '../counter/paper.ts'
+import {dottedFillInLine, serviceCounterPrintViewName} from '../counter/paper.ts'
 import {
   buildCaseStepFormOptions,
   buildCompletedStepOptions,
-  correctionPaths,
+  buildCorrectionAndWithdrawalPaths,
   describeStepWithdrawalEffects,
   requireOwnProperty,
   stepWithdrawalFields,
   validateDateOrder,
 } from '../counter/step.ts'
-import {buildCorrectionFormLabels, matterForms} from '../desk/matter-form.ts'
+import {buildCorrectionFormLabels, createMatterFormGroup} from '../desk/matter-form.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {requireMatter} from '../matter/load.ts'
 import {loadPetitioner} from '../matter/matter.store.ts'
@@ -25,11 +25,11 @@ import {
   disputeStepColumns,
   disputeSteps,
   disputeStepWithdrawal,
+  executeDisputeStep,
   listTakenDisputeSteps,
   loadDisputeCase,
   mediationCorrection,
   mediationCorrectionFields,
-  takeDisputeStep,
   toNullColumns,
 } from './consumer.actions.ts'
 import {buildConsumerReceipt, disputeTemplates} from './consumer.papers.ts'
@@ -40,7 +40,7 @@ import {
   disputePath,
   listDisputeDeadlines,
   maxMediationMeetings,
-  meetingCorrectionPath,
+  mediationCorrectionPath,
 } from './consumer.ts'
 import {earliestNextStepDate} from './mediation.steps.ts'
 import {requireDispute} from './sheet.steps.ts'
@@ -48,8 +48,8 @@ import {requireDispute} from './sheet.steps.ts'
 export function consumerRoutes(router: Routes, deps: Deps): void {
   router.get(disputeDocumentPath(':id', ':paper'), (ctx) => showPrint(ctx, deps))
 
-  const form = matterForms(router, deps, 'consumer')
-  const paths = correctionPaths(disputePath(':id'))
+  const form = createMatterFormGroup(router, deps, 'consumer')
+  const paths = buildCorrectionAndWithdrawalPaths(disputePath(':id'))
   async function load(ctx: Ctx) {
     const matter = await requireMatter(ctx, deps, 'edit')
     const it = await loadDisputeCase(deps, deps.db, matter)
@@ -94,7 +94,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
     ],
   })
   form('centreCorrection', {
-    path: meetingCorrectionPath(':id', ':meeting'),
+    path: mediationCorrectionPath(':id', ':meeting'),
     async load(ctx: Ctx) {
       const loaded = await load(ctx)
       const meeting = loaded.it.meetings.find(({id}) => id === ctx.params.meeting)
@@ -135,7 +135,7 @@ export function consumerRoutes(router: Routes, deps: Deps): void {
         it: await loadDisputeCase(deps, deps.db, matter),
       }
     },
-    ...buildCaseStepFormOptions<DisputeCase>(deps, 'consumer', takeDisputeStep),
+    ...buildCaseStepFormOptions<DisputeCase>(deps, 'consumer', executeDisputeStep),
     version: ({it}) => it.dispute?.version ?? 0,
   })
 }
@@ -156,13 +156,13 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   if (!subjectId) throw notFound()
   const mayName = dispute.mayName === 1 && petitionerKind !== 'secret' && !ctx.state.caller.actor.token
   const name = mayName ? decryptPetitionerIdentity(keys, await loadPetitioner(db, id))?.name : null
-  const fill = {buyer: name ?? handwritingBlank, ...(name && {petitioner: name})}
+  const fill = {buyer: name ?? dottedFillInLine, ...(name && {petitioner: name})}
   if (form) await showIssuedDocument(ctx, deps, form, subjectId, {fill})
   else
     await showDocument(
       ctx,
       deps,
-      counterDocumentView,
+      serviceCounterPrintViewName,
       fillRestrictedPassagesInModel((await buildConsumerReceipt(deps, dispute)).model, fill),
     )
   if (name) await recordReadAccess(deps, ctx.state.caller, async (tx) => disputes.tell(tx, dispute, 'printed'))

@@ -5,18 +5,18 @@ import {bangkokDay} from '#thai'
 import {loadServiceCounterDeadlines, serviceCounterRuleIds} from '../counter/law.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {
+  type DisputeWithMatterNumber,
   listMediations,
   loadComplaintSheetEditTimes,
   loadDisputesForRuleCheck,
-  type NumberedDispute,
   selectExistingDisputeIds,
 } from './consumer.store.ts'
 import {
   consumerNotices,
   disputeEndingOutcomes,
   disputeSubject,
-  listMissingNotices,
-  owesReferralAfterClosing,
+  isReferralRequiredAfterClosing,
+  listUnsentConsumerNotices,
 } from './consumer.ts'
 import {findFormToFixDisputeBreach} from './resolving-forms.ts'
 
@@ -43,15 +43,16 @@ const subject: Subject = {
   },
 }
 
-const hasUndatedNotices = (row: NumberedDispute) => row.noticesToldOn === null && listMissingNotices(row).length === 0
+const hasUndatedNotices = (row: DisputeWithMatterNumber) =>
+  row.noticesToldOn === null && listUnsentConsumerNotices(row).length === 0
 
 const lapsed = [{key: '', name: '', facts: {}, hasLapsed: true}]
 
 /** The legal duties in a consumer dispute that can no longer be fulfilled once the matter is closed. */
-const lapsedByClosing = (row: NumberedDispute) => ({
+const lapsedByClosing = (row: DisputeWithMatterNumber) => ({
   [serviceCounterRuleIds.notices]: lapsed,
   [serviceCounterRuleIds.mediation]: lapsed,
-  [serviceCounterRuleIds.referral]: owesReferralAfterClosing(row) ? [] : lapsed,
+  [serviceCounterRuleIds.referral]: isReferralRequiredAfterClosing(row) ? [] : lapsed,
 })
 
 export const disputeRuleSubject: RuleSubject = {
@@ -71,7 +72,7 @@ export const disputeRuleSubject: RuleSubject = {
     // Some complaint forms show that the consumer was given the required notices, but not when. If the form was last
     // saved by the deadline, the notices must have been on time, so return the date of that save. A later save proves
     // nothing, so return undefined.
-    function provenNoticeDay({id, recordedAt, receivedOn}: NumberedDispute) {
+    function provenNoticeDay({id, recordedAt, receivedOn}: DisputeWithMatterNumber) {
       const savedOn = bangkokDay(changedAt.get(id) ?? recordedAt)
       return savedOn <= (law.dueOn('notices', {receivedOn}) ?? '') ? savedOn : undefined
     }
@@ -85,7 +86,7 @@ export const disputeRuleSubject: RuleSubject = {
       unitId: row.unitId,
       label: `เรื่องที่ ${matterNumber(row)}`,
       facts: {
-        noticesMissing: listMissingNotices(row),
+        noticesMissing: listUnsentConsumerNotices(row),
         noticesToldOn: hasUndatedNotices(row) ? provenNoticeDay(row) : row.noticesToldOn,
         receivedOn: row.receivedOn,
         firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,

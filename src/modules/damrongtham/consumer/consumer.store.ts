@@ -11,7 +11,7 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {isNotMistakenMatter} from '../matter/matter.store.ts'
+import {excludeMistakenMattersCondition} from '../matter/matter.store.ts'
 import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {disputeSubject} from './consumer.ts'
 import type {} from './tables.ts'
@@ -101,10 +101,12 @@ const withNumber = (db: Reader) =>
 export const findDisputeWithNumber = (db: Reader, id: string) =>
   withNumber(db).where('matter.id', '=', id).executeTakeFirst()
 
-export type NumberedDispute = NonNullable<Awaited<ReturnType<typeof findDisputeWithNumber>>>
+export type DisputeWithMatterNumber = NonNullable<Awaited<ReturnType<typeof findDisputeWithNumber>>>
 
 export function loadDisputesForRuleCheck(db: Reader, which: RecordBatchSelector) {
-  const all = withNumber(db).where('matter.state', 'not in', ['joined', 'handed-over']).where(isNotMistakenMatter)
+  const all = withNumber(db)
+    .where('matter.state', 'not in', ['joined', 'handed-over'])
+    .where(excludeMistakenMattersCondition)
   return readBatch(all, 'matter.id', which)
 }
 

@@ -3,14 +3,14 @@
 
 import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
-import type {CounterDeadlines, DueAction} from '../counter/law.ts'
+import type {PendingActionWithDueDate, ServiceCounterDeadlines} from '../counter/law.ts'
 import {type MatterOutcome, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {DisputeTable, MediationTable} from './tables.ts'
 
 export const disputeSubject = 'ConsumerDispute'
 export const disputePath = (id: string): string => `${matterPath(id)}/consumer`
-export const meetingCorrectionPath = (id: string, meetingId: string): string =>
+export const mediationCorrectionPath = (id: string, meetingId: string): string =>
   `${disputePath(id)}/meetings/${meetingId}/correction`
 export const disputeDocumentPath = (id: string, documentName: string): string =>
   `${disputePath(id)}/papers/${documentName}`
@@ -20,7 +20,7 @@ export const disputeEndingOutcomes: readonly (MatterOutcome | null)[] = ['solved
 
 export const consumerNotices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
 
-export function listMissingNotices(dispute: Pick<DisputeTable, 'notices'>): string[] {
+export function listUnsentConsumerNotices(dispute: Pick<DisputeTable, 'notices'>): string[] {
   const sent = readJson(dispute.notices)
   return consumerNotices.filter((notice) => !sent.includes(notice))
 }
@@ -29,7 +29,7 @@ export type DisputeCase = {
   matter: MatterTable
   dispute: DisputeTable | null
   meetings: readonly MediationTable[]
-  law: CounterDeadlines
+  law: ServiceCounterDeadlines
   today: Day
 }
 
@@ -58,19 +58,19 @@ export const maxMediationMeetings = ({meetings, law, today}: DisputeCase): numbe
  * Whether a closed matter's outcome leaves the centre obliged to refer the dispute to the provincial sub-committee.
  * Closing the matter as 'referred' or 'not-solved' does not remove the need for the referral letter.
  */
-export const owesReferralAfterClosing = ({outcome}: Pick<MatterTable, 'outcome'>): boolean =>
+export const isReferralRequiredAfterClosing = ({outcome}: Pick<MatterTable, 'outcome'>): boolean =>
   outcome === 'referred' || outcome === 'not-solved'
 
-export function listDisputeDeadlines(it: DisputeProgress): DueAction[] {
+export function listDisputeDeadlines(it: DisputeProgress): PendingActionWithDueDate[] {
   const {matter, dispute, law} = it
-  if (!dispute || listMissingNotices(dispute).length === 0) return nextStepDeadlines(it)
+  if (!dispute || listUnsentConsumerNotices(dispute).length === 0) return nextStepDeadlines(it)
   return [
     {what: 'consumer.due.notices', dueOn: law.dueOn('notices', {receivedOn: matter.receivedOn})},
     ...nextStepDeadlines(it),
   ]
 }
 
-function nextStepDeadlines(it: DisputeProgress): DueAction[] {
+function nextStepDeadlines(it: DisputeProgress): PendingActionWithDueDate[] {
   const {matter, dispute, meetings, law} = it
   const step = nextDisputeStep(it)
   const due = (what: string, dueOn: Day | null = null) => ({what: `consumer.due.${what}`, dueOn})

@@ -2,16 +2,16 @@
 // documents print.
 import {translator} from '#core'
 import {linesToBlocks} from '#services/approvals'
-import {markWithheld} from '#services/documents'
+import {markRestrictedPassage} from '#services/documents'
 import {type Day, formatBaht} from '#thai'
 import {
-  type CounterLetters,
+  dottedFillInLine,
   formatLongThaiDocumentDate,
-  handwritingBlank,
   labelledValuesBlock,
+  type ServiceCounterLetterSet,
 } from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
-import type {NumberedDispute} from './consumer.store.ts'
+import type {DisputeWithMatterNumber} from './consumer.store.ts'
 import type {MediationTable} from './tables.ts'
 
 const thai = translator('th')
@@ -21,15 +21,16 @@ const subCommittee = 'คณะอนุกรรมการคุ้มคร�
  * The placeholder for the buyer's name in a record that the buyer signs. If the name may not be printed, a dotted line
  * is left to fill in by hand.
  */
-export const buyerNamePlaceholder = markWithheld('buyer', handwritingBlank)
+export const buyerNamePlaceholder = markRestrictedPassage('buyer', dottedFillInLine)
 
 /**
  * The placeholder for the petitioner's name in a letter. If the name may not be printed, the matter's number appears
  * instead.
  */
-const petitioner = (row: NumberedDispute) => markWithheld('petitioner', `ผู้ร้อง เรื่องที่ ${matterNumber(row)}`)
+const petitioner = (row: DisputeWithMatterNumber) =>
+  markRestrictedPassage('petitioner', `ผู้ร้อง เรื่องที่ ${matterNumber(row)}`)
 
-export const buildDisputePartyDetails = (row: NumberedDispute) => ({
+export const buildDisputePartyDetails = (row: DisputeWithMatterNumber) => ({
   ผู้บริโภค: buyerNamePlaceholder,
   ผู้ประกอบธุรกิจ: row.firmName,
   เลขประจำตัวผู้เสียภาษี: row.firmTaxNumber,
@@ -37,7 +38,7 @@ export const buildDisputePartyDetails = (row: NumberedDispute) => ({
   สินค้าหรือบริการ: row.goods,
 })
 
-export const complaintDetailsBlock = (row: NumberedDispute, name = buyerNamePlaceholder) =>
+export const complaintDetailsBlock = (row: DisputeWithMatterNumber, name = buyerNamePlaceholder) =>
   labelledValuesBlock({
     ...buildDisputePartyDetails(row),
     ผู้บริโภค: name,
@@ -51,14 +52,14 @@ export const complaintDetailsBlock = (row: NumberedDispute, name = buyerNamePlac
 
 const receiptSentence = (from: string) => `ศูนย์ดำรงธรรมจังหวัดได้รับเรื่องร้องทุกข์${from} เมื่อวันที่ {วันที่รับเรื่อง} กรณี {สินค้าหรือบริการ}`
 
-const commonFacts = (row: NumberedDispute) => ({
+const commonFacts = (row: DisputeWithMatterNumber) => ({
   วันที่รับเรื่อง: formatLongThaiDocumentDate(row.receivedOn),
   สินค้าหรือบริการ: row.goods,
   ผู้ประกอบธุรกิจ: row.firmName,
   ความประสงค์ของผู้บริโภค: row.wish,
 })
 
-export const buildEvidenceRequestLetter = (row: NumberedDispute, on: Day): CounterLetters => ({
+export const buildEvidenceRequestLetter = (row: DisputeWithMatterNumber, on: Day): ServiceCounterLetterSet => ({
   kind: 'consumer-evidence',
   heads: [{title: 'ขอให้ส่งพยานหลักฐานเพิ่มเติม', on, to: petitioner(row), letter: row.evidenceLetter}],
   shipped: `
@@ -75,10 +76,10 @@ const invitation = (from: string, bring: string) => `
   จึงเรียนมาเพื่อโปรดเข้าร่วมตามวัน เวลา และสถานที่ดังกล่าว`
 
 export function buildMediationInvitationLetters(
-  row: NumberedDispute,
+  row: DisputeWithMatterNumber,
   on: Day,
   meeting: MediationTable,
-): CounterLetters {
+): ServiceCounterLetterSet {
   const {round, plannedOn, beginsAt, venue, letter} = meeting
   const head = (to: string) => ({title: `ขอเชิญร่วมการไกล่เกลี่ยข้อพิพาท ครั้งที่ ${round}`, on, to, letter})
   return {
@@ -95,7 +96,11 @@ export function buildMediationInvitationLetters(
 
 const unsettled = '{การไกล่เกลี่ยที่ผ่านมา} เรื่องไม่เป็นที่ยุติ เนื่องจาก{เหตุที่ไม่ยุติ}'
 
-export function referralLetters(row: NumberedDispute, on: Day, meetings: MediationTable[]): CounterLetters {
+export function buildDisputeReferralLetters(
+  row: DisputeWithMatterNumber,
+  on: Day,
+  meetings: MediationTable[],
+): ServiceCounterLetterSet {
   const {letter} = row
   const days = meetings.flatMap(({heldOn}) => (heldOn ? `วันที่ ${formatLongThaiDocumentDate(heldOn)}` : []))
   const tried = days.length > 0 ? `ศูนย์ได้ไกล่เกลี่ยแล้ว ${days.length} ครั้ง เมื่อ${days.join(' และ')}` : ''

@@ -10,11 +10,11 @@ import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
-import {type DisputeCase, disputeSubject, nextDisputeStep, owesReferralAfterClosing} from './consumer.ts'
+import {type DisputeCase, disputeSubject, isReferralRequiredAfterClosing, nextDisputeStep} from './consumer.ts'
 import {canHoldMediation, earliestNextStepDate} from './mediation.steps.ts'
 import {defineDisputeStep, findCentreNextDisputeStep, requireDispute} from './sheet.steps.ts'
 
-export const disputeEndNotes = {
+export const disputeClosingNoteTexts = {
   agreement: 'คู่กรณีตกลงกันได้ และได้จัดทำบันทึกข้อตกลงแล้ว',
   outcome: 'คณะอนุกรรมการคุ้มครองผู้บริโภคประจำจังหวัดพิจารณาแล้ว',
 }
@@ -41,7 +41,7 @@ function isUnderNegotiation(it: DisputeCase): boolean {
  * The step that records the parties' agreement. Until the matter is closed, repeating the step issues a corrected
  * version.
  */
-export const agreementStep = defineDisputeStep({
+export const disputeSettlementStep = defineDisputeStep({
   offered(it) {
     if (findCentreNextDisputeStep(it) === 'agreement') return 'next'
     return (isAgreed(it) || (isUnderNegotiation(it) && findCentreNextDisputeStep(it) !== 'record')) && 'also'
@@ -57,7 +57,7 @@ export const agreementStep = defineDisputeStep({
   async take(tx, deps, it, input) {
     await disputes.change(tx, requireDispute(it), input, 'settled')
     await archiveIssuedDocument(tx, deps, disputeTemplates.agreement, it.matter.id, {on: input.settledOn})
-    await finish(tx, deps, it, disputeEndNotes.agreement, input.settledOn)
+    await finish(tx, deps, it, disputeClosingNoteTexts.agreement, input.settledOn)
   },
 })
 
@@ -83,10 +83,10 @@ export const disputeNotSettledStep = defineDisputeStep({
 
 const pendingStep = (it: DisputeCase) =>
   it.matter.state === 'closed'
-    ? owesReferralAfterClosing(it.matter) && nextDisputeStep(it)
+    ? isReferralRequiredAfterClosing(it.matter) && nextDisputeStep(it)
     : findCentreNextDisputeStep(it)
 
-export const referralStep = defineDisputeStep({
+export const subcommitteeReferralStep = defineDisputeStep({
   offered: (it) => (pendingStep(it) === 'referral' ? 'next' : pendingStep(it) === 'outcome' && 'also'),
   fields: ({dispute, today}) => ({
     opinion: longTextField({help: true}),
@@ -105,7 +105,7 @@ export const referralStep = defineDisputeStep({
   },
 })
 
-export const outcomeStep = defineDisputeStep({
+export const subcommitteeDecisionStep = defineDisputeStep({
   offered: (it) => pendingStep(it) === 'outcome' && (it.matter.state === 'ours' ? 'next' : 'also'),
   fields: ({dispute, today}) => ({
     decidedOn: boundedActionDateField(dispute?.referredOn ?? null, today),
@@ -116,6 +116,6 @@ export const outcomeStep = defineDisputeStep({
     const dispute = requireDispute(it)
     await disputes.change(tx, dispute, input, 'decided')
     await withdrawMatterFromCommittees(tx, dispute.id, [disputeSubject])
-    await finish(tx, deps, it, disputeEndNotes.outcome, input.decidedOn)
+    await finish(tx, deps, it, disputeClosingNoteTexts.outcome, input.decidedOn)
   },
 })

@@ -6,7 +6,7 @@ import {serviceCounterRuleIds} from '../counter/law.ts'
 import {isMatterOpen, matterPath, matterSubject} from '../matter/matter.ts'
 import {triagePath} from '../triage/triage.ts'
 import {loadDisputeProgress} from './consumer.store.ts'
-import {disputePath, listMissingNotices, owesReferralAfterClosing} from './consumer.ts'
+import {disputePath, isReferralRequiredAfterClosing, listUnsentConsumerNotices} from './consumer.ts'
 
 type Progress = NonNullable<Awaited<ReturnType<typeof loadDisputeProgress>>>
 
@@ -17,9 +17,9 @@ type Progress = NonNullable<Awaited<ReturnType<typeof loadDisputeProgress>>>
 function findFormName(matter: Progress, {ruleId, isPast}: FormToFixBreachContext): string | null {
   if (isPast) return 'correction'
   if (ruleId === serviceCounterRuleIds.notices)
-    return isMatterOpen(matter) && listMissingNotices(matter).length > 0 ? 'sheet' : 'correction'
+    return isMatterOpen(matter) && listUnsentConsumerNotices(matter).length > 0 ? 'sheet' : 'correction'
   if (ruleId === serviceCounterRuleIds.referral)
-    return matter.state === 'ours' || owesReferralAfterClosing(matter) ? 'referral' : null
+    return matter.state === 'ours' || isReferralRequiredAfterClosing(matter) ? 'referral' : null
   if (ruleId !== serviceCounterRuleIds.mediation || matter.state !== 'ours') return null
   if (matter.lastResult === null) return 'record'
   return matter.lastResult === 'agreed' ? 'agreement' : 'unsettled'

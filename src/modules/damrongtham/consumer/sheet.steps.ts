@@ -9,7 +9,7 @@ import {checkboxFlag, optionalText} from '#web/fields'
 import {
   boundedActionDateField,
   counterLetterNumberField,
-  createStepDefiner,
+  createTypedCaseStepFactory,
   longTextField,
   optionalBoundedActionDateField,
   optionalBoundedDateField,
@@ -20,9 +20,9 @@ import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
-import {consumerNotices, type DisputeCase, listMissingNotices, nextDisputeStep} from './consumer.ts'
+import {consumerNotices, type DisputeCase, listUnsentConsumerNotices, nextDisputeStep} from './consumer.ts'
 
-export const defineDisputeStep = createStepDefiner<DisputeCase>()
+export const defineDisputeStep = createTypedCaseStepFactory<DisputeCase>()
 
 /**
  * Returns the case's dispute record, for steps that need one. Throws not-found if the complaint sheet was not filled in
@@ -50,7 +50,7 @@ export const complaintSheetStep = defineDisputeStep({
   offered({matter, dispute}) {
     if (!isMatterOpen(matter)) return false
     if (!dispute) return matter.nature === 'consumer' && (matter.state === 'ours' ? 'next' : 'also')
-    return listMissingNotices(dispute).length > 0 ? 'next' : 'also'
+    return listUnsentConsumerNotices(dispute).length > 0 ? 'next' : 'also'
   },
   fields: (it) => ({
     firmName: field.text(240),
@@ -78,7 +78,8 @@ export const complaintSheetStep = defineDisputeStep({
     mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(checkboxFlag().transform(() => false)),
   }),
   values: ({dispute}) => dispute && {...dispute, notices: readJson(dispute.notices), mayName: dispute.mayName || null},
-  suggest: ({dispute, today}) => (!dispute || listMissingNotices(dispute).length > 0 ? {noticesToldOn: today} : {}),
+  suggest: ({dispute, today}) =>
+    !dispute || listUnsentConsumerNotices(dispute).length > 0 ? {noticesToldOn: today} : {},
   // These texts must not name a protected petitioner, because the business and the sub-committee read them.
   check: async ({goods, damage, wish}, {matter}, {db, keys}) =>
     validateNoPetitionerNamed(

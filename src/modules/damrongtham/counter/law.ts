@@ -1,7 +1,7 @@
 // The legal deadlines and limits of consumer disputes and permit applications, under short names.
 
 import type {Deps, Reader, Translate} from '#core'
-import {type Deadlines, loadRuleDeadlines} from '#modules/compliance'
+import {loadRuleDeadlines, type RuleDeadlineCalculator} from '#modules/compliance'
 import type {Task} from '#services/tasks'
 import {type Day, endOfTime} from '#thai'
 
@@ -18,16 +18,16 @@ const numbers = {
   mostMeetings: {rule: serviceCounterRuleIds.mediation, name: 'mostMeetings'},
 }
 
-export type CounterDeadlines = Deadlines<keyof typeof serviceCounterRuleIds, keyof typeof numbers>
+export type ServiceCounterDeadlines = RuleDeadlineCalculator<keyof typeof serviceCounterRuleIds, keyof typeof numbers>
 
-export const loadServiceCounterDeadlines = (deps: Deps, db: Reader): Promise<CounterDeadlines> =>
+export const loadServiceCounterDeadlines = (deps: Deps, db: Reader): Promise<ServiceCounterDeadlines> =>
   loadRuleDeadlines(deps, db, serviceCounterRuleIds, numbers)
 
 /** A pending action with its due date. `what` is a message key. */
-export type DueAction = {what: string; dueOn: Day | null}
+export type PendingActionWithDueDate = {what: string; dueOn: Day | null}
 
 /** Builds the model of the `callout` partial that lists pending deadlines, or null if no action has a due date. */
-export function buildPendingDeadlinesCallout(dues: readonly DueAction[], today: Day, t: Translate) {
+export function buildPendingDeadlinesCallout(dues: readonly PendingActionWithDueDate[], today: Day, t: Translate) {
   const dated = dues.flatMap(({what, dueOn}) => (dueOn ? [{what: t(what), day: dueOn}] : []))
   if (dated.length === 0) return null
   const items = dated.map((due) => ({text: t(due.day < today ? 'counter.wasDue' : 'counter.due', due), href: null}))

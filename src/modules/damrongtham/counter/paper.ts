@@ -12,12 +12,12 @@ import {applyWording, buildBodyFromStandardWording, toDocumentView, type Wording
 import {type Day, formatDay} from '#thai'
 import {buildMatterSignature} from '../link/signer.ts'
 
-export const counterDocumentView = 'damrongtham/counter/paper'
+export const serviceCounterPrintViewName = 'damrongtham/counter/paper'
 
 export const formatLongThaiDocumentDate = (day: Day): string => formatDay(day, 'th', 'long')
 
 /** A dotted line to be filled in by hand. */
-export const handwritingBlank = '.'.repeat(48)
+export const dottedFillInLine = '.'.repeat(48)
 
 /** Builds a block of labelled values, and omits the empty ones. */
 export const labelledValuesBlock = (rows: Record<string, string | null>): DocumentBlock => ({
@@ -77,7 +77,7 @@ export async function buildServiceCounterDocument(
       ...signed,
       signers: [signers.slice(0, 2), signers.slice(2)]
         .filter((row) => row.length > 0)
-        .map((row) => row.map(([role, name = handwritingBlank]) => ({role, name}))),
+        .map((row) => row.map(([role, name = dottedFillInLine]) => ({role, name}))),
     })),
   }
   return {model, named: []}
@@ -91,7 +91,7 @@ type Head = Omit<ServiceCounterDocumentPart, 'blocks' | 'signers'>
  * One letter, or two letters that are sent together. Two letters are edited as a single text, in which the placeholder
  * {ขึ้นหนังสือฉบับที่สอง} ('start the second letter') separates them.
  */
-export type CounterLetters = Omit<Wording, 'unitId'> & {heads: [Head] | [Head, Head]}
+export type ServiceCounterLetterSet = Omit<Wording, 'unitId'> & {heads: [Head] | [Head, Head]}
 
 /**
  * The context for building letters. `name` and `subjectId` identify the document in the archive. `on` is the date of a
@@ -103,11 +103,11 @@ type LetterContext = DocumentContext & {name: string; subjectId: string; on: Day
  * Builds the print model of one letter, or of two that are printed together. If the office has edited the wording, that
  * text replaces the standard one.
  */
-export async function buildCounterLetters(
+export async function buildServiceCounterLetters(
   deps: Deps,
   db: Reader,
   place: LetterContext,
-  {heads, ...letters}: CounterLetters,
+  {heads, ...letters}: ServiceCounterLetterSet,
 ) {
   const [first, second] = heads
   const divider = headingBlock(secondLetter)

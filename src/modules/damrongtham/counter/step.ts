@@ -9,16 +9,16 @@ import {
   type Ctx,
   correctionReason,
   type Fields,
+  type FormSubmissionContext,
   field,
   type Input,
   type LabelledDerivedValue,
   parseFields,
   type RequestState,
-  type Submission,
 } from '#web'
 import {buildFieldError, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
 import {buildDatePreviewRow} from '../matter/consequences.ts'
-import type {DueAction} from './law.ts'
+import type {PendingActionWithDueDate} from './law.ts'
 
 type Step<Case, F extends Fields = Fields> = {
   /** Whether the step is available: `next` if the case is waiting for it, `also` if it is optional now, or false. */
@@ -36,7 +36,7 @@ type Step<Case, F extends Fields = Fields> = {
 }
 
 /** Returns a function that defines a step for a case type, and infers the step's input type from its fields. */
-export const createStepDefiner =
+export const createTypedCaseStepFactory =
   <Case>() =>
   <F extends Fields>(step: Step<Case, F>): Step<Case> =>
     step
@@ -120,7 +120,7 @@ export function buildCaseStepFormOptions<Case>(deps: Deps, keyPrefix: string, ta
         typeof letter === 'string' && step.offered(it) && letter !== Reflect.get(step.values?.(it) ?? {}, 'letter')
       return isNew ? listDuplicateRegistryNumberQuestions(deps.db, letter, deps.clock.today()) : []
     },
-    run(tx: Tx, {id, name, step, it}: Loaded<Case>, _: unknown, {ctx}: Submission) {
+    run(tx: Tx, {id, name, step, it}: Loaded<Case>, _: unknown, {ctx}: FormSubmissionContext) {
       requireOffered(step, it)
       return take(tx, deps, id, name, ctx.state.body)
     },
@@ -185,7 +185,7 @@ export const buildCompletedStepOptions = (steps: readonly CompletedCaseStep[], t
  * Returns the chosen step and all later steps, which are withdrawn with it.
  * @throws Refusal conflict
  */
-export function listChosenAndLaterSteps<T extends CompletedCaseStep>(steps: readonly T[], key: string): T[] {
+export function listCaseStepsToWithdraw<T extends CompletedCaseStep>(steps: readonly T[], key: string): T[] {
   const at = steps.findIndex((step) => keyOf(step) === key)
   if (at < 0) throw conflict('centreCorrection.problem.withdrawn')
   return steps.slice(at)
@@ -193,7 +193,7 @@ export function listChosenAndLaterSteps<T extends CompletedCaseStep>(steps: read
 
 export const describeStepWithdrawalEffects = (
   steps: readonly CompletedCaseStep[],
-  dues: readonly DueAction[],
+  dues: readonly PendingActionWithDueDate[],
   t: Translate,
 ): LabelledDerivedValue[] => [
   ...steps.map((step) => ({label: labelOf(step, t), value: t('centreCorrection.recorded')})),
@@ -203,7 +203,10 @@ export const describeStepWithdrawalEffects = (
   })),
 ]
 
-export const correctionPaths = (under: string) => ({correct: `${under}/correction`, withdraw: `${under}/mistake`})
+export const buildCorrectionAndWithdrawalPaths = (under: string) => ({
+  correct: `${under}/correction`,
+  withdraw: `${under}/mistake`,
+})
 
 type Dated = Day | null | undefined
 

@@ -8,7 +8,7 @@ import {matterNumber, matterPath} from '../matter/matter.ts'
 import {readPermitRecordsStartDate} from '../permission/explanations.ts'
 import {listOpenPermitRequests} from '../permission/permission.store.ts'
 import {listPermitDeadlines, permitRequestPath} from '../permission/permission.ts'
-import {type DueAction, loadServiceCounterDeadlines, pickSoonestTasks} from './law.ts'
+import {loadServiceCounterDeadlines, type PendingActionWithDueDate, pickSoonestTasks} from './law.ts'
 
 export async function loadDisputeAndPermitTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const {db} = deps
@@ -23,7 +23,7 @@ export async function loadDisputeAndPermitTasks(deps: Deps, {ability}: Caller): 
     db,
     requests.map(({request}) => request),
   )
-  const tasks = (dues: DueAction[], key: string, number: string, href: string) =>
+  const tasks = (dues: PendingActionWithDueDate[], key: string, number: string, href: string) =>
     dues.map(({what, dueOn}) => ({label: {key: what}, about: {key, values: {number}}, href, dueOn}))
   return pickSoonestTasks([
     ...disputes.flatMap((it) =>

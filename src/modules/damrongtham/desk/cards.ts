@@ -15,14 +15,21 @@ const latePath = `${serviceLinksPath}?show=overdue`
 
 export const centreOverviewCards: NonNullable<Module['overview']> = async ({db}, reader) => {
   if (!canSome(reader.ability, 'know', matterSubject)) return []
-  return (await centreCards(db, await openMatterCountsQuery(db, reader.ability).execute(), reader)).slice(0, 1)
+  return (await buildCentreDashboardCards(db, await openMatterCountsQuery(db, reader.ability).execute(), reader)).slice(
+    0,
+    1,
+  )
 }
 
 /**
  * Builds the centre's dashboard cards. The first counts open matters by status. A second lists the agencies whose
  * answers are overdue, if there are any.
  */
-export async function centreCards(db: Reader, counts: {state: string; count: number}[], reader: PageViewerContext) {
+export async function buildCentreDashboardCards(
+  db: Reader,
+  counts: {state: string; count: number}[],
+  reader: PageViewerContext,
+) {
   const {ability, today, t} = reader
   const heading = {id: 'matters', title: t('overview.matters.title'), href: matterListPath({state: 'open'})}
   const unrecorded =

@@ -3,26 +3,26 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {formatNumber} from '#thai'
-import {type Ctx, getPageReader, pageHead, type Routes, show, translatorFor} from '#web'
+import {type Ctx, getPageViewerContext, pageHead, type Routes, show, translatorFor} from '#web'
 import {newMatterPath} from '../entry/entry.ts'
 import {findMatterTrackingUrl} from '../entry/receipt.page.ts'
 import {buildMatterListItem} from '../list/list.page.ts'
 import {matterListPath, noDistrictFilter} from '../list/list.ts'
-import {deskPath, matterSubject, openMatterStates} from '../matter/matter.ts'
+import {centreHomePath, matterSubject, openMatterStates} from '../matter/matter.ts'
 import {openMattersImportPath} from '../opening/opening.ts'
-import {centreCards} from './cards.ts'
-import {loadWaitingMatters} from './desk.store.ts'
+import {buildCentreDashboardCards} from './cards.ts'
+import {loadMatterQueueSummary} from './desk.store.ts'
 import {centreTabs} from './tabs.ts'
 
 export function deskRoutes(router: Routes, deps: Deps): void {
-  router.get(deskPath, (ctx) => showDesk(ctx, deps))
+  router.get(centreHomePath, (ctx) => showDesk(ctx, deps))
 }
 
 async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   if (!canSome(ability, 'know', matterSubject)) throw notFound()
-  const {counts, first} = await loadWaitingMatters(deps.db, ability)
+  const {counts, first} = await loadMatterQueueSummary(deps.db, ability)
   const countOf = (state: string) => Number(counts.find((each) => each.state === state)?.count ?? 0)
   const sum = (name: 'count' | 'unplaced' | 'unasked') => counts.reduce((all, each) => all + Number(each[name]), 0)
   const canEdit = canSome(ability, 'edit', matterSubject)
@@ -32,8 +32,8 @@ async function showDesk(ctx: Ctx, deps: Deps): Promise<void> {
     add: canEdit ? newMatterPath : null,
     opening: canEdit ? openMattersImportPath : null,
     outbox: canEdit ? {entry: newMatterPath, follow: await findMatterTrackingUrl(ctx, deps)} : null,
-    tabs: centreTabs(ability, deskPath, t),
-    cards: await centreCards(deps.db, counts, getPageReader(ctx, deps)),
+    tabs: centreTabs(ability, centreHomePath, t),
+    cards: await buildCentreDashboardCards(deps.db, counts, getPageViewerContext(ctx, deps)),
     tiles: openMatterStates.map((state) => ({
       state,
       label: t(`matter.state.${state}`),

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, type Reader, visible, withoutIndex} from '#core'
+import {type Ability, cachedQuery, preventIndexUse, type Reader, visible} from '#core'
 import {createObjectCache} from '#lib'
 import {selectVisibleMatters} from '../list/list.store.ts'
 import {type MatterState, matterSubject, openMatterStates} from '../matter/matter.ts'
@@ -15,7 +15,7 @@ export const openMatterCountsQuery = (db: Reader, ability: Ability) =>
     .select(['state', sql<number>`count(*)`.as('count'), sql<number>`count(*) - count(district)`.as('unplaced')])
     .select(sql<number>`count(*) - count(concern_asked_on)`.as('unasked'))
     .where('state', 'in', openMatterStates)
-    .where(withoutIndex(visible(ability, 'read', matterSubject, 'matter')))
+    .where(preventIndexUse(visible(ability, 'read', matterSubject, 'matter')))
     .groupBy('state')
 
 /**
@@ -35,7 +35,7 @@ const queriesFor = (ability: Ability) => ({
 })
 const cache = createObjectCache<Ability, ReturnType<typeof queriesFor>>(1)
 
-export async function loadWaitingMatters(db: Reader, ability: Ability) {
+export async function loadMatterQueueSummary(db: Reader, ability: Ability) {
   const ask = cache(ability, '', () => queriesFor(ability))
   const [counts, first] = await Promise.all([
     ask.counts(db, {}),

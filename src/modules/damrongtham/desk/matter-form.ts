@@ -12,7 +12,7 @@ export const matterSubpath = (id: string, name: string): string => `${matterPath
  * Creates the form group for a matter's forms. A form's name is the prefix of its messages `title`, `lead`, `submit`
  * and `said`.
  */
-export const matterForms = (router: Routes, deps: Deps, messages: string) =>
+export const createMatterFormGroup = (router: Routes, deps: Deps, messages: string) =>
   formGroup<MatterTable>(router, deps, {
     messages,
     keyOf: (name) => name,
@@ -48,7 +48,7 @@ export const idCheckboxesField = (label: string) =>
  * Whether any form field failed to parse, and so is undefined. In that case the form's action does not run, so the form
  * must run the action's validation itself.
  */
-export const hasUnparsedField = (input: object): boolean => Object.values(input).includes(undefined)
+export const hasFormFieldParseFailure = (input: object): boolean => Object.values(input).includes(undefined)
 
 /**
  * Builds the title, button label and introduction of a form that corrects or withdraws a record. The introduction is

@@ -1,5 +1,5 @@
 import {type Ability, type Action, canSome, type Translate} from '#core'
-import {deskPath, matterSubject} from '../matter/matter.ts'
+import {centreHomePath, matterSubject} from '../matter/matter.ts'
 
 /** Maps each page of the centre to the permission on matters that a user needs to open the page. */
 const pages: Record<string, Action<'Matter'>> = {
@@ -17,6 +17,6 @@ export const centreTabs = (ability: Ability, current: string, t: Translate) =>
   Object.entries(pages)
     .filter(([, action]) => canSome(ability, action, matterSubject))
     .map(([name]) => {
-      const href = name === 'desk' ? deskPath : `${deskPath}/${name}`
+      const href = name === 'desk' ? centreHomePath : `${centreHomePath}/${name}`
       return {label: t(`desk.tab.${name}`), href, current: href === current}
     })

@@ -10,7 +10,7 @@ import {buildFieldError} from '#web/fields'
 import {barMentionedPeople, barPeopleFromMatter} from '../concern/concern.actions.ts'
 import {parsePeopleConcernedForm} from '../concern/concern.form.ts'
 import {listMatterAccessExclusions} from '../concern/concern.store.ts'
-import {listReferralsByOrigin} from '../link/link.store.ts'
+import {listReferralsByOriginalMatter} from '../link/link.store.ts'
 import {syncReferralsAfterReceiptCorrection} from '../link/sync.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
@@ -21,8 +21,8 @@ import type {MatterTable} from '../matter/tables.ts'
 import {linkMatterToOuting} from '../mobile/outing.actions.ts'
 import {backdateMatterClassification} from '../report/timeline.store.ts'
 import type {MatterCorrectionInput, MatterInput, NewMatterInput} from './entry.fields.ts'
-import {findMatterBySubmission, findMatterIdByReceiptHash, matterEntries} from './entry.store.ts'
-import {buildPetitioner, calculateOfflineReceiptDate, parsePlaceKey, validatePetitioner} from './entry.ts'
+import {findMatterByIdempotencyKey, findMatterIdByReceiptHash, matterSubmissionWriter} from './entry.store.ts'
+import {buildPetitioner, calculateOfflineReceiptDate, parseDistrictSubdistrictKey, validatePetitioner} from './entry.ts'
 
 type Keys = Pick<Deps, 'keys'>
 
@@ -57,7 +57,7 @@ function deriveTitle(what: string): string {
 }
 
 function buildMatterColumns({what, title, place, spot, topic, urgent, channel, nature, importance}: MatterInput) {
-  const texts = {title: title ? cleanText(title) : deriveTitle(what), what, spot, ...parsePlaceKey(place)}
+  const texts = {title: title ? cleanText(title) : deriveTitle(what), what, spot, ...parseDistrictSubdistrictKey(place)}
   return {...texts, topic, urgent: Number(urgent), channel, nature, importance}
 }
 
@@ -93,7 +93,7 @@ export async function validateNewMatter(
  * Registers a new matter. The call is idempotent: repeating it with the same `key` returns the existing matter.
  * @throws Refusal forbidden; invalid
  */
-export async function enterMatter(
+export async function registerNewMatter(
   tx: Tx,
   deps: Deps,
   unitId: string,
@@ -105,7 +105,7 @@ export async function enterMatter(
   tx.require('edit', matterSubject, {unitId, state: 'new'})
   await lockProvince(db, unitId)
   const code = input.code ?? newReceiptCode()
-  const existing = key && (await findMatterBySubmission(db, key))
+  const existing = key && (await findMatterByIdempotencyKey(db, key))
   if (existing)
     return {
       matter: existing,
@@ -120,7 +120,7 @@ export async function enterMatter(
   const {matter} = await createMatter(tx, {keys}, entry, {identity, uploads: input.files, code, concerns})
   // A matter that refers to an earlier matter reveals details of it, so it inherits that matter's access bars.
   if (aboutId) await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(db, aboutId))
-  if (key) await matterEntries.insert(tx, {matterId: matter.id}, key)
+  if (key) await matterSubmissionWriter.insert(tx, {matterId: matter.id}, key)
   // Forms normally log a past date as a late entry automatically. This form bypasses that mechanism by opening its own
   // transaction, so the receipt date is logged explicitly.
   await logBackdatedActionForAuditors(tx, deps, 'matter-received', {subjectId: matter.id, unitId}, receivedOn)
@@ -138,7 +138,7 @@ async function validateChangedReceiptDate(
 ) {
   if (day === null) return [buildFieldError('receivedOn', 'form.required')]
   if (day === undefined) return []
-  const sentOn = (await listReferralsByOrigin(db, id)).map((link) => link.sentOn)
+  const sentOn = (await listReferralsByOriginalMatter(db, id)).map((link) => link.sentOn)
   return [toldOn, closedOn, ...sentOn].some((done) => done && done < day)
     ? [buildFieldError('receivedOn', 'desk.problem.afterDone')]
     : []

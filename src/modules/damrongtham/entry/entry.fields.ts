@@ -5,19 +5,19 @@ import {parsePastedAddress} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {arabicDigits} from '#thai'
 import {correctionReason, field, type Input, toUntranslatedOptions} from '#web'
-import {choice, optionalChoice, optionalText, optionalWholeNumber} from '#web/fields'
+import {optionalChoice, optionalText, optionalWholeNumber, requiredChoice} from '#web/fields'
 import {peopleConcernedFields} from '../concern/concern.form.ts'
 import {reasonField} from '../desk/matter-form.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterNatures, petitionerKinds, replyChannels} from '../matter/matter.ts'
-import {type MatterChoices, parsePlaceKey, petitionerIdentityFields} from './entry.ts'
+import {type MatterChoices, parseDistrictSubdistrictKey, petitionerIdentityFields} from './entry.ts'
 
 /** Builds an optional select field from a list that the office maintains. */
 export const officeDefinedSelectField = (values: readonly string[]) =>
   field.custom({kind: 'select', optional: true, options: toUntranslatedOptions(values)}, optionalChoice(values))
 
 export const placeOptions = (keys: readonly string[]) =>
-  keys.map((value) => ({value, label: formatMatterLocation({...parsePlaceKey(value), spot: null})}))
+  keys.map((value) => ({value, label: formatMatterLocation({...parseDistrictSubdistrictKey(value), spot: null})}))
 
 /** Builds the select fields whose options come from the office's lists, for use in a form's `adapt`. */
 export const buildMatterClassificationSelects = ({place, topic, channel, importance}: MatterChoices) => ({
@@ -26,7 +26,10 @@ export const buildMatterClassificationSelects = ({place, topic, channel, importa
     optionalChoice(place),
   ),
   topic: officeDefinedSelectField(topic),
-  channel: field.custom({kind: 'select', options: toUntranslatedOptions(channel), blank: null}, choice(channel)),
+  channel: field.custom(
+    {kind: 'select', options: toUntranslatedOptions(channel), blank: null},
+    requiredChoice(channel),
+  ),
   importance: officeDefinedSelectField(importance),
 })
 
@@ -88,12 +91,23 @@ const {what, place, topic, channel, urgent, ...seldom} = matterFields
 const {named, ...concerned} = peopleConcernedFields
 
 /** The fields that the new-matter form always shows. The remaining fields are in a collapsed section. */
-export const primaryMatterFields = {name, phone, what, place, topic, petitionerKind, mayShare, channel, urgent, named}
+export const alwaysVisibleMatterFields = {
+  name,
+  phone,
+  what,
+  place,
+  topic,
+  petitionerKind,
+  mayShare,
+  channel,
+  urgent,
+  named,
+}
 
 const hiddenTextField = field.hidden(z.unknown().transform((sent) => (sent ? String(sent) : null)))
 
 export const newMatterFields = {
-  ...primaryMatterFields,
+  ...alwaysVisibleMatterFields,
   ...concerned,
   ...{address, email, replyWay},
   ...seldom,

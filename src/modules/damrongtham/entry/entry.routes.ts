@@ -5,28 +5,33 @@ import {findRootUnitId} from '#modules/compliance'
 import {hashReceiptCode} from '#services/portal'
 import {type Ctx, field, formGroup, getCallerWithSubmissionId, parseQueryParams, type Routes} from '#web'
 import {loadAgencyHeadField} from '../concern/concern.form.ts'
-import {buildTitleAndButtonLabels, hasUnparsedField, matterForms, matterSubpath} from '../desk/matter-form.ts'
+import {
+  buildTitleAndButtonLabels,
+  createMatterFormGroup,
+  hasFormFieldParseFailure,
+  matterSubpath,
+} from '../desk/matter-form.ts'
 import {createMatterSummariser} from '../list/list.page.ts'
 import {findSimilarMatters, searchMattersByPetitioner} from '../list/similar.ts'
 import {loadCentreOptionLists} from '../lists.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
 import {matters} from '../matter/matter.store.ts'
-import {deskPath, matterSubject} from '../matter/matter.ts'
+import {centreHomePath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {correctMatter, enterMatter, validateMatterCorrection, validateNewMatter} from './entry.actions.ts'
+import {correctMatter, registerNewMatter, validateMatterCorrection, validateNewMatter} from './entry.actions.ts'
 import {
+  alwaysVisibleMatterFields,
   buildMatterClassificationSelects,
   matterCorrectionFields,
   newMatterFields,
-  primaryMatterFields,
 } from './entry.fields.ts'
-import {findMatterBySubmission, findMatterIdByReceiptHash} from './entry.store.ts'
+import {findMatterByIdempotencyKey, findMatterIdByReceiptHash} from './entry.store.ts'
 import {
   buildMatterChoices,
+  formatDistrictSubdistrictKey,
   type MatterChoices,
   newMatterPath,
-  parsePlaceKey,
-  placeKey,
+  parseDistrictSubdistrictKey,
   similarMattersPath,
 } from './entry.ts'
 import {findMatterTrackingUrl, showMatterReceipt} from './receipt.page.ts'
@@ -41,7 +46,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     messages: 'matter',
     keyOf: (name) => `desk.${name}`,
     load: (ctx) => requireEntryProvince(ctx, deps),
-    above: (_, t) => [{label: t('desk.title'), href: deskPath}],
+    above: (_, t) => [{label: t('desk.title'), href: centreHomePath}],
   })
   deskForm('entry', {
     path: newMatterPath,
@@ -52,7 +57,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
         ...(await loadAgencyHeadField(deps, unitId)),
       }
       const {submission} = getCallerWithSubmissionId(ctx)
-      if (!submission || !(await findMatterBySubmission(db, submission))) return listed
+      if (!submission || !(await findMatterByIdempotencyKey(db, submission))) return listed
       // This is a repeated submission of a petition that is already saved. Skip validating the selected options,
       // because the office may have removed some of them since.
       return Object.fromEntries(
@@ -71,8 +76,8 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
       return {
         ...page,
         hidden: [{name: 'mobile', value: readOutingId(ctx)}],
-        usual: page.form.list.filter(({name}) => name in primaryMatterFields),
-        seldom: page.form.list.filter(({name}) => !(name in primaryMatterFields)),
+        usual: page.form.list.filter(({name}) => name in alwaysVisibleMatterFields),
+        seldom: page.form.list.filter(({name}) => !(name in alwaysVisibleMatterFields)),
         unfolded: shown.state.values !== null || Boolean(parseQueryParams(ctx).about),
         alikeAddress: similarMattersPath,
         mobileChannel: mobileChannelIn(await choices()) ?? '',
@@ -80,12 +85,12 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
       }
     },
     check: async (input, unitId, ctx) =>
-      hasUnparsedField(input) ? (await validateNewMatter(reading(ctx), deps, unitId, input)).problems : [],
+      hasFormFieldParseFailure(input) ? (await validateNewMatter(reading(ctx), deps, unitId, input)).problems : [],
     // A mobile device may submit the same petition twice, and must get the receipt both times. This uses `handle`
     // because `run` would answer the repeated submission with a redirect.
     handle: (unitId, input, {ctx}) =>
       transact(deps, ctx.state.caller, (tx) =>
-        enterMatter(tx, deps, unitId, input, getCallerWithSubmissionId(ctx).submission ?? undefined),
+        registerNewMatter(tx, deps, unitId, input, getCallerWithSubmissionId(ctx).submission ?? undefined),
       ),
     respond: ({matter, code}, _, ctx) => showMatterReceipt(ctx, deps, matter, code),
   })
@@ -105,7 +110,12 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     },
     async handle(_, {name, phone, place, ...text}, {ctx: {state}}) {
       const same = await searchMattersByPetitioner(deps, state.caller, {name, phone}, 10)
-      const similar = await findSimilarMatters(db, state.caller.ability, {...text, ...parsePlaceKey(place)}, 5)
+      const similar = await findSimilarMatters(
+        db,
+        state.caller.ability,
+        {...text, ...parseDistrictSubdistrictKey(place)},
+        5,
+      )
       return {
         same: same.map(createMatterSummariser(state.lang)),
         similar: similar.map(createMatterSummariser(state.lang)),
@@ -116,7 +126,7 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     },
   })
 
-  const form = matterForms(router, deps, 'matter')
+  const form = createMatterFormGroup(router, deps, 'matter')
   // Reprints the receipt for a user who supplies the matter's receipt code.
   form('desk.receipt', {
     postTo: matterSubpath(':id', 'receipt'),
@@ -134,13 +144,13 @@ export function matterEntryRoutes(router: Routes, deps: Deps): void {
     widgets: () => ({receivedOn: {optional: false, help: 'form.dateHelp'}}),
     values: async ({aboutId, ...matter}) => ({
       ...matter,
-      place: placeKey(matter),
+      place: formatDistrictSubdistrictKey(matter),
       about: aboutId && (await matters.names(db, [aboutId], 'th')).get(aboutId),
     }),
     version: ({version}) => version,
     page: (_, t) => buildTitleAndButtonLabels('desk.correction.title', t),
     check: async (input, matter, ctx) =>
-      hasUnparsedField(input) ? (await validateMatterCorrection(reading(ctx), matter, input)).problems : [],
+      hasFormFieldParseFailure(input) ? (await validateMatterCorrection(reading(ctx), matter, input)).problems : [],
     follows: (reader, {id}, t) => describeMatterCorrectionEffects(deps, reader, id, t),
     run: (tx, matter, input, {version}) => correctMatter(tx, deps, matter, input, version),
     flash: 'desk.said.corrected',

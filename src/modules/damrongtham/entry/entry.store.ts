@@ -8,14 +8,14 @@ declare module '#core' {
   }
 }
 
-export const matterEntries = withEvents('matterEntry', {
+export const matterSubmissionWriter = withEvents('matterEntry', {
   subject: matterSubject,
   event: 'damrongtham.matter',
   of: 'matterId',
   own: [],
 })
 
-export const findMatterBySubmission = (db: Reader, key: string) =>
+export const findMatterByIdempotencyKey = (db: Reader, key: string) =>
   db
     .selectFrom('matterEntry')
     .innerJoin('matter', 'matter.id', 'matterEntry.matterId')

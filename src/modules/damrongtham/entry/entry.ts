@@ -15,9 +15,10 @@ export const petitionerIdentityFields = ['name', 'phone', 'address', 'email'] as
 
 type Place = Pick<MatterTable, 'district' | 'subdistrict'>
 
-export const placeKey = ({district, subdistrict}: Place): string => [district, subdistrict].filter(Boolean).join(' ')
+export const formatDistrictSubdistrictKey = ({district, subdistrict}: Place): string =>
+  [district, subdistrict].filter(Boolean).join(' ')
 
-export function parsePlaceKey(key: string | null): Place {
+export function parseDistrictSubdistrictKey(key: string | null): Place {
   const [district = null, subdistrict = null] = key ? key.split(' ') : []
   return {district, subdistrict}
 }
@@ -29,13 +30,13 @@ export function parsePlaceKey(key: string | null): Place {
 export function buildMatterChoices({channels, topics, importances, places}: CentreLists, matter?: MatterTable) {
   const and = (list: readonly string[], own?: string | null) => [...new Set([...list, ...(own ? [own] : [])])]
   const keys = places.flatMap(({district, subdistricts}) =>
-    [...subdistricts, null].map((subdistrict) => placeKey({district, subdistrict})),
+    [...subdistricts, null].map((subdistrict) => formatDistrictSubdistrictKey({district, subdistrict})),
   )
   return {
     channel: and(channels, matter?.channel),
     topic: and(topics, matter?.topic),
     importance: and(importances, matter?.importance),
-    place: and(keys, matter && placeKey(matter)),
+    place: and(keys, matter && formatDistrictSubdistrictKey(matter)),
   }
 }
 export type MatterChoices = ReturnType<typeof buildMatterChoices>

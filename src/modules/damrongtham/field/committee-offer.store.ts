@@ -1,6 +1,6 @@
 import {type Ability, cachedQuery, type Reader, visible} from '#core'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
-import {matterOfferSubjects} from './committee-withdrawal.ts'
+import {matterAgendaProposalSubjects} from './committee-withdrawal.ts'
 
 /**
  * Lists the matters that can be proposed for a committee's agenda. Consumer disputes are excluded, because they have
@@ -39,7 +39,7 @@ const handedOverItemsQuery = cachedQuery((db: Reader) =>
     .selectFrom('agendaItem')
     .innerJoin('matter', 'matter.id', 'agendaItem.sourceId')
     .select(['agendaItem.id', 'agendaItem.state', 'agendaItem.secrecy', 'matter.id as matterId'])
-    .where('agendaItem.sourceSubject', 'in', matterOfferSubjects)
+    .where('agendaItem.sourceSubject', 'in', matterAgendaProposalSubjects)
     .where('matter.state', '=', 'handed-over'),
 )
 
@@ -51,7 +51,7 @@ export const listTransferredMattersAwaitingAgenda = (db: Reader) =>
     .selectFrom('agendaOffer')
     .innerJoin('matter', 'matter.id', 'agendaOffer.subjectId')
     .select('matter.id as matterId')
-    .where('agendaOffer.subject', 'in', matterOfferSubjects)
+    .where('agendaOffer.subject', 'in', matterAgendaProposalSubjects)
     .where('agendaOffer.state', '=', 'waiting')
     .where('matter.state', '=', 'handed-over')
     .execute()

@@ -8,10 +8,14 @@ import {matterSubject} from '../matter/matter.ts'
  * The record types under which a matter can reach a committee: the matter itself, or its consumer dispute, which has
  * the same ID.
  */
-export const matterOfferSubjects = [matterSubject, disputeSubject]
+export const matterAgendaProposalSubjects = [matterSubject, disputeSubject]
 
 /** Withdraws a matter's proposals and agenda items that no committee has started to discuss. */
-export async function withdrawMatterFromCommittees(tx: Tx, id: string, subjects = matterOfferSubjects): Promise<void> {
+export async function withdrawMatterFromCommittees(
+  tx: Tx,
+  id: string,
+  subjects = matterAgendaProposalSubjects,
+): Promise<void> {
   for (const subject of subjects) {
     const loadOffers = () => listOfferedMatters(tx.db, subject, [id])
     // A matter may have been proposed several times, so the list is reloaded after each withdrawal.
@@ -31,7 +35,7 @@ export async function makeMatterAgendaItemsConfidential(
   id: string,
   concerned: readonly AffectedPerson[] = [],
 ): Promise<void> {
-  for (const subject of matterOfferSubjects)
+  for (const subject of matterAgendaProposalSubjects)
     for (const offered of await listOfferedMatters(tx.db, subject, [id])) {
       await makeMatterSecret(tx, offered)
       await addMatterParties(tx, offered, concerned)

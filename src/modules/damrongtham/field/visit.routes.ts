@@ -7,14 +7,14 @@ import {
   type Ctx,
   correctionForm,
   createChildEntryLoader,
+  type FormViewContext,
   fact,
   type Routes,
-  type ShownForm,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {buildCorrectionFormLabels, matterForms} from '../desk/matter-form.ts'
+import {buildCorrectionFormLabels, createMatterFormGroup} from '../desk/matter-form.ts'
 import {requireMatter} from '../matter/load.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {isMatterOpen, matterNumber, matterPath} from '../matter/matter.ts'
@@ -33,12 +33,12 @@ import {listSiteVisits} from './visit.store.ts'
 import {type VisitTable, visitPath, visitSubject} from './visit.ts'
 
 export function visitRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'siteVisit')
+  const form = createMatterFormGroup(router, deps, 'siteVisit')
   const load = createChildEntryLoader(deps, (ctx) => requireMatter(ctx, deps, 'edit'), listSiteVisits, 'visit')
   const shared = {
     fields: visitFields,
     view: 'damrongtham/field/form',
-    async model(_: MatterTable, shown: ShownForm) {
+    async model(_: MatterTable, shown: FormViewContext) {
       const page = await shown.page()
       return {...page, rest: page.form.list.slice(page.form.list.findIndex(({name}) => name === 'coordinates') + 1)}
     },

@@ -1,6 +1,11 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalid, pluckIds} from '#lib'
-import {complaintCategories, createDocketFromHandover, type HandedOverMatter, lineOfCommand} from '#modules/integrity'
+import {
+  chainOfCommandRoles,
+  complaintCategories,
+  createDocketFromHandover,
+  type HandedOverMatter,
+} from '#modules/integrity'
 import {filesOfRecord, filesOfRecords, readFilesAsUploads, removeFile} from '#services/files'
 import {type Day, formatDay} from '#thai'
 import {field, type VersionedInput} from '#web'
@@ -14,7 +19,7 @@ import {eraseLetterContent, listLetterOwnerRecordIds, listSignedLetterOriginals}
 import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {listMatterNotes, loadPetitioner, matterNotes, matters, petitioners} from '../matter/matter.store.ts'
-import {matterNumber, matterResponseDates} from '../matter/matter.ts'
+import {getPetitionerResponseTimeline, matterNumber} from '../matter/matter.ts'
 import {decryptPetitionerIdentity, emptyIdentityColumns, petitionerSubject} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {findMatterOuting, outingMatters} from '../mobile/outing.store.ts'
@@ -32,7 +37,7 @@ import {canHandOverMatter} from './handover.ts'
 export const handoverFields = {
   against: field.textarea(1000, {label: 'handover.against', help: 'handover.againstHelp', rows: 2}),
   category: field.radios(complaintCategories, 'docket.category', {label: 'docket.field.category'}),
-  named: field.checkboxes(lineOfCommand, 'docket.desk', {
+  named: field.checkboxes(chainOfCommandRoles, 'docket.desk', {
     label: 'intake.field.named',
     help: 'intake.help.named',
     optional: true,
@@ -86,12 +91,12 @@ export async function handOverMatter(
   const {docketId, complainantIds} = await createDocketFromHandover(tx, deps, {
     ...input,
     handedOn,
-    named: lineOfCommand.filter((desk) => input.named.includes(desk) || bars.some(({post}) => post === desk)),
+    named: chainOfCommandRoles.filter((desk) => input.named.includes(desk) || bars.some(({post}) => post === desk)),
     barred: [...new Map(people.map((bar) => [bar.accountId ?? bar.officialId, bar])).values()],
     unitId: matter.unitId,
     number: matterNumber(matter),
-    centreOn: matterResponseDates(matter).from,
-    toldOn: matterResponseDates(matter).toldOn,
+    centreOn: getPetitionerResponseTimeline(matter).from,
+    toldOn: getPetitionerResponseTimeline(matter).toldOn,
     matters: all.map(({handed}) => handed) as [HandedOverMatter],
   })
   for (const [at, {row, petitioner, written, files}] of all.entries()) {

@@ -4,7 +4,7 @@ import {showDocument} from '#services/documents'
 import {formatDay} from '#thai'
 import {type Ctx, type Routes, show, translatorFor} from '#web'
 import {listMatterAccessExclusions} from '../concern/concern.store.ts'
-import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
+import {createMatterFormGroup, hasFormFieldParseFailure, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
 import {matterCrumbs, matterNumber, matterPath, matterStateBadge, matterSubject} from '../matter/matter.ts'
 import {translateToThai} from '../notification/notification.ts'
 import {validateMatterActionDate} from '../report/timeline.store.ts'
@@ -13,7 +13,7 @@ import {findHandedOverMatter} from './handover.store.ts'
 import {handoverPath} from './handover.ts'
 
 export function handoverRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'handover')
+  const form = createMatterFormGroup(router, deps, 'handover')
   form('handover', {
     path: handoverPath(':id'),
     fields: handoverFields,
@@ -21,7 +21,7 @@ export function handoverRoutes(router: Routes, deps: Deps): void {
     version: ({version}) => version,
     page: (matter, t) => ({...prefixIntroWithMatterTitle('handover')(matter, t), grave: true}),
     check: (input, matter) =>
-      hasUnparsedField(input)
+      hasFormFieldParseFailure(input)
         ? validateMatterActionDate({db: deps.db, today: deps.clock.today()}, matter, 'handedOn', input.handedOn)
         : [],
     run: (tx, {id}, input, {version}) => handOverMatter(tx, deps, id, {...input, version}),

@@ -8,7 +8,7 @@ import {buildFieldError} from '#web/fields'
 import {barPeopleFromMatter} from '../concern/concern.actions.ts'
 import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {selectExistingDisputeIds} from '../consumer/consumer.store.ts'
-import {listMatterReferrals, serviceLinks} from '../link/link.store.ts'
+import {listMatterReferrals, referralEntity} from '../link/link.store.ts'
 import {isDraftReferral} from '../link/link.ts'
 import {refreshMatterState} from '../link/lock.ts'
 import {listMattersByNumber} from '../list/list.store.ts'
@@ -17,7 +17,7 @@ import {listMatterNotes, matters} from '../matter/matter.store.ts'
 import {isMatterOpen, type MatterState, matterNumber} from '../matter/matter.ts'
 import {isSamePetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {voidMatterResults} from '../notification/notification.actions.ts'
+import {voidMatterResultNotifications} from '../notification/notification.actions.ts'
 import {findResultNotification} from '../notification/notification.store.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {updateMatterTimelines, validateMatterActionDate} from '../report/timeline.store.ts'
@@ -106,7 +106,7 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
     const other = await matters.lockForUpdate(tx, each, 'edit', null)
     if (!isMatterJoinable(other)) throw conflict('refusal.changed')
     urgent = Math.max(urgent, other.urgent)
-    await voidMatterResults(tx, each)
+    await voidMatterResultNotifications(tx, each)
     for (const {id: own} of await listVisibleJoinedMatters(tx.db, tx.ability, each))
       await matters.change(tx, await matters.locked(tx, own, null), {joinedToId: id}, 'joined')
     await matters.change(tx, other, {state: 'joined', joinedToId: id}, 'joined', {after: {joinedOn}})
@@ -145,7 +145,7 @@ export async function detachJoinedMatter(
   // group's access bars, so that people excluded from the main matter cannot read those notifications.
   if (notes.some(({kind}) => kind === 'told'))
     await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(tx.db, matter.id))
-  await voidMatterResults(tx, matter.id)
+  await voidMatterResultNotifications(tx, matter.id)
   await matters.change(tx, matter, {state: wasSorted ? 'ours' : 'new', joinedToId: null}, 'parted', more)
 }
 
@@ -154,7 +154,12 @@ export async function detachJoinedMatter(
  * earliest matter from a different petitioner takes over. Other matters from the withdrawing petitioner stay joined to
  * the withdrawn matter. The caller must have locked `matter`.
  */
-export async function reassignLeadingMatter(tx: Tx, keys: Keys, matter: MatterTable, onDay = tx.today): Promise<void> {
+export async function chooseNewMainJoinedMatter(
+  tx: Tx,
+  keys: Keys,
+  matter: MatterTable,
+  onDay = tx.today,
+): Promise<void> {
   const all = await listJoinedPetitioners(tx.db, keys, matter)
   const own = all.find(({matterId}) => matterId === matter.id)
   const [newLeadId, ...otherIds] = all.flatMap((each) =>
@@ -171,14 +176,14 @@ export async function reassignLeadingMatter(tx: Tx, keys: Keys, matter: MatterTa
   await updateMatterTimelines(tx, [newLeadId], onDay)
   for (const id of otherIds)
     await matters.change(tx, await matters.locked(tx, id, null), {joinedToId: newLeadId}, 'joined')
-  if (matter.state === 'closed') await voidMatterResults(tx, newLeadId)
+  if (matter.state === 'closed') await voidMatterResultNotifications(tx, newLeadId)
   for (const link of await listMatterReferrals(tx.db, matter.id)) {
     const isOthers = [newLeadId, ...otherIds].includes(link.originId)
     // Move the referrals to the new lead matter, except unsigned drafts written for the withdrawn matter. A referral
     // that was already sent for that matter is moved without the petitioner's name.
     if (link.past === 1 || (!isOthers && isDraftReferral(link))) continue
     const origin = isOthers ? {} : {originId: newLeadId, informant: 'blank' as const}
-    await serviceLinks.change(tx, link, {matterId: newLeadId, ...origin}, 'followed')
+    await referralEntity.change(tx, link, {matterId: newLeadId, ...origin}, 'followed')
   }
   if (state === 'ours') await refreshMatterState(tx, newLeadId)
 }

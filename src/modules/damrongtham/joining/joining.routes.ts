@@ -4,10 +4,10 @@ import {pluckIds} from '#lib'
 import {type Ctx, field, type Routes} from '#web'
 import {
   buildTitleAndButtonLabels,
-  hasUnparsedField,
+  createMatterFormGroup,
+  hasFormFieldParseFailure,
   idCheckboxesField,
   matterActionDateField,
-  matterForms,
   matterSubpath,
   reasonField,
 } from '../desk/matter-form.ts'
@@ -20,7 +20,7 @@ import {validateMatterActionDate} from '../report/timeline.store.ts'
 import {isMatterJoinable, joinMatters, maxJoinedMatters, separateMatter} from './joining.actions.ts'
 
 export function matterJoiningRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'desk')
+  const form = createMatterFormGroup(router, deps, 'desk')
   form('desk.joining', {
     path: matterSubpath(':id', 'joining'),
     fields: {
@@ -50,7 +50,7 @@ export function matterJoiningRoutes(router: Routes, deps: Deps): void {
     path: matterSubpath(':id', 'parting'),
     fields: {reason: reasonField, partedOn: matterActionDateField('matter.field.partedOn')},
     check: (input, matter) =>
-      hasUnparsedField(input)
+      hasFormFieldParseFailure(input)
         ? validateMatterActionDate({db: deps.db, today: deps.clock.today()}, matter, 'partedOn', input.partedOn)
         : [],
     page: (_, t) => buildTitleAndButtonLabels('desk.parting.title', t),

@@ -7,7 +7,7 @@ import {matterSubject} from '../matter/matter.ts'
 import {getIdentityAccessWindowStart} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {hasRevealedPetitioner, listPetitionerIdentityViewers} from '../notification/notification.store.ts'
-import {validateAnonymousWording} from '../petitioner/naming.ts'
+import {validateWordingHidesPetitioners} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {hasMatterRedactions} from './letters.store.ts'
 
@@ -19,7 +19,7 @@ const isReservedForHead = async (db: Reader, ability: Ability, matter: MatterTab
  * protected, these are the accounts that recently asked to reveal it; otherwise the result is 'all'. The same rule
  * applies when editing the letters.
  */
-export async function listMatterScanReaders(
+export async function listAccountsAllowedToOpenScans(
   {db, clock}: {db: Reader; clock: Deps['clock']},
   ability: Ability,
   matter: MatterTable,
@@ -62,7 +62,7 @@ export async function requireMatterLetterEditor(
     // Show all restricted passages to anyone who may edit these letters. This is safe because the passages contain only
     // placeholders. The real values are stored encrypted elsewhere.
     may: () => true,
-    checkText: (text) => validateAnonymousWording(text, people).map(({message}) => message),
+    checkText: (text) => validateWordingHidesPetitioners(text, people).map(({message}) => message),
     scanRefusal: await scanRefusal(),
   }
 }

@@ -2,7 +2,7 @@
 import {invalidField} from '#lib'
 import type {Day} from '#thai'
 
-export type LetterNumbering = {letter: string; signedOn: Day}
+export type LetterNumberAndDate = {letter: string; signedOn: Day}
 
 export const letterNumberingReason = 'ลงเลขที่และวันที่หลังลงนาม'
 
@@ -10,7 +10,7 @@ export const letterNumberingReason = 'ลงเลขที่และวัน
  * Asserts that a letter's signature date is between `earliest` and `latest`, so that its record's dates stay in order.
  * @throws Refusal invalid at `signedOn`
  */
-export function assertSignedBetween(earliest: Day | null, signedOn: Day, latest: Day | null = null): void {
+export function assertSignatureDateInRange(earliest: Day | null, signedOn: Day, latest: Day | null = null): void {
   if (earliest && signedOn < earliest) throw invalidField('signedOn', 'counter.notBefore', {day: earliest})
   if (latest && signedOn > latest) throw invalidField('signedOn', 'counter.notAfter', {day: latest})
 }

@@ -1,6 +1,6 @@
-import {assertUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField} from '#lib'
-import {correctSignedDay, findPaperApprovalStep, listRecordDecisions} from '#services/approvals'
+import {correctPaperSignatureDate, findPaperApprovalStep, listRecordDecisions} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {listPaperEntries} from '#services/from-paper'
@@ -28,12 +28,12 @@ import type {ReferralEntryCorrectionInput, ReferralEntryInput} from './link.fiel
 import {
   listMatterReferrals,
   listReferralEntries,
-  loadOriginMatter,
+  loadReferralOriginalMatter,
+  referralEntity,
   referralEntries,
-  serviceLinks,
 } from './link.store.ts'
 import {isActiveReferral, isImportedReferral, isSameRecipient, referralEntrySubject, referralSubject} from './link.ts'
-import {addReferralEntry, lockReferral, recallPendingLetter, refreshMatterState} from './lock.ts'
+import {addReferralEntry, lockReferral, recallReferralApprovalRequest, refreshMatterState} from './lock.ts'
 import {buildSentReferralColumns, deriveReferralChanges, deriveReferralProgress} from './progress.ts'
 import {referralRemarksPolicy} from './remarks.ts'
 import {reassignClosedAgencyReferrals} from './sync.ts'
@@ -53,7 +53,7 @@ export async function recordReferralEntry(
   const {link, matter} = await lockReferral(tx, id)
   const act = referralEntryTypes[name]
   if (!canRecordReferralEntry(tx.ability, act, link)) throw forbidden()
-  if (!act.when(link, await loadOriginMatter(tx.db, link))) throw conflict('link.problem.overtaken')
+  if (!act.when(link, await loadReferralOriginalMatter(tx.db, link))) throw conflict('link.problem.overtaken')
   if (version !== null && version !== link.version) throw conflict('link.problem.meanwhile')
   const right =
     name === 'not-ours'
@@ -109,7 +109,7 @@ type LockedLink = Awaited<ReturnType<typeof lockReferral>>
 
 async function lockUnchangedLink(tx: Tx, id: string, version: number | null): Promise<LockedLink> {
   const locked = await lockReferral(tx, id)
-  if (version !== null) assertUnchanged({version: locked.link.version}, version)
+  if (version !== null) assertVersionUnchanged({version: locked.link.version}, version)
   return locked
 }
 
@@ -157,9 +157,9 @@ export async function recomputeReferral(tx: Tx, deps: Deps, id: string, reason?:
     )
   )
     throw conflict('centreCorrection.problem.twice')
-  await serviceLinks.change(tx, link, {...course, ...(isRevived && {past: 0})}, 'recomputed')
+  await referralEntity.change(tx, link, {...course, ...(isRevived && {past: 0})}, 'recomputed')
   if (isActiveReferral(course) && !isMatterOpen(matter))
-    await addReferralEntry(tx, await serviceLinks.locked(tx, id, null), {kind: 'matter-ended'}, {state: 'ended'})
+    await addReferralEntry(tx, await referralEntity.locked(tx, id, null), {kind: 'matter-ended'}, {state: 'ended'})
   await refreshMatterState(tx, matter.id)
   await reassignClosedAgencyReferrals(tx)
 }
@@ -176,9 +176,15 @@ export const referralEntryWithdrawal = referralEntries.withdrawal({
     if (entry.kind.startsWith('matter-') && !isMatterOpen(matter)) throw conflict('centreCorrection.problem.closed')
     await removeEntry(tx, deps, {link, matter}, entry, reason)
     if (entry.kind === 'disclosed')
-      await serviceLinks.change(tx, link, {informant: 'blank', ...(await recallPendingLetter(tx, link))}, 'corrected', {
-        reason,
-      })
+      await referralEntity.change(
+        tx,
+        link,
+        {informant: 'blank', ...(await recallReferralApprovalRequest(tx, link))},
+        'corrected',
+        {
+          reason,
+        },
+      )
     await recomputeReferral(tx, deps, link.id, reason)
   },
 })
@@ -207,7 +213,7 @@ export const referralEntryCorrection = referralEntries.correction({
  * Corrects the signature date of a referral letter that was signed on paper, and recalculates its deadlines.
  * @throws Refusal forbidden; conflict; invalid at `signedOn`
  */
-export const referralSignatureDateCorrection = serviceLinks.correction({
+export const referralSignatureDateCorrection = referralEntity.correction({
   async lock(tx, id, version) {
     const {link} = await lockUnchangedLink(tx, id, version)
     tx.require('edit', referralSubject, link)
@@ -217,12 +223,12 @@ export const referralSignatureDateCorrection = serviceLinks.correction({
     const [paper] = await listRecordDecisions(tx.db, referralSubject, link.id)
     if (!paper || !(await findPaperApprovalStep(tx.db, tx.ability, paper))) throw conflict('link.problem.notByPen')
     const reason = (await referralRemarksPolicy.filter({db: tx.db, keys: deps.keys}, tx.ability, link.id)).mask(typed)
-    await correctSignedDay(tx, deps, paper.id, signedOn, reason)
+    await correctPaperSignatureDate(tx, deps, paper.id, signedOn, reason)
     const earlier = (await listReferralEntries(tx.db, [link.id])).findLast(
       ({kind, onDay}) => isReferralEntryTypeName(kind) && referralEntryTypes[kind].by === 'answer' && onDay < signedOn,
     )
     if (earlier) throw invalidField('signedOn', 'link.problem.afterNews', {day: earlier.onDay})
-    await serviceLinks.change(tx, link, {sentOn: signedOn}, 'corrected', {reason})
+    await referralEntity.change(tx, link, {sentOn: signedOn}, 'corrected', {reason})
     await recomputeReferral(tx, deps, link.id, reason)
     await archiveIssuedDocument(tx, deps, referralLetterTemplate, link.id, {on: signedOn, reason, isSamePaper: true})
   },

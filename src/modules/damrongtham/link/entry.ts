@@ -5,7 +5,13 @@ import type {Problem} from '#lib'
 import type {Day} from '#thai'
 import type {MatterTable} from '../matter/tables.ts'
 import type {ReferralEntryInput} from './link.fields.ts'
-import {canNamePetitioner, disclosesInformant, isActiveReferral, isReferralWithAgency, referralSubject} from './link.ts'
+import {
+  canDisclosePetitionerName,
+  disclosesInformant,
+  isActiveReferral,
+  isReferralSentOrAnswered,
+  referralSubject,
+} from './link.ts'
 import type {ReferralEntryTable, ReferralEntryTypeName, ReferralTable} from './tables.ts'
 
 export type ReferralEntryType = {
@@ -31,7 +37,7 @@ export const referralEntryTypes: Record<ReferralEntryTypeName, ReferralEntryType
   'not-ours': {by: 'answer', when: isSent, words: 'required'},
   accepted: {by: 'edit', when: ({state}) => state === 'answered', words: 'optional', isDated: true},
   more: {by: 'edit', when: ({state}) => state === 'answered' || state === 'not-ours', words: 'required', isDated: true},
-  reminded: {by: 'edit', when: isReferralWithAgency, words: 'required', inner: true, isDated: true},
+  reminded: {by: 'edit', when: isReferralSentOrAnswered, words: 'required', inner: true, isDated: true},
   ended: {
     by: 'edit',
     when: (link) => isActiveReferral(link) && link.state !== 'answered',
@@ -41,7 +47,7 @@ export const referralEntryTypes: Record<ReferralEntryTypeName, ReferralEntryType
   disclosed: {
     by: 'settle',
     when: (link, origin) =>
-      isReferralWithAgency(link) && canNamePetitioner(origin) && !disclosesInformant(link, origin),
+      isReferralSentOrAnswered(link) && canDisclosePetitionerName(origin) && !disclosesInformant(link, origin),
     words: 'required',
     inner: true,
   },

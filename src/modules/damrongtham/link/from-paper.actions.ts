@@ -1,7 +1,7 @@
 // Records referral letters that were sent to an agency before their matter was entered in Mukda.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
+import {type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {matterNumber} from '../matter/matter.ts'
@@ -11,7 +11,7 @@ import {loadReferralDeadlines} from './clock.ts'
 import {describeReferralCorrectionEffects} from './consequences.ts'
 import {recomputeReferral} from './entry.actions.ts'
 import {isExemptFromGovernorOrders, loadAgencyHeadTitle} from './letter.ts'
-import {listReferralEntries, referralById, serviceLinks} from './link.store.ts'
+import {listReferralEntries, referralById, referralEntity} from './link.store.ts'
 import {referralSubject} from './link.ts'
 import {addReferralEntry, lockReferral, refreshMatterState} from './lock.ts'
 import {buildSentReferralColumns} from './progress.ts'
@@ -49,8 +49,8 @@ export async function recordImportedReferral(
     soFar: 'not-yet',
     informant: 'blank',
   } as const
-  const subjectId = await serviceLinks.add(tx, 'edit', row, 'sent')
-  await markFromPaper(
+  const subjectId = await referralEntity.add(tx, 'edit', row, 'sent')
+  await recordActionDoneOnPaper(
     tx,
     deps,
     'link-sent',
@@ -61,7 +61,7 @@ export async function recordImportedReferral(
   return subjectId
 }
 
-export const referralSentOnPaperHandler: OnPaperHandler = {
+export const referralSentOnPaperHandler: PaperActionHandler = {
   label: 'openMatters.sent',
   subject: referralSubject,
   async mayKeep(db, ability, {subjectId}) {
@@ -74,7 +74,7 @@ export const referralSentOnPaperHandler: OnPaperHandler = {
     if (doneOn < link.readyOn) throw invalidField('doneOn', 'counter.notBefore', {day: link.readyOn})
     if (day && doneOn > day) throw invalidField('doneOn', 'counter.notAfter', {day})
     if (paperNumber === null) throw invalidField('paperNumber', 'form.required')
-    await serviceLinks.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'corrected')
+    await referralEntity.change(tx, link, {sentOn: doneOn, letter: paperNumber}, 'corrected')
     await recomputeReferral(tx, deps, link.id)
   },
   async withdraw(tx, {subjectId}, reason) {

@@ -2,7 +2,7 @@
 import {type Caller, can, type Deps} from '#core'
 import {loadPetitioner} from '../matter/matter.store.ts'
 import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
-import {listReferralEntries, loadOriginMatter} from './link.store.ts'
+import {listReferralEntries, loadReferralOriginalMatter} from './link.store.ts'
 import {disclosesInformant, referralSubject} from './link.ts'
 import type {ReferralTable} from './tables.ts'
 
@@ -14,7 +14,7 @@ export const informantFieldNames = ['name', 'address', 'phone', 'email'] as cons
  */
 export async function hasRevealedInformant({db, clock}: Deps, {ability, actor}: Caller, link: ReferralTable) {
   if (actor.token || !can(ability, 'edit', referralSubject, link)) return false
-  if (!disclosesInformant(link, await loadOriginMatter(db, link))) return false
+  if (!disclosesInformant(link, await loadReferralOriginalMatter(db, link))) return false
   return (await listReferralEntries(db, [link.id])).some(
     ({kind, accountId, onDay}) => kind === 'revealed' && accountId === actor.accountId && onDay === clock.today(),
   )

@@ -1,11 +1,18 @@
-import {assertUnchanged, type Deps, type Reader, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, type Keys, type Problem, pluckIds, Refusal} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {invalidateAllAbilities} from '#services/accounts'
 import {type ApprovalResult, submitForApproval, withdrawRequest} from '#services/approvals'
-import {cleanUploads, filesOfRecord, readFileName, readFilesAsUploads, removeFile, storeFile} from '#services/files'
-import {letterPrefix, readSetting} from '#services/settings'
-import {buddhistOffset, type Day, yearOf} from '#thai'
+import {
+  filesOfRecord,
+  readFileName,
+  readFilesAsUploads,
+  removeFile,
+  storeFile,
+  stripUploadMetadata,
+} from '#services/files'
+import {readSetting, requireLetterNumberPrefix} from '#services/settings'
+import {buddhistEraYearOffset, type Day, yearOf} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {matters} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
@@ -21,9 +28,9 @@ import {
   resolveReferralRecipient,
 } from './letter.ts'
 import type {ReferralLetterInput} from './link.fields.ts'
-import {listMatterReferrals, loadOriginMatter, nextReferralNumber, serviceLinks} from './link.store.ts'
+import {listMatterReferrals, loadReferralOriginalMatter, nextReferralNumber, referralEntity} from './link.store.ts'
 import {
-  canNamePetitioner,
+  canDisclosePetitionerName,
   canReferMatter,
   isActiveReferral,
   isDraftReferral,
@@ -78,7 +85,7 @@ export async function validateReferralLetter(
     ...(body === null && input.agencyId === null ? wrong('agencyId', 'nobody') : []),
     ...(isTwice ? wrong(input.agencyId === null ? 'outside' : 'agencyId', 'twice') : []),
     ...validateNoPetitionerNamed({title, what, spot, enclosures}, people, namesake),
-    ...(input.needed !== null && !canNamePetitioner(origin) ? wrong('needed', 'secret') : []),
+    ...(input.needed !== null && !canDisclosePetitionerName(origin) ? wrong('needed', 'secret') : []),
   )
   return {agency, body, copies, problems}
 }
@@ -106,7 +113,7 @@ async function buildLetterColumns(
     `${body.agencyName} ${addressee}`,
   )
   const isNeeded = input.needed !== null || (isSame && was.informant === 'needed')
-  const informant = !canNamePetitioner(origin)
+  const informant = !canDisclosePetitionerName(origin)
     ? 'blank'
     : origin.mayShare === 1
       ? 'agreed'
@@ -140,8 +147,8 @@ async function submitOrSaveDraft(
   {needed, proposedOn}: ReferralLetterInput,
   copies: Copies,
 ): Promise<string> {
-  await replaceEnclosures(tx, deps, await serviceLinks.locked(tx, id, null), copies)
-  const link = await serviceLinks.locked(tx, id, null)
+  await replaceEnclosures(tx, deps, await referralEntity.locked(tx, id, null), copies)
+  const link = await referralEntity.locked(tx, id, null)
   if (needed !== null && link.informant === 'needed')
     await addReferralEntry(tx, link, {kind: 'disclosed', words: needed})
   if (link.state === 'proposed') await requestSignature(tx, deps, link, proposedOn)
@@ -161,7 +168,7 @@ async function refreshAfterDraft(tx: Tx, {matterId}: ReferralTable): Promise<voi
 export async function resubmitReferralLetter(tx: Tx, deps: Deps, id: string): Promise<string> {
   const {link} = await lockReferral(tx, id)
   tx.require('edit', referralSubject, link)
-  await serviceLinks.change(tx, link, {state: 'proposed'}, 'proposed')
+  await referralEntity.change(tx, link, {state: 'proposed'}, 'proposed')
   return requestSignature(tx, deps, link)
 }
 
@@ -212,7 +219,12 @@ export async function proposeReferralLetter(
   return submitOrSaveDraft(
     tx,
     deps,
-    await serviceLinks.add(tx, 'edit', {...letter, ...place, ...newLinkDefaults}, input.asDraft ? 'added' : 'proposed'),
+    await referralEntity.add(
+      tx,
+      'edit',
+      {...letter, ...place, ...newLinkDefaults},
+      input.asDraft ? 'added' : 'proposed',
+    ),
     input,
     copies,
   )
@@ -222,9 +234,9 @@ async function lockForChange(tx: Tx, id: string, version: number, when: (link: R
   const {link} = await lockReferral(tx, id)
   tx.require('edit', referralSubject, link)
   if (!when(link)) throw conflict('link.problem.overtaken')
-  assertUnchanged(link, version)
+  assertVersionUnchanged(link, version)
   const others = (await listMatterReferrals(tx.db, link.matterId)).filter((other) => other.id !== id)
-  return {link, origin: await loadOriginMatter(tx.db, link), others}
+  return {link, origin: await loadReferralOriginalMatter(tx.db, link), others}
 }
 
 /** Corrects a letter that is not signed yet, and submits it anew. */
@@ -238,7 +250,7 @@ export async function correctReferralLetter(
   const {link, ...place} = await lockForChange(tx, id, version, isDraftReferral)
   const {copies, ...letter} = await buildLetterColumns(tx, deps, place, input, link)
   if (link.state === 'proposed') await withdrawRequest(tx, referralSubject, id)
-  await serviceLinks.change(tx, link, letter, 'corrected')
+  await referralEntity.change(tx, link, letter, 'corrected')
   return submitOrSaveDraft(tx, deps, id, input, copies)
 }
 
@@ -255,13 +267,18 @@ export async function forwardReturnedReferral(
 ): Promise<string> {
   const {link, origin, others} = await lockForChange(tx, id, version, ({state}) => state === 'not-ours')
   const {copies, ...letter} = await buildLetterColumns(tx, deps, {origin, others: [...others, link]}, input)
-  await serviceLinks.change(tx, link, {state: 'passed-on'}, 'passed-on')
+  await referralEntity.change(tx, link, {state: 'passed-on'}, 'passed-on')
   const {unitId, matterId, originId, lastNewsOn} = link
   const place = {unitId, matterId, originId, readyOn: lastNewsOn ?? tx.today}
   return submitOrSaveDraft(
     tx,
     deps,
-    await serviceLinks.add(tx, 'edit', {...letter, ...place, ...newLinkDefaults}, input.asDraft ? 'added' : 'proposed'),
+    await referralEntity.add(
+      tx,
+      'edit',
+      {...letter, ...place, ...newLinkDefaults},
+      input.asDraft ? 'added' : 'proposed',
+    ),
     input,
     copies,
   )
@@ -273,9 +290,9 @@ export async function forwardReturnedReferral(
  */
 async function allocateLetterNumber(tx: Tx, {unitId}: ReferralTable, on: Day) {
   await lockProvince(tx.db, unitId)
-  const year = yearOf(on) + buddhistOffset
+  const year = yearOf(on) + buddhistEraYearOffset
   const number = await nextReferralNumber(tx.db, unitId, year)
-  return {year, number, letter: `${await letterPrefix(tx.db, tx.today)} (ศดธ.)/${number}`}
+  return {year, number, letter: `${await requireLetterNumberPrefix(tx.db, tx.today)} (ศดธ.)/${number}`}
 }
 
 /**
@@ -290,13 +307,13 @@ export async function applyReferralLetterDecision(
 ): Promise<void> {
   const {link} = await lockReferral(tx, id)
   if (link.state !== 'proposed') throw conflict('link.problem.overtaken')
-  if (state !== 'approved') return serviceLinks.change(tx, link, {state: 'returned'}, 'returned')
+  if (state !== 'approved') return referralEntity.change(tx, link, {state: 'returned'}, 'returned')
   const sent = buildSentReferralColumns(on, await loadReferralDeadlines(deps, tx.db))
   const signed = {
     ...(letter ? {letter} : await allocateLetterNumber(tx, link, on)),
     signature: JSON.stringify(signature),
   }
-  await serviceLinks.change(tx, link, {...sent, ...signed}, 'sent')
+  await referralEntity.change(tx, link, {...sent, ...signed}, 'sent')
   await refreshMatterState(tx, link.matterId)
   await reassignClosedAgencyReferrals(tx)
 }
@@ -315,7 +332,9 @@ export async function listEnclosableFiles(db: Reader, {id, joinedToId}: MatterTa
 
 /** Whether any petitioner of the matter has not consented to being identified to an agency. */
 export const hasUndisclosedPetitioner = async (db: Reader, keys: Keys, origin: MatterTable): Promise<boolean> =>
-  (await listJoinedPetitioners(db, keys, origin)).some((each) => !canNamePetitioner(each) || each.mayShare === 0)
+  (await listJoinedPetitioners(db, keys, origin)).some(
+    (each) => !canDisclosePetitionerName(each) || each.mayShare === 0,
+  )
 
 /**
  * Copies the selected files under neutral names and without metadata, and validates them. If a petitioner must stay
@@ -330,7 +349,7 @@ async function prepareEnclosures(
   const problems: Problem[] = []
   if (fileIds.length === 0) return {copies: [], problems}
   const chosen = (await listEnclosableFiles(db, origin)).filter(({id}) => fileIds.includes(id))
-  const cleaned = await cleanUploads(await Array.fromAsync(readFilesAsUploads({db, keys}, chosen)))
+  const cleaned = await stripUploadMetadata(await Array.fromAsync(readFilesAsUploads({db, keys}, chosen)))
   const copies = chosen.flatMap((original, at) => (cleaned[at] ? {...cleaned[at], original} : []))
   if (chosen.length < new Set(fileIds).size) problems.push(buildFieldError('fileIds', 'form.choiceUnknown'))
   if (!(await hasUndisclosedPetitioner(db, keys, origin))) return {copies, problems}
@@ -350,5 +369,5 @@ async function replaceEnclosures(tx: Tx, {keys}: Deps, link: ReferralTable, copi
   const ids: Record<string, string> = {}
   for (const {name, bytes, original} of copies)
     ids[original.id] = await storeFile(tx, {...owner, name, bytes, mediaType: original.mediaType})
-  await serviceLinks.change(tx, link, {enclosedFiles: JSON.stringify(ids)}, 'enclosed')
+  await referralEntity.change(tx, link, {enclosedFiles: JSON.stringify(ids)}, 'enclosed')
 }

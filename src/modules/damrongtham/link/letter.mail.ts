@@ -8,9 +8,9 @@ import {filesOfRecord} from '#services/files'
 import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {findPetitionerMentions} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
-import {loadOriginMatter, serviceLinks} from './link.store.ts'
+import {loadReferralOriginalMatter, referralEntity} from './link.store.ts'
 import {
-  isReferralWithAgency,
+  isReferralSentOrAnswered,
   referralDocumentType,
   referralEnclosureSubject,
   referralPath,
@@ -23,7 +23,7 @@ const thai = translator('th')
 export const referralMail: DispatchSource = {
   async papers(deps, {ability}, id) {
     const {db, keys} = deps
-    const link = await serviceLinks.one(db, ability, id)
+    const link = await referralEntity.one(db, ability, id)
     if (!link?.sentOn || !can(ability, 'edit', referralSubject, link)) return []
     const label = thai('dispatch.paper.link', {letter: link.letter ?? ''})
     const document: OutgoingDocument = {
@@ -33,7 +33,7 @@ export const referralMail: DispatchSource = {
       unitId: link.unitId,
       back: referralPath(id),
       secret: (await listMatterAccessExclusions(db, link.matterId)).length > 0,
-      over: !isReferralWithAgency(link) || (await hasRedactedReferralWording(db, id)),
+      over: !isReferralSentOrAnswered(link) || (await hasRedactedReferralWording(db, id)),
       help: 'dispatch.help.link',
       recipients: async () =>
         link.agencyId === null
@@ -43,7 +43,7 @@ export const referralMail: DispatchSource = {
         if (reader && !can(reader, 'open', referralSubject, link)) return null
         // Check the text for names again, because the petitioner may have been entered or corrected after the letter
         // was written.
-        const origin = await loadOriginMatter(db, link)
+        const origin = await loadReferralOriginalMatter(db, link)
         const petitioners = await listJoinedPetitioners(db, keys, origin)
         const safe = (text: string) =>
           findPetitionerMentions(text, petitioners).some(({isCertain}) => isCertain) ? thai('print.withheld') : text

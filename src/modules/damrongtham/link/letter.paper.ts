@@ -21,7 +21,7 @@ import {
   type DocumentTemplate,
   fillRestrictedPassagesInModel,
   loadLastEditionModel,
-  markWithheld,
+  markRestrictedPassage,
   readSignatureLines,
   redactModelPassages,
   toDocumentView,
@@ -29,7 +29,7 @@ import {
 } from '#services/documents'
 import {bangkokDateTime, bangkokDay, type Day, formatDay} from '#thai'
 import {listMatterAccessExclusions, listMatterParties} from '../concern/concern.store.ts'
-import {listMatterScanReaders, requireMatterLetterEditor} from '../letters/authorship.ts'
+import {listAccountsAllowedToOpenScans, requireMatterLetterEditor} from '../letters/authorship.ts'
 import {findLatestLetterWordingId} from '../letters/letters.store.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {loadReferralDeadlines} from './clock.ts'
@@ -42,7 +42,13 @@ import {
   buildReferralReminderBody,
   referralWordingKinds,
 } from './letter.wording.ts'
-import {listReferralEntries, loadOriginMatter, referralById, referralEntryById, serviceLinks} from './link.store.ts'
+import {
+  listReferralEntries,
+  loadReferralOriginalMatter,
+  referralById,
+  referralEntity,
+  referralEntryById,
+} from './link.store.ts'
 import {
   disclosesInformant,
   isImportedReferral,
@@ -89,7 +95,7 @@ export async function requireReferralLetterEditor(
   caller: Caller,
   id: string,
 ): Promise<DocumentAuthorAccess> {
-  const link = await serviceLinks.require(db, caller.ability, id, 'edit')
+  const link = await referralEntity.require(db, caller.ability, id, 'edit')
   return {
     ...(await requireMatterLetterEditor(deps, db, caller, link.originId)),
     record: {subject: referralSubject, subjectId: id, unitId: link.unitId},
@@ -122,7 +128,7 @@ async function buildLetterFrame(deps: Deps, db: Reader, link: ReferralTable, sig
 }
 
 async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
-  const origin = await loadOriginMatter(db, link)
+  const origin = await loadReferralOriginalMatter(db, link)
   const [request] = link.state === 'returned' ? [] : await listRecordDecisions(db, referralSubject, link.id)
   const wordingId = request ? parseNamesAtSubmission(request)?.letterWording : await letterWordingId(db, link)
   const isSameDay = bangkokDay(origin.recordedAt) === origin.receivedOn
@@ -133,17 +139,17 @@ async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
     // An approval request without a `draftCode` was submitted in an earlier Mukda release. Its letter keeps the
     // letterhead used then, because that is what the signer saw.
     isOfficeLetter: frame.isOfficeLetter && (!request || parseNamesAtSubmission(request)?.draftCode !== undefined),
-    title: markWithheld('title', ''),
+    title: markRestrictedPassage('title', ''),
     letter: link.letter,
     date: link.sentOn && longDay(link.sentOn),
     enclosed: formatEnclosureLine(link),
     reference: matterNumber(origin),
     received: longDay(origin.receivedOn) + hour,
-    spot: link.spot && markWithheld('spot', ''),
-    what: markWithheld('what', ''),
+    spot: link.spot && markRestrictedPassage('spot', ''),
+    what: markRestrictedPassage('what', ''),
     soFar: thai(`link.soFar.${link.soFar}`),
     informant: disclosesInformant(link, origin)
-      ? informantFieldNames.map((at) => ({label: thai(`link.of.${at}`), value: markWithheld(at, '')}))
+      ? informantFieldNames.map((at) => ({label: thai(`link.of.${at}`), value: markRestrictedPassage(at, '')}))
       : null,
     days: (await loadReferralDeadlines(deps, db)).days(request?.proposedOn ?? link.sentOn ?? deps.clock.today()),
     draft: link.sentOn === null ? calculateDraftCode(link, wordingId) : null,
@@ -197,7 +203,7 @@ export const referralReminderTemplate: DocumentTemplate = {
       title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
       letter,
       date: entry ? longDay(onDay) : null,
-      about: markWithheld('title', ''),
+      about: markRestrictedPassage('title', ''),
       refersToOffice:
         (await loadLastEditionModel<{isOfficeLetter?: boolean}>(db, referralDocumentType, link.id))?.isOfficeLetter ??
         false,
@@ -249,7 +255,7 @@ export async function findRewordedReferralBody(deps: Deps, link: ReferralTable) 
 function formatEnclosureLine(link: ReferralTable): string | null {
   const {length} = parseEnclosedFileIds(link)
   const parts = [
-    link.enclosures && markWithheld('enclosures', ''),
+    link.enclosures && markRestrictedPassage('enclosures', ''),
     length > 0 && `ภาพถ่ายหรือเอกสารประกอบเรื่อง จำนวน ${length} รายการ`,
   ]
   return parts.filter(Boolean).join(' และ') || null
@@ -293,7 +299,7 @@ export const referralApprovalKind: ApprovalKind = {
   async draw(db, id, frozen) {
     const link = await referralById(db, id)
     if (!link) return null
-    const reference = matterNumber(await loadOriginMatter(db, link))
+    const reference = matterNumber(await loadReferralOriginalMatter(db, link))
     const isSecret = (await listMatterAccessExclusions(db, link.matterId)).length > 0
     const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
     // Choose how the memorandum's last sentence describes the letter to be signed. Approval requests submitted before
@@ -316,7 +322,7 @@ export const referralApprovalKind: ApprovalKind = {
   },
   requireAuthor: requireReferralLetterEditor,
   async particulars(db, ability, {id, subjectId}) {
-    const link = await serviceLinks.one(db, ability, subjectId)
+    const link = await referralEntity.one(db, ability, subjectId)
     const [last] = await listRecordDecisions(db, referralSubject, subjectId)
     if (!link || last?.id !== id || !parseNamesAtSubmission(last)?.draftCode) return []
     // Quote the letter's addressee and title only while its approval request is open or approved. In any other state,
@@ -326,7 +332,7 @@ export const referralApprovalKind: ApprovalKind = {
     return [{kind: 'text', text: `ร่างหนังสือดังกล่าวมีถึง${link.addressee} เรื่อง ${link.title}`}]
   },
   async toSign(db, id, signature, caller, deps) {
-    const link = await serviceLinks.one(db, caller.ability, id)
+    const link = await referralEntity.one(db, caller.ability, id)
     if (!link || (await listMatterAccessExclusions(db, link.matterId)).length > 0) return null
     const drawn = await drawLetter(deps, db, {...link, signature: JSON.stringify(signature)})
     const {model} = await applyWording(db, referralDocumentType, id, drawn)
@@ -340,8 +346,8 @@ export const referralApprovalKind: ApprovalKind = {
     }
   },
   async scanReaders(deps, ability, id) {
-    const link = await serviceLinks.one(deps.db, ability, id)
-    return link ? listMatterScanReaders(deps, ability, await loadOriginMatter(deps.db, link)) : []
+    const link = await referralEntity.one(deps.db, ability, id)
+    return link ? listAccountsAllowedToOpenScans(deps, ability, await loadReferralOriginalMatter(deps.db, link)) : []
   },
   remarks: referralRemarksPolicy,
   async drifted(deps, db, {subjectId, names, proposedOn}, on) {
@@ -356,7 +362,7 @@ export const referralApprovalKind: ApprovalKind = {
   },
   async earliestDay(db, id) {
     const link = await referralById(db, id)
-    return link && (await loadOriginMatter(db, link)).receivedOn
+    return link && (await loadReferralOriginalMatter(db, link)).receivedOn
   },
   propose: resubmitReferralLetter,
   printed: referralLetterTemplate,

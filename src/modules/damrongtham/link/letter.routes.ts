@@ -4,7 +4,7 @@
 import {can, type Deps, type Translate} from '#core'
 import {formatFileSize, readFileName} from '#services/files'
 import {type Ctx, formGroup, type Routes} from '#web'
-import {hasUnparsedField} from '../desk/matter-form.ts'
+import {hasFormFieldParseFailure} from '../desk/matter-form.ts'
 import {requireMatter} from '../matter/load.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterCrumbs, matterPath} from '../matter/matter.ts'
@@ -19,9 +19,9 @@ import {
 } from './letter.actions.ts'
 import {listRecipientAgencies} from './letter.ts'
 import {agencyOptions, type ReferralLetterInput, referralLetterFields} from './link.fields.ts'
-import {listMatterReferrals, listReferralEntries, loadOriginMatter} from './link.store.ts'
+import {listMatterReferrals, listReferralEntries, loadReferralOriginalMatter} from './link.store.ts'
 import {
-  canNamePetitioner,
+  canDisclosePetitionerName,
   canReferMatter,
   isDraftReferral,
   isImportedReferral,
@@ -49,7 +49,7 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
   const ofMatter = async (ctx: Ctx) => ({origin: await requireMatter(ctx, deps, 'edit')})
   async function ofLink(ctx: Ctx) {
     const link = await requireReferralFromUrl(ctx, deps, 'edit')
-    return {link, origin: await loadOriginMatter(db, link)}
+    return {link, origin: await loadReferralOriginalMatter(db, link)}
   }
   const paths = {
     new: newReferralPath(':id'),
@@ -99,7 +99,7 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
       return {title: t(`link.way.${name}`), lead, verb: t('link.form.submit')}
     },
     async check(input: Partial<ReferralLetterInput>, {origin, link}: LetterFormContext) {
-      if (!hasUnparsedField(input)) return []
+      if (!hasFormFieldParseFailure(input)) return []
       const others = (await listMatterReferrals(db, link?.matterId ?? origin.id)).filter(
         ({id}) => name === 'on' || id !== link?.id,
       )
@@ -146,7 +146,7 @@ export function referralLetterRoutes(router: Routes, deps: Deps): void {
 }
 
 const informantDisclosure = (origin: MatterTable) =>
-  !canNamePetitioner(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
+  !canDisclosePetitionerName(origin) ? 'never' : origin.mayShare === 1 ? 'agreed' : 'blank'
 
 function letterTextValues(link: ReferralTable) {
   const {title, what, spot, soFar, enclosures} = link

@@ -1,6 +1,6 @@
 // The form fields for a referral letter and for the entries recorded on a referral.
 
-import {proposedOnField} from '#services/approvals'
+import {submissionDateField} from '#services/approvals'
 import {correctionReason, field, type Input} from '#web'
 import {idCheckboxesField} from '../desk/matter-form.ts'
 
@@ -25,7 +25,7 @@ export const referralLetterFields = {
   namesake: field.checkbox({label: 'link.form.namesake', help: 'link.form.namesakeHelp'}),
   soFar: field.radios(['not-yet', 'told', 'advised'], 'link.soFar'),
   needed: field.textarea(2000, {help: 'link.form.neededHelp', rows: 2, optional: true}),
-  proposedOn: proposedOnField,
+  proposedOn: submissionDateField,
   asDraft: field.checkbox({label: 'link.form.asDraft', help: 'link.form.asDraftHelp', optional: true}),
 }
 /**

@@ -16,9 +16,9 @@ import {findRewordedReferralBody} from './letter.paper.ts'
 import {
   listMatterReferrals,
   listReferralEntries,
-  loadOriginMatter,
   loadReferralApprovalOutcomes,
-  serviceLinks,
+  loadReferralOriginalMatter,
+  referralEntity,
 } from './link.store.ts'
 import {
   canReferMatter,
@@ -232,8 +232,8 @@ export const referralSection: MatterSection = async ({deps, caller, matter, may,
 
 export const referralLetterPanel: PanelLoader = async (deps, {ability}, of, lang) => {
   const {db} = deps
-  const link = await serviceLinks.one(db, ability, of.id)
+  const link = await referralEntity.one(db, ability, of.id)
   if (!link) return []
-  const model = await buildReferralLetterModel(deps, link, await loadOriginMatter(db, link), translator(lang))
+  const model = await buildReferralLetterModel(deps, link, await loadReferralOriginalMatter(db, link), translator(lang))
   return [{view: 'damrongtham/link/_letter', model}]
 }

@@ -11,7 +11,7 @@ import {editDocumentWordingPath} from '#services/documents'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {lineMessagePath} from '#services/notifications'
+import {lineChatMessagePath} from '#services/notifications'
 import {
   type Ctx,
   correctionForm,
@@ -27,7 +27,7 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {boundedActionDateField, boundedPlannedDateField, optionalBoundedActionDateField} from '../counter/step.ts'
-import {buildCorrectionFormLabels, buildTitleAndButtonLabels, hasUnparsedField} from '../desk/matter-form.ts'
+import {buildCorrectionFormLabels, buildTitleAndButtonLabels, hasFormFieldParseFailure} from '../desk/matter-form.ts'
 import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
 import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
@@ -64,7 +64,7 @@ import {
   listReferralActions,
   referralEntryCorrectionPaths,
 } from './link.page.ts'
-import {listReferralEntries, loadOriginMatter} from './link.store.ts'
+import {listReferralEntries, loadReferralOriginalMatter} from './link.store.ts'
 import {
   referralBadge,
   referralDocumentType,
@@ -151,7 +151,11 @@ function correctionRoutes(router: Routes, deps: Deps): void {
     }),
     async check(input, link) {
       if (link.act?.by !== 'edit') return validatePictures(deps, input)
-      const petitioners = await listJoinedPetitioners(deps.db, deps.keys, await loadOriginMatter(deps.db, link))
+      const petitioners = await listJoinedPetitioners(
+        deps.db,
+        deps.keys,
+        await loadReferralOriginalMatter(deps.db, link),
+      )
       return validateNoPetitionerNamed({words: input.words}, petitioners.filter(isProtectedPetitioner))
     },
   })
@@ -171,7 +175,7 @@ function entryRoutes(router: Routes, deps: Deps): void {
       path: `${referralPath(':id')}/${name}`,
       load,
       elsewhere: async (link) =>
-        act.when(link, await loadOriginMatter(db, link))
+        act.when(link, await loadReferralOriginalMatter(db, link))
           ? null
           : {location: referralPath(link.id), flash: {key: 'link.problem.notNow'}},
       fields: referralEntryFields,
@@ -204,7 +208,7 @@ function entryRoutes(router: Routes, deps: Deps): void {
         }
       },
       check: (input) =>
-        hasUnparsedField(input) && act.words === 'required' && input.words === null
+        hasFormFieldParseFailure(input) && act.words === 'required' && input.words === null
           ? [buildFieldError('words', 'form.required')]
           : [],
       run: (tx, {id}, {files, ...input}, {version}) => recordReferralEntry(tx, deps, {id, name, version}, input, files),
@@ -239,7 +243,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = {ability: caller.ability, accountId: caller.actor.accountId, today: deps.clock.today(), lang, t}
   const isInside = can(caller.ability, 'read', referralSubject, link)
   const [origin, matter, all, [paper], clock, panels, history] = await Promise.all([
-    loadOriginMatter(db, link),
+    loadReferralOriginalMatter(db, link),
     matters.one(db, caller.ability, link.matterId),
     listReferralEntries(db, [id]),
     isInside ? listRecordDecisions(db, referralSubject, id) : [],
@@ -284,7 +288,7 @@ async function showLink(ctx: Ctx, deps: Deps): Promise<void> {
     notice: buildReferralNotice(link, entries, {ending: paper?.state, remarks: returned}, reader),
     next: links.filter(({next}) => next),
     otherWays: links.filter(({next}) => !next),
-    line: isInside && link.state === 'sent' ? lineMessagePath('something', '/', link.dueOn) : null,
+    line: isInside && link.state === 'sent' ? lineChatMessagePath('something', '/', link.dueOn) : null,
     text: await buildReferralLetterModel(deps, link, origin, t),
     informant: identity && informantFieldNames.flatMap((at) => optionalFact(t(`link.of.${at}`), identity[at])),
     entries: entries.map((entry) => ({

@@ -41,7 +41,7 @@ const toBoolean = (is: number) => is === 1
  * `edit`: work on the referral at the centre.
  * `settle`: take the actions reserved for the head of the centre.
  */
-export const serviceLinks = entity('link', {
+export const referralEntity = entity('link', {
   ...eventOptions,
   seenBy: 'open',
   historyReadBy: 'read',
@@ -104,7 +104,7 @@ const selectVisibleLinks = (db: Reader, ability: Ability) =>
   db.selectFrom('link').where(visible(ability, 'open', referralSubject, 'link'))
 
 export const referralRecordKinds: Record<string, RecordKind> = {
-  ...serviceLinks.record,
+  ...referralEntity.record,
   [referralEnclosureSubject]: {
     label: 'link.field.enclosedFiles',
     // Once a referral has ended, its enclosed files may no longer be opened. The referral may have been ended because
@@ -125,14 +125,14 @@ export const referralRecordKinds: Record<string, RecordKind> = {
 
 export const referralById = (db: Reader, id: string) => rowById(db, 'link', id)
 
-export const loadOriginMatter = (db: Reader, {originId}: Pick<ReferralTable, 'originId'>) =>
+export const loadReferralOriginalMatter = (db: Reader, {originId}: Pick<ReferralTable, 'originId'>) =>
   db.selectFrom('matter').selectAll().where('id', '=', originId).executeTakeFirstOrThrow()
 
 export const listMatterReferrals = (db: Reader, matterId: string) =>
   db.selectFrom('link').selectAll().where('matterId', '=', matterId).orderBy('id').execute()
 
 /** Lists the referrals originally written for a matter, even if that matter has since been joined to another. */
-export const listReferralsByOrigin = (db: Reader, originId: string) =>
+export const listReferralsByOriginalMatter = (db: Reader, originId: string) =>
   db.selectFrom('link').selectAll().where('originId', '=', originId).orderBy('id').execute()
 
 /**

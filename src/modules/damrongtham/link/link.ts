@@ -3,7 +3,7 @@
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
-import {deskPath, type MatterState, matterPath} from '../matter/matter.ts'
+import {centreHomePath, type MatterState, matterPath} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import type {ReferralState, ReferralTable} from './tables.ts'
 
@@ -16,7 +16,7 @@ export const referralDocumentType = 'service-link'
 /** The positions that may sign a referral letter, in order of preference. */
 export const referralSignerPositions = ['head-of-office', 'deputy-governor', 'governor'] as const
 
-export const serviceLinksPath = `${deskPath}/links`
+export const serviceLinksPath = `${centreHomePath}/links`
 export const referralPath = (id: string): string => `${serviceLinksPath}/${id}`
 export const referralEntryPath = (linkId: string, id: string): string => `${referralPath(linkId)}/entries/${id}`
 export const newReferralPath = (matterId: string): string => `${matterPath(matterId)}/links/new`
@@ -28,7 +28,7 @@ export const referralStatesAwaitingCentre: readonly ReferralState[] = ['returned
 
 export const isDraftReferral = ({state}: Pick<ReferralTable, 'state'>): boolean => draftStates.includes(state)
 export const isActiveReferral = ({state}: Pick<ReferralTable, 'state'>): boolean => activeReferralStates.includes(state)
-export const isReferralWithAgency = ({state}: Pick<ReferralTable, 'state'>): boolean =>
+export const isReferralSentOrAnswered = ({state}: Pick<ReferralTable, 'state'>): boolean =>
   state === 'sent' || state === 'answered'
 
 /** Whether the referral was sent on paper before the office started using Mukda, and was imported with its matter. */
@@ -44,7 +44,7 @@ type Recipient = Pick<ReferralTable, 'agencyId' | 'agencyName'>
 export const isSameRecipient = (one: Recipient, other: Recipient): boolean =>
   one.agencyId === other.agencyId && (one.agencyId !== null || one.agencyName === other.agencyName)
 
-export const canNamePetitioner = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
+export const canDisclosePetitionerName = ({petitionerKind}: Pick<MatterTable, 'petitionerKind'>): boolean =>
   petitionerKind !== 'secret' && petitionerKind !== 'unnamed'
 
 /**
@@ -52,7 +52,7 @@ export const canNamePetitioner = ({petitionerKind}: Pick<MatterTable, 'petitione
  * immediately.
  */
 export const disclosesInformant = ({informant}: Pick<ReferralTable, 'informant'>, origin: MatterTable): boolean =>
-  canNamePetitioner(origin) && (informant === 'needed' || (informant === 'agreed' && origin.mayShare === 1))
+  canDisclosePetitionerName(origin) && (informant === 'needed' || (informant === 'agreed' && origin.mayShare === 1))
 
 /**
  * Derives an open matter's state and responsible agency from its referrals, passed oldest first. An agency that
@@ -62,7 +62,7 @@ export function deriveMatterState(all: readonly ReferralTable[]): {state: Matter
   const links = all.filter(({past}) => past === 0)
   const some = (state: ReferralState) => links.some((link) => link.state === state)
   const holder =
-    links.findLast(isReferralWithAgency) ??
+    links.findLast(isReferralSentOrAnswered) ??
     all.findLast(({state}) => state === 'checked') ??
     all.findLast(({state, sentOn, reportedOn}) => state === 'ended' && sentOn !== null && reportedOn === null)
   const agencyId = holder?.agencyId ?? null

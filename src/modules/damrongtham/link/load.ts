@@ -1,6 +1,6 @@
 import type {Action, Deps, Translate} from '#core'
 import type {Ctx} from '#web'
-import {serviceLinks} from './link.store.ts'
+import {referralEntity} from './link.store.ts'
 import {referralPath, serviceLinksPath} from './link.ts'
 import type {ReferralTable} from './tables.ts'
 
@@ -13,7 +13,7 @@ export async function requireReferralFromUrl(
   {db}: Deps,
   action: Action<'Link'> = 'open',
 ): Promise<ReferralTable> {
-  return serviceLinks.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
+  return referralEntity.require(db, ctx.state.caller.ability, String(ctx.params.id), action)
 }
 
 export const referralCrumbs = ({id, letter}: ReferralTable, t: Translate) => [

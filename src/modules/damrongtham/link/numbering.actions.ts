@@ -10,11 +10,11 @@ import {
   loadLastEditionModel,
 } from '#services/documents'
 import {formatDay} from '#thai'
-import {assertSignedBetween, type LetterNumbering, letterNumberingReason} from '../letters/numbering.ts'
+import {assertSignatureDateInRange, type LetterNumberAndDate, letterNumberingReason} from '../letters/numbering.ts'
 import {recomputeReferral} from './entry.actions.ts'
 import {isReferralEntryTypeName, referralEntryTypes} from './entry.ts'
 import {referralLetterTemplate, referralReminderTemplate} from './letter.paper.ts'
-import {listReferralEntries, referralEntries, referralEntryById, serviceLinks} from './link.store.ts'
+import {listReferralEntries, referralEntity, referralEntries, referralEntryById} from './link.store.ts'
 import {referralSubject} from './link.ts'
 import {lockReferral} from './lock.ts'
 
@@ -25,7 +25,13 @@ const maxReminderNumberLength = 60
  * Archives a new version of a letter or reminder with the new number and date. The text and the signer are copied
  * unchanged from the last archived version.
  */
-async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, id: string, numbered: LetterNumbering) {
+async function archiveNumbered(
+  tx: Tx,
+  deps: Deps,
+  template: DocumentTemplate,
+  id: string,
+  numbered: LetterNumberAndDate,
+) {
   const {letter, signedOn} = numbered
   // Letter data archived by an older version of Mukda lacks some fields that the current template needs. Build the data
   // afresh to fill those gaps.
@@ -43,7 +49,12 @@ async function archiveNumbered(tx: Tx, deps: Deps, template: DocumentTemplate, i
  * Sets a referral letter's number and date, and recalculates its deadlines.
  * @throws Refusal invalid if the date is before the signature, or after a reply or reminder
  */
-export async function renumberReferralLetter(tx: Tx, deps: Deps, id: string, numbered: LetterNumbering): Promise<void> {
+export async function renumberReferralLetter(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  numbered: LetterNumberAndDate,
+): Promise<void> {
   const {link} = await lockReferral(tx, id)
   tx.require('edit', referralSubject, link)
   const changes = {letter: numbered.letter, sentOn: numbered.signedOn}
@@ -55,8 +66,8 @@ export async function renumberReferralLetter(tx: Tx, deps: Deps, id: string, num
     )
     .map(({onDay}) => onDay)
     .sort()
-  assertSignedBetween(request?.closedOn ?? link.sentOn, changes.sentOn, firstFollowedOn)
-  await serviceLinks.change(tx, link, changes, 'corrected', {reason: letterNumberingReason})
+  assertSignatureDateInRange(request?.closedOn ?? link.sentOn, changes.sentOn, firstFollowedOn)
+  await referralEntity.change(tx, link, changes, 'corrected', {reason: letterNumberingReason})
   if (changes.sentOn !== link.sentOn) await recomputeReferral(tx, deps, id, letterNumberingReason)
   await archiveNumbered(tx, deps, referralLetterTemplate, id, numbered)
 }
@@ -69,7 +80,7 @@ export async function renumberReferralReminder(
   tx: Tx,
   deps: Deps,
   id: string,
-  numbered: LetterNumbering,
+  numbered: LetterNumberAndDate,
 ): Promise<void> {
   const {link} = await lockReferral(tx, orNotFound(await referralEntryById(tx.db, id)).linkId)
   tx.require('edit', referralSubject, link)
@@ -79,7 +90,7 @@ export async function renumberReferralReminder(
   if (changes.letter.length > maxReminderNumberLength)
     throw invalidField('letter', 'form.tooLong', {max: maxReminderNumberLength})
   const [first] = await listDocumentEditions(tx.db, referralReminderTemplate.name, id)
-  assertSignedBetween(first?.issuedOn ?? entry.onDay, changes.onDay)
+  assertSignatureDateInRange(first?.issuedOn ?? entry.onDay, changes.onDay)
   await referralEntries.change(tx, entry, changes, 'entry-corrected', {
     unitId: link.unitId,
     reason: letterNumberingReason,

@@ -23,12 +23,12 @@ import {
   requireReferralLetterEditor,
 } from './letter.paper.ts'
 import {listReferralEnclosures} from './link.page.ts'
-import {listReferralEntries, loadOriginMatter, serviceLinks} from './link.store.ts'
+import {listReferralEntries, loadReferralOriginalMatter, referralEntity} from './link.store.ts'
 import {
   disclosesInformant,
   isDraftReferral,
   isImportedReferral,
-  isReferralWithAgency,
+  isReferralSentOrAnswered,
   referralPlaceholderValues,
   referralSubject,
 } from './link.ts'
@@ -50,9 +50,9 @@ export async function discloseInformantToAgency(
   if (caller.actor.token) return false
   const isDisclosed =
     can(caller.ability, 'answer', referralSubject, link) &&
-    isReferralWithAgency(link) &&
+    isReferralSentOrAnswered(link) &&
     disclosesInformant(link, origin)
-  if (isDisclosed) await recordReadAccess(deps, caller, async (tx) => serviceLinks.tell(tx, link, 'viewed'))
+  if (isDisclosed) await recordReadAccess(deps, caller, async (tx) => referralEntity.tell(tx, link, 'viewed'))
   return isDisclosed
 }
 
@@ -60,7 +60,8 @@ export async function showReferralLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const link = await requireReferralFromUrl(ctx, deps)
   if (isImportedReferral(link)) throw notFound()
   const isRevealed = await hasRevealedInformant(deps, ctx.state.caller, link)
-  const may = isRevealed || (await discloseInformantToAgency(ctx, deps, link, await loadOriginMatter(deps.db, link)))
+  const may =
+    isRevealed || (await discloseInformantToAgency(ctx, deps, link, await loadReferralOriginalMatter(deps.db, link)))
   const t = translatorFor(ctx)
   const toPrint = (await listReferralEnclosures(deps, link, t)).map(({name, href}) => ({
     text: t('link.printFile', {name}),

@@ -6,9 +6,9 @@ import {fileById, removeFile} from '#services/files'
 import {redactionMark} from '#thai'
 import {listLetterWordings, redactLetters} from '../letters/letters.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {listMatterReferrals, listReferralEntries, referralEntries, serviceLinks} from './link.store.ts'
+import {listMatterReferrals, listReferralEntries, referralEntity, referralEntries} from './link.store.ts'
 import {parseEnclosedFileIds} from './link.ts'
-import {recallPendingLetter} from './lock.ts'
+import {recallReferralApprovalRequest} from './lock.ts'
 
 /**
  * Redacts text in the referrals of a locked matter. A changed letter that awaits signature is recalled, because it no
@@ -29,7 +29,12 @@ export async function redactReferrals(tx: Tx, matterId: string, hide: (text: str
     const isChanged = (await redactLetters(tx.db, [link.id], hide)) || hasChangedFields(link, text)
     if (touched.length === 0 && !isChanged) continue
     if (isChanged) await deleteRecordEmailContent(tx.db, link.id)
-    await serviceLinks.change(tx, link, {...text, ...(isChanged && (await recallPendingLetter(tx, link)))}, 'hidden')
+    await referralEntity.change(
+      tx,
+      link,
+      {...text, ...(isChanged && (await recallReferralApprovalRequest(tx, link)))},
+      'hidden',
+    )
   }
 }
 
@@ -57,6 +62,11 @@ export async function removeReferralEnclosures(
     const enclosedFiles = JSON.stringify(
       Object.fromEntries(parseEnclosedFileIds(link).filter((pair) => !isDropped(pair))),
     )
-    await serviceLinks.change(tx, link, {enclosedFiles, ...(await recallPendingLetter(tx, link))}, 'enclosed')
+    await referralEntity.change(
+      tx,
+      link,
+      {enclosedFiles, ...(await recallReferralApprovalRequest(tx, link))},
+      'enclosed',
+    )
   }
 }

@@ -4,7 +4,7 @@ import {type Deps, type Tx, transact} from '#core'
 import {archiveIssuedDocument} from '#services/documents'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
-import {takeLetterNumber} from '../letter-number.ts'
+import {allocateOutgoingLetterNumber} from '../letter-number.ts'
 import {loadReferralDeadlines, type ReferralDeadlines} from './clock.ts'
 import {referralReminderTemplate} from './letter.paper.ts'
 import {listReferralEntries, listUnansweredReferrals} from './link.store.ts'
@@ -37,7 +37,7 @@ export async function issueDueReferralReminders(
     if (link.state !== 'sent' || !isReminderDue(clock, link, tx.today)) return issuedCount
     const nth = (await listReferralEntries(tx.db, [id])).filter(({kind}) => kind === 'reminder').length + 1
     const holder = {subject: referralSubject, subjectId: id, label: 'หนังสือติดตามผลของศูนย์ดำรงธรรม'}
-    const letter = await takeLetterNumber(tx, deps, link.unitId, holder)
+    const letter = await allocateOutgoingLetterNumber(tx, deps, link.unitId, holder)
     const reminder = {kind: 'reminder', nth, dueOn: link.dueOn, letter} as const
     const entryId = await addReferralEntry(tx, link, reminder, {reminders: link.reminders + 1})
     await archiveIssuedDocument(tx, deps, referralReminderTemplate, entryId, {on: tx.today})

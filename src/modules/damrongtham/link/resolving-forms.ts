@@ -9,7 +9,7 @@ import {
 } from '#services/approvals'
 import {loadReferralDeadlines, referralDeadlineRuleIds} from './clock.ts'
 import {listReferralEntries, referralById} from './link.store.ts'
-import {isReferralWithAgency, referralEntryPath, referralPath, referralSubject} from './link.ts'
+import {isReferralSentOrAnswered, referralEntryPath, referralPath, referralSubject} from './link.ts'
 import {listReferralWaitingPeriods, listRequiredReminders} from './occurrences.ts'
 import {loadReferralsForRuleCheck} from './rule-subject.store.ts'
 import type {ReferralTable} from './tables.ts'
@@ -44,7 +44,7 @@ const findReminderForm: FormFinder = async (link, {deps, occurrence, isPast}) =>
     const entry = reminders.find(({key}) => key === occurrence)?.entry
     if (entry?.kind === 'reminded') return `${referralEntryPath(link.id, entry.id)}/correction`
   }
-  return isReferralWithAgency(link) ? `${referralPath(link.id)}/reminded` : null
+  return isReferralSentOrAnswered(link) ? `${referralPath(link.id)}/reminded` : null
 }
 
 const finders = {

@@ -10,13 +10,13 @@ import type {MatterTable} from '../matter/tables.ts'
 import {
   listMatterReferrals,
   listOutOfSyncReferralIds,
-  listReferralsByOrigin,
+  listReferralsByOriginalMatter,
   listReferralsToDissolvedAgencies,
-  loadOriginMatter,
-  serviceLinks,
+  loadReferralOriginalMatter,
+  referralEntity,
 } from './link.store.ts'
 import {isActiveReferral, isSameRecipient, referralSubject} from './link.ts'
-import {addReferralEntry, lockReferral, recallPendingLetter, refreshMatterState} from './lock.ts'
+import {addReferralEntry, lockReferral, recallReferralApprovalRequest, refreshMatterState} from './lock.ts'
 import type {ReferralEntryTable, ReferralTable} from './tables.ts'
 
 const batchSize = 500
@@ -31,7 +31,7 @@ export async function syncReferralsWithMatters(tx: Tx, events: readonly Recorded
 
 async function syncLinkWithMatter(tx: Tx, id: string): Promise<void> {
   const {matter, link} = await lockReferral(tx, id)
-  if (link.originId !== matter.id && (await loadOriginMatter(tx.db, link)).state !== 'joined') {
+  if (link.originId !== matter.id && (await loadReferralOriginalMatter(tx.db, link)).state !== 'joined') {
     await moveLinkToMatter(tx, link, link.originId)
     return refreshMatterState(tx, matter.id)
   }
@@ -46,7 +46,7 @@ async function syncLinkWithMatter(tx: Tx, id: string): Promise<void> {
 
 async function endLink(tx: Tx, link: ReferralTable, kind: ReferralEntryTable['kind'], changes: Partial<ReferralTable>) {
   if (isActiveReferral(link)) await addReferralEntry(tx, link, {kind}, {...changes, state: 'ended'})
-  else await serviceLinks.change(tx, link, changes, 'followed')
+  else await referralEntity.change(tx, link, changes, 'followed')
 }
 
 /**
@@ -59,7 +59,7 @@ async function moveLinkToMatter(tx: Tx, link: ReferralTable, matterId: string): 
     (other) => other.state === 'sent' && isSameRecipient(other, link),
   )
   if (hasBoth && link.state !== 'answered') await endLink(tx, link, 'matter-joined', {matterId})
-  else await serviceLinks.change(tx, link, {matterId}, 'followed')
+  else await referralEntity.change(tx, link, {matterId}, 'followed')
   await (isMatterOpen(matter) ? refreshMatterState(tx, matterId) : syncLinkWithMatter(tx, link.id))
 }
 
@@ -73,13 +73,13 @@ export async function syncReferralsAfterReceiptCorrection(
   receivedOn: Day,
   isRenumbered: boolean,
 ): Promise<void> {
-  for (const link of await listReferralsByOrigin(tx.db, before.id)) {
+  for (const link of await listReferralsByOriginalMatter(tx.db, before.id)) {
     const readyOn = link.readyOn === before.receivedOn ? receivedOn : link.readyOn
     const changes = {
       readyOn,
-      ...((isRenumbered || receivedOn !== before.receivedOn) && (await recallPendingLetter(tx, link))),
+      ...((isRenumbered || receivedOn !== before.receivedOn) && (await recallReferralApprovalRequest(tx, link))),
     }
-    if (hasChangedFields(link, changes)) await serviceLinks.change(tx, link, changes, 'followed')
+    if (hasChangedFields(link, changes)) await referralEntity.change(tx, link, changes, 'followed')
   }
 }
 

@@ -1,6 +1,6 @@
 import {canSome, type Module} from '#core'
 import {buildOverdueByAgencyBriefing} from '#services/briefing'
-import {buildSummaryTask, loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskTone} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, maxTaskItems, type Task, type TaskLoader, type TaskTone} from '#services/tasks'
 import {countOverdueReferralsByAgency, loadReferralApprovalOutcomes, type ReferralListFilter} from './link.store.ts'
 import {isReferralOverdue, referralPath, referralSubject, serviceLinksPath} from './link.ts'
 import {countActiveReferralsByState, listReferralsAwaitingAction, listReferralsNeedingFollowUp} from './tasks.store.ts'
@@ -8,7 +8,7 @@ import {countActiveReferralsByState, listReferralsAwaitingAction, listReferralsN
 /** The maximum number of referrals shown as tasks. The rest appear only in the list of referrals. */
 const maxTasks = 30
 
-export const referralTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const referralTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const waiting = (action: 'answer' | 'edit') =>
     canSome(ability, action, referralSubject) ? listReferralsAwaitingAction(db, ability, action, maxTasks) : []
   const rows = (await Promise.all([waiting('answer'), waiting('edit')])).flat()
@@ -37,7 +37,7 @@ export const referralTasks: ReadTasks = async ({db, clock}, {ability}) => {
   })
 }
 
-export const loadReferralSummaryTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const loadReferralSummaryTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const counts = await countActiveReferralsByState(db, ability, clock.today())
   const sent = counts.find(({state}) => state === 'sent')
   const proposed = counts.find(({state}) => state === 'proposed')

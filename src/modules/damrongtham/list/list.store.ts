@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, type Action, cachedQuery, likePattern, type Reader, visible, withoutIndex} from '#core'
+import {type Ability, type Action, cachedQuery, likePattern, preventIndexUse, type Reader, visible} from '#core'
 import {createObjectCache} from '#lib'
 import {buildNormalisedSearchText, maxSimilarityTextLength} from '#thai'
 import {type MatterState, matterSubject, openMatterStates} from '../matter/matter.ts'
@@ -37,7 +37,7 @@ export const selectVisibleMatters = (db: Reader, ability: Ability, action: Actio
   db
     .selectFrom('matter')
     .select(listColumns)
-    .where(withoutIndex(visible(ability, toRowAction(action), matterSubject, 'matter')))
+    .where(preventIndexUse(visible(ability, toRowAction(action), matterSubject, 'matter')))
 
 type Values = Record<string, string | number | undefined>
 
@@ -72,7 +72,7 @@ export function buildMatterListQuery(db: Reader, ability: Ability, values: Value
     query = query.where('unitId', 'in', provinces(db)).where(is('fiscalYear', fiscalYear)).where(is('number', number))
   if (year) query = query.where(is('fiscalYear', year))
   // Nearly all matters are closed, so the index on the year is more selective than the index on the state.
-  if (state) query = query.where(year ? withoutIndex(is('state', state)) : is('state', state))
+  if (state) query = query.where(year ? preventIndexUse(is('state', state)) : is('state', state))
   if (open) query = query.where('state', 'in', openMatterStates)
   if (before) query = query.where('id', '<', String(before))
   for (const [name, value] of Object.entries(content))
@@ -149,7 +149,7 @@ const maxComparedMatters = 300
 export const listRecentDistrictMatters = (db: Reader, ability: Ability, district: string | null) =>
   selectVisibleMatters(db, ability)
     .select(sql<string>`substr(what, 1, ${sql.lit(maxSimilarityTextLength)})`.as('what'))
-    .where(withoutIndex(sql`state <> ${'joined' satisfies MatterState}`))
+    .where(preventIndexUse(sql`state <> ${'joined' satisfies MatterState}`))
     .$if(district !== null, (query) =>
       query.where((where) => where.or([where('district', '=', district), where('district', 'is', null)])),
     )

@@ -3,11 +3,11 @@ import {lockProvince} from '#modules/personnel'
 import {
   attachUploads,
   type CleanedUpload,
-  cleanUploads,
   copyFiles,
   type FileTable,
-  quarantineUncleanFiles,
+  quarantineFilesWithMetadata,
   removeFile,
+  stripUploadMetadata,
 } from '#services/files'
 import {hashReceiptCode, newReceiptCode} from '#services/portal'
 import {buildNormalisedSearchText, fiscalYearOf} from '#thai'
@@ -77,7 +77,7 @@ export async function createMatter(
     ...(identity && encryptPetitionerIdentity(keys, id, identity)),
   })
   const open = isProtectedPetitioner(entry)
-    ? await quarantineMatterUploads(tx, keys, id, await cleanUploads(uploads))
+    ? await quarantineMatterUploads(tx, keys, id, await stripUploadMetadata(uploads))
     : uploads
   await attachUploads(tx, open, {subject: matterSubject, subjectId: id, unitId, sealWith: keys})
   return {matter: await matters.locked(tx, id, null), code}
@@ -93,7 +93,7 @@ export const quarantineMatterUploads = (
   keys: Deps['keys'],
   matterId: string,
   files: readonly CleanedUpload[],
-) => quarantineUncleanFiles(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
+) => quarantineFilesWithMetadata(tx, files, {subject: petitionerSubject, subjectId: matterId, sealWith: keys})
 
 type Note = Pick<MatterNoteTable, 'kind' | 'words'> & {onDay?: string; uploads?: readonly Upload[]}
 

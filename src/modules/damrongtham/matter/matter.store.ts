@@ -91,7 +91,7 @@ export async function nextMatterNumber(db: Reader, unitId: string, fiscalYear: n
 /**
  * An SQL condition that excludes matters entered by mistake. Use it in every query for statistics or compliance checks.
  */
-export const isNotMistakenMatter = sql<SqlBool>`coalesce(matter.outcome, '') <> 'mistaken'`
+export const excludeMistakenMattersCondition = sql<SqlBool>`coalesce(matter.outcome, '') <> 'mistaken'`
 
 export const isMatterNumberTaken = async (db: Reader, key: {unitId: string; fiscalYear: number; number: number}) =>
   (await db

@@ -6,8 +6,8 @@ import type {Day} from '#thai'
 export const matterSubject = 'Matter'
 export const matterNoteSubject = 'MatterNote'
 
-export const deskPath = '/damrongtham'
-export const mattersPath = `${deskPath}/matters`
+export const centreHomePath = '/damrongtham'
+export const mattersPath = `${centreHomePath}/matters`
 export const matterPath = (id: string): string => `${mattersPath}/${id}`
 
 export const matterNumber = ({number, fiscalYear}: {number: number; fiscalYear: number}): string =>
@@ -57,7 +57,7 @@ type Days = {receivedOn: Day} & Record<'toldOn' | 'firstReceivedOn' | 'firstTold
  * Returns the start of the time limit for answering the petitioner, and the date of the first notification. The limit
  * runs from the first receipt by any group of the office.
  */
-export const matterResponseDates = (matter: Days) => ({
+export const getPetitionerResponseTimeline = (matter: Days) => ({
   from: matter.firstReceivedOn ?? matter.receivedOn,
   toldOn: matter.firstToldOn ?? matter.toldOn,
 })

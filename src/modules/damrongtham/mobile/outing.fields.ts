@@ -1,5 +1,5 @@
 import {field, type Input, type VersionedInput} from '#web'
-import {choice} from '#web/fields'
+import {requiredChoice} from '#web/fields'
 import {placeOptions} from '../entry/entry.fields.ts'
 import {pictureFields} from '../field/pictures.ts'
 import type {CentreLists} from '../lists.ts'
@@ -13,7 +13,10 @@ const maxPeople = 100_000
 export function outingPlaceField(places: CentreLists['places'], own?: OutingTable) {
   const listed = places.flatMap(({district, subdistricts}) => subdistricts.map((name) => `${district} ${name}`))
   const keys = [...new Set([...listed, ...(own ? [`${own.district} ${own.subdistrict}`] : [])])]
-  return field.custom({kind: 'select', label: 'outing.field.subdistrict', options: placeOptions(keys)}, choice(keys))
+  return field.custom(
+    {kind: 'select', label: 'outing.field.subdistrict', options: placeOptions(keys)},
+    requiredChoice(keys),
+  )
 }
 
 export const outingPlanFields = {

@@ -9,9 +9,9 @@ import {readSetting} from '#services/settings'
 import {addDays, fiscalYearOf, type Lang} from '#thai'
 import {
   type Ctx,
+  createRecordByIdLoader,
   field,
   formGroup,
-  loadById,
   loadPriorYearBacklogCard,
   parseQueryParams,
   type Routes,
@@ -19,7 +19,12 @@ import {
   translatorFor,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {buildTitleAndButtonLabels, hasUnparsedField, matterForms, matterSubpath} from '../desk/matter-form.ts'
+import {
+  buildTitleAndButtonLabels,
+  createMatterFormGroup,
+  hasFormFieldParseFailure,
+  matterSubpath,
+} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
 import {loadCentreOptionLists} from '../lists.ts'
@@ -36,10 +41,10 @@ import {outingCrumbs, outingName, outingPage, outingYearPage, outingYearPath} fr
 import {
   findMatterOuting,
   listEarlierUnreportedOutings,
+  listFiscalYearOutings,
   listOutingMatters,
   listOutingsBetween,
   outings,
-  outingsOfYear,
 } from './outing.store.ts'
 import {
   listOutingServices,
@@ -77,7 +82,7 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
 
   const form = formGroup<OutingTable>(router, deps, {
     ...group,
-    load: loadById(deps, outings, 'edit'),
+    load: createRecordByIdLoader(deps, outings, 'edit'),
     above: (outing, t) => [...outingCrumbs(outing, t), {label: outing.villages, href: outingPath(outing.id)}],
   })
   const at = (name: string) => ({
@@ -101,7 +106,7 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     ...at('postponement'),
     fields: outingPostponementFields,
     check: (input, outing) =>
-      hasUnparsedField(input) ? act.validateOutingPostponement(input.onDay, clock.today(), outing) : [],
+      hasFormFieldParseFailure(input) ? act.validateOutingPostponement(input.onDay, clock.today(), outing) : [],
     run: (tx, {id}, input, {version}) => act.postponeOuting(tx, id, {...input, version}),
   })
   form('cancellation', {
@@ -134,7 +139,7 @@ function outingFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => act.recordOutingResults(tx, id, {...input, version}),
   })
 
-  const matterForm = matterForms(router, deps, 'outing')
+  const matterForm = createMatterFormGroup(router, deps, 'outing')
   matterForm('outing', {
     path: matterSubpath(':id', 'outing'),
     fields: {mobile: field.reference({label: 'outing.takenAt', blank: 'outing.atNone', optional: true})},
@@ -184,7 +189,7 @@ async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
   const {year: typedYear = ''} = parseQueryParams(ctx)
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
   const year = /^2[56]\d\d$/.test(typedYear) ? Number(typedYear) : fiscalYearOf(today)
-  const all = await outingsOfYear(db, ability, year)
+  const all = await listFiscalYearOutings(db, ability, year)
   return outingYearPage(year, all, await listOutingMatters(db, ability, pluckIds(all)), {today, lang, keeps: false})
 }
 
@@ -211,7 +216,7 @@ async function loadYear(ctx: Ctx, deps: Deps) {
 }
 
 async function readOuting(ctx: Ctx, deps: Deps, lang: Lang) {
-  const outing = await loadById(deps, outings, 'read')(ctx)
+  const outing = await createRecordByIdLoader(deps, outings, 'read')(ctx)
   const {ability} = ctx.state.caller
   const taken = await listOutingMatters(deps.db, ability, [outing.id])
   const files = await listFileViews(deps, outingSubject, outing.id, translatorFor(ctx))

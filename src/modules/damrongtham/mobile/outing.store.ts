@@ -50,7 +50,7 @@ export const listEarlierUnreportedOutings = (db: Reader, ability: Ability, year:
     .orderBy('onDay')
     .execute()
 
-export const outingsOfYear = (db: Reader, ability: Ability, year: number) =>
+export const listFiscalYearOutings = (db: Reader, ability: Ability, year: number) =>
   listOutingsBetween(db, ability, fiscalYearStart(year), fiscalYearEnd(year))
 
 /**

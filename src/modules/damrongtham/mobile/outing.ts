@@ -3,7 +3,7 @@ import {createHash} from 'node:crypto'
 import type {Translate} from '#core'
 import {type Json, readJson} from '#lib'
 import type {Day} from '#thai'
-import {deskPath} from '../matter/matter.ts'
+import {centreHomePath} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
@@ -37,7 +37,7 @@ export type OutingTable = {
 }
 
 export const outingSubject = 'Outing'
-export const mobileUnitPath = `${deskPath}/mobile`
+export const mobileUnitPath = `${centreHomePath}/mobile`
 export const outingPath = (id: string): string => `${mobileUnitPath}/${id}`
 
 export type ServiceCounts = [service: string, count: number][]

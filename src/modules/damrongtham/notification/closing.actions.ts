@@ -6,7 +6,7 @@ import {listMatterAccessExclusions} from '../concern/concern.store.ts'
 import {disputeEndingOutcomes} from '../consumer/consumer.ts'
 import {loadNextDisputeStep} from '../consumer/under-way.ts'
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
-import {reassignLeadingMatter} from '../joining/joining.actions.ts'
+import {chooseNewMainJoinedMatter} from '../joining/joining.actions.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {type MatterOutcome, matterSubject} from '../matter/matter.ts'
@@ -17,7 +17,7 @@ import {
   listPetitionerChannels,
   redactOtherPetitioners,
   savePetitionerNotification,
-  voidMatterResults,
+  voidMatterResultNotifications,
   wasPetitionerNotified,
 } from './notification.actions.ts'
 import type {MatterClosingInput} from './notification.fields.ts'
@@ -30,7 +30,7 @@ import {
   translateToThai,
 } from './notification.ts'
 
-export type MatterEnding = {
+export type MatterClosureDetails = {
   outcome: MatterOutcome
   words: string | null
   elsewhere: string | null
@@ -40,8 +40,8 @@ export type MatterEnding = {
 const needsNoText = (outcome: MatterOutcome, hasResult: boolean) =>
   outcome === 'withdrawn' || (hasResult && (outcome === 'solved' || outcome === 'advised'))
 
-export const validateMatterEnding = (
-  {outcome, words: text, elsewhere}: MatterEnding,
+export const validateMatterClosureDetails = (
+  {outcome, words: text, elsewhere}: MatterClosureDetails,
   hasResult: boolean,
 ): Problem[] => [
   ...fieldErrorIf('words', 'closing.problem.why', text === null && !needsNoText(outcome, hasResult)),
@@ -75,12 +75,12 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterC
     // A consumer dispute that has been through mediation cannot be closed as 'not solved'. If the mediation failed, the
     // dispute must go to the sub-committee instead.
     ...fieldErrorIf('outcome', 'closing.problem.mediated', isMediated && input.outcome === 'not-solved'),
-    ...validateMatterEnding(input, (await findResultNotification(tx.db, id)) !== undefined),
+    ...validateMatterClosureDetails(input, (await findResultNotification(tx.db, id)) !== undefined),
   ]
   if (problems.length > 0) throw invalid(problems)
   // Petitioners can follow their matter on a public tracking page, which shows the closing text at once. If the
   // petitioner chose that page as the reply channel, closing the matter also counts as notifying them.
-  await endMatter(
+  await closeLockedMatter(
     tx,
     deps,
     matter,
@@ -93,11 +93,11 @@ export async function closeMatter(tx: Tx, deps: Deps, id: string, input: MatterC
  * Closes a matter (petition), which the caller must have locked. If `channel` is set and the result is new, also
  * records that the petitioner was told of it through that channel.
  */
-export async function endMatter(
+export async function closeLockedMatter(
   tx: Tx,
   deps: Deps,
   matter: MatterTable,
-  ending: MatterEnding,
+  ending: MatterClosureDetails,
   channel: PetitionerChannel | null,
   more: {reason?: string} = {},
 ) {
@@ -110,14 +110,14 @@ export async function endMatter(
   if (matter.state === 'joined')
     await barPeopleFromMatter(tx, matter, await listMatterAccessExclusions(tx.db, matter.id))
   if ((outcome === 'withdrawn' || outcome === 'mistaken') && matter.state !== 'joined')
-    await reassignLeadingMatter(tx, deps.keys, matter, closedOn)
+    await chooseNewMainJoinedMatter(tx, deps.keys, matter, closedOn)
   await matters.change(tx, matter, {state: 'closed', outcome, closedOn, joinedToId: null}, 'closed', more)
   if (disputeEndingOutcomes.includes(outcome)) await withdrawMatterFromCommittees(tx, matter.id)
   if (text === '') return
   const result = await findResultNotification(tx.db, matter.id)
   if (result && (await wasPetitionerNotified(tx.db, matter.id, redacted))) return
   const isNews = !needsNoText(outcome, result !== undefined)
-  if (result && isNews) await voidMatterResults(tx, matter.id)
+  if (result && isNews) await voidMatterResultNotifications(tx, matter.id)
   // A notification on the public page cannot be backdated, because it appears only once it is entered.
   const toldOn = channel === 'page' ? tx.today : closedOn
   if (channel && isNews)
@@ -140,7 +140,7 @@ export async function reopenMatter(
   const onDay = input.reopenedOn ?? tx.today
   const problems = await validateMatterActionDate(tx, matter, 'reopenedOn', onDay)
   if (problems.length > 0) throw invalid(problems)
-  await voidMatterResults(tx, id)
+  await voidMatterResultNotifications(tx, id)
   await addMatterNote(tx, deps, matter, {kind: 'reopened', onDay, words: input.words})
   await matters.change(tx, matter, {state: 'ours', outcome: null, closedOn: null}, 'reopened')
   await updateMatterTimelines(tx, [id], onDay)
@@ -151,7 +151,7 @@ export const matterWithdrawal = matters.withdrawal({
   action: 'settle',
   async apply(tx, matter, {reason}: ReasonOnlyInput, {deps}) {
     if (matter.outcome === 'mistaken') throw conflict('centreCorrection.problem.withdrawn')
-    await endMatter(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
+    await closeLockedMatter(tx, deps, matter, {outcome: 'mistaken', words: null, elsewhere: null}, null, {reason})
     await raiseMatterAlert(tx, matter, 'concern.alert.withdrawn')
   },
 })

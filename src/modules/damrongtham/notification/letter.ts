@@ -8,7 +8,7 @@ import {formatDay} from '#thai'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
 import {buildMatterSignature} from '../link/signer.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
-import {findLetterNotification} from './notification.store.ts'
+import {findNotificationForLetter} from './notification.store.ts'
 import {petitionerLetterPath} from './notification.ts'
 
 const templateName = 'petitioner-letter'
@@ -21,7 +21,7 @@ const defaultWording = `
   จึงเรียนมาเพื่อทราบ`
 
 export async function buildPetitionerLetter(deps: Deps, db: Reader, id: string) {
-  const telling = await findLetterNotification(db, id)
+  const telling = await findNotificationForLetter(db, id)
   if (!telling) return null
   const {unit} = await loadOfficeNames(deps, db, telling.unitId)
   const number = matterNumber(telling)
@@ -55,13 +55,13 @@ export const petitionerLetterTemplate: DocumentTemplate = {
   view: 'damrongtham/telling/letter',
   draw: buildPetitionerLetter,
   async requireAuthor(deps, db, caller, id) {
-    const {matterId, withdrawnOn} = orNotFound(await findLetterNotification(db, id))
+    const {matterId, withdrawnOn} = orNotFound(await findNotificationForLetter(db, id))
     const author = await requireMatterLetterEditor(deps, db, caller, matterId)
     return {...author, href: petitionerLetterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
   },
   // Imported lazily to avoid a cycle, because the actions import this template.
   recordNumber: async (tx, deps, id, numbered): Promise<void> =>
-    (await import('./notification.actions.ts')).numberPetitionerLetter(tx, deps, id, numbered),
+    (await import('./notification.actions.ts')).recordPetitionerLetterNumber(tx, deps, id, numbered),
   hasPrivateScan: true,
   unkept: unarchivedDocumentsQuery(templateName, 'telling', 'onDay', {way: 'letter'}),
 }

@@ -4,7 +4,7 @@ import {voidOutdatedResultNotifications} from './notification.actions.ts'
 
 const irrelevantEventPattern = /\.(received|noted|told|asked|closed|viewed|revealed|downloaded|attached)$/
 
-export const outdatedResultListener: Listener = {
+export const outdatedResultNotificationListener: Listener = {
   hears: [matterSubject],
   async listen(tx, events) {
     const ids = new Set(events.filter(({type}) => !irrelevantEventPattern.test(type)).map(({subjectId}) => subjectId))

@@ -3,7 +3,7 @@ import {conflict, invalid, orNotFound, type Problem} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {buildNormalisedSearchText} from '#thai'
 import type {Upload} from '#web'
-import {assertSignedBetween, type LetterNumbering, letterNumberingReason} from '../letters/numbering.ts'
+import {assertSignatureDateInRange, type LetterNumberAndDate, letterNumberingReason} from '../letters/numbering.ts'
 import {addMatterNote, lockEditableMatter} from '../matter/matter.actions.ts'
 import {loadPetitioner, matterNotes, matters} from '../matter/matter.store.ts'
 import {isWithdrawableNote} from '../matter/matter.ts'
@@ -15,7 +15,7 @@ import {petitionPortal} from '../tell/tell.portal.ts'
 import {petitionerLetterTemplate} from './letter.ts'
 import type {NotificationCorrectionInput, PetitionerNotificationInput} from './notification.fields.ts'
 import {
-  findLetterNotification,
+  findNotificationForLetter,
   findResultNotification,
   listJoinedMatterResultNotifications,
   listJoinedMatters,
@@ -26,7 +26,7 @@ import {
   petitionerNotifications,
 } from './notification.store.ts'
 import {
-  listAllowedNotifications,
+  listAllowedNotificationTypes,
   type PetitionerChannel,
   type PetitionerFeedback,
   type PetitionerNotificationTable,
@@ -83,7 +83,7 @@ export async function notifyPetitioner(
   const {what, way, letter, alone = false, version} = input
   const matter = await matters.lockForUpdate(tx, id, 'edit', version)
   const hasResult = (await findResultNotification(tx.db, id)) !== undefined
-  if (!listAllowedNotifications(matter, hasResult).includes(what))
+  if (!listAllowedNotificationTypes(matter, hasResult).includes(what))
     throw conflict(`telling.problem.${matter.state === 'joined' ? 'joined' : hasResult ? 'hasResult' : 'unchecked'}`)
   // Until the centre has reviewed the agency's answer, the petitioner gets a fixed progress message. An officer's free
   // text could disclose the unreviewed answer.
@@ -204,7 +204,7 @@ export async function addOfficerNote(tx: Tx, deps: Deps, id: string, text: strin
  * Marks the notifications that told petitioners a matter's outcome as no longer valid. Includes those of the matters
  * joined to it.
  */
-export async function voidMatterResults(tx: Tx, matterId: string): Promise<void> {
+export async function voidMatterResultNotifications(tx: Tx, matterId: string): Promise<void> {
   for (const result of await listJoinedMatterResultNotifications(tx.db, matterId))
     await petitionerNotifications.update(tx, result, {stands: 0})
 }
@@ -215,7 +215,7 @@ export async function voidMatterResults(tx: Tx, matterId: string): Promise<void>
  */
 export async function voidOutdatedResultNotifications(tx: Tx, matterIds: string[]): Promise<void> {
   for (const {matterId} of await listOutdatedResultNotifications(tx.db, matterIds))
-    await voidMatterResults(tx, matterId)
+    await voidMatterResultNotifications(tx, matterId)
 }
 
 type NotificationChange = {
@@ -291,15 +291,15 @@ async function correctNotification(
 }
 
 /** Records the number and date that a letter got after it was signed. @throws Refusal forbidden; conflict; invalid */
-export async function numberPetitionerLetter(
+export async function recordPetitionerLetterNumber(
   tx: Tx,
   deps: Deps,
   id: string,
-  {letter, signedOn}: LetterNumbering,
+  {letter, signedOn}: LetterNumberAndDate,
 ): Promise<void> {
-  const {matterId} = orNotFound(await findLetterNotification(tx.db, id))
+  const {matterId} = orNotFound(await findNotificationForLetter(tx.db, id))
   const {receivedOn} = await lockEditableMatter(tx, matterId, null)
-  assertSignedBetween(receivedOn, signedOn)
+  assertSignatureDateInRange(receivedOn, signedOn)
   const own = await petitionerNotifications.locked(tx, id, null)
   await correctNotification(tx, deps, own, {onDay: signedOn, letter, helped: own.helped, reason: letterNumberingReason})
 }

@@ -4,14 +4,14 @@ import {loadNextDisputeStep} from '../consumer/under-way.ts'
 import {matterSubpath} from '../desk/matter-form.ts'
 import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'
 import {isActiveReferral} from '../link/link.ts'
-import {isMatterOpen, matterResponseDates, noteWithdrawalPath} from '../matter/matter.ts'
+import {getPetitionerResponseTimeline, isMatterOpen, noteWithdrawalPath} from '../matter/matter.ts'
 import type {ActionLink, MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {loadAnswerDeadlineCalculator} from './deadline.ts'
 import {listJoinedMatters, listMatterNotesByKind, listPetitionerNotifications} from './notification.store.ts'
 import {
   addressedLetterPath,
-  listAllowedNotifications,
+  listAllowedNotificationTypes,
   listClosingOutcomes,
   matterClosingPermission,
   notificationCorrectionPath,
@@ -51,7 +51,7 @@ export async function suggestNotificationText(deps: Deps, matter: MatterTable): 
 export const petitionerNotificationSection: MatterSection = async ({deps, matter, may, t}) => {
   const {db} = deps
   const {id} = matter
-  const {toldOn} = matterResponseDates(matter)
+  const {toldOn} = getPetitionerResponseTimeline(matter)
   const isOwed = isMatterOpen(matter) && toldOn === null && matter.replyWay !== 'none'
   const [notifications, joined, dueOf] = await Promise.all([
     listPetitionerNotifications(db, [id]),
@@ -105,7 +105,7 @@ function listAvailableForms(
   const isDone = (state === 'ours' && !isBusy) || (state === 'checked' && !owesNotification)
   const isUnasked = result !== undefined && (result.helped === null || result.helped === 'unreached')
   const all: [string, boolean, boolean][] = [
-    ['telling', listAllowedNotifications(matter, result !== undefined).length > 0, owesNotification],
+    ['telling', listAllowedNotificationTypes(matter, result !== undefined).length > 0, owesNotification],
     ['asking', isUnasked, result?.helped === null && result.way !== 'page'],
     [
       'closing',

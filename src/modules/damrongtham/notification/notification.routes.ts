@@ -15,9 +15,9 @@ import {
 import {boundedActionDateField} from '../counter/step.ts'
 import {
   buildCorrectionFormLabels,
-  hasUnparsedField,
+  createMatterFormGroup,
+  hasFormFieldParseFailure,
   matterActionDateField,
-  matterForms,
   matterSubpath,
   prefixIntroWithMatterTitle,
   reasonField,
@@ -52,7 +52,7 @@ import {
 } from './notification.fields.ts'
 import {suggestNotificationText} from './notification.page.ts'
 import {
-  findLetterNotification,
+  findNotificationForLetter,
   findResultNotification,
   hasRevealedPetitioner,
   listJoinedMatters,
@@ -62,7 +62,7 @@ import {
 import {
   addressedLetterPath,
   getClosingRestrictionMessageKey,
-  listAllowedNotifications,
+  listAllowedNotificationTypes,
   listClosingOutcomes,
   matterClosingPermission,
   maxMatterTextLength,
@@ -84,7 +84,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
     addressedLetterPath(':id', ':telling'),
     async (ctx, next) => (await showAddressedCopy(ctx, deps)) || next(),
   )
-  const form = matterForms(router, deps, 'desk')
+  const form = createMatterFormGroup(router, deps, 'desk')
   form('telling.copy', {
     path: addressedLetterPath(':id', ':telling'),
     load: (ctx) => requirePetitionerLetter(ctx, deps, 'edit'),
@@ -100,7 +100,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
 
 async function requirePetitionerLetter(ctx: Ctx, deps: Deps, action: Action<'Matter'>) {
   const matter = await requireMatter(ctx, deps, action)
-  const telling = await findLetterNotification(deps.db, String(ctx.params.telling))
+  const telling = await findNotificationForLetter(deps.db, String(ctx.params.telling))
   if (telling?.matterId !== matter.id || (telling.withdrawnOn && action === 'edit')) throw notFound()
   return {...matter, tellingId: telling.id, withdrawnOn: telling.withdrawnOn}
 }
@@ -132,14 +132,14 @@ async function showAddressedCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
 }
 
 export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'matter')
+  const form = createMatterFormGroup(router, deps, 'matter')
   const at = (name: string) => ({
     path: matterSubpath(':id', name),
     version: ({version}: MatterTable) => version,
     page: prefixIntroWithMatterTitle(name),
   })
   const tellableNow = async (matter: MatterTable) =>
-    listAllowedNotifications(matter, (await findResultNotification(deps.db, matter.id)) !== undefined)
+    listAllowedNotificationTypes(matter, (await findResultNotification(deps.db, matter.id)) !== undefined)
   const loadFor = (action: (matter: MatterTable) => Action<'Matter'>) => async (ctx: Ctx) => {
     const matter = await requireMatter(ctx, deps, 'edit')
     if (!can(ctx.state.caller.ability, action(matter), matterSubject, matter)) throw forbidden()
@@ -207,7 +207,7 @@ export function petitionerNotificationRoutes(router: Routes, deps: Deps): void {
       reopenedOn: matterActionDateField('matter.field.reopenedOn'),
     },
     check: (input, matter) =>
-      hasUnparsedField(input)
+      hasFormFieldParseFailure(input)
         ? validateMatterActionDate({db: deps.db, today: deps.clock.today()}, matter, 'reopenedOn', input.reopenedOn)
         : [],
     run: (tx, {id}, input, {version}) => reopenMatter(tx, deps, id, {...input, version}),

@@ -1,7 +1,7 @@
 import type {ExpressionBuilder} from 'kysely'
 import {type Ability, type Database, type Reader, type RecordBatchSelector, readBatch, visible, withEvents} from '#core'
 import type {Day} from '#thai'
-import {isNotMistakenMatter} from '../matter/matter.store.ts'
+import {excludeMistakenMattersCondition} from '../matter/matter.store.ts'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
 import type {MatterNoteTable} from '../matter/tables.ts'
 import {translateToThai} from './notification.ts'
@@ -64,7 +64,7 @@ export const listMatterNotesByKind = (db: Reader, matterIds: string[], kinds: Ma
     .orderBy('id')
     .execute()
 
-export const findLetterNotification = (db: Reader, id: string) =>
+export const findNotificationForLetter = (db: Reader, id: string) =>
   db
     .selectFrom('telling')
     .innerJoin('matter', 'matter.id', 'telling.matterId')
@@ -153,7 +153,7 @@ export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Da
     .select(['note.kind', 'note.onDay'])
     .where('note.kind', 'in', ['added', 'closed'])
     .where('note.onDay', '>=', since)
-    .where(isNotMistakenMatter)
+    .where(excludeMistakenMattersCondition)
     .where((where) => {
       const later = where
         .selectFrom('matterNote as later')
@@ -194,6 +194,6 @@ export function loadMattersForRuleCheck(db: Reader, which: RecordBatchSelector) 
       ).as('hasReason'),
     )
     .where('state', '<>', 'handed-over')
-    .where(isNotMistakenMatter)
+    .where(excludeMistakenMattersCondition)
   return readBatch(query, 'id', which)
 }

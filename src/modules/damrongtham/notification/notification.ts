@@ -43,9 +43,9 @@ export type PetitionerChannel = (typeof petitionerChannels)[number]
 export const petitionerFeedbackAnswers = ['yes', 'partly', 'no'] as const
 export type PetitionerFeedback = (typeof petitionerFeedbackAnswers)[number] | 'unreached'
 
-export const complaintAnswerRule = 'prime-minister/complaint-answered-in-15-days'
+export const complaintAnswerRuleId = 'prime-minister/complaint-answered-in-15-days'
 
-export const complaintRoutingRule = 'interior/complaint-routed'
+export const complaintRoutingRuleId = 'interior/complaint-routed'
 
 export const maxMatterTextLength = 8000
 
@@ -63,7 +63,7 @@ export const petitionerLetterPath = (matterId: string, id: string): string =>
  * Lists what the petitioner can be notified of now: progress, the result, or both. A referred matter has no result
  * until the centre has accepted the agency's answer.
  */
-export function listAllowedNotifications(
+export function listAllowedNotificationTypes(
   {state}: Pick<MatterTable, 'state'>,
   hasResult: boolean,
 ): PetitionerNotificationTable['what'][] {

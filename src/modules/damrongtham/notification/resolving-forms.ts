@@ -6,7 +6,7 @@ import {matterPath, matterSubject} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {canTriageMatter, triagePath} from '../triage/triage.ts'
 import {listPetitionerNotifications} from './notification.store.ts'
-import {complaintRoutingRule, notificationCorrectionPath} from './notification.ts'
+import {complaintRoutingRuleId, notificationCorrectionPath} from './notification.ts'
 
 function routingPath(matter: MatterTable): string | null {
   if (canTriageMatter(matter)) return triagePath(matter.id)
@@ -28,9 +28,9 @@ export const findFormToFixMatterBreach: RuleSubject['mend'] = async (id, _fact, 
   const {deps, caller, ruleId} = context
   const matter = await rowById(deps.db, 'matter', id)
   if (!matter) return {href: matterPath(id), isAllowed: false}
-  if (ruleId === complaintRoutingRule && matter.state === 'closed')
+  if (ruleId === complaintRoutingRuleId && matter.state === 'closed')
     return {href: `${matterPath(id)}/reopening`, isAllowed: can(caller.ability, 'settle', matterSubject, matter)}
-  const href = ruleId === complaintRoutingRule ? routingPath(matter) : await findAnswerPath(matter, context)
+  const href = ruleId === complaintRoutingRuleId ? routingPath(matter) : await findAnswerPath(matter, context)
   if (!href) return null
   return {href, isAllowed: can(caller.ability, 'edit', matterSubject, matter), role: 'centre-officer'}
 }

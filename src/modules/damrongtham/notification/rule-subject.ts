@@ -5,10 +5,10 @@ import type {RuleSubject} from '#core/rules'
 import {complaintSubject} from '#modules/integrity'
 import {listSettingVersions, readSetting} from '#services/settings'
 import {addDays, type Day} from '#thai'
-import {isMatterOpen, matterNumber, matterResponseDates, matterSubject} from '../matter/matter.ts'
+import {getPetitionerResponseTimeline, isMatterOpen, matterNumber, matterSubject} from '../matter/matter.ts'
 import {loadAnswerDeadlineCalculator} from './deadline.ts'
 import {loadMattersForRuleCheck} from './notification.store.ts'
-import {complaintAnswerRule, complaintRoutingRule, translateToThai} from './notification.ts'
+import {complaintAnswerRuleId, complaintRoutingRuleId, translateToThai} from './notification.ts'
 import {findFormToFixMatterBreach} from './resolving-forms.ts'
 
 type MatterToEvaluate = Awaited<ReturnType<typeof loadMattersForRuleCheck>>[number]
@@ -41,7 +41,7 @@ async function findMisrouted(
 
 export const mattersRuleSubject: RuleSubject = {
   subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
-  borrows: [complaintAnswerRule, complaintRoutingRule],
+  borrows: [complaintAnswerRuleId, complaintRoutingRuleId],
   record: matterSubject,
   keeper: 'centre-head',
   mend: findFormToFixMatterBreach,
@@ -62,16 +62,17 @@ export const mattersRuleSubject: RuleSubject = {
       unitId: matter.unitId,
       label: translateToThai('matter.title', {number: matterNumber(matter)}),
       facts: {
-        receivedOn: matterResponseDates(matter).from,
+        receivedOn: getPetitionerResponseTimeline(matter).from,
         reachable: matter.replyWay !== 'none' && !wasWithdrawnInTime(matter),
-        acknowledgedOn: matterResponseDates(matter).toldOn,
+        acknowledgedOn: getPetitionerResponseTimeline(matter).toldOn,
         progressToldOn: null,
         againstOfficialUnderGovernor: misrouted.has(matter),
         routedTo: matter.state === 'new' || matter.state === 'joined' ? null : 'damrongtham',
         screening: matter.outcome === 'referred' ? 'other-commander' : 'service',
       },
       occurrences: {
-        [complaintAnswerRule]: matter.outcome === 'withdrawn' ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
+        [complaintAnswerRuleId]:
+          matter.outcome === 'withdrawn' ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
       },
     }))
   },

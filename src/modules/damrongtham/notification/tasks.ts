@@ -3,7 +3,7 @@
 import {type Caller, can, type Deps} from '#core'
 import type {Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
-import {matterNumber, matterPath, matterResponseDates, matterSubject} from '../matter/matter.ts'
+import {getPetitionerResponseTimeline, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
 import {loadAnswerDeadlineCalculator} from './deadline.ts'
 import {
   listMattersAwaitingReply,
@@ -42,7 +42,9 @@ export async function centreMatterTasks(deps: Deps, {ability}: Caller): Promise<
     listMattersAwaitingReply(db, ability, addDays(clock.today(), -recentDays), maxTasks),
   ])
   const daysOf = (matter: PendingMatter, cameOn: Day) =>
-    matterResponseDates(matter).toldOn === null && matter.replyWay !== 'none' ? {dueOn: dueOf(matter)} : {cameOn}
+    getPetitionerResponseTimeline(matter).toldOn === null && matter.replyWay !== 'none'
+      ? {dueOn: dueOf(matter)}
+      : {cameOn}
   const tasks = [...waiting, ...joined].flatMap((matter): Task[] => {
     const {state, receivedOn, replyWay, toldOn} = matter
     if (state === 'new') return [buildTask(matter, 'sort', daysOf(matter, receivedOn))]

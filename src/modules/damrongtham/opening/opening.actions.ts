@@ -10,12 +10,12 @@ import {buildPetitioner, validatePetitioner} from '../entry/entry.ts'
 import {recordReferralEntry} from '../link/entry.actions.ts'
 import {recordImportedReferral} from '../link/from-paper.actions.ts'
 import {listRecipientAgencies, resolveReferralRecipient} from '../link/letter.ts'
-import {listReferralsByOrigin} from '../link/link.store.ts'
+import {listReferralsByOriginalMatter} from '../link/link.store.ts'
 import {parseMatterNumber} from '../list/list.ts'
 import {type CentreLists, loadCentreOptionLists} from '../lists.ts'
 import {addMatterNote, createMatter} from '../matter/matter.actions.ts'
 import {isMatterNumberTaken, matters} from '../matter/matter.store.ts'
-import {deskPath, matterNatures} from '../matter/matter.ts'
+import {centreHomePath, matterNatures} from '../matter/matter.ts'
 import {buildPetitionerIndexes} from '../matter/petitioner.ts'
 import {petitionerNotifications} from '../notification/notification.store.ts'
 import {translateToThai} from '../notification/notification.ts'
@@ -23,8 +23,8 @@ import {listImportMatchCandidates} from '../outside/outside.store.ts'
 import {requireEditableProvince} from '../outside/outside.ts'
 import {findRowDistrict, maxMatterImportRows} from '../outside/outside-form.ts'
 import {
+  buildOpenMatterImportColumns,
   type OpenMatterRow,
-  openMatterColumns,
   openMatterRowSchema,
   openMattersImportPath,
   validateOpenMatterRow,
@@ -44,7 +44,10 @@ export async function buildOpenMattersImport(
   const unitId = requireEditableProvince(ability)
   const lists = await loadCentreOptionLists(deps.db, today)
   const agencies = await listRecipientAgencies(deps.db, unitId, today)
-  const columns = openMatterColumns(lists, buildUnitColumnAllowedValues(toImportUnits(agencies, () => true)).unit)
+  const columns = buildOpenMatterImportColumns(
+    lists,
+    buildUnitColumnAllowedValues(toImportUnits(agencies, () => true)).unit,
+  )
   async function read(tx: Tx, values: object, known: Map<string, string>) {
     const {data: row, error} = openMatterRowSchema.safeParse(values)
     if (!row) return {problems: zodErrorToFieldErrors(error)}
@@ -69,7 +72,7 @@ export async function buildOpenMattersImport(
       const rows = await readAllRowsOrReject(table, columns, (values) => read(tx, values, known))
       const counts = await addRows(tx, deps, {unitId, lists, agencies}, rows)
       return {
-        location: deskPath,
+        location: centreHomePath,
         flash: {key: 'openMatters.said', values: {...counts, known: countRowNotes(table.reading, 'known', 'differs')}},
       }
     },
@@ -94,7 +97,7 @@ const duplicateKey = ({receivedOn, title, nameIndex}: {receivedOn: string; title
 async function listChangedFields({db, ability}: Tx, row: OpenMatterRow, id: string): Promise<string[]> {
   const matter = await matters.one(db, ability, id)
   if (!matter) return []
-  const links = await listReferralsByOrigin(db, id)
+  const links = await listReferralsByOriginalMatter(db, id)
   const {letter, sentOn, agencyId, agencyName, reportedOn} =
     links.find((each) => each.letter === row.letter) ?? links[0] ?? {}
   return listDifferingFields(row, {...matter, letter, sentOn, agencyId, outside: agencyName, answeredOn: reportedOn})

@@ -1,7 +1,7 @@
 import type {Deps} from '#core'
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {formGroup, type Routes} from '#web'
-import {deskPath} from '../matter/matter.ts'
+import {centreHomePath} from '../matter/matter.ts'
 import {translateToThai} from '../notification/notification.ts'
 import {requireEditableProvince} from '../outside/outside.ts'
 import {maxMatterImportRows} from '../outside/outside-form.ts'
@@ -12,7 +12,7 @@ export function openMattersImportRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {
     messages: 'openMatters',
     keyOf: () => 'openMatters',
-    above: (_, t) => [{label: t('desk.title'), href: deskPath}],
+    above: (_, t) => [{label: t('desk.title'), href: centreHomePath}],
   })('import', {
     path: openMattersImportPath,
     load: ({state}) => requireEditableProvince(state.caller.ability),

@@ -1,7 +1,7 @@
 // The columns and row validation for importing the matters that were open when the office started using Mukda.
 import type {z} from 'zod'
 import type {Problem} from '#lib'
-import {buildVocabulary, type Column} from '#lib/tables'
+import {buildAllowedValuesMatcher, type Column} from '#lib/tables'
 import type {Day} from '#thai'
 import {buildFieldError, optionalChoice, optionalText, optionalThaiDate, requiredText, thaiDate} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
@@ -26,7 +26,7 @@ export const openMatterRowSchema = importedMatterSchema.extend({
 })
 export type OpenMatterRow = z.infer<typeof openMatterRowSchema>
 
-export function openMatterColumns(lists: CentreLists, agencies: Column['kind']): Column[] {
+export function buildOpenMatterImportColumns(lists: CentreLists, agencies: Column['kind']): Column[] {
   const kinds = petitionerKinds.map((value) => ({value, label: translateToThai(`matter.petitionerKind.${value}`)}))
   const shared = buildExternalImportForm('', null, lists).columns.filter(
     ({field}) => field !== 'reference' && field !== 'ours',
@@ -38,7 +38,7 @@ export function openMatterColumns(lists: CentreLists, agencies: Column['kind']):
     {
       field: 'petitionerKind',
       heading: 'ประเภทผู้ร้อง',
-      kind: {...buildVocabulary('centre-petitioner', kinds), inLine: () => []},
+      kind: {...buildAllowedValuesMatcher('centre-petitioner', kinds), inLine: () => []},
     },
     {field: 'toldOn', heading: 'วันที่แจ้งผู้ร้อง', also: ['วันที่ตอบผู้ร้อง'], kind: 'day'},
     {field: 'agencyId', heading: 'หน่วยงานที่ส่งต่อ', also: ['หน่วยงาน', 'หน่วยงานที่รับผิดชอบ'], kind: agencies},

@@ -1,7 +1,7 @@
 // The columns and row schema for importing matters from an external system's workbook.
 import {z} from 'zod'
 import {translator} from '#core'
-import {buildVocabulary, type Column, type ImportTableDefinition} from '#lib/tables'
+import {buildAllowedValuesMatcher, type Column, type ImportTableDefinition} from '#lib/tables'
 import {optionalText, optionalThaiDate} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {matterNatures} from '../matter/matter.ts'
@@ -38,7 +38,7 @@ export function buildExternalImportForm(
 ): ImportTableDefinition<ImportedMatterField> {
   const t = translator('th')
   const vocabulary = (name: string, all: string[], also: (word: string) => string[] = () => []) => ({
-    ...buildVocabulary(
+    ...buildAllowedValuesMatcher(
       `centre-${name}`,
       [...new Set(all)].map((word) => ({value: word, label: word, also: also(word)})),
     ),
@@ -78,7 +78,7 @@ export function buildExternalImportForm(
       column('title', 'text', ['หัวข้อ', 'ชื่อเรื่อง', 'หัวเรื่อง', 'เรื่องร้องเรียน'], {key: true}),
       column('what', 'lines', ['รายละเอียดเรื่อง', 'ข้อเท็จจริง']),
       column('channel', vocabulary('channel', channels), []),
-      column('nature', {...buildVocabulary('centre-nature', kinds), inLine: () => []}, []),
+      column('nature', {...buildAllowedValuesMatcher('centre-nature', kinds), inLine: () => []}, []),
       column('topic', vocabulary('topic', topics), ['ประเภท', 'หมวด']),
       column('district', districts, []),
       column('subdistrict', subdistricts, []),

@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {readSetting} from '#services/settings'
 import {buildPager, type FieldDefinition, type FormState, formModel} from '#web'
-import {deskPath, matterNumber, matterPath} from '../matter/matter.ts'
+import {centreHomePath, matterNumber, matterPath} from '../matter/matter.ts'
 import type {MatterSection} from '../matter/section.ts'
 import {reportStatusByMatterState} from '../report/report.ts'
 import {listExternalNumbers, type UnsyncedMatter} from './outside.store.ts'
@@ -14,7 +14,7 @@ export const unsyncedMattersPageSize = 50
 export const externalNumberFieldName = (matterId: string): string => `number-${matterId}`
 
 export const externalSystemCrumbs = (system: string, t: Translate) => [
-  {label: t('centreReport.centre'), href: deskPath},
+  {label: t('centreReport.centre'), href: centreHomePath},
   {label: t('outside.many'), href: externalSystemPath(system)},
 ]
 

@@ -16,7 +16,7 @@ import {
 } from '#web'
 import {buildFieldError, wholeNumber} from '#web/fields'
 import {listMattersWithAccessBars} from '../concern/concern.store.ts'
-import {idCheckboxesField, matterForms} from '../desk/matter-form.ts'
+import {createMatterFormGroup, idCheckboxesField} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
 import {requireMatter} from '../matter/load.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
@@ -122,7 +122,7 @@ export function externalSystemRoutes(router: Routes, deps: Deps): void {
     page: ({system}) => ({action: externalSystemPath(system, '/import')}),
     ...buildImportFormOptions(deps, 'outside', ({system}: {system: string}) => ({system})),
   })
-  const matterForm = matterForms(router, deps, 'outside')
+  const matterForm = createMatterFormGroup(router, deps, 'outside')
   matterForm('outside', {
     path: externalNumberPath(':id'),
     async load(ctx) {

@@ -1,6 +1,6 @@
-import {type Ability, entity, type Reader, visible, withEvents, withoutIndex} from '#core'
+import {type Ability, entity, preventIndexUse, type Reader, visible, withEvents} from '#core'
 import {readJson} from '#lib'
-import {isNotMistakenMatter} from '../matter/matter.store.ts'
+import {excludeMistakenMattersCondition} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import type {ExternalSystem, MatterExportHeadings} from './outside.ts'
 
@@ -72,12 +72,18 @@ const selectUnsyncedMatters = (db: Reader, ability: Ability, {unitId, systemName
       join.onRef('there.matterId', '=', 'matter.id').on('there.systemName', '=', systemName),
     )
     .where((where) =>
-      withoutIndex(where.and([visible(ability, 'read', matterSubject, 'matter'), where('matter.unitId', '=', unitId)])),
+      preventIndexUse(
+        where.and([visible(ability, 'read', matterSubject, 'matter'), where('matter.unitId', '=', unitId)]),
+      ),
     )
     .where('matter.destroyedOn', 'is', null)
     .where((where) =>
       where.or([
-        where.and([where('there.id', 'is', null), where('matter.state', '!=', 'joined'), isNotMistakenMatter]),
+        where.and([
+          where('there.id', 'is', null),
+          where('matter.state', '!=', 'joined'),
+          excludeMistakenMattersCondition,
+        ]),
         where('there.keyedVersion', '!=', where.ref('matter.version')),
       ]),
     )

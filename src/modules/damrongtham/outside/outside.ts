@@ -4,7 +4,7 @@ import {type Ability, can, listPermissionRowFilters, type Translate} from '#core
 import {notFound} from '#lib'
 import {arabicDigits, type Day} from '#thai'
 import {optionalIdentifierNumber} from '#web/fields'
-import {deskPath, matterPath, matterSubject} from '../matter/matter.ts'
+import {centreHomePath, matterPath, matterSubject} from '../matter/matter.ts'
 
 declare module '#core' {
   interface Database {
@@ -39,7 +39,7 @@ export type ExternalNumberTable = {
 /** Identifies an external system as used by one province. */
 export type ExternalSystem = {unitId: string; systemName: string}
 
-export const externalSystemsPath = `${deskPath}/outside`
+export const externalSystemsPath = `${centreHomePath}/outside`
 export const externalSystemPath = (system: string, end = ''): string =>
   `${externalSystemsPath}${end}?system=${encodeURIComponent(system)}`
 export const externalNumberPath = (matterId: string): string => `${matterPath(matterId)}/outside`

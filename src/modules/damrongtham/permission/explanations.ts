@@ -5,16 +5,16 @@ import {
   type DutyOccurrenceWithDueDate,
   type IntervalOccurrence,
   listDutyIntervals,
-  loadRecordsBeginDates,
+  loadRecordKeepingStartDates,
 } from '#modules/compliance'
 import type {Day} from '#thai'
-import type {CounterDeadlines} from '../counter/law.ts'
+import type {ServiceCounterDeadlines} from '../counter/law.ts'
 import type {PermitDelayTable, PermitRequestTable} from './tables.ts'
 
 export type PermitTimeline = {
   request: PermitRequestTable
   delays: readonly PermitDelayTable[]
-  law: CounterDeadlines
+  law: ServiceCounterDeadlines
   today: Day
   recordsBeginOn: Day | null
 }
@@ -37,7 +37,7 @@ export async function readPermitRecordsStartDate(
 ) {
   const today = clock.today()
   if (!requests.some((request) => wasPermitDelayed(request, today))) return null
-  return (await loadRecordsBeginDates(db, modules, today)).get('permission-request') ?? null
+  return (await loadRecordKeepingStartDates(db, modules, today)).get('permission-request') ?? null
 }
 
 export function listRequiredDelayExplanations({

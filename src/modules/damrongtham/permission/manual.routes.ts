@@ -3,7 +3,16 @@ import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {compareThaiText} from '#thai'
-import {type Ctx, confirmButton, formGroup, loadById, pageHead, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  confirmButton,
+  createRecordByIdLoader,
+  formGroup,
+  pageHead,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {publishPermitManual, reviseManual, withdrawPermitManual} from './permission.actions.ts'
 import {manualFields} from './permission.fields.ts'
 import {buildPermitManualViewModel, buildPermitTabs, formatManualFee, permitListCrumb} from './permission.page.ts'
@@ -31,7 +40,7 @@ export function permitManualRoutes(router: Routes, deps: Deps): void {
     above: (_, t) => manualCrumbs(t),
     flashOf: () => 'manual.said.published',
   })
-  const editable = loadById(deps, permitManuals, 'edit')
+  const editable = createRecordByIdLoader(deps, permitManuals, 'edit')
   function requireKeeper({state}: Ctx): void {
     if (!canSome(state.caller.ability, 'edit', permitManualSubject)) throw notFound()
   }
@@ -125,7 +134,7 @@ const manualList = (deps: Deps) =>
   })
 
 async function showManual(ctx: Ctx, deps: Deps): Promise<void> {
-  const manual = await loadById(deps, permitManuals, 'read')(ctx)
+  const manual = await createRecordByIdLoader(deps, permitManuals, 'read')(ctx)
   const t = translatorFor(ctx)
   const path = permitManualPath(manual.id)
   const canEdit = can(ctx.state.caller.ability, 'edit', permitManualSubject, manual)

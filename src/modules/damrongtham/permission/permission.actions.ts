@@ -1,4 +1,4 @@
-import {assertUnchanged, type Deps, hasChangedFields, type Reader, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, hasChangedFields, type Reader, type Tx} from '#core'
 import {conflict, encryptFieldText, newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
@@ -9,7 +9,7 @@ import {loadServiceCounterDeadlines} from '../counter/law.ts'
 import {
   type CaseStepWithdrawalInput,
   type CompletedCaseStep,
-  listChosenAndLaterSteps,
+  listCaseStepsToWithdraw,
   requireOwnProperty,
   runCaseStep,
 } from '../counter/step.ts'
@@ -124,7 +124,7 @@ export function listRecordedPermitSteps({request, delays: letters, today}: Permi
 
 async function lockRequest(tx: Tx, id: string, version: number | null): Promise<PermitRequestTable> {
   const request = await permitRequests.lockForUpdate(tx, id, 'edit', null)
-  if (version !== null) assertUnchanged({version: request.version}, version)
+  if (version !== null) assertVersionUnchanged({version: request.version}, version)
   return request
 }
 
@@ -136,7 +136,7 @@ export const permitStepWithdrawal = permitRequests.withdrawal({
   lock: lockRequest,
   async apply(tx, request, {step, reason}: CaseStepWithdrawalInput, {deps}) {
     const more = {unitId: request.unitId, reason}
-    const later = listChosenAndLaterSteps(listRecordedPermitSteps(await loadPermitCase(deps, tx.db, request)), step)
+    const later = listCaseStepsToWithdraw(listRecordedPermitSteps(await loadPermitCase(deps, tx.db, request)), step)
     // Withdrawing a step normally withdraws all later steps too. A letter that explains a delay is withdrawn alone,
     // because no later step depends on it.
     const steps = later[0]?.delay ? later.slice(0, 1) : later.toReversed()

@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {decryptFieldText, type Keys} from '#lib'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {buildPendingDeadlinesCallout} from '../counter/law.ts'
-import {availableStepLinks, correctionPaths} from '../counter/step.ts'
+import {availableStepLinks, buildCorrectionAndWithdrawalPaths} from '../counter/step.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {permitSteps} from './permission.steps.ts'
 import {
@@ -97,7 +97,7 @@ export function permitRequestPage(
     facts: Object.entries(facts).flatMap(([name, value]) =>
       value ? [{label: t(`permission.field.${name}`), value}] : [],
     ),
-    slips: keeps ? correctionPaths(path) : null,
+    slips: keeps ? buildCorrectionAndWithdrawalPaths(path) : null,
     ticks: parseJsonStringList(manual.papers).map((name) => ({
       name,
       badge: lacking.includes(name)

@@ -6,15 +6,15 @@ import {headingBlock, textBlock} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {formatBaht} from '#thai'
 import {
-  buildCounterLetters,
   buildServiceCounterDocument,
-  counterDocumentView,
+  buildServiceCounterLetters,
   formatLongThaiDocumentDate,
   labelledValuesBlock,
   numberedParagraphs,
   type ServiceCounterDocumentPart,
+  serviceCounterPrintViewName,
 } from '../counter/paper.ts'
-import {assertSignedBetween, letterNumberingReason} from '../letters/numbering.ts'
+import {assertSignatureDateInRange, letterNumberingReason} from '../letters/numbering.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {
   listPermitDelays,
@@ -94,7 +94,7 @@ function buildReceiptNote(request: PermitRequestTable, manual: PermitManualTable
 
 const noteTemplate: DocumentTemplate = {
   name: 'permission-note',
-  view: counterDocumentView,
+  view: serviceCounterPrintViewName,
   async draw(deps, db, id) {
     const request = await permitRequestById(db, id)
     return request
@@ -118,12 +118,12 @@ const reason = letterNumberingReason
 
 const resultTemplate: DocumentTemplate = {
   name: 'permission-result',
-  view: counterDocumentView,
+  view: serviceCounterPrintViewName,
   async draw(deps, db, id, on) {
     const request = await permitRequestById(db, id)
     const letter = request && buildPermitResultLetter(request, await loadPermitManual(db, request.manualId))
     if (!request || !letter) return null
-    return buildCounterLetters(
+    return buildServiceCounterLetters(
       deps,
       db,
       {...documentContext(request), name: resultTemplate.name, subjectId: id, on},
@@ -137,7 +137,7 @@ const resultTemplate: DocumentTemplate = {
   },
   async recordNumber(tx, deps, id, {letter, signedOn}) {
     const request = await permitRequests.lockForUpdate(tx, id, 'edit', null)
-    assertSignedBetween(request.decidedOn, signedOn)
+    assertSignatureDateInRange(request.decidedOn, signedOn)
     await permitRequests.change(tx, request, {letter, toldOn: signedOn}, 'corrected', {reason})
     await archiveIssuedDocument(tx, deps, resultTemplate, id, {on: signedOn, reason, isSamePaper: true})
   },
@@ -149,13 +149,13 @@ const resultTemplate: DocumentTemplate = {
 
 const delayTemplate: DocumentTemplate = {
   name: 'permission-delay',
-  view: counterDocumentView,
+  view: serviceCounterPrintViewName,
   async draw(deps, db, id, on) {
     const delay = await permitDelayById(db, id)
     const request = delay && (await permitRequestById(db, delay.requestId))
     if (!delay || !request) return null
     const letters = buildPermitDelayLetters(request, await loadPermitManual(db, request.manualId), delay)
-    return buildCounterLetters(
+    return buildServiceCounterLetters(
       deps,
       db,
       {...documentContext(request), name: delayTemplate.name, subjectId: id, on},
@@ -178,7 +178,7 @@ const delayTemplate: DocumentTemplate = {
     )
     const all = await listPermitDelays(tx.db, [request.id])
     const at = all.findIndex((each) => each.id === id)
-    assertSignedBetween(
+    assertSignatureDateInRange(
       all[at - 1]?.explainedOn ?? request.dueOn,
       signedOn,
       all[at + 1]?.explainedOn ?? request.decidedOn,

@@ -10,10 +10,10 @@ import {
   buildPager,
   type Ctx,
   correctionForm,
+  createRecordByIdLoader,
   field,
   formGroup,
   listPage,
-  loadById,
   loadRecordPanels,
   pageHead,
   parseQueryParams,
@@ -27,7 +27,7 @@ import {buildFieldError} from '#web/fields'
 import {
   buildCaseStepFormOptions,
   buildCompletedStepOptions,
-  correctionPaths,
+  buildCorrectionAndWithdrawalPaths,
   describeStepWithdrawalEffects,
   requireOwnProperty,
   stepWithdrawalFields,
@@ -76,7 +76,7 @@ const pageSize = 50
 
 function requestFormRoutes(router: Routes, deps: Deps): void {
   async function load(ctx: Ctx) {
-    const request = await loadById(deps, permitRequests, 'edit')(ctx)
+    const request = await createRecordByIdLoader(deps, permitRequests, 'edit')(ctx)
     if (request.destroyedOn) throw notFound()
     return {...request, it: await loadPermitCase(deps, deps.db, request)}
   }
@@ -86,7 +86,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     load,
     above: (request, t) => [permitListCrumb(t), {label: matterNumber(request), href: permitRequestPath(request.id)}],
   })
-  const paths = correctionPaths(requestRoute)
+  const paths = buildCorrectionAndWithdrawalPaths(requestRoute)
   const shared = {
     page: (request: PermitRequestTable, t: Translate) =>
       buildCorrectionFormLabels('correct', 'papers', request.applicant, t),
@@ -171,7 +171,7 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
   form('step', {
     path: `${requestRoute}/:step`,
     async load(ctx: Ctx) {
-      const request = await loadById(deps, permitRequests, 'edit')(ctx)
+      const request = await createRecordByIdLoader(deps, permitRequests, 'edit')(ctx)
       const name = String(ctx.params.step)
       return {
         ...request,
@@ -197,7 +197,7 @@ export function permitRoutes(router: Routes, deps: Deps): void {
     above: ({id, title}, t) => [permitListCrumb(t), {label: title, href: permitManualPath(id)}],
   })('receive', {
     path: `${permitManualPath(':id')}/request`,
-    load: loadById(deps, permitManuals, 'edit'),
+    load: createRecordByIdLoader(deps, permitManuals, 'edit'),
     requireOpen({state}) {
       if (state !== 'current') throw conflict('manual.notCurrent')
     },
@@ -265,7 +265,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const request = await loadById(deps, permitRequests, 'read')(ctx)
+  const request = await createRecordByIdLoader(deps, permitRequests, 'read')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = request
   if (destroyedOn) {
@@ -289,7 +289,7 @@ async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, destroyedOn} = await loadById(deps, permitRequests, 'read')(ctx)
+  const {id, destroyedOn} = await createRecordByIdLoader(deps, permitRequests, 'read')(ctx)
   if (destroyedOn) throw notFound()
   const form = requireOwnProperty(permitTemplates, ctx.params.paper)
   const subjectId =

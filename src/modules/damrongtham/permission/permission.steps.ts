@@ -10,7 +10,7 @@ import {
   boundedActionDateField,
   type CaseSteps,
   counterLetterNumberField,
-  createStepDefiner,
+  createTypedCaseStepFactory,
   longTextField,
   optionalBoundedActionDateField,
   optionalBoundedDateField,
@@ -21,7 +21,7 @@ import {permitTemplates} from './permission.papers.ts'
 import {permitDelays, permitRequests} from './permission.store.ts'
 import {isPermitOverdue, type PermitCase, parseJsonStringList} from './permission.ts'
 
-const step = createStepDefiner<PermitCase>()
+const step = createTypedCaseStepFactory<PermitCase>()
 
 const latestStepDate = ({request, delays}: PermitCase) =>
   delays.at(-1)?.explainedOn ?? request.completeOn ?? request.receivedOn

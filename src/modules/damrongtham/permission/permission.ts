@@ -2,15 +2,15 @@
 import type {Translate} from '#core'
 import {readJson} from '#lib'
 import type {Day} from '#thai'
-import type {DueAction} from '../counter/law.ts'
-import {deskPath} from '../matter/matter.ts'
+import type {PendingActionWithDueDate} from '../counter/law.ts'
+import {centreHomePath} from '../matter/matter.ts'
 import {nextExplanationDueDate, type PermitTimeline} from './explanations.ts'
 import type {PermitManualTable, PermitRequestTable} from './tables.ts'
 
 export const permitRequestSubject = 'PermissionRequest'
 export const permitManualSubject = 'PermissionManual'
 
-export const permitRequestsPath = `${deskPath}/permissions`
+export const permitRequestsPath = `${centreHomePath}/permissions`
 export const permitRequestPath = (id: string): string => `${permitRequestsPath}/requests/${id}`
 export const permitDelayCorrectionPath = (id: string, delayId: string): string =>
   `${permitRequestPath(id)}/delays/${delayId}/correction`
@@ -30,7 +30,7 @@ export const hasResultLetter = ({toldOn, decision}: PermitRequestTable): boolean
 export const isPermitOverdue = ({request: {state, dueOn}, today}: Pick<PermitCase, 'request' | 'today'>): boolean =>
   state === 'complete' && dueOn !== null && dueOn < today
 
-export function listPermitDeadlines(it: PermitTimeline): DueAction[] {
+export function listPermitDeadlines(it: PermitTimeline): PendingActionWithDueDate[] {
   const {request, law} = it
   const {state, dueOn, decidedOn, supplyBy, completeOn} = request
   const due = (what: string, dueOn: Day | null) => ({what: `permission.due.${what}`, dueOn})

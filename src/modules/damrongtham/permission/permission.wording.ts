@@ -1,6 +1,6 @@
 // The default wording of the letters that give a permit application's result or explain its delay.
 import {linesToBlocks} from '#services/approvals'
-import {type CounterLetters, formatLongThaiDocumentDate, numberedParagraphs} from '../counter/paper.ts'
+import {formatLongThaiDocumentDate, numberedParagraphs, type ServiceCounterLetterSet} from '../counter/paper.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {hasResultLetter, parseJsonStringList} from './permission.ts'
 import type {PermitDelayTable, PermitManualTable, PermitRequestTable} from './tables.ts'
@@ -27,7 +27,10 @@ const decidedText = `
   {เหตุผลหรือเงื่อนไข}
   จึงเรียนมาเพื่อทราบ`
 
-export function buildPermitResultLetter(request: PermitRequestTable, manual: PermitManualTable): CounterLetters | null {
+export function buildPermitResultLetter(
+  request: PermitRequestTable,
+  manual: PermitManualTable,
+): ServiceCounterLetterSet | null {
   const {decision, decidedOn, toldOn, grounds, supplyBy} = request
   if (!toldOn || !decidedOn || !hasResultLetter(request)) return null
   const head = {on: toldOn, to: request.applicant, letter: request.letter}
@@ -67,7 +70,7 @@ export function buildPermitDelayLetters(
   request: PermitRequestTable,
   manual: PermitManualTable,
   delay: PermitDelayTable,
-): CounterLetters {
+): ServiceCounterLetterSet {
   const {explainedOn: on, letter, why, expectedOn} = delay
   const enclosed = 'สำเนาหนังสือแจ้งผู้ยื่นคำขอ จำนวน 1 ฉบับ'
   return {

@@ -4,7 +4,7 @@ import type {Problem} from '#lib'
 import {
   cleanText,
   createOtherPeopleRedactor,
-  findBareFirstNames,
+  findFirstNameOnlyMentions,
   findPersonMentions,
   findTitledFirstNames,
   type Mention,
@@ -41,7 +41,7 @@ export function validateNoPetitionerNamed(
     const text = cleanText(typed ?? '')
     const found = [
       ...findPetitionerMentions(text, petitioners).filter(({isCertain}) => isCertain || !isNamesake),
-      ...secret.flatMap(({identity}) => findBareFirstNames(text, identity?.name ?? '')),
+      ...secret.flatMap(({identity}) => findFirstNameOnlyMentions(text, identity?.name ?? '')),
     ]
     return mentionProblems(field, found)
   })
@@ -51,7 +51,7 @@ export function validateNoPetitionerNamed(
  * Validates that a letter's wording identifies no petitioner. An honorific followed by a petitioner's first name (such
  * as 'Mr Somchai') is rejected too, even if the petitioner agreed to be named to the agency.
  */
-export const validateAnonymousWording = (text: string, petitioners: readonly Petitioner[]): Problem[] =>
+export const validateWordingHidesPetitioners = (text: string, petitioners: readonly Petitioner[]): Problem[] =>
   mentionProblems('text', [
     ...findPetitionerMentions(cleanText(text), petitioners),
     ...text

@@ -2,13 +2,13 @@ import {type Ability, can, type Tx} from '#core'
 import {conflict, invalid, type Keys, pluckIds, Refusal} from '#lib'
 import {
   type CleanedUpload,
-  cleanUploads,
   type FileTable,
   filesOfRecord,
   filesOfRecords,
   hasAnonymisedFileName,
   readFilesAsUploads,
   storeFile,
+  stripUploadMetadata,
 } from '#services/files'
 import {type JobRunner, rebuildDerivedKeys} from '#services/jobs'
 import {hashReceiptCode, newReceiptCode} from '#services/portal'
@@ -133,7 +133,7 @@ export async function correctPetitioner(
 async function makeCleanCopy({db}: Tx, keys: Keys, file: FileTable) {
   try {
     const uploads = await Array.fromAsync(readFilesAsUploads({db, keys}, [file]))
-    const [copy] = (await cleanUploads(uploads)) as [CleanedUpload]
+    const [copy] = (await stripUploadMetadata(uploads)) as [CleanedUpload]
     return copy.isClean ? {...copy, wasCleaned: uploads.every(hasAnonymisedFileName)} : null
   } catch (error) {
     if (error instanceof Refusal) return null

@@ -2,7 +2,7 @@ import {type Deps, transact} from '#core'
 import {forbidden, notFound} from '#lib'
 import {fileById, listFileViews, sendFile} from '#services/files'
 import {type Ctx, fact, pageHead, type Routes, show, translatorFor} from '#web'
-import {buildTitleAndButtonLabels, matterForms, matterSubpath, reasonField} from '../desk/matter-form.ts'
+import {buildTitleAndButtonLabels, createMatterFormGroup, matterSubpath, reasonField} from '../desk/matter-form.ts'
 import {petitionerContactFields} from '../entry/entry.fields.ts'
 import {petitionerIdentityFields} from '../entry/entry.ts'
 import {showMatterReceipt} from '../entry/receipt.page.ts'
@@ -25,7 +25,7 @@ import {
 } from './petitioner.actions.ts'
 
 export function petitionerRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'matter')
+  const form = createMatterFormGroup(router, deps, 'matter')
   form('desk.reveal', {
     path: matterSubpath(':id', 'reveal'),
     fields: {reason: reasonField},

@@ -3,7 +3,7 @@
 
 import {type Deps, type Tx, transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {detachJoinedMatter, reassignLeadingMatter} from '../joining/joining.actions.ts'
+import {chooseNewMainJoinedMatter, detachJoinedMatter} from '../joining/joining.actions.ts'
 import {findLastMatterEventId, listPrivacySensitiveMatterIds} from '../joining/joining.store.ts'
 import {matters} from '../matter/matter.store.ts'
 import {isMatterOpen} from '../matter/matter.ts'
@@ -44,7 +44,7 @@ async function upgradeJoinedMatters(tx: Tx, deps: Deps, lead: MatterTable, lastT
     if (joined.urgent > lead.urgent && isMatterOpen(lead))
       await matters.change(tx, await matters.locked(tx, lead.id, null), {urgent: 1})
   }
-  if (lead.outcome === 'withdrawn') await reassignLeadingMatter(tx, deps.keys, lead)
+  if (lead.outcome === 'withdrawn') await chooseNewMainJoinedMatter(tx, deps.keys, lead)
 }
 
 /**

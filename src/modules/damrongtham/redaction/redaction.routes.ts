@@ -1,12 +1,12 @@
 import type {Deps} from '#core'
 import {readFileName} from '#services/files'
-import {maxPhrasesLength} from '#thai'
+import {maxRedactionPhrasesLength} from '#thai'
 import {field, type Routes} from '#web'
 import {
   buildTitleAndButtonLabels,
-  hasUnparsedField,
+  createMatterFormGroup,
+  hasFormFieldParseFailure,
   idCheckboxesField,
-  matterForms,
   matterSubpath,
   reasonField,
 } from '../desk/matter-form.ts'
@@ -14,12 +14,12 @@ import {requireMatter} from '../matter/load.ts'
 import {listMatterFiles, redactMatter, validateMatterRedaction} from './redaction.actions.ts'
 
 export function matterRedactionRoutes(router: Routes, deps: Deps): void {
-  const form = matterForms(router, deps, 'desk')
+  const form = createMatterFormGroup(router, deps, 'desk')
   form('desk.hiding', {
     path: matterSubpath(':id', 'hiding'),
     load: (ctx) => requireMatter(ctx, deps, 'settle'),
     fields: {
-      phrases: field.textarea(maxPhrasesLength, {help: true, optional: true}),
+      phrases: field.textarea(maxRedactionPhrasesLength, {help: true, optional: true}),
       fileIds: idCheckboxesField('desk.field.fileIds'),
       reason: reasonField,
     },
@@ -32,7 +32,7 @@ export function matterRedactionRoutes(router: Routes, deps: Deps): void {
     },
     page: (_, t) => ({...buildTitleAndButtonLabels('desk.hiding.title', t), grave: true}),
     check: (input, {id}, {state}) =>
-      hasUnparsedField(input) ? validateMatterRedaction(deps.db, state.caller.ability, id, input) : [],
+      hasFormFieldParseFailure(input) ? validateMatterRedaction(deps.db, state.caller.ability, id, input) : [],
     run: (tx, {id}, input) => redactMatter(tx, id, input),
     flash: 'desk.said.hidden',
   })

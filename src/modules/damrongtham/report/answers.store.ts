@@ -5,7 +5,7 @@ import type {Day} from '#thai'
 import {findDispute} from '../consumer/consumer.store.ts'
 import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'
 import type {ReferralEntryTable, ReferralState, ReferralTable} from '../link/tables.ts'
-import type {AnswerHistory} from './timeline.ts'
+import type {MatterAnswerHistory} from './timeline.ts'
 
 const stateAfterEntry: Partial<Record<ReferralEntryTable['kind'], ReferralState>> = {
   answer: 'answered',
@@ -35,7 +35,7 @@ const readRestarts = (db: Reader, matterId: string) =>
     )
     .execute()
 
-export async function readAnswerHistory(db: Reader, matterId: string): Promise<AnswerHistory> {
+export async function loadMatterAnswerHistory(db: Reader, matterId: string): Promise<MatterAnswerHistory> {
   const links = await listMatterReferrals(db, matterId)
   const newestEntries = links.length > 0 ? await listReferralEntries(db, pluckIds(links)) : []
   const {settledOn = null, unsettledKnownOn = null, decidedOn = null} = (await findDispute(db, matterId)) ?? {}

@@ -2,7 +2,7 @@
 // matters were counted too, a drop in the total would reveal that a complaint had been handed over to HR.
 
 import {suppressSmallCounts} from '#lib'
-import type {LivePage} from '#services/live-pages'
+import type {YearlyReportGenerator} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {daysBetween, formatNumber} from '#thai'
 import {matterNatures} from '../matter/matter.ts'
@@ -11,7 +11,7 @@ import {yearReportPeriod} from './report.ts'
 
 const suppressedMark = '*'
 
-export const complaintHandlingTimesPage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
+export const complaintHandlingTimesPage: YearlyReportGenerator = async ({db, provinceId, fiscalYear, on, t}) => {
   const period = yearReportPeriod(fiscalYear, on)
   const ended = await listMattersClosedInPeriod(db, provinceId, period)
   const minCount = await readSetting(db, 'centre.smallestShown', on)

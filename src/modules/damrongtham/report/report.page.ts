@@ -4,7 +4,7 @@ import type {Translate} from '#core'
 import type {UnrecordedPeriod} from '#services/settings'
 import {addMonths, type Day, fiscalYearOf, fiscalYearStart, formatMonth, formatNumber, type Lang} from '#thai'
 import {callout, pageHead} from '#web'
-import {deskPath, matterNatures} from '../matter/matter.ts'
+import {centreHomePath, matterNatures} from '../matter/matter.ts'
 import {
   agencyStatisticsPath,
   type CentreReportPeriod,
@@ -69,7 +69,7 @@ export const describeOpeningBalanceMismatch = (difference: OpeningBalanceMismatc
   difference ? [t('centreReport.opening.difference', difference)] : []
 
 /** Describes, by cause, how many matters re-entered or left the centre's workload. */
-export const describeMatterMovements = ({movements}: MatterCounts, t: Translate): string[] =>
+export const describeMatterInflowsAndOutflows = ({movements}: MatterCounts, t: Translate): string[] =>
   Object.entries(movements).flatMap(([name, count]) => (count > 0 ? t(`centreReport.movement.${name}`, {count}) : []))
 
 export const buildCentreReportTables = (counts: MatterCounts, t: Translate) =>
@@ -86,7 +86,7 @@ export const buildCentreReportNotes = (
   ...(unrecorded ? [unrecorded.text] : []),
   t('centreReport.note.day', {day: period.until}),
   ...describeOpeningBalanceMismatch(openingDifference, t),
-  ...describeMatterMovements(counts, t),
+  ...describeMatterInflowsAndOutflows(counts, t),
   ...(unrecorded?.isWhole ? [] : [t('centreReport.note.closing', {count: countPendingMatters(counts.total)})]),
   t('centreReport.note.progress'),
   t('centreReport.note.joined', {count: counts.joined}),
@@ -168,7 +168,7 @@ export function centreReportPage(
     icon,
   })
   return {
-    ...pageHead(t('centreReport.many'), {label: t('centreReport.centre'), href: deskPath}),
+    ...pageHead(t('centreReport.many'), {label: t('centreReport.centre'), href: centreHomePath}),
     lead: buildLeadText(read, lang, t),
     choices: buildPeriodMenus(period, today, lang, t),
     memo: centreReportPath(period, '/memo'),

@@ -15,7 +15,7 @@ import {
   buildCentreReportTables,
   type CentreReportData,
   centreReportTitle,
-  describeMatterMovements,
+  describeMatterInflowsAndOutflows,
   describeOpeningBalanceMismatch,
   formatReportPeriod,
 } from './report.page.ts'
@@ -63,7 +63,7 @@ function buildSummaryParagraphs({period, counts, openingDifference, unrecorded}:
       `หน่วยงานรายงานผลแล้ว ${formatMatterCount(total.reported)} และอยู่ระหว่างดำเนินการ ${formatMatterCount(total.working)} ` +
       `รวมคงเหลือยกไป ${formatMatterCount(countPendingMatters(total))}`,
     ...describeOpeningBalanceMismatch(openingDifference, t),
-    ...describeMatterMovements(counts, t),
+    ...describeMatterInflowsAndOutflows(counts, t),
     ...(topTopics.length > 0 ? [`ประเภทเรื่องที่รับใหม่มากที่สุด ได้แก่ ${topTopics.join(' ')}`] : []),
     ...(handedOver > 0
       ? [`นอกจากนี้มีเรื่องที่รับในงวดนี้และส่งกลุ่มงานบริหารทรัพยากรบุคคลดำเนินการ ${formatMatterCount(handedOver)}`]

@@ -5,9 +5,9 @@ import {findRootUnitId} from '#modules/compliance'
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showDocument,
   showIssuedDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting, type UnrecordedPeriod} from '#services/settings'
@@ -55,10 +55,10 @@ import {findFirstUnreportedMonth, findPaperCentreReport, findSentCentreReport} f
 import {recordPaperReport, sendCentreReport} from './sent-report.actions.ts'
 import {
   diffReportTotals,
+  type ExternallySentCentreReport,
   hashMatterCounts,
   hasReportPeriodEnded,
   type OpeningBalanceMismatch,
-  type PaperReport,
   parseOpeningBalanceMismatch,
   parseSentReportMatterCounts,
   type SentReport,
@@ -119,7 +119,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       memoNumber: field.text(100, {optional: true}),
       letterNumber: field.text(100, {optional: true}),
       sentOn: field.actDay({optional: true}),
-      ...originalFields,
+      ...signedOriginalFields,
     },
     questions: async (_, {memoNumber, letterNumber, sentOn}) => [
       ...(await listDuplicateRegistryNumberQuestions(deps.db, memoNumber, sentOn ?? deps.clock.today())),
@@ -196,7 +196,7 @@ function differenceLines({differs, differences}: ReportComparison, t: Translate)
 
 type SendingStatus = {
   sent: ReportComparison | null
-  onPaper: PaperReport | undefined
+  onPaper: ExternallySentCentreReport | undefined
   isEnded: boolean
   unrecorded: UnrecordedPeriod | null
   isToday: boolean

@@ -1,10 +1,10 @@
 // The queries for the centre's reports. Each count takes a single SQL statement, regardless of the number of matters.
 
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Ability, type Action, type Reader, translator, visible, withoutIndex} from '#core'
+import {type Ability, type Action, preventIndexUse, type Reader, translator, visible} from '#core'
 import {findUnrecordedPeriod} from '#services/settings'
 import {addDays, type Day} from '#thai'
-import {isNotMistakenMatter} from '../matter/matter.store.ts'
+import {excludeMistakenMattersCondition} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import type {CentreReportPeriod, MatterCountGroup, SubdistrictMatterCount} from './report.ts'
@@ -24,8 +24,8 @@ const selectMattersAtPeriodEnd = (db: Reader, among: Expression<SqlBool>, {until
   db
     .selectFrom('matter')
     .innerJoin('matterStanding as standing', 'standing.matterId', 'matter.id')
-    .where(withoutIndex(among))
-    .where(isNotMistakenMatter)
+    .where(preventIndexUse(among))
+    .where(excludeMistakenMattersCondition)
     .where('matter.receivedOn', '<=', until)
     .where('standing.fromDay', '<=', until)
     .where('standing.toDay', '>=', until)
@@ -104,12 +104,12 @@ export async function countMattersByAgency(
 ) {
   const rows = await db
     .selectFrom('matter')
-    .where(withoutIndex(visible(ability, 'count', matterSubject, 'matter')))
+    .where(preventIndexUse(visible(ability, 'count', matterSubject, 'matter')))
     .where('receivedOn', '>=', from)
     .where('receivedOn', '<=', until)
     .where('state', 'not in', ['handed-over', 'joined'])
     .where('agencyId', 'is not', null)
-    .where(isNotMistakenMatter)
+    .where(excludeMistakenMattersCondition)
     .select(['agencyId', 'topic', 'state', 'outcome', count])
     .groupBy(['agencyId', 'topic', 'state', 'outcome'])
     .execute()
@@ -123,7 +123,7 @@ export const listMattersClosedInPeriod = (db: Reader, provinceId: string, {from,
     .select(['nature', 'receivedOn', 'toldOn', 'closedOn'])
     .where('unitId', '=', provinceId)
     .where('state', '=', 'closed')
-    .where(isNotMistakenMatter)
+    .where(excludeMistakenMattersCondition)
     .where('closedOn', '>=', from)
     .where('closedOn', '<=', until)
     .execute()

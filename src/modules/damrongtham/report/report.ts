@@ -2,9 +2,9 @@
 import {type SuppressibleCount, sumCounts, suppressSmallCounts} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
 import type {CentreLists} from '../lists.ts'
-import {deskPath, type MatterNature, matterNatures} from '../matter/matter.ts'
+import {centreHomePath, type MatterNature, matterNatures} from '../matter/matter.ts'
 
-export const centreReportsPath = `${deskPath}/reports`
+export const centreReportsPath = `${centreHomePath}/reports`
 export const agencyStatisticsPath = `${centreReportsPath}/agencies`
 
 /**
@@ -51,7 +51,7 @@ export const reportStatusByMatterState = {
   'handed-over': 'working',
 } as const
 
-export type MatterProgress = (typeof reportStatusByMatterState)[keyof typeof reportStatusByMatterState]
+export type MatterReportStatus = (typeof reportStatusByMatterState)[keyof typeof reportStatusByMatterState]
 
 export const isPendingReportStatus = (progress: string): boolean => progress === 'working' || progress === 'reported'
 
@@ -77,7 +77,7 @@ export type ReportRowCounts = Record<(typeof matterCountReportColumns)[number] |
 /** Returns the closing balance: the number of matters still pending at the end of the period. */
 export const countPendingMatters = ({working, reported}: ReportRowCounts): number => working + reported
 
-export const zeroCounts = Object.fromEntries(
+export const emptyReportRowCounts = Object.fromEntries(
   [...matterCountReportColumns, ...matterNatures].map((name) => [name, 0]),
 ) as ReportRowCounts
 
@@ -88,15 +88,15 @@ export const zeroCounts = Object.fromEntries(
 export type MatterCountGroup = {
   topic: string | null
   nature: MatterNature
-  before: MatterProgress | 'handed-over' | 'new'
-  progress: MatterProgress | 'handed-over'
+  before: MatterReportStatus | 'handed-over' | 'new'
+  progress: MatterReportStatus | 'handed-over'
   count: number
 }
 
 const isJoinedOrHandedOver = ({progress}: MatterCountGroup) => progress === 'joined' || progress === 'handed-over'
 
 function sumRowCounts(groups: readonly MatterCountGroup[]): ReportRowCounts {
-  const counts = {...zeroCounts}
+  const counts = {...emptyReportRowCounts}
   for (const group of groups) {
     const {nature, before, progress, count} = group
     const origin = before === 'new' ? ['received', nature] : [isPendingReportStatus(before) ? 'carried' : 'returned']
@@ -116,7 +116,7 @@ const countByStatus = (
  * Counts, across all topics, why matters re-entered the centre's workload (reopened, separated or taken back from HR)
  * or left it (joined or handed over to HR).
  */
-export const countMatterMovements = (groups: readonly MatterCountGroup[]) => ({
+export const countMatterInflowsAndOutflows = (groups: readonly MatterCountGroup[]) => ({
   reopened: countByStatus(groups, 'before', 'closed'),
   separated: countByStatus(groups, 'before', 'joined'),
   takenBack: countByStatus(groups, 'before', 'handed-over'),
@@ -145,7 +145,7 @@ export function buildMatterCounts(groups: readonly MatterCountGroup[], topics: r
     total: sumRowCounts(counted),
     joined: countByStatus(arrivals, 'progress', 'joined'),
     handedOver: countByStatus(arrivals, 'progress', 'handed-over'),
-    movements: countMatterMovements(counted),
+    movements: countMatterInflowsAndOutflows(counted),
   }
 }
 

@@ -44,7 +44,7 @@ declare module '#core' {
 
 export const centreReportingSubject = 'CentreReporting'
 
-export const centreReportingRecord: RecordKind = {
+export const centreReportingRecordKind: RecordKind = {
   label: 'centreReport.reporting',
   messages: 'centreReport',
   href: () => centreReportsPath,
@@ -61,7 +61,7 @@ export const centreReportingRecord: RecordKind = {
       : null,
 }
 
-export const paperReports = withEvents('centrePaperReport', {
+export const paperCentreReportWriter = withEvents('centrePaperReport', {
   subject: centreReportingSubject,
   of: 'unitId',
   event: 'damrongtham.paper-report',

@@ -22,7 +22,7 @@ const countsSchema = z.object({
   working: z.number(),
 })
 
-export const sentCountsSchema = z.object({
+export const sentReportCountsSchema = z.object({
   rows: z.array(countsSchema.extend({topic: z.string().nullable()})),
   total: countsSchema,
   joined: z.number(),

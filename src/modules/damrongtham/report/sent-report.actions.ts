@@ -3,13 +3,13 @@ import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
-import {takeLetterNumber} from '../letter-number.ts'
+import {allocateOutgoingLetterNumber} from '../letter-number.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {centreReportTitle} from './report.page.ts'
 import {centreReportTemplates, countProvinceMatters, defineReportTemplate, reportDocumentKinds} from './report.paper.ts'
 import {findPeriodWithoutCentreRecords} from './report.store.ts'
 import type {CentreReportPeriod} from './report.ts'
-import {findPaperCentreReport, findSentCentreReport, paperReports, sentReports} from './reporting.store.ts'
+import {findPaperCentreReport, findSentCentreReport, paperCentreReportWriter, sentReports} from './reporting.store.ts'
 import {
   hashMatterCounts,
   hasReportPeriodEnded,
@@ -83,8 +83,8 @@ export async function sendCentreReport(
     openingDifference,
     sentOn,
     firstSentOn: earlier ? earlier.firstSentOn : sentOn,
-    memoNumber: input.memoNumber ?? (await takeLetterNumber(tx, deps, unitId, holder)),
-    letterNumber: input.letterNumber ?? (await takeLetterNumber(tx, deps, unitId, holder)),
+    memoNumber: input.memoNumber ?? (await allocateOutgoingLetterNumber(tx, deps, unitId, holder)),
+    letterNumber: input.letterNumber ?? (await allocateOutgoingLetterNumber(tx, deps, unitId, holder)),
     reason: earlier ? input.reason : null,
   }
   if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
@@ -113,6 +113,7 @@ export async function recordPaperReport(
   await lockPeriod(tx, unitId, period)
   const earlier = await findPaperCentreReport(tx.db, tx.ability, period)
   if ((earlier?.version ?? 0) !== version) throw conflict('centreReport.problem.sentMeanwhile')
-  if (!remove) await paperReports.put(tx, earlier, {...sent, unitId, period: reportPeriodKey(period)}, 'recorded')
-  else if (earlier) await paperReports.remove(tx, earlier)
+  if (!remove)
+    await paperCentreReportWriter.put(tx, earlier, {...sent, unitId, period: reportPeriodKey(period)}, 'recorded')
+  else if (earlier) await paperCentreReportWriter.remove(tx, earlier)
 }

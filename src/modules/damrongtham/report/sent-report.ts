@@ -6,20 +6,20 @@ import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
 import type {Day} from '#thai'
 import {
   type CentreReportPeriod,
-  countMatterMovements,
+  countMatterInflowsAndOutflows,
+  emptyReportRowCounts,
   type MatterCounts,
   matterCountReportColumns,
   parseReportPeriod,
-  zeroCounts,
 } from './report.ts'
-import {sentCountsSchema} from './sent-counts.schema.ts'
+import {sentReportCountsSchema} from './sent-counts.schema.ts'
 
 export const sentReportSubject = 'CentreReport'
 
 declare module '#core' {
   interface Database {
     centreReport: SentReport
-    centrePaperReport: PaperReport
+    centrePaperReport: ExternallySentCentreReport
   }
 }
 
@@ -51,11 +51,14 @@ export type SentReport = {
   version: number
 }
 
-type ReadSentCounts = (json: string) => AssertSchemaAccepts<typeof sentCountsSchema, MatterCounts>
-export const parseSentReportCounts = createImmutableJsonReader('sent counts', sentCountsSchema) as ReadSentCounts
+type ReadSentCounts = (json: string) => AssertSchemaAccepts<typeof sentReportCountsSchema, MatterCounts>
+export const parseSentReportCounts = createImmutableJsonReader('sent counts', sentReportCountsSchema) as ReadSentCounts
 
 /** A monthly report that was sent outside Mukda, so its full table of counts is unknown. */
-export type PaperReport = Omit<SentReport, 'counts' | 'firstSentOn' | 'memoNumber' | 'reason' | 'openingDifference'> & {
+export type ExternallySentCentreReport = Omit<
+  SentReport,
+  'counts' | 'firstSentOn' | 'memoNumber' | 'reason' | 'openingDifference'
+> & {
   closingBalance: number | null
 }
 
@@ -89,10 +92,10 @@ export const sentReportPeriod = ({period, sentOn}: SentReport): CentreReportPeri
  * default to zero.
  */
 export function parseSentReportMatterCounts({counts}: SentReport): MatterCounts {
-  const {rows, total, movements = countMatterMovements([]), ...others} = parseSentReportCounts(counts)
+  const {rows, total, movements = countMatterInflowsAndOutflows([]), ...others} = parseSentReportCounts(counts)
   return {
-    rows: rows.map(({topic, ...row}) => ({topic, ...zeroCounts, ...row})),
-    total: {...zeroCounts, ...total},
+    rows: rows.map(({topic, ...row}) => ({topic, ...emptyReportRowCounts, ...row})),
+    total: {...emptyReportRowCounts, ...total},
     ...others,
     movements,
   }

@@ -5,15 +5,15 @@ import {newId, type Problem} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {referralSubject} from '../link/link.ts'
-import {isNotMistakenMatter} from '../matter/matter.store.ts'
+import {excludeMistakenMattersCondition} from '../matter/matter.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {readAnswerHistory} from './answers.store.ts'
+import {loadMatterAnswerHistory} from './answers.store.ts'
 import {isPendingReportStatus} from './report.ts'
 import {
+  applyAnswerHistoryToTimeline,
   applyMatterToTimeline,
-  findLastSpanChange,
+  findLastTimelineChangeDate,
   type MatterTimelineSpan,
-  markTimelineReportedOrWorking,
   mergeEqualSpans,
 } from './timeline.ts'
 
@@ -53,7 +53,7 @@ const selectMatters = (db: Reader, ids: readonly string[]) =>
       selectFrom('link').select('link.id').whereRef('link.matterId', '=', 'matter.id').limit(1).as('linkId'),
     )
     .where('matter.id', 'in', ids)
-    .where(isNotMistakenMatter)
+    .where(excludeMistakenMattersCondition)
 
 /**
  * Updates the status timelines of matters that have just changed. `day` is the date on which the change really
@@ -67,7 +67,7 @@ export async function updateMatterTimelines({db}: Tx, ids: string[], day: Day): 
     const changed = applyMatterToTimeline(stored, matter, day)
     const hasAnswerHistory = (matter.linkId ?? matter.disputeId) !== null && matter.state !== 'handed-over'
     const spans = mergeEqualSpans(
-      hasAnswerHistory ? markTimelineReportedOrWorking(changed, await readAnswerHistory(db, matter.id)) : changed,
+      hasAnswerHistory ? applyAnswerHistoryToTimeline(changed, await loadMatterAnswerHistory(db, matter.id)) : changed,
     )
     if (isDeepStrictEqual(spans, stored)) continue
     if (stored.length > 0) await db.deleteFrom('matterStanding').where('matterId', '=', matter.id).execute()
@@ -89,7 +89,7 @@ export async function backdateMatterClassification(tx: Tx, id: string): Promise<
   await updateMatterTimelines(
     tx,
     [id],
-    findLastSpanChange(spans, ({topic, nature}) => `${nature} ${topic}`),
+    findLastTimelineChangeDate(spans, ({topic, nature}) => `${nature} ${topic}`),
   )
 }
 
@@ -119,7 +119,10 @@ export async function validateMatterActionDate(
   if (!day || day === today) return []
   if (day > today) return [buildFieldError(field, 'counter.notAfter', {day: today})]
   const spans = await selectSpans(db, [id]).execute()
-  const movedOn = findLastSpanChange(spans, ({progress, closedOn}) => isPendingReportStatus(progress) || closedOn)
+  const movedOn = findLastTimelineChangeDate(
+    spans,
+    ({progress, closedOn}) => isPendingReportStatus(progress) || closedOn,
+  )
   const returns = await db.selectFrom('handover').select('cameOn').where('matterId', '=', id).execute()
   const earliest = [receivedOn, movedOn, ...returns.flatMap(({cameOn}) => cameOn ?? [])].sort().at(-1) ?? receivedOn
   return day < earliest ? [buildFieldError(field, 'counter.notBefore', {day: earliest})] : []

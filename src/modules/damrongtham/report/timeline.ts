@@ -4,14 +4,14 @@ import {hasChangedFields} from '#core'
 import type {Day} from '#thai'
 import type {MatterNature} from '../matter/matter.ts'
 import type {MatterTable} from '../matter/tables.ts'
-import {isPendingReportStatus, type MatterProgress, reportStatusByMatterState} from './report.ts'
+import {isPendingReportStatus, type MatterReportStatus, reportStatusByMatterState} from './report.ts'
 
 /** A period in which a matter's status, topic and type are constant. It lasts until the next span begins. */
 export type MatterTimelineSpan = {
   fromDay: Day
   topic: string | null
   nature: MatterNature
-  progress: MatterProgress
+  progress: MatterReportStatus
   closedOn: Day | null
 }
 
@@ -42,7 +42,10 @@ export const mergeEqualSpans = (spans: MatterTimelineSpan[]): MatterTimelineSpan
  * Returns the date on which one of a matter's values, such as its topic, last changed. `read` extracts that value from
  * each period of the matter's timeline.
  */
-export function findLastSpanChange(spans: MatterTimelineSpan[], read: (span: MatterTimelineSpan) => unknown): Day {
+export function findLastTimelineChangeDate(
+  spans: MatterTimelineSpan[],
+  read: (span: MatterTimelineSpan) => unknown,
+): Day {
   const values = spans.map(read)
   return spans.findLast((_, index) => values[index] !== values[index - 1])?.fromDay ?? firstDay
 }
@@ -89,15 +92,15 @@ export function applyMatterToTimeline(
 }
 
 /** Says whether a matter counted as answered on a given date. `days` lists the only dates on which that can change. */
-export type AnswerHistory = {days: Day[]; isAnsweredOn(day: Day): boolean}
+export type MatterAnswerHistory = {days: Day[]; isAnsweredOn(day: Day): boolean}
 
 /**
  * Updates a petition's timeline to show when it had been answered. A period in which the petition was still open gets
  * the status 'reported' if it had an answer then, and 'working' if not.
  */
-export const markTimelineReportedOrWorking = (
+export const applyAnswerHistoryToTimeline = (
   spans: MatterTimelineSpan[],
-  {days, isAnsweredOn}: AnswerHistory,
+  {days, isAnsweredOn}: MatterAnswerHistory,
 ): MatterTimelineSpan[] =>
   days
     .reduce(splitSpan, spans)

@@ -14,7 +14,7 @@ import {readSettings} from '#services/settings'
 import {type Fields, parseFields, type Routes, show, translatorFor} from '#web'
 import {isCentreStaffed} from '../concern/readers.ts'
 import {loadCentreOptionLists} from '../lists.ts'
-import {isMatterOpen, matterResponseDates} from '../matter/matter.ts'
+import {getPetitionerResponseTimeline, isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {loadAnswerDeadlineCalculator} from '../notification/deadline.ts'
@@ -59,7 +59,8 @@ async function formDetails(deps: Deps) {
  */
 async function loadPetitionerProgress(deps: Deps, own: MatterTable, lead: MatterTable) {
   const {db} = deps
-  const awaitsNotification = isMatterOpen(lead) && matterResponseDates(own).toldOn === null && own.replyWay !== 'none'
+  const awaitsNotification =
+    isMatterOpen(lead) && getPetitionerResponseTimeline(own).toldOn === null && own.replyWay !== 'none'
   const [notifications, closedWith, result, dueOf, names] = await Promise.all([
     listMatterNotesByKind(db, [own.id], ['told']),
     findMatterClosingText(deps, lead),

@@ -11,7 +11,7 @@ import {officeDefinedSelectField} from '../entry/entry.fields.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
 import {matterNatures} from '../matter/matter.ts'
-import {endMatter, validateMatterEnding} from '../notification/closing.actions.ts'
+import {closeLockedMatter, validateMatterClosureDetails} from '../notification/closing.actions.ts'
 import {fieldErrorIf, listPetitionerChannels} from '../notification/notification.actions.ts'
 import {matterClosingFields, textFieldMessageKeys} from '../notification/notification.fields.ts'
 import {maxMatterTextLength, petitionerChannels, translateToThai} from '../notification/notification.ts'
@@ -63,7 +63,7 @@ export async function triageMatter(tx: Tx, deps: Deps, id: string, input: Triage
     ...(await validateMatterActionDate(tx, matter, 'sortedOn', onDay)),
     ...fieldErrorIf('topic', 'form.choiceRequired', topic === null && end !== 'hr'),
     ...fieldErrorIf('words', 'sorting.problem.whyOurs', end === 'ours' && isForHr && text === null),
-    ...(ending ? validateMatterEnding(ending, false) : []),
+    ...(ending ? validateMatterClosureDetails(ending, false) : []),
     ...fieldErrorIf('elsewhere', 'sorting.problem.notElsewhere', !ending && elsewhere !== null),
   ]
   if (ending && channel && !(await listPetitionerChannels(deps, tx.db, matter)).includes(channel))
@@ -80,5 +80,5 @@ export async function triageMatter(tx: Tx, deps: Deps, id: string, input: Triage
     after: {sortedOn: onDay},
   })
   await updateMatterTimelines(tx, [id], onDay)
-  if (ending) await endMatter(tx, deps, await matters.locked(tx, id, null), ending, channel)
+  if (ending) await closeLockedMatter(tx, deps, await matters.locked(tx, id, null), ending, channel)
 }

@@ -10,9 +10,9 @@ import {
   parsePeopleConcernedForm,
   prefillPeopleConcernedForm,
 } from '../concern/concern.form.ts'
-import {buildAccessBarListItems, redirectUnlessBarred} from '../concern/concern.routes.ts'
+import {buildAccessBarListItems, redirectAfterAccessBarChange} from '../concern/concern.routes.ts'
 import {listMatterAccessExclusions} from '../concern/concern.store.ts'
-import {hasUnparsedField, matterForms, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
+import {createMatterFormGroup, hasFormFieldParseFailure, prefixIntroWithMatterTitle} from '../desk/matter-form.ts'
 import {officeDefinedSelectField} from '../entry/entry.fields.ts'
 import {buildMatterChoices} from '../entry/entry.ts'
 import {handoverPath} from '../handover/handover.ts'
@@ -28,7 +28,7 @@ import {canTriageMatter, listTriageOutcomes, triagePath} from './triage.ts'
 export function triageRoutes(router: Routes, deps: Deps): void {
   const {db, clock} = deps
   const topicsForHr = () => readSetting(db, 'centre.hrTopics', clock.today())
-  const form = matterForms(router, deps, 'matter')
+  const form = createMatterFormGroup(router, deps, 'matter')
   form('sorting', {
     path: triagePath(':id'),
     elsewhere: (matter) => (canTriageMatter(matter) ? null : matterPath(matter.id)),
@@ -83,7 +83,7 @@ export function triageRoutes(router: Routes, deps: Deps): void {
       hidden: [{name: 'asksConcern', value: 'yes'}],
     }),
     check: async (input, matter) =>
-      hasUnparsedField(input)
+      hasFormFieldParseFailure(input)
         ? [
             ...(await readTriageConcern(db, clock.today(), matter, input)).problems,
             ...(await validateMatterActionDate({db, today: clock.today()}, matter, 'sortedOn', input.sortedOn)),
@@ -101,7 +101,7 @@ export function triageRoutes(router: Routes, deps: Deps): void {
     },
     redirect: redirectAfterTriage,
     respond: (end, matter, ctx) =>
-      redirectUnlessBarred(ctx, deps, redirectAfterTriage(end, matter), `sorting.said.${end}`),
+      redirectAfterAccessBarChange(ctx, deps, redirectAfterTriage(end, matter), `sorting.said.${end}`),
   })
 }
 

@@ -6,10 +6,10 @@ import {
   type Ctx,
   confirmButton,
   correctionReason,
+  createRecordByIdLoader,
   fact,
   field,
   formGroup,
-  loadById,
   pageHead,
   parseQueryParams,
   type Routes,
@@ -38,8 +38,8 @@ const courseCrumbs = (record: DevelopmentYearKey | Course, t: Translate) => [
 ]
 
 export function courseRoutes(router: Routes, deps: Deps): void {
-  const readable = loadById(deps, courses, 'read')
-  const editable = loadById(deps, courses, 'edit')
+  const readable = createRecordByIdLoader(deps, courses, 'read')
+  const editable = createRecordByIdLoader(deps, courses, 'edit')
   const form = formGroup(router, deps, {messages: 'course', above: courseCrumbs})
   async function suggestNeeds(year: DevelopmentYearKey, ctx: Ctx) {
     const {all} = await countDevelopmentNeeds(deps.db, ctx.state.caller.ability, year, deps.clock.today())

@@ -14,12 +14,12 @@ import {
 import {isSamePerson} from '#services/from-paper'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, type RowSelection, requireSelectedRows, toUntranslatedOptions} from '#web'
-import {buildFieldError, choice} from '#web/fields'
-import {type DecorationFamily, type DecorationProposal, decorationProposals} from './decoration.ts'
+import {buildFieldError, requiredChoice} from '#web/fields'
+import {type DecorationCategory, type DecorationProposal, decorationProposals} from './decoration.ts'
 import {hasDecorationOrHigher, normaliseDecorationName} from './eligibility.ts'
 import {
   type DecorationListRow,
-  type DecorationView,
+  type DecorationListViewName,
   decorationOfficialsFilter,
   streamDecorationRows,
   toBuddhistCalendarYear,
@@ -34,7 +34,7 @@ export const decorationStepFields = {
   gazette: field.asRemovableField(field.text(200, {help: true})),
   grantedOn: field.asRemovableField(field.date()),
   decoration: field.asRemovableField(
-    field.custom({kind: 'select', options: decorationOptions}, choice(decorationNames)),
+    field.custom({kind: 'select', options: decorationOptions}, requiredChoice(decorationNames)),
   ),
   ground: field.asRemovableField(field.textarea(1000, {help: true})),
   whyDropped: field.asRemovableField(
@@ -49,7 +49,7 @@ type StepInput = Partial<Input<typeof decorationStepFields>>
 
 type StepFieldName = keyof typeof decorationStepFields
 
-const defaultStepFields: Partial<Record<DecorationView, StepFieldName[]>> = {
+const defaultStepFields: Partial<Record<DecorationListViewName, StepFieldName[]>> = {
   reach: ['decoration', 'ground'],
   not: ['decoration', 'ground'],
   proposed: ['letter', 'sentOn'],
@@ -61,7 +61,7 @@ const defaultStepFields: Partial<Record<DecorationView, StepFieldName[]>> = {
  * Each tab of the decorations list has a default bulk action. This maps a tab to the other actions that it offers, each
  * with its form fields.
  */
-const otherSteps: Partial<Record<DecorationView, Record<string, StepFieldName[]>>> = {
+const otherSteps: Partial<Record<DecorationListViewName, Record<string, StepFieldName[]>>> = {
   proposed: {drop: ['whyDropped'], change: ['decoration', 'ground']},
   sent: {drop: ['whyDropped'], back: ['reason']},
 }
@@ -70,7 +70,7 @@ const otherSteps: Partial<Record<DecorationView, Record<string, StepFieldName[]>
  * Selects the fields of the bulk-action form for one tab (`view`) of the decorations list. The fields of all the tab's
  * actions are shown, but only those of the action that the user chose are parsed.
  */
-export function selectDecorationBulkActionFields(view: DecorationView, body: Record<string, unknown>): object {
+export function selectDecorationBulkActionFields(view: DecorationListViewName, body: Record<string, unknown>): object {
   const others = Object.entries(otherSteps[view] ?? {})
   const usual = defaultStepFields[view] ?? []
   const shown = [...usual, ...others.flatMap(([, names]) => ['step', ...names])]
@@ -106,7 +106,7 @@ export const canEditDecorationRow = (
  * Identifies the part of the decorations list that the user saw. `within` tests whether a row matches the user's
  * filter.
  */
-type ListSelection = {year: number; view: DecorationView; within?: (row: DecorationListRow) => boolean}
+type ListSelection = {year: number; view: DecorationListViewName; within?: (row: DecorationListRow) => boolean}
 
 /**
  * Applies a bulk action, such as nominating or marking as sent, to the ticked rows of the decorations list. If one row
@@ -167,7 +167,7 @@ async function propose(
   const added = []
   for (const {career, proposal, ...row} of rows) {
     const decoration = choice?.decoration ?? row.decoration ?? ''
-    const family: DecorationFamily = decoration === serviceMedal ? 'medal' : 'order'
+    const family: DecorationCategory = decoration === serviceMedal ? 'medal' : 'order'
     const rowId = `${career.id}-${family}`
     const {name, unitId, id: officialId} = career
     const columns = {...choice, decoration, family}

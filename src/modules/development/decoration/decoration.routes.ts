@@ -2,7 +2,7 @@ import {type Caller, can, canSome, type Deps, type Translate, translateCitation}
 import {forbidden, notFound, sumCounts} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {loadUnitDirectoryOnDate, officialPath, unitDirectory, unitFilter} from '#modules/personnel'
-import {sendSheet} from '#services/lists'
+import {sendSpreadsheetExport} from '#services/lists'
 import type {Lang} from '#thai'
 import {
   buildCheckboxListPage,
@@ -12,20 +12,20 @@ import {
   type Ctx,
   callout,
   checkboxListPageSize,
+  type FormViewContext,
   fact,
   formGroup,
   formModel,
   parseQueryParams,
   type Routes,
   readPageOffset,
-  type ShownForm,
   toRowSelection,
   translatorFor,
   validateRowSelection,
   withQuery,
 } from '#web'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
-import {decorationListType} from '../document/document.ts'
+import {decorationListDocumentType} from '../document/document.ts'
 import {buildNominationObjectionPrompts, buildUnapprovedNomineeConfirmations} from '../document/warnings.ts'
 import {
   applyDecorationBulkAction,
@@ -42,7 +42,7 @@ import {decorationImportPath} from './import.actions.ts'
 import {
   canCalculateEligibilityForYear,
   type DecorationListRow,
-  type DecorationView,
+  type DecorationListViewName,
   decorationListViewNames,
   decorationOfficialsFilter,
   findCeremonyDateIfPast,
@@ -149,7 +149,11 @@ export function decorationRoutes(router: Routes, deps: Deps): void {
       const unitId = (await findRootUnitId(deps.db)) ?? ''
       return [
         ...buildNominationObjectionPrompts(rows),
-        ...(await buildUnapprovedNomineeConfirmations(deps.db, {unitId, matter: decorationListType, year}, rows)),
+        ...(await buildUnapprovedNomineeConfirmations(
+          deps.db,
+          {unitId, matter: decorationListDocumentType, year},
+          rows,
+        )),
       ]
     },
     run: (tx, request, input) => applyDecorationBulkAction(tx, request, toRowSelection(input), input),
@@ -191,7 +195,7 @@ type Request = Awaited<ReturnType<typeof readRequest>>
 async function readPage({db}: Deps, {ability, actor}: Caller, {year, today, view, isWithin}: Request, before: number) {
   const officials = decorationOfficialsFilter(ability)
   const groups = (await loadDecorationListIndex(db, officials, year, today)).filter(({listedIn}) => isWithin(listedIn))
-  const counts = new Map<DecorationView, number>()
+  const counts = new Map<DecorationListViewName, number>()
   for (const group of groups) counts.set(group.view, (counts.get(group.view) ?? 0) + group.places.length)
   const inView = groups.filter((group) => group.view === view)
   const editable = inView.filter(({unitId}) => can(ability, 'edit', 'DecorationProposal', {unitId}))
@@ -220,12 +224,12 @@ async function readLinks({db}: Deps, {ability}: Caller, year: number, t: Transla
   const unitId = (await findRootUnitId(db)) ?? ''
   const importLink = {label: t('decoration.form.import.title'), href: decorationImportPath, icon: 'upload'}
   return {
-    approval: await buildDevelopmentDocumentLink(db, ability, {unitId, matter: decorationListType, year}, t),
+    approval: await buildDevelopmentDocumentLink(db, ability, {unitId, matter: decorationListDocumentType, year}, t),
     more: canSome(ability, 'edit', 'DecorationProposal') ? [importLink] : [],
   }
 }
 
-async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: ShownForm) {
+async function decorationsPage(ctx: Ctx, deps: Deps, request: Request, shown: FormViewContext) {
   const {year, view, unit, directory, today, unitOf, address} = request
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
@@ -319,5 +323,5 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
     count: listed.length,
     eventOf: (count: number) => ({...exported, subjectId: unitId, unitId, after: {rows: count}}),
   }
-  await sendSheet(ctx, deps, sheet)
+  await sendSpreadsheetExport(ctx, deps, sheet)
 }

@@ -1,4 +1,4 @@
-import {type Ability, cached, cachedRows, type Reader, visible} from '#core'
+import {type Ability, cached, type Reader, runQueryWithCache, visible} from '#core'
 
 /**
  * Lists a year's nominations and earlier nominations that are still pending. All units are included, because a
@@ -22,7 +22,7 @@ export const listDecorationYears = cached(
  * export.
  */
 export const countEarlierPendingProposals = (db: Reader, ability: Ability, year: number) =>
-  cachedRows(
+  runQueryWithCache(
     db,
     db
       .selectFrom('decorationProposal as proposal')
@@ -47,5 +47,5 @@ export const listProvinceDecorationProposals = (db: Reader, provinceId: string, 
     .orderBy('id')
     .execute()
 
-export const readAppointmentDay = async (db: Reader, officialId: string) =>
+export const loadFirstAppointmentDate = async (db: Reader, officialId: string) =>
   (await db.selectFrom('official').select('enteredOn').where('id', '=', officialId).executeTakeFirstOrThrow()).enteredOn

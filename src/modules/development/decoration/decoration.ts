@@ -21,7 +21,7 @@ export const decorationProposalStates = ['proposed', 'sent', 'announced', 'dropp
  * The category of a royal decoration: an order of honour or the service medal. An official may be nominated for one of
  * each per year.
  */
-export type DecorationFamily = 'order' | 'medal'
+export type DecorationCategory = 'order' | 'medal'
 
 /**
  * A nomination for a decoration. `year` is a Buddhist calendar year. `ground` is HR's reason for departing from the
@@ -32,7 +32,7 @@ export type DecorationProposal = {
   unitId: string
   officialId: string
   year: number
-  family: DecorationFamily
+  family: DecorationCategory
   decoration: string
   state: (typeof decorationProposalStates)[number]
   ground: string | null

@@ -11,7 +11,7 @@ import {
   serviceMedal,
 } from '#modules/personnel'
 import table from '#rules/parameters/decorations.json' with {type: 'json'}
-import {addDays, addYears, buddhistOffset, type Day, yearOf} from '#thai'
+import {addDays, addYears, buddhistEraYearOffset, type Day, yearOf} from '#thai'
 
 /**
  * One set of conditions that qualifies an official for a class of royal decoration. All conditions in the set must be
@@ -43,7 +43,7 @@ const versions: readonly EligibilityTableVersion[] = table.versions
 export type DecorationCriteria = EligibilityTableVersion & {year: number; ceremonyOn: Day; countedOn: Day}
 
 export function findDecorationCriteria(year: number): DecorationCriteria | null {
-  const dayIn = ({ceremony}: EligibilityTableVersion) => `${year - buddhistOffset}-${ceremony}`
+  const dayIn = ({ceremony}: EligibilityTableVersion) => `${year - buddhistEraYearOffset}-${ceremony}`
   const version = versions.find((each) => each.from <= dayIn(each) && dayIn(each) <= (each.to ?? '9'))
   return version
     ? {...version, year, ceremonyOn: dayIn(version), countedOn: addDays(dayIn(version), -version.daysBefore)}
@@ -70,7 +70,7 @@ export const normaliseDecorationName = (text: string): string | null =>
   null
 
 const classRank = (text: string): number => decorationClasses.indexOf(normaliseDecorationName(text) ?? '')
-const buddhistYear = (day: Day) => yearOf(day) + buddhistOffset
+const buddhistYear = (day: Day) => yearOf(day) + buddhistEraYearOffset
 const reasonMessage = (key: string, values: Message['values'] = {}): Message => ({key: `decoration.why.${key}`, values})
 
 /** Returns the highest decoration class in an official's file, or null if there is none. */

@@ -2,13 +2,13 @@
 
 import {type Caller, can, type Deps} from '#core'
 import {forbidden} from '#lib'
-import {buildVocabulary, type ImportTableDefinition} from '#lib/tables'
+import {buildAllowedValuesMatcher, type ImportTableDefinition} from '#lib/tables'
 import {
   createImportRowOfficialFinder,
   decorationNames,
-  isOwnFile,
+  isOwnPersonnelFile,
   lockDecorations,
-  personColumns,
+  officialIdentityColumns,
   unitDirectory,
 } from '#modules/personnel'
 import {type ImportHandler, listDifferingFields, readAllRowsOrReject} from '#services/imports'
@@ -16,7 +16,7 @@ import {addYears, type Day} from '#thai'
 import {field, parseFields} from '#web'
 import {buildFieldError} from '#web/fields'
 import {loadOfficialSummaries} from '../names.store.ts'
-import {readAppointmentDay} from './decoration.store.ts'
+import {loadFirstAppointmentDate} from './decoration.store.ts'
 import {decorationsPath} from './decoration.ts'
 import {normaliseDecorationName} from './eligibility.ts'
 
@@ -50,12 +50,12 @@ const tableForm = (today: Day): ImportTableDefinition => ({
   carriesKeys: true,
   maxRows: maxDecorationImportRows,
   columns: [
-    ...personColumns,
+    ...officialIdentityColumns,
     {
       field: 'decoration',
       heading: 'ชั้นตรา',
       also: [/^(ชั้น(ตรา)?|(ชื่อ|ชั้น(ตรา)?)?เครื่องราช(อิสริยาภรณ์)?)(ที่ได้รับ)?(พระราชทาน)?(ล่าสุด|สูงสุด)?$/],
-      kind: buildVocabulary(
+      kind: buildAllowedValuesMatcher(
         'decoration',
         decorationNames.map((name) => ({value: name, label: name, also: listSpellings(name)})),
       ),
@@ -105,12 +105,13 @@ export async function buildDecorationsImport(
         const {decoration, validFrom, gazette} = parseFields(rowFields, values)
         const officialId = await findOfficial(values)
         if (typeof officialId !== 'string') return {unmatched: officialId}
-        if (await isOwnFile(tx, officialId)) return {skipped: buildFieldError('name', 'decoration.problem.own')}
+        if (await isOwnPersonnelFile(tx, officialId))
+          return {skipped: buildFieldError('name', 'decoration.problem.own')}
         const {entries, addDecoration} = await lockDecorations(tx, keys, officialId)
         const entry = entries.find(({details}) => normaliseDecorationName(String(details.decoration)) === decoration)
         if (entry) return {known: listDifferingFields({validFrom, gazette}, {...entry, ...entry.details})}
         await addDecoration({decoration, validFrom, gazette})
-        const enteredOn = await readAppointmentDay(tx.db, officialId)
+        const enteredOn = await loadFirstAppointmentDate(tx.db, officialId)
         // A decoration dated before the first appointment is imported with a warning, because earlier service elsewhere
         // may explain it.
         const note = {key: 'decoration.note.beforeService', values: {day: enteredOn}}

@@ -3,9 +3,9 @@
 import {type Ability, cached, type Reader, type SqlCondition, visible} from '#core'
 import type {Message} from '#lib'
 import {type Career, streamCareers} from '#modules/personnel'
-import {buddhistOffset, type Day, yearOf} from '#thai'
+import {buddhistEraYearOffset, type Day, yearOf} from '#thai'
 import {listYearAndPendingNominations} from './decoration.store.ts'
-import {type DecorationFamily, type DecorationProposal, decorationProposalStates} from './decoration.ts'
+import {type DecorationCategory, type DecorationProposal, decorationProposalStates} from './decoration.ts'
 import {
   checkMedalEligibility,
   checkRoyalOrderEligibility,
@@ -15,7 +15,7 @@ import {
 } from './eligibility.ts'
 
 export const decorationListViewNames = ['reach', 'not', ...decorationProposalStates] as const
-export type DecorationView = (typeof decorationListViewNames)[number]
+export type DecorationListViewName = (typeof decorationListViewNames)[number]
 
 /**
  * A row of the decorations list. `why` holds the eligibility reasons or, for a pending nomination, the objections that
@@ -23,9 +23,9 @@ export type DecorationView = (typeof decorationListViewNames)[number]
  */
 export type DecorationListRow = {
   id: string
-  view: DecorationView
+  view: DecorationListViewName
   career: Career
-  family: DecorationFamily
+  family: DecorationCategory
   decoration: string | null
   why: Message[]
   proposal: DecorationProposal | null
@@ -36,7 +36,7 @@ export type DecorationListRow = {
   overridden?: DecorationEligibility | undefined
 }
 
-export const toBuddhistCalendarYear = (today: Day): number => yearOf(today) + buddhistOffset
+export const toBuddhistCalendarYear = (today: Day): number => yearOf(today) + buddhistEraYearOffset
 
 /**
  * Whether eligibility is calculated for a year: only last year, whose announcement may be pending, this year and next
@@ -47,7 +47,7 @@ export const canCalculateEligibilityForYear = (year: number, today: Day): boolea
 
 /** Returns the year's ceremony date. The decorations list shows positions and units as of that date. */
 export const decorationReferenceDate = (year: number): Day =>
-  findDecorationCriteria(year)?.ceremonyOn ?? `${year - buddhistOffset}-12-31`
+  findDecorationCriteria(year)?.ceremonyOn ?? `${year - buddhistEraYearOffset}-12-31`
 
 /**
  * Returns the date of the year's royal decoration ceremony if it has passed, and otherwise undefined. Before the
@@ -147,14 +147,17 @@ export async function* streamDecorationRows(
 }
 
 /** An index entry for one row. `at` is the row's position in the full list. */
-type RowIndexEntry = {at: number; officialId: string; name: string; family: DecorationFamily}
+type RowIndexEntry = {at: number; officialId: string; name: string; family: DecorationCategory}
 
 /**
  * Builds an index of the decorations list, grouped by view and unit. It reads every personnel file, so it is cached for
  * users who see the same officials.
  */
 export const loadDecorationListIndex = cached(async (db, officials: SqlCondition, year: number, today: Day) => {
-  const groups = new Map<string, {view: DecorationView; unitId: string; listedIn: string; places: RowIndexEntry[]}>()
+  const groups = new Map<
+    string,
+    {view: DecorationListViewName; unitId: string; listedIn: string; places: RowIndexEntry[]}
+  >()
   let at = 0
   for await (const {view, family, career} of streamDecorationRows(db, officials, year, today)) {
     const group = groups.getOrInsertComputed(`${view} ${career.unitId} ${getUnitIdForDecorationList(career)}`, () => ({

@@ -1,17 +1,17 @@
-import {type Deps, insertOrRefuse, type Reader, type Tx} from '#core'
+import {type Deps, insertOrRejectDuplicate, type Reader, type Tx} from '#core'
 import {conflict, invalid} from '#lib'
 import {
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
   findPaperApproval,
   submitForApproval,
-  validateAmendmentDay,
+  validateAmendmentDate,
   validateAmendmentReason,
   withdrawPriorPaperApproval,
-  type YearlyProposal,
+  type YearlyDocumentSubmission,
 } from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
-import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
+import {type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {findDevelopmentYear} from '../year/year.store.ts'
 import {developmentDocumentTemplate} from './document.paper.ts'
@@ -21,7 +21,7 @@ import {
   developmentApprovalOnPaperKey,
   developmentDocumentSubject,
   developmentDocuments,
-  developmentPlanType,
+  developmentPlanDocumentType,
 } from './document.ts'
 
 /** Returns the id of a year's document, which is created if it does not exist. @throws Refusal forbidden */
@@ -29,11 +29,11 @@ export async function ensureDevelopmentDocument(tx: Tx, key: DevelopmentDocument
   tx.require('propose', developmentDocumentSubject, key)
   const existing = await findDevelopmentDocument(tx.db, key)
   const execute = () => developmentDocuments.add(tx, null, key, 'begun')
-  return existing?.id ?? insertOrRefuse({execute}, () => conflict('refusal.changed'))
+  return existing?.id ?? insertOrRejectDuplicate({execute}, () => conflict('refusal.changed'))
 }
 
 async function assertHasContent(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey): Promise<void> {
-  if (matter === developmentPlanType) {
+  if (matter === developmentPlanDocumentType) {
     if (!(await findDevelopmentYear(db, {unitId, fiscalYear: year})))
       throw conflict('developmentDocument.problem.noAims')
   } else if ((await listProvinceDecorationProposals(db, unitId, year)).length === 0)
@@ -50,7 +50,7 @@ export async function proposeDevelopmentDocument(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: YearlyProposal,
+  input: YearlyDocumentSubmission,
 ): Promise<string> {
   const document = await developmentDocuments.lockForUpdate(tx, id, 'propose', null)
   const requests = await readDevelopmentApprovals(tx.db, document)
@@ -59,12 +59,18 @@ export async function proposeDevelopmentDocument(
   const {earlier, note} = input
   const problems = [
     ...validateAmendmentReason(requests, input),
-    ...(earlier ? validateAmendmentDay('doneOn', earlier.doneOn, requests.approved[0]?.closedOn) : []),
+    ...(earlier ? validateAmendmentDate('doneOn', earlier.doneOn, requests.approved[0]?.closedOn) : []),
   ]
   if (problems.length > 0) throw invalid(problems)
   developmentDocuments.tell(tx, document, 'proposed', note ? {reason: note} : {})
   if (earlier)
-    await markFromPaper(tx, deps, developmentApprovalOnPaperKey, {subjectId: id, unitId: document.unitId}, earlier)
+    await recordActionDoneOnPaper(
+      tx,
+      deps,
+      developmentApprovalOnPaperKey,
+      {subjectId: id, unitId: document.unitId},
+      earlier,
+    )
   return submitForApproval(tx, deps, {...input, matter: document.matter, subjectId: id})
 }
 
@@ -72,7 +78,7 @@ export async function proposeDevelopmentDocument(
  * Handles an approval request that ended without approval. The last approved version of the document, if any, becomes
  * the current archived version again.
  */
-export async function restorePreviousApproval(tx: Tx, deps: Deps, id: string): Promise<void> {
+export async function restoreLastApprovedDocument(tx: Tx, deps: Deps, id: string): Promise<void> {
   const document = await developmentDocuments.locked(tx, id, null)
   const on = (await readDevelopmentApprovals(tx.db, document)).approved[0]?.closedOn
   if (on) await archiveIssuedDocument(tx, deps, developmentDocumentTemplate(document.matter), id, {on})
@@ -89,7 +95,7 @@ async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string})
   return {document, ...findPaperApproval(await readDevelopmentApprovals(tx.db, document), entry)}
 }
 
-export const developmentApprovalOnPaperHandler: OnPaperHandler = {
+export const developmentApprovalOnPaperHandler: PaperActionHandler = {
   label: 'developmentDocument.signedAct',
   subject: developmentDocumentSubject,
   async labelOf({db}, id) {
@@ -98,12 +104,12 @@ export const developmentApprovalOnPaperHandler: OnPaperHandler = {
   },
   async power(typing, actedOn) {
     const document = await findDevelopmentDocument(typing.db, {id: actedOn.subjectId})
-    return createApprovalSigningPolicyLoader(document?.matter ?? developmentPlanType)(typing, actedOn)
+    return createApprovalSigningPolicyLoader(document?.matter ?? developmentPlanDocumentType)(typing, actedOn)
   },
   mayKeep: async (db, ability, {subjectId}) => Boolean(await developmentDocuments.one(db, ability, subjectId)),
   async correct(tx, entry, facts, deps) {
     const {document, decisionId, previousDay} = await lockPaperApproval(tx, entry)
-    const problems = validateAmendmentDay('doneOn', facts.doneOn, previousDay)
+    const problems = validateAmendmentDate('doneOn', facts.doneOn, previousDay)
     if (problems.length > 0) throw invalid(problems)
     await correctPriorPaperApproval(tx, deps, {...entry, decisionId}, facts)
     developmentDocuments.tell(tx, document, 'approved')
@@ -111,6 +117,6 @@ export const developmentApprovalOnPaperHandler: OnPaperHandler = {
   async withdraw(tx, entry, reason, deps) {
     const {decisionId} = await lockPaperApproval(tx, entry)
     await withdrawPriorPaperApproval(tx, {...entry, decisionId}, reason)
-    await restorePreviousApproval(tx, deps, entry.subjectId)
+    await restoreLastApprovedDocument(tx, deps, entry.subjectId)
   },
 }

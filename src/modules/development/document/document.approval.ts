@@ -6,7 +6,7 @@ import {type ApprovalKind, yearlyDocumentApprovalRoutes} from '#services/approva
 import {isSamePerson} from '#services/from-paper'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {citation} from '../decoration/eligibility.ts'
-import {proposeDevelopmentDocument, restorePreviousApproval} from './document.actions.ts'
+import {proposeDevelopmentDocument, restoreLastApprovedDocument} from './document.actions.ts'
 import {
   buildDevelopmentSheet,
   developmentDocumentTemplate,
@@ -18,11 +18,11 @@ import {findDevelopmentDocument, readDevelopmentApprovals} from './document.stor
 import {buildDevelopmentDocument} from './document.text.ts'
 import {
   type DevelopmentDocumentType,
-  decorationListType,
+  decorationListDocumentType,
   developmentDocumentPath,
   developmentDocumentSubject,
   developmentDocuments,
-  developmentPlanType,
+  developmentPlanDocumentType,
 } from './document.ts'
 import {listDevelopmentDocumentWarnings} from './warnings.ts'
 
@@ -43,16 +43,16 @@ const approvalKind = (matter: DevelopmentDocumentType): ApprovalKind => ({
       : null
   },
   async ended(tx, id, {state}, deps) {
-    if (state !== 'approved') return restorePreviousApproval(tx, deps, id)
+    if (state !== 'approved') return restoreLastApprovedDocument(tx, deps, id)
     developmentDocuments.tell(tx, await developmentDocuments.locked(tx, id, null), 'approved')
   },
   reopen: async (tx, id) => developmentDocuments.tell(tx, await developmentDocuments.locked(tx, id, null), 'proposed'),
 })
 
 export const developmentApprovalKinds: Record<DevelopmentDocumentType, ApprovalKind> = {
-  [developmentPlanType]: {...approvalKind(developmentPlanType), covers: 'ร่างแผนพัฒนาบุคลากร'},
-  [decorationListType]: {
-    ...approvalKind(decorationListType),
+  [developmentPlanDocumentType]: {...approvalKind(developmentPlanDocumentType), covers: 'ร่างแผนพัฒนาบุคลากร'},
+  [decorationListDocumentType]: {
+    ...approvalKind(decorationListDocumentType),
     covers: 'ร่างบัญชีรายชื่อ',
     doubt: async (_db, _id, t) =>
       citation.certainty === 'confirmed'

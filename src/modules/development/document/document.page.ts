@@ -22,11 +22,11 @@ import {
   developmentDocumentPath,
   developmentDocumentSubject,
   developmentDocumentTitle,
-  developmentPlanType,
+  developmentPlanDocumentType,
 } from './document.ts'
 
 export const developmentDocumentCrumbs = ({matter, year}: DevelopmentDocumentKey, t: Translate) =>
-  matter === developmentPlanType
+  matter === developmentPlanDocumentType
     ? developmentYearCrumbs(year, t)
     : [{label: t('decoration.titleOf', {year}), href: `${decorationsPath}?year=${year}`}]
 

@@ -1,8 +1,8 @@
 import {can} from '#core'
 import {notFound} from '#lib'
-import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
+import {addYearlyDocumentApprovalForms, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showDraftDocument, showIssuedDocument} from '#services/documents'
-import {type Ctx, formGroup, loadById, type PageRouteRegistrar, parseQueryParams, show} from '#web'
+import {type Ctx, createRecordByIdLoader, formGroup, type PageRouteRegistrar, parseQueryParams, show} from '#web'
 import {requireDevelopmentYear} from '../requested-year.ts'
 import {ensureDevelopmentDocument, proposeDevelopmentDocument} from './document.actions.ts'
 import {buildDevelopmentDraft, developmentDocumentCrumbs, developmentDocumentPage} from './document.page.ts'
@@ -22,7 +22,7 @@ import {
   developmentDocuments,
   developmentDocumentTitle,
   developmentDocumentTypes,
-  developmentPlanType,
+  developmentPlanDocumentType,
   newDevelopmentDocumentPath,
 } from './document.ts'
 import {listDevelopmentDocumentWarnings} from './warnings.ts'
@@ -31,13 +31,13 @@ const path = developmentDocumentPath(':id')
 const messages = 'developmentDocument'
 
 export const developmentDocumentRoutes: PageRouteRegistrar = (router, deps) => {
-  const load = loadById(deps, developmentDocuments, 'read')
+  const load = createRecordByIdLoader(deps, developmentDocuments, 'read')
   formGroup<DevelopmentDocumentKey>(router, deps, {messages, above: developmentDocumentCrumbs})('new', {
     path: developmentDocumentPath('new'),
     async load(ctx: Ctx) {
       const {unitId, fiscalYear: year} = await requireDevelopmentYear(ctx, deps, 'edit')
       const matter = developmentDocumentTypes.find(
-        (each) => each === (parseQueryParams(ctx).matter ?? developmentPlanType),
+        (each) => each === (parseQueryParams(ctx).matter ?? developmentPlanDocumentType),
       )
       if (!matter || !can(ctx.state.caller.ability, 'propose', developmentDocumentSubject, {unitId, matter}))
         throw notFound()
@@ -60,12 +60,12 @@ export const developmentDocumentRoutes: PageRouteRegistrar = (router, deps) => {
     const text = open ? readSubmittedDevelopmentText(open) : await buildDevelopmentDraft(deps.db, document)
     await showDraftDocument(ctx, deps, developmentPrintView, await buildDevelopmentDraftSheet(deps, document.id, text))
   })
-  addYearlyProposalForms<DevelopmentDocument>(router, deps, {
+  addYearlyDocumentApprovalForms<DevelopmentDocument>(router, deps, {
     path,
     messages,
     subject: developmentDocumentSubject,
     signedAct: developmentApprovalOnPaperKey,
-    load: loadById(deps, developmentDocuments, 'propose'),
+    load: createRecordByIdLoader(deps, developmentDocuments, 'propose'),
     above: (row, t) => [
       ...developmentDocumentCrumbs(row, t),
       {label: developmentDocumentTitle(row, t), href: developmentDocumentPath(row.id)},

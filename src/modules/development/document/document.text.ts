@@ -11,14 +11,19 @@ import {buildBodyFromStandardWording} from '#services/documents'
 import {fiscalYearEnd} from '#thai'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {decorationReferenceDate} from '../decoration/list.ts'
-import {readPlanSections} from '../year/year.live.ts'
+import {loadDevelopmentPlanSections} from '../year/year.live.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
-import {type DevelopmentDocumentKey, developmentDocumentTitle, developmentPlanType} from './document.ts'
+import {type DevelopmentDocumentKey, developmentDocumentTitle, developmentPlanDocumentType} from './document.ts'
 
 type FreezeName = ReturnType<typeof createSubmittedNameLookup>['say']
 
 async function buildPlan(db: Reader, {unitId, matter, year}: DevelopmentDocumentKey, province: string) {
-  const sections = await readPlanSections(db, {unitId, fiscalYear: year}, fiscalYearEnd(year), translator('th'))
+  const sections = await loadDevelopmentPlanSections(
+    db,
+    {unitId, fiscalYear: year},
+    fiscalYearEnd(year),
+    translator('th'),
+  )
   return buildBodyFromStandardWording({
     kind: matter,
     unitId,
@@ -89,7 +94,12 @@ export const buildDevelopmentDocument: ApprovalKind['draw'] = async (db, id, fro
   const {unitId, matter} = document
   const {say: freezeName, usedNames: names} = createSubmittedNameLookup(frozenNames)
   const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
-  const body = await (matter === developmentPlanType ? buildPlan : buildList)(db, document, province, freezeName)
+  const body = await (matter === developmentPlanDocumentType ? buildPlan : buildList)(
+    db,
+    document,
+    province,
+    freezeName,
+  )
   // The amendment number is the count of approvals so far. Store it with the request, because approving this request
   // raises the count and would otherwise change the title.
   const amendment = freezeName('amendment', String((await readDevelopmentApprovals(db, document)).approved.length))

@@ -4,9 +4,9 @@ import {buildNameLookup, entity, translator} from '#core'
 import {approvalSubmitterPermissions} from '#services/approvals'
 import {developmentEditorRoles, developmentPath, type VersionedRowColumns} from '../year/year.ts'
 
-export const developmentPlanType = 'development-plan'
-export const decorationListType = 'decoration-list'
-export const developmentDocumentTypes = [developmentPlanType, decorationListType] as const
+export const developmentPlanDocumentType = 'development-plan'
+export const decorationListDocumentType = 'decoration-list'
+export const developmentDocumentTypes = [developmentPlanDocumentType, decorationListDocumentType] as const
 export type DevelopmentDocumentType = (typeof developmentDocumentTypes)[number]
 
 /**
@@ -45,8 +45,8 @@ export const developmentDocuments = entity('developmentDocument', {
       // The list of nominees for decorations names people from all agencies. Access to it therefore requires a role
       // that covers the whole province.
       const unitIds = {
-        [developmentPlanType]: provinces(...developmentEditorRoles),
-        [decorationListType]: units(...developmentEditorRoles),
+        [developmentPlanDocumentType]: provinces(...developmentEditorRoles),
+        [decorationListDocumentType]: units(...developmentEditorRoles),
       }
       for (const matter of developmentDocumentTypes) {
         const condition = {matter, unitId: {$in: unitIds[matter]}}

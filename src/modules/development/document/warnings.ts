@@ -6,7 +6,7 @@ import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts
 import {type DecorationListRow, streamDecorationRows} from '../decoration/list.ts'
 import {loadDevelopmentFigures} from '../year/year.store.ts'
 import {findDevelopmentDocument, readDevelopmentApprovals} from './document.store.ts'
-import {type DevelopmentDocumentKey, developmentPlanType} from './document.ts'
+import {type DevelopmentDocumentKey, developmentPlanDocumentType} from './document.ts'
 
 /**
  * Matches the reasons for ineligibility that involve salary or discipline. Warnings omit the details of these reasons,
@@ -34,7 +34,7 @@ export async function listDevelopmentDocumentWarnings({db, clock}: Deps, id: str
   const document = await findDevelopmentDocument(db, {id})
   if (!document) return []
   const {unitId, matter, year} = document
-  if (matter === developmentPlanType) {
+  if (matter === developmentPlanDocumentType) {
     const {plan, allotted} = await loadDevelopmentFigures(db, {unitId, fiscalYear: year}, clock.today())
     return plan && allotted > plan.budget ? [t('development.coursesOver', {by: allotted - plan.budget})] : []
   }

@@ -1,9 +1,9 @@
 import {
   can,
   type Deps,
-  type EventExtras,
+  type ExtraEventFields,
   hasChangedFields,
-  insertOrRefuse,
+  insertOrRejectDuplicate,
   type Reader,
   type ReasonOnlyInput,
   type Tx,
@@ -71,11 +71,11 @@ async function lockOrCreatePlan(
   }
   const execute = () =>
     individualPlans.add(tx, 'write', {...place, officialId, fiscalYear, appraisalId, state: 'draft'}, 'begun')
-  return individualPlans.locked(tx, await insertOrRefuse({execute}, () => conflict('refusal.changed')), null)
+  return individualPlans.locked(tx, await insertOrRejectDuplicate({execute}, () => conflict('refusal.changed')), null)
 }
 
 /** Returns a changed plan to draft, so that the official and the superior must both agree again. */
-async function resetAgreement(tx: Tx, plan: IndividualPlan, more: EventExtras = {}): Promise<void> {
+async function resetAgreement(tx: Tx, plan: IndividualPlan, more: ExtraEventFields = {}): Promise<void> {
   const anew = {state: 'draft', officialAgreedOn: null, superiorAgreedOn: null, superiorAgreedBy: null} as const
   if (plan.state === 'draft') await individualPlans.update(tx, plan, {})
   else await individualPlans.change(tx, plan, anew, 'reopened', more)

@@ -10,11 +10,11 @@ import {
   buildPager,
   type Ctx,
   confirmButton,
+  createRecordByIdLoader,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   listPage,
-  loadById,
   loadPriorYearBacklogCard,
   pageHead,
   parseQueryParams,
@@ -35,7 +35,7 @@ import * as it from './plan.ts'
 const planRoute = it.individualPlanPath(':id')
 
 export function planRoutes(router: Routes, deps: Deps): void {
-  const readable = loadById(deps, it.individualPlans, 'read')
+  const readable = createRecordByIdLoader(deps, it.individualPlans, 'read')
   const button = formGroup<it.IndividualPlan>(router, deps, {
     messages: 'individualPlan',
     flashOf: (name) => `individualPlan.said.${name}`,
@@ -71,7 +71,7 @@ export function planRoutes(router: Routes, deps: Deps): void {
     const above = {label: translatorFor(ctx)('individualPlan.one'), href: it.individualPlansPath}
     if (!plan) return showDeletedRecord(ctx, deps, it.individualPlanSubject, above)
     const [page, {events, all}] = await Promise.all([
-      planPage(deps.db, plan, getPageReader(ctx, deps)),
+      planPage(deps.db, plan, getPageViewerContext(ctx, deps)),
       loadTimeline(deps, caller, it.individualPlanSubject, plan.id, lang),
     ])
     show(ctx, deps, 'development/plan/show', {...page, version: plan.version, history: events, allHistory: all})
@@ -97,7 +97,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     above: (plan, t) => [...individualPlanCrumbs(plan, t), {label: plan.name, href: it.individualPlanPath(plan.id)}],
   })
   const planTo = (action: 'write' | 'transcribe') => async (ctx: Ctx) => {
-    const plan = await loadById(deps, it.individualPlans, action)(ctx)
+    const plan = await createRecordByIdLoader(deps, it.individualPlans, action)(ctx)
     return {...plan, name: (await loadOfficialSummaries(deps.db, [plan.officialId])).get(plan.officialId)?.name ?? ''}
   }
   async function withActivity(ctx: Ctx) {
@@ -182,7 +182,7 @@ async function readUnitNames(db: Reader, plans: it.IndividualPlan[], day: Day) {
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {unitId, fiscalYear} = await requireDevelopmentYear(ctx, deps)
-  const {ability, t, today} = getPageReader(ctx, deps)
+  const {ability, t, today} = getPageViewerContext(ctx, deps)
   if (!it.canListIndividualPlans(ability)) throw notFound()
   const {officialId} = ctx.state.caller.actor
   const from = Number(/^\d{1,6}$/.exec(parseQueryParams(ctx).from ?? '')?.[0] ?? 0)

@@ -5,7 +5,7 @@ import {leftServiceStatus, provinceOfUnit} from '#modules/personnel'
 import {defineDisposalByDeletion, extractRowTexts, wipeDataAttachedToRecords} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {type Day, fiscalYearEnd} from '#thai'
-import {maxOpenItems} from '#web'
+import {maxUnfinishedWorkItems} from '#web'
 import {officialNameColumns} from '../names.store.ts'
 import {type IndividualPlan, individualPlanSubject, individualPlans} from './plan.ts'
 
@@ -75,7 +75,7 @@ export const listEarlierUnfinishedPlans = (db: Reader, ability: Ability, fiscalY
     .where('official.status', '!=', leftServiceStatus)
     .where(visible(ability, 'read', individualPlanSubject, 'individualPlan'))
     .orderBy('individualPlan.id')
-    .limit(maxOpenItems)
+    .limit(maxUnfinishedWorkItems)
     .execute()
 
 export const listOpenPlansBySuperior = (db: Reader, superiorId: string) =>

@@ -1,4 +1,4 @@
-import {insertOrRefuse, type Tx} from '#core'
+import {insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict} from '#lib'
 import {field, type Input} from '#web'
 import {type DevelopmentYearKey, findDevelopmentYear, readDevelopmentPlanApprovals} from './year.store.ts'
@@ -24,5 +24,5 @@ export async function saveDevelopmentYear(
   const existing = await findDevelopmentYear(tx.db, year)
   const locked = existing && (await developmentYears.locked(tx, existing.id, version))
   const execute = () => developmentYears.put(tx, locked, {...year, ...input}, 'planned')
-  await insertOrRefuse({execute}, () => conflict('refusal.changed'))
+  await insertOrRejectDuplicate({execute}, () => conflict('refusal.changed'))
 }

@@ -3,11 +3,11 @@
 
 import type {Reader, Translate} from '#core'
 import {listRequestDifferences} from '#services/approvals'
-import type {LivePage, LivePageBlock} from '#services/live-pages'
+import type {GeneratedReportBlock, YearlyReportGenerator} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Day, formatBaht} from '#thai'
 import {findDevelopmentDocument, readDevelopmentApprovals} from '../document/document.store.ts'
-import {developmentPlanType} from '../document/document.ts'
+import {developmentPlanDocumentType} from '../document/document.ts'
 import {formatTrainingPeriod} from '../requested-year.ts'
 import {
   countDevelopmentNeeds,
@@ -21,7 +21,7 @@ import {getFiscalYearReferenceDate} from './year.ts'
 const formatTruncatedPercent = (part: number, whole: number): string =>
   String(Number((BigInt(part) * 10_000n) / BigInt(whole)) / 100)
 
-export function describeBudgetShare({plan, measures}: DevelopmentFigures, t: Translate): string | null {
+export function describeDevelopmentBudgetShare({plan, measures}: DevelopmentFigures, t: Translate): string | null {
   if (!plan?.staffBudget) return null
   return t('development.measure.budget', {
     share: formatTruncatedPercent(plan.budget, plan.staffBudget),
@@ -31,22 +31,29 @@ export function describeBudgetShare({plan, measures}: DevelopmentFigures, t: Tra
 
 const translateCourseHeadings = (t: Translate, ...names: string[]) => names.map((name) => t(`course.field.${name}`))
 
-export const developmentPlanLivePage: LivePage = async ({deps, db, provinceId: unitId, fiscalYear, on, t}) => {
-  const sections = await readPlanSections(db, {unitId, fiscalYear}, on, t)
+export const developmentPlanLivePage: YearlyReportGenerator = async ({
+  deps,
+  db,
+  provinceId: unitId,
+  fiscalYear,
+  on,
+  t,
+}) => {
+  const sections = await loadDevelopmentPlanSections(db, {unitId, fiscalYear}, on, t)
   if (!sections) return null
   const [signed] = (
     await readDevelopmentApprovals(
       db,
-      await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear}),
+      await findDevelopmentDocument(db, {unitId, matter: developmentPlanDocumentType, year: fiscalYear}),
     )
   ).approved
   const hasChanged = signed && (await listRequestDifferences(deps, db, signed)).length > 0
   const notice = hasChanged ? [{text: t('development.paper.unapproved', {day: signed.closedOn ?? ''})}] : []
-  return [...notice, ...Object.values<LivePageBlock[]>(sections).flat()]
+  return [...notice, ...Object.values<GeneratedReportBlock[]>(sections).flat()]
 }
 
 /** Returns the sections of a year's plan in their printed order, or null if the year has no aims yet. */
-export async function readPlanSections(db: Reader, year: DevelopmentYearKey, on: Day, t: Translate) {
+export async function loadDevelopmentPlanSections(db: Reader, year: DevelopmentYearKey, on: Day, t: Translate) {
   const figures = await loadDevelopmentFigures(db, year, on)
   const {plan, measures} = figures
   if (!plan) return null
@@ -58,7 +65,7 @@ export async function readPlanSections(db: Reader, year: DevelopmentYearKey, on:
   const gaps = needs.gaps.toSorted(
     (a, b) => Math.max(b.people, smallest - 1) - Math.max(a.people, smallest - 1) || a.need.localeCompare(b.need, 'th'),
   )
-  const needed: LivePageBlock = {
+  const needed: GeneratedReportBlock = {
     heading: t('development.needs.title'),
     text: t('development.needs.lead', {year: needs.from, count: needs.appraised, least: needs.least}),
     table: {
@@ -78,7 +85,7 @@ export async function readPlanSections(db: Reader, year: DevelopmentYearKey, on:
   const head = translateCourseHeadings(t, 'title', 'audience', 'period', 'places', 'budgetInBaht')
   const budget = [
     t('development.paper.budget', {budget: plan.budget}),
-    describeBudgetShare(figures, t),
+    describeDevelopmentBudgetShare(figures, t),
     t('development.paper.allotted', {allotted: figures.allotted}),
   ]
   return {
@@ -95,7 +102,7 @@ export async function readPlanSections(db: Reader, year: DevelopmentYearKey, on:
   }
 }
 
-export const developmentReportLivePage: LivePage = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
+export const developmentReportLivePage: YearlyReportGenerator = async ({db, provinceId: unitId, fiscalYear, on, t}) => {
   const figures = await loadDevelopmentFigures(db, {unitId, fiscalYear}, on)
   const {plan, courses, measures, staff, developed, reached, plans, spent, deleted} = figures
   if (!courses.some(({state}) => state === 'held') && plans.agreed + deleted === 0) return null

@@ -10,7 +10,7 @@ import {buildFieldError} from '#web/fields'
 import {listEarlierOpenCourses} from '../course/course.store.ts'
 import {courseBadge, coursePath} from '../course/course.ts'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
-import {developmentPlanType} from '../document/document.ts'
+import {developmentPlanDocumentType} from '../document/document.ts'
 import {canListIndividualPlans} from '../plan/plan.ts'
 import {developmentRecordKeepingStartSource} from '../records-begin.store.ts'
 import {
@@ -20,7 +20,7 @@ import {
   requireDevelopmentYear,
 } from '../requested-year.ts'
 import {developmentYearFields, saveDevelopmentYear} from './year.actions.ts'
-import {describeBudgetShare, developmentPlanLivePage, developmentReportLivePage} from './year.live.ts'
+import {describeDevelopmentBudgetShare, developmentPlanLivePage, developmentReportLivePage} from './year.live.ts'
 import {
   countDevelopmentNeeds,
   type DevelopmentFigures,
@@ -93,7 +93,7 @@ function buildSummaryTiles(figures: DevelopmentFigures, t: Translate) {
   const over = (amount: number) => plan !== undefined && amount > plan.budget
   const beyond = (amount: number) => (over(amount) ? t('development.over', {by: amount - (plan?.budget ?? 0)}) : null)
   return [
-    tile('budget', plan ? formatBaht(plan.budget) : '–', describeBudgetShare(figures, t)),
+    tile('budget', plan ? formatBaht(plan.budget) : '–', describeDevelopmentBudgetShare(figures, t)),
     tile('allotted', formatBaht(allotted), beyond(allotted), over(allotted) ? 'attention' : 'neutral'),
     tile('spent', formatBaht(spent), beyond(spent), over(spent) ? 'attention' : 'neutral'),
     tile('reached', reached.toLocaleString('en'), t('development.ofStaff', {staff})),
@@ -137,7 +137,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     approval: await buildDevelopmentDocumentLink(
       db,
       caller.ability,
-      {unitId, matter: developmentPlanType, year: fiscalYear},
+      {unitId, matter: developmentPlanDocumentType, year: fiscalYear},
       t,
     ),
     more: [

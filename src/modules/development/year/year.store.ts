@@ -15,7 +15,7 @@ import {countDeletedInYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {findDevelopmentDocument, readDevelopmentApprovals} from '../document/document.store.ts'
-import {developmentPlanType} from '../document/document.ts'
+import {developmentPlanDocumentType} from '../document/document.ts'
 import {individualPlanSubject} from '../plan/plan.ts'
 import {getFiscalYearReferenceDate} from './year.ts'
 
@@ -39,7 +39,7 @@ export const loadStaffIdsOnDate = cached(async (db: Reader, unitId: string, day:
 export const readDevelopmentPlanApprovals = async (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) =>
   readDevelopmentApprovals(
     db,
-    await findDevelopmentDocument(db, {unitId, matter: developmentPlanType, year: fiscalYear}),
+    await findDevelopmentDocument(db, {unitId, matter: developmentPlanDocumentType, year: fiscalYear}),
   )
 
 export const findDevelopmentYear = (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) =>

@@ -3,7 +3,17 @@
 import {can, type Deps} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {showDeletedRecord} from '#services/disposal'
-import {type Ctx, field, formGroup, loadById, pageHead, type Routes, show, translatorFor, withdrawalForm} from '#web'
+import {
+  type Ctx,
+  createRecordByIdLoader,
+  field,
+  formGroup,
+  pageHead,
+  type Routes,
+  show,
+  translatorFor,
+  withdrawalForm,
+} from '#web'
 import {findDutyProvinceId} from '../duty.store.ts'
 import {
   answerEthicsQuestion,
@@ -11,14 +21,14 @@ import {
   canWithdrawEthicsAdvice,
   ethicsAdviceWithdrawal,
 } from './ethics.actions.ts'
-import {ethicsQuestions, listPublishedAdvice, provinceOfOfficial} from './ethics.store.ts'
+import {ethicsQuestions, findOfficialProvinceId, listPublishedAdvice} from './ethics.store.ts'
 import {ethicsPath, ethicsQuestionPath, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
 
 const maxTextLength = 4000
 
 async function requireUserProvince(ctx: Ctx, {db}: Deps): Promise<string> {
   const {actor, ability} = ctx.state.caller
-  const [own] = actor.officialId ? await provinceOfOfficial(db, {id: actor.officialId}) : []
+  const [own] = actor.officialId ? await findOfficialProvinceId(db, {id: actor.officialId}) : []
   return orNotFound(own?.provinceId ?? (await findDutyProvinceId(db, ability)))
 }
 
@@ -41,14 +51,14 @@ export function ethicsAdviceRoutes(router: Routes, deps: Deps): void {
   form('withdrawal', {
     path: `${ethicsQuestionPath(':id')}/withdrawal`,
     async load(ctx: Ctx) {
-      const row = await loadById(deps, ethicsQuestions, 'read')(ctx)
+      const row = await createRecordByIdLoader(deps, ethicsQuestions, 'read')(ctx)
       if (!canWithdrawEthicsAdvice(ctx.state.caller, row)) throw forbidden()
       return row
     },
     ...withdrawalForm(deps, ethicsAdviceWithdrawal),
     lead: ({question, answer}) => ({text: answer ?? question}),
   })
-  const answerable = loadById(deps, ethicsQuestions, 'answer')
+  const answerable = createRecordByIdLoader(deps, ethicsQuestions, 'answer')
   form('reply', {
     path: `${ethicsQuestionPath(':id')}/answer`,
     load: answerable,

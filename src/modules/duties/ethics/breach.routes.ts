@@ -6,7 +6,7 @@ import {officialPath} from '#modules/personnel'
 import {signerWidget} from '#services/from-paper'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {type Ctx, field, formGroup, type Routes, toUntranslatedOptions} from '#web'
-import {choice, thaiDate} from '#web/fields'
+import {requiredChoice, thaiDate} from '#web/fields'
 import {buildConductMeasureSigningPolicy, recordMisconductMeasureSigner} from './ethics.actions.ts'
 import {conductBreaches, loadOfficialNamesAndProvinces} from './ethics.store.ts'
 import {
@@ -18,7 +18,7 @@ import {
 } from './ethics.ts'
 
 const standardField = (standards: string[]) =>
-  field.custom({kind: 'radios', options: toUntranslatedOptions(standards)}, choice(standards))
+  field.custom({kind: 'radios', options: toUntranslatedOptions(standards)}, requiredChoice(standards))
 
 const breachFields = ({clock}: Deps) => ({
   standard: standardField([]),

@@ -1,5 +1,5 @@
 import type {Reader} from '#core'
-import {giftPolicyDeclaredOn} from '#modules/integrity'
+import {findGiftPolicyDeclarationDate} from '#modules/integrity'
 import {bangkokDay} from '#thai'
 import {findDutyYear} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
@@ -21,7 +21,7 @@ export const ethicsAutoCompletionRules: Record<string, AutoCompletionRule> = {
   },
   'gift-policy': {
     hears: ['GiftPolicy'],
-    dayOf: (db, {unitId, fiscalYear}) => giftPolicyDeclaredOn(db, unitId, fiscalYear),
+    dayOf: (db, {unitId, fiscalYear}) => findGiftPolicyDeclarationDate(db, unitId, fiscalYear),
   },
   'ethics-activities': {
     hears: watchedSubjects,

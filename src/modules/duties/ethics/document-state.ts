@@ -4,7 +4,7 @@ import {conflict} from '#lib'
 import {listRecordDecisions} from '#services/approvals'
 import {dutySubject} from '../duty.ts'
 import {findEthicsYear} from './ethics.store.ts'
-import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
+import {type EthicsDocumentKind, ethicsDocumentDefinitions} from './ethics.ts'
 
 /**
  * Reads the approval status of an ethics plan or report. `requests` lists all its approval requests, newest first, and
@@ -12,7 +12,7 @@ import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
  * `signed` is the latest approval, which stays in force while an amendment is drafted or submitted.
  */
 export async function readEthicsDocumentState(db: Reader, dutyId: string, kind: EthicsDocumentKind) {
-  const {matter, column} = ethicsDocuments[kind]
+  const {matter, column} = ethicsDocumentDefinitions[kind]
   const approvedId = (await findEthicsYear(db, dutyId))?.[column]
   const requests = (await listRecordDecisions(db, dutySubject, dutyId)).filter((each) => each.matter === matter)
   const request = requests.find(({id, state}) => id === approvedId || state === 'open')

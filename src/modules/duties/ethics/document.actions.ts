@@ -3,7 +3,7 @@
 import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
   findOpenDecision,
@@ -11,17 +11,17 @@ import {
   submitForApproval,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
+import {type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
 import {type DutyTable, dutySubject} from '../duty.ts'
-import {requireOpenDuty} from '../item/item.actions.ts'
+import {requireOpenDutyYear} from '../item/item.actions.ts'
 import {restoreSignedEthicsEdition} from './document.paper.ts'
 import {assertEthicsDraft, readEthicsDocumentState} from './document-state.ts'
 import {lockEthicsYear} from './ethics.actions.ts'
-import {ethicsYears, findEthicsYear, readPlannedActivities, setEthicsApproval} from './ethics.store.ts'
-import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
+import {ethicsYears, findEthicsYear, readPlannedActivities, setEthicsApprovalRequestId} from './ethics.store.ts'
+import {type EthicsDocumentKind, ethicsDocumentDefinitions} from './ethics.ts'
 import {restoreSignedEthicsPlan} from './plan.actions.ts'
 
 const isTooEarly = ({fiscalYear}: DutyTable, kind: EthicsDocumentKind, day: Day) =>
@@ -43,7 +43,7 @@ export async function findEthicsSubmissionBlocker(db: Reader, duty: DutyTable, k
  * The input for submitting a document. `earlier` holds the signature details if the document was already signed on
  * paper.
  */
-type Proposal = ApprovalRouting & {earlier?: Input<typeof paperApprovalFields>}
+type Proposal = ApprovalSubmissionInput & {earlier?: Input<typeof paperApprovalFields>}
 
 /**
  * Submits the ethics plan or report for approval, or records its earlier approval on paper.
@@ -57,7 +57,7 @@ export async function proposeEthicsDocument(
   kind: EthicsDocumentKind,
   input: Proposal,
 ) {
-  const {matter, act} = ethicsDocuments[kind]
+  const {matter, act} = ethicsDocumentDefinitions[kind]
   const duty = await lockEthicsYear(tx, dutyId)
   await assertEthicsDraft(tx.db, dutyId, kind)
   const obstacle = await findEthicsSubmissionBlocker(tx.db, duty, kind, tx.today)
@@ -65,7 +65,7 @@ export async function proposeEthicsDocument(
   if (input.earlier) {
     if (isTooEarly(duty, kind, input.earlier.doneOn)) throw invalidField('doneOn', 'ethics.problem.yearNotOver')
     assertNotBefore(input.earlier.doneOn, (await readEthicsDocumentState(tx.db, dutyId, kind)).signed?.closedOn)
-    await markFromPaper(tx, deps, act, {subjectId: dutyId, unitId: duty.unitId}, input.earlier)
+    await recordActionDoneOnPaper(tx, deps, act, {subjectId: dutyId, unitId: duty.unitId}, input.earlier)
   }
   return submitForApproval(tx, deps, {...input, matter, subjectId: dutyId})
 }
@@ -80,7 +80,7 @@ export async function amendEthicsDocument(
   await lockEthicsYear(tx, dutyId)
   if ((await readEthicsDocumentState(tx.db, dutyId, kind)).state !== 'approved')
     throw conflict('ethics.problem.notApproved')
-  await setEthicsApproval(tx, dutyId, kind, null, reason)
+  await setEthicsApprovalRequestId(tx, dutyId, kind, null, reason)
 }
 
 /**
@@ -93,12 +93,12 @@ export async function abandonEthicsAmendment(tx: Tx, dutyId: string, kind: Ethic
   const {state, signed} = await readEthicsDocumentState(tx.db, dutyId, kind)
   if (!year || !signed || state !== 'draft') throw conflict('ethics.problem.noAmendment')
   if (kind === 'plan') await restoreSignedEthicsPlan(tx, dutyId, unitId)
-  await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: signed.id}, `${kind}-restored`)
+  await ethicsYears.change(tx, year, {[ethicsDocumentDefinitions[kind].column]: signed.id}, `${kind}-restored`)
 }
 
-export function buildEthicsApprovalOnPaperHandler(kind: EthicsDocumentKind): OnPaperHandler {
+export function buildEthicsApprovalOnPaperHandler(kind: EthicsDocumentKind): PaperActionHandler {
   async function lockApproval(tx: Tx, entry: {id: string; subjectId: string}) {
-    const duty = requireOpenDuty(await duties.locked(tx, entry.subjectId, null))
+    const duty = requireOpenDutyYear(await duties.locked(tx, entry.subjectId, null))
     const {state, requests, signed, approvals} = await readEthicsDocumentState(tx.db, duty.id, kind)
     // Only the latest approval can be changed, so check that this paper signature (`entry`) belongs to it. A paper
     // signature is saved just before its approval request is created, and IDs increase over time. Its request is
@@ -108,9 +108,9 @@ export function buildEthicsApprovalOnPaperHandler(kind: EthicsDocumentKind): OnP
     return {duty, decisionId: signed.id, previousDay: approvals[1]?.closedOn}
   }
   return {
-    label: ethicsDocuments[kind].label,
+    label: ethicsDocumentDefinitions[kind].label,
     subject: dutySubject,
-    power: createApprovalSigningPolicyLoader(ethicsDocuments[kind].matter),
+    power: createApprovalSigningPolicyLoader(ethicsDocumentDefinitions[kind].matter),
     mayKeep: async (db, ability, {subjectId}) => can(ability, 'edit', dutySubject, await dutyById(db, subjectId)),
     async correct(tx, entry, facts, deps) {
       const {duty, decisionId, previousDay} = await lockApproval(tx, entry)
@@ -121,7 +121,7 @@ export function buildEthicsApprovalOnPaperHandler(kind: EthicsDocumentKind): OnP
     async withdraw(tx, entry, reason, deps) {
       const {duty, decisionId} = await lockApproval(tx, entry)
       await withdrawPriorPaperApproval(tx, {...entry, decisionId}, reason)
-      await setEthicsApproval(tx, duty.id, kind, null, reason)
+      await setEthicsApprovalRequestId(tx, duty.id, kind, null, reason)
       await restoreSignedEthicsEdition(tx, deps, duty.id, kind)
     },
   }

@@ -23,15 +23,15 @@ import {
   type DocumentTemplate,
   readSignatureLines,
 } from '#services/documents'
-import type {LivePageBlock} from '#services/live-pages'
+import type {GeneratedReportBlock} from '#services/live-pages'
 import {fiscalYearStart} from '#thai'
 import {duties, dutyById} from '../duty.store.ts'
 import {type DutyTable, dutyPath, dutySubject} from '../duty.ts'
 import {buildDutySheet} from '../evidence/live.ts'
-import {requireOpenDuty} from '../item/item.actions.ts'
+import {requireOpenDutyYear} from '../item/item.actions.ts'
 import {readEthicsDocumentState} from './document-state.ts'
-import {findEthicsYear, readPlannedActivities, setEthicsApproval} from './ethics.store.ts'
-import {type EthicsDocumentKind, ethicsDocuments} from './ethics.ts'
+import {findEthicsYear, readPlannedActivities, setEthicsApprovalRequestId} from './ethics.store.ts'
+import {type EthicsDocumentKind, ethicsDocumentDefinitions} from './ethics.ts'
 import {buildEthicsPlanTable, serialiseEthicsPlan} from './plan.ts'
 import {buildEthicsReport} from './report.ts'
 
@@ -47,8 +47,8 @@ const shippedWording = {
 }
 
 /** Converts document blocks to live-page blocks, one per heading. API clients read the report's JSON in that format. */
-function toPageBlocks(blocks: readonly DocumentBlock[]): LivePageBlock[] {
-  const sections: LivePageBlock[] = []
+function toPageBlocks(blocks: readonly DocumentBlock[]): GeneratedReportBlock[] {
+  const sections: GeneratedReportBlock[] = []
   for (const block of blocks) {
     const section = (block.kind !== 'heading' && sections.pop()) || {}
     if (block.kind === 'heading') section.heading = block.text
@@ -86,7 +86,7 @@ const authorCheck =
   }
 
 const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
-  name: ethicsDocuments[kind].matter,
+  name: ethicsDocumentDefinitions[kind].matter,
   view: 'duties/ethics/document',
   async draw(deps, db, id, issuedOn) {
     const {unitId, fiscalYear} = await dutyById(db, id)
@@ -104,7 +104,7 @@ const defineTemplate = (kind: EthicsDocumentKind): DocumentTemplate => ({
     const head = {
       unitId,
       fiscalYear,
-      title: appendAmendmentNumberToTitle(ethicsDocuments[kind].title, amendment),
+      title: appendAmendmentNumberToTitle(ethicsDocumentDefinitions[kind].title, amendment),
       back: dutyPath(id),
     }
     const model = {
@@ -144,7 +144,7 @@ export async function restoreSignedEthicsEdition(
 const governorStep = {office: 'governor', kind: 'decision'} as const
 
 function defineApproval(kind: EthicsDocumentKind): ApprovalKind {
-  const {matter, title, label, act} = ethicsDocuments[kind]
+  const {matter, title, label, act} = ethicsDocumentDefinitions[kind]
   return {
     label,
     subject: dutySubject,
@@ -195,12 +195,12 @@ function defineApproval(kind: EthicsDocumentKind): ApprovalKind {
       (kind === 'report' ? fiscalYearStart((await dutyById(db, id)).fiscalYear + 1) : null),
     async ended(tx, id, {state, decisionId}, deps) {
       await duties.locked(tx, id, null)
-      if (state === 'approved') await setEthicsApproval(tx, id, kind, decisionId)
+      if (state === 'approved') await setEthicsApprovalRequestId(tx, id, kind, decisionId)
       else await restoreSignedEthicsEdition(tx, deps, id, kind)
     },
     async reopen(tx, id) {
-      requireOpenDuty(await duties.locked(tx, id, null))
-      await setEthicsApproval(tx, id, kind, null)
+      requireOpenDutyYear(await duties.locked(tx, id, null))
+      await setEthicsApprovalRequestId(tx, id, kind, null)
     },
   }
 }

@@ -1,10 +1,15 @@
 // The print pages of the ethics plan and the yearly report, and the forms of their approval.
 import type {Deps, Translate} from '#core'
-import {buildProposalForm, listRequestDifferences, paperApprovalFields, requestDocumentName} from '#services/approvals'
+import {
+  buildSubmitForApprovalForm,
+  listRequestDifferences,
+  paperApprovalFields,
+  requestDocumentName,
+} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
-import {dutyForms, dutyReasonFields} from '../forms.ts'
+import {createDutyFormGroup, dutyReasonFields} from '../forms.ts'
 import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
 import {
   abandonEthicsAmendment,
@@ -15,11 +20,11 @@ import {
 import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
 import {readEthicsDocumentState} from './document-state.ts'
 import {findEthicsYear, readReopeningReason} from './ethics.store.ts'
-import {type EthicsDocumentKind, ethicsDocuments, ethicsYearPath} from './ethics.ts'
+import {type EthicsDocumentKind, ethicsDocumentDefinitions, ethicsYearPath} from './ethics.ts'
 
 export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDocumentKind): void {
-  const {matter, act} = ethicsDocuments[kind]
-  const form = dutyForms(router, deps, 'duty')
+  const {matter, act} = ethicsDocumentDefinitions[kind]
+  const form = createDutyFormGroup(router, deps, 'duty')
   const printPath = (id: string) => `${ethicsYearPath(id)}/${kind}`
   async function beforeSigning({duty, t}: DutyYearContext) {
     if (duty.closedOn || (await readEthicsDocumentState(deps.db, duty.id, kind)).state !== 'draft') return null
@@ -42,7 +47,7 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDoc
   })
   form('proposal', {
     ...step('proposal'),
-    ...buildProposalForm(ethicsApprovals[kind].routes, 'ethics.field'),
+    ...buildSubmitForApprovalForm(ethicsApprovals[kind].routes, 'ethics.field'),
     async suggest({duty}) {
       const {signed} = await readEthicsDocumentState(deps.db, duty.id, kind)
       return signed && {note: await readReopeningReason(deps.db, duty.id, kind)}

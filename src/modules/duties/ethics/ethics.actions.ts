@@ -1,10 +1,10 @@
-import {assertUnchanged, can, type Deps, type ReasonOnlyInput, type RowOf, type Tx} from '#core'
+import {assertVersionUnchanged, can, type Deps, type ReasonOnlyInput, type RowOf, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {loadOfficialPositionsOnDate, officialPath} from '#modules/personnel'
 import {loadUnitHeadSigningPolicy} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
-  buildRecordingContext,
+  buildSignerCheckContext,
   recordSignatureWithoutPageNotice,
   type SignerCheckContext,
   type SigningPolicy,
@@ -13,14 +13,14 @@ import {
 import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {duties} from '../duty.store.ts'
-import {requireOpenDuty} from '../item/item.actions.ts'
+import {requireOpenDutyYear} from '../item/item.actions.ts'
 import {ethicsTemplates} from './document.paper.ts'
 import {readEthicsDocumentState} from './document-state.ts'
 import {ethicsActivities, ethicsQuestions, ethicsYears, findEthicsYear, readPlannedActivities} from './ethics.store.ts'
 import {ethicsActivityKinds, ethicsQuestionSubject} from './ethics.ts'
 
 export const lockEthicsYear = async (tx: Tx, id: string) =>
-  requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', null))
+  requireOpenDutyYear(await duties.lockForUpdate(tx, id, 'edit', null))
 
 export const ethicsResponsiblePersonFields = {
   responsible: field.text(240),
@@ -33,7 +33,7 @@ export const ethicsResponsiblePersonFields = {
  * Records who is responsible for ethics in a year.
  * @param version the version of the existing record, or 0 if there is none
  */
-export async function setEthicsResponsible(
+export async function setEthicsResponsiblePerson(
   tx: Tx,
   dutyId: string,
   version: number,
@@ -41,7 +41,7 @@ export async function setEthicsResponsible(
 ): Promise<void> {
   const {unitId} = await lockEthicsYear(tx, dutyId)
   const existing = await findEthicsYear(tx.db, dutyId)
-  if (existing) assertUnchanged(existing, version)
+  if (existing) assertVersionUnchanged(existing, version)
   await ethicsYears.put(tx, existing, {...input, unitId, dutyId}, 'named')
 }
 
@@ -191,7 +191,7 @@ export async function recordMisconductMeasureSigner(tx: Tx, deps: Deps, official
   const on = {subjectId: id, unitId: official.unitId}
   const facts = [{label: 'misconduct.field.measure', value: {key: `misconduct.measure.${measure}`}}]
   const options = {
-    power: buildConductMeasureSigningPolicy(buildRecordingContext(tx, deps), official),
+    power: buildConductMeasureSigningPolicy(buildSignerCheckContext(tx, deps), official),
     field: 'orderedBy',
     facts,
   }

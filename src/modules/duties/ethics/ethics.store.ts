@@ -17,7 +17,7 @@ import {
   conductBreachPath,
   conductBreachSubject,
   type EthicsDocumentKind,
-  ethicsDocuments,
+  ethicsDocumentDefinitions,
   ethicsQuestionPath,
   ethicsQuestionSubject,
 } from './ethics.ts'
@@ -97,7 +97,7 @@ const ethicsYearQuery = cachedQuery((db, {dutyId}: {dutyId: string}) =>
 export const findEthicsYear = async (db: Reader, dutyId: string) => (await ethicsYearQuery(db, {dutyId}))[0]
 
 /** Stores the request that approved a document, or null to reopen the document. The caller has locked the year. */
-export async function setEthicsApproval(
+export async function setEthicsApprovalRequestId(
   tx: Tx,
   dutyId: string,
   kind: EthicsDocumentKind,
@@ -107,7 +107,13 @@ export async function setEthicsApproval(
   const year = await findEthicsYear(tx.db, dutyId)
   const verb = `${kind}-${requestId ? 'approved' : 'reopened'}`
   if (year)
-    await ethicsYears.change(tx, year, {[ethicsDocuments[kind].column]: requestId}, verb, reason ? {reason} : {})
+    await ethicsYears.change(
+      tx,
+      year,
+      {[ethicsDocumentDefinitions[kind].column]: requestId},
+      verb,
+      reason ? {reason} : {},
+    )
 }
 
 /** Returns the reason with which a document was last reopened. Only the audit trail has that reason. */
@@ -187,7 +193,7 @@ export async function listEthicsCasesInPeriod(db: Reader, unitId: string, from: 
   }
 }
 
-export const provinceOfOfficial = cachedQuery((db: Reader, {id}: {id: string}) =>
+export const findOfficialProvinceId = cachedQuery((db: Reader, {id}: {id: string}) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')

@@ -12,7 +12,7 @@ export type EthicsDocumentKind = (typeof ethicsDocumentKinds)[number]
  * The definitions of the ethics plan and the yearly report. `act` is the key used to record an approval that was signed
  * on paper and entered later. `column` is the column that stores the approved request's ID.
  */
-export const ethicsDocuments = {
+export const ethicsDocumentDefinitions = {
   plan: {
     matter: 'ethics-plan',
     act: 'ethics-plan-approved',

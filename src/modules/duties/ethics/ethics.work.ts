@@ -11,7 +11,7 @@ import {
   conductBreachesPath,
   conductBreachSubject,
   type EthicsDocumentKind,
-  ethicsDocuments,
+  ethicsDocumentDefinitions,
   ethicsPath,
   ethicsYearPath,
 } from './ethics.ts'
@@ -35,7 +35,7 @@ async function describeDocument({deps: {db}, caller, duty, t}: DutyPageContext, 
     kind,
     isAmending,
     state,
-    name: t(ethicsDocuments[kind].label),
+    name: t(ethicsDocumentDefinitions[kind].label),
     text: t(isAmending ? `ethics.amending.${state}` : `ethics.state.${state}`, {day: signed?.closedOn ?? ''}),
     href: latest ? decisionPath(latest.id) : null,
   }

@@ -6,14 +6,14 @@ import {parseNamesAtSubmission} from '#services/approvals'
 import {formatDay} from '#thai'
 import {readEthicsDocumentState} from './document-state.ts'
 import {listEthicsActivities, readPlannedActivities} from './ethics.store.ts'
-import {signedPlanSchema} from './signed-plan.schema.ts'
+import {signedEthicsPlanSchema} from './signed-plan.schema.ts'
 
 type Planned = Awaited<ReturnType<typeof readPlannedActivities>>[number]
 type PlanRow = Pick<Planned, 'id' | 'kind' | 'title' | 'plannedOn' | 'target' | 'notHeldReason'>
 
 export const parseEthicsPlanSnapshot = createImmutableJsonReader<
-  AssertSchemaAccepts<typeof signedPlanSchema, PlanRow[]>
->('signed plan', signedPlanSchema)
+  AssertSchemaAccepts<typeof signedEthicsPlanSchema, PlanRow[]>
+>('signed plan', signedEthicsPlanSchema)
 
 /** Serialises the planned activities as the JSON snapshot that is stored with an approval request. */
 export const serialiseEthicsPlan = (plan: PlanRow[]): string =>

@@ -1,6 +1,6 @@
 // Two live pages on the office's ethics work: the code of conduct, and a summary that also serves as the yearly report.
 import {countDeletedInYear} from '#services/disposal'
-import type {LivePage, LivePageBlock} from '#services/live-pages'
+import type {GeneratedReportBlock, YearlyReportGenerator} from '#services/live-pages'
 import {findUnrecordedPeriod} from '#services/settings'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {findDutyYear} from '../duty.store.ts'
@@ -14,7 +14,7 @@ import {
 import {conductBreachSanctions, ethicsQuestionSubject, ethicsStandardsInForce} from './ethics.ts'
 import {buildEthicsPlanTable, buildPlanProgressSection, readSignedEthicsPlan} from './plan.ts'
 
-type EthicsReportRequest = Omit<Parameters<LivePage>[0], 'deps'>
+type EthicsReportRequest = Omit<Parameters<YearlyReportGenerator>[0], 'deps'>
 
 /** Loads the content shared by both ethics pages. Returns null until the year records who is responsible for ethics. */
 async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsReportRequest) {
@@ -34,14 +34,14 @@ async function loadSharedContent({db, provinceId, fiscalYear, on, t}: EthicsRepo
   // this check to a shared wrapper. The wrapper is not used here, because it would also hide the sections that do not
   // need those records.
   const unrecorded = await findUnrecordedPeriod(db, ethicsRecordsStartDateSource, period, t)
-  const blocks = (withoutActivities: string): LivePageBlock[] => [
+  const blocks = (withoutActivities: string): GeneratedReportBlock[] => [
     {heading: t('duty.field.responsible'), text: [year.responsible, year.namedBy].filter(Boolean).join(' ตาม')},
     {heading: t('ethics.activities'), ...(rows.length > 0 ? {table: {head, rows}} : {text: withoutActivities})},
   ]
   return {year, unrecorded, blocks}
 }
 
-export const buildEthicsCodeLivePage: LivePage = async (context) => {
+export const buildEthicsCodeLivePage: YearlyReportGenerator = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const found = await loadSharedContent(context)
   if (!found) return null
@@ -59,7 +59,7 @@ export const buildEthicsCodeLivePage: LivePage = async (context) => {
   ]
 }
 
-export async function buildEthicsReport(context: EthicsReportRequest): Promise<LivePageBlock[] | null> {
+export async function buildEthicsReport(context: EthicsReportRequest): Promise<GeneratedReportBlock[] | null> {
   const {db, provinceId, fiscalYear, t} = context
   const found = await loadSharedContent(context)
   if (!found) return null

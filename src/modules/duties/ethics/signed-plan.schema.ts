@@ -10,4 +10,4 @@ const planRowSchema = z.object({
   title: z.string(),
 })
 
-export const signedPlanSchema = z.array(planRowSchema)
+export const signedEthicsPlanSchema = z.array(planRowSchema)

@@ -3,8 +3,8 @@ import {notFound, orNotFound} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, correctionReason, field, parseQueryParams, type Routes} from '#web'
 import {thaiDate} from '#web/fields'
-import {dutyForms, validateDatesNotInFuture} from '../forms.ts'
-import {resolveFiscalDate} from '../list/list.ts'
+import {createDutyFormGroup, validateDatesNotInFuture} from '../forms.ts'
+import {resolveMonthDayInFiscalYear} from '../list/list.ts'
 import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
 import {ethicsDocumentRoutes} from './document.routes.ts'
 import {readEthicsDocumentState} from './document-state.ts'
@@ -14,7 +14,7 @@ import {
   ethicsActivityFields,
   ethicsResponsiblePersonFields,
   recordEthicsReportSent,
-  setEthicsResponsible,
+  setEthicsResponsiblePerson,
   withdrawEthicsReportSending,
 } from './ethics.actions.ts'
 import {findEthicsYear, listEthicsActivities, readPlannedActivities} from './ethics.store.ts'
@@ -27,7 +27,7 @@ import {
 } from './plan.actions.ts'
 
 export function ethicsYearRoutes(router: Routes, deps: Deps): void {
-  const form = dutyForms(router, deps, 'duty')
+  const form = createDutyFormGroup(router, deps, 'duty')
   const load = (ctx: Ctx) => requireDutyYear(ctx, deps, 'edit', 'ethics')
   const ofYear = (name: string, path = name) => ({
     path: `${ethicsYearPath(':id')}/${path}`,
@@ -102,7 +102,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     check: ({namedOn}) => validateDatesNotInFuture({namedOn}, deps),
     values: ({row}) => row ?? {},
     version: ({row}) => row?.version ?? 0,
-    run: (tx, {duty}, input, {version}) => setEthicsResponsible(tx, duty.id, version, input),
+    run: (tx, {duty}, input, {version}) => setEthicsResponsiblePerson(tx, duty.id, version, input),
   })
   form('activity', {
     ...ofYear('activity'),
@@ -157,7 +157,7 @@ export function ethicsYearRoutes(router: Routes, deps: Deps): void {
     },
     fields: {sentOn: field.actDay(), letter: field.text(120)},
     adapt: ({duty}) => ({
-      sentOn: pastDay((day) => day >= resolveFiscalDate(duty.fiscalYear, '09-01'), 'ethics.tooEarly'),
+      sentOn: pastDay((day) => day >= resolveMonthDayInFiscalYear(duty.fiscalYear, '09-01'), 'ethics.tooEarly'),
     }),
     values: () => ({sentOn: deps.clock.today()}),
     run: (tx, {duty}, input) => recordEthicsReportSent(tx, deps, duty.id, input),

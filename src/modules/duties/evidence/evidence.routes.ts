@@ -2,13 +2,13 @@ import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showIssuedDocument} from '#services/documents'
-import {collectLivePages} from '#services/live-pages'
+import {collectYearlyReportGenerators} from '#services/live-pages'
 import {fiscalYearOf} from '#thai'
 import {buildTranslatedOptions, type Ctx, field, type Routes, withdrawalForm} from '#web'
-import {buildFieldError, choice, requiredText, thaiDate} from '#web/fields'
+import {buildFieldError, requiredChoice, requiredText, thaiDate} from '#web/fields'
 import {dutyById, dutyEvidenceById, dutyItems} from '../duty.store.ts'
 import {dutyEvidencePath, dutyItemPath} from '../duty.ts'
-import {dutyForms, dutyItemFormOptions, dutyReasonFields} from '../forms.ts'
+import {createDutyFormGroup, dutyItemFormOptions, dutyReasonFields} from '../forms.ts'
 import {requireDutyItem} from '../year/load.ts'
 import {addDutyEvidence, dutyEvidenceWithdrawal} from './evidence.actions.ts'
 import {dutyEvidenceTemplate} from './live.ts'
@@ -17,7 +17,7 @@ export const webUrlSchema = () =>
   requiredText(2000).refine((url) => /^https?:\/\/\S+$/i.test(url) && URL.canParse(url), 'dutyItem.noAddress')
 
 export function dutyEvidenceRoutes(router: Routes, deps: Deps): void {
-  const form = dutyForms(router, deps, 'dutyItem')
+  const form = createDutyFormGroup(router, deps, 'dutyItem')
   const today = () => ({onDay: deps.clock.today()})
   const title = field.text(240, {label: 'dutyItem.evidenceTitle'})
   const onDay = field.withSchema(
@@ -26,12 +26,12 @@ export function dutyEvidenceRoutes(router: Routes, deps: Deps): void {
   )
   const accept = buildAcceptAttribute()
   const pageFields = () => {
-    const pages = [...collectLivePages(deps).keys()]
+    const pages = [...collectYearlyReportGenerators(deps).keys()]
     const options = (t: Translate) => buildTranslatedOptions(pages, 'live', t)
     return {
       page: field.custom(
         {kind: 'select', label: 'dutyItem.form.page', help: 'dutyItem.pageHelp', options},
-        choice(pages),
+        requiredChoice(pages),
       ),
       fiscalYear: field.integer(2550, fiscalYearOf(deps.clock.today()) + 1),
     }

@@ -3,18 +3,18 @@
 import {type Deps, type Reader, translator} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import type {DocumentTemplate} from '#services/documents'
-import {buildReportBlocksModel, collectLivePages, type LivePageBlock} from '#services/live-pages'
+import {buildReportBlocksModel, collectYearlyReportGenerators, type GeneratedReportBlock} from '#services/live-pages'
 import {dutyById, dutyEvidenceById} from '../duty.store.ts'
 import {type DutyEvidenceTable, dutyItemPath} from '../duty.ts'
-import {readPublishedBlocks} from '../openness/disclosure.store.ts'
+import {loadLatestPublishedPageSnapshot} from '../openness/disclosure.store.ts'
 
 type LivePageKey = Pick<DutyEvidenceTable, 'page' | 'fiscalYear'>
 
 /** Generates a live page's blocks for a fiscal year. Returns null if the page no longer exists or has no content. */
 export async function generateLivePage(deps: Deps, db: Reader, provinceId: string, {page, fiscalYear}: LivePageKey) {
-  const live = collectLivePages(deps).get(page ?? '')
+  const live = collectYearlyReportGenerators(deps).get(page ?? '')
   if (!live || fiscalYear === null) return null
-  const readPublished = (year: number) => readPublishedBlocks(db, provinceId, page ?? '', year)
+  const readPublished = (year: number) => loadLatestPublishedPageSnapshot(db, provinceId, page ?? '', year)
   return live({deps, db, provinceId, fiscalYear, readPublished, on: deps.clock.today(), t: translator('th')})
 }
 
@@ -23,7 +23,7 @@ export async function buildDutySheet(
   deps: Deps,
   db: Reader,
   {unitId, ...head}: {unitId: string; title: string; fiscalYear: number | null; back: string},
-  blocks: readonly LivePageBlock[],
+  blocks: readonly GeneratedReportBlock[],
 ) {
   const {unit} = await loadOfficeNames(deps, db, unitId)
   return {...head, crumbs: [], province: unit, on: deps.clock.today(), blocks: buildReportBlocksModel(blocks)}

@@ -13,7 +13,7 @@ import {type DutyItemOwner, listPossibleItemOwners} from './owner.store.ts'
  * Returns the duty year if it is still open.
  * @throws Refusal conflict if the year is closed
  */
-export function requireOpenDuty(duty: DutyTable): DutyTable {
+export function requireOpenDutyYear(duty: DutyTable): DutyTable {
   if (duty.closedOn) throw conflict('duty.isClosed')
   return duty
 }
@@ -26,7 +26,7 @@ export async function lockDutyItem(tx: Tx, id: string, action: 'answer' | 'edit'
   const seen = orNotFound(await dutyItems.one(tx.db, tx.ability, id))
   const duty = await duties.locked(tx, seen.dutyId, null)
   const item = await dutyItems.lockForUpdate(tx, id, action, version)
-  requireOpenDuty(duty)
+  requireOpenDutyYear(duty)
   if (item.state === 'dropped') throw conflict('dutyItem.isDropped')
   return item
 }
@@ -56,7 +56,7 @@ export async function assignDutyItems(
   ownerId: string,
   dueOn: Day | null = null,
 ) {
-  const duty = requireOpenDuty(await duties.lockForUpdate(tx, dutyId, 'edit', null))
+  const duty = requireOpenDutyYear(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   const those = (await listDutyItems(tx.db, dutyId)).filter(({id}) => ids.includes(id))
   const dueDays = those.filter(({state}) => state === 'open').map((item) => dueOn ?? item.dueOn)
   const {name} = await requireValidOwner(tx, duty.unitId, ownerId, dueDays)
@@ -75,7 +75,7 @@ type ItemInput = {title: string; demands: string[]; ownerId: string; dueOn: Day}
 
 /** Adds an extra item that is not on the checklist. Its code begins with `+`, which checklist codes cannot. */
 export async function addExtraDutyItem(tx: Tx, dutyId: string, {demands, ...input}: ItemInput): Promise<string> {
-  const {unitId, kind} = requireOpenDuty(await duties.lockForUpdate(tx, dutyId, 'edit', null))
+  const {unitId, kind} = requireOpenDutyYear(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   const {name} = await requireValidOwner(tx, unitId, input.ownerId, [input.dueOn])
   const all = await listDutyItems(tx.db, dutyId)
   if (all.length >= maxDutyItems) throw invalidField('title', 'dutyItem.tooMany', {most: maxDutyItems})
@@ -127,7 +127,7 @@ async function validateCompletion(tx: Tx, item: DutyItemTable, met: readonly str
  * Saves an item's answer and optionally marks it as done. A user who completes an unassigned item becomes its owner.
  * @throws Refusal invalid if it is marked as done with unmet requirements or no evidence
  */
-export async function answerDutyItem(
+export async function saveDutyItemAnswer(
   tx: Tx,
   id: string,
   version: number | null,
@@ -154,7 +154,7 @@ export async function answerDutyItem(
  */
 export async function finishDutyItem(tx: Tx, id: string, answer?: string): Promise<void> {
   const item = await lockDutyItem(tx, id, 'answer')
-  await answerDutyItem(tx, id, null, {answer: answer ?? item.answer, met: readJson(item.demands), done: true})
+  await saveDutyItemAnswer(tx, id, null, {answer: answer ?? item.answer, met: readJson(item.demands), done: true})
 }
 
 /**

@@ -1,12 +1,12 @@
-import {assertUnchanged, can, type Deps, type Reader} from '#core'
+import {assertVersionUnchanged, can, type Deps, type Reader} from '#core'
 import {notFound, readJson} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
-import {collectLivePages} from '#services/live-pages'
+import {collectYearlyReportGenerators} from '#services/live-pages'
 import {fiscalYearEnd, formatDay} from '#thai'
 import {type Ctx, callout, fact, field, type Routes, show} from '#web'
 import {buildFieldError, optionalText, requiredText} from '#web/fields'
-import {dutyName, listDutyEvidence} from '../duty.store.ts'
+import {formatDutyYearName, listDutyEvidence} from '../duty.store.ts'
 import {
   type DutyEvidenceTable,
   dutyEvidencePath,
@@ -17,7 +17,7 @@ import {
 } from '../duty.ts'
 import {
   buildRequirementCheckboxes,
-  dutyForms,
+  createDutyFormGroup,
   dutyItemFormOptions,
   dutyReasonFields,
   listMetRequirementIndexes,
@@ -45,7 +45,7 @@ import {
   requireDutyYear,
 } from '../year/load.ts'
 import {listAutoCompletionRules} from './completion.ts'
-import {addExtraDutyItem, answerDutyItem, changeDutyItem, reopenDutyItem, waiveDutyItem} from './item.actions.ts'
+import {addExtraDutyItem, changeDutyItem, reopenDutyItem, saveDutyItemAnswer, waiveDutyItem} from './item.actions.ts'
 import {type DutyItemOwner, dutyOwnerOptions, listPossibleItemOwners} from './owner.store.ts'
 import {loadDutyItemSummary} from './summary.store.ts'
 import {buildDutyItemRows} from './summary.ts'
@@ -72,7 +72,7 @@ const withOwners = async ({deps, duty}: DutyYearContext) => ({
 })
 
 export function dutyItemRoutes(router: Routes, deps: Deps): void {
-  const form = dutyForms(router, deps, 'dutyItem')
+  const form = createDutyFormGroup(router, deps, 'dutyItem')
   form('item', {
     path: `${dutyPath(':id')}/item`,
     load: async (ctx: Ctx) => withChecklistContext(await requireDutyYear(ctx, deps, 'edit')),
@@ -141,8 +141,8 @@ export function dutyItemRoutes(router: Routes, deps: Deps): void {
     run(tx, {item}, input, {version}) {
       // Each ticked checkbox is submitted as a position in the item's list of requirements. Reject the form if the item
       // has changed since it was shown, because the positions could now mean other requirements.
-      assertUnchanged(item, version)
-      return answerDutyItem(tx, item.id, item.version, input)
+      assertVersionUnchanged(item, version)
+      return saveDutyItemAnswer(tx, item.id, item.version, input)
     },
   })
   form('waiver', {
@@ -172,7 +172,8 @@ function listItemActions(
   const {id, state} = item
   const answers = may.answer && state !== 'dropped'
   const canEdit = may.keep && state !== 'dropped'
-  const offered = collectLivePages(deps).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
+  const offered =
+    collectYearlyReportGenerators(deps).has(item.page ?? '') && !shown.some(({page}) => page === item.page)
   const first = state === 'open' && shown.length === 0 && !own
   const link = (shows: boolean, name: string, next = false) =>
     shows ? [{name, label: t(`dutyItem.way.${name}`), href: `${dutyItemPath(id)}/${name}`, next}] : []
@@ -196,7 +197,7 @@ async function buildEvidenceModels(
   const answers = can(caller.ability, 'answer', dutyItemSubject, item)
   const ids = rows.flatMap(({id, withdrawnOn}) => (answers || !withdrawnOn ? id : []))
   const files = await listFileViewsByRecord(deps, dutyEvidenceSubject, ids, t)
-  const pages = collectLivePages(deps)
+  const pages = collectYearlyReportGenerators(deps)
   return rows.map(({id, form, title, url, page, fiscalYear, onDay, withdrawnOn, reason, recordedByName}) => {
     const isFrozen = duty.closedOn !== null && item.state !== 'dropped'
     const gone = form === 'page' && !isFrozen && !pages.has(page ?? '')
@@ -249,7 +250,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     version: item.version,
     title: `${code} ${item.title}`,
     crumbs: [...above.slice(0, -1), {label: code, href: null}],
-    lead: dutyName(duty, t),
+    lead: formatDutyYearName(duty, t),
     badge: row?.badge ?? null,
     demands: parseItemRequirements(item).map((text) => ({
       text: section?.wordDemand?.(text) ?? text,

@@ -12,7 +12,7 @@ import {
   buildRewordedItemChanges,
   lockDutyItem,
   reopenedItemColumns,
-  requireOpenDuty,
+  requireOpenDutyYear,
 } from '../item/item.actions.ts'
 import {findImprovementTargetCode} from '../pmqa/evaluation.ts'
 import {loadPmqaYear} from '../pmqa/pmqa.store.ts'
@@ -82,7 +82,7 @@ export const isChecklistFrozen = async (db: Reader, duty: DutyTable): Promise<bo
   duty.kind === 'pmqa' && hasReachedPmqaStage((await loadPmqaYear(db, duty)).stage, 'reviewed')
 
 export async function assertChecklistEditable(db: Reader, duty: DutyTable): Promise<void> {
-  if (await isChecklistFrozen(db, requireOpenDuty(duty))) throw conflict('dutyList.problem.reviewed')
+  if (await isChecklistFrozen(db, requireOpenDutyYear(duty))) throw conflict('dutyList.problem.reviewed')
 }
 
 /**
@@ -112,7 +112,7 @@ async function beginChecklistEdit(
 }
 
 export async function setChecklistSource(tx: Tx, deps: Deps, id: string, version: number, source: string | null) {
-  const duty = requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', version))
+  const duty = requireOpenDutyYear(await duties.lockForUpdate(tx, id, 'edit', version))
   await duties.change(tx, duty, {listEditedOn: tx.today, ...buildSourceChanges(tx, deps, duty, source)}, 'relisted')
 }
 

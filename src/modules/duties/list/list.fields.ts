@@ -1,7 +1,7 @@
 // The fields and validation of a checklist item, whether entered in a form or imported from a workbook row.
 import {type Deps, type Reader, type Translate, translator} from '#core'
 import {type Problem, readJson} from '#lib'
-import {collectLivePages} from '#services/live-pages'
+import {collectYearlyReportGenerators} from '#services/live-pages'
 import {arabicDigits} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalChoice, optionalText, requiredText} from '#web/fields'
@@ -16,7 +16,7 @@ import {type ChecklistItem, loadChecklist, normaliseItemTitle} from './list.ts'
  */
 export async function loadChecklistContext(deps: Deps, db: Reader, duty: DutyTable) {
   const items = await listDutyItems(db, duty.id)
-  const live = collectLivePages(deps)
+  const live = collectYearlyReportGenerators(deps)
   const names = [...new Set([...live.keys(), ...items.flatMap(({page}) => page ?? [])])]
   const pages = (t: Translate = translator('th')) =>
     names.map((value) => ({value, label: live.has(value) ? t(`live.${value}`) : value}))

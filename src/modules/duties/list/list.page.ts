@@ -1,5 +1,5 @@
 // Describes in sentences how a changed checklist would affect a duty year's items.
-import {collectLivePages} from '#services/live-pages'
+import {collectYearlyReportGenerators} from '#services/live-pages'
 import type {DutyItemTable} from '../duty.ts'
 import type {DutyPageContext} from '../kind-hooks.ts'
 import {listDisclosures} from '../openness/disclosure.store.ts'
@@ -14,7 +14,7 @@ export async function describeChecklistChanges(
   const say = (what: string, {code, title}: {code: string; title: string}) => t(`duty.change.${what}`, {code, title})
   const sentence = (item: DutyItemTable, ...parts: (string | false)[]) =>
     [...parts, published.has(item.id) && t('duty.change.public')].filter(Boolean).join(' · ')
-  const livePages = collectLivePages(deps)
+  const livePages = collectYearlyReportGenerators(deps)
   const describePage = ({page, yearsBack}: ChecklistItem) =>
     livePages.has(page ?? '') &&
     t('duty.change.usesPage', {title: t(`live.${page}`), year: duty.fiscalYear - yearsBack})

@@ -10,7 +10,7 @@ import {
   tableUploadField,
 } from '#services/imports'
 import {type Ctx, correctionReason, field, formGroup, type Routes, sendWorkbook} from '#web'
-import {dutyName} from '../duty.store.ts'
+import {formatDutyYearName} from '../duty.store.ts'
 import {dutyItemPath, dutyPath} from '../duty.ts'
 import {type DutyItemContext, type DutyYearContext, requireDutyItem, requireDutyYear} from '../year/load.ts'
 import {
@@ -100,7 +100,7 @@ export function checklistRoutes(router: Routes, deps: Deps): void {
   })
   router.get(`${checklistWorkbookPath(':id')}/example.xlsx`, async (ctx) => {
     const {duty, context, t} = await withChecklistContext(await requireDutyYear(ctx, deps, 'edit'))
-    sendWorkbook(ctx, dutyName(duty, t).replaceAll('/', '-'), await writeChecklistWorkbook(context))
+    sendWorkbook(ctx, formatDutyYearName(duty, t).replaceAll('/', '-'), await writeChecklistWorkbook(context))
   })
   form('replacement', {
     path: `${checklistWorkbookPath(':id')}/:table`,

@@ -8,9 +8,9 @@ import {z} from 'zod'
 import type {Deps} from '#core'
 import {ruleCertainties} from '#core/rules'
 import {createObjectCache, Refusal} from '#lib'
-import {buddhistOffset, type Day, isDay} from '#thai'
+import {buddhistEraYearOffset, type Day, isDay} from '#thai'
 import type {DutyItemTable, DutyKind} from '../duty.ts'
-import {type LivePageOption, type MatchableItem, matchRewordedTitles} from './reworded-titles.ts'
+import {type ChecklistItemMatchFields, type LivePageOption, matchRewordedTitles} from './reworded-titles.ts'
 
 export const maxDutyItems = 1000
 
@@ -43,9 +43,9 @@ const checklistFileSchema = z.strictObject({
 })
 
 /** Converts `MM-DD` to a date in the given fiscal year, or `+MM-DD` to a date in the following fiscal year. */
-export function resolveFiscalDate(fiscalYear: number, due: string): Day {
+export function resolveMonthDayInFiscalYear(fiscalYear: number, due: string): Day {
   const monthDay = due.replace(/^\+/, '')
-  return `${fiscalYear - buddhistOffset + Number(due !== monthDay) - Number(monthDay >= '10')}-${monthDay}`
+  return `${fiscalYear - buddhistEraYearOffset + Number(due !== monthDay) - Number(monthDay >= '10')}-${monthDay}`
 }
 
 const suppliedChecklistsDir = fileURLToPath(new URL('../../../../rules/duties', import.meta.url))
@@ -108,7 +108,7 @@ function readList(file: ListFile, kind: DutyKind, fiscalYear: number) {
       position,
       demands: JSON.stringify(demands),
       more: JSON.stringify(more),
-      dueOn: resolveFiscalDate(fiscalYear, due),
+      dueOn: resolveMonthDayInFiscalYear(fiscalYear, due),
     })),
   }
 }
@@ -133,7 +133,7 @@ export const normaliseItemTitle = (title: string): string => title.replace(/\s/g
  * match by evidence page or similar title too. Returns every match in `all`, and the matches based on more than the
  * code in `recognised`.
  */
-export function matchChecklistEntries<Entry extends MatchableItem>(
+export function matchChecklistEntries<Entry extends ChecklistItemMatchFields>(
   items: readonly DutyItemTable[],
   entries: readonly Entry[],
   pages: LivePageOption[] = [],
@@ -142,7 +142,7 @@ export function matchChecklistEntries<Entry extends MatchableItem>(
   const freeItems = () => [...new Set(items).difference(new Set(all.values()))]
   const freeEntries = () => entries.filter((entry) => !all.has(entry))
   const freeItaItems = () => freeItems().filter((item) => item.kind === 'openness' && isOnChecklist(item))
-  function matchBy(key: (each: MatchableItem) => unknown, candidates = freeItems()) {
+  function matchBy(key: (each: ChecklistItemMatchFields) => unknown, candidates = freeItems()) {
     const groups = Map.groupBy(candidates.filter(key), key)
     for (const entry of freeEntries()) {
       const item = groups.get(key(entry))?.shift()

@@ -5,7 +5,7 @@
  * The fields used to match items between an old and a new checklist. `page` names the Mukda-generated page that serves
  * as the item's evidence, and is undefined if not specified.
  */
-export type MatchableItem = {code: string; title: string; page?: string | null | undefined}
+export type ChecklistItemMatchFields = {code: string; title: string; page?: string | null | undefined}
 
 export type LivePageOption = {value: string; label: string}
 
@@ -50,7 +50,7 @@ function compareTitles(one: ParsedTitle, other: ParsedTitle): number {
  * are paired only if each is clearly the other's best match. An item can also match by the title of its linked live
  * page.
  */
-export function matchRewordedTitles<Item extends MatchableItem, Entry extends MatchableItem>(
+export function matchRewordedTitles<Item extends ChecklistItemMatchFields, Entry extends ChecklistItemMatchFields>(
   items: Item[],
   entries: Entry[],
   pages: LivePageOption[],

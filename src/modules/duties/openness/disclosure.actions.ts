@@ -8,7 +8,7 @@ import {duties, dutyById, dutyItems, listDutyEvidence} from '../duty.store.ts'
 import {type DutyItemTable, dutyEvidenceSubject} from '../duty.ts'
 import {addDutyEvidence} from '../evidence/evidence.actions.ts'
 import {generateLivePage} from '../evidence/live.ts'
-import {answerDutyItem, lockDutyItem, reopenedItemColumns} from '../item/item.actions.ts'
+import {lockDutyItem, reopenedItemColumns, saveDutyItemAnswer} from '../item/item.actions.ts'
 import {disclosureScores, disclosures, findLatestDisclosure, listDisclosureScores} from './disclosure.store.ts'
 import {
   type DisclosurePart,
@@ -86,7 +86,7 @@ async function publishEdition(
   const snapshot = {title: item.title, pages: JSON.stringify(pages), content: JSON.stringify(content)}
   await disclosures.add(tx, {...row, ...snapshot, state: 'standing'}, 'published')
   const done = readJson(item.demands).every((demand) => met.includes(demand))
-  await answerDutyItem(tx, item.id, null, {answer: item.answer, met, done, doneOn: item.doneOn ?? publishedOn})
+  await saveDutyItemAnswer(tx, item.id, null, {answer: item.answer, met, done, doneOn: item.doneOn ?? publishedOn})
 }
 
 /**
@@ -94,7 +94,7 @@ async function publishEdition(
  * those pages to the item as evidence.
  * @throws Refusal
  */
-export async function publishItemPages(
+export async function publishGeneratedDisclosurePages(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -123,7 +123,11 @@ export async function publishDisclosureItems(
   for (const id of ids) {
     const item = await lockPublishableItem(tx, id, null)
     if ((await findLatestDisclosure(tx.db, id))?.state === 'standing') throw conflict('openness.problem.isPublic')
-    await publishItemPages(tx, deps, id, {version: null, ...seen, met: readJson(checked ? item.demands : item.met)})
+    await publishGeneratedDisclosurePages(tx, deps, id, {
+      version: null,
+      ...seen,
+      met: readJson(checked ? item.demands : item.met),
+    })
   }
 }
 

@@ -10,11 +10,11 @@ import {dutyEvidenceSubject} from '../duty.ts'
 import {webUrlSchema} from '../evidence/evidence.routes.ts'
 import {
   buildRequirementCheckboxes,
-  dutyForms,
+  createDutyFormGroup,
   dutyReasonFields,
+  entryRemovalFields,
   listMetRequirementIndexes,
   parseItemRequirements,
-  removalFields,
   validateDatesNotInFuture,
   validateRemovalReason,
 } from '../forms.ts'
@@ -27,9 +27,9 @@ import {
   hasLinkScreenshot,
   listPublishableEvidence,
   previewHashField,
+  publishGeneratedDisclosurePages,
   publishItemFiles,
   publishItemLink,
-  publishItemPages,
   recordDisclosureScore,
   withdrawDisclosure,
 } from './disclosure.actions.ts'
@@ -81,7 +81,7 @@ const findLatestLinkUrl = async ({deps, item}: DutyItemContext) =>
   (await listDutyEvidence(deps.db, 'itemId', item.id)).findLast((row) => row.url && !row.withdrawnOn)?.url
 
 export function disclosureRoutes(router: Routes, deps: Deps): void {
-  const form = dutyForms(router, deps, 'dutyItem')
+  const form = createDutyFormGroup(router, deps, 'dutyItem')
   form('pages', {
     ...disclosureFormOptions(deps, 'pages'),
     fields: {met: buildRequirementCheckboxes([]), seen: field.hidden(optionalText(20))},
@@ -91,7 +91,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     version: ({item}) => item.version,
     view: 'duties/openness/publish',
     model: async (opened, {page}) => ({...(await page()), ...(await buildPreview(opened))}),
-    run: (tx, {item}, input, {version}) => publishItemPages(tx, deps, item.id, {...input, version}),
+    run: (tx, {item}, input, {version}) => publishGeneratedDisclosurePages(tx, deps, item.id, {...input, version}),
   })
   form('link', {
     ...disclosureFormOptions(deps, 'link'),
@@ -183,7 +183,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
       remark: field.textarea(4000, {optional: true}),
       explanation: field.textarea(4000, {optional: true}),
       finalScore: field.integer(0, 100, {optional: true}),
-      ...removalFields,
+      ...entryRemovalFields,
     },
     widgets: ({row}) => (row ? {} : {remove: null, reason: null}),
     check: validateRemovalReason,

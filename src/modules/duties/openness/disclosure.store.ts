@@ -84,7 +84,7 @@ export const listPublishedItems = (db: Reader, provinceId: string, year: number)
  * Reads the most recently published snapshot of the generated page `page` for a fiscal year. The disclosures of all
  * checklist items are searched.
  */
-export async function readPublishedBlocks(db: Reader, provinceId: string, page: string, year: number) {
+export async function loadLatestPublishedPageSnapshot(db: Reader, provinceId: string, page: string, year: number) {
   const editions = await selectPublicEditions(db, provinceId)
     .select('disclosure.content')
     .where('disclosure.pages', 'like', `%"${page}"%`)

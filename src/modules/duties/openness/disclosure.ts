@@ -2,11 +2,11 @@
 // of live pages, files, or a link.
 import {z} from 'zod'
 import {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson} from '#lib'
-import type {LivePageBlock} from '#services/live-pages'
+import type {GeneratedReportBlock} from '#services/live-pages'
 import {addYears, type Day, isDay} from '#thai'
 import {type DutyItemTable, type DutyTable, dutyItemPath, dutyPath} from '../duty.ts'
-import {resolveFiscalDate} from '../list/list.ts'
-import {publishedPartsSchema} from './published-parts.schema.ts'
+import {resolveMonthDayInFiscalYear} from '../list/list.ts'
+import {disclosureSnapshotSchema} from './published-parts.schema.ts'
 
 declare module '#core' {
   interface Database {
@@ -64,14 +64,14 @@ export type DisclosureScoreTable = ItemRowColumns & {
   finalScore: number | null
 }
 
-export type DisclosurePart = {name: string; title: string; fiscalYear: number; blocks: LivePageBlock[]}
+export type DisclosurePart = {name: string; title: string; fiscalYear: number; blocks: GeneratedReportBlock[]}
 
 export const parseDisclosureSnapshot = createImmutableJsonReader<
-  AssertSchemaAccepts<typeof publishedPartsSchema, DisclosurePart[]>
->('published parts', publishedPartsSchema)
+  AssertSchemaAccepts<typeof disclosureSnapshotSchema, DisclosurePart[]>
+>('published parts', disclosureSnapshotSchema)
 
 /** A generated page that should be part of an item's disclosure but has no content, with the reason. */
-export type MissingDisclosurePart = {page: string; fiscalYear: number; reason: LivePageBlock['missingBecause']}
+export type MissingDisclosurePart = {page: string; fiscalYear: number; reason: GeneratedReportBlock['missingBecause']}
 
 export const opennessPortalSegment = 'open'
 export const publicDisclosurePath = (year?: number, code?: string): string =>
@@ -106,7 +106,7 @@ export const findCustomItaCalendar = ({more}: DutyCalendarColumns): {year: numbe
 export function listItaPhases(duty: DutyCalendarColumns): ItaPhase[] {
   const own = findCustomItaCalendar(duty)
   const dayOf = (day: string) =>
-    own ? addYears(day, duty.fiscalYear - own.year) : resolveFiscalDate(duty.fiscalYear, day)
+    own ? addYears(day, duty.fiscalYear - own.year) : resolveMonthDayInFiscalYear(duty.fiscalYear, day)
   const windows = (own ?? checklistExtrasSchema.safeParse(readJson(duty.more)).data)?.windows ?? []
   return windows.map(({name, from, until}) => ({name, from: dayOf(from), until: dayOf(until)}))
 }

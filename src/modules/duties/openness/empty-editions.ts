@@ -1,7 +1,7 @@
 // Finds disclosure pages that were published without any figures. Earlier releases of Mukda treated such pages as ready
 // to publish.
 
-import {addIncompleteRecordsNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
+import {addIncompleteRecordsNote, collectYearlyReportGenerators, type GeneratedReportBlock} from '#services/live-pages'
 import type {DutyPageContext} from '../kind-hooks.ts'
 import {readCurrentDisclosureContents} from './disclosure.store.ts'
 import {parseDisclosureSnapshot} from './disclosure.ts'
@@ -10,10 +10,10 @@ import {parseDisclosureSnapshot} from './disclosure.ts'
  * Recognises the 'no records for this period' note by its text. Earlier releases stored that note without the
  * `missingBecause` marker.
  */
-const isMissingNote = ({text, missingBecause}: LivePageBlock) =>
+const isMissingNote = ({text, missingBecause}: GeneratedReportBlock) =>
   missingBecause || text?.includes('จึงไม่ทราบจำนวนของช่วงเวลา')
 
-function lacksFigures(blocks: LivePageBlock[]): boolean {
+function lacksFigures(blocks: GeneratedReportBlock[]): boolean {
   const cells = blocks.flatMap(({table}) => table?.rows.flatMap((row) => row.slice(1)) ?? [])
   if (cells.length === 0) return blocks.every(isMissingNote)
   return cells.includes('*') && !cells.some((cell) => /\d/.test(cell))
@@ -32,7 +32,7 @@ export async function listItemIdsWithEmptyDisclosure(
   for (const {itemId, content} of await readCurrentDisclosureContents(deps.db, by, id)) {
     const [part] = parseDisclosureSnapshot(content)
     if (!part) continue
-    const counts = collectLivePages(deps).get(part.name)?.counts
+    const counts = collectYearlyReportGenerators(deps).get(part.name)?.counts
     const request = {db: deps.db, fiscalYear: part.fiscalYear, on: deps.clock.today(), t}
     if (
       lacksFigures(part.blocks) ||

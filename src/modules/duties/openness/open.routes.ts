@@ -5,7 +5,7 @@ import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {filesOfRecord, formatFileSize, sendFile} from '#services/files'
-import {addIncompleteRecordsNote, collectLivePages, type LivePageBlock} from '#services/live-pages'
+import {addIncompleteRecordsNote, collectYearlyReportGenerators, type GeneratedReportBlock} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Ctx, listPortals, type PageRouteRegistrar, show, translatorFor} from '#web'
 import {dutyEvidenceSubject} from '../duty.ts'
@@ -70,7 +70,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
 const thai = translator('th')
 const replaceNoneWithUnrecorded = (cell: string) =>
   cell === thai('tally.none') ? thai('setting.records.missing') : cell
-const markBlockUnrecorded = ({text, table, ...block}: LivePageBlock): LivePageBlock => ({
+const markBlockUnrecorded = ({text, table, ...block}: GeneratedReportBlock): GeneratedReportBlock => ({
   ...block,
   ...(text && {text: replaceNoneWithUnrecorded(text)}),
   ...(table && {table: {...table, rows: table.rows.map((row) => row.map(replaceNoneWithUnrecorded))}}),
@@ -83,7 +83,7 @@ const markBlockUnrecorded = ({text, table, ...block}: LivePageBlock): LivePageBl
 async function annotateUnrecordedPeriods(deps: Deps, content: DisclosurePart[]): Promise<DisclosurePart[]> {
   const today = {db: deps.db, on: deps.clock.today(), t: thai}
   for (const part of content) {
-    const {counts, alsoCounts} = collectLivePages(deps).get(part.name) ?? {}
+    const {counts, alsoCounts} = collectYearlyReportGenerators(deps).get(part.name) ?? {}
     if (alsoCounts) {
       const [note] = await addIncompleteRecordsNote({...today, fiscalYear: part.fiscalYear}, alsoCounts, [])
       if (note && !part.blocks.some(({text}) => text === note.text))

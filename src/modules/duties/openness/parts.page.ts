@@ -1,7 +1,7 @@
 // Formats a disclosure's content for the partial `duties/openness/parts`, which both the public page and the preview
 // use.
 import type {Deps, Translate} from '#core'
-import {collectLivePages, type LivePageBlock} from '#services/live-pages'
+import {collectYearlyReportGenerators, type GeneratedReportBlock} from '#services/live-pages'
 import type {DisclosurePart, MissingDisclosurePart} from './disclosure.ts'
 
 const numericCellPattern = /^([\d,.*-]*|ไม่มี|ไม่ได้บันทึก)$/
@@ -10,7 +10,7 @@ const numericCellPattern = /^([\d,.*-]*|ไม่มี|ไม่ได้บั
  * Builds a table's view model. On a phone, a numeric table (`ofFigures`) stays a table, and each row of a text table
  * becomes a card.
  */
-function buildTableModel({head, rows}: NonNullable<LivePageBlock['table']>, label: string) {
+function buildTableModel({head, rows}: NonNullable<GeneratedReportBlock['table']>, label: string) {
   const numbers = head.map((_, at) => at > 0 && rows.every((row) => numericCellPattern.test(row[at] ?? '')))
   return {
     label,
@@ -40,7 +40,7 @@ export function describeEmptyDisclosurePage(
   t: Translate,
 ): string {
   const name = t('openness.pageOfYear', {
-    title: collectLivePages(deps).has(page) ? t(`live.${page}`) : page,
+    title: collectYearlyReportGenerators(deps).has(page) ? t(`live.${page}`) : page,
     year: fiscalYear,
   })
   return reason ? `${name}: ${t(`openness.missing.${reason}`)}` : name

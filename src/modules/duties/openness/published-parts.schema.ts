@@ -10,4 +10,4 @@ const blockSchema = z.object({
 
 const partSchema = z.object({name: z.string(), title: z.string(), fiscalYear: z.number(), blocks: z.array(blockSchema)})
 
-export const publishedPartsSchema = z.array(partSchema)
+export const disclosureSnapshotSchema = z.array(partSchema)

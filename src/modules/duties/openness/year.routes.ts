@@ -7,8 +7,8 @@ import {type Ctx, field, formGroup, listPage, pageHead, type Routes} from '#web'
 import {buildFieldError, multipleChoiceSchema, optionalText} from '#web/fields'
 import {duties, dutyItems, listDutyItems} from '../duty.store.ts'
 import {type DutyItemTable, dutyItemPath} from '../duty.ts'
-import {dutyForms, parseItemRequirements} from '../forms.ts'
-import {requireOpenDuty} from '../item/item.actions.ts'
+import {createDutyFormGroup, parseItemRequirements} from '../forms.ts'
+import {requireOpenDutyYear} from '../item/item.actions.ts'
 import {buildChecklistWarning} from '../list/warning.ts'
 import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
 import {generateDisclosureContent, previewHashField, publishDisclosureItems} from './disclosure.actions.ts'
@@ -40,7 +40,7 @@ const itemsField = (codes: readonly string[]) =>
  * publishing deadline move to the new deadline.
  */
 async function setCalendar(tx: Tx, id: string, version: number, windows: ItaPhase[]): Promise<void> {
-  const duty = requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', version))
+  const duty = requireOpenDutyYear(await duties.lockForUpdate(tx, id, 'edit', version))
   const more = JSON.stringify({...readJson<object>(duty.more), calendar: {year: duty.fiscalYear, windows}})
   const calendar = windows.map(
     ({name, from, until}) =>
@@ -65,7 +65,7 @@ const phaseRows = field.rows({
 
 export function opennessYearRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: disclosuresPath(':id'), page: (ctx) => loadList(ctx, deps)})
-  const form = dutyForms(router, deps, 'duty')
+  const form = createDutyFormGroup(router, deps, 'duty')
   form('publication', {
     path: publicationPath(':id'),
     async load(ctx) {

@@ -15,12 +15,12 @@ import {findImprovementTargetCode, type PmqaCriterion, type PmqaYear} from './ev
 import {loadPmqaYearById, loadPmqaYears, pmqaAnswers, pmqaAssessments} from './pmqa.store.ts'
 import {
   type EvidenceIdByCheckPoint,
+  estimatePrintedLineCount,
   hasReachedPmqaStage,
   type PmqaAnswerTexts,
   pmqaAnswerParts,
   pmqaPageLimits,
   pmqaProfileParts,
-  printedLineCount,
 } from './pmqa.ts'
 
 const thai = translator('th')
@@ -48,7 +48,7 @@ export type PmqaAnswerInput = PmqaAnswerTexts & {ties: string[]; claims: Claim[]
  * Validates that an answer's texts together fit the page limit and, if the item is marked as done, that none is empty.
  */
 export function validatePmqaAnswerTexts(input: Partial<PmqaAnswerTexts>, done: boolean): Problem[] {
-  const lines = pmqaAnswerParts.map((part) => printedLineCount([input[part] ?? null]))
+  const lines = pmqaAnswerParts.map((part) => estimatePrintedLineCount([input[part] ?? null]))
   const all = lines.reduce((sum, each) => sum + each)
   const values = {
     lines: all,

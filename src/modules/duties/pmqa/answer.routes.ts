@@ -2,10 +2,10 @@ import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
 import {showDocument} from '#services/documents'
 import {fiscalYearStart} from '#thai'
-import {type Ctx, field, type Routes, type ShownForm} from '#web'
+import {type Ctx, type FormViewContext, field, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
 import {generateLivePage} from '../evidence/live.ts'
-import {dutyForms} from '../forms.ts'
+import {createDutyFormGroup} from '../forms.ts'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
 import {withChecklistWarning} from '../list/warning.ts'
 import {requireDutyItem} from '../year/load.ts'
@@ -43,12 +43,12 @@ const criterionFormOptions = (deps: Deps, name: string, action: 'answer' | 'edit
     }),
     verb: t('dutyItem.save'),
   }),
-  model: async ({duty, t}: CriterionContext, {page}: ShownForm) => withChecklistWarning(await page(), duty, t),
+  model: async ({duty, t}: CriterionContext, {page}: FormViewContext) => withChecklistWarning(await page(), duty, t),
   flash: `pmqa.said.${name}`,
 })
 
 export function pmqaAnswerRoutes(router: Routes, deps: Deps): void {
-  const form = dutyForms(router, deps, 'dutyItem')
+  const form = createDutyFormGroup(router, deps, 'dutyItem')
   form('answer', {
     ...criterionFormOptions(deps, 'answer', 'answer'),
     fields: pmqaAnswerFields,

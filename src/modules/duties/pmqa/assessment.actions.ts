@@ -5,25 +5,25 @@ import {conflict, invalidField, notFound} from '#lib'
 import {reportYearlyResult} from '#modules/performance'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
   type paperApprovalFields,
-  resolveProposalDate,
+  resolveSubmissionDate,
   submitForApproval,
   withdrawRequest,
 } from '#services/approvals'
-import {markFromPaper, type OnPaperHandler, withdrawPaperEntries} from '#services/from-paper'
+import {type PaperActionHandler, recordActionDoneOnPaper, withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input} from '#web'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutySubject} from '../duty.ts'
-import {assignDutyItems, finishDutyItem, requireOpenDuty} from '../item/item.actions.ts'
+import {assignDutyItems, finishDutyItem, requireOpenDutyYear} from '../item/item.actions.ts'
 import {calculatePmqaScores} from './evaluation.ts'
 import {countStaffByLevel, loadPmqaYear, pmqaAssessments} from './pmqa.store.ts'
 import {type PmqaProfile, type PmqaStage, pmqaDocumentType} from './pmqa.ts'
 import {formatPmqaScore, maxPmqaScore, type PmqaLevel} from './score.ts'
-import type {EnteredTotals} from './score-basis.ts'
+import type {ManualPmqaTotals} from './score-basis.ts'
 
 const thai = translator('th')
 
@@ -51,7 +51,7 @@ export const isPmqaStepAllowed = (step: PmqaStep, stage: PmqaStage): boolean =>
  * since `version`
  */
 async function lockForUpdate(tx: Tx, dutyId: string, step: PmqaStep, version: number | null) {
-  const duty = requireOpenDuty(await duties.lockForUpdate(tx, dutyId, 'edit', null))
+  const duty = requireOpenDutyYear(await duties.lockForUpdate(tx, dutyId, 'edit', null))
   if (duty.kind !== 'pmqa') throw notFound()
   const pmqaYear = await loadPmqaYear(tx.db, duty)
   if (!isPmqaStepAllowed(step, pmqaYear.stage)) throw conflict('pmqa.problem.otherStage')
@@ -96,7 +96,7 @@ export async function submitPmqaReview(
   deps: Deps,
   dutyId: string,
   version: number | null,
-  input: Omit<ApprovalRouting, 'route'>,
+  input: Omit<ApprovalSubmissionInput, 'route'>,
   earlier?: Input<typeof paperApprovalFields>,
 ) {
   const {row, marks, basis, own, asked, wrong} = await lockExistingAssessment(tx, dutyId, 'review', version)
@@ -104,7 +104,7 @@ export async function submitPmqaReview(
   for (const {item, complete} of asked) if (complete && item.state === 'open') await finishDutyItem(tx, item.id)
   const reviewed = {
     state: 'reviewed',
-    reviewedOn: earlier ? null : resolveProposalDate(tx, input),
+    reviewedOn: earlier ? null : resolveSubmissionDate(tx, input),
     marks: JSON.stringify({...marks, basis, ownTotals: row.ownTotals}),
   } as const
   await pmqaAssessments.change(
@@ -114,7 +114,8 @@ export async function submitPmqaReview(
     'pmqa-reviewed',
     own ? {after: {overall: formatPmqaScore(own.overall)}} : {},
   )
-  if (earlier) await markFromPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
+  if (earlier)
+    await recordActionDoneOnPaper(tx, deps, 'pmqa-approved', {subjectId: dutyId, unitId: row.unitId}, earlier)
   return submitForApproval(tx, deps, {matter: pmqaDocumentType, subjectId: dutyId, ...input, route: null, earlier})
 }
 
@@ -122,7 +123,7 @@ export async function submitPmqaReview(
  * Changes the date of the working group's PMQA review. The review date must equal the date of the approval request, so
  * this is called when that request's date is corrected.
  */
-export async function redatePmqaReview(tx: Tx, dutyId: string, reviewedOn: Day): Promise<void> {
+export async function updatePmqaReviewDate(tx: Tx, dutyId: string, reviewedOn: Day): Promise<void> {
   const {assessment: row} = await loadPmqaYear(tx.db, await duties.locked(tx, dutyId, null))
   if (!row) throw notFound()
   await pmqaAssessments.change(tx, row, {reviewedOn}, 'pmqa-reviewed')
@@ -175,7 +176,7 @@ export async function recordPmqaSelfAssessedScore(
   tx: Tx,
   dutyId: string,
   version: number | null,
-  totals: EnteredTotals | null,
+  totals: ManualPmqaTotals | null,
 ) {
   const {row} = await lockExistingAssessment(tx, dutyId, 'score', version)
   await pmqaAssessments.change(tx, row, {ownTotals: totals && JSON.stringify(totals)}, 'pmqa-scored')
@@ -189,7 +190,7 @@ type AssessorResultInput = {
   assessedOn: Day
   assessorNote: string | null
   scores: Record<string, number>
-  totals?: EnteredTotals | null
+  totals?: ManualPmqaTotals | null
 }
 
 export async function recordPmqaAssessorResult(
@@ -224,7 +225,12 @@ export async function recordPmqaAssessorResult(
 export const pmqaTargetRange = (levels: readonly PmqaLevel[]) => ({above: 100, most: maxPmqaScore(levels) / 100})
 
 /** Reports the official PMQA score as the yearly result of an indicator in the province's performance agreement. */
-export async function reportPmqaScore(tx: Tx, dutyId: string, version: number | null, indicatorId: string) {
+export async function recordPmqaScoreAsIndicatorResult(
+  tx: Tx,
+  dutyId: string,
+  version: number | null,
+  indicatorId: string,
+) {
   const {row, duty, marks, official, assessed} = await lockExistingAssessment(tx, dutyId, 'indicator', version)
   if (!official) throw conflict('pmqa.problem.noScore')
   const overall = formatPmqaScore(official.overall)
@@ -236,7 +242,7 @@ export async function reportPmqaScore(tx: Tx, dutyId: string, version: number | 
 }
 
 async function lockAssessment(tx: Tx, dutyId: string) {
-  const {assessment} = await loadPmqaYear(tx.db, requireOpenDuty(await duties.locked(tx, dutyId, null)))
+  const {assessment} = await loadPmqaYear(tx.db, requireOpenDutyYear(await duties.locked(tx, dutyId, null)))
   if (!assessment) throw notFound()
   return assessment
 }
@@ -255,7 +261,7 @@ export async function reopenPmqaApproval(tx: Tx, dutyId: string): Promise<void> 
  * Handles a PMQA approval that was signed on paper and entered later. There is no `withdraw` handler, because users
  * withdraw the approval by amending the assessment.
  */
-export const pmqaApprovalOnPaperHandler: OnPaperHandler = {
+export const pmqaApprovalOnPaperHandler: PaperActionHandler = {
   label: 'pmqa.stage.approved',
   subject: dutySubject,
   power: createApprovalSigningPolicyLoader(pmqaDocumentType),

@@ -1,10 +1,10 @@
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
-import {paperApprovalFields, proposedOnField, requestDocumentName} from '#services/approvals'
+import {paperApprovalFields, requestDocumentName, submissionDateField} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
-import {type Ctx, correctionReason, field, formGroup, type Routes, type ShownForm} from '#web'
-import {buildFieldError, choice} from '#web/fields'
+import {type Ctx, correctionReason, type FormViewContext, field, formGroup, type Routes} from '#web'
+import {buildFieldError, requiredChoice} from '#web/fields'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
 import {buildChecklistWarning} from '../list/warning.ts'
 import {requireDutyYear} from '../year/load.ts'
@@ -14,21 +14,21 @@ import {
   correctPmqaDates,
   type PmqaStep,
   recordPmqaAssessorResult,
+  recordPmqaScoreAsIndicatorResult,
   recordPmqaSelfAssessedScore,
   recordPmqaSubmission,
-  reportPmqaScore,
   savePmqaProfile,
   submitPmqaReview,
 } from './assessment.actions.ts'
 import {
   buildCategoryOwnerFields,
   buildPmqaItemScoreFields,
-  buildTotalsMismatchQuestions,
+  buildPmqaTotalsConfirmations,
   pmqaAssessorFields,
   pmqaProfileFields,
   pmqaTotalsFields,
   pmqaTotalsFormValues,
-  toEnteredTotals,
+  toManualPmqaTotals,
   validatePmqaTotals,
 } from './pmqa.fields.ts'
 import {buildWarningsCallout, listPmqaIndicators} from './pmqa.page.ts'
@@ -46,7 +46,7 @@ async function loadAssessmentContext(ctx: Ctx, deps: Deps, action: 'read' | 'edi
 type AssessmentContext = Awaited<ReturnType<typeof loadAssessmentContext>>
 
 /** Adds these notes and the year's warnings above a form, unless the form is already showing an error. */
-async function withNotes(year: AssessmentContext, shown: ShownForm, notes: string[] = []) {
+async function withNotes(year: AssessmentContext, shown: FormViewContext, notes: string[] = []) {
   const page = await shown.page()
   return {...page, refused: page.refused ?? buildWarningsCallout([...notes, ...listPmqaScoringWarnings(year, year.t)])}
 }
@@ -62,7 +62,7 @@ const stepFormOptions = (name: PmqaStep, lead?: (year: AssessmentContext) => Pro
     const title = t(`pmqa.way.${name}`)
     return {title, verb: title, lead: t(`pmqa.lead.${name}`, await lead?.(year))}
   },
-  model: (year: AssessmentContext, shown: ShownForm) => withNotes(year, shown),
+  model: (year: AssessmentContext, shown: FormViewContext) => withNotes(year, shown),
 })
 
 const scoreOrMissing = (totals: PmqaTotals | null, t: Translate) =>
@@ -137,7 +137,7 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
         callout: closedOn || hasReachedPmqaStage(year.stage, 'reviewed') ? null : links,
       }
     },
-    fields: {proposedOn: proposedOnField, note: field.textarea(2000, {label: 'pmqa.note', optional: true})},
+    fields: {proposedOn: submissionDateField, note: field.textarea(2000, {label: 'pmqa.note', optional: true})},
     model: (year, shown) => withNotes(year, shown, reviewNotes(year)),
     run: (tx, {duty}, input, {version}) => submitPmqaReview(tx, deps, duty.id, version, input),
   })
@@ -185,15 +185,15 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
     adapt: pmqaTotalsFields,
     values: ({assessment}) => pmqaTotalsFormValues(assessment?.ownTotals),
     check: validatePmqaTotals,
-    questions: (_, input) => buildTotalsMismatchQuestions(input),
-    run: (tx, {duty}, input, {version}) => recordPmqaSelfAssessedScore(tx, duty.id, version, toEnteredTotals(input)),
+    questions: (_, input) => buildPmqaTotalsConfirmations(input),
+    run: (tx, {duty}, input, {version}) => recordPmqaSelfAssessedScore(tx, duty.id, version, toManualPmqaTotals(input)),
   })
   form('assessor', {
     ...stepFormOptions('assessor'),
     fields: pmqaAssessorFields,
     adapt: (year) => ({...pmqaTotalsFields(year), scores: buildPmqaItemScoreFields(year)}),
     check: validatePmqaTotals,
-    questions: (_, input) => buildTotalsMismatchQuestions(input),
+    questions: (_, input) => buildPmqaTotalsConfirmations(input),
     values({assessment, marks}) {
       const stored = new Map(Object.entries<number>(readJson(assessment?.assessorScores ?? '{}')))
       const scores = marks.items.map(({code}, at) => {
@@ -215,12 +215,13 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
       })
       return recordPmqaAssessorResult(tx, duty.id, version, {
         ...input,
-        totals: toEnteredTotals({overall, categories}),
+        totals: toManualPmqaTotals({overall, categories}),
         scores: Object.fromEntries(scores),
       })
     },
   })
-  const indicatorField = (ids: string[]) => field.custom({kind: 'radios', label: 'duty.field.indicator'}, choice(ids))
+  const indicatorField = (ids: string[]) =>
+    field.custom({kind: 'radios', label: 'duty.field.indicator'}, requiredChoice(ids))
   form('indicator', {
     ...stepFormOptions('indicator', ({official, t}) => ({score: scoreOrMissing(official, t)})),
     async load(ctx: Ctx) {
@@ -243,7 +244,7 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
       const {all, notYet} = year.indicators
       return withNotes(year, shown, all.length === 0 ? [year.t('pmqa.noIndicator')] : notYet ? [notYet] : [])
     },
-    run: (tx, {duty}, {indicatorId}, {version}) => reportPmqaScore(tx, duty.id, version, indicatorId),
+    run: (tx, {duty}, {indicatorId}, {version}) => recordPmqaScoreAsIndicatorResult(tx, duty.id, version, indicatorId),
   })
   router.get(pmqaYearPath(':id', 'print'), async (ctx) => {
     const year = await loadAssessmentContext(ctx, deps, 'read')

@@ -12,7 +12,7 @@ import {
   type PmqaLevel,
   roundToHundredths,
 } from './score.ts'
-import {findScoreBasis, type PmqaTotals, parseEnteredTotals, type ScoreBasis} from './score-basis.ts'
+import {findPmqaScoreSource, type PmqaScoreSource, type PmqaTotals, parseManualPmqaTotals} from './score-basis.ts'
 
 const labelSchema = z.string().trim().min(1).max(500)
 const wholeNumberSchema = z.int().min(0).max(10_000)
@@ -55,7 +55,7 @@ export type PmqaScoringData = {
    * What the score is based on, and any totals entered by hand. Both are saved when the self-assessment is reviewed,
    * and are missing from reviews made in older Mukda versions.
    */
-  basis?: ScoreBasis
+  basis?: PmqaScoreSource
   ownTotals?: string | null
 }
 
@@ -120,16 +120,20 @@ export type PmqaCriterion = ReturnType<typeof buildCriterion>
  * Chooses which PMQA scores to use. Totals that a user copied from the system of ก.พ.ร. (OPDC) take precedence over
  * those that Mukda computes.
  */
-function chooseScores(marks: PmqaScoringData, {kind: origin}: ScoreBasis, assessment: PmqaAssessmentTable | undefined) {
+function chooseScores(
+  marks: PmqaScoringData,
+  {kind: origin}: PmqaScoreSource,
+  assessment: PmqaAssessmentTable | undefined,
+) {
   const assessorScores = readJson(assessment?.assessorScores ?? '{}')
   const computed = origin === 'typed' ? null : {...calculatePmqaScores(marks), origin}
   const recomputed =
     computed && assessment?.assessorScores ? {...calculatePmqaScores(marks, assessorScores), origin} : null
-  const typed = parseEnteredTotals(assessment?.ownTotals)
+  const typed = parseManualPmqaTotals(assessment?.ownTotals)
   const keepsAssessor = origin === 'unconfirmed' || Object.keys(assessorScores).length > 0
   const own: PmqaTotals | null = typed ?? computed
   const assessed: PmqaTotals | null =
-    parseEnteredTotals(assessment?.assessorTotals) ?? (typed && !keepsAssessor ? null : recomputed)
+    parseManualPmqaTotals(assessment?.assessorTotals) ?? (typed && !keepsAssessor ? null : recomputed)
   const final = assessed ?? own
   return {
     /**
@@ -171,7 +175,7 @@ export function evaluatePmqaYear(duty: DutyTable, rows: PmqaYearRows) {
   const plan = rows.items.filter(findImprovementTargetCode)
   const stored = assessment?.state ?? 'profile'
   const stage: PmqaStage = stored === 'assessed' && plan.length > 0 ? 'plan-running' : stored
-  const basis = findScoreBasis(duty, assessment?.marks ? marks : null)
+  const basis = findPmqaScoreSource(duty, assessment?.marks ? marks : null)
   const scores = chooseScores(marks, basis, assessment)
   const supported = calculatePmqaScores(now)
   return {

@@ -3,13 +3,13 @@
 import {hash} from 'node:crypto'
 import {z} from 'zod'
 import {type Message, sumCounts} from '#lib'
-import {optionalDecimal} from '#modules/performance'
+import {optionalScaledDecimalSchema} from '#modules/performance'
 import {field, type Input, type Option} from '#web'
 import {buildFieldError, optionalChoice, optionalText} from '#web/fields'
 import type {PmqaCriterion, PmqaYear} from './evaluation.ts'
 import {type PmqaProfile, pmqaProfileParts} from './pmqa.ts'
 import {formatPmqaScore, maxPmqaScore} from './score.ts'
-import {type EnteredTotals, parseEnteredTotals} from './score-basis.ts'
+import {type ManualPmqaTotals, parseManualPmqaTotals} from './score-basis.ts'
 
 export const pmqaProfileFields = Object.fromEntries(
   pmqaProfileParts.map((name) => [name, field.textarea(4000, {optional: name !== 'mission'})]),
@@ -45,7 +45,7 @@ export const buildPmqaItemScoreFields = (year?: Pick<PmqaYear, 'marks' | 'comput
         optional: true,
       } as const
       const max = year ? maxPmqaScore(year.marks.levels) : 0
-      return {score: field.custom(widget, optionalDecimal({places: 2, min: 0, max}))}
+      return {score: field.custom(widget, optionalScaledDecimalSchema({places: 2, min: 0, max}))}
     },
   })
 
@@ -55,7 +55,7 @@ export const buildPmqaItemScoreFields = (year?: Pick<PmqaYear, 'marks' | 'comput
  */
 export function pmqaTotalsFields(year?: Pick<PmqaYear, 'marks'>) {
   const {categories = [], levels = []} = year?.marks ?? {}
-  const schema = optionalDecimal({places: 2, min: 0, max: maxPmqaScore(levels)})
+  const schema = optionalScaledDecimalSchema({places: 2, min: 0, max: maxPmqaScore(levels)})
   const widget = {kind: 'number', optional: true} as const
   return {
     overall: field.custom({...widget, label: 'duty.field.overall', help: 'pmqa.help.overall'}, schema),
@@ -81,7 +81,7 @@ export const validatePmqaTotals = ({overall, categories}: Partial<TotalsInput>) 
 const roundingTolerance = 100
 
 /** Returns a confirmation question if all category scores were entered and the overall score is not their mean. */
-export function buildTotalsMismatchQuestions({overall, categories}: TotalsInput): Message[] {
+export function buildPmqaTotalsConfirmations({overall, categories}: TotalsInput): Message[] {
   const scores = categories.flatMap(({score}) => score ?? [])
   if (overall === null || scores.length === 0 || scores.length < categories.length) return []
   const mean = Math.round(sumCounts(scores) / scores.length)
@@ -89,13 +89,13 @@ export function buildTotalsMismatchQuestions({overall, categories}: TotalsInput)
   return [{key: 'pmqa.otherMean', values: {overall: formatPmqaScore(overall), mean: formatPmqaScore(mean)}}]
 }
 
-export function toEnteredTotals({overall, categories}: TotalsInput): EnteredTotals | null {
+export function toManualPmqaTotals({overall, categories}: TotalsInput): ManualPmqaTotals | null {
   const scores = categories.flatMap(({key, score}) => (score === null ? [] : [[key, score]]))
   return overall === null ? null : {overall, categories: Object.fromEntries(scores)}
 }
 
 export function pmqaTotalsFormValues(json: string | null | undefined) {
-  const totals = parseEnteredTotals(json)
+  const totals = parseManualPmqaTotals(json)
   const categories = [...(totals?.categories ?? [])].map(([number, score]) => [
     `category-${number}`,
     formatPmqaScore(score),

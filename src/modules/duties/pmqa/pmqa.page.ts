@@ -18,8 +18,8 @@ import {buildPmqaProfileBlocks, buildPmqaScoreTable} from './pmqa.paper.ts'
 import {loadPmqaYear, loadPmqaYearAndPrevious} from './pmqa.store.ts'
 import {hasReachedPmqaStage, pmqaAnswerParts, pmqaItemPath, pmqaStages, pmqaYearPath} from './pmqa.ts'
 import {formatPmqaScore, isBlockedByLowerLevels, toIndicatorScore} from './score.ts'
-import {describeScoreBasis} from './score-basis.ts'
-import {describeScoreTableBasis, listPmqaScoringWarnings} from './warnings.ts'
+import {describePmqaScoreSource} from './score-basis.ts'
+import {describePmqaScoreTableSource, listPmqaScoringWarnings} from './warnings.ts'
 
 const scoreText = (score: number | undefined) => (score === undefined ? null : formatPmqaScore(score))
 export const buildWarningsCallout = (texts: string[]) =>
@@ -107,7 +107,7 @@ async function buildYearSection(reading: DutyPageContext): Promise<DutySection> 
     stage,
     overall: scoreText(final?.overall),
     heading: final ? t('pmqa.scoreIs', {score: formatPmqaScore(final.overall)}) : t('pmqa.noScore'),
-    basis: describeScoreTableBasis(now, t),
+    basis: describePmqaScoreTableSource(now, t),
     isComputed: computed !== null,
     path: buildStageProgress(now, reading),
     notice: buildWarningsCallout([
@@ -208,7 +208,7 @@ async function buildItemSection(reading: DutyPageContext, row: DutyItemTable): P
       ...ties.map((part) => ({label: t('pmqa.tied', {part}), text: now.assessment?.[part] ?? null})),
     ],
     levels: now.computed ? buildLevelModels(now, criterion, t) : [],
-    basis: describeScoreBasis(now.basis, t),
+    basis: describePmqaScoreSource(now.basis, t),
     source: duty.listSource,
     facts: [
       ...score(t('pmqa.own'), now.computed?.items.get(row.code)),

@@ -20,10 +20,10 @@ import {
   textBlock,
 } from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, readSignatureLines} from '#services/documents'
-import {buildReportBlocksModel, type LivePage, type LivePageBlock} from '#services/live-pages'
+import {buildReportBlocksModel, type GeneratedReportBlock, type YearlyReportGenerator} from '#services/live-pages'
 import {duties, dutyById} from '../duty.store.ts'
 import {dutyItemPath, dutyPath, dutySubject} from '../duty.ts'
-import {applyPmqaDecision, redatePmqaReview, reopenPmqaApproval, submitPmqaReview} from './assessment.actions.ts'
+import {applyPmqaDecision, reopenPmqaApproval, submitPmqaReview, updatePmqaReviewDate} from './assessment.actions.ts'
 import type {PmqaCriterion, PmqaYear} from './evaluation.ts'
 import {loadPmqaYearAndPrevious, loadPmqaYearById} from './pmqa.store.ts'
 import {
@@ -35,10 +35,10 @@ import {
   pmqaProfileParts,
 } from './pmqa.ts'
 import {findPmqaBand, formatPmqaScore} from './score.ts'
-import {describeScoreBasis, type PmqaTotals, parseEnteredTotals} from './score-basis.ts'
+import {describePmqaScoreSource, type PmqaTotals, parseManualPmqaTotals} from './score-basis.ts'
 import {
   buildPmqaDocumentNotes,
-  describeScoreTableBasis,
+  describePmqaScoreTableSource,
   listPmqaEvidenceWarnings,
   listPmqaScoringWarnings,
 } from './warnings.ts'
@@ -86,16 +86,16 @@ export function buildPmqaScoreTable(now: PmqaYear, last: PmqaYear | undefined, t
  * Generates the public disclosure page of PMQA scores from the current records. Returns null until the governor has
  * approved the assessment.
  */
-export const pmqaScorePage: LivePage = async ({db, provinceId, fiscalYear, t}) => {
+export const pmqaScorePage: YearlyReportGenerator = async ({db, provinceId, fiscalYear, t}) => {
   const [now, last] = await loadPmqaYearAndPrevious(db, provinceId, fiscalYear)
   if (!now?.final || !hasReachedPmqaStage(now.stage, 'approved')) return null
   return [
     {table: buildPmqaScoreTable(now, last, t)},
-    ...(now.final.origin === 'typed' ? [] : [{text: describeScoreTableBasis(now, t)}]),
+    ...(now.final.origin === 'typed' ? [] : [{text: describePmqaScoreTableSource(now, t)}]),
   ]
 }
 
-export function buildPmqaProfileBlocks(row: PmqaAssessmentTable | undefined, t: Translate): LivePageBlock[] {
+export function buildPmqaProfileBlocks(row: PmqaAssessmentTable | undefined, t: Translate): GeneratedReportBlock[] {
   const staff = readJson(row?.staff ?? '[]')
   const total = staff.reduce((all, {count}) => all + count, 0)
   const table = {
@@ -149,8 +149,8 @@ export const buildPmqaItemDocument = (standing: PmqaYear, criterion: PmqaCriteri
 const isLegacyReview = ({assessment, marks}: PmqaYear) => Boolean(assessment?.marks) && !marks.basis
 
 /** Builds the document's score section from the reviewed score, ignoring any score entered afterwards. */
-function reviewedScoreBlocks(now: PmqaYear): LivePageBlock[] {
-  const own = now.assessment?.marks ? (parseEnteredTotals(now.marks.ownTotals) ?? now.computed) : now.own
+function reviewedScoreBlocks(now: PmqaYear): GeneratedReportBlock[] {
+  const own = now.assessment?.marks ? (parseManualPmqaTotals(now.marks.ownTotals) ?? now.computed) : now.own
   if (!own) return []
   const namesOrigin = !isLegacyReview(now)
   const table = buildPmqaScoreTable({...now, own, assessed: null}, undefined, thai, namesOrigin)
@@ -158,7 +158,7 @@ function reviewedScoreBlocks(now: PmqaYear): LivePageBlock[] {
     {
       heading: thai('pmqa.scores'),
       table,
-      ...(namesOrigin && now.computed && {text: describeScoreBasis(now.basis, thai)}),
+      ...(namesOrigin && now.computed && {text: describePmqaScoreSource(now.basis, thai)}),
     },
   ]
 }
@@ -252,7 +252,7 @@ export const pmqaApproval: ApprovalKind = {
       return values.was && values.was !== values.now ? [{key: 'pmqa.otherEvidence', values}] : []
     }),
   propose: (tx, deps, id, {note}) => submitPmqaReview(tx, deps, id, null, {note}),
-  redate: redatePmqaReview,
+  redate: updatePmqaReviewDate,
   ended: applyPmqaDecision,
   reopen: reopenPmqaApproval,
   async doubt(db, id, t) {

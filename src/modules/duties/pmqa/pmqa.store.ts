@@ -7,12 +7,12 @@ import {type DutyTable, dutyItemSubject, dutySubject} from '../duty.ts'
 import {evaluatePmqaYear, type PmqaYear} from './evaluation.ts'
 import type {PmqaStaffCount} from './pmqa.ts'
 import {formatPmqaScore} from './score.ts'
-import type {EnteredTotals} from './score-basis.ts'
+import type {ManualPmqaTotals} from './score-basis.ts'
 
 const thai = translator('th')
 
 function describeTotals(json: string): string[] {
-  const {overall, categories} = readJson<EnteredTotals>(json)
+  const {overall, categories} = readJson<ManualPmqaTotals>(json)
   return [
     formatPmqaScore(overall),
     ...Object.entries(categories).map(

@@ -75,7 +75,7 @@ export type PmqaAssessmentTable = YearRowColumns &
     assessedOn: Day | null
     /** The item scores that the assessor changed, as a JSON map from item code to hundredths. */
     assessorScores: Json<Record<string, number>> | null
-    /** The hand-entered totals (`EnteredTotals`) of the self-assessment and of the assessor, as JSON. */
+    /** The hand-entered totals (`ManualPmqaTotals`) of the self-assessment and of the assessor, as JSON. */
     ownTotals: string | null
     assessorTotals: string | null
     assessorNote: string | null
@@ -111,7 +111,7 @@ export const pmqaPageLimits = {lines: 33, letters: 48, indent: 8, evidence: 120}
 /**
  * Estimates how many printed lines these texts take. Thai vowel and tone marks above or below a letter have no width.
  */
-export const printedLineCount = (texts: readonly (string | null)[]): number =>
+export const estimatePrintedLineCount = (texts: readonly (string | null)[]): number =>
   texts
     .flatMap((text) => (text ?? '').split('\n'))
     .reduce(

@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {fiscalYearEnd} from '#thai'
-import {dutyName} from '../duty.store.ts'
+import {formatDutyYearName} from '../duty.store.ts'
 import {dutyItemSubject, dutySubject} from '../duty.ts'
 import {findFormToFixPmqaAssessmentBreach} from '../resolving-forms.ts'
 import {listPmqaDutyIdsByItems, loadPmqaYears, loadPmqaYearsForRuleCheck} from './pmqa.store.ts'
@@ -37,7 +37,7 @@ export const pmqaRuleSubject: RuleSubject = {
     return all.map(({duty, assessment, incomplete, pastGate, supported, assessed, official}) => ({
       id: duty.id,
       unitId: duty.unitId,
-      label: dutyName(duty),
+      label: formatDutyYearName(duty),
       facts: {
         fiscalYearEndsOn: fiscalYearEnd(duty.fiscalYear),
         profileUpdatedOn: assessment?.profileUpdatedOn ?? null,

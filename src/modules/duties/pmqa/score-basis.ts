@@ -11,7 +11,7 @@ import {isChecklistUnconfirmed} from '../list/warning.ts'
  * `confirmed` score was calculated from a checklist that `name` confirmed on `day`. Both are null if the checklist is
  * the office's own file, or was confirmed in an earlier release.
  */
-export type ScoreBasis =
+export type PmqaScoreSource =
   | {kind: 'typed' | 'unconfirmed'}
   | {kind: 'confirmed'; source: string; name: string | null; day: Day | null}
 
@@ -21,13 +21,13 @@ export type ScoreBasis =
  * @param reviewed the snapshot saved when the assessment was reviewed, if any. Snapshots from earlier releases have no
  * `basis`.
  */
-export function findScoreBasis(duty: DutyTable, reviewed: {basis?: ScoreBasis} | null): ScoreBasis {
+export function findPmqaScoreSource(duty: DutyTable, reviewed: {basis?: PmqaScoreSource} | null): PmqaScoreSource {
   if (reviewed?.basis) return reviewed.basis
   if (isChecklistUnconfirmed(duty)) return {kind: reviewed ? 'unconfirmed' : 'typed'}
   return {kind: 'confirmed', source: duty.listSource, name: duty.listConfirmedByName, day: duty.listConfirmedOn}
 }
 
-export function describeScoreBasis(basis: ScoreBasis, t: Translate): string {
+export function describePmqaScoreSource(basis: PmqaScoreSource, t: Translate): string {
   if (basis.kind !== 'confirmed') return t(basis.kind === 'typed' ? 'pmqa.basis.typed' : 'pmqa.basis.unconfirmed')
   const {source, name, day} = basis
   return name && day ? t('pmqa.basis.confirmedBy', {source, name, day}) : t('pmqa.basis.confirmed', {source})
@@ -37,14 +37,14 @@ export function describeScoreBasis(basis: ScoreBasis, t: Translate): string {
  * PMQA scores copied by hand from the system of the Public Sector Development Commission (ก.พ.ร.), in hundredths.
  * `categories` is keyed by category number.
  */
-export type EnteredTotals = {overall: number; categories: Record<string, number>}
+export type ManualPmqaTotals = {overall: number; categories: Record<string, number>}
 
 /** The overall and category scores in hundredths, either entered by hand or computed. */
-export type PmqaTotals = {origin: ScoreBasis['kind']; overall: number; categories: Map<number, number>}
+export type PmqaTotals = {origin: PmqaScoreSource['kind']; overall: number; categories: Map<number, number>}
 
-export function parseEnteredTotals(json: string | null | undefined): PmqaTotals | null {
+export function parseManualPmqaTotals(json: string | null | undefined): PmqaTotals | null {
   if (!json) return null
-  const {overall, categories} = readJson<EnteredTotals>(json)
+  const {overall, categories} = readJson<ManualPmqaTotals>(json)
   const entries = Object.entries(categories).map(([number, score]) => [Number(number), score] as const)
   return {origin: 'typed', overall, categories: new Map(entries)}
 }

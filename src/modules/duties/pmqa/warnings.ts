@@ -4,7 +4,7 @@ import type {DocumentNote} from '#services/documents'
 import {buildChecklistWarningNotes} from '../list/warning.ts'
 import type {PmqaYear} from './evaluation.ts'
 import {formatPmqaScore} from './score.ts'
-import {describeScoreBasis} from './score-basis.ts'
+import {describePmqaScoreSource} from './score-basis.ts'
 
 /**
  * Returns two kinds of warning for a PMQA year. One names checklist entries that lack valid scoring data. The other
@@ -31,7 +31,11 @@ export function listPmqaEvidenceWarnings({asked: criteria, computed}: PmqaYear, 
 export function buildPmqaDocumentNotes({duty, basis, assessment, marks, own}: PmqaYear, t: Translate): DocumentNote[] {
   const notes = buildChecklistWarningNotes(duty, t)
   if (basis.kind === 'unconfirmed')
-    notes.push({text: describeScoreBasis(basis, t), href: null, forSigner: describeScoreBasis(basis, translator('th'))})
+    notes.push({
+      text: describePmqaScoreSource(basis, t),
+      href: null,
+      forSigner: describePmqaScoreSource(basis, translator('th')),
+    })
   if (own && assessment?.marks && assessment.ownTotals !== (marks.ownTotals ?? null))
     notes.push({text: t('pmqa.scoredSince', {score: formatPmqaScore(own.overall)}), href: null})
   return notes
@@ -41,7 +45,7 @@ export function buildPmqaDocumentNotes({duty, basis, assessment, marks, own}: Pm
  * Describes where the scores in a year's PMQA table come from. If the office has not confirmed the checklist, scores
  * entered by hand take precedence over calculated ones.
  */
-export function describeScoreTableBasis({basis, own, assessed}: PmqaYear, t: Translate): string {
-  if (basis.kind !== 'unconfirmed' || own?.origin !== 'typed') return describeScoreBasis(basis, t)
+export function describePmqaScoreTableSource({basis, own, assessed}: PmqaYear, t: Translate): string {
+  if (basis.kind !== 'unconfirmed' || own?.origin !== 'typed') return describePmqaScoreSource(basis, t)
   return t(assessed?.origin === 'unconfirmed' ? 'pmqa.basis.assessorUnconfirmed' : 'pmqa.basis.typed')
 }

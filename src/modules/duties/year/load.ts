@@ -2,7 +2,7 @@
 import {type Ability, type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {type Ctx, translatorFor} from '#web'
-import {duties, dutyById, dutyItems, dutyName} from '../duty.store.ts'
+import {duties, dutyById, dutyItems, formatDutyYearName} from '../duty.store.ts'
 import {
   type DutyKind,
   type DutyTable,
@@ -30,7 +30,7 @@ function buildPageContext(
   const seesYear = can(caller.ability, 'read', dutySubject, duty)
   const above = [
     {label: t('duty.many'), href: `${dutiesPath}?year=${duty.fiscalYear}`},
-    {label: dutyName(duty, t), href: dutyPath(duty.id)},
+    {label: formatDutyYearName(duty, t), href: dutyPath(duty.id)},
   ]
   return {...({deps, caller, duty, may, lang, t} satisfies DutyPageContext), above: seesYear ? above : []}
 }

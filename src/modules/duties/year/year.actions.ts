@@ -18,7 +18,7 @@ import {
 import {type DutyItemTable, type DutyKind, type DutyTable, dutyItemSubject, dutySubject} from '../duty.ts'
 import {dutyEvidenceTemplate, generateLivePage} from '../evidence/live.ts'
 import {hooksByDutyKind} from '../hooks-by-kind.ts'
-import {requireOpenDuty} from '../item/item.actions.ts'
+import {requireOpenDutyYear} from '../item/item.actions.ts'
 import {listPossibleItemOwners} from '../item/owner.store.ts'
 import {applyChecklistChanges, newDutyItemColumns} from '../list/list.actions.ts'
 import {type Checklist, diffChecklist, isOnChecklist, loadChecklist} from '../list/list.ts'
@@ -28,7 +28,7 @@ import {dutyYearTemplate} from './year.paper.ts'
  * Chooses a new year's checklist: the one that the office edited in an earlier year, unless there is a newer checklist
  * file.
  */
-async function loadInitialChecklist(deps: Deps, db: Reader, {unitId, kind, fiscalYear}: NewDuty) {
+async function loadInitialChecklist(deps: Deps, db: Reader, {unitId, kind, fiscalYear}: NewDutyYearInput) {
   const file = loadChecklist(deps, kind, fiscalYear)
   const own = await findLastEditedDutyYear(db, unitId, kind, fiscalYear)
   if (!own || own.fiscalYear < file.head.listYear) return file
@@ -52,14 +52,14 @@ function shiftItemByYears(
  * The input for opening a duty year. `copy` carries over last year's extra items, its answers as drafts, and the owners
  * who will still be in service.
  */
-export type NewDuty = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
+export type NewDutyYearInput = {unitId: string; kind: DutyKind; fiscalYear: number; copy?: boolean}
 
 /**
  * Opens a duty for a fiscal year, and creates its items from the checklist.
  * @returns the duty year's ID
  * @throws Refusal
  */
-export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): Promise<string> {
+export async function openDutyYear(tx: Tx, deps: Deps, {copy, ...input}: NewDutyYearInput): Promise<string> {
   const {unitId, kind, fiscalYear} = input
   tx.require('edit', dutySubject, input)
   await lockProvince(tx.db, unitId)
@@ -100,7 +100,7 @@ export async function openDuty(tx: Tx, deps: Deps, {copy, ...input}: NewDuty): P
  * that the user previewed.
  */
 export async function adoptUpdatedChecklist(tx: Tx, deps: Deps, id: string, seen: string): Promise<void> {
-  const duty = requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', null))
+  const duty = requireOpenDutyYear(await duties.lockForUpdate(tx, id, 'edit', null))
   const list: Checklist = loadChecklist(deps, duty.kind, duty.fiscalYear)
   if (list.head.listHash !== seen) throw conflict('duty.listChangedAgain')
   await duties.change(
@@ -137,8 +137,8 @@ export async function listDutyClosingObstacles(deps: Deps, db: Reader, duty: Dut
  * Closes a duty year, and archives its summary and its live-page evidence as of today.
  * @throws Refusal invalid, listing every obstacle
  */
-export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number | null = null): Promise<void> {
-  const duty = requireOpenDuty(await duties.lockForUpdate(tx, id, 'edit', version))
+export async function closeDutyYear(tx: Tx, deps: Deps, id: string, version: number | null = null): Promise<void> {
+  const duty = requireOpenDutyYear(await duties.lockForUpdate(tx, id, 'edit', version))
   const hindrances = await listDutyClosingObstacles(deps, tx.db, duty)
   if (hindrances.length > 0) throw invalid(hindrances.map((message) => ({field: '', message})))
   await duties.change(tx, duty, {closedOn: tx.today}, 'closed')
@@ -150,7 +150,7 @@ export async function closeDuty(tx: Tx, deps: Deps, id: string, version: number 
 }
 
 /** Reopens a closed duty year. The documents archived at its closing remain as earlier editions. */
-export async function reopenDuty(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
+export async function reopenDutyYear(tx: Tx, id: string, version: number | null, reason: string): Promise<void> {
   const duty = await duties.lockForUpdate(tx, id, 'edit', version)
   if (duty.destroyedOn) throw notFound()
   if (!duty.closedOn) throw conflict('duty.isOpen')
@@ -161,10 +161,10 @@ export async function reopenDuty(tx: Tx, id: string, version: number | null, rea
  * Deletes a duty year that was opened by mistake.
  * @throws Refusal conflict if work has been recorded in it, or it is under a legal hold
  */
-export const dutyWithdrawal = duties.withdrawal({
+export const dutyYearWithdrawal = duties.withdrawal({
   action: 'edit',
   async apply(tx, duty, {reason}: ReasonOnlyInput) {
-    const {id} = requireOpenDuty(duty)
+    const {id} = requireOpenDutyYear(duty)
     if ((await hasRecordedDutyWork(tx.db, id)) || (await listRecordDecisions(tx.db, dutySubject, id)).length > 0)
       throw conflict('duty.hasWork')
     const copies = await listRemovedPmqaActionCopyIds(tx.db, {...duty, fiscalYear: duty.fiscalYear - 1})

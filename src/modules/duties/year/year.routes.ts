@@ -8,22 +8,22 @@ import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
   callout,
+  type FormViewContext,
   fact,
   field,
   loadRecordPanels,
   pageHead,
   parseQueryParams,
   type Routes,
-  type ShownForm,
   show,
   translatorFor,
   wantsJson,
   withdrawalForm,
 } from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
-import {dutyName, findDutyProvinceId, listDutyItems} from '../duty.store.ts'
+import {findDutyProvinceId, formatDutyYearName, listDutyItems} from '../duty.store.ts'
 import {type DutyKind, type DutyTable, dutiesPath, dutyKinds, dutyPath, dutySubject} from '../duty.ts'
-import {dutyForms, dutyReasonFields} from '../forms.ts'
+import {createDutyFormGroup, dutyReasonFields} from '../forms.ts'
 import {hooksByDutyKind} from '../hooks-by-kind.ts'
 import {assignDutyItems} from '../item/item.actions.ts'
 import {dutyOwnerOptions, listPossibleItemOwners} from '../item/owner.store.ts'
@@ -41,11 +41,11 @@ import {
 } from './load.ts'
 import {
   adoptUpdatedChecklist,
-  closeDuty,
-  dutyWithdrawal,
+  closeDutyYear,
+  dutyYearWithdrawal,
   listDutyClosingObstacles,
-  openDuty,
-  reopenDuty,
+  openDutyYear,
+  reopenDutyYear,
 } from './year.actions.ts'
 import {dutyYearTemplate} from './year.paper.ts'
 
@@ -56,7 +56,7 @@ const formLabels = (name: string, t: Translate) => ({
 })
 
 /** Adds notes above a form, unless the form is already showing an error. */
-async function withNotes({page, state}: ShownForm, notes: readonly string[]) {
+async function withNotes({page, state}: FormViewContext, notes: readonly string[]) {
   const model = await page()
   const notice = {tone: 'attention', title: null, text: null, items: notes.map((text) => ({text, href: null}))}
   return {...model, refused: model.refused ?? (notes.length > 0 && state.problems.length === 0 ? notice : null)}
@@ -78,7 +78,7 @@ async function listChanges(year: DutyYearContext, list: Checklist): Promise<stri
 }
 
 export function dutyYearRoutes(router: Routes, deps: Deps): void {
-  const form = dutyForms(router, deps, 'duty')
+  const form = createDutyFormGroup(router, deps, 'duty')
   const thisYear = () => fiscalYearOf(deps.clock.today())
   const openingFields = (kinds: readonly DutyKind[]) => ({
     kind: field.radios(kinds, 'duty.kind'),
@@ -96,7 +96,7 @@ export function dutyYearRoutes(router: Routes, deps: Deps): void {
       fiscalYear: parseQueryParams(ctx).year ?? thisYear(),
       copy: true,
     }),
-    run: (tx, {unitId}, input) => openDuty(tx, deps, {...input, unitId}),
+    run: (tx, {unitId}, input) => openDutyYear(tx, deps, {...input, unitId}),
     redirect: dutyPath,
     flash: 'duty.said.opened',
     created: true,
@@ -155,20 +155,20 @@ export function dutyYearRoutes(router: Routes, deps: Deps): void {
         hindrances.map(({key, values}) => t(key, values)),
       )
     },
-    run: (tx, {duty}, _, {version}) => closeDuty(tx, deps, duty.id, version),
+    run: (tx, {duty}, _, {version}) => closeDutyYear(tx, deps, duty.id, version),
     flash: 'duty.said.closed',
   })
   form('removal', {
     ...ofYear('removal'),
     load: (ctx: Ctx) => requireDutyYear(ctx, deps, 'edit').then(({duty, above}) => ({...duty, above})),
-    ...withdrawalForm(deps, dutyWithdrawal),
+    ...withdrawalForm(deps, dutyYearWithdrawal),
     redirect: () => dutiesPath,
   })
   form('reopening', {
     ...ofYear('reopening'),
     fields: dutyReasonFields(),
     version: ({duty}) => duty.version,
-    run: (tx, {duty}, {reason}, {version}) => reopenDuty(tx, duty.id, version, reason),
+    run: (tx, {duty}, {reason}, {version}) => reopenDutyYear(tx, duty.id, version, reason),
     flash: 'duty.said.reopened',
   })
 
@@ -222,7 +222,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const {id, kind, fiscalYear, closedOn} = duty
   const today = deps.clock.today()
   if (duty.destroyedOn) {
-    const place = {title: dutyName(duty, t), above: above.slice(0, 1)}
+    const place = {title: formatDutyYearName(duty, t), above: above.slice(0, 1)}
     return showDestroyedRecord(ctx, deps, {...place, subject: dutySubject, id, destroyedOn: duty.destroyedOn})
   }
   const [all, section, panels, history] = await Promise.all([
@@ -253,7 +253,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   ]
   show(ctx, deps, 'duties/year', {
     ...{id, kind, fiscalYear, closedOn, counts, panels},
-    ...pageHead(dutyName(duty, t), ...above.slice(0, 1)),
+    ...pageHead(formatDutyYearName(duty, t), ...above.slice(0, 1)),
     badge: {tone: closedOn ? 'good' : 'info', label: t(closedOn ? 'duty.closed' : 'duty.open')},
     lead: t(closedOn ? 'duty.closedLead' : 'duty.tally', {...counts, day: closedOn ?? ''}),
     notice: wrong && callout('attention', null, t(wrong.key, wrong.values)),

@@ -3,9 +3,9 @@
 
 import {penalties} from '#modules/committee'
 import {holidayCalendar} from '#services/settings'
-import {addDays, type Day, firstWorkingDay} from '#thai'
+import {addDays, type Day, workingDayOnOrAfter} from '#thai'
 import type {StepSummary} from '../docket/dossier.ts'
-import {findLastStep, listCurrentSteps} from '../docket/state.ts'
+import {findLastStep, listStepsInCurrentProceedings} from '../docket/state.ts'
 import {
   findLastBindingRuling,
   findPenaltyInForce,
@@ -47,7 +47,7 @@ const wasAppealed = (now: DocketSnapshot) =>
   isLaterStep(findLastStep(now, 'appealed'), findPenaltyInForce(now)) ||
   (findLastBindingRuling(now)?.by ?? 'superior') !== 'superior'
 
-export const appealedStep = defineStepKind({
+export const appealFiledStep = defineStepKind({
   ...appealStepDefaults,
   kind: 'appealed',
   recounted: true,
@@ -59,7 +59,7 @@ export const appealedStep = defineStepKind({
     const knownOn = findPenaltyServedStep(at)?.details.knownOn
     if (!knownOn) return {}
     const {appeal: days} = await loadPenaltyParameters(at, knownOn)
-    return checkFilingTimeliness(firstWorkingDay(addDays(knownOn, days), await holidayCalendar(at.db)), onDay)
+    return checkFilingTimeliness(workingDayOnOrAfter(addDays(knownOn, days), await holidayCalendar(at.db)), onDay)
   },
   says: (_at, {details}) => describeFilingTimeliness(details),
 })
@@ -74,7 +74,7 @@ export const appealExtendedStep = defineStepKind({
   details: () => ({}),
   async problems(at) {
     const {extensions: most} = await loadPenaltyParameters(at, at.today)
-    const count = listCurrentSteps(at, 'appeal-extended').filter((step) =>
+    const count = listStepsInCurrentProceedings(at, 'appeal-extended').filter((step) =>
       isLaterStep(step, findPendingAppeal(at)),
     ).length
     return count < most ? [] : [{field: '', message: {key: 'appeal.problem.extended', values: {most}}}]

@@ -36,7 +36,7 @@ export const penaltyCancelledStep = defineStepKind({
   paper(at, {details: {effect}, words: text}) {
     const old = findPenaltyInForce(at)
     const ruling = findLastBindingRuling(at)
-    const order = `คำสั่งลงโทษ${old && `${say.penaltyName(old.details.penalty)} ${filing.formatDocketDocumentCitation(old)}`}`
+    const order = `คำสั่งลงโทษ${old && `${say.formatPenaltyName(old.details.penalty)} ${filing.formatDocketDocumentCitation(old)}`}`
     const grounds = ruling ? [say.formatRulingCitation(at, ruling)] : []
     return {
       form: 'order',
@@ -50,7 +50,7 @@ export const penaltyCancelledStep = defineStepKind({
           {ผลต่อเงินเดือน}
           ทั้งนี้ ให้ลบรายการโทษดังกล่าวออกจากทะเบียนประวัติ`,
         required: {
-          ผู้ถูกลงโทษ: say.formatAccusedWithPost(at),
+          ผู้ถูกลงโทษ: say.formatAccusedWithPosition(at),
           คำวินิจฉัย: grounds.join(''),
           การดำเนินการใหม่: ruling?.anew ? 'และให้ดำเนินการใหม่ให้ถูกต้อง' : '',
           เหตุผล: say.buildParagraphBlocks(text),

@@ -6,10 +6,15 @@ import {alertCaseEndedWithoutSignature} from '../docket/oversight.ts'
 import {deriveProceedingsState, isAwaitingScreening, isUndecidedCase} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {formatDisciplinaryAuthority} from '../power/commander.ts'
-import {buildPostQuestions, parseAccusedPositionInput, pickPostDetails, syncAccusedPost} from '../power/post.ts'
+import {
+  buildAccusedPositionQuestions,
+  parseAccusedPositionInput,
+  pickAccusedPositionDetails,
+  syncAccusedPosition,
+} from '../power/post.ts'
 import {findDisciplinaryAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {formatNameWithPost, thai} from '../step/paper.ts'
+import {formatNamePositionAndAgency, thai} from '../step/paper.ts'
 import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {findAccusedLeavingDate} from './basis.ts'
 
@@ -40,9 +45,9 @@ const accusedOfficialIds = ({who}: DocketStepContext) => (who?.officialId ? [who
  * register shows no relevant change.
  */
 async function loadPositionChange(at: DocketStepContext) {
-  const before = pickPostDetails(at.who as AccusedTable)
+  const before = pickAccusedPositionDetails(at.who as AccusedTable)
   const [posting] = await loadOfficialPositionsOnDate(at.db, accusedOfficialIds(at), at.today)
-  return {before, now: posting && isDifferentPosition(before, posting) ? pickPostDetails(posting) : before}
+  return {before, now: posting && isDifferentPosition(before, posting) ? pickAccusedPositionDetails(posting) : before}
 }
 
 type PositionColumns = Pick<AccusedTable, 'agencyId' | 'positionType' | 'positionLevel' | 'personnelType'>
@@ -50,12 +55,12 @@ type PositionColumns = Pick<AccusedTable, 'agencyId' | 'positionType' | 'positio
 export const isDifferentPosition = (one: PositionColumns, other: PositionColumns): boolean =>
   (['agencyId', 'positionType', 'positionLevel', 'personnelType'] as const).some((part) => one[part] !== other[part])
 
-export const accusedMovedStep = defineStepKind({
+export const accusedTransferredStep = defineStepKind({
   ...statusStepDefaults,
   kind: 'accused-moved',
   when: (now) => markStepAsOptionalIf(isCaseAwaitingOutcome(now) && findAccusedLeavingDate(now) === null),
   asks: async (at) => ({
-    ...buildPostQuestions((await loadPositionChange(at)).now),
+    ...buildAccusedPositionQuestions((await loadPositionChange(at)).now),
     commander: ask.optionalText(240, {help: 'branch.accused-moved.commanderHelp'}),
   }),
   async details(at, input, refuse) {
@@ -70,15 +75,15 @@ export const accusedMovedStep = defineStepKind({
     }
   },
   says: ({who}, {details}, answers) => [
-    {label: 'branch.accused-moved.before', value: formatNameWithPost({...(who as AccusedTable), name: ''})},
+    {label: 'branch.accused-moved.before', value: formatNamePositionAndAgency({...(who as AccusedTable), name: ''})},
     ...answers.filter(({label}) => !label.endsWith('.commander')),
     {label: 'power.commander', value: details.commander},
   ],
-  done: (tx, at) => syncAccusedPost(tx, at),
-  revert: (tx, at, {details}) => syncAccusedPost(tx, at, details.before),
+  done: (tx, at) => syncAccusedPosition(tx, at),
+  revert: (tx, at, {details}) => syncAccusedPosition(tx, at, details.before),
 })
 
-export const accusedLeftStep = defineStepKind({
+export const accusedLeftServiceStep = defineStepKind({
   ...statusStepDefaults,
   kind: 'accused-left',
   when: (now) => markStepAsOptionalIf(isCaseAwaitingOutcome(now) && findAccusedLeavingDate(now) === null),

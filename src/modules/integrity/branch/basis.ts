@@ -4,11 +4,11 @@ import type {Day} from '#thai'
 import type {AntiCorruptionFindingSource, InquiryOpinion} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {
+  type AccusedProceedings,
   deriveProceedingsState,
   findLastStep,
-  listApplicableSteps,
+  listStepsApplyingToAccused,
   listStepsIncludingEarlierProceedings,
-  type ProceedingsView,
 } from '../docket/state.ts'
 
 export type ProceedingsBasis = 'inquiry' | 'manifest' | AntiCorruptionFindingSource
@@ -17,15 +17,15 @@ export type ProceedingsBasis = 'inquiry' | 'manifest' | AntiCorruptionFindingSou
  * Returns the latest finding of ป.ป.ช. (NACC) or ป.ป.ท. (PACC) against the accused. It remains binding even if the
  * proceedings restart.
  */
-export const findAntiCorruptionFinding = (whose: ProceedingsView): DocketStep<'finding-received'> | undefined =>
+export const findAntiCorruptionFinding = (whose: AccusedProceedings): DocketStep<'finding-received'> | undefined =>
   listStepsIncludingEarlierProceedings(whose, 'finding-received').at(-1)
 
-export const determineProceedingsBasis = (whose: ProceedingsView): ProceedingsBasis =>
+export const determineProceedingsBasis = (whose: AccusedProceedings): ProceedingsBasis =>
   findAntiCorruptionFinding(whose)?.details.finder ??
   (findLastStep(whose, 'manifest', 'inquiry-ordered')?.kind === 'manifest' ? 'manifest' : 'inquiry')
 
 /** Whether a step classifies the offence as serious. Returns undefined if the step does not classify it. */
-function readStepSeriousness(step: DocketStep, {who}: ProceedingsView): boolean | undefined {
+function readStepSeriousness(step: DocketStep, {who}: AccusedProceedings): boolean | undefined {
   switch (step.kind) {
     case 'grounds-decided':
       return step.details.grounds === 'serious'
@@ -49,29 +49,29 @@ function readStepSeriousness(step: DocketStep, {who}: ProceedingsView): boolean 
 }
 
 /** Whether the offence currently counts as serious, according to the latest step that classified it. */
-export const isSeriousOffence = (whose: ProceedingsView): boolean =>
-  listApplicableSteps(whose).reduce((serious, step) => readStepSeriousness(step, whose) ?? serious, false)
+export const isSeriousOffence = (whose: AccusedProceedings): boolean =>
+  listStepsApplyingToAccused(whose).reduce((serious, step) => readStepSeriousness(step, whose) ?? serious, false)
 
 /** Whether the accusation is corruption in office (ทุจริตต่อหน้าที่). */
-export const isCorruptionCase = (whose: ProceedingsView): boolean =>
+export const isCorruptionCase = (whose: AccusedProceedings): boolean =>
   listStepsIncludingEarlierProceedings(whose, 'grounds-decided', 'finding-received').at(-1)?.details.corruption ?? false
 
 /**
  * Returns the date on which the accused left the service other than by a disciplinary order, or null if still in
  * service.
  */
-export const findAccusedLeavingDate = (whose: ProceedingsView): Day | null =>
+export const findAccusedLeavingDate = (whose: AccusedProceedings): Day | null =>
   listStepsIncludingEarlierProceedings(whose, 'accused-left').at(-1)?.onDay ?? null
 
 /**
  * Whether the order requires a resolution of the civil service sub-commission (อ.ก.พ.). Once the case has been referred
  * there, it always does.
  */
-export const needsSubcommissionResolution = (whose: ProceedingsView): boolean =>
+export const needsSubcommissionResolution = (whose: AccusedProceedings): boolean =>
   determineProceedingsBasis(whose) !== 'nacc-unusual-wealth' &&
   (isSeriousOffence(whose) || findLastStep(whose, 'resolved') !== undefined)
 
-export const awaitsFindingReview = (whose: ProceedingsView): boolean =>
+export const isAwaitingAntiCorruptionReview = (whose: AccusedProceedings): boolean =>
   findLastStep(whose, 'finding-received', 'review-asked', 'review-answered')?.kind === 'review-asked'
 
 /**
@@ -80,10 +80,10 @@ export const awaitsFindingReview = (whose: ProceedingsView): boolean =>
  * the case is referred or transferred to another authority, and while ป.ป.ช. (NACC) reviews its finding. Also returns
  * false if an inquiry into a minor offence found a serious one, which requires a new inquiry.
  */
-export function awaitsGovernorDecision(whose: ProceedingsView): boolean {
+export function awaitsGovernorDecision(whose: AccusedProceedings): boolean {
   const state = deriveProceedingsState(whose)
   const basis = determineProceedingsBasis(whose)
-  if (basis !== 'inquiry') return (state === 'report' || state === 'anew') && !awaitsFindingReview(whose)
+  if (basis !== 'inquiry') return (state === 'report' || state === 'anew') && !isAwaitingAntiCorruptionReview(whose)
   const inquiry = findLastStep(whose, 'inquiry-ordered')
   if (state === 'heard') return !inquiry && !isSeriousOffence(whose)
   return state === 'report' && !(inquiry?.details.serious === false && isSeriousOffence(whose))
@@ -93,10 +93,10 @@ export function awaitsGovernorDecision(whose: ProceedingsView): boolean {
  * Whether the inquiry committee found no offence without ever hearing the accused. In that case the accused cannot be
  * punished on this inquiry, because no one may be found guilty without a chance to respond (DP-06).
  */
-export const isClearedWithoutCharge = (whose: ProceedingsView): boolean =>
+export const isClearedWithoutCharge = (whose: AccusedProceedings): boolean =>
   findLastStep(whose, 'inquiry-ordered', 'heard', 'manifest', 'finding-received')?.kind === 'inquiry-ordered' &&
   findInquiryOpinion(whose)?.guilt === 'none'
 
 /** Returns the opinion on this accused in the inquiry committee's latest report. */
-export const findInquiryOpinion = (whose: ProceedingsView): InquiryOpinion | undefined =>
+export const findInquiryOpinion = (whose: AccusedProceedings): InquiryOpinion | undefined =>
   findLastStep(whose, 'inquiry-reported')?.details.opinions.find(({accusedId}) => accusedId === whose.who?.id)

@@ -15,16 +15,26 @@ import {loadDisciplineLaw} from '../law.ts'
 import {validateGovernorAuthority} from '../power/post.ts'
 import {findDisciplinaryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {
+  buildStepLabelledValuesBlock,
+  formatDocketDocumentDate,
+  formatNamePositionAndAgency,
+  thai,
+} from '../step/paper.ts'
 import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {awaitsFindingReview, findAccusedLeavingDate, findAntiCorruptionFinding, isSeriousOffence} from './basis.ts'
+import {
+  findAccusedLeavingDate,
+  findAntiCorruptionFinding,
+  isAwaitingAntiCorruptionReview,
+  isSeriousOffence,
+} from './basis.ts'
 
 const isFromAntiCorruptionBody = ({docket}: DocketSnapshot) => docket.channel === 'nacc' || docket.channel === 'pacc'
 const latestFindingStep = (now: DocketSnapshot) =>
   findLastStep(now, 'finding-received', 'review-asked', 'review-answered')
 
-export const findingReceivedStep = defineStepKind({
+export const antiCorruptionFindingReceivedStep = defineStepKind({
   kind: 'finding-received',
   area: 'branch',
   about: 'accused',
@@ -113,7 +123,7 @@ export const findingReviewRequestedStep = defineStepKind({
           จึงเรียนมาเพื่อโปรดเสนอ{ผู้ชี้มูล} พิจารณาทบทวนมติตาม{ข้อกฎหมาย}`,
         required: {
           ผู้ชี้มูล: name,
-          ผู้ถูกกล่าวหา: at.who ? formatNameWithPost(at.who) : '',
+          ผู้ถูกกล่าวหา: at.who ? formatNamePositionAndAgency(at.who) : '',
           วันที่ได้รับแจ้ง: formatDocketDocumentDate(onDay),
           พยานหลักฐานใหม่: linesToBlocks(text),
         },
@@ -128,7 +138,8 @@ export const findingReviewAnsweredStep = defineStepKind({
   area: 'branch',
   about: 'accused',
   by: 'edit',
-  when: (now) => markStepAsRequiredIf(awaitsFindingReview(now) && !isFinalDocketState(deriveProceedingsState(now))),
+  when: (now) =>
+    markStepAsRequiredIf(isAwaitingAntiCorruptionReview(now) && !isFinalDocketState(deriveProceedingsState(now))),
   letter: 'required',
   words: 'optional',
   files: 'optional',
@@ -217,7 +228,7 @@ export const manifestOffenceStep = defineStepKind({
           {กรณีและหลักฐาน}
           จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการให้ดำเนินการทางวินัยโดยไม่ต้องสอบสวนตามมาตรา 95 วรรคสอง และ{ขั้นตอนต่อไป} แห่ง${civilServiceAct}`,
         required: {
-          ผู้ถูกกล่าวหา: at.who ? formatNameWithPost(at.who) : '',
+          ผู้ถูกกล่าวหา: at.who ? formatNamePositionAndAgency(at.who) : '',
           เหตุผล: linesToBlocks(text),
           กรณีและหลักฐาน: [
             buildStepLabelledValuesBlock({

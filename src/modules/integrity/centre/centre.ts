@@ -2,18 +2,18 @@
 
 import type {Deps, Reader, Tx} from '#core'
 import {readJson} from '#lib'
-import {attachUploads, type CleanedUpload, cleanUploads, filesOfRecords} from '#services/files'
+import {attachUploads, type CleanedUpload, filesOfRecords, stripUploadMetadata} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
-import {complainantByReceipt, complainants, listComplainants} from '../complainant/complainant.store.ts'
+import {complainants, findComplainantByReceiptHash, listComplainants} from '../complainant/complainant.store.ts'
 import {type ComplainantIdentity, decryptComplainantIdentity, redactComplainant} from '../complainant/complainant.ts'
 import {hashComplaint} from '../complaint/letter.ts'
 import {buildHandoverStep} from '../complaint/taken-over.ts'
 import type {DocketStepDetails} from '../docket/details.ts'
 import {createDocket} from '../docket/docket.actions.ts'
 import {type CaseManagerRole, type ComplaintCategory, docketStepSubject, docketSubject} from '../docket/docket.ts'
-import {addDocketBar, isBlockedByDocketBar, refreshDocketAccess} from '../docket/guard.ts'
+import {addDocketAccessBar, isBlockedByDocketAccessBar, refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import type {PersonReference} from '../docket/tables.ts'
 import {buildComplaintFacts} from '../rule-subject/facts.ts'
@@ -81,8 +81,8 @@ export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: Cen
   const anonymous = Number(matters.every(({identity}) => identity === null))
   const entry = {kind: 'complaint' as const, unitId, category, receivedOn, anonymous, ...arrival, ...texts}
   const {docket, bars} = await createDocket(tx, entry, {named})
-  const others = handover.barred.filter((person) => !bars.some((bar) => isBlockedByDocketBar(bar, person)))
-  for (const person of others) await addDocketBar(tx, docket, person, 'named')
+  const others = handover.barred.filter((person) => !bars.some((bar) => isBlockedByDocketAccessBar(bar, person)))
+  for (const person of others) await addDocketAccessBar(tx, docket, person, 'named')
   if (others.length > 0) await refreshDocketAccess(tx, docket.id)
   const write = async (step: NewStep) =>
     writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, docket.id)), step)
@@ -113,7 +113,7 @@ export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: Cen
  * the new docket can then use the same code.
  */
 async function releaseReceiptCode(tx: Tx, unitId: string, receiptHash: string): Promise<void> {
-  const earlier = await complainantByReceipt(tx.db, receiptHash)
+  const earlier = await findComplainantByReceiptHash(tx.db, receiptHash)
   if (earlier) await complainants.change(tx, earlier, {receiptHash: null}, 'receipt-replaced', {unitId})
 }
 
@@ -128,7 +128,7 @@ async function importHandoverFiles(
   const {docketId, unitId, complainantId} = place
   let count = 0
   for await (const upload of files) {
-    const [file] = (await cleanUploads([upload])) as [CleanedUpload]
+    const [file] = (await stripUploadMetadata([upload])) as [CleanedUpload]
     count += 1
     const open = await quarantineComplainantUploads(tx, keys, complainantId, [
       {...file, name: file.name.replace('1', `${count}`)},

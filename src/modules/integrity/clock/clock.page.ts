@@ -9,19 +9,19 @@ import type {DocketSection} from '../docket/section.ts'
 import {type DisciplineParameterName, disciplineParameters, loadDisciplineLaw} from '../law.ts'
 import {
   calculateDeadlineTiming,
+  type DeadlineDueDateAndStatus,
   type DeadlineOwner,
-  type DeadlineTiming,
   type DocketDeadline,
   type DocketDeadlineState,
   isDeadlineOpen,
-  isLimitInYears,
+  isTimeLimitParameterInYears,
 } from './clock.ts'
 import {listDocketDeadlines} from './clocks.ts'
 import {
   type DeadlineStepLink,
   type DocketWithDeadlines,
   docketDeadlinesAnchor,
-  findDeadlineStep,
+  findStepThatMeetsDeadline,
 } from './unmet-deadlines.ts'
 
 export async function loadDeadlineDisplayContext(deps: Deps, lang: Lang, t: Translate) {
@@ -43,7 +43,11 @@ const tones: Record<DocketDeadlineState, string> = {
 }
 const soonDays = 7
 
-function deadlineBadge({metOn}: DocketDeadline, {state, lastDay}: DeadlineTiming, {today, t}: DisplayContext) {
+function deadlineBadge(
+  {metOn}: DocketDeadline,
+  {state, lastDay}: DeadlineDueDateAndStatus,
+  {today, t}: DisplayContext,
+) {
   const days = Math.abs(daysBetween(metOn ?? today, lastDay))
   const text = state === 'running' && days === 0 ? 'today' : state
   const tone = state === 'running' && days <= soonDays ? 'attention' : tones[state]
@@ -52,7 +56,7 @@ function deadlineBadge({metOn}: DocketDeadline, {state, lastDay}: DeadlineTiming
 
 function holidayText(
   {dueOn}: DocketDeadline,
-  {holiday, state}: DeadlineTiming,
+  {holiday, state}: DeadlineDueDateAndStatus,
   {calendar, lang, t}: DisplayContext,
 ): string | null {
   const name = (lang === 'th' && calendar.holiday(dueOn)) || t('deadline.holiday.any')
@@ -68,14 +72,14 @@ function describeSource(number: DisciplineParameterName, count: number, {sourceO
 
 function buildDeadlineModel(
   clock: DocketDeadline,
-  timing: DeadlineTiming,
+  timing: DeadlineDueDateAndStatus,
   link: DeadlineStepLink | null,
   display: DisplayContext,
 ) {
   const {name, whose, from, number, count, addedDays, metOn} = clock
   const {lastDay, holiday, state} = timing
   const {t} = display
-  const counted = t(`deadline.${isLimitInYears(number) ? 'years' : 'days'}`, {
+  const counted = t(`deadline.${isTimeLimitParameterInYears(number) ? 'years' : 'days'}`, {
     count,
     what: t(`deadline.${name}.from`),
     from,
@@ -108,7 +112,7 @@ export const docketDeadlineSection: DocketSection = async ({deps, opened, lang, 
   ])
   const {calendar, today} = display
   const clocks = listDocketDeadlines(opened, law, today).map((clock) => {
-    const link = clock.metOn === null ? findDeadlineStep(opened, clock, today) : null
+    const link = clock.metOn === null ? findStepThatMeetsDeadline(opened, clock, today) : null
     const who = opened.accused.length > 1 ? opened.accused.find(({id}) => id === clock.accusedId) : undefined
     const shown = buildDeadlineModel(
       clock,

@@ -3,12 +3,12 @@ import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from
 import type {Day} from '#thai'
 import {type DocketAction, docketAccessCondition} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
-import type {DocketDutyTable} from '../docket/tables.ts'
+import type {DocketAssignmentTable} from '../docket/tables.ts'
 
 const activeDocketsQuery = cachedQuery(
   (db: Reader, {since, ...rows}: Record<DocketAction | 'duties', SqlCondition> & {since: Day}) => {
     const can = (action: DocketAction) => sql<number>`case when ${rows[action]} then 1 else 0 end`
-    const has = (duty: DocketDutyTable['duty']) =>
+    const has = (duty: DocketAssignmentTable['duty']) =>
       sql<number>`case when docket.id in (select docket_id from docket_duty
       where duty = ${duty} and ${rows.duties}) then 1 else 0 end`
     return db

@@ -1,6 +1,6 @@
 // A clock is one deadline in a docket. It has a start date, a responsible party and the steps that meet it.
 import type {Facts} from '#core/rules'
-import {addDays, type Calendar, type Day, firstWorkingDay, isWorkingDay} from '#thai'
+import {addDays, type Calendar, type Day, isWorkingDay, workingDayOnOrAfter} from '#thai'
 import type {DocketStepName} from '../docket/details.ts'
 import {type DisciplineLaw, type DisciplineParameterName, isRuleBasedDeadline} from '../law.ts'
 
@@ -96,7 +96,8 @@ export type DocketDeadline = {
   metOn: Day | null
 }
 
-export const isLimitInYears = (number: DisciplineParameterName | null): boolean => number?.endsWith('Years') ?? false
+export const isTimeLimitParameterInYears = (number: DisciplineParameterName | null): boolean =>
+  number?.endsWith('Years') ?? false
 
 /**
  * Optional overrides for calculating a deadline. `lawOn` selects the law in force on that date instead of on the start
@@ -148,22 +149,30 @@ export function docketDeadlineState({name, metOn}: DocketDeadline, lastDay: Day,
  * A deadline's effective due date and status. `holiday` says whether a due date on a holiday stays or rolls forward,
  * and is `unknown` if that year's holidays are not recorded.
  */
-export type DeadlineTiming = {lastDay: Day; holiday: 'stays' | 'rolls' | 'unknown' | null; state: DocketDeadlineState}
+export type DeadlineDueDateAndStatus = {
+  lastDay: Day
+  holiday: 'stays' | 'rolls' | 'unknown' | null
+  state: DocketDeadlineState
+}
 
 /**
  * Calculates a deadline's effective due date and status. A person's due date moves from a holiday to the next working
  * day, but an office's does not.
  */
-export function calculateDeadlineTiming(clock: DocketDeadline, calendar: Calendar, today: Day): DeadlineTiming {
+export function calculateDeadlineTiming(
+  clock: DocketDeadline,
+  calendar: Calendar,
+  today: Day,
+): DeadlineDueDateAndStatus {
   const {whose, dueOn} = clock
-  const on = (lastDay: Day, holiday: DeadlineTiming['holiday']) => ({
+  const on = (lastDay: Day, holiday: DeadlineDueDateAndStatus['holiday']) => ({
     lastDay,
     holiday,
     state: docketDeadlineState(clock, lastDay, today),
   })
   if (whose !== 'person') return on(dueOn, isWorkingDay(dueOn, calendar) === false ? 'stays' : null)
-  const rolled = firstWorkingDay(dueOn, calendar)
-  if (rolled === null) return on(firstWorkingDay(dueOn, {...calendar, covers: () => true}) ?? dueOn, 'unknown')
+  const rolled = workingDayOnOrAfter(dueOn, calendar)
+  if (rolled === null) return on(workingDayOnOrAfter(dueOn, {...calendar, covers: () => true}) ?? dueOn, 'unknown')
   return on(rolled, rolled === dueOn ? null : 'rolls')
 }
 

@@ -2,10 +2,10 @@
 import type {Day} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {
+  type AccusedProceedings,
   findLastStep,
-  listCurrentSteps,
+  listStepsInCurrentProceedings,
   listStepsIncludingEarlierProceedings,
-  type ProceedingsView,
 } from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
 import type {DisciplineLaw} from '../law.ts'
@@ -68,7 +68,7 @@ function complaintDeadlines(dossier: Dossier, law: DisciplineLaw, today: Day): D
 
 type DeadlineContext = {
   dossier: Dossier
-  whose: ProceedingsView
+  whose: AccusedProceedings
   facts: CaseFacts
   start: DocketDeadlineFactory
   law: DisciplineLaw
@@ -207,7 +207,7 @@ function appealDeadlines({whose, facts, start, law}: DeadlineContext): DocketDea
   const outcome = rulings[0]?.details.outcome
   const maySue =
     !outcome?.startsWith('quashed') && !rulings.some(({details}) => 'by' in details && details.by === 'court')
-  const latest = listCurrentSteps(whose, 'appealed', 'appeal-decided', 'superior-answered').findLast(
+  const latest = listStepsInCurrentProceedings(whose, 'appealed', 'appeal-decided', 'superior-answered').findLast(
     (step) => step.kind !== 'superior-answered' || step.details.changes,
   )
   const isNew = !latest || (latest.kind === 'superior-answered' && knownOn !== knownThen)

@@ -8,7 +8,7 @@ import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {loadDisciplineLaw} from '../law.ts'
-import {findOrderAwaitingPayerNotice} from '../penalty/case-status.ts'
+import {findOrderToNotifyToPayingOffice} from '../penalty/case-status.ts'
 import {getStepAvailability} from '../step/step.actions.ts'
 import {type ActiveDocket, docketsById, listActiveDockets} from './clock.store.ts'
 import {type DocketDeadline, getDeadlineKind} from './clock.ts'
@@ -24,7 +24,7 @@ export type DeadlineStepLink = {kind: DocketStepName; by: Exclude<DocketAction, 
  * Finds a procedural step that can be recorded now to meet a docket's deadline. If several steps would do, the one that
  * normally comes next is preferred to an optional one.
  */
-export function findDeadlineStep(
+export function findStepThatMeetsDeadline(
   dossier: Dossier,
   {name, accusedId}: DocketDeadline,
   today: Day,
@@ -88,7 +88,7 @@ export async function listDocketsWithDeadlines(deps: Deps, caller: Caller): Prom
           changes: changes.get(id) ?? 0,
           clocks: listUnmetDeadlines(dossier, listDocketDeadlines(dossier, law, today), today),
           payerUntold: dossier.accused
-            .filter((who) => findOrderAwaitingPayerNotice({...dossier, who}))
+            .filter((who) => findOrderToNotifyToPayingOffice({...dossier, who}))
             .map((who) => who.id),
         })
         if (at % 100 === 99) await yieldToEventLoop()
@@ -107,6 +107,6 @@ const listUnmetDeadlines = (dossier: Dossier, clocks: DocketDeadline[], today: D
     .filter(({metOn}) => metOn === null)
     .map((clock) => ({
       clock,
-      way: findDeadlineStep(dossier, clock, today),
+      way: findStepThatMeetsDeadline(dossier, clock, today),
       place: (dossier.accused.length > 1 && dossier.accused.findIndex(({id}) => id === clock.accusedId) + 1) || null,
     }))

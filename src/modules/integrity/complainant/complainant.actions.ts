@@ -1,6 +1,6 @@
 import type {Reader, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound, readJson} from '#lib'
-import {type CleanedUpload, quarantineUncleanFiles} from '#services/files'
+import {type CleanedUpload, quarantineFilesWithMetadata} from '#services/files'
 import {hashReceiptCode, newReceiptCode} from '#services/portal'
 import {createPhraseRedactor, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
 import {findReadableDocket} from '../docket/access.store.ts'
@@ -67,7 +67,7 @@ export async function quarantineComplainantUploads(
   files: readonly CleanedUpload[],
 ) {
   const owner = {subject: complainantSubject, subjectId: complainantId, sealWith: deriveComplainantEncryptionKeys(keys)}
-  return quarantineUncleanFiles(tx, files, owner)
+  return quarantineFilesWithMetadata(tx, files, owner)
 }
 
 /**
@@ -150,7 +150,7 @@ export async function acknowledgeIdentityReveals(tx: Tx, docketId: string, lates
  * Issues the first receipt code for a complaint that an officer entered.
  * @throws Refusal conflict if it already has a code
  */
-export async function issueComplainantCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
+export async function issueComplainantReceiptCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'edit')).docket
   const row = await complainants.locked(tx, id, null, {docketId})
   const code = newReceiptCode()
@@ -160,7 +160,7 @@ export async function issueComplainantCode(tx: Tx, keys: Keys, docketId: string,
 }
 
 /** Issues a new receipt code to an identified complainant, and invalidates all their earlier codes for this docket. */
-export async function replaceComplainantCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
+export async function replaceComplainantReceiptCode(tx: Tx, keys: Keys, docketId: string, id: string): Promise<string> {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
   await assertComplainantRecentlyRevealed(tx, docketId)
   const rows = await listComplainants(tx.db, docketId)

@@ -21,7 +21,7 @@ import {
   decryptComplainantIdentity,
   deriveComplainantEncryptionKeys,
 } from './complainant.ts'
-import {findOwedComplainantNotice} from './correspondence.ts'
+import {findPendingComplainantNotice} from './correspondence.ts'
 
 export const complainantSection: DocketSection = async ({deps: {db}, caller, opened, t}) => {
   const {docket, allowed} = opened
@@ -35,7 +35,9 @@ export const complainantSection: DocketSection = async ({deps: {db}, caller, ope
   const isSigned = rows.some(({identitySealed}) => identitySealed !== null)
   const holdsAny = isSigned || files.length > 0
   const owed =
-    (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit ? findOwedComplainantNotice(opened) : null
+    (isSigned || rows.some(({receiptHash}) => receiptHash)) && allowed.edit
+      ? findPendingComplainantNotice(opened)
+      : null
   const uncoded = allowed.edit ? rows.findLast(({receiptHash}) => receiptHash === null) : undefined
   const hasDuty = opened.duties.some(({accountId}) => accountId === custodian?.accountId)
   const isUnnoted = allowed.assign && openings.some(({notedByName}) => notedByName === null)

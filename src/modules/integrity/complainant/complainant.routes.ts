@@ -3,11 +3,11 @@ import {type Deps, transact} from '#core'
 import {notFound} from '#lib'
 import {showDocument} from '#services/documents'
 import {fileById, sendFile} from '#services/files'
-import {maxPhrasesLength, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
+import {maxRedactionPhrasesLength, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
 import {type Ctx, correctionReason, field, type Routes, show, translatorFor} from '#web'
 import {buildComplainantFields} from '../complaint/letter.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {docketForms} from '../docket/docket-form.ts'
+import {createDocketFormGroup} from '../docket/docket-form.ts'
 import {type AuthorisedDossier, requireDocket} from '../docket/lock.ts'
 import * as act from './complainant.actions.ts'
 import {loadRedactableDocketTexts, redactDocket} from './complainant.actions.ts'
@@ -18,7 +18,7 @@ import {complainantPath, complainantSubject, deriveComplainantEncryptionKeys} fr
 const complainantRoute = (below: string) => complainantPath(':id', below)
 
 export function complainantRoutes(router: Routes, deps: Deps): void {
-  const form = docketForms(router, deps, 'complainant')
+  const form = createDocketFormGroup(router, deps, 'complainant')
   const guardians = (opened: AuthorisedDossier, {state}: Ctx) =>
     act.listIdentityCustodianCandidates(opened, state.caller.actor.accountId).map(([value, label]) => ({value, label}))
   const asSent = z.unknown().transform((sent) => String(sent ?? ''))
@@ -77,7 +77,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => requireDocket(ctx, deps, 'edit'),
     messages: 'desk',
     fields: {
-      phrases: field.textarea(maxPhrasesLength, {help: 'complainant.masking.help'}),
+      phrases: field.textarea(maxRedactionPhrasesLength, {help: 'complainant.masking.help'}),
       reason: field.text(500, {help: true}),
     },
     page: (_, t) => ({verb: t('complainant.masking.title')}),
@@ -94,8 +94,8 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
   })
   router.get(complainantRoute('files/:file'), (ctx) => sendSealedFile(ctx, deps))
   for (const [name, make] of [
-    ['receipt', act.issueComplainantCode],
-    ['code', act.replaceComplainantCode],
+    ['receipt', act.issueComplainantReceiptCode],
+    ['code', act.replaceComplainantReceiptCode],
   ] as const)
     form(name, {
       postTo: complainantRoute(`:complainant/${name}`),

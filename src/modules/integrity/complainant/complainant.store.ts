@@ -25,7 +25,7 @@ export const complainantIdentityReveals = withEvents('unsealing', {...docketEven
 export const listComplainants = (db: Reader, docketId: string) =>
   db.selectFrom('complainant').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
-export const complainantByReceipt = (db: Reader, receiptHash: string) =>
+export const findComplainantByReceiptHash = (db: Reader, receiptHash: string) =>
   db
     .selectFrom('complainant')
     .innerJoin('docket', 'docket.id', 'complainant.docketId')
@@ -38,7 +38,7 @@ export const complainantByReceipt = (db: Reader, receiptHash: string) =>
  * Finds the ID of an open docket with an identical complaint. With `ability`, only dockets that the user may edit are
  * considered.
  */
-export async function findDocketIdByLetterHash(
+export async function findDocketIdByComplaintHash(
   db: Reader,
   letterHash: string,
   ability?: Ability,

@@ -1,6 +1,6 @@
 // A complainant's identity is stored separately from the docket, encrypted with a key that is used for nothing else.
 import {decryptFieldText, derivePurposeKey, encryptFieldText, type Keys, readJson} from '#lib'
-import {findCertainMentions, redactMentions} from '#thai'
+import {findUnambiguousPersonMentions, redactMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
 
 declare module '#core' {
@@ -79,4 +79,4 @@ export function decryptComplainantIdentity(
  * accused.
  */
 export const redactComplainant = (text: string, identity: ComplainantIdentity | null): string =>
-  identity === null ? text : redactMentions(text, findCertainMentions(text, identity), '[ผู้ร้อง]')
+  identity === null ? text : redactMentions(text, findUnambiguousPersonMentions(text, identity), '[ผู้ร้อง]')

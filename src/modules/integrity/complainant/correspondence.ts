@@ -20,7 +20,7 @@ const listNotifiedTopics = (dossier: Dossier) =>
  * Returns what the complainant has yet to be told: that the complaint was received, or its result. Returns null if
  * nothing is due. A docket that was merged into another has no result of its own to report.
  */
-export function findOwedComplainantNotice(dossier: Dossier): 'receipt' | 'result' | null {
+export function findPendingComplainantNotice(dossier: Dossier): 'receipt' | 'result' | null {
   const {state} = dossier.docket
   const told = listNotifiedTopics(dossier)
   if (isFinalDocketState(state) && state !== 'joined') return told.includes('result') ? null : 'result'
@@ -54,7 +54,7 @@ export const complainantNotifiedStep = defineStepKind({
   own: ['words'],
   asks: (at) => ({
     what: ask.singleChoice(ask.translatedChoices('complainant.what', ['receipt', 'progress', 'result']), {
-      first: findOwedComplainantNotice(at) ?? 'progress',
+      first: findPendingComplainantNotice(at) ?? 'progress',
     }),
   }),
   details(_at, {what, words: text}, refuse) {

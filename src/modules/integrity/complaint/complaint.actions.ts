@@ -2,11 +2,16 @@ import type {Deps, Tx} from '#core'
 import {attachUploads, type CleanedUpload} from '#services/files'
 import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
-import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
+import {findDocketIdByComplaintHash} from '../complainant/complainant.store.ts'
 import {createDocket, type NewAccused} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
-import {addDocketBar, assignPersonToDocket, isBarredFromDocket, loadDocketExclusionReasons} from '../docket/guard.ts'
+import {
+  addDocketAccessBar,
+  assignPersonToDocket,
+  isBarredFromDocket,
+  loadDocketExclusionReasons,
+} from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
@@ -31,7 +36,7 @@ export async function enterComplaint(tx: Tx, deps: Deps, entered: NewComplaint) 
   tx.require('enter', docketSubject, {unitId})
   const ids = accused.map(({officialId}) => officialId).sort()
   const letterHash = hashComplaint(deps.keys, input, input.channel, input.letter, ids)
-  const earlier = await findDocketIdByLetterHash(tx.db, letterHash, tx.ability)
+  const earlier = await findDocketIdByComplaintHash(tx.db, letterHash, tx.ability)
   const dossier = earlier ? await lockDocket(tx, earlier) : await createComplaintDocket(tx, deps, entered)
   const {docket} = dossier
   const {wantsSecrecy, named} = input
@@ -77,6 +82,6 @@ async function assignEnteringUser(tx: Tx, dossier: Dossier): Promise<boolean> {
   const self = {accountId, officialId, name}
   const [why] = await loadDocketExclusionReasons(tx, dossier, [self])
   if (!why) await assignPersonToDocket(tx, dossier, self, 'officer')
-  else if (!isBarredFromDocket(dossier, self)) await addDocketBar(tx, dossier.docket, self, why)
+  else if (!isBarredFromDocket(dossier, self)) await addDocketAccessBar(tx, dossier.docket, self, why)
   return !why
 }

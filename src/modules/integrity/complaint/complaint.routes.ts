@@ -2,7 +2,7 @@ import {can, type Deps, transact} from '#core'
 import {invalid, notFound, type Problem} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import type {OfficialPositionSummary} from '#modules/personnel'
-import {cleanUploads, validateUploads} from '#services/files'
+import {stripUploadMetadata, validateUploads} from '#services/files'
 import {readSetting} from '#services/settings'
 import {cleanText} from '#thai'
 import {type Ctx, formGroup, getCallerWithSubmissionId, type Routes, translatorFor} from '#web'
@@ -57,7 +57,7 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
       const files = [
         ...(complaintChannelsFromAuthorities.includes(input.channel)
           ? input.files.map((file) => ({...file, isClean: true}))
-          : await cleanUploads(input.files)),
+          : await stripUploadMetadata(input.files)),
         ...input.sealedFiles.map((file) => ({...file, isClean: false})),
       ]
       let flash = 'intake.said.entered'

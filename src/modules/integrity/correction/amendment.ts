@@ -176,7 +176,7 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
     },
     async done(tx, at, {details, words: reason}) {
       const falling = details.stepIds.map((id) => getStep(at, id))
-      return (await importCorrectionActions()).retractDocketSteps(tx, at.deps, at, falling, {
+      return (await importCorrectionActions()).markStepsWithdrawnOrRevoked(tx, at.deps, at, falling, {
         state: 'revoked',
         reason: reason ?? '',
       })

@@ -5,11 +5,11 @@ import {conflict, forbidden, invalid, invalidField, Refusal} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads, filesOfRecord, filterUploadsByField, readFilesAsUploads, removeFile} from '#services/files'
 import {
-  buildRecordingContext,
+  buildSignerCheckContext,
   listPaperEntries,
   logBackdatedActionForAuditors,
-  markFromPaper,
   mistakenlyAttachedScansField,
+  recordActionDoneOnPaper,
   removeScans,
   withdrawPaperEntries,
 } from '#services/from-paper'
@@ -26,7 +26,7 @@ import {listAllAppointedMembers, syncInquiryMembers} from '../inquiry/member-syn
 import {findDocketStepKind} from '../kinds.ts'
 import {getEarliestStepDate, getLatestStepDate, parseStepDate} from '../step/backdating.ts'
 import {isDocketOrderStep, registerOrderNumber} from '../step/order-number.ts'
-import {getStepPaperSigner, stepTemplate} from '../step/paper.ts'
+import {docketStepDocumentTemplate, getStepPaperSigner} from '../step/paper.ts'
 import {loadStepSigningPolicy} from '../step/signer.ts'
 import {applyStepEffects} from '../step/step.actions.ts'
 import type {DocketStepContext, StepDraft} from '../step/step.ts'
@@ -103,24 +103,28 @@ export async function correctStep(
   // Archive the corrected document with the fixed reason 'recorded incorrectly'. The officer's own reason is not used,
   // because the accused can read the reason on an archived version.
   if (step.paper)
-    await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: tx.today, reason: 'บันทึกผิด', isSamePaper: true})
+    await archiveIssuedDocument(tx, deps, docketStepDocumentTemplate, id, {
+      on: tx.today,
+      reason: 'บันทึกผิด',
+      isSamePaper: true,
+    })
 
   const record = {subjectId: id, unitId}
   await removeScans(tx, docketStepSubject, id, correction)
   await attachUploads(tx, step.uploads, {...record, subject: docketStepSubject, sealWith: deps.keys})
   const isSamePaper = step.onDay === row.onDay && step.letter === row.letter && step.signer === getStepPaperSigner(row)
-  const power = at.fromPaper && (await loadStepSigningPolicy(buildRecordingContext(tx, deps), kind, at, id))
+  const power = at.fromPaper && (await loadStepSigningPolicy(buildSignerCheckContext(tx, deps), kind, at, id))
   // If the step was signed on paper, its signature may have to be recorded again. Any second person's verification and
   // any alert covered only the old content, so they must be repeated for the corrected step.
   if (
     power &&
     (!isSamePaper || power.isOwnMatter || power.alert || filterUploadsByField(sent.uploads, 'scans').length > 0)
   ) {
-    // Delete the existing scans, because `markFromPaper` below stores them again with the new record of the paper
+    // Delete the existing scans, because `recordActionDoneOnPaper` below stores them again with the new record of the paper
     // signature.
     for (const scanId of scanIds) await removeFile(tx, scanId)
     await withdrawPaperEntries(tx, {subject: docketStepSubject, id}, reason)
-    await markFromPaper(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
+    await recordActionDoneOnPaper(tx, deps, 'docket-step', record, mark, {power, fileIds: scanIds})
   } else if (step.onDay !== row.onDay) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
 
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)
@@ -188,7 +192,13 @@ const incriminatingStepKinds: DocketStep['kind'][] = [
  * Withdraws steps that were recorded by mistake, together with the steps that depend on them.
  * @throws Refusal forbidden; conflict
  */
-export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: readonly string[], reason: string) {
+export async function withdrawMistakenDocketSteps(
+  tx: Tx,
+  deps: Deps,
+  docketId: string,
+  ids: readonly string[],
+  reason: string,
+) {
   const opened = await lockDocketForAction(tx, docketId, 'inquire')
   const retracted = listStepsWithDependents(opened, ids)
   if (retracted.some(({kind}) => !opened.allowed[findDocketStepKind(kind)?.by ?? 'edit'])) throw forbidden()
@@ -197,7 +207,7 @@ export async function withdrawSteps(tx: Tx, deps: Deps, docketId: string, ids: r
     throw new Refusal('conflict', {key: 'docket.problem.signed', values: {kind: signed.kind, day: signed.onDay}})
   if (!ids.every((id) => retracted.some((step) => step.id === id && canWithdrawDocketStep(step))))
     throw conflict('docket.problem.stays')
-  await retractDocketSteps(tx, deps, opened, retracted, {state: 'withdrawn', reason})
+  await markStepsWithdrawnOrRevoked(tx, deps, opened, retracted, {state: 'withdrawn', reason})
   const weighty = retracted.filter(
     ({kind}) => findDocketStepKind(kind)?.signed || incriminatingStepKinds.includes(kind),
   )
@@ -212,7 +222,7 @@ type Retraction = {state: 'withdrawn' | 'revoked'; reason: string}
  * The steps are not deleted. A revoked document was really issued, so it keeps its number and any record that it was
  * signed on paper.
  */
-export async function retractDocketSteps(
+export async function markStepsWithdrawnOrRevoked(
   tx: Tx,
   deps: Deps,
   before: Dossier,

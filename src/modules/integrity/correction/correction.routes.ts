@@ -4,18 +4,18 @@ import {
   attachSignedOriginal,
   findSignerChanges,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
+  signedOriginalFields,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import {buildFormWidgets, type Ctx, correctionReason, field, formModel, type Routes, translatorFor} from '#web'
 import {docketStepById} from '../docket/docket.store.ts'
 import {buildDocketRecordReference, docketStepPath, docketStepSubject} from '../docket/docket.ts'
-import {buildDocketRedirectOptions, canStillReadDocket, docketForms} from '../docket/docket-form.ts'
+import {buildDocketRedirectOptions, canStillReadDocket, createDocketFormGroup} from '../docket/docket-form.ts'
 import {lockDocket, requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {listOrderNumberConfirmations} from '../step/order-number.ts'
-import {stepTemplate} from '../step/paper.ts'
+import {docketStepDocumentTemplate} from '../step/paper.ts'
 import {canEditStepDocumentNumber} from '../step/step.actions.ts'
 import {formatStepName} from '../step/step.page.ts'
 import {buildStepForm, restoreStepAnswers, stepDateFields} from '../step/step-form.ts'
@@ -25,7 +25,7 @@ import {
   correctStep,
   loadStepVersion,
   stepCorrectionFields,
-  withdrawSteps,
+  withdrawMistakenDocketSteps,
 } from './correction.actions.ts'
 import {canCorrectDocketStep, canDeleteStepFiles} from './correction.ts'
 import {recordStepNumberAndDate} from './numbering.actions.ts'
@@ -41,7 +41,7 @@ async function loadStep(ctx: Ctx, deps: Deps) {
 type LoadedStep = Awaited<ReturnType<typeof loadStep>>
 
 export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
-  const form = docketForms(router, deps, 'docket')
+  const form = createDocketFormGroup(router, deps, 'docket')
   const common = (name: string) => ({
     path: `${docketStepPath(':id', ':step')}/${name}`,
     load: (ctx: Ctx) => loadStep(ctx, deps),
@@ -88,7 +88,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     fields: {reason: correctionReason},
     follows: createDocketCorrectionPreview(deps),
     async run(tx, {row}, {reason}) {
-      await withdrawSteps(tx, deps, row.docketId, [row.id], reason)
+      await withdrawMistakenDocketSteps(tx, deps, row.docketId, [row.id], reason)
       return canStillReadDocket(tx, row.docketId)
     },
   })
@@ -97,14 +97,14 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     fields: {
       letter: field.text(120),
       signedOn: field.date({label: 'original.field.signedOn', optional: true}),
-      ...originalFields,
+      ...signedOriginalFields,
       reason: field.asRemovableField(correctionReason),
     },
     adapt: ({row}) => (row.letter !== null && canEditStepDocumentNumber(row) ? {} : {reason: null}),
     values: async ({row}) => ({
       letter: row.letter,
       signedOn: row.onDay,
-      signerChanges: await findSignerChanges(deps.db, stepTemplate.name, row.id),
+      signerChanges: await findSignerChanges(deps.db, docketStepDocumentTemplate.name, row.id),
     }),
     // Ask the user to confirm a letter number that is already in use. An order does not get that question, because the
     // register of orders rejects duplicate numbers outright.
@@ -112,7 +112,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       findDocketStepKind(row.kind)?.isOrder
         ? listOrderNumberConfirmations(at, findDocketStepKind(row.kind), {letter, onDay: signedOn ?? row.onDay})
         : listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn ?? row.onDay, {
-            kind: stepTemplate.name,
+            kind: docketStepDocumentTemplate.name,
             subjectId: row.id,
           }),
     async run(tx, {row, docket}, input) {
@@ -122,7 +122,7 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       await attachSignedOriginal(
         tx,
         deps,
-        {kind: stepTemplate.name, subjectId: row.id, record: buildDocketRecordReference(docket)},
+        {kind: docketStepDocumentTemplate.name, subjectId: row.id, record: buildDocketRecordReference(docket)},
         input,
       )
       await recordStepNumberAndDate(tx, deps, row.id, input)

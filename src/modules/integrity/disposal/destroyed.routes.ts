@@ -9,7 +9,7 @@ import {type Ctx, listPage, show, translatorFor} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketStepPath} from '../docket/docket.ts'
-import {stepTemplate} from '../step/paper.ts'
+import {docketStepDocumentTemplate} from '../step/paper.ts'
 import {findDestroyedDocket, listDestroyedDocketOrders} from './disposable.store.ts'
 
 async function loadDestroyedDocket({state: {caller}, params}: Ctx, {db}: Deps) {
@@ -50,12 +50,12 @@ export async function showDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean
  * @returns false unless the docket in the URL was destroyed
  * @throws Refusal not-found
  */
-export async function showRetainedOrder(ctx: Ctx, deps: Deps): Promise<boolean> {
+export async function showOrderOfDestroyedDocket(ctx: Ctx, deps: Deps): Promise<boolean> {
   const left = await loadDestroyedDocket(ctx, deps)
   if (!left) return false
   const order = orNotFound(left.orders.find(({id}) => id === ctx.params.step))
   const seen = {after: {step: order.kind}}
   await recordReadAccess(deps, ctx.state.caller, async (tx) => dockets.tell(tx, left.docket, 'viewed', seen))
-  await showIssuedDocument(ctx, deps, stepTemplate, order.id)
+  await showIssuedDocument(ctx, deps, docketStepDocumentTemplate, order.id)
   return true
 }

@@ -5,7 +5,7 @@ import {pluckIds, readJson} from '#lib'
 import {deleteResultsOfRecords} from '#modules/compliance'
 import {
   type DisposableRecordType,
-  type EndedRecord,
+  type DisposalCandidateRecord,
   extractRowTexts,
   wipeDataAttachedToRecords,
 } from '#services/disposal'
@@ -191,7 +191,7 @@ export const disposableDockets: DisposableRecordType = {
       .$if(id !== undefined, (query) => query.where('id', 'in', groupOf(id ?? '')))
       .orderBy('id')
       .execute()
-    const over = new Map<string, EndedRecord>()
+    const over = new Map<string, DisposalCandidateRecord>()
     await inBatches(rows, async (some) => {
       for (const {docket} of (await loadDossiers(db, some)).filter(hasNothingPending))
         over.set(docket.id, {id: docket.id, reference: docket.reference, endedOn: docket.closedOn ?? until})

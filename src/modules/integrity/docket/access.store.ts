@@ -32,7 +32,7 @@ function condition(texts: TemplateStringsArray, ...parts: (SqlCondition | string
 }
 
 function hasMatchingRow({table, few}: Scope, rows: 'docket_bar' | 'docket_duty', userCondition: SqlCondition) {
-  // Wrapping `userCondition` in `case` stops the query planner from choosing an index for it. `withoutIndex` uses the
+  // Wrapping `userCondition` in `case` stops the query planner from choosing an index for it. `preventIndexUse` uses the
   // same technique.
   return few
     ? condition`exists (select 1 from ${rows} where docket_id = ${table}.id and case when ${userCondition} then 1 else 0 end = 1)`

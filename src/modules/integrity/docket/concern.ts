@@ -6,7 +6,7 @@ import {listOfficialRelatives, type Relative} from '#modules/personnel'
 import {buildNormalisedSearchText, type Day, isSameFullName, nameWithoutTitle} from '#thai'
 import type {CaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import type {DocketBarTable, PersonReference} from './tables.ts'
+import type {DocketAccessBarTable, PersonReference} from './tables.ts'
 
 /**
  * A senior official who could receive dockets or their documents. `holds` lists the positions that the official
@@ -22,7 +22,7 @@ export type DocketOfficeHolder = PersonReference & {
   lastSignInAt?: string | null
 }
 
-export type DocketBarReason = DocketBarTable['why']
+export type DocketAccessBarReason = DocketAccessBarTable['why']
 
 export function isSameDocketPerson(one: PersonReference, other: PersonReference): boolean {
   if (one.accountId !== null && one.accountId === other.accountId) return true
@@ -108,7 +108,7 @@ export function determineDocketExclusionReasons(
   dossier: Dossier,
   people: readonly PersonReference[],
   relatives: readonly Relative[],
-): (DocketBarReason | null)[] {
+): (DocketAccessBarReason | null)[] {
   const seats = people.map(({officialId, accountId, name}, at) => ({officialId, accountId, name, id: String(at)}))
   const conflicts = matchInterestConflicts(seats, dossier.accused, relatives)
   const ofMeant = matchInterestConflicts(seats, listComplaintTargets(dossier, people, relatives), relatives)

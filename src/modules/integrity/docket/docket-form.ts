@@ -7,7 +7,7 @@ import {docketPath} from './docket.ts'
 import {type AuthorisedDossier, requireDocket} from './lock.ts'
 
 /** Creates a form group for forms on a docket. Each form's message keys start with `<messages>.<name>`. */
-export const docketForms = (router: Routes, deps: Deps, messages: string) =>
+export const createDocketFormGroup = (router: Routes, deps: Deps, messages: string) =>
   formGroup<AuthorisedDossier>(router, deps, {
     messages,
     keyOf: (name) => `${messages}.${name}`,

@@ -1,10 +1,10 @@
 import type {NewRow, Tx} from '#core'
 import type {OfficialPositionSummary} from '#modules/personnel'
-import {accusedRows, dockets} from './docket.store.ts'
-import {type CaseManagerRole, newDocketReference} from './docket.ts'
+import {accusedWriter, dockets} from './docket.store.ts'
+import {type CaseManagerRole, generateDocketReferenceNumber} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import {accountOfOfficial} from './guard.store.ts'
-import {addDocketBar, refreshDocketAccess} from './guard.ts'
+import {findOpenAccountIdOfOfficial} from './guard.store.ts'
+import {addDocketAccessBar, refreshDocketAccess} from './guard.ts'
 import {refreshDocketState} from './lock.ts'
 import type {DocketTable} from './tables.ts'
 
@@ -28,7 +28,12 @@ export async function createDocket(
   entry: NewDocket,
   {accused = [], named = []}: {accused?: readonly NewAccused[]; named?: readonly CaseManagerRole[]} = {},
 ): Promise<Dossier> {
-  const row = {...entry, reference: newDocketReference(entry.receivedOn), state: 'received', desk: 'hr-head'} as const
+  const row = {
+    ...entry,
+    reference: generateDocketReferenceNumber(entry.receivedOn),
+    state: 'received',
+    desk: 'hr-head',
+  } as const
   const id = await dockets.add(tx, row, 'received')
   for (const person of accused) await writeAccused(tx, {...row, id} as DocketTable, person)
   return refreshDocketAccess(tx, id, named)
@@ -36,9 +41,9 @@ export async function createDocket(
 
 async function writeAccused(tx: Tx, docket: DocketTable, person: NewAccused): Promise<void> {
   const {status: _, ...posting} = person
-  const accountId = person.officialId ? await accountOfOfficial(tx.db, person.officialId) : null
-  await accusedRows.add(tx, {...posting, accountId, docketId: docket.id}, 'accused', {unitId: docket.unitId})
-  await addDocketBar(tx, docket, {officialId: person.officialId ?? null, accountId, name: person.name}, 'accused')
+  const accountId = person.officialId ? await findOpenAccountIdOfOfficial(tx.db, person.officialId) : null
+  await accusedWriter.add(tx, {...posting, accountId, docketId: docket.id}, 'accused', {unitId: docket.unitId})
+  await addDocketAccessBar(tx, docket, {officialId: person.officialId ?? null, accountId, name: person.name}, 'accused')
 }
 
 export async function addAccused(tx: Tx, {docket}: Dossier, person: NewAccused): Promise<Dossier> {

@@ -20,9 +20,9 @@ export const dockets = withEvents('docket', {
   say: {anonymous: (is) => is === 1},
 })
 
-export const accusedRows = withEvents('accused', {...childEventOptions, known: ['name']})
-export const docketBarredPeople = withEvents('docketBar', {...childEventOptions, known: ['name']})
-export const docketDuties = withEvents('docketDuty', {...childEventOptions, known: ['name', 'duty']})
+export const accusedWriter = withEvents('accused', {...childEventOptions, known: ['name']})
+export const docketAccessBarWriter = withEvents('docketBar', {...childEventOptions, known: ['name']})
+export const docketAssignmentWriter = withEvents('docketDuty', {...childEventOptions, known: ['name', 'duty']})
 
 export const docketSteps = withEvents('docketStep', {
   ...childEventOptions,

@@ -41,7 +41,7 @@ export type ComplaintChannel = (typeof complaintChannels)[number]
 export const complaintCategories = ['corruption', 'duty', 'conduct', 'absence', 'harassment', 'other'] as const
 export type ComplaintCategory = (typeof complaintCategories)[number]
 
-export const lineOfCommand = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const
+export const chainOfCommandRoles = ['hr-head', 'head-of-office', 'deputy-governor', 'governor'] as const
 
 /**
  * The role that manages a docket when no one in the chain of command can. It is a fixed role, so that an accused cannot
@@ -53,7 +53,7 @@ export const fallbackCaseManagerRole = 'chief-auditor'
  * The roles that can manage a docket, in order of preference. A docket is given to the first role held by someone whom
  * the complaint does not concern.
  */
-export const caseManagerRoles = [...lineOfCommand, fallbackCaseManagerRole] as const
+export const caseManagerRoles = [...chainOfCommandRoles, fallbackCaseManagerRole] as const
 export type CaseManagerRole = (typeof caseManagerRoles)[number]
 
 /** The docket states in procedural order. A docket has the state of its least advanced accused. */
@@ -95,4 +95,4 @@ export type DocketState = (typeof docketStates)[number]
 export const isFinalDocketState = (state: DocketState): boolean =>
   docketStates.indexOf(state) >= docketStates.indexOf('final')
 
-export const newDocketReference = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${randomCode(7)}`
+export const generateDocketReferenceNumber = (receivedOn: Day): string => `${fiscalYearOf(receivedOn)}-${randomCode(7)}`

@@ -1,6 +1,6 @@
 import type {Message} from '#lib'
 import type {DocketStepDetails, DocketStepName} from './details.ts'
-import type {AccusedTable, DocketBarTable, DocketDutyTable, DocketStepTable, DocketTable} from './tables.ts'
+import type {AccusedTable, DocketAccessBarTable, DocketAssignmentTable, DocketStepTable, DocketTable} from './tables.ts'
 
 /** A step's human-readable summary, as labelled values. `label` is a message key. */
 export type StepSummary = {label: string; value: string | Message | (string | Message)[]}[]
@@ -21,6 +21,6 @@ export type Dossier = {
   accused: AccusedTable[]
   steps: DocketStep[]
   proposed: DocketStep[]
-  duties: DocketDutyTable[]
-  bars: DocketBarTable[]
+  duties: DocketAssignmentTable[]
+  bars: DocketAccessBarTable[]
 }

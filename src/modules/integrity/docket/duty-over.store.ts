@@ -4,7 +4,7 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Reader} from '#core'
 import {sqlBangkokDay} from '#core'
-import {firstMoveDateSql, leftServiceStatus} from '#modules/personnel'
+import {firstOfficeTransferDateSql, leftServiceStatus} from '#modules/personnel'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 
@@ -21,7 +21,7 @@ export const expiredAssignmentCondition = (db: Reader, day: Day): Expression<Sql
   sql`(coalesce(docket_duty.until_on, ${day}) < ${day}
     or exists (select 1 from official where official.id = docket_duty.official_id and official.status = ${leftServiceStatus})
     or (docket_duty.duty <> 'investigator'
-      and coalesce(${firstMoveDateSql(sql.ref<string>('docketDuty.officialId'), assignedOn(db))} <= ${day}, 0))
+      and coalesce(${firstOfficeTransferDateSql(sql.ref<string>('docketDuty.officialId'), assignedOn(db))} <= ${day}, 0))
     or (docket_duty.duty = 'officer'
       and exists (select 1 from role_grant as ran_out where ran_out.account_id = docket_duty.account_id
         and ran_out.role in (${sql.join(hrStaffRoles)}) and ran_out.revoked_at is null and ran_out.to_day < ${day}

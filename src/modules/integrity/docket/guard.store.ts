@@ -93,7 +93,7 @@ export async function listDocketOfficeHolders(
   return watchers
 }
 
-export async function accountOfOfficial(db: Reader, officialId: string): Promise<string | null> {
+export async function findOpenAccountIdOfOfficial(db: Reader, officialId: string): Promise<string | null> {
   const found = await db
     .selectFrom('account')
     .select('id')

@@ -4,17 +4,17 @@
 import type {Tx} from '#core'
 import {invalidateAllAbilities} from '#services/accounts'
 import {
-  type DocketBarReason,
+  type DocketAccessBarReason,
   type DocketOfficeHolder,
   isSameDocketPerson,
   loadDocketExclusionReasons,
 } from './concern.ts'
-import {docketBarredPeople, docketDuties, dockets} from './docket.store.ts'
+import {docketAccessBarWriter, docketAssignmentWriter, dockets} from './docket.store.ts'
 import {type CaseManagerRole, caseManagerRoles, fallbackCaseManagerRole} from './docket.ts'
 import type {Dossier} from './dossier.ts'
-import {accountOfOfficial, hasApprovalRequests, listDocketOfficeHolders} from './guard.store.ts'
+import {findOpenAccountIdOfOfficial, hasApprovalRequests, listDocketOfficeHolders} from './guard.store.ts'
 import {lockDocket} from './lock.ts'
-import type {DocketBarTable, DocketDutyTable, DocketTable, PersonReference} from './tables.ts'
+import type {DocketAccessBarTable, DocketAssignmentTable, DocketTable, PersonReference} from './tables.ts'
 
 export {isBarredFromDocket, isSameDocketPerson, loadDocketExclusionReasons} from './concern.ts'
 
@@ -22,23 +22,26 @@ export {isBarredFromDocket, isSameDocketPerson, loadDocketExclusionReasons} from
  * Whether an access bar reliably blocks this person. If the person has an account, the bar must name it, because an
  * account can be renamed or unlinked from its official.
  */
-export const isBlockedByDocketBar = (bar: DocketBarTable, {accountId, officialId}: PersonReference): boolean =>
+export const isBlockedByDocketAccessBar = (
+  bar: DocketAccessBarTable,
+  {accountId, officialId}: PersonReference,
+): boolean =>
   bar.liftedReason === null &&
   (accountId !== null ? bar.accountId === accountId : officialId !== null && bar.officialId === officialId)
 
 const resolveAccountId = async ({db}: Tx, {accountId, officialId}: Partial<PersonReference>) =>
-  accountId ?? (officialId ? await accountOfOfficial(db, officialId) : null)
+  accountId ?? (officialId ? await findOpenAccountIdOfOfficial(db, officialId) : null)
 
-export async function addDocketBar(
+export async function addDocketAccessBar(
   tx: Tx,
   docket: DocketTable,
   person: PersonReference,
-  why: DocketBarReason,
+  why: DocketAccessBarReason,
   reason?: string,
 ) {
   const {officialId, name} = person
   const row = {docketId: docket.id, officialId, accountId: await resolveAccountId(tx, person), name, why}
-  await docketBarredPeople.add(tx, row, 'barred', {unitId: docket.unitId, ...(reason && {reason})})
+  await docketAccessBarWriter.add(tx, row, 'barred', {unitId: docket.unitId, ...(reason && {reason})})
 }
 
 const deskName = (desk: CaseManagerRole | null) => ({key: desk ? `docket.desk.${desk}` : 'dockets.alert.nobody'})
@@ -79,16 +82,16 @@ export async function refreshDocketAccess(
       barReasons[at] ?? ('holds' in person && person.holds.some((desk) => named.includes(desk)) ? 'named' : null)
     if (why === null) continue
     const isThere =
-      dossier.bars.some((bar) => isBlockedByDocketBar(bar, person)) ||
+      dossier.bars.some((bar) => isBlockedByDocketAccessBar(bar, person)) ||
       excluded.some((other) => isSameDocketPerson(other, person))
-    if (!isThere) await addDocketBar(tx, docket, person, why)
+    if (!isThere) await addDocketAccessBar(tx, docket, person, why)
     excluded.push(person)
   }
   const ended = dossier.duties.filter((duty) =>
     excluded.some((person) => person === duty || isSameDocketPerson(person, duty)),
   )
   for (const duty of ended)
-    await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
+    await docketAssignmentWriter.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {unitId: docket.unitId})
   const desk = chooseCaseManagerRole(watchers.filter((one) => !excluded.includes(one)))
   // Raise an alert when a docket passes from the fallback case manager (the chief auditor), or from no manager, to
   // another role. Otherwise someone could quietly move the case to a friend, just by granting that friend the role.
@@ -102,13 +105,18 @@ export async function refreshDocketAccess(
 }
 
 type Assignee = Pick<PersonReference, 'officialId' | 'name'> &
-  Partial<Pick<DocketDutyTable, 'accountId' | 'untilOn' | 'letter'>>
+  Partial<Pick<DocketAssignmentTable, 'accountId' | 'untilOn' | 'letter'>>
 
 /**
  * Assigns a person to a docket, unless they already have that assignment. The caller must first check that the docket
  * does not concern them.
  */
-export async function assignPersonToDocket(tx: Tx, dossier: Dossier, person: Assignee, duty: DocketDutyTable['duty']) {
+export async function assignPersonToDocket(
+  tx: Tx,
+  dossier: Dossier,
+  person: Assignee,
+  duty: DocketAssignmentTable['duty'],
+) {
   const {officialId, name, untilOn = null, letter = null} = person
   const accountId = await resolveAccountId(tx, person)
   if (
@@ -118,17 +126,19 @@ export async function assignPersonToDocket(tx: Tx, dossier: Dossier, person: Ass
   )
     return
   const {id: docketId, unitId} = dossier.docket
-  await docketDuties.add(tx, {docketId, officialId, accountId, name, duty, untilOn, letter}, 'assigned', {unitId})
+  await docketAssignmentWriter.add(tx, {docketId, officialId, accountId, name, duty, untilOn, letter}, 'assigned', {
+    unitId,
+  })
   await invalidateAllAbilities(tx)
 }
 
 export async function endDocketAssignment(
   tx: Tx,
   {docket}: Dossier,
-  duty: DocketDutyTable,
+  duty: DocketAssignmentTable,
   reason?: string,
 ): Promise<void> {
-  await docketDuties.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {
+  await docketAssignmentWriter.change(tx, duty, {endedOn: tx.today}, 'duty-ended', {
     unitId: docket.unitId,
     ...(reason && {reason}),
   })

@@ -5,7 +5,7 @@ import type {DocketStep, Dossier} from './dossier.ts'
 import type {AccusedTable, DocketTable} from './tables.ts'
 
 /** A docket's steps as they apply to one accused (`who`), or to the whole docket if `who` is null. */
-export type ProceedingsView = Pick<Dossier, 'steps' | 'proposed'> & {who: Pick<AccusedTable, 'id'> | null}
+export type AccusedProceedings = Pick<Dossier, 'steps' | 'proposed'> & {who: Pick<AccusedTable, 'id'> | null}
 
 const stateAfterScreening = {ours: 'investigating', closed: 'closed-no-accusation'} as const
 
@@ -46,7 +46,7 @@ function appliesToAccused({accusedId, details}: DocketStep, id: string): boolean
 }
 
 /** Lists the completed steps that apply to the accused, or all completed steps if `who` is null. */
-export const listApplicableSteps = ({steps, who}: ProceedingsView): DocketStep[] =>
+export const listStepsApplyingToAccused = ({steps, who}: AccusedProceedings): DocketStep[] =>
   who ? steps.filter((step) => appliesToAccused(step, who.id)) : steps
 
 const filterByKind = <K extends DocketStepName>(steps: readonly DocketStep[], kinds: readonly K[]) =>
@@ -54,21 +54,24 @@ const filterByKind = <K extends DocketStepName>(steps: readonly DocketStep[], ki
 
 /** Lists the steps of these types, including those from before the proceedings were restarted. */
 export const listStepsIncludingEarlierProceedings = <K extends DocketStepName>(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
   ...kinds: K[]
-): DocketStep<K>[] => filterByKind(listApplicableSteps(whose), kinds)
+): DocketStep<K>[] => filterByKind(listStepsApplyingToAccused(whose), kinds)
 
 /** Lists the steps of these types in the current proceedings, that is, since the last restart. */
-export function listCurrentSteps<K extends DocketStepName>(whose: ProceedingsView, ...kinds: K[]): DocketStep<K>[] {
-  const steps = listApplicableSteps(whose)
+export function listStepsInCurrentProceedings<K extends DocketStepName>(
+  whose: AccusedProceedings,
+  ...kinds: K[]
+): DocketStep<K>[] {
+  const steps = listStepsApplyingToAccused(whose)
   const anew = steps.findLastIndex(({kind}) => kind === 'anew')
   return filterByKind(steps.slice(Math.max(0, anew)), kinds)
 }
 
 export const findLastStep = <K extends DocketStepName>(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
   ...kinds: K[]
-): DocketStep<K> | undefined => listCurrentSteps(whose, ...kinds).at(-1)
+): DocketStep<K> | undefined => listStepsInCurrentProceedings(whose, ...kinds).at(-1)
 
 export function docketStateAfterStep({kind, details}: DocketStep): DocketState | null {
   const to = stateByStep[kind] as DocketState | ((details: unknown) => DocketState | null) | undefined
@@ -105,22 +108,22 @@ function replaySteps(steps: readonly DocketStep[], proposed: readonly DocketStep
 }
 
 /** Whether an investigation or inquiry has been ordered and its report is still outstanding. */
-export function isInquiryReportPending(whose: ProceedingsView): boolean {
+export function isInquiryReportPending(whose: AccusedProceedings): boolean {
   const ends = ['fact-finding-reported', 'inquiry-reported', 'grounds-decided', 'finding-received', 'manifest'] as const
   const latest = findLastStep(whose, 'fact-finding-ordered', 'inquiry-ordered', 'inquiry-resumed', ...ends)
   return latest !== undefined && !ends.some((kind) => kind === latest.kind)
 }
 
 /** Whether the accused has transferred to another disciplinary authority. */
-export const hasAccusedTransferred = (whose: ProceedingsView): boolean =>
+export const hasAccusedTransferred = (whose: AccusedProceedings): boolean =>
   listStepsIncludingEarlierProceedings(whose, 'accused-moved').at(-1)?.details.stillOurs === false
 
 const isAboutWholeDocket = (step: DocketStep) =>
   step.accusedId === null && !(step.kind === 'sent-on' && step.details.accusedIds)
 
-export function deriveProceedingsState(whose: ProceedingsView): DocketState {
+export function deriveProceedingsState(whose: AccusedProceedings): DocketState {
   if (!whose.who) return replaySteps(whose.steps.filter(isAboutWholeDocket), whose.proposed)
-  const state = replaySteps(listApplicableSteps(whose), whose.proposed)
+  const state = replaySteps(listStepsApplyingToAccused(whose), whose.proposed)
   // After a transfer, the existing committee finishes its work and the new disciplinary authority decides (DP-24).
   return isUndecidedCase(state) && hasAccusedTransferred(whose) && !isInquiryReportPending(whose) ? 'to-send-on' : state
 }

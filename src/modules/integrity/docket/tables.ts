@@ -7,8 +7,8 @@ declare module '#core' {
   interface Database {
     docket: DocketTable
     accused: AccusedTable
-    docketBar: DocketBarTable
-    docketDuty: DocketDutyTable
+    docketBar: DocketAccessBarTable
+    docketDuty: DocketAssignmentTable
     docketStep: DocketStepTable
   }
 }
@@ -76,14 +76,14 @@ export type AccusedTable = Recorded & {
 export type PersonReference = {officialId: string | null; accountId: string | null; name: string}
 
 /** An access bar, which hides a docket from a person regardless of their roles and assignments. */
-export type DocketBarTable = Recorded &
+export type DocketAccessBarTable = Recorded &
   PersonReference & {docketId: string; why: 'accused' | 'named' | 'kin' | 'recused'; liftedReason: string | null}
 
 /**
  * An assignment to a docket. It gives access to one specific account, not to an account that is linked to the official
  * later.
  */
-export type DocketDutyTable = Recorded &
+export type DocketAssignmentTable = Recorded &
   PersonReference & {
     docketId: string
     duty: 'officer' | 'investigator' | 'reader'

@@ -14,24 +14,24 @@ import {readSignatureLines} from '#services/documents'
 import {attachUploads, filesOfRecord} from '#services/files'
 import {
   listPaperEntries,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
+  recordActionDoneOnPaper,
   recordSignatureWithoutPageNotice,
   removeScans,
   withdrawSignatures,
 } from '#services/from-paper'
 import type {Day} from '#thai'
 import type {Input, Upload} from '#web'
-import {type IntegrityRecordChange, requireRowOpenForChange} from '../record-changes.ts'
+import {type IntegrityRecordChange, requireStateAllowsChange} from '../record-changes.ts'
 import {archiveGiftReport} from './archive.actions.ts'
 import type {
   GiftCompletenessInput,
   GiftReasonInput,
+  GiftReportForwardingInput,
   GiftReportInput,
+  GiftReturnOrHandoverInput,
   GiftRulingInput,
-  GiftSendingInput,
-  GiftSettlementInput,
-  PaperRulingInput,
+  PaperGiftRulingInput,
   paperGiftReportFields,
 } from './gift.fields.ts'
 import {giftById, giftPolicies, gifts, isGiftRuledOnPaper} from './gift.store.ts'
@@ -87,7 +87,7 @@ export async function reportGift(tx: Tx, deps: Deps, input: GiftReportInput): Pr
 
 export const ownGiftReportCorrection = gifts.correction({
   action: 'report',
-  guard: (_, gift) => requireRowOpenForChange({isOpen: isGiftEditable}, gift),
+  guard: (_, gift) => requireStateAllowsChange({isOpen: isGiftEditable}, gift),
   async apply(tx, gift, input: GiftReportInput) {
     await gifts.change(tx, gift, buildGiftColumns(input))
     await attachGiftFiles(tx, gift, input.files)
@@ -122,12 +122,17 @@ export const giftActionDefinitions = {
 } as const
 
 const lockGiftForChange = async (tx: Tx, name: keyof typeof changeDefinitions, id: string, version: number) =>
-  requireRowOpenForChange<GiftTable>(
+  requireStateAllowsChange<GiftTable>(
     changeDefinitions[name],
     await gifts.lockForUpdate(tx, id, changeDefinitions[name].action, version),
   )
 
-export async function decideGift(tx: Tx, deps: Deps, id: string, {version, ...input}: GiftRulingInput): Promise<void> {
+export async function recordGiftRuling(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, ...input}: GiftRulingInput,
+): Promise<void> {
   const gift = await lockGiftForChange(tx, 'decision', id, version)
   await applyRuling(tx, gift, {...input, decidedOn: tx.today, decidedByName: tx.actor.name}, 'decided')
   await archiveGiftReport(tx, deps, id)
@@ -137,7 +142,7 @@ export async function sendGiftReportToMinistry(
   tx: Tx,
   deps: Deps,
   id: string,
-  sending: GiftSendingInput,
+  sending: GiftReportForwardingInput,
 ): Promise<void> {
   const {version, files, scan, signerChanges, ...input} = sending
   const gift = await lockGiftForChange(tx, 'sending', id, version)
@@ -146,7 +151,7 @@ export async function sendGiftReportToMinistry(
   await attachGiftFiles(tx, gift, files)
 }
 
-export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, ruling: PaperRulingInput) {
+export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, ruling: PaperGiftRulingInput) {
   const {version, files, letter, scan, signerChanges, ...input} = ruling
   const gift = await lockGiftForChange(tx, 'paper-decision', id, version)
   await applyRuling(tx, gift, input, 'decided-on-paper')
@@ -168,7 +173,7 @@ export async function recordGiftReturnOrHandover(
   tx: Tx,
   deps: Deps,
   id: string,
-  {version, files, ...input}: GiftSettlementInput,
+  {version, files, ...input}: GiftReturnOrHandoverInput,
 ): Promise<void> {
   const gift = await lockGiftForChange(tx, 'settlement', id, version)
   await gifts.change(tx, gift, {...input, state: gift.state === 'decided' ? 'closed' : gift.state}, 'settled')
@@ -209,7 +214,7 @@ export async function listGiftAttachments(db: Reader, id: string) {
  */
 export const giftReportCorrection = gifts.correction({
   action: changeDefinitions.correction.action,
-  guard: (_, gift) => requireRowOpenForChange<GiftTable>(changeDefinitions.correction, gift),
+  guard: (_, gift) => requireStateAllowsChange<GiftTable>(changeDefinitions.correction, gift),
   async apply(
     tx,
     gift,
@@ -230,8 +235,8 @@ export const giftReportCorrection = gifts.correction({
   },
 })
 
-export const giftSteps = ['sending', 'ruling', 'settlement', 'withdrawal'] as const
-type Step = (typeof giftSteps)[number]
+export const giftStepNames = ['sending', 'ruling', 'settlement', 'withdrawal'] as const
+type Step = (typeof giftStepNames)[number]
 
 const clearedSettlementColumns = {outcome: null, settledOn: null, settledWords: null}
 const clearedColumnsByStep = {
@@ -306,12 +311,18 @@ export async function recordGiftReport(
     {...reporter, ...buildGiftColumns(report), reportedOn: doneOn, state: 'reported'},
     'reported',
   )
-  await markFromPaper(tx, deps, 'gift-reported', {subjectId: id, unitId}, {doneOn, paperNumber, scans, signer: null})
+  await recordActionDoneOnPaper(
+    tx,
+    deps,
+    'gift-reported',
+    {subjectId: id, unitId},
+    {doneOn, paperNumber, scans, signer: null},
+  )
   await attachGiftFiles(tx, {id, unitId}, report.files)
   return id
 }
 
-export const giftReportOnPaperHandler: OnPaperHandler = {
+export const giftReportOnPaperHandler: PaperActionHandler = {
   label: 'gift.one',
   subject: giftSubject,
   async mayKeep(db, ability, {subjectId}) {
@@ -339,7 +350,7 @@ export const giftReportOnPaperHandler: OnPaperHandler = {
  * Handles a ruling on a gift that was signed on paper and entered later. No one in the province may rule on a gift that
  * the governor received.
  */
-export const giftRulingOnPaperHandler: OnPaperHandler = {
+export const giftRulingOnPaperHandler: PaperActionHandler = {
   label: 'gift.field.ruling',
   subject: giftSubject,
   async power(typing, {subjectId, unitId}) {
@@ -352,7 +363,7 @@ export const giftRulingOnPaperHandler: OnPaperHandler = {
   },
 }
 
-export const giftPolicyOnPaperHandler: OnPaperHandler = {
+export const giftPolicyOnPaperHandler: PaperActionHandler = {
   label: 'giftPolicy.state.declared',
   subject: giftPolicySubject,
   power: createApprovalSigningPolicyLoader(giftPolicyDocumentType),

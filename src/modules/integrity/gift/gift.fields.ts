@@ -1,11 +1,11 @@
 // The fields of the gift forms. The report form covers every particular that the regulation requires (GF-03).
 import type {Reader} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {originalFields} from '#services/documents'
+import {signedOriginalFields} from '#services/documents'
 import {commonPaperRecordFields} from '#services/from-paper'
 import {field, type Input, type Option, type VersionedInput} from '#web'
 import {optionalChoice} from '#web/fields'
-import {giftItemKinds, giftOutcomes, giftReportParticulars, giverTypes} from './gift.ts'
+import {giftItemKinds, giftOutcomes, giverTypes, requiredGiftReportDetails} from './gift.ts'
 
 export const loadGiverAgencyOptions = async (db: Reader): Promise<Option[]> =>
   [...(await loadUnitDirectoryOnDate(db)).values()]
@@ -55,35 +55,35 @@ export const giftRulingFields = {
 }
 export type GiftRulingInput = VersionedInput<typeof giftRulingFields>
 
-export const paperRulingFields = {
+export const paperGiftRulingFields = {
   ...giftRulingFields,
   decidedByName: field.text(240),
   decidedOn: field.actDay(),
   letter: field.text(120, {optional: true, label: 'gift.field.letter'}),
-  ...originalFields,
+  ...signedOriginalFields,
   files: giftFilesField,
 }
-export type PaperRulingInput = VersionedInput<typeof paperRulingFields>
+export type PaperGiftRulingInput = VersionedInput<typeof paperGiftRulingFields>
 
-export const giftSendingFields = {
+export const giftReportForwardingFields = {
   sentUpTo: field.text(240),
   sentUpLetter: field.text(120),
   sentUpOn: field.actDay(),
-  ...originalFields,
+  ...signedOriginalFields,
   files: giftFilesField,
 }
-export type GiftSendingInput = VersionedInput<typeof giftSendingFields>
+export type GiftReportForwardingInput = VersionedInput<typeof giftReportForwardingFields>
 
-export const giftSettlementFields = {
+export const giftReturnOrHandoverFields = {
   outcome: field.radios(['returned', 'handed-over'], 'gift.outcome'),
   settledOn: field.actDay(),
   settledWords: field.textarea(2000, {help: true, optional: true}),
   files: giftFilesField,
 }
-export type GiftSettlementInput = VersionedInput<typeof giftSettlementFields>
+export type GiftReturnOrHandoverInput = VersionedInput<typeof giftReturnOrHandoverFields>
 
 export const giftReportMissingDetailsFields = {
-  itemsMissing: field.checkboxes(giftReportParticulars, 'gift.particular', {optional: true}),
+  itemsMissing: field.checkboxes(requiredGiftReportDetails, 'gift.particular', {optional: true}),
   completedOn: field.actDay({optional: true}),
 }
 export type GiftCompletenessInput = VersionedInput<typeof giftReportMissingDetailsFields>

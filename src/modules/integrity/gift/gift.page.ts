@@ -9,7 +9,7 @@ import {
   giftName,
   giftPath,
   giftPoliciesPath,
-  giftReportName,
+  giftReportWordingKey,
   giftSubject,
   giftsPath,
   listMissingGiftReportDetails,
@@ -114,7 +114,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
         ? [
             {
               label: t('wording.form.edit.title'),
-              href: editDocumentWordingPath(giftReportName, gift.id),
+              href: editDocumentWordingPath(giftReportWordingKey, gift.id),
               icon: 'pencil',
             },
           ]

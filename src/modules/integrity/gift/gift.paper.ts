@@ -21,7 +21,7 @@ import {
 } from '#services/documents'
 import {type Day, formatBaht, formatDay} from '#thai'
 import {giftById, gifts} from './gift.store.ts'
-import {giftName, giftPath, giftPolicySubject, giftReportName, giftSubject, parseGiftItems} from './gift.ts'
+import {giftName, giftPath, giftPolicySubject, giftReportWordingKey, giftSubject, parseGiftItems} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
 import {isGiftEditable, listPossibleGiftRulings} from './stage.ts'
 import type {GiftTable} from './tables.ts'
@@ -45,7 +45,7 @@ function buildDefaultBody(gift: GiftTable) {
     ],
   }
   return buildBodyFromStandardWording({
-    kind: giftReportName,
+    kind: giftReportWordingKey,
     unitId: gift.unitId,
     shipped: `
       ข้าพเจ้า {ผู้รายงาน} {ตำแหน่งและสังกัด} ขอรายงานว่า{ผู้รับของขวัญ} ได้รับของขวัญจาก {ผู้ให้} ({ฐานะของผู้ให้}) {ที่อยู่ผู้ให้} เมื่อวันที่ {วันที่ได้รับ} {วันที่ทราบ} ดังนี้
@@ -78,7 +78,7 @@ async function giftReportBody(db: Reader, gift: GiftTable): Promise<DocumentBody
 }
 
 export const editableGiftReport: EditableDocument = {
-  name: giftReportName,
+  name: giftReportWordingKey,
   async requireAuthor(_, db, {ability}, id) {
     const gift = await gifts.require(db, ability, id, 'report')
     const {unitId} = gift

@@ -19,20 +19,20 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
+  createRecordByIdLoader,
+  type FormViewContext,
   field,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  type ShownForm,
   show,
   translatorFor,
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {requireRowOpenForChange, validatePastActionDate} from '../record-changes.ts'
+import {requireStateAllowsChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
 import {giftBadge, giftCrumbs, giftPage, giftsPage} from './gift.page.ts'
@@ -78,7 +78,7 @@ function validateGiftReport(input: Partial<fields.GiftReportInput>, today: Day):
  */
 const collapsedSections = {items: /[2-5]$/, family: /^(receiver|relation|knownOn)$/, giver: /^(giverAddress|files)$/}
 
-async function reportModel(_: unknown, shown: ShownForm, ctx: Ctx) {
+async function reportModel(_: unknown, shown: FormViewContext, ctx: Ctx) {
   const page = await shown.page()
   const groupOf = (field: string) =>
     Object.entries(collapsedSections).find(([, names]) => names.test(field))?.[0] ?? 'main'
@@ -150,7 +150,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'gift', above: giftCrumbs})
   form('correction', {
     path: `${giftPath(':id')}/correction`,
-    load: loadById(deps, gifts, 'record'),
+    load: createRecordByIdLoader(deps, gifts, 'record'),
     ...shared,
     ...correctionForm(deps, act.giftReportCorrection),
     fields: {...fields.giftReportFields, wrongScans: mistakenlyAttachedScansField, reason: correctionReason},
@@ -163,7 +163,7 @@ function giftReportRoutes(router: Routes, deps: Deps): void {
   })
   form('edit', {
     path: `${giftPath(':id')}/edit`,
-    load: loadById(deps, gifts, 'report'),
+    load: createRecordByIdLoader(deps, gifts, 'report'),
     ...shared,
     ...correctionForm(deps, act.ownGiftReportCorrection),
     values: reportValues,
@@ -186,8 +186,8 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'gift', above: giftCrumbs})
   const change = (name: keyof typeof act.giftActionDefinitions.all) => ({
     path: `${giftPath(':id')}/${name}`,
-    load: loadById(deps, gifts, act.giftActionDefinitions.all[name].action),
-    requireOpen: (gift: GiftTable) => requireRowOpenForChange<GiftTable>(act.giftActionDefinitions.all[name], gift),
+    load: createRecordByIdLoader(deps, gifts, act.giftActionDefinitions.all[name].action),
+    requireOpen: (gift: GiftTable) => requireStateAllowsChange<GiftTable>(act.giftActionDefinitions.all[name], gift),
     version: ({version}: GiftTable) => version,
     page: ({reporter, giver, amount, items}: GiftTable, t: Translate) => ({
       lead: `${t('gift.about', {reporter, giver, amount, what: giftName({items})})} · ${t(`gift.form.${name}.lead`)}`,
@@ -214,11 +214,11 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
     fields: fields.giftRulingFields,
     widgets: rulingWidgets,
     check: rulingProblems,
-    run: (tx, {id}, input, {version}) => act.decideGift(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.recordGiftRuling(tx, deps, id, {...input, version}),
   })
   form('sending', {
     ...change('sending'),
-    fields: fields.giftSendingFields,
+    fields: fields.giftReportForwardingFields,
     widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
     suggest: () => ({sentUpOn: clock.today()}),
     check: ({sentUpOn}, {reportedOn, decidedOn}) =>
@@ -229,7 +229,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   })
   form('paper-decision', {
     ...change('paper-decision'),
-    fields: fields.paperRulingFields,
+    fields: fields.paperGiftRulingFields,
     adapt: ({sentUpLetter}) => ({...(sentUpLetter !== null && {letter: null})}),
     questions: ({id, reportedOn}, {letter}) =>
       listDuplicateRegistryNumberQuestions(db, letter, reportedOn, {kind: giftMemorandum.name, subjectId: id}),
@@ -249,7 +249,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   })
   form('settlement', {
     ...change('settlement'),
-    fields: fields.giftSettlementFields,
+    fields: fields.giftReturnOrHandoverFields,
     widgets: (gift, t) => ({
       outcome: {
         options: buildTranslatedOptions(listAllowedSettlements(gift), 'gift.outcome', t),
@@ -283,14 +283,14 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   form('mistake', {
     path: `${giftPath(':id')}/mistake`,
     async load(ctx: Ctx) {
-      const gift = await loadById(deps, gifts, 'read')(ctx)
+      const gift = await createRecordByIdLoader(deps, gifts, 'read')(ctx)
       return {...gift, steps: await act.listWithdrawableGiftSteps(db, ctx.state.caller.ability, gift)}
     },
     ...withdrawalForm(deps, act.giftStepWithdrawal),
     requireOpen({steps}) {
       if (steps.length === 0) throw conflict('gift.problem.movedOn')
     },
-    fields: {step: field.radios(act.giftSteps, 'gift.step'), reason: correctionReason},
+    fields: {step: field.radios(act.giftStepNames, 'gift.step'), reason: correctionReason},
     widgets: ({steps}, t) => ({step: {options: buildTranslatedOptions(steps, 'gift.step', t)}}),
     async follows(db, {id}, t) {
       const gift = await selectUnwithdrawnGifts(db).where('id', '=', id).executeTakeFirst()
@@ -308,7 +308,7 @@ export function giftRoutes(router: Routes, deps: Deps): void {
 }
 
 async function loadGifts(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const today = deps.clock.today()
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
   const firstStored = fiscalYearOf((await findFirstGiftDate(deps.db, reader.ability)) ?? today)
@@ -325,7 +325,7 @@ async function loadGifts(ctx: Ctx, deps: Deps) {
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const gift = await gifts.one(deps.db, caller.ability, String(ctx.params.id))
   if (!gift) return showDeletedRecord(ctx, deps, giftSubject, topCrumb(reader.t))
   const agency = gift.agencyId && (await loadOfficeNames(deps, deps.db, gift.agencyId, gift.receivedOn)).unit
@@ -342,6 +342,6 @@ async function showGift(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const gift = await loadById(deps, gifts, 'read')(ctx)
+  const gift = await createRecordByIdLoader(deps, gifts, 'read')(ctx)
   await showIssuedDocument(ctx, deps, giftMemorandum, gift.id, {drafting: !isGiftReportIssued(gift), isProposed: true})
 }

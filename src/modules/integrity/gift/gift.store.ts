@@ -17,8 +17,8 @@ import {
   giftPolicySubject,
   giftSubject,
   listMissingGiftReportDetails,
+  noGiftPolicyPath,
   parseGiftItems,
-  policyPath,
 } from './gift.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
@@ -74,7 +74,7 @@ export async function findFirstGiftDate(db: Reader, ability: Ability): Promise<D
 export const selectUnwithdrawnGifts = (db: Reader) =>
   db.selectFrom('gift').selectAll().where('state', '!=', 'withdrawn')
 
-export const giftsOfYear = (db: Reader, provinceId: string, fiscalYear: number) =>
+export const listFiscalYearGifts = (db: Reader, provinceId: string, fiscalYear: number) =>
   selectUnwithdrawnGifts(db)
     .where('unitId', '=', provinceId)
     .where((where) => where.between('receivedOn', fiscalYearStart(fiscalYear), fiscalYearEnd(fiscalYear)))
@@ -103,7 +103,7 @@ export const giftPolicies = entity('giftPolicy', {
   name: buildNameLookup('giftPolicy', ({fiscalYear}) => `ปีงบประมาณ พ.ศ. ${fiscalYear}`),
   lists: ['signature'],
   unlogged: ['state'],
-  page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: policyPath},
+  page: {label: 'giftPolicy.one', messages: 'giftPolicy', href: noGiftPolicyPath},
 })
 
 export const giftPolicyById = (db: Reader, id: string): Promise<GiftPolicyTable | undefined> =>
@@ -131,5 +131,8 @@ export const listDeclaredGiftPolicies = (
     .execute()
 
 /** The day on which the No Gift Policy of a year was first signed. */
-export const giftPolicyDeclaredOn = async (db: Reader, provinceId: string, fiscalYear: number): Promise<Day | null> =>
-  (await listDeclaredGiftPolicies(db, provinceId, fiscalYear))[0]?.declaredOn ?? null
+export const findGiftPolicyDeclarationDate = async (
+  db: Reader,
+  provinceId: string,
+  fiscalYear: number,
+): Promise<Day | null> => (await listDeclaredGiftPolicies(db, provinceId, fiscalYear))[0]?.declaredOn ?? null

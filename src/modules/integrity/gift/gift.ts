@@ -8,7 +8,7 @@ import type {GiftTable} from './tables.ts'
 
 export const giftSubject = 'Gift'
 /** The key that identifies the gift report in the editor for document wording. */
-export const giftReportName = 'gift-report'
+export const giftReportWordingKey = 'gift-report'
 export const giftsPath = '/integrity/gifts'
 export const giftFromPaperPath = (officialId: string): string => `${giftsPath}/officials/${officialId}/from-paper`
 export const giftPath = (id: string): string => `${giftsPath}/${id}`
@@ -16,7 +16,7 @@ export const giftPath = (id: string): string => `${giftsPath}/${id}`
 export const giftPolicySubject = 'GiftPolicy'
 export const giftPolicyDocumentType = 'gift-policy'
 export const giftPoliciesPath = '/integrity/gift-policies'
-export const policyPath = (id: string): string => `${giftPoliciesPath}/${id}`
+export const noGiftPolicyPath = (id: string): string => `${giftPoliciesPath}/${id}`
 
 export const giverTypes = ['connected', 'colleague', 'relative', 'other'] as const
 export const giftOutcomes = ['returned', 'handed-over', 'kept'] as const
@@ -33,7 +33,7 @@ export const giftItemKinds = [
 ] as const
 
 /** The details that an official must give when reporting a gift (legal requirement GF-03). */
-export const giftReportParticulars = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
+export const requiredGiftReportDetails = ['receiver', 'giver', 'date', 'gift', 'value', 'reason'] as const
 
 export const listMissingGiftReportDetails = ({itemsMissing}: Pick<GiftTable, 'itemsMissing'>): string[] =>
   readJson(itemsMissing ?? '[]')

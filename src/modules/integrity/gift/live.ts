@@ -3,9 +3,9 @@
 
 import {countDeletedInYear} from '#services/disposal'
 import {readSignatureLines} from '#services/documents'
-import type {LivePage} from '#services/live-pages'
+import type {YearlyReportGenerator} from '#services/live-pages'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
-import {giftsOfYear, listDeclaredGiftPolicies} from './gift.store.ts'
+import {listDeclaredGiftPolicies, listFiscalYearGifts} from './gift.store.ts'
 import {giftOutcomes, giftSubject, giverTypes} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
 import {giftPolicyTitle, splitPolicyParagraphs} from './policy.paper.ts'
@@ -13,7 +13,7 @@ import type {GiftTable} from './tables.ts'
 
 const formatLongThaiDate = (day: string) => formatDay(day, 'th', 'long')
 
-export const giftPolicyLivePage: LivePage = async ({deps, db, provinceId, fiscalYear}) => {
+export const giftPolicyLivePage: YearlyReportGenerator = async ({deps, db, provinceId, fiscalYear}) => {
   const policy = (await listDeclaredGiftPolicies(db, provinceId, fiscalYear)).at(-1)
   if (!policy?.declaredOn) return null
   const {declaredOn: day, signature} = policy
@@ -32,11 +32,11 @@ export const giftPolicyLivePage: LivePage = async ({deps, db, provinceId, fiscal
   ]
 }
 
-export const giftStatisticsLivePage: LivePage = async ({db, provinceId, fiscalYear, on, t}) => {
+export const giftStatisticsLivePage: YearlyReportGenerator = async ({db, provinceId, fiscalYear, on, t}) => {
   const from = fiscalYearStart(fiscalYear)
   const end = fiscalYearEnd(fiscalYear)
   if (on < from) return null
-  const all = await giftsOfYear(db, provinceId, fiscalYear)
+  const all = await listFiscalYearGifts(db, provinceId, fiscalYear)
   const period = `ปีงบประมาณ พ.ศ. ${fiscalYear} ตั้งแต่วันที่ ${formatLongThaiDate(from)} ถึงวันที่ ${formatLongThaiDate(on < end ? on : end)}`
   const deleted = await countDeletedInYear(db, giftSubject, provinceId, fiscalYear)
   const summary = {text: `${period} มีรายงานการรับของขวัญและของกำนัล ${all.length + deleted} ครั้ง`}

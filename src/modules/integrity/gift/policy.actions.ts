@@ -4,11 +4,11 @@ import {conflict, type Problem} from '#lib'
 import {lockProvince} from '#modules/personnel'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   type paperApprovalFields,
   submitForApproval,
 } from '#services/approvals'
-import {markFromPaper} from '#services/from-paper'
+import {recordActionDoneOnPaper} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import type {Input} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -66,7 +66,7 @@ export async function savePolicyDraft(tx: Tx, unitId: string, {fiscalYear, words
 }
 
 /** The input for submitting a policy. `earlier` holds the signature details if it was already signed on paper. */
-type Proposal = Omit<ApprovalRouting, 'note'> & {
+type Proposal = Omit<ApprovalSubmissionInput, 'note'> & {
   fiscalYear: number
   words: string
   earlier?: Input<typeof paperApprovalFields>
@@ -85,7 +85,7 @@ export async function proposeGiftPolicy(
 ): Promise<string> {
   const open = await lockDraft(tx, unitId, fiscalYear)
   const subjectId = await giftPolicies.put(tx, open, {unitId, fiscalYear, words, state: 'proposed'}, 'proposed')
-  if (earlier) await markFromPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
+  if (earlier) await recordActionDoneOnPaper(tx, deps, 'gift-policy-declared', {subjectId, unitId}, earlier)
   return submitForApproval(tx, deps, {
     matter: giftPolicyDocumentType,
     subjectId,

@@ -16,7 +16,7 @@ import {
 } from '#services/documents'
 import {formatDay} from '#thai'
 import {giftPolicies, giftPolicyById} from './gift.store.ts'
-import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, policyPath} from './gift.ts'
+import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, noGiftPolicyPath} from './gift.ts'
 import {applyGiftPolicyDecision, reopenGiftPolicy} from './policy.actions.ts'
 import type {GiftPolicyTable} from './tables.ts'
 
@@ -28,7 +28,7 @@ export const splitPolicyParagraphs = ({words: text}: GiftPolicyTable): string[] 
 const requireAuthor: DocumentAuthorGuard = async (_, db, {ability}, id) => {
   const {unitId, state} = await giftPolicies.require(db, ability, id, 'propose')
   const record = {subject: giftPolicySubject, subjectId: id, unitId}
-  return {record, href: policyPath(id), stage: state === 'draft' ? 'draft' : 'frozen'}
+  return {record, href: noGiftPolicyPath(id), stage: state === 'draft' ? 'draft' : 'frozen'}
 }
 
 /**

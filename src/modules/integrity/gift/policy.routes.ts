@@ -5,8 +5,8 @@ import {
   decisionPath,
   findOpenDecision,
   paperApprovalFields,
-  proposedOnField,
   requestDocumentName,
+  submissionDateField,
 } from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
 import {createSignerSuggestions, listPaperEntries} from '#services/from-paper'
@@ -14,9 +14,9 @@ import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
+  createRecordByIdLoader,
   field,
   formGroup,
-  loadById,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -24,10 +24,10 @@ import {
   toUntranslatedOptions,
   translatorFor,
 } from '#web'
-import {choice, optionalText} from '#web/fields'
+import {optionalText, requiredChoice} from '#web/fields'
 import {giftTabs} from './gift.page.ts'
 import {giftPolicies, listGiftPolicies} from './gift.store.ts'
-import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, policyPath} from './gift.ts'
+import {giftPoliciesPath, giftPolicyDocumentType, giftPolicySubject, noGiftPolicyPath} from './gift.ts'
 import {
   defaultGiftPolicyText,
   listDeclarablePolicyYears,
@@ -38,7 +38,7 @@ import {
 import {giftPolicyApproval, giftPolicyTemplate, splitPolicyParagraphs} from './policy.paper.ts'
 
 const yearField = (years: string[]) =>
-  field.custom({kind: 'radios', options: toUntranslatedOptions(years)}, choice(years).transform(Number))
+  field.custom({kind: 'radios', options: toUntranslatedOptions(years)}, requiredChoice(years).transform(Number))
 
 const routeOptions = (t: Translate) => giftPolicyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
@@ -62,7 +62,7 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
       fiscalYear: yearField([]),
       words: field.textarea(8000, {rows: 12}),
       route: field.custom({kind: 'radios', options: routeOptions}, optionalText(60)),
-      proposedOn: proposedOnField,
+      proposedOn: submissionDateField,
       asDraft: field.checkbox(),
     },
     adapt: () => ({fiscalYear: yearField(years())}),
@@ -79,7 +79,7 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
     },
     async run(tx, unitId, {asDraft, ...input}) {
       return asDraft
-        ? policyPath(await savePolicyDraft(tx, unitId, input))
+        ? noGiftPolicyPath(await savePolicyDraft(tx, unitId, input))
         : decisionPath(await proposeGiftPolicy(tx, deps, unitId, input))
     },
     redirect: (path) => path,
@@ -87,7 +87,7 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   form('fromPaper', {
-    path: policyPath('from-paper'),
+    path: noGiftPolicyPath('from-paper'),
     fields: {fiscalYear: yearField([]), words: field.textarea(8000, {rows: 12}), ...paperApprovalFields},
     adapt: () => ({fiscalYear: yearField([String(fiscalYearOf(deps.clock.today()) - 1), ...years()])}),
     widgets: (unitId, t, ctx) => createSignerSuggestions(deps, 'gift-policy-declared')({unitId}, t, ctx),
@@ -100,9 +100,9 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
       proposeGiftPolicy(tx, deps, unitId, {fiscalYear, words, route: 'governor', earlier}),
     created: true,
   })
-  router.get(policyPath(':id'), (ctx) => showPolicy(ctx, deps))
-  router.get(`${policyPath(':id')}/print`, async (ctx) => {
-    const {id, state} = await loadById(deps, giftPolicies, 'read')(ctx)
+  router.get(noGiftPolicyPath(':id'), (ctx) => showPolicy(ctx, deps))
+  router.get(`${noGiftPolicyPath(':id')}/print`, async (ctx) => {
+    const {id, state} = await createRecordByIdLoader(deps, giftPolicies, 'read')(ctx)
     await showIssuedDocument(ctx, deps, giftPolicyTemplate, id, {drafting: state !== 'declared'})
   })
 }
@@ -110,12 +110,17 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
 const tones = {draft: 'attention', proposed: 'info', declared: 'good'}
 
 async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
-  const policy = await loadById(deps, giftPolicies, 'read')(ctx)
+  const policy = await createRecordByIdLoader(deps, giftPolicies, 'read')(ctx)
   const {id, state, fiscalYear: year} = policy
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const name = t('giftPolicy.year', {year})
-  const callout = buildDraftLinksNotice(t, requestDocumentName(giftPolicyDocumentType), id, `${policyPath(id)}/print`)
+  const callout = buildDraftLinksNotice(
+    t,
+    requestDocumentName(giftPolicyDocumentType),
+    id,
+    `${noGiftPolicyPath(id)}/print`,
+  )
   callout.items.push({text: t('giftPolicy.add'), href: `${giftPoliciesPath}/new?draft=${id}`})
   show(ctx, deps, 'integrity/gift/policy', {
     title: `${t('giftPolicy.one')} ${name}`,
@@ -124,7 +129,7 @@ async function showPolicy(ctx: Ctx, deps: Deps): Promise<void> {
       {label: name, href: null},
     ],
     badge: {tone: tones[state], label: t(`giftPolicy.state.${state}`)},
-    print: `${policyPath(id)}/print`,
+    print: `${noGiftPolicyPath(id)}/print`,
     callout: state === 'draft' && can(caller.ability, 'propose', giftPolicySubject, policy) ? callout : null,
     paragraphs: splitPolicyParagraphs(policy),
     panels: await loadRecordPanels(deps, caller, {subject: giftPolicySubject, id}, lang),
@@ -151,7 +156,7 @@ const policyList = (deps: Deps) =>
         const href =
           approvalRequest && can(ability, 'read', 'Decision', approvalRequest)
             ? decisionPath(approvalRequest.id)
-            : `${policyPath(id)}${hasMark || state === 'draft' ? '' : '/print'}`
+            : `${noGiftPolicyPath(id)}${hasMark || state === 'draft' ? '' : '/print'}`
         items.push({href, name: t('giftPolicy.year', {year}), state, declaredOn})
       }
       return items
@@ -169,7 +174,7 @@ const policyList = (deps: Deps) =>
     place: (reader) => ({
       ...giftTabs(giftPoliciesPath, reader),
       otherAdd: canSome(reader.ability, 'propose', giftPolicySubject)
-        ? {label: reader.t('giftPolicy.fromPaper.title'), href: policyPath('from-paper')}
+        ? {label: reader.t('giftPolicy.fromPaper.title'), href: noGiftPolicyPath('from-paper')}
         : null,
     }),
   })

@@ -4,10 +4,10 @@ import {selectUnwithdrawnGifts} from './gift.store.ts'
 import {
   giftName,
   giftReportingStartDate,
-  giftReportParticulars,
   giftSubject,
   isGiftReportIncomplete,
   listMissingGiftReportDetails,
+  requiredGiftReportDetails,
 } from './gift.ts'
 
 const defineFact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({
@@ -26,8 +26,8 @@ const subject: Subject = {
     reportedOn: defineFact('date', 'วันที่รายงาน', 'day it was reported'),
     itemsMissing: {
       type: 'list',
-      values: giftReportParticulars,
-      valueKeys: Object.fromEntries(giftReportParticulars.map((name) => [name, `gift.particular.${name}`])),
+      values: requiredGiftReportDetails,
+      valueKeys: Object.fromEntries(requiredGiftReportDetails.map((name) => [name, `gift.particular.${name}`])),
       label: {th: 'รายการที่ขาดในรายงาน', en: 'what the report lacks'},
     },
     returnOrderedOn: {

@@ -1,15 +1,20 @@
 // A user's pending tasks for gift declarations and for NACC-designated positions, whose holders must declare their
 // interests.
 import {type Action, can, canSome} from '#core'
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import type {Day} from '#thai'
 import {listInterestsOfOfficials, listOpenPostChanges} from '../interest/interest.store.ts'
-import {awaitsDeclaration, listInterestsToGiveUp, postChangePath, postChangeSubject} from '../interest/interest.ts'
+import {
+  isAwaitingInterestDeclaration,
+  listInterestsToDivest,
+  postChangePath,
+  postChangeSubject,
+} from '../interest/interest.ts'
 import {listOpenGifts} from './gift.store.ts'
 import {giftName, giftPath, giftSubject} from './gift.ts'
 import {loadPositionChangeDeadlines} from './law.ts'
 
-export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
+export const giftTasks: TaskLoader = async (deps, {ability, actor}) => {
   const {db} = deps
   const [gifts, changes] = await Promise.all([
     canSome(ability, 'read', giftSubject) ? listOpenGifts(db, ability) : [],
@@ -62,8 +67,8 @@ export const giftTasks: ReadTasks = async (deps, {ability, actor}) => {
     if (canNotify && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
     // An official who has died or left the service can no longer be asked to declare or give up interests.
     if (effectiveOn > deps.clock.today() || Number(change.hasLeft) === 1) continue
-    if ((canNotify || isOwn) && awaitsDeclaration(change)) add(isOwn ? 'declare' : 'collect')
-    if (isOwn && listInterestsToGiveUp(change, interests).some(({givenUpOn}) => !givenUpOn))
+    if ((canNotify || isOwn) && isAwaitingInterestDeclaration(change)) add(isOwn ? 'declare' : 'collect')
+    if (isOwn && listInterestsToDivest(change, interests).some(({givenUpOn}) => !givenUpOn))
       add('giveUp', law.dueOn('giveUp', facts))
   }
   return tasks

@@ -10,7 +10,7 @@ import {createDocket} from '../docket/docket.actions.ts'
 import {docketSubject} from '../docket/docket.ts'
 import {listDocketOfficeHolders} from '../docket/guard.store.ts'
 import {
-  addDocketBar,
+  addDocketAccessBar,
   assignPersonToDocket,
   isBarredFromDocket,
   isSameDocketPerson,
@@ -19,10 +19,10 @@ import {
 import {hasActiveCaseManager} from '../docket/readers.store.ts'
 import {disciplineParameters} from '../law.ts'
 import * as ask from '../step/ask.ts'
-import {formatNameWithPost} from '../step/paper.ts'
+import {formatNamePositionAndAgency} from '../step/paper.ts'
 import {parseStepAnswers} from '../step/step-form.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
-import {grievanceCauseChoices, grievanceDeciders} from './grievance.ts'
+import {grievanceAuthorityBySuperiorLevel, grievanceCauseChoices} from './grievance.ts'
 
 /**
  * Loads the province and the questions for the form that files a grievance.
@@ -87,7 +87,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body
     what,
     receivedOn,
   } as const
-  const against = posting ? formatNameWithPost(posting).slice(0, 240) : input.superior
+  const against = posting ? formatNamePositionAndAgency(posting).slice(0, 240) : input.superior
   const {docket} = await createDocket(
     tx,
     {...entry, unitId: where.provinceId, against},
@@ -100,8 +100,8 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body
     {subjectId: docket.id, unitId: docket.unitId},
     receivedOn,
   )
-  await addDocketBar(tx, docket, superior, 'named')
-  await addDocketBar(tx, docket, toPersonRef(aggrieved), 'recused')
+  await addDocketAccessBar(tx, docket, superior, 'named')
+  await addDocketAccessBar(tx, docket, toPersonRef(aggrieved), 'recused')
   const dossier = await refreshDocketAccess(tx, docket.id)
   const {accountId, officialId, name} = tx.actor
   const isFree = !isBarredFromDocket(dossier, {accountId, officialId, name})
@@ -111,16 +111,16 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body
   const {dueOn} = await loadRuleDeadlines(deps, tx.db, {filing: disciplineParameters.grievanceDays.rule})
   const timely = checkFilingTimeliness(dueOn('filing', {causeKnownOn, filedOn: receivedOn}), receivedOn)
   const summary = [
-    {label: 'grievance.field.aggrieved', value: formatNameWithPost(aggrieved)},
+    {label: 'grievance.field.aggrieved', value: formatNamePositionAndAgency(aggrieved)},
     {label: 'grievance.field.causeKnownOn', value: {key: 'docket.day', values: {day: causeKnownOn}}},
     ...describeFilingTimeliness(timely),
-    {label: 'grievance.goesTo', value: {key: `grievance.decider.${grievanceDeciders[cause]}`}},
+    {label: 'grievance.goesTo', value: {key: `grievance.decider.${grievanceAuthorityBySuperiorLevel[cause]}`}},
   ]
   const details = {
     causeKnownOn,
     cause,
     ...timely,
-    aggrieved: {officialId: aggrieved.officialId, name: formatNameWithPost(aggrieved)},
+    aggrieved: {officialId: aggrieved.officialId, name: formatNamePositionAndAgency(aggrieved)},
   }
   await writeStep(tx, buildStepContext(tx, deps, dossier), {
     kind: 'grievance-filed',

@@ -19,7 +19,7 @@ export const grievanceCauseChoices = ask.translatedChoices('grievance.cause', gr
  * The authority that decides a grievance, by the level of the superior who caused it. The rule that a grievance against
  * the governor goes to the permanent secretary is from memory and unconfirmed (DP-33).
  */
-export const grievanceDeciders = {
+export const grievanceAuthorityBySuperiorLevel = {
   below: 'governor',
   governor: 'interior',
   'director-general': 'permanent-secretary',
@@ -28,7 +28,8 @@ export const grievanceDeciders = {
 
 const getFilingDetails = (now: DocketSnapshot): Partial<DocketStepDetails['grievance-filed']> =>
   findLastStep(now, 'grievance-filed')?.details ?? {}
-const getGrievanceDecider = (now: DocketSnapshot) => grievanceDeciders[getFilingDetails(now).cause ?? 'below']
+const getGrievanceDecider = (now: DocketSnapshot) =>
+  grievanceAuthorityBySuperiorLevel[getFilingDetails(now).cause ?? 'below']
 const isGrievanceOpen = (now: DocketSnapshot) =>
   deriveProceedingsState(now) === 'grieved' && now.proposed.every(({kind}) => !kind.startsWith('grievance-'))
 

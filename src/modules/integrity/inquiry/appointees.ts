@@ -8,7 +8,7 @@ import type {StepSummary} from '../docket/dossier.ts'
 import {loadDocketExclusionReasons} from '../docket/guard.ts'
 import type {PersonReference} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
-import type {DocketStepContext, ReportFieldError} from '../step/step.ts'
+import type {DocketStepContext, FieldErrorCallback} from '../step/step.ts'
 
 export const inquiryFieldLabels = (name: string) => ({label: `inquiry.field.${name}`, help: `inquiry.help.${name}`})
 
@@ -20,7 +20,7 @@ export const buildInquiryProblem = (field: string, key: string, values?: Record<
 export const getMemberFieldName = ({capacity, officialId}: InquiryMember): string =>
   capacity !== 'member' ? capacity : officialId === null ? 'outside' : 'members'
 
-export const memberToPerson = ({officialId, name}: InquiryMember): PersonReference => ({
+export const inquiryMemberToPersonReference = ({officialId, name}: InquiryMember): PersonReference => ({
   officialId,
   accountId: null,
   name,
@@ -83,7 +83,7 @@ type MemberNamesInput = {
 export async function resolveEnteredMembers(
   at: DocketStepContext,
   input: MemberNamesInput,
-  refuse: ReportFieldError,
+  refuse: FieldErrorCallback,
   before: readonly InquiryMember[] = [],
 ) {
   const where = {db: at.db, provinceId: at.docket.unitId, day: at.today}
@@ -122,7 +122,7 @@ export async function resolveEnteredMembers(
   }
 }
 
-function parseExternalMember(line: string, refuse: ReportFieldError) {
+function parseExternalMember(line: string, refuse: FieldErrorCallback) {
   const [name = '', ...post] = line.split(',').map((each) => each.trim())
   if (!name.includes(' ') || post.join('') === '' || name.length > 240)
     refuse('outside', 'inquiry.problem.outsider', {name: name.slice(0, 60)})
@@ -140,7 +140,7 @@ export async function findIneligibleMembers(
   members: readonly InquiryMember[],
 ): Promise<IneligibleMember[]> {
   const ids = members.flatMap(({officialId}) => officialId ?? [])
-  const concerns = await loadDocketExclusionReasons(at, at, members.map(memberToPerson))
+  const concerns = await loadDocketExclusionReasons(at, at, members.map(inquiryMemberToPersonReference))
   const posts = await loadOfficialPositionsOnDate(at.db, ids, at.today)
   return members.flatMap((member, place) => {
     const left = posts.some(({officialId, status}) => officialId === member.officialId && isDepartedStatus(status))

@@ -16,8 +16,8 @@ import {
   type DocketSnapshot,
   type DocketStepContext,
   defineStepKind,
+  type FieldErrorCallback,
   markStepAsRequiredIf,
-  type ReportFieldError,
 } from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {validateWitnessAnonymity} from './anonymity.ts'
@@ -39,12 +39,12 @@ import {
 import {loadDisciplineParameter} from './numbers.ts'
 import {
   findActiveInquiryCommittee,
-  isInvestigating,
+  isAwaitingGroundsDecision,
   isMinorCaseWithoutCommittee,
   requireInquiryCommittee,
 } from './stage.ts'
 import {
-  buildHeadedSection,
+  buildHeadingAndTextBlocks,
   buildInquiryOrderPreamble,
   buildMemberListBlocks,
   formatAccusedList,
@@ -61,7 +61,7 @@ const getLevelIndex = ({positionType, positionLevel}: PositionRank): number =>
  * Returns true if the chair's position level is lower than that of the accused. Returns null if a person must compare
  * the two, because the Act ranks levels only within one position type (s.46).
  */
-export function isChairRankedBelow(chair: PositionRank, accused: PositionRank): boolean | null {
+export function isChairRankedBelowAccused(chair: PositionRank, accused: PositionRank): boolean | null {
   const own = getLevelIndex(chair)
   const other = getLevelIndex(accused)
   return chair.positionType === accused.positionType && own >= 0 && other >= 0 ? own < other : null
@@ -122,14 +122,14 @@ async function isChairBelow(
     at.today,
   )
   return accused.some(
-    (who) => chair && isChairRankedBelow(chair, posts.find((post) => post.officialId === who.officialId) ?? who),
+    (who) => chair && isChairRankedBelowAccused(chair, posts.find((post) => post.officialId === who.officialId) ?? who),
   )
 }
 
 async function parseComposition(
   at: DocketStepContext,
   input: CompositionInput,
-  refuse: ReportFieldError,
+  refuse: FieldErrorCallback,
   accused: readonly AccusedTable[],
   before: readonly InquiryMember[] = [],
 ) {
@@ -201,7 +201,7 @@ async function validateComposition(
   const own = chair && today(chair)
   for (const who of own ? accused : []) {
     const other = today(who) ?? who
-    const below = isChairRankedBelow(own ?? other, other)
+    const below = isChairRankedBelowAccused(own ?? other, other)
     const values = {chair: own?.post ?? '-', name: who.name, post: other.post ?? '-'}
     if (below && !asSigned) problems.push(buildInquiryProblem('chair', 'chairBelow', values))
     if (below === null && !rankConfirmed) problems.push(buildInquiryProblem('rankConfirmed', 'notComparable', values))
@@ -266,7 +266,7 @@ export const inquiryOrderedStep = defineStepKind({
     if (candidates.length === 0) return false
     return (
       markStepAsRequiredIf(
-        !findActiveInquiryCommittee(now) && !isInvestigating(now) && candidates.some(({needed}) => needed),
+        !findActiveInquiryCommittee(now) && !isAwaitingGroundsDecision(now) && candidates.some(({needed}) => needed),
       ) || 'possible'
     )
   },
@@ -417,7 +417,7 @@ export const membersChangedStep = defineStepKind({
           ทั้งนี้ ตั้งแต่บัดนี้เป็นต้นไป การเปลี่ยนแปลงนี้ไม่กระทบถึงการสอบสวนที่ได้ดำเนินการไปแล้ว`,
       required: {
         การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, requireInquiryCommittee(at).order),
-        เหตุที่เปลี่ยนแปลง: buildHeadedSection('เหตุที่เปลี่ยนแปลง', wording),
+        เหตุที่เปลี่ยนแปลง: buildHeadingAndTextBlocks('เหตุที่เปลี่ยนแปลง', wording),
         รายชื่อกรรมการ: buildMemberListBlocks(details.members),
       },
     }),

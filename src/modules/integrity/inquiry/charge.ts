@@ -7,7 +7,12 @@ import type {DocketStep} from '../docket/dossier.ts'
 import {findLastStep} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
-import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {
+  buildStepLabelledValuesBlock,
+  formatDocketDocumentDate,
+  formatNamePositionAndAgency,
+  thai,
+} from '../step/paper.ts'
 import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
 import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {validateWitnessAnonymity} from './anonymity.ts'
@@ -29,12 +34,12 @@ import {
   listInquiryMeetings,
 } from './stage.ts'
 import {
-  buildHeadedSection,
+  buildHeadingAndTextBlocks,
   buildInquiryOrderPreamble,
   buildMemberSignatures,
   dottedBlank,
   formatOffenceGravity,
-  loadProvinceTitles,
+  loadProvinceNameAndGovernorTitle,
 } from './wording.ts'
 
 const canHearingProceed = (now: DocketSnapshot): boolean =>
@@ -89,8 +94,8 @@ export const chargeIssuedStep = defineStepKind({
   problems: (at) => validateMembersStillEligible(at, findActiveInquiryCommittee(at)?.members ?? []),
   async paper(at, {words: wording, details}, input) {
     const committee = findActiveInquiryCommittee(at)
-    const {governor} = await loadProvinceTitles(at)
-    const who = at.who && formatNameWithPost(at.who)
+    const {governor} = await loadProvinceNameAndGovernorTitle(at)
+    const who = at.who && formatNamePositionAndAgency(at.who)
     const by = committee ? 'คณะกรรมการสอบสวน' : governor
     const from = committee
       ? await buildInquiryOrderPreamble(at, committee.order)
@@ -105,9 +110,9 @@ export const chargeIssuedStep = defineStepKind({
       title: `บันทึกการแจ้งข้อกล่าวหาและสรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา${findLastHearingStep(at, 'charge-served') ? ' (เพิ่มเติม)' : ''}`,
       opening: `${from} ${by}จึงแจ้งข้อกล่าวหาและสรุปพยานหลักฐานให้ ${who} ทราบ ดังนี้`,
       blocks: [
-        ...buildHeadedSection('1. ข้อกล่าวหา', input.act),
+        ...buildHeadingAndTextBlocks('1. ข้อกล่าวหา', input.act),
         buildStepLabelledValuesBlock({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
-        ...buildHeadedSection('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
+        ...buildHeadingAndTextBlocks('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
         headingBlock('3. สิทธิของผู้ถูกกล่าวหา'),
         textBlock(
           `ผู้ถูกกล่าวหามีสิทธิให้ถ้อยคำหรือยื่นคำชี้แจงแก้ข้อกล่าวหาเป็นหนังสือ และแสดงหรืออ้างพยานหลักฐานเพื่อขอให้เรียกมา ภายใน ${input.answerDays} วันนับแต่วันที่ทราบหรือถือว่าทราบข้อกล่าวหา ถ้าไม่ชี้แจงภายในกำหนด ให้ถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`,
@@ -182,7 +187,7 @@ export const defenceHeardStep = defineStepKind({
   },
   async paper(at, {details: {answer}, words: text, onDay}, {uploads}) {
     const serving = (findLastHearingStep(at, 'charge-served') as DocketStep<'charge-served'>).details
-    const known = `ตามที่ ${at.who && formatNameWithPost(at.who)} ได้ทราบหรือถือว่าทราบข้อกล่าวหาและสรุปพยานหลักฐานเมื่อวันที่ ${formatDocketDocumentDate(serving.knownOn)} นั้น`
+    const known = `ตามที่ ${at.who && formatNamePositionAndAgency(at.who)} ได้ทราบหรือถือว่าทราบข้อกล่าวหาและสรุปพยานหลักฐานเมื่อวันที่ ${formatDocketDocumentDate(serving.knownOn)} นั้น`
     const waived = answer === 'waived'
     const message = waived
       ? `ผู้ถูกกล่าวหาไม่ได้ชี้แจงภายในวันที่ ${formatDocketDocumentDate(serving.answerBy ?? serving.knownOn)} จึงถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`
@@ -191,7 +196,7 @@ export const defenceHeardStep = defineStepKind({
       form: 'record',
       title: waived ? 'บันทึกการไม่ชี้แจงแก้ข้อกล่าวหา' : 'บันทึกคำชี้แจงแก้ข้อกล่าวหา',
       opening: `${known} ${message}`,
-      blocks: buildHeadedSection(waived ? 'หมายเหตุ' : 'คำชี้แจง', text),
+      blocks: buildHeadingAndTextBlocks(waived ? 'หมายเหตุ' : 'คำชี้แจง', text),
       closing: 'จึงบันทึกไว้เป็นหลักฐานในสำนวน',
       signers: [...(waived ? [] : [[`(${at.who?.name})`, 'ผู้ถูกกล่าวหา']]), [`(${dottedBlank})`, 'ผู้บันทึก']],
     }

@@ -7,13 +7,13 @@ import {docketPath} from '../docket/docket.ts'
 import {isBarredFromDocket, isSameDocketPerson} from '../docket/guard.ts'
 import type {AuthorisedDossier} from '../docket/lock.ts'
 import type {DocketSection} from '../docket/section.ts'
-import {memberToPerson} from './appointees.ts'
+import {inquiryMemberToPersonReference} from './appointees.ts'
 import {findOrderServedStep} from './informing.ts'
 import {filterStepsByKind, listCurrentCommitteeFaults, listMemberObjections} from './members.ts'
 import {findActiveInquiryCommittee, findLatestFactFinding, type InquiryCommittee} from './stage.ts'
-import {formatMemberSeat} from './wording.ts'
+import {formatInquiryMemberRole} from './wording.ts'
 
-export const orderReceiptPath = (docketId: string): string => `${docketPath(docketId)}/order-receipt`
+export const inquiryOrderReceiptPath = (docketId: string): string => `${docketPath(docketId)}/order-receipt`
 
 type MemberStatus = 'working' | 'resting' | 'barred' | 'out'
 const tones = {working: 'good', resting: 'attention', barred: 'attention', out: 'neutral'}
@@ -26,7 +26,7 @@ function buildMemberRow(
   note: string | null,
   t: Translate,
 ) {
-  const person = memberToPerson(member)
+  const person = inquiryMemberToPersonReference(member)
   const shown = state === 'working' && isBarredFromDocket(opened, person) ? 'barred' : state
   const hasAccount = opened.duties.some((duty) => duty.accountId !== null && isSameDocketPerson(duty, person))
   const notes = [
@@ -37,7 +37,7 @@ function buildMemberRow(
   return {
     name: member.name,
     post: member.post,
-    capacity: formatMemberSeat(all, member, t),
+    capacity: formatInquiryMemberRole(all, member, t),
     state: shown,
     badge: {tone: tones[shown], label: t(`inquiry.panel.state.${shown}`)},
     note: notes.filter(Boolean).join(' · ') || null,
@@ -81,7 +81,7 @@ function committeeModel(opened: AuthorisedDossier, committee: InquiryCommittee, 
     members: committeeRows(opened, committee, today, t),
     receipts: unserved.map(({id, name}) => ({
       label: t('inquiry.panel.receipt', {name}),
-      href: `${orderReceiptPath(opened.docket.id)}?accused=${id}`,
+      href: `${inquiryOrderReceiptPath(opened.docket.id)}?accused=${id}`,
     })),
   }
 }

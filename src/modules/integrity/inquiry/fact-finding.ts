@@ -18,14 +18,14 @@ import {
 import {buildEvidenceBlocks} from './evidence.ts'
 import {syncInquiryMembers} from './member-sync.ts'
 import {filterStepsByKind} from './members.ts'
-import {findLatestFactFinding, hasExcludedMember, isInvestigating, listActiveInvestigators} from './stage.ts'
+import {findLatestFactFinding, hasExcludedMember, isAwaitingGroundsDecision, listActiveInvestigators} from './stage.ts'
 import {
-  buildHeadedSection,
+  buildHeadingAndTextBlocks,
   buildMemberListBlocks,
   buildMemberSignatures,
   formatAccusedList,
   formatInquiryOrderCitation,
-  loadProvinceTitles,
+  loadProvinceNameAndGovernorTitle,
 } from './wording.ts'
 
 const describeAllegation = ({accused, docket}: DocketStepContext) =>
@@ -38,7 +38,7 @@ export const factFindingOrderedStep = defineStepKind({
   by: 'edit',
   signed: true,
   when(now) {
-    if (!isInvestigating(now)) return false
+    if (!isAwaitingGroundsDecision(now)) return false
     const finding = findLatestFactFinding(now)
     const isOurs = now.accused.length === 0 || !now.accused.every(isOutsideGovernorAuthority)
     return markStepAsRequiredIf(isOurs && (!finding || (finding.open && finding.members.length === 0))) || 'possible'
@@ -57,7 +57,7 @@ export const factFindingOrderedStep = defineStepKind({
   says: (_at, {details}) => describeMembers(details.members),
   async paper(at, {details: {members}, words: wording}) {
     const earlier = findLatestFactFinding(at)
-    const {province} = await loadProvinceTitles(at)
+    const {province} = await loadProvinceNameAndGovernorTitle(at)
     const reached = filterStepsByKind(at, 'screened').at(-1)?.details.proposedOn
     const due = reached && (await loadDisciplineLaw(at)).dueOn('findFacts', {reachedCommanderOn: reached})
     const named = members.length > 1 ? 'คณะกรรมการสืบสวนข้อเท็จจริง' : 'ผู้สืบสวนข้อเท็จจริง'
@@ -76,7 +76,7 @@ export const factFindingOrderedStep = defineStepKind({
           กรณีที่กล่าวหา: describeAllegation(at),
           การยกเลิกคำสั่งเดิม: earlier?.open ? `ยกเลิก${formatInquiryOrderCitation(province, earlier.order)} และ` : '',
           รายชื่อผู้สืบสวน: buildMemberListBlocks(members),
-          ประเด็นที่ให้สืบสวน: buildHeadedSection('ประเด็นที่ให้สืบสวน', wording),
+          ประเด็นที่ให้สืบสวน: buildHeadingAndTextBlocks('ประเด็นที่ให้สืบสวน', wording),
           กำหนดรายงาน: due && due > at.today ? `ภายในวันที่ ${formatDocketDocumentDate(due)}` : 'โดยเร็ว',
         },
         optional: {ผู้สืบสวน: named},
@@ -108,7 +108,7 @@ export const factFindingReportedStep = defineStepKind({
   problems: (at) => validateMembersStillEligible(at, listActiveInvestigators(at)),
   async paper(at, {details, words: wording}, {reasons}) {
     const finding = findLatestFactFinding(at)
-    const {province, governor} = await loadProvinceTitles(at)
+    const {province, governor} = await loadProvinceNameAndGovernorTitle(at)
     const {order, members} = finding as NonNullable<typeof finding>
     return {
       form: 'memo',
@@ -126,9 +126,9 @@ export const factFindingReportedStep = defineStepKind({
         required: {
           คำสั่งแต่งตั้ง: formatInquiryOrderCitation(province, order),
           กรณีที่กล่าวหา: describeAllegation(at),
-          ข้อเท็จจริง: buildHeadedSection('ข้อเท็จจริงที่ได้จากการสืบสวน', wording),
+          ข้อเท็จจริง: buildHeadingAndTextBlocks('ข้อเท็จจริงที่ได้จากการสืบสวน', wording),
           พยานหลักฐาน: buildEvidenceBlocks(at),
-          ข้อพิจารณา: buildHeadedSection('ข้อพิจารณา', reasons),
+          ข้อพิจารณา: buildHeadingAndTextBlocks('ข้อพิจารณา', reasons),
           ผลการสืบสวน: details.grounds ? 'มีมูล' : 'ไม่มีมูล',
         },
       }),

@@ -2,7 +2,12 @@
 import {textBlock} from '#services/approvals'
 import type {DocketStep} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {
+  buildStepLabelledValuesBlock,
+  formatDocketDocumentDate,
+  formatNamePositionAndAgency,
+  thai,
+} from '../step/paper.ts'
 import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
 import {type DocketStepContext, defineStepKind, markStepAsRequiredIf, type StepDocument} from '../step/step.ts'
 import {filterStepsByKind} from './members.ts'
@@ -14,10 +19,10 @@ import {
   buildMemberSignatures,
   dottedBlank,
   formatInquiryOrderCitation,
-  loadProvinceTitles,
+  loadProvinceNameAndGovernorTitle,
 } from './wording.ts'
 
-export const chairInformedStep = defineStepKind({
+export const inquiryChairNotifiedStep = defineStepKind({
   kind: 'chair-informed',
   area: 'inquiry',
   about: 'docket',
@@ -66,10 +71,10 @@ export const findOrderServedStep = (
  * Builds the receipt that the accused signs on receiving the appointment order. The date is left blank, to be filled in
  * by hand.
  */
-export async function buildOrderReceipt(at: DocketStepContext): Promise<StepDocument> {
+export async function buildInquiryOrderReceipt(at: DocketStepContext): Promise<StepDocument> {
   const committee = requireInquiryCommittee(at)
   const latest = latestOrder(committee)
-  const {province} = await loadProvinceTitles(at)
+  const {province} = await loadProvinceNameAndGovernorTitle(at)
   const changed =
     latest === committee.order ? '' : ` ต่อมามี${formatInquiryOrderCitation(province, latest)} เปลี่ยนแปลงกรรมการสอบสวน`
   return {
@@ -113,13 +118,13 @@ export const orderServedStep = defineStepKind({
   says: appendDeemedServiceDate,
   async paper(at, {onDay, details}, {witness, posted}) {
     const cited = formatInquiryOrderCitation(
-      (await loadProvinceTitles(at)).province,
+      (await loadProvinceNameAndGovernorTitle(at)).province,
       latestOrder(requireInquiryCommittee(at)),
     )
     return {
       form: 'record',
       title: 'บันทึกการแจ้งคำสั่งแก่ผู้ถูกกล่าวหา',
-      opening: `ได้แจ้ง${cited} พร้อมทั้งตำแหน่งของกรรมการและสิทธิคัดค้านกรรมการสอบสวน ให้ ${at.who && formatNameWithPost(at.who)} ทราบ ดังนี้`,
+      opening: `ได้แจ้ง${cited} พร้อมทั้งตำแหน่งของกรรมการและสิทธิคัดค้านกรรมการสอบสวน ให้ ${at.who && formatNamePositionAndAgency(at.who)} ทราบ ดังนี้`,
       blocks: [
         buildStepLabelledValuesBlock({
           วิธีแจ้ง: thai(`serving.ways.${details.way}`),

@@ -9,15 +9,15 @@ import {inquiryOrderedStep, membersChangedStep} from './appointing.ts'
 import {chargeIssuedStep, chargeServedStep, defenceHeardStep} from './charge.ts'
 import {evidenceStep} from './evidence.ts'
 import {factFindingOrderedStep, factFindingReportedStep} from './fact-finding.ts'
-import {chairInformedStep, orderServedStep} from './informing.ts'
-import {delayReportedStep, naccNotifiedStep, timeExtendedStep} from './letters.ts'
-import {inquiryMeetingStep, statementTakenStep} from './meeting.ts'
+import {inquiryChairNotifiedStep, orderServedStep} from './informing.ts'
+import {delayReportedStep, inquiryDeadlineExtendedStep, naccNotifiedStep} from './letters.ts'
+import {inquiryMeetingStep, witnessStatementStep} from './meeting.ts'
 import {syncInquiryMembers} from './member-sync.ts'
 import {filterStepsByKind} from './members.ts'
 import {memberObjectionStep, memberRemovedStep, objectionAnsweredStep, objectionDecidedStep} from './objection.ts'
 import {inquiryReportedStep} from './report.ts'
 import {findActiveInquiryCommittee, listAccusedUnderInquiry, requireInquiryCommittee} from './stage.ts'
-import {buildHeadedSection, buildInquiryOrderPreamble, formatAccusedList} from './wording.ts'
+import {buildHeadingAndTextBlocks, buildInquiryOrderPreamble, formatAccusedList} from './wording.ts'
 
 /**
  * Lists the accused whose case is still undecided after the latest inquiry committee has reported. The governor can
@@ -66,7 +66,7 @@ const inquiryResumedStep = defineStepKind({
         required: {
           การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, committee.order),
           ผู้ถูกกล่าวหา: accused,
-          ประเด็นที่ให้สอบสวน: buildHeadedSection('ประเด็นที่ให้สอบสวนเพิ่มเติม', wording),
+          ประเด็นที่ให้สอบสวน: buildHeadingAndTextBlocks('ประเด็นที่ให้สอบสวนเพิ่มเติม', wording),
         },
         optional: {วันที่รายงาน: reportDay},
       }),
@@ -80,7 +80,7 @@ export const inquiryStepKinds: readonly StepKind[] = [
   factFindingReportedStep,
   inquiryOrderedStep,
   membersChangedStep,
-  chairInformedStep,
+  inquiryChairNotifiedStep,
   orderServedStep,
   naccNotifiedStep,
   memberObjectionStep,
@@ -88,13 +88,13 @@ export const inquiryStepKinds: readonly StepKind[] = [
   objectionDecidedStep,
   memberRemovedStep,
   inquiryMeetingStep,
-  statementTakenStep,
+  witnessStatementStep,
   evidenceStep,
   chargeIssuedStep,
   chargeServedStep,
   defenceHeardStep,
   inquiryReportedStep,
   inquiryResumedStep,
-  timeExtendedStep,
+  inquiryDeadlineExtendedStep,
   delayReportedStep,
 ]

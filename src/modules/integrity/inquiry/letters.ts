@@ -20,12 +20,12 @@ import {
   requireInquiryCommittee,
 } from './stage.ts'
 import {
-  buildHeadedSection,
+  buildHeadingAndTextBlocks,
   buildInquiryOrderPreamble,
   formatAccusedList,
   formatInquiryOrderCitation,
   joinThaiNames,
-  loadProvinceTitles,
+  loadProvinceNameAndGovernorTitle,
 } from './wording.ts'
 
 /**
@@ -49,7 +49,7 @@ function groupAccusedByTimeLimit(now: DocketSnapshot) {
 const listExtendableTimeLimits = (now: DocketSnapshot) =>
   (['inquiry', 'decision'] as const).filter((of) => groupAccusedByTimeLimit(now)[of].length > 0)
 
-export const timeExtendedStep = defineStepKind({
+export const inquiryDeadlineExtendedStep = defineStepKind({
   kind: 'extended',
   area: 'inquiry',
   about: 'docket',
@@ -80,7 +80,7 @@ export const timeExtendedStep = defineStepKind({
       form: 'memo',
       ...(chair && {proposer: {name: chair.name, post: 'ประธานกรรมการสอบสวน', unit: 'คณะกรรมการสอบสวน'}}),
       title: `ขอขยายเวลา${what} ครั้งที่ ${earlier.length + 1}`,
-      to: (await loadProvinceTitles(at)).governor,
+      to: (await loadProvinceNameAndGovernorTitle(at)).governor,
       ...buildStepDocumentBody(at, 'extended', {
         shipped: `
           {เรื่องเดิม} {งานที่ขอขยายเวลา}ไม่อาจแล้วเสร็จภายในกำหนดเวลา
@@ -92,7 +92,7 @@ export const timeExtendedStep = defineStepKind({
               ? await buildInquiryOrderPreamble(at, requireInquiryCommittee(at).order)
               : `ตามที่มีการดำเนินการทางวินัยแก่ ${formatAccusedList(groupAccusedByTimeLimit(at).decision)} นั้น`,
           งานที่ขอขยายเวลา: what,
-          เหตุผล: buildHeadedSection('เหตุผลและความจำเป็น', text),
+          เหตุผล: buildHeadingAndTextBlocks('เหตุผลและความจำเป็น', text),
           จำนวนวัน: String(days),
         },
       }),
@@ -162,7 +162,7 @@ export const delayReportedStep = defineStepKind({
               การขยายเวลา: more.length > 0 ? `${more.length} ครั้ง รวม ${days} วัน` : 'ไม่มี',
             }),
           ],
-          เหตุที่ล่าช้า: buildHeadedSection('เหตุที่ล่าช้าและความคืบหน้า', text),
+          เหตุที่ล่าช้า: buildHeadingAndTextBlocks('เหตุที่ล่าช้าและความคืบหน้า', text),
         },
       }),
     }
@@ -191,7 +191,7 @@ export const naccNotifiedStep = defineStepKind({
       form: 'letter',
       title: 'แจ้งการดำเนินการทางวินัยกรณีทุจริตต่อหน้าที่',
       to,
-      enclosed: `สำเนา${formatInquiryOrderCitation((await loadProvinceTitles(at)).province, order)}`,
+      enclosed: `สำเนา${formatInquiryOrderCitation((await loadProvinceNameAndGovernorTitle(at)).province, order)}`,
       ...buildStepDocumentBody(at, 'nacc-told', {
         shipped: `
           {การอ้างคำสั่งสอบสวน}
@@ -200,7 +200,7 @@ export const naccNotifiedStep = defineStepKind({
           จึงเรียนมาเพื่อโปรดทราบ`,
         required: {
           การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, order),
-          ข้อเท็จจริง: buildHeadedSection('ข้อเท็จจริงโดยสังเขป', wording),
+          ข้อเท็จจริง: buildHeadingAndTextBlocks('ข้อเท็จจริงโดยสังเขป', wording),
         },
       }),
     }

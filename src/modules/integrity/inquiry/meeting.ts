@@ -6,7 +6,7 @@ import {addDays, type Day} from '#thai'
 import type {DocketStepDetails, InquiryMember} from '../docket/details.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepLabelledValuesBlock, formatNameWithPost, thai} from '../step/paper.ts'
+import {buildStepLabelledValuesBlock, formatNamePositionAndAgency, thai} from '../step/paper.ts'
 import {
   type DocketSnapshot,
   type DocketStepContext,
@@ -28,14 +28,14 @@ import {
   findOpinionFormingMeeting,
   getHearingProgress,
   type InquiryCommittee,
-  isInvestigating,
+  isAwaitingGroundsDecision,
   isMinorCaseWithoutCommittee,
   listActiveInvestigators,
   listInquiryMeetings,
   requireInquiryCommittee,
 } from './stage.ts'
 import {
-  buildHeadedSection,
+  buildHeadingAndTextBlocks,
   buildInquiryOrderPreamble,
   buildMemberListBlocks,
   buildMemberSignatures,
@@ -172,8 +172,8 @@ export const inquiryMeetingStep = defineStepKind({
         headingBlock('ผู้มาประชุม'),
         ...buildMemberListBlocks(present, members),
         ...(absent.length > 0 ? [headingBlock('ผู้ไม่มาประชุม'), ...buildMemberListBlocks(absent, members)] : []),
-        ...buildHeadedSection('เหตุที่ไม่อาจประชุมครั้งแรกได้ภายในกำหนด ซึ่งรายงานต่อผู้สั่งแต่งตั้ง', whyLate),
-        ...buildHeadedSection('การพิจารณาและมติ', text),
+        ...buildHeadingAndTextBlocks('เหตุที่ไม่อาจประชุมครั้งแรกได้ภายในกำหนด ซึ่งรายงานต่อผู้สั่งแต่งตั้ง', whyLate),
+        ...buildHeadingAndTextBlocks('การพิจารณาและมติ', text),
       ],
       closing: 'กรรมการที่มาประชุมได้ลงลายมือชื่อไว้เป็นหลักฐาน',
       signers: buildMemberSignatures(present, members),
@@ -194,7 +194,7 @@ const witnessWarnings = {
     'คณะกรรมการสอบสวนได้แจ้งให้พยานทราบแล้วว่า กรรมการสอบสวนมีฐานะเป็นเจ้าพนักงานตามประมวลกฎหมายอาญา และการให้ถ้อยคำอันเป็นเท็จอาจเป็นความผิดตามกฎหมาย',
 }
 
-export const statementTakenStep = defineStepKind({
+export const witnessStatementStep = defineStepKind({
   kind: 'statement',
   area: 'inquiry',
   about: 'docket',
@@ -202,7 +202,8 @@ export const statementTakenStep = defineStepKind({
   when(now) {
     const committee = findActiveInquiryCommittee(now)
     if (committee) return markStepAsOptionalIf(committee.fit && listInquiryMeetings(committee, 'first').length > 0)
-    const isOpen = isInvestigating(now) || now.accused.some((who) => isMinorCaseWithoutCommittee({...now, who}))
+    const isOpen =
+      isAwaitingGroundsDecision(now) || now.accused.some((who) => isMinorCaseWithoutCommittee({...now, who}))
     return markStepAsOptionalIf(now.docket.kind === 'complaint' && isOpen)
   },
   words: 'required',
@@ -250,13 +251,13 @@ export const statementTakenStep = defineStepKind({
       opening: `${committee ? `${await buildInquiryOrderPreamble(at, committee.order)} ` : ''}${role}ได้มาให้ถ้อยคำ ดังนี้`,
       blocks: [
         buildStepLabelledValuesBlock({
-          ผู้ให้ถ้อยคำ: who ? formatNameWithPost(who) : witness?.name,
+          ผู้ให้ถ้อยคำ: who ? formatNamePositionAndAgency(who) : witness?.name,
           ตำแหน่งหรืออาชีพ: witness?.post,
           ที่อยู่: witness?.address,
           สถานที่: place,
         }),
-        ...buildHeadedSection('ข้อที่แจ้งให้ทราบ', witness && witnessWarnings[committee ? 'committee' : 'witness']),
-        ...buildHeadedSection('ถ้อยคำ', text),
+        ...buildHeadingAndTextBlocks('ข้อที่แจ้งให้ทราบ', witness && witnessWarnings[committee ? 'committee' : 'witness']),
+        ...buildHeadingAndTextBlocks('ถ้อยคำ', text),
       ],
       closing: 'ข้าพเจ้าให้ถ้อยคำโดยไม่มีผู้ใดให้คำมั่นสัญญา ขู่เข็ญ หลอกลวง หรือบังคับ ได้อ่านหรือฟังบันทึกนี้แล้ว รับรองว่าถูกต้อง จึงลงลายมือชื่อไว้',
       signers: [[`(${who?.name ?? witness?.name})`, role], [`(${dottedBlank})`, 'ผู้บันทึกถ้อยคำ'], ...signatures],

@@ -5,10 +5,10 @@ import {invalidateAllAbilities} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import {addDays} from '#thai'
 import type {DocketStepDetails, InquiryMember} from '../docket/details.ts'
-import {docketBarredPeople, docketSteps} from '../docket/docket.store.ts'
+import {docketAccessBarWriter, docketSteps} from '../docket/docket.store.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {
-  addDocketBar,
+  addDocketAccessBar,
   assignPersonToDocket,
   endDocketAssignment,
   isBarredFromDocket,
@@ -19,13 +19,13 @@ import {lockDocket} from '../docket/lock.ts'
 import {thai} from '../step/paper.ts'
 import type {DocketStepContext} from '../step/step.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
-import {findIneligibleMembers, memberToPerson} from './appointees.ts'
+import {findIneligibleMembers, inquiryMemberToPersonReference} from './appointees.ts'
 import {listDocketIdsWithInvestigators} from './member-sync.store.ts'
 import {filterStepsByKind, listInquiryMembers, listMemberObjections} from './members.ts'
 import {
   findActiveInquiryCommittee,
   findLatestFactFinding,
-  isInvestigating,
+  isAwaitingGroundsDecision,
   listAccusedUnderInquiry,
   listActiveInvestigators,
 } from './stage.ts'
@@ -96,8 +96,8 @@ export async function recuseInquiryMember(
   at: DocketStepContext,
   member: InquiryMember,
 ): Promise<DocketStepContext> {
-  if (!isBarredFromDocket(at, memberToPerson(member)))
-    await addDocketBar(tx, at.docket, memberToPerson(member), 'recused')
+  if (!isBarredFromDocket(at, inquiryMemberToPersonReference(member)))
+    await addDocketAccessBar(tx, at.docket, inquiryMemberToPersonReference(member), 'recused')
   return {...at, ...(await refreshDocketAccess(tx, at.docket.id))}
 }
 
@@ -118,13 +118,13 @@ export async function undoAutomaticMemberRemoval(
   const reason = thai('inquiry.objection.decidedInTime')
   const row = await docketSteps.locked(tx, out.id, null)
   await docketSteps.change(tx, row, {state: 'withdrawn', withdrawnReason: reason}, 'step-withdrawn', {unitId})
-  const member = memberToPerson(findInquiryMemberByKey(at, out.details.memberKey) as InquiryMember)
+  const member = inquiryMemberToPersonReference(findInquiryMemberByKey(at, out.details.memberKey) as InquiryMember)
   const ofLapse = at.bars.filter(
     (bar) => bar.why === 'recused' && bar.recordedAt === out.recordedAt && isSameDocketPerson(bar, member),
   )
   for (const bar of ofLapse)
     if (!upheld && bar.liftedReason === null)
-      await docketBarredPeople.change(tx, bar, {liftedReason: reason}, 'unbarred', {unitId})
+      await docketAccessBarWriter.change(tx, bar, {liftedReason: reason}, 'unbarred', {unitId})
   await invalidateAllAbilities(tx)
   return {...at, ...(await refreshDocketAccess(tx, id))}
 }
@@ -137,7 +137,7 @@ export const findInquiryMemberByKey = (dossier: Dossier, key: string): InquiryMe
  * report, so that they can print it, until the governor has acted on it.
  */
 function listMembersWithAccess(at: DocketStepContext): InquiryMember[] {
-  const finders = isInvestigating(at) ? (findLatestFactFinding(at)?.members ?? []) : []
+  const finders = isAwaitingGroundsDecision(at) ? (findLatestFactFinding(at)?.members ?? []) : []
   const reported = listAccusedUnderInquiry(at, ['report']).length > 0 ? listInquiryMembers(at, at.today) : []
   return [...finders, ...(findActiveInquiryCommittee(at)?.working ?? reported)]
 }
@@ -157,10 +157,10 @@ export async function syncInquiryMembers(
     if (details.why !== 'left')
       at = await recuseInquiryMember(tx, at, findInquiryMemberByKey(at, details.memberKey) as InquiryMember)
   const wanted = listMembersWithAccess(at).filter(
-    (member) => member.officialId !== null && !isBarredFromDocket(at, memberToPerson(member)),
+    (member) => member.officialId !== null && !isBarredFromDocket(at, inquiryMemberToPersonReference(member)),
   )
   for (const duty of at.duties) {
-    const isAssignee = (member: InquiryMember) => isSameDocketPerson(duty, memberToPerson(member))
+    const isAssignee = (member: InquiryMember) => isSameDocketPerson(duty, inquiryMemberToPersonReference(member))
     if (
       duty.duty === 'investigator' &&
       [...formerly, ...listAllAppointedMembers(at)].some(isAssignee) &&

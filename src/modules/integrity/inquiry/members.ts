@@ -2,10 +2,10 @@
 import {addDays, type Day} from '#thai'
 import type {DocketStepName, InquiryMember} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, type ProceedingsView} from '../docket/state.ts'
+import {type AccusedProceedings, findLastStep} from '../docket/state.ts'
 
 /** A docket's steps, optionally narrowed to one accused (`who`). */
-type DocketScope = Omit<ProceedingsView, 'who'> & Partial<Pick<ProceedingsView, 'who'>>
+type DocketScope = Omit<AccusedProceedings, 'who'> & Partial<Pick<AccusedProceedings, 'who'>>
 
 /** An order that appoints an inquiry committee, and all steps from that order until the next such order. */
 export type Inquiry = {order: DocketStep<'inquiry-ordered'>; steps: DocketStep[]}

@@ -1,7 +1,7 @@
 // Reads the legal time limits and other parameters of an inquiry from the rules.
 
 import {holidayCalendar} from '#services/settings'
-import {type Day, firstWorkingDay} from '#thai'
+import {type Day, workingDayOnOrAfter} from '#thai'
 import {type DisciplineParameterName, loadDisciplineLaw} from '../law.ts'
 import type {DocketStepContext} from '../step/step.ts'
 
@@ -16,4 +16,4 @@ export const loadDisciplineParameter = async (
  * weekends are skipped.
  */
 export const moveDeadlineToWorkingDay = async ({db}: DocketStepContext, day: Day): Promise<Day> =>
-  firstWorkingDay(day, {...(await holidayCalendar(db)), covers: () => true}) ?? day
+  workingDayOnOrAfter(day, {...(await holidayCalendar(db)), covers: () => true}) ?? day

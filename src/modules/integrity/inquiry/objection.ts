@@ -34,7 +34,7 @@ import {
   listActiveInvestigators,
   requireInquiryCommittee,
 } from './stage.ts'
-import {buildHeadedSection, buildInquiryOrderPreamble, loadProvinceTitles} from './wording.ts'
+import {buildHeadingAndTextBlocks, buildInquiryOrderPreamble, loadProvinceNameAndGovernorTitle} from './wording.ts'
 
 const buildDateRow = (label: string, day: string) => ({
   label: `inquiry.objection.${label}`,
@@ -100,10 +100,10 @@ export const memberObjectionStep = defineStepKind({
           ผู้คัดค้าน: at.who?.name ?? '',
           วันที่คัดค้าน: formatDocketDocumentDate(onDay),
           เหตุคัดค้าน: thai(`inquiry.ground.${details.ground}`),
-          ข้อเท็จจริงที่อ้าง: buildHeadedSection('ข้อเท็จจริงที่อ้างในคำคัดค้าน', text),
+          ข้อเท็จจริงที่อ้าง: buildHeadingAndTextBlocks('ข้อเท็จจริงที่อ้างในคำคัดค้าน', text),
           จำนวนวัน: String(await loadDisciplineParameter(at, 'answerObjectionDays')),
         },
-        optional: {ผู้สั่งแต่งตั้ง: (await loadProvinceTitles(at)).governor},
+        optional: {ผู้สั่งแต่งตั้ง: (await loadProvinceNameAndGovernorTitle(at)).governor},
       }),
       signers: [...(await loadLetterSignatureBlock(at)), [`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
@@ -251,7 +251,7 @@ export const objectionDecidedStep = defineStepKind({
                 : null,
             }),
           ],
-          ข้อพิจารณา: buildHeadedSection('ข้อพิจารณา', wording),
+          ข้อพิจารณา: buildHeadingAndTextBlocks('ข้อพิจารณา', wording),
           คำวินิจฉัย: outcomes[outcome],
         },
       }),

@@ -5,14 +5,14 @@ import {showDocument} from '#services/documents'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
 import {dockets} from '../docket/docket.store.ts'
 import {requireDocket} from '../docket/lock.ts'
-import {buildBlankStepSheet, stepTemplate} from '../step/paper.ts'
+import {buildBlankStepSheet, docketStepDocumentTemplate} from '../step/paper.ts'
 import {resolveStepAccused} from '../step/step.actions.ts'
-import {orderReceiptPath} from './committee.page.ts'
-import {buildOrderReceipt, orderServedStep} from './informing.ts'
+import {inquiryOrderReceiptPath} from './committee.page.ts'
+import {buildInquiryOrderReceipt, orderServedStep} from './informing.ts'
 import {findActiveInquiryCommittee} from './stage.ts'
 
-export function orderReceiptRoutes(router: Routes, deps: Deps): void {
-  router.get(orderReceiptPath(':id'), (ctx) => showReceipt(ctx, deps))
+export function inquiryOrderReceiptRoutes(router: Routes, deps: Deps): void {
+  router.get(inquiryOrderReceiptPath(':id'), (ctx) => showReceipt(ctx, deps))
 }
 
 /**
@@ -32,7 +32,7 @@ async function showReceipt(ctx: Ctx, deps: Deps): Promise<void> {
   await showDocument(
     ctx,
     deps,
-    stepTemplate.view,
-    buildBlankStepSheet(docket, {...(await buildOrderReceipt(at)), office}),
+    docketStepDocumentTemplate.view,
+    buildBlankStepSheet(docket, {...(await buildInquiryOrderReceipt(at)), office}),
   )
 }

@@ -8,7 +8,7 @@ import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {validateOffenceSection} from '../penalty/offence.ts'
 import * as ask from '../step/ask.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, markStepAsRequiredIf, type ReportFieldError} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, type FieldErrorCallback, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {buildInquiryMemberChoices, selectMembersByKeys, validateMembersStillEligible} from './appointees.ts'
 import {buildEvidenceBlocks} from './evidence.ts'
@@ -21,12 +21,12 @@ import {
   requireInquiryCommittee,
 } from './stage.ts'
 import {
-  buildHeadedSection,
+  buildHeadingAndTextBlocks,
   buildInquiryOrderPreamble,
   buildMemberSignatures,
   formatOffenceGravity,
   joinThaiNames,
-  loadProvinceTitles,
+  loadProvinceNameAndGovernorTitle,
 } from './wording.ts'
 
 /** Returns the 1-based position of an accused in the appointment order, which numbers that person's form fields. */
@@ -53,7 +53,7 @@ function parseOpinion(
   at: DocketStepContext,
   who: AccusedTable,
   input: Record<string, unknown>,
-  refuse: ReportFieldError,
+  refuse: FieldErrorCallback,
 ): InquiryOpinion {
   const place = getAccusedNumber(at, who)
   const guilt = input[`guilt${place}`]
@@ -93,7 +93,7 @@ function hearingBlocks(at: DocketStepContext, who: AccusedTable) {
       ? `${thai(`inquiry.answer.${step.details.answer}`)} (${formatDocketDocumentDate(step.onDay)}) ${step.words ?? ''}`
       : []
   })
-  return buildHeadedSection(`ข้อกล่าวหาและคำชี้แจงของ ${who.name}`, sentences.join('\n') || 'ไม่มีการแจ้งข้อกล่าวหา')
+  return buildHeadingAndTextBlocks(`ข้อกล่าวหาและคำชี้แจงของ ${who.name}`, sentences.join('\n') || 'ไม่มีการแจ้งข้อกล่าวหา')
 }
 
 export const inquiryReportedStep = defineStepKind({
@@ -150,7 +150,7 @@ export const inquiryReportedStep = defineStepKind({
     return {
       form: 'record',
       title: `รายงานการสอบสวน${filterStepsByKind(committee, 'inquiry-resumed').length > 0 ? 'เพิ่มเติม' : ''}`,
-      to: (await loadProvinceTitles(at)).governor,
+      to: (await loadProvinceNameAndGovernorTitle(at)).governor,
       ...buildStepDocumentBody(at, 'inquiry-reported', {
         shipped: `
           {การอ้างคำสั่งสอบสวน} บัดนี้ คณะกรรมการสอบสวนได้สอบสวนเสร็จแล้ว ขอรายงานดังนี้
@@ -165,14 +165,14 @@ export const inquiryReportedStep = defineStepKind({
           จึงเสนอรายงานการสอบสวนพร้อมสำนวนการสอบสวนมาเพื่อโปรดพิจารณา`,
         required: {
           การอ้างคำสั่งสอบสวน: await buildInquiryOrderPreamble(at, order),
-          การประชุม: buildHeadedSection('การประชุมของคณะกรรมการสอบสวน', meetings.join('\n')),
+          การประชุม: buildHeadingAndTextBlocks('การประชุมของคณะกรรมการสอบสวน', meetings.join('\n')),
           ข้อกล่าวหาและคำชี้แจง: accused.flatMap((who) => hearingBlocks(at, who)),
           พยานหลักฐาน: buildEvidenceBlocks(at),
-          ข้อเท็จจริง: buildHeadedSection('ข้อเท็จจริงที่รับฟังได้', found),
-          ข้อพิจารณา: buildHeadedSection('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', wording),
+          ข้อเท็จจริง: buildHeadingAndTextBlocks('ข้อเท็จจริงที่รับฟังได้', found),
+          ข้อพิจารณา: buildHeadingAndTextBlocks('การชั่งน้ำหนักพยานหลักฐานและข้อกฎหมาย', wording),
           ลักษณะมติ: dissent ? 'เสียงข้างมาก' : 'ไม่มีผู้ทำความเห็นแย้ง',
           ความเห็น: details.opinions.map((opinion) => textBlock(opinionText(at, opinion))),
-          ความเห็นแย้ง: buildHeadedSection(
+          ความเห็นแย้ง: buildHeadingAndTextBlocks(
             `ความเห็นแย้งของ ${joinThaiNames(selectMembersByKeys(members, dissenters).map(({name}) => name))}`,
             dissent,
           ),

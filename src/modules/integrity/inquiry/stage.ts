@@ -6,7 +6,12 @@ import {isBarredFromDocket} from '../docket/concern.ts'
 import type {InquiryMember} from '../docket/details.ts'
 import type {DocketState} from '../docket/docket.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {deriveProceedingsState, listAccusedStates, listCurrentSteps, type ProceedingsView} from '../docket/state.ts'
+import {
+  type AccusedProceedings,
+  deriveProceedingsState,
+  listAccusedStates,
+  listStepsInCurrentProceedings,
+} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {
   filterStepsByKind,
@@ -20,7 +25,7 @@ import {
 type DatedDossier = Dossier & {today: Day}
 
 /** Returns true if it is still undecided, for at least one accused, whether the complaint has grounds. */
-export const isInvestigating = (dossier: Dossier): boolean =>
+export const isAwaitingGroundsDecision = (dossier: Dossier): boolean =>
   dossier.docket.kind === 'complaint' && listAccusedStates(dossier).includes('investigating')
 
 /**
@@ -34,7 +39,7 @@ export function findLatestFactFinding(dossier: Dossier) {
   const since = {steps: steps.slice(steps.indexOf(order))}
   const out = filterStepsByKind(since, 'member-out').map(({details}) => details.memberKey)
   const members = order.details.members.filter(({key}) => !out.includes(key))
-  const open = isInvestigating(dossier) && filterStepsByKind(since, 'fact-finding-reported').length === 0
+  const open = isAwaitingGroundsDecision(dossier) && filterStepsByKind(since, 'fact-finding-reported').length === 0
   return {order, members, open, ...since}
 }
 
@@ -115,7 +120,7 @@ export const listInquiryMeetings = (
 ) => filterStepsByKind(inquiry, 'meeting').filter(({details}) => details.purpose === purpose)
 
 /** Returns true for a minor case that the governor conducts without an inquiry committee. */
-export const isMinorCaseWithoutCommittee = (whose: ProceedingsView): boolean =>
+export const isMinorCaseWithoutCommittee = (whose: AccusedProceedings): boolean =>
   ['minor', 'anew', 'charged', 'heard'].includes(deriveProceedingsState(whose)) &&
   determineProceedingsBasis(whose) === 'inquiry' &&
   !isSeriousOffence(whose) &&
@@ -125,8 +130,8 @@ export const isMinorCaseWithoutCommittee = (whose: ProceedingsView): boolean =>
  * Returns how far the hearing of one accused has got: charges issued, charges delivered, or defence heard. Also returns
  * the steps that record those stages. Appointing a new committee restarts the hearing.
  */
-export function getHearingProgress(whose: ProceedingsView) {
-  const steps = listCurrentSteps(whose, 'inquiry-ordered', 'charged', 'charge-served', 'heard')
+export function getHearingProgress(whose: AccusedProceedings) {
+  const steps = listStepsInCurrentProceedings(whose, 'inquiry-ordered', 'charged', 'charge-served', 'heard')
   const since = steps.slice(steps.findLastIndex(({kind}) => kind === 'inquiry-ordered') + 1)
   return {steps: since, stage: since.at(-1)?.kind as 'charged' | 'charge-served' | 'heard' | undefined}
 }

@@ -10,7 +10,7 @@ import {
 import type {InquiryMember} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import type {AccusedTable} from '../docket/tables.ts'
-import {formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {formatDocketDocumentDate, formatNamePositionAndAgency, thai} from '../step/paper.ts'
 import type {DocketStepContext} from '../step/step.ts'
 
 export const formatOffenceGravity = (serious: boolean): string => (serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง')
@@ -18,7 +18,11 @@ export const formatOffenceGravity = (serious: boolean): string => (serious ? '�
 export const dottedBlank = '.'.repeat(40)
 
 /** Loads the province's name, such as 'จังหวัดมุกดาหาร', and the position title of its governor. */
-export async function loadProvinceTitles({deps, db, docket}: Pick<DocketStepContext, 'deps' | 'db' | 'docket'>) {
+export async function loadProvinceNameAndGovernorTitle({
+  deps,
+  db,
+  docket,
+}: Pick<DocketStepContext, 'deps' | 'db' | 'docket'>) {
   const names = await loadOfficeNames(deps, db, docket.unitId)
   return {province: names.office.replace(/^สำนักงาน/, ''), governor: formatOfficePosition('governor', names)}
 }
@@ -34,19 +38,19 @@ export function joinThaiNames(names: readonly string[]): string {
 }
 
 export const formatAccusedList = (accused: readonly AccusedTable[]): string =>
-  joinThaiNames(accused.map(formatNameWithPost))
+  joinThaiNames(accused.map(formatNamePositionAndAgency))
 
 /**
  * Builds the opening sentence that cites the order appointing the inquiry committee ('ตามคำสั่ง…
  * แต่งตั้งคณะกรรมการสอบสวน …'). It reveals no more about the allegation than the order does.
  */
 export async function buildInquiryOrderPreamble(
-  at: Parameters<typeof loadProvinceTitles>[0] & Pick<DocketStepContext, 'accused'>,
+  at: Parameters<typeof loadProvinceNameAndGovernorTitle>[0] & Pick<DocketStepContext, 'accused'>,
   order: DocketStep<'inquiry-ordered'>,
 ) {
   const {accusedIds, serious, matter} = order.details
   const accused = formatAccusedList(at.accused.filter(({id}) => accusedIds.includes(id)))
-  const cited = formatInquiryOrderCitation((await loadProvinceTitles(at)).province, order)
+  const cited = formatInquiryOrderCitation((await loadProvinceNameAndGovernorTitle(at)).province, order)
   const about = matter ? ` ในเรื่อง ${matter.replace(/\s*\n\s*/g, ' ')}` : ''
   return `ตาม${cited} แต่งตั้งคณะกรรมการสอบสวน ${accused} ซึ่งถูกกล่าวหาว่ากระทำผิดวินัย${formatOffenceGravity(serious)}${about} นั้น`
 }
@@ -55,17 +59,22 @@ export async function buildInquiryOrderPreamble(
  * Returns the label of a member's seat. A sole member is labelled as the investigator rather than as a committee's
  * chair.
  */
-export const formatMemberSeat = (members: readonly InquiryMember[], {capacity}: InquiryMember, t = thai): string =>
-  t(`inquiry.capacity.${members.length === 1 && capacity === 'chair' ? 'alone' : capacity}`)
+export const formatInquiryMemberRole = (
+  members: readonly InquiryMember[],
+  {capacity}: InquiryMember,
+  t = thai,
+): string => t(`inquiry.capacity.${members.length === 1 && capacity === 'chair' ? 'alone' : capacity}`)
 
 export const buildMemberListBlocks = (members: readonly InquiryMember[], of = members): DocumentBlock[] =>
   members.map((member, at) =>
-    textBlock(`${at + 1}. ${[member.name, member.post].filter(Boolean).join(' ')} เป็น${formatMemberSeat(of, member)}`),
+    textBlock(
+      `${at + 1}. ${[member.name, member.post].filter(Boolean).join(' ')} เป็น${formatInquiryMemberRole(of, member)}`,
+    ),
   )
 
 export const buildMemberSignatures = (members: readonly InquiryMember[], of = members): string[][] =>
-  members.map((member) => [`(${member.name})`, formatMemberSeat(of, member)])
+  members.map((member) => [`(${member.name})`, formatInquiryMemberRole(of, member)])
 
 /** Builds a heading followed by its text, or no blocks if the text is empty. */
-export const buildHeadedSection = (name: string, typed: string | null | undefined): DocumentBlock[] =>
+export const buildHeadingAndTextBlocks = (name: string, typed: string | null | undefined): DocumentBlock[] =>
   typed ? [headingBlock(name), ...linesToBlocks(typed)] : []

@@ -5,14 +5,14 @@ import {attachUploads} from '#services/files'
 import type {Day} from '#thai'
 import {field, type Input, type Upload, type VersionedInput} from '#web'
 import {type GiftReasonInput, giftFilesField, giverAgencyField} from '../gift/gift.fields.ts'
-import {type IntegrityRecordChange, requireRowOpenForChange} from '../record-changes.ts'
+import {type IntegrityRecordChange, requireStateAllowsChange} from '../record-changes.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
-  awaitsDeclaration,
   interestHolderTypes,
   interestPath,
   interestSubject,
   interestTypes,
+  isAwaitingInterestDeclaration,
   postChangePath,
   postChangeSubject,
 } from './interest.ts'
@@ -33,8 +33,8 @@ export const interestFields = {
 }
 type InterestInput = Input<typeof interestFields>
 
-export const giveUpInterestFields = {givenUpOn: field.actDay(), reason: field.textarea(1000)}
-type EndInput = VersionedInput<typeof giveUpInterestFields>
+export const interestDivestmentFields = {givenUpOn: field.actDay(), reason: field.textarea(1000)}
+type EndInput = VersionedInput<typeof interestDivestmentFields>
 
 export const naccNoticeFields = {naccLetter: field.text(120), naccToldOn: field.actDay(), files: giftFilesField}
 type NoticeInput = VersionedInput<typeof naccNoticeFields>
@@ -75,8 +75,12 @@ export const interestActionDefinitions = {
   all: {end},
 } as const
 
-export async function giveUpInterest(tx: Tx, id: string, {givenUpOn, reason, version}: EndInput): Promise<void> {
-  const interest = requireRowOpenForChange(end, await interests.lockForUpdate(tx, id, end.action, version))
+export async function recordInterestDivestment(
+  tx: Tx,
+  id: string,
+  {givenUpOn, reason, version}: EndInput,
+): Promise<void> {
+  const interest = requireStateAllowsChange(end, await interests.lockForUpdate(tx, id, end.action, version))
   await interests.change(tx, interest, {givenUpOn}, 'given-up', {reason})
 }
 
@@ -84,7 +88,7 @@ const isUnnotifiedInState = (state: PostChangeTable['state']) => (change: PostCh
   change.state === state && change.naccToldOn === null
 
 const all = {
-  declaration: {action: 'declare', isOpen: awaitsDeclaration},
+  declaration: {action: 'declare', isOpen: isAwaitingInterestDeclaration},
   notice: {action: 'notify', isOpen: isUnnotifiedInState('standing')},
   correction: {action: 'correct', isOpen: ({declaredOn, naccToldOn}) => Boolean(declaredOn ?? naccToldOn)},
   waiver: {action: 'waive', isOpen: isUnnotifiedInState('standing')},
@@ -94,7 +98,7 @@ const all = {
 export const postChangeSteps = {subject: postChangeSubject, words: 'postChange', address: postChangePath, all} as const
 
 const lockPostChangeForStep = async (tx: Tx, name: keyof typeof all, id: string, version: number) =>
-  requireRowOpenForChange<PostChangeTable>(
+  requireStateAllowsChange<PostChangeTable>(
     all[name],
     await postChanges.lockForUpdate(tx, id, all[name].action, version),
   )

@@ -6,11 +6,11 @@ import type {GiftLaw} from '../gift/law.ts'
 import {buildLabelledFieldRows, listAvailableChangeLinks} from '../record-changes.ts'
 import {interestActionDefinitions, postChangeSteps} from './interest.actions.ts'
 import {
-  awaitsDeclaration,
   interestPath,
   interestSubject,
   interestsPath,
-  listInterestsToGiveUp,
+  isAwaitingInterestDeclaration,
+  listInterestsToDivest,
   officialInterestsPath,
   postChangePath,
 } from './interest.ts'
@@ -19,8 +19,8 @@ import type {InterestTable, PostChangeTable} from './tables.ts'
 export function buildPostChangeBadge(change: PostChangeTable, interests: readonly InterestTable[], t: Translate) {
   const badge = (tone: string, key: string) => ({tone, label: t(`postChange.stands.${key}`)})
   if (change.state !== 'standing') return badge('neutral', change.state)
-  if (awaitsDeclaration(change)) return badge('attention', 'toDeclare')
-  if (listInterestsToGiveUp(change, interests).some(({givenUpOn}) => !givenUpOn)) return badge('attention', 'toGiveUp')
+  if (isAwaitingInterestDeclaration(change)) return badge('attention', 'toDeclare')
+  if (listInterestsToDivest(change, interests).some(({givenUpOn}) => !givenUpOn)) return badge('attention', 'toGiveUp')
   return change.naccToldOn ? badge('good', 'done') : badge('attention', 'toNotify')
 }
 

@@ -10,11 +10,11 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
+  createRecordByIdLoader,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type Input,
-  loadById,
   loadRecordPanels,
   pageHead,
   parseQueryParams,
@@ -25,7 +25,7 @@ import {buildFieldError, checkboxFlag} from '#web/fields'
 import {giftFilesField, giftReasonFields, giverAgencyField, loadGiverAgencyOptions} from '../gift/gift.fields.ts'
 import {giftTabs} from '../gift/gift.page.ts'
 import {loadGiftLaw} from '../gift/law.ts'
-import {requireRowOpenForChange, validatePastActionDate} from '../record-changes.ts'
+import {requireStateAllowsChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './interest.actions.ts'
 import {buildPostChangeBadge, interestsCard, postChangeListPage, postChangePage} from './interest.page.ts'
 import {interests, listInterestsOfOfficials, postChanges} from './interest.store.ts'
@@ -121,22 +121,22 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
   })
   const form = formGroup(router, deps, {
     messages: 'interest',
-    load: loadById(deps, interests, 'declare'),
+    load: createRecordByIdLoader(deps, interests, 'declare'),
     above: ({officialId}, t) => [{label: t('interest.many'), href: officialInterestsPath(officialId)}],
   })
   form('end', {
     path: `${interestPath(':id')}/end`,
-    requireOpen: (interest) => requireRowOpenForChange(act.interestActionDefinitions.all.end, interest),
-    fields: act.giveUpInterestFields,
+    requireOpen: (interest) => requireStateAllowsChange(act.interestActionDefinitions.all.end, interest),
+    fields: act.interestDivestmentFields,
     suggest: () => ({givenUpOn: clock.today()}),
     version: ({version}) => version,
     page: ({party}, t) => ({lead: `${party} · ${t('interest.form.end.lead')}`}),
     check: ({givenUpOn}) => validatePastActionDate('givenUpOn', givenUpOn, clock.today()),
-    run: (tx, {id}, input, {version}) => act.giveUpInterest(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => act.recordInterestDivestment(tx, id, {...input, version}),
   })
   form('correction', {
     path: `${interestPath(':id')}/correction`,
-    load: loadById(deps, interests, 'correct'),
+    load: createRecordByIdLoader(deps, interests, 'correct'),
     ...correctionForm(deps, interestCorrection),
     fields: interestCorrectionFields,
     adapt: async () => ({agencyId: giverAgencyField(await loadGiverAgencyOptions(db))}),
@@ -158,8 +158,8 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
   })
   const step = (name: keyof typeof all) => ({
     path: `${postChangePath(':id')}/${name}`,
-    load: loadById(deps, postChanges, all[name].action),
-    requireOpen: (change: PostChangeTable) => requireRowOpenForChange<PostChangeTable>(all[name], change),
+    load: createRecordByIdLoader(deps, postChanges, all[name].action),
+    requireOpen: (change: PostChangeTable) => requireStateAllowsChange<PostChangeTable>(all[name], change),
     version: ({version}: PostChangeTable) => version,
     page: (change: PostChangeTable, t: Translate) => ({
       lead: `${change.name} ${change.postTaken ?? change.postLeft} · ${t(`postChange.form.${name}.lead`)}`,
@@ -199,7 +199,7 @@ function postChangeFormRoutes(router: Routes, deps: Deps): void {
     })
   form('correction', {
     path: `${postChangePath(':id')}/correction`,
-    load: loadById(deps, postChanges, 'correct'),
+    load: createRecordByIdLoader(deps, postChanges, 'correct'),
     ...correctionForm(deps, postChangeCorrection),
     fields: postChangeCorrectionFields,
     adapt: ({declaredOn, naccToldOn}) => ({
@@ -227,7 +227,7 @@ const interestsView = 'integrity/interest/show'
  * Loads the list of position changes and interests. A user who may not see that list gets their own interests instead.
  */
 async function loadList(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const ownId = ctx.state.caller.actor.officialId
   const {db} = deps
   if (!canSome(reader.ability, 'list', interestSubject)) {
@@ -248,7 +248,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
  * one of the interests.
  */
 async function showById(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, t} = getPageReader(ctx, deps)
+  const {ability, t} = getPageViewerContext(ctx, deps)
   const id = String(ctx.params.id)
   if (await findDeletionMarker(deps.db, interestSubject, id))
     return showDeletedRecord(ctx, deps, interestSubject, {label: t('interest.many'), href: interestsPath})
@@ -257,7 +257,7 @@ async function showById(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function loadInterests(ctx: Ctx, deps: Deps, officialId: string) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {db} = deps
   const {ability, lang, t} = reader
   const holder = await act.requireInterestHolder(db, ability, officialId, deps.clock.today())
@@ -280,10 +280,10 @@ async function loadInterests(ctx: Ctx, deps: Deps, officialId: string) {
 }
 
 async function showPostChange(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {caller, lang} = ctx.state
   const {db} = deps
-  const change = await loadById(deps, postChanges, 'read')(ctx)
+  const change = await createRecordByIdLoader(deps, postChanges, 'read')(ctx)
   const {id, officialId} = change
   const rows = await listInterestsOfOfficials(db, [officialId])
   show(ctx, deps, 'integrity/interest/post-change', {

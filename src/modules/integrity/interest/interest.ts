@@ -40,14 +40,14 @@ export const isNaccDesignatedPosition = (
   )
 }
 
-export const awaitsDeclaration = ({state, postTaken, declaredOn}: PostChangeTable): boolean =>
+export const isAwaitingInterestDeclaration = ({state, postTaken, declaredOn}: PostChangeTable): boolean =>
   state === 'standing' && postTaken !== null && declaredOn === null
 
 /**
  * Lists the company shares and concessions that an official must give up because of a new position. Only those declared
  * on taking up the position count, not those declared later.
  */
-export const listInterestsToGiveUp = (change: PostChangeTable, interests: readonly InterestTable[]): InterestTable[] =>
+export const listInterestsToDivest = (change: PostChangeTable, interests: readonly InterestTable[]): InterestTable[] =>
   interests.filter(
     ({officialId, nature, declaredOn, givenUpOn}) =>
       change.postTaken !== null &&

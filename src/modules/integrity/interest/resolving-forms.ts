@@ -2,10 +2,10 @@ import {type Action, can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {listInterestsOfOfficials, postChanges} from './interest.store.ts'
 import {
-  awaitsDeclaration,
   interestPath,
   interestSubject,
-  listInterestsToGiveUp,
+  isAwaitingInterestDeclaration,
+  listInterestsToDivest,
   postChangePath,
   postChangeSubject,
 } from './interest.ts'
@@ -28,12 +28,12 @@ export async function findFormToFixPositionChangeBreach(
   })
   if (ruleId === 'anti-corruption/post-change-notified')
     return change.naccToldOn ? offer('correction', 'correct') : offer('notice', 'notify')
-  const interests = listInterestsToGiveUp(change, await listInterestsOfOfficials(deps.db, [change.officialId]))
+  const interests = listInterestsToDivest(change, await listInterestsOfOfficials(deps.db, [change.officialId]))
   const retained = interests.find(({givenUpOn}) => givenUpOn === null)
   if (retained)
     return {href: `${interestPath(retained.id)}/end`, isAllowed: can(ability, 'declare', interestSubject, retained)}
   const latest = interests.toSorted((one, other) => `${one.givenUpOn}`.localeCompare(`${other.givenUpOn}`)).at(-1)
   if (latest)
     return {href: `${interestPath(latest.id)}/correction`, isAllowed: can(ability, 'correct', interestSubject, latest)}
-  return awaitsDeclaration(change) ? offer('declaration', 'declare') : offer('correction', 'correct')
+  return isAwaitingInterestDeclaration(change) ? offer('declaration', 'declare') : offer('correction', 'correct')
 }

@@ -3,7 +3,7 @@ import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {appointmentSubject, naccPositionRuleIds} from '#modules/personnel'
 import {listInterestsOfOfficials, selectActivePostChanges} from './interest.store.ts'
-import {interestSubject, listInterestsToGiveUp, postChangeSubject} from './interest.ts'
+import {interestSubject, listInterestsToDivest, postChangeSubject} from './interest.ts'
 import {findFormToFixPositionChangeBreach} from './resolving-forms.ts'
 
 /**
@@ -44,7 +44,7 @@ export const postChangesRuleSubject: RuleSubject = {
       changes.map(({officialId}) => officialId),
     )
     return changes.map((change) => {
-      const days = listInterestsToGiveUp(change, interests).map(({givenUpOn}) => givenUpOn)
+      const days = listInterestsToDivest(change, interests).map(({givenUpOn}) => givenUpOn)
       const facts = {
         declarablePost: true,
         orderedOn: change.orderedOn,

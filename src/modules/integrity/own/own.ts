@@ -1,7 +1,7 @@
 // Determines which parts of a docket an accused may read: the documents served on them and their own statements.
 import type {DocketStepName} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {listApplicableSteps, type ProceedingsView} from '../docket/state.ts'
+import {type AccusedProceedings, listStepsApplyingToAccused} from '../docket/state.ts'
 
 export const ownCasesPath = '/integrity/own'
 
@@ -21,18 +21,18 @@ export const documentDeliveryStepNames = Object.keys(servedDocumentKinds) as (ke
  * Given a step that records delivering a document to the accused, finds the earlier step that issued that document.
  * Returns undefined for any other type of step.
  */
-export const findServedDocumentStep = (before: ProceedingsView, {kind}: DocketStep): DocketStep | undefined =>
-  listApplicableSteps(before).findLast(
+export const findServedDocumentStep = (before: AccusedProceedings, {kind}: DocketStep): DocketStep | undefined =>
+  listStepsApplyingToAccused(before).findLast(
     (step) => step.kind === servedDocumentKinds[kind as keyof typeof servedDocumentKinds],
   )
 
 const isServiceOnAccused = (
   step: DocketStep,
-  {who}: ProceedingsView,
+  {who}: AccusedProceedings,
 ): step is DocketStep<keyof typeof servedDocumentKinds> =>
   step.kind in servedDocumentKinds && step.accusedId === who?.id
 
-export const hasAccusedBeenServed = (whose: ProceedingsView): boolean =>
+export const hasAccusedBeenServed = (whose: AccusedProceedings): boolean =>
   whose.steps.some((step) => isServiceOnAccused(step, whose))
 
 /**
@@ -45,9 +45,9 @@ export type AccusedVisibleStep = {step: DocketStep; shows: 'paper' | 'outcome'}
  * Lists the steps that the accused may see, in chronological order. The list is empty until a document has been served
  * on the accused.
  */
-export function listStepsVisibleToAccused(whose: ProceedingsView): AccusedVisibleStep[] {
+export function listStepsVisibleToAccused(whose: AccusedProceedings): AccusedVisibleStep[] {
   if (!hasAccusedBeenServed(whose)) return []
-  const steps = listApplicableSteps(whose)
+  const steps = listStepsApplyingToAccused(whose)
   const served = new Set(
     steps.flatMap((step, at) =>
       isServiceOnAccused(step, whose)

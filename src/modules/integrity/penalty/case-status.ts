@@ -13,12 +13,12 @@ import type {DocketStepDetails} from '../docket/details.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {
+  type AccusedProceedings,
   deriveProceedingsState,
   findLastStep,
-  listApplicableSteps,
-  listCurrentSteps,
+  listStepsApplyingToAccused,
+  listStepsInCurrentProceedings,
   listStepsIncludingEarlierProceedings,
-  type ProceedingsView,
 } from '../docket/state.ts'
 
 export const isSeriousPenalty = (penalty: Penalty): boolean => penalty === 'ปลดออก' || penalty === 'ไล่ออก'
@@ -32,11 +32,11 @@ export const isLaterStep = (step: DocketStep | undefined, other: DocketStep | un
  * Returns true if nothing more can be decided here, because the accused died or the case was referred elsewhere. A
  * closed docket does not count, because it can be reopened.
  */
-export const isCaseTerminated = (whose: ProceedingsView): boolean =>
+export const isCaseTerminated = (whose: AccusedProceedings): boolean =>
   isFinalDocketState(deriveProceedingsState(whose)) && deriveProceedingsState(whose) !== 'final'
 
 /** The penalty that is in force. */
-export function findPenaltyInForce(whose: ProceedingsView): DocketStep<'penalty-ordered'> | undefined {
+export function findPenaltyInForce(whose: AccusedProceedings): DocketStep<'penalty-ordered'> | undefined {
   const step = listStepsIncludingEarlierProceedings(whose, 'penalty-ordered', 'penalty-cancelled').at(-1)
   return step?.kind === 'penalty-ordered' ? step : undefined
 }
@@ -50,7 +50,7 @@ export const suspensionEndingKinds = ['brought-back', 'discharged', 'penalty-ord
 export const endsSuspension = (step: DocketStep): boolean => step.kind !== 'grounds-decided' || !!step.details.effect
 
 /** Finds the suspension order in force against the accused. Any decision of the case ends the suspension. */
-export function findSuspensionInForce(whose: ProceedingsView): DocketStep<'suspended'> | undefined {
+export function findSuspensionInForce(whose: AccusedProceedings): DocketStep<'suspended'> | undefined {
   const step = listStepsIncludingEarlierProceedings(whose, 'suspended', ...suspensionEndingKinds).findLast(
     endsSuspension,
   )
@@ -64,8 +64,8 @@ const findsNoGrounds = ({kind, details}: DocketStep) =>
  * Finds the step that first decided the case: a finding of no grounds, a discharge or a penalty. If the proceedings
  * were restarted, only steps after the latest restart count.
  */
-export function findCaseDecision(whose: ProceedingsView): DocketStep | undefined {
-  const steps = listApplicableSteps(whose)
+export function findCaseDecision(whose: AccusedProceedings): DocketStep | undefined {
+  const steps = listStepsApplyingToAccused(whose)
   const begun = steps.findLastIndex(
     (step) => ['anew', 'finding-received', 'grounds-decided'].includes(step.kind) && !findsNoGrounds(step),
   )
@@ -85,14 +85,16 @@ export type BindingRuling = {
   anew: boolean
 }
 
-export function findLastBindingRuling(whose: ProceedingsView): BindingRuling | undefined {
-  const rulings = listCurrentSteps(whose, 'superior-answered', 'appeal-decided').flatMap((step): BindingRuling[] => {
-    const penalty = step.details.penalty ?? null
-    if (step.kind === 'superior-answered')
-      return step.details.changes ? [{step, by: 'superior', penalty, anew: step.details.anew ?? false}] : []
-    const {outcome, by = 'commission'} = step.details
-    return outcome === 'upheld' ? [] : [{step, by, penalty, anew: outcome === 'quashed-procedure'}]
-  })
+export function findLastBindingRuling(whose: AccusedProceedings): BindingRuling | undefined {
+  const rulings = listStepsInCurrentProceedings(whose, 'superior-answered', 'appeal-decided').flatMap(
+    (step): BindingRuling[] => {
+      const penalty = step.details.penalty ?? null
+      if (step.kind === 'superior-answered')
+        return step.details.changes ? [{step, by: 'superior', penalty, anew: step.details.anew ?? false}] : []
+      const {outcome, by = 'commission'} = step.details
+      return outcome === 'upheld' ? [] : [{step, by, penalty, anew: outcome === 'quashed-procedure'}]
+    },
+  )
   return rulings.at(-1)
 }
 
@@ -101,7 +103,7 @@ export function findLastBindingRuling(whose: ProceedingsView): BindingRuling | u
  * out.
  */
 export function findStepRequiredByRuling(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
 ): 'penalty-ordered' | 'penalty-cancelled' | 'anew' | null {
   const ruling = findLastBindingRuling(whose)
   if (!ruling || isCaseTerminated(whose) || isLaterStep(findLastStep(whose, 'penalty-ordered', 'closed'), ruling.step))
@@ -126,7 +128,7 @@ export const comparePenaltyTerms = (one: PenaltyTerms, other: PenaltyTerms): num
  * Returns the date of the original penalty order if a ruling lowers the penalty to `terms`, which then apply
  * retroactively. A heavier penalty is never retroactive.
  */
-export function findRetroactivePenaltyDate(whose: ProceedingsView, terms: PenaltyTerms): Day | undefined {
+export function findRetroactivePenaltyDate(whose: AccusedProceedings, terms: PenaltyTerms): Day | undefined {
   const old = findPenaltyInForce(whose)
   const ruling = findLastBindingRuling(whose)?.step
   if (!old || !ruling || (ruling.kind === 'appeal-decided' && ruling.details.outcome === 'increased')) return undefined
@@ -137,7 +139,7 @@ export function findRetroactivePenaltyDate(whose: ProceedingsView, terms: Penalt
  * Finds the latest order if it starts or ends a salary deduction or reduction and the paying office has not been
  * notified of it.
  */
-export function findOrderAwaitingPayerNotice(whose: ProceedingsView): DocketStep | undefined {
+export function findOrderToNotifyToPayingOffice(whose: AccusedProceedings): DocketStep | undefined {
   // If a higher body has ruled that the penalty must be changed or cancelled, wait for the governor's new order before
   // notifying the office that pays the salary.
   if (findStepRequiredByRuling(whose)?.startsWith('penalty')) return undefined
@@ -152,7 +154,7 @@ export function findOrderAwaitingPayerNotice(whose: ProceedingsView): DocketStep
  * Returns true if the governor must now punish or discharge the accused, either independently or under a
  * sub-commission's resolution.
  */
-export const isReadyForPenaltyDecision = (whose: ProceedingsView): boolean =>
+export const isReadyForPenaltyDecision = (whose: AccusedProceedings): boolean =>
   deriveProceedingsState(whose) === 'resolved' ||
   (awaitsGovernorDecision(whose) && !needsSubcommissionResolution(whose))
 
@@ -160,23 +162,23 @@ export const isReadyForPenaltyDecision = (whose: ProceedingsView): boolean =>
  * Returns true if the accused cannot be punished: an official who has left the service is punished only for a serious
  * offence (s.100).
  */
-export const isExemptAfterLeaving = (whose: ProceedingsView): boolean =>
+export const isExemptFromPenaltyAfterLeaving = (whose: AccusedProceedings): boolean =>
   findAccusedLeavingDate(whose) !== null && !isSeriousOffence(whose)
 
 /** Finds the undecided appeal against the penalty in force. */
-export function findPendingAppeal(whose: ProceedingsView): DocketStep<'appealed'> | undefined {
+export function findPendingAppeal(whose: AccusedProceedings): DocketStep<'appealed'> | undefined {
   const step = findLastStep(whose, 'appealed', 'appeal-decided')
   return step?.kind === 'appealed' && findPenaltyInForce(whose) && !isCaseTerminated(whose) ? step : undefined
 }
 
 /** Finds the step that served the penalty in force on the accused. */
-export function findPenaltyServedStep(whose: ProceedingsView): DocketStep<'penalty-served'> | undefined {
+export function findPenaltyServedStep(whose: AccusedProceedings): DocketStep<'penalty-served'> | undefined {
   const served = findLastStep(whose, 'penalty-served')
   return isLaterStep(served, findPenaltyInForce(whose)) ? served : undefined
 }
 
 /** Finds the step that reported the current decision to the higher authority. */
-export function findDecisionReport(whose: ProceedingsView): DocketStep<'reported-up'> | undefined {
+export function findDecisionReportedStep(whose: AccusedProceedings): DocketStep<'reported-up'> | undefined {
   const report = findLastStep(whose, 'reported-up')
   const decision = findCaseDecision(whose)
   return decision && isLaterStep(report, decision) ? report : undefined

@@ -11,7 +11,7 @@ import {findResolvedPenalty, summariseResolutionForSigner, validateRecordedResol
 import * as ask from '../step/ask.ts'
 import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {findSuspensionInForce, isExemptAfterLeaving, isReadyForPenaltyDecision} from './case-status.ts'
+import {findSuspensionInForce, isExemptFromPenaltyAfterLeaving, isReadyForPenaltyDecision} from './case-status.ts'
 import * as filing from './filing.ts'
 import {findPenaltyDeadlineAfterLeaving} from './penalty.ts'
 import * as say from './wording.ts'
@@ -35,11 +35,11 @@ function listDischargeGrounds(now: DocketSnapshot): Ground[] {
   if (isSeriousOffence(now))
     return findAccusedLeavingDate(now) !== null && !findAntiCorruptionFinding(now) ? ['lapsed'] : []
   const innocent: Ground[] = resolved || findAntiCorruptionFinding(now) ? [] : ['no-guilt']
-  if (isExemptAfterLeaving(now)) return [...innocent, 'left']
+  if (isExemptFromPenaltyAfterLeaving(now)) return [...innocent, 'left']
   return findResolvedPenalty(now) ? [] : [...innocent, 'pledge', 'warning']
 }
 
-export const dischargedStep = defineStepKind({
+export const closedWithoutPenaltyStep = defineStepKind({
   kind: 'discharged',
   area: 'penalty',
   about: 'accused',
@@ -103,7 +103,7 @@ export const dischargedStep = defineStepKind({
           {เหตุผล}
           {การอ้างอำนาจ} {ข้อสั่งการ} {การกลับเข้ารับราชการ}`,
         required: {
-          ผู้ถูกกล่าวหา: say.formatAccusedWithPost(at),
+          ผู้ถูกกล่าวหา: say.formatAccusedWithPosition(at),
           เหตุผล: say.buildParagraphBlocks(text),
           การอ้างอำนาจ: say.formatAuthorityClause(sections, say.listDecisionCitations(at)),
           ข้อสั่งการ: order,

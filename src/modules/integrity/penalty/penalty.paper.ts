@@ -55,7 +55,7 @@ export function formatPayRestoration(at: DocketStepContext, isReplaced: boolean)
  * ออกจากราชการ), unless the order was already submitted with the name after the verb.
  */
 function formatPenaltyClause({who, proposedText}: DocketStepContext, penalty: Penalty, particulars: string): string {
-  const nameAfterVerb = `ลงโทษ${say.penaltyName(penalty)} ${who?.name} ${particulars}`
+  const nameAfterVerb = `ลงโทษ${say.formatPenaltyName(penalty)} ${who?.name} ${particulars}`
   if (!isSeriousPenalty(penalty) || proposedText?.includes(nameAfterVerb)) return nameAfterVerb
   return `ลงโทษ${penalty.replace(/ออก$/, '')} ${who?.name} ออกจากราชการ ${particulars}`
 }
@@ -71,7 +71,7 @@ export async function buildPenaltyDocument(
   const wealth = determineProceedingsBasis(at) === 'nacc-unusual-wealth'
   const grounds = ruling ? [say.formatRulingCitation(at, ruling)] : say.listDecisionCitations(at)
   const cancels = old
-    ? `ยกเลิกคำสั่งลงโทษ${say.penaltyName(old.details.penalty)} ${formatDocketDocumentCitation(old)} และ`
+    ? `ยกเลิกคำสั่งลงโทษ${say.formatPenaltyName(old.details.penalty)} ${formatDocketDocumentCitation(old)} และ`
     : ''
   // Choose when the penalty starts. A reprimand (ภาคทัณฑ์) and a salary deduction (ตัดเงินเดือน) ignore `effect.from`,
   // because the date on which the official returns to work does not change their start (DP-26).
@@ -85,7 +85,7 @@ export async function buildPenaltyDocument(
   return {
     form: 'order',
     ...(!ruling && summariseResolutionForSigner(at)),
-    title: `${old ? 'เปลี่ยนแปลงโทษเป็น' : 'ลงโทษ'}${say.penaltyName(details.penalty)}`,
+    title: `${old ? 'เปลี่ยนแปลงโทษเป็น' : 'ลงโทษ'}${say.formatPenaltyName(details.penalty)}`,
     ...buildStepDocumentBody(at, 'penalty-ordered', {
       shipped: `
           ด้วย {ผู้ถูกลงโทษ} ได้กระทำผิดวินัยในกรณีดังต่อไปนี้
@@ -96,9 +96,9 @@ export async function buildPenaltyDocument(
           {ผลต่อเงินเดือน}
           {สิทธิอุทธรณ์}`,
       required: {
-        ผู้ถูกลงโทษ: say.formatAccusedWithPost(at),
+        ผู้ถูกลงโทษ: say.formatAccusedWithPosition(at),
         ข้อเท็จจริง: say.buildParagraphBlocks(text),
-        ฐานความผิด: `${say.offenceText(details)} แห่ง${wealth ? antiCorruptionAct : civilServiceAct}`,
+        ฐานความผิด: `${say.formatOffenceWithSection(details)} แห่ง${wealth ? antiCorruptionAct : civilServiceAct}`,
         เหตุลดหย่อน: leniency ? `โดย${leniency === 'slight' ? 'เป็นความผิดเล็กน้อย' : 'มีเหตุอันควรลดหย่อน'}` : '',
         การอ้างอำนาจ: say.formatAuthorityClause(getAuthorisingLawSection(at, serious, ruling !== undefined), grounds),
         ข้อสั่งการ: `${cancels}${formatPenaltyClause(at, penalty, particulars.filter(Boolean).join(' '))}`,

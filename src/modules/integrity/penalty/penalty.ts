@@ -25,7 +25,7 @@ import {
   findPenaltyInForce,
   findRetroactivePenaltyDate,
   findStepRequiredByRuling,
-  isExemptAfterLeaving,
+  isExemptFromPenaltyAfterLeaving,
   isReadyForPenaltyDecision,
   isSeriousPenalty,
   listPenaltiesByGravity,
@@ -34,7 +34,13 @@ import * as filing from './filing.ts'
 import {loadPenaltyParameters} from './numbers.ts'
 import {loadOffenceSections, parseCitedSections, unusualWealthLawSection, validateOffenceSection} from './offence.ts'
 import {buildPenaltyDocument, getAuthorisingLawSection} from './penalty.paper.ts'
-import {formatPayEffect, formatPenaltyTerms, formatSalaryCutAmount, offenceText, penaltyText} from './wording.ts'
+import {
+  formatOffenceWithSection,
+  formatPenaltyTerms,
+  formatPenaltyWithTerms,
+  formatSalaryCutAmount,
+  formatSalaryPenaltyAmounts,
+} from './wording.ts'
 
 /**
  * Calculates `percent` per cent of a salary, rounded down to a multiple of `step`. The salary, the step and the result
@@ -108,7 +114,7 @@ function validateReducedRate(at: DocketStepContext, details: DocketStepDetails['
   const ruling = findLastBindingRuling(at)?.step
   const isReduced = ruling?.kind === 'appeal-decided' && ruling.details.outcome === 'reduced'
   if (!old || !isReduced || comparePenaltyTerms(details, old) < 0) return []
-  return [buildPenaltyFieldError('cutPercent', 'notLower', {was: penaltyText(old)})]
+  return [buildPenaltyFieldError('cutPercent', 'notLower', {was: formatPenaltyWithTerms(old)})]
 }
 
 /**
@@ -250,7 +256,7 @@ export const penaltyOrderedStep = defineStepKind({
     const resolved = findLastStep(now, 'resolved')?.details
     if (
       !isReadyForPenaltyDecision(now) ||
-      isExemptAfterLeaving(now) ||
+      isExemptFromPenaltyAfterLeaving(now) ||
       isClearedWithoutCharge(now) ||
       resolved?.guilt === 'none'
     )
@@ -325,14 +331,14 @@ export const penaltyOrderedStep = defineStepKind({
     const orderId = await filing.registerDisciplinaryOrder(tx, at, step, {
       ...toDisciplinaryOrder(details),
       effect: await filing.calculateSignedPenaltyEffect(at, step),
-      subject: `ลงโทษ${penaltyText(details)}`,
-      cites: `${getAuthorisingLawSection(at, details.serious, findLastBindingRuling(at) !== undefined)} แห่ง${civilServiceAct} เพราะกระทำ${offenceText(details)}`,
+      subject: `ลงโทษ${formatPenaltyWithTerms(details)}`,
+      cites: `${getAuthorisingLawSection(at, details.serious, findLastBindingRuling(at) !== undefined)} แห่ง${civilServiceAct} เพราะกระทำ${formatOffenceWithSection(details)}`,
       cancels: replaced?.details.orderId ?? null,
       note: {
         penalty: details.penalty,
         penaltyTerms: formatPenaltyTerms(details),
-        penaltyPay: formatPayEffect(details, step.onDay),
-        penaltySection: offenceText(details),
+        penaltyPay: formatSalaryPenaltyAmounts(details, step.onDay),
+        penaltySection: formatOffenceWithSection(details),
       },
       notedOn: details.since ?? step.onDay,
     })

@@ -9,7 +9,7 @@ import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentSe
 import {defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
-  findOrderAwaitingPayerNotice,
+  findOrderToNotifyToPayingOffice,
   findPenaltyInForce,
   findPenaltyServedStep,
   findStepRequiredByRuling,
@@ -17,7 +17,7 @@ import {
 } from './case-status.ts'
 import {formatDocketDocumentCitation} from './filing.ts'
 import * as say from './wording.ts'
-import {formatAccusedWithPost, penaltyName} from './wording.ts'
+import {formatAccusedWithPosition, formatPenaltyName} from './wording.ts'
 
 /** The step that serves the penalty order on the official. The time limit for an appeal runs from this service. */
 export const penaltyServedStep = defineStepKind({
@@ -48,7 +48,7 @@ export const penaltyServedStep = defineStepKind({
     return {
       form: 'record',
       title: 'บันทึกการแจ้งคำสั่งลงโทษ',
-      opening: `ได้แจ้งคำสั่งลงโทษ${order && `${penaltyName(order.details.penalty)} ${formatDocketDocumentCitation(order)}`} พร้อมสำเนาคำสั่ง แก่ ${formatAccusedWithPost(at)} ดังนี้`,
+      opening: `ได้แจ้งคำสั่งลงโทษ${order && `${formatPenaltyName(order.details.penalty)} ${formatDocketDocumentCitation(order)}`} พร้อมสำเนาคำสั่ง แก่ ${formatAccusedWithPosition(at)} ดังนี้`,
       blocks: [
         buildStepLabelledValuesBlock({
           วิธีแจ้ง: thai(`serving.ways.${way}`),
@@ -67,7 +67,7 @@ export const penaltyServedStep = defineStepKind({
  * The step that notifies the paying office of an order that starts or ends a salary deduction or reduction. The letter
  * reveals nothing about the case.
  */
-export const payerNotifiedStep = defineStepKind({
+export const payingOfficeNotifiedStep = defineStepKind({
   kind: 'payer-told',
   area: 'penalty',
   about: 'accused',
@@ -75,8 +75,9 @@ export const payerNotifiedStep = defineStepKind({
   // If the proceedings are already final, notifying the paying office is optional. Requiring it would reopen the
   // dockets that were closed before Mukda had this step.
   when: (now) =>
-    findOrderAwaitingPayerNotice(now) !== undefined && (deriveProceedingsState(now) === 'final' ? 'possible' : 'next'),
-  earliest: (now) => findOrderAwaitingPayerNotice(now)?.onDay,
+    findOrderToNotifyToPayingOffice(now) !== undefined &&
+    (deriveProceedingsState(now) === 'final' ? 'possible' : 'next'),
+  earliest: (now) => findOrderToNotifyToPayingOffice(now)?.onDay,
   letter: 'optional',
   async asks({db, who, today}) {
     const payer = who?.officialId ? await findPayingOffice(db, who.officialId, today) : null
@@ -89,7 +90,7 @@ export const payerNotifiedStep = defineStepKind({
       'penalty-ordered',
       'penalty-cancelled',
     ).toReversed()
-    const pay = order?.kind === 'penalty-ordered' && say.formatPayEffect(order.details, order.onDay)
+    const pay = order?.kind === 'penalty-ordered' && say.formatSalaryPenaltyAmounts(order.details, order.onDay)
     const ended = earlier?.kind === 'penalty-ordered' && earlier.details.cutAMonth ? earlier : null
     return {
       form: 'letter',
@@ -103,7 +104,7 @@ export const payerNotifiedStep = defineStepKind({
           จึงเรียนมาเพื่อโปรดดำเนินการเบิกจ่ายให้เป็นไปตามคำสั่งต่อไป`,
         required: {
           เลขที่และวันที่ของคำสั่ง: order ? formatDocketDocumentCitation(order) : '',
-          ผู้ถูกลงโทษ: say.formatAccusedWithPost(at),
+          ผู้ถูกลงโทษ: say.formatAccusedWithPosition(at),
           ผลต่อเงินเดือน: say.buildParagraphBlocks(
             ended &&
               `ยกเลิกการ${ended.details.penalty}ตามคำสั่ง${formatDocketDocumentCitation(ended)} และให้คืนเงินที่หักไว้แล้ว${pay ? ' โดยหักกลบกับเงินตามคำสั่งใหม่' : ''}`,

@@ -14,8 +14,8 @@ import {type DocketSnapshot, defineStepKind, markStepAsRequiredIf} from '../step
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {
   findCaseDecision,
-  findDecisionReport,
-  findOrderAwaitingPayerNotice,
+  findDecisionReportedStep,
+  findOrderToNotifyToPayingOffice,
   findPenaltyInForce,
   findPenaltyServedStep,
   findPendingAppeal,
@@ -38,7 +38,7 @@ function describeDecision(now: DocketSnapshot, step: DocketStep): string {
   if (step.kind !== 'penalty-ordered') return 'ยุติเรื่อง เพราะกรณีไม่มีมูล'
   const since = findLastStep(now, 'penalty-ordered', 'penalty-cancelled')
   const later = since?.id === step.id || !since ? '' : ` (ต่อมายกเลิกโดยคำสั่ง${formatDocketDocumentCitation(since)})`
-  return `ลงโทษ${say.penaltyText(step.details)} ${say.offenceText(step.details)}${later}`
+  return `ลงโทษ${say.formatPenaltyWithTerms(step.details)} ${say.formatOffenceWithSection(step.details)}${later}`
 }
 
 export const decisionReportedStep = defineStepKind({
@@ -48,7 +48,7 @@ export const decisionReportedStep = defineStepKind({
   when: (now) =>
     markStepAsRequiredIf(
       findCaseDecision(now) &&
-        !findDecisionReport(now) &&
+        !findDecisionReportedStep(now) &&
         !isCaseTerminated(now) &&
         deriveProceedingsState(now) !== 'final',
     ),
@@ -81,7 +81,7 @@ export const decisionReportedStep = defineStepKind({
           {รายละเอียด}
           จึงเรียนมาเพื่อโปรดพิจารณา`,
         required: {
-          ผู้ถูกกล่าวหา: say.formatAccusedWithPost(at),
+          ผู้ถูกกล่าวหา: say.formatAccusedWithPosition(at),
           ผลการดำเนินการ: [
             buildStepLabelledValuesBlock({
               เรื่องที่กล่าวหา: matter ?? describeAccusation(at),
@@ -97,7 +97,8 @@ export const decisionReportedStep = defineStepKind({
   },
 })
 
-const isAnswered = (now: DocketSnapshot) => isLaterStep(findLastStep(now, 'superior-answered'), findDecisionReport(now))
+const isAnswered = (now: DocketSnapshot) =>
+  isLaterStep(findLastStep(now, 'superior-answered'), findDecisionReportedStep(now))
 
 /**
  * Lists the possible answers of the higher authority to whom a disciplinary decision was reported. If the accused was
@@ -117,15 +118,15 @@ export const listRulingPenaltyChoices = (now: DocketSnapshot) =>
     .filter((each) => findAccusedLeavingDate(now) === null || isSeriousPenalty(each))
     .map((value) => ({value, word: `penalty.name.${value}`}))
 
-export const superiorAnsweredStep = defineStepKind({
+export const higherAuthorityRulingStep = defineStepKind({
   ...commonStepOptions,
   kind: 'superior-answered',
   when(now) {
-    if (!findDecisionReport(now) || isAnswered(now) || isCaseTerminated(now) || findStepRequiredByRuling(now))
+    if (!findDecisionReportedStep(now) || isAnswered(now) || isCaseTerminated(now) || findStepRequiredByRuling(now))
       return false
     return deriveProceedingsState(now) === 'reported-up' ? 'next' : 'possible'
   },
-  earliest: (now) => findDecisionReport(now)?.onDay,
+  earliest: (now) => findDecisionReportedStep(now)?.onDay,
   letter: 'required',
   words: 'optional',
   files: 'optional',
@@ -152,10 +153,10 @@ export const caseClosedStep = defineStepKind({
     const isOpen =
       findSuspensionInForce(now) ||
       findPendingAppeal(now) ||
-      findOrderAwaitingPayerNotice(now) ||
+      findOrderToNotifyToPayingOffice(now) ||
       (findPenaltyInForce(now) && !findPenaltyServedStep(now))
     if (
-      !findDecisionReport(now) ||
+      !findDecisionReportedStep(now) ||
       isOpen ||
       (owed && owed !== 'anew') ||
       isCaseTerminated(now) ||

@@ -3,10 +3,10 @@
 import {civilServiceAct} from '../acts.ts'
 import {findAccusedLeavingDate, isSeriousOffence} from '../branch/basis.ts'
 import {
+  type AccusedProceedings,
   deriveProceedingsState,
   isUndecidedCase,
   listStepsIncludingEarlierProceedings,
-  type ProceedingsView,
 } from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
@@ -19,7 +19,7 @@ import * as say from './wording.ts'
 
 const commonStepOptions = {area: 'penalty', about: 'accused', by: 'edit', own: ['words']} as const
 
-const isCaseUndecided = (now: ProceedingsView) => isUndecidedCase(deriveProceedingsState(now))
+const isCaseUndecided = (now: AccusedProceedings) => isUndecidedCase(deriveProceedingsState(now))
 const getSuspensionVerb = (removed: boolean | undefined) => (removed ? 'ออกจากราชการไว้ก่อน' : 'พักราชการ')
 const formatSuspensionTitle = (removed: boolean | undefined) => `ให้${getSuspensionVerb(removed)}`
 const toDisciplinaryOrder = ({
@@ -43,7 +43,7 @@ function buildCauseQuestion(at: DocketStepContext): ask.StepQuestion<string> {
     : {...accepted, widget: ask.singleChoice(ask.translatedChoices('penalty.cause', offered)).widget}
 }
 
-export const suspendedStep = defineStepKind({
+export const accusedSuspendedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'suspended',
   signed: true,
@@ -79,7 +79,7 @@ export const suspendedStep = defineStepKind({
           ${say.formatAuthorityClause('มาตรา 101', [])} จึง{ข้อสั่งการ}เพื่อรอฟังผลการสอบสวนพิจารณาหรือผลแห่งคดี {วันที่มีผล}
           {สิทธิร้องทุกข์}`,
         required: {
-          ผู้ถูกสั่ง: say.formatAccusedWithPost(at),
+          ผู้ถูกสั่ง: say.formatAccusedWithPosition(at),
           กรณี: thai(`penalty.cause.${cause}`),
           ข้อเท็จจริง: say.buildParagraphBlocks(text),
           เหตุที่สั่ง: why ?? '',
@@ -103,7 +103,7 @@ export const suspendedStep = defineStepKind({
  * Returns true if the suspension no longer has a reason and must be ended. A suspension remains justified when the case
  * passes to another disciplinary authority.
  */
-export function mustEndSuspension(now: ProceedingsView): boolean {
+export function mustEndSuspension(now: AccusedProceedings): boolean {
   const review = listStepsIncludingEarlierProceedings(now, 'suspension-reviewed').at(-1)
   if (review?.details.stillNeeded === false && isLaterStep(review, findSuspensionInForce(now))) return true
   return (
@@ -137,7 +137,7 @@ const suspensionClause = (at: DocketStepContext) =>
 const reasonLeadIn = ({proposedText}: DocketStepContext) =>
   proposedText?.includes(' นั้น บัดนี้"') ? 'บัดนี้' : 'บัดนี้ปรากฏข้อเท็จจริงดังต่อไปนี้'
 
-export const reinstatedStep = defineStepKind({
+export const accusedReinstatedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'brought-back',
   signed: true,
@@ -165,7 +165,7 @@ export const reinstatedStep = defineStepKind({
           {เหตุผล}
           ${say.formatAuthorityClause('มาตรา 101', [])} จึง{ข้อสั่งการ}`,
       required: {
-        ผู้ถูกสั่ง: say.formatAccusedWithPost(at),
+        ผู้ถูกสั่ง: say.formatAccusedWithPosition(at),
         เหตุผล: say.buildParagraphBlocks(text),
         ข้อสั่งการ: filing.formatReturnToWorkSentence(at, effect) ?? '',
       },

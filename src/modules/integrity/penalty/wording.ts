@@ -7,26 +7,28 @@ import {civilServiceAct} from '../acts.ts'
 import {determineProceedingsBasis, findAntiCorruptionFinding} from '../branch/basis.ts'
 import type {DocketStepDetails} from '../docket/details.ts'
 import {findLastStep, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
-import {formatNameWithPost, thai} from '../step/paper.ts'
+import {formatNamePositionAndAgency, thai} from '../step/paper.ts'
 import type {DocketSnapshot} from '../step/step.ts'
 import {type BindingRuling, isSeriousPenalty} from './case-status.ts'
 import {formatDocketDocumentCitation} from './filing.ts'
 
-export const formatAccusedWithPost = ({who}: DocketSnapshot): string => (who ? formatNameWithPost(who) : '')
+export const formatAccusedWithPosition = ({who}: DocketSnapshot): string =>
+  who ? formatNamePositionAndAgency(who) : ''
 
 /** Converts texts to document blocks, one per paragraph, and skips empty values. */
 export const buildParagraphBlocks = (...texts: (string | null | undefined | false)[]): DocumentBlock[] =>
   texts.flatMap((each) => linesToBlocks(each || null))
 
-export const penaltyName = (penalty: Penalty): string => (isSeriousPenalty(penalty) ? `${penalty}จากราชการ` : penalty)
+export const formatPenaltyName = (penalty: Penalty): string =>
+  isSeriousPenalty(penalty) ? `${penalty}จากราชการ` : penalty
 
 type PenaltyDetails = DocketStepDetails['penalty-ordered']
 
 export const formatPenaltyTerms = ({cutPercent, cutMonths}: PenaltyDetails): string | null =>
   cutPercent === null ? null : `ร้อยละ ${cutPercent}${cutMonths === null ? '' : ` เป็นเวลา ${cutMonths} เดือน`}`
 
-export const penaltyText = (details: PenaltyDetails): string =>
-  [penaltyName(details.penalty), formatPenaltyTerms(details)].filter(Boolean).join('')
+export const formatPenaltyWithTerms = (details: PenaltyDetails): string =>
+  [formatPenaltyName(details.penalty), formatPenaltyTerms(details)].filter(Boolean).join('')
 
 export function formatSalaryCutAmount({salary, cutAMonth, cutMonths}: PenaltyDetails): string | null {
   if (salary === null || cutAMonth === null) return null
@@ -47,14 +49,14 @@ export function formatSalaryCutMonths({since, cutMonths}: PenaltyDetails, ordere
  * Formats the amounts and months of a dated salary penalty, for the personnel file entry and the paying office. Returns
  * null if the penalty does not affect pay.
  */
-export function formatPayEffect(details: PenaltyDetails, orderedOn: Day): string | null {
+export function formatSalaryPenaltyAmounts(details: PenaltyDetails, orderedOn: Day): string | null {
   const {cutAMonth, cutMonths} = details
   if (cutAMonth === null) return null
   const total = cutMonths === null ? '' : ` รวม ${formatBaht(cutAMonth * cutMonths)} บาท`
   return `เดือนละ ${formatBaht(cutAMonth)} บาท ${formatSalaryCutMonths(details, orderedOn)}${total}`
 }
 
-export const offenceText = ({serious, section}: Pick<PenaltyDetails, 'serious' | 'section'>): string =>
+export const formatOffenceWithSection = ({serious, section}: Pick<PenaltyDetails, 'serious' | 'section'>): string =>
   `ความผิดวินัย${serious ? 'อย่างร้ายแรง' : 'อย่างไม่ร้ายแรง'} ตามมาตรา ${section}`
 
 export function formatRulingCitation(now: DocketSnapshot, {by, step}: BindingRuling): string {

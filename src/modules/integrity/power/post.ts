@@ -5,7 +5,7 @@ import {hasChangedFields, type Tx} from '#core'
 import type {Problem} from '#lib'
 import {levelsByPositionType, type OfficialPositionSummary, personnelTypes, positionTypes} from '#modules/personnel'
 import type {AccusedPosition} from '../docket/details.ts'
-import {accusedRows} from '../docket/docket.store.ts'
+import {accusedWriter} from '../docket/docket.store.ts'
 import {isFinalDocketState} from '../docket/docket.ts'
 import {
   deriveProceedingsState,
@@ -16,21 +16,21 @@ import {
 import type {AccusedTable} from '../docket/tables.ts'
 import * as ask from '../step/ask.ts'
 import {thai} from '../step/paper.ts'
-import {type DocketStepContext, defineStepKind, markStepAsOptionalIf, type ReportFieldError} from '../step/step.ts'
+import {type DocketStepContext, defineStepKind, type FieldErrorCallback, markStepAsOptionalIf} from '../step/step.ts'
 import {formatDisciplinaryAuthority} from './commander.ts'
 import {civilServant, findDisciplinaryAuthority} from './power.ts'
 
 const kindsOfStaff = [...personnelTypes, 'ข้าราชการหรือพนักงานส่วนท้องถิ่น', 'เจ้าหน้าที่ประเภทอื่น']
 const ranks = positionTypes.flatMap((type) => levelsByPositionType[type].map((level) => `${type} ${level}`))
 
-export const pickPostDetails = (who: AccusedTable | OfficialPositionSummary): AccusedPosition => {
+export const pickAccusedPositionDetails = (who: AccusedTable | OfficialPositionSummary): AccusedPosition => {
   const {post, agency, agencyId, personnelType, positionType, positionLevel, administration, ministry, department} = who
   return {post, agency, agencyId, personnelType, positionType, positionLevel, administration, ministry, department}
 }
 
 const fieldOptions = (name: string, first: string | null) => ({label: `power.field.${name}`, first: first ?? ''})
 
-export const buildPostQuestions = (post: AccusedPosition) => ({
+export const buildAccusedPositionQuestions = (post: AccusedPosition) => ({
   personnelType: ask.singleChoice(
     kindsOfStaff.map((value, at) => ({value, word: `power.staff.${at}`})),
     fieldOptions('personnelType', post.personnelType),
@@ -57,9 +57,9 @@ export const buildPostQuestions = (post: AccusedPosition) => ({
  * its agency ID is reused.
  */
 export function parseAccusedPositionInput(
-  input: ask.StepAnswers<ReturnType<typeof buildPostQuestions>>,
+  input: ask.StepAnswers<ReturnType<typeof buildAccusedPositionQuestions>>,
   known: AccusedPosition[],
-  refuse: ReportFieldError,
+  refuse: FieldErrorCallback,
 ): AccusedPosition {
   const {personnelType, agency, administration, department, ministry} = input
   const [positionType = null, positionLevel = null] = (personnelType === civilServant && input.rank?.split(' ')) || []
@@ -75,11 +75,11 @@ export function parseAccusedPositionInput(
  * Copies the accused's position from the latest docket step that states it to the accused's own row, which documents
  * read. The previous position stays stored in the step.
  */
-export async function syncAccusedPost(tx: Tx, at: DocketStepContext, before?: AccusedPosition): Promise<void> {
+export async function syncAccusedPosition(tx: Tx, at: DocketStepContext, before?: AccusedPosition): Promise<void> {
   const {docket, who} = at
   const post = listStepsIncludingEarlierProceedings(at, 'post-stated', 'accused-moved').at(-1)?.details.post ?? before
   if (who && post && hasChangedFields(who, post))
-    await accusedRows.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
+    await accusedWriter.change(tx, who, post, 'post-stated', {unitId: docket.unitId})
 }
 
 /** Validates that the governor is the disciplinary authority over the accused, and can therefore proceed. */
@@ -102,11 +102,14 @@ export const recordAccusedPositionStep = defineStepKind({
       findDisciplinaryAuthority(now.who).holder === null && (isAwaitingScreening(state) || isUndecidedCase(state))
     return isWanted ? 'next' : markStepAsOptionalIf(!isFinalDocketState(state))
   },
-  asks: ({who}) => ({...buildPostQuestions(pickPostDetails(who as AccusedTable)), source: ask.text(240)}),
+  asks: ({who}) => ({
+    ...buildAccusedPositionQuestions(pickAccusedPositionDetails(who as AccusedTable)),
+    source: ask.text(240),
+  }),
   details({who}, input, refuse) {
-    const before = pickPostDetails(who as AccusedTable)
+    const before = pickAccusedPositionDetails(who as AccusedTable)
     return {before, post: parseAccusedPositionInput(input, [before], refuse)}
   },
-  done: (tx, at) => syncAccusedPost(tx, at),
-  revert: (tx, at, {details}) => syncAccusedPost(tx, at, details.before),
+  done: (tx, at) => syncAccusedPosition(tx, at),
+  revert: (tx, at, {details}) => syncAccusedPosition(tx, at, details.before),
 })

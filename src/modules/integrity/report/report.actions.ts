@@ -6,7 +6,7 @@ import {findRootUnitId} from '#modules/compliance'
 import type {CleanedUpload} from '#services/files'
 import {currentReceiptDate, newReceiptCode} from '#services/portal'
 import {addComplainant, quarantineComplainantUploads} from '../complainant/complainant.actions.ts'
-import {findDocketIdByLetterHash} from '../complainant/complainant.store.ts'
+import {findDocketIdByComplaintHash} from '../complainant/complainant.store.ts'
 import type {ComplainantTable} from '../complainant/complainant.ts'
 import {decryptComplainantIdentity, redactComplainant} from '../complainant/complainant.ts'
 import {
@@ -38,7 +38,7 @@ export async function submitPublicComplaint(
   const identity = readComplainantIdentity(letter)
   if (unitId === null) throw notFound()
   const {named, wantsSecrecy} = letter
-  const earlier = await findDocketIdByLetterHash(tx.db, letterHash)
+  const earlier = await findDocketIdByComplaintHash(tx.db, letterHash)
   const entry = {
     ...buildRedactedDocketTextColumns(letter),
     unitId,

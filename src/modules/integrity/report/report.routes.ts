@@ -16,7 +16,7 @@ import {readSetting} from '#services/settings'
 import {createOtherPeopleRedactor, type Day} from '#thai'
 import {callout, field, parseFields, type Routes, show, translatorFor} from '#web'
 import {listDocketUpdatesForCentre} from '../centre/centre.ts'
-import {complainantByReceipt, listComplainants} from '../complainant/complainant.store.ts'
+import {findComplainantByReceiptHash, listComplainants} from '../complainant/complainant.store.ts'
 import type {ComplainantTable} from '../complainant/complainant.ts'
 import {decryptComplainantIdentity} from '../complainant/complainant.ts'
 import {maxComplaintLength, publicComplaintFields, validateAnonymityChoice} from '../complaint/letter.ts'
@@ -141,7 +141,7 @@ export function publicComplaintRoutes(router: Routes, deps: Deps): void {
       check: validateAnonymityChoice,
       send: (tx, letter) => submitPublicComplaint(tx, deps, letter),
     },
-    senderOf: complainantByReceipt,
+    senderOf: findComplainantByReceiptHash,
     async showProgress(ctx, following, sent) {
       const page = await progressPage(deps, following, sent, deps.clock.today(), translatorFor(ctx))
       show(ctx, deps, 'integrity/report/progress', page, sent.formState.status)

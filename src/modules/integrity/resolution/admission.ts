@@ -9,7 +9,7 @@ import type {Day} from '#thai'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {isBarredFromDocket} from '../docket/guard.ts'
-import {definePeopleForm, type PeopleFormContext} from '../docket/people/people.ts'
+import {type DocketPeopleFormContext, defineDocketPeopleForm} from '../docket/people/people.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
 import * as ask from '../step/ask.ts'
 import {writeStep} from '../step/step-write.ts'
@@ -48,7 +48,7 @@ export async function listMembersAwaitingConfirmation(
  * confirming if it may have changed owner since the case was sent to the committee.
  * @throws Refusal not-found if there is none.
  */
-async function requireUnconfirmedAccount(at: PeopleFormContext) {
+async function requireUnconfirmedAccount(at: DocketPeopleFormContext) {
   const sent = filterStepsByKind(at, 'sent-to-committee').map(({id}) => id)
   for (const matter of await listOfferedMatters(at.db, docketStepSubject, sent)) {
     const found = (await listMembersAwaitingConfirmation(at, at, matter)).find(({id}) => id === at.row)
@@ -57,7 +57,7 @@ async function requireUnconfirmedAccount(at: PeopleFormContext) {
   throw notFound()
 }
 
-export const memberAccountConfirmationForm = definePeopleForm({
+export const memberAccountConfirmationForm = defineDocketPeopleForm({
   name: 'memberAdmission',
   path: 'members/:row/admission',
   by: 'assign',

@@ -20,7 +20,12 @@ import {docketPath, docketStepSubject, docketSubject} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {
+  buildStepLabelledValuesBlock,
+  formatDocketDocumentDate,
+  formatNamePositionAndAgency,
+  thai,
+} from '../step/paper.ts'
 import {formatStepName} from '../step/step.page.ts'
 import {docketCoverPath} from './cover.ts'
 
@@ -39,7 +44,7 @@ function buildIntakeBlocks({docket, accused}: Dossier, files: number): DocumentB
   })
   const people =
     accused.length > 0
-      ? [headingBlock(thai('docket.accused')), ...linesToBlocks(accused.map(formatNameWithPost).join('\n'))]
+      ? [headingBlock(thai('docket.accused')), ...linesToBlocks(accused.map(formatNamePositionAndAgency).join('\n'))]
       : []
   return [entry, ...people]
 }

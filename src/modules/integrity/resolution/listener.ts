@@ -13,7 +13,7 @@ const ignoredEventPattern = /\.(viewed|exported|downloaded|received|noted)$|^ide
  * Keeps disciplinary dockets in sync with the sub-commission that considers them. When a related record changes, such
  * as an agenda item or a resolution, it synchronises the affected dockets.
  */
-export const committeeMatterListener = (deps: Deps): Listener => ({
+export const createSubcommissionSyncListener = (deps: Deps): Listener => ({
   hears: [
     docketSubject,
     docketStepSubject,

@@ -12,20 +12,20 @@ import {
   withdrawOfferedMatter,
 } from '#modules/committee'
 import {invalidateAllAbilities} from '#services/accounts'
-import {docketBarredPeople, docketSteps} from '../docket/docket.store.ts'
+import {docketAccessBarWriter, docketSteps} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {
-  addDocketBar,
+  addDocketAccessBar,
   isBarredFromDocket,
-  isBlockedByDocketBar,
+  isBlockedByDocketAccessBar,
   isSameDocketPerson,
   loadDocketExclusionReasons,
   refreshDocketAccess,
 } from '../docket/guard.ts'
 import {lockDocket} from '../docket/lock.ts'
 import {deriveProceedingsState, findLastStep, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
-import type {DocketBarTable} from '../docket/tables.ts'
+import type {DocketAccessBarTable} from '../docket/tables.ts'
 import {buildStepContext, writeStep} from '../step/step-write.ts'
 import {findCommitteeAnswerStep, getSubcommitteeAnswer} from './resolution.ts'
 
@@ -116,15 +116,15 @@ async function recordCommitteeAnswer(
 async function excludePeople(
   tx: Tx,
   dossier: Dossier,
-  people: [CommitteePersonWithCaseAccess, DocketBarTable['why']][],
+  people: [CommitteePersonWithCaseAccess, DocketAccessBarTable['why']][],
 ): Promise<void> {
   const fresh = people.filter(
     ([person], at) =>
       (person.accountId ?? person.officialId) !== null &&
-      !dossier.bars.some((bar) => isBlockedByDocketBar(bar, person)) &&
+      !dossier.bars.some((bar) => isBlockedByDocketAccessBar(bar, person)) &&
       !people.slice(0, at).some(([other]) => isSameDocketPerson(other, person)),
   )
-  for (const [person, why] of fresh) await addDocketBar(tx, dossier.docket, person, why)
+  for (const [person, why] of fresh) await addDocketAccessBar(tx, dossier.docket, person, why)
   if (fresh.length > 0) await refreshDocketAccess(tx, dossier.docket.id)
 }
 
@@ -137,7 +137,7 @@ async function excludeInvolvedMembers(tx: Tx, id: string, matter: MatterProposed
   await liftRevokedRecusals(tx, await lockDocket(tx, id), people)
   const dossier = await lockDocket(tx, id)
   const whys = await loadDocketExclusionReasons(tx, dossier, people)
-  const concerned = people.flatMap((person, at): [CommitteePersonWithCaseAccess, DocketBarTable['why']][] =>
+  const concerned = people.flatMap((person, at): [CommitteePersonWithCaseAccess, DocketAccessBarTable['why']][] =>
     whys[at] ? [[person, whys[at]]] : [],
   )
   await excludePeople(tx, dossier, concerned)
@@ -161,7 +161,7 @@ async function liftRevokedRecusals(
 ): Promise<void> {
   for (const bar of all.filter(({why, liftedReason}) => why === 'recused' && liftedReason === null))
     if (people.some((one) => isSameDocketPerson(one, bar) && one.out === null && one.back.includes(bar.recordedAt)))
-      await docketBarredPeople.change(tx, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {
+      await docketAccessBarWriter.change(tx, bar, {liftedReason: 'ที่ประชุมให้กลับเข้าร่วมพิจารณา'}, 'unbarred', {
         unitId: docket.unitId,
       })
 }

@@ -13,11 +13,11 @@ import type {Day} from '#thai'
 import {type Ctx, field, pageHead, type Routes, show, translatorFor} from '#web'
 import {dockets, listDocketStepRows, loadDossier} from '../docket/docket.store.ts'
 import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
-import {docketForms} from '../docket/docket-form.ts'
+import {createDocketFormGroup} from '../docket/docket-form.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {loadDocketExclusionReasons} from '../docket/guard.ts'
 import {lockDocketForAction, requireDocket} from '../docket/lock.ts'
-import {formatNameWithPost, stepTemplate, translateStepSummary} from '../step/paper.ts'
+import {docketStepDocumentTemplate, formatNamePositionAndAgency, translateStepSummary} from '../step/paper.ts'
 import {findUnconfirmedAccounts} from './admission.ts'
 import {docketCoverRoutes} from './cover.routes.ts'
 import {findDocketUnlessExcluded} from './item-file.store.ts'
@@ -31,7 +31,7 @@ export function caseResolutionRoutes(router: Routes, deps: Deps): void {
   router.get(`${base}/files/:file`, (ctx) => download(ctx, deps))
   docketCoverRoutes(router, deps)
   const {db, clock} = deps
-  const form = docketForms(router, deps, 'verdict')
+  const form = createDocketFormGroup(router, deps, 'verdict')
   // If every secretary is excluded from the docket, the case manager puts the matter on an agenda.
   form('placing', {
     path: `${docketStepPath(':id', ':step')}/placing`,
@@ -130,7 +130,7 @@ async function showCaseBundle(ctx: Ctx, deps: Deps): Promise<void> {
       {label: t('verdict.meeting', {number: item.number, year: item.year, day: item.heldOn}), href: meeting},
       {label: item.title, href: `${meeting}/items/${item.id}`},
     ),
-    lead: formatNameWithPost(who),
+    lead: formatNamePositionAndAgency(who),
     steps: ids
       .flatMap((id) => rows.filter((row) => row.id === id))
       .toReversed()
@@ -153,7 +153,10 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const {item, steps, seen} = await loadCaseBundle(ctx, deps)
   const step = orNotFound(steps.find(({id}) => id === ctx.params.step))
   await seen(step.kind)
-  await showIssuedDocument(ctx, deps, stepTemplate, step.id, {back: caseBundlePath(item.id), latestOnly: true})
+  await showIssuedDocument(ctx, deps, docketStepDocumentTemplate, step.id, {
+    back: caseBundlePath(item.id),
+    latestOnly: true,
+  })
 }
 
 async function download(ctx: Ctx, deps: Deps): Promise<void> {

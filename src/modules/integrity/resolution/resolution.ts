@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {formatResolutionText, type MatterProposedForAgenda} from '#modules/committee'
 import type {DocketStepDetails} from '../docket/details.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
+import {type AccusedProceedings, findLastStep, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 
 export const subcommitteeKind = 'ocsc-subcommittee'
 
@@ -19,7 +19,7 @@ export const needsProvincialAgendaItem = ({details}: Pick<DocketStep<'sent-to-co
  * that records the sub-commission's answer to that referral.
  */
 export const findCommitteeAnswerStep = (
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
   sent: DocketStep,
 ): DocketStep<'committee-answered'> | undefined =>
   listStepsIncludingEarlierProceedings(whose, 'committee-answered').findLast(
@@ -31,7 +31,7 @@ export const findCommitteeAnswerStep = (
  * the motion passed, which lets the case proceed.
  */
 export function findPassedSubcommissionResolution(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
 ): DocketStep<'committee-answered'> | undefined {
   const sent = findLastStep(whose, 'sent-to-committee')
   const answer = sent && findCommitteeAnswerStep(whose, sent)
@@ -83,7 +83,7 @@ const caseBundleKinds: readonly DocketStep['kind'][] = [
  * Lists the docket steps, such as the charge and the evidence, that go into the committee's case bundle about one
  * accused. Amendments to those steps are included.
  */
-export function listCaseBundleSteps(whose: ProceedingsView): DocketStep[] {
+export function listCaseBundleSteps(whose: AccusedProceedings): DocketStep[] {
   const ids = listStepsIncludingEarlierProceedings(whose, ...caseBundleKinds).map(({id}) => id)
   return whose.steps.filter((step) => ids.includes(step.kind === 'amended' ? step.details.paperStepId : step.id))
 }

@@ -5,7 +5,7 @@ import type {Problem} from '#lib'
 import {noPenalty, type Penalty, parsePenalties, penalties} from '#modules/committee'
 import {arabicDigits} from '#thai'
 import type {DocketStepDetails, InquiryOpinion} from '../docket/details.ts'
-import {deriveProceedingsState, findLastStep, type ProceedingsView} from '../docket/state.ts'
+import {type AccusedProceedings, deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {isSeriousPenalty} from '../penalty/case-status.ts'
 import {listDecisionCitations} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
@@ -82,7 +82,7 @@ export const resolutionRecordedStep = defineStepKind({
  * The docket step that records the provincial sub-commission's decision on a disciplinary case. Mukda adds it
  * automatically when the decision is made, and again if the resolution is corrected.
  */
-export const committeeAnsweredStep = defineStepKind({
+export const subcommissionDecisionStep = defineStepKind({
   kind: 'committee-answered',
   area: 'verdict',
   about: 'accused',
@@ -98,7 +98,7 @@ export const committeeAnsweredStep = defineStepKind({
  * penalty'. Every penalty is allowed if the resolution's text names none, or if the resolution came by letter from
  * another sub-commission.
  */
-function listResolvedPenalties(whose: ProceedingsView): (Penalty | null)[] {
+function listResolvedPenalties(whose: AccusedProceedings): (Penalty | null)[] {
   const named = parsePenalties(findPassedSubcommissionResolution(whose)?.words ?? '')
   return named.length === 0 ? [null, ...penalties] : named.map((each) => (each === noPenalty ? null : each))
 }
@@ -107,7 +107,7 @@ function listResolvedPenalties(whose: ProceedingsView): (Penalty | null)[] {
  * Returns the penalty that the order must impose. The resolution's text takes precedence, because earlier releases
  * could store a different penalty, or none.
  */
-export function findResolvedPenalty(whose: ProceedingsView): Penalty | null {
+export function findResolvedPenalty(whose: AccusedProceedings): Penalty | null {
   const recorded = findLastStep(whose, 'resolved')?.details
   if (!recorded || recorded.guilt === 'none') return null
   const [only, ...others] = listResolvedPenalties(whose)
@@ -116,7 +116,7 @@ export function findResolvedPenalty(whose: ProceedingsView): Penalty | null {
     : recorded.penalty
 }
 
-export const validateRecordedResolution = (whose: ProceedingsView): Problem[] =>
+export const validateRecordedResolution = (whose: AccusedProceedings): Problem[] =>
   !findLastStep(whose, 'resolved') || listResolvedPenalties(whose).includes(findResolvedPenalty(whose))
     ? []
     : [{field: '', message: {key: 'verdict.problem.misread'}}]
@@ -125,7 +125,7 @@ export const validateRecordedResolution = (whose: ProceedingsView): Problem[] =>
  * Extracts the highest percentage and number of months, written in digits, that a text gives for a salary deduction or
  * reduction. A value that is not found is zero.
  */
-export function parseHighestCutRate(text: string): {cutPercent: number; cutMonths: number} {
+export function parseMaxSalaryCutTerms(text: string): {cutPercent: number; cutMonths: number} {
   const [terms = ''] = /(?:ตัด|ลด)\s*เงินเดือน.*/s.exec(arabicDigits(text)) ?? []
   const highest = (pattern: RegExp) => Math.max(0, ...(terms.match(pattern) ?? []).map(Number))
   return {cutPercent: highest(/(?<=ร้อยละ ?)\d+|\d+(?= ?%)/g), cutMonths: highest(/\d+(?= ?เดือน)/g)}
@@ -137,10 +137,10 @@ export function parseHighestCutRate(text: string): {cutPercent: number; cutMonth
  * harsher proposal that the sub-commission then reduced.
  */
 export function validateRateAgainstResolution(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
   details: DocketStepDetails['penalty-ordered'],
 ): Problem[] {
-  const resolved = parseHighestCutRate(findPassedSubcommissionResolution(whose)?.words ?? '')
+  const resolved = parseMaxSalaryCutTerms(findPassedSubcommissionResolution(whose)?.words ?? '')
   return (['cutPercent', 'cutMonths'] as const)
     .filter((field) => resolved[field] > 0 && (details[field] ?? 0) > resolved[field])
     .map((field) => ({field, message: {key: 'penalty.problem.aboveResolved', values: {resolved: resolved[field]}}}))

@@ -28,7 +28,7 @@ import {
   describeAccusation,
   formatComplaintCategoryInThai,
   formatDocketDocumentDate,
-  formatNameWithPost,
+  formatNamePositionAndAgency,
   thai,
 } from '../step/paper.ts'
 import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
@@ -131,7 +131,7 @@ export const sentToCommitteeStep = defineStepKind({
           {ความเห็น}
           จึงเรียนมาเพื่อโปรดนำเสนอ {คณะอนุกรรมการ} พิจารณาตามมาตรา 97 แห่ง${civilServiceAct} ต่อไป`,
         required: {
-          ผู้ถูกกล่าวหา: who ? formatNameWithPost(who) : '',
+          ผู้ถูกกล่าวหา: who ? formatNamePositionAndAgency(who) : '',
           เรื่องที่กล่าวหา: accusationText(at, input.matter ?? describeAccusation(at)),
           ผลการสอบสวน:
             report && opinion

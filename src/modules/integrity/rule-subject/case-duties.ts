@@ -10,7 +10,7 @@ import {
 } from '../branch/basis.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {findLastStep, listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
+import {type AccusedProceedings, findLastStep, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections} from '../inquiry/members.ts'
 import {findCaseDecision, findPenaltyInForce} from '../penalty/case-status.ts'
 import {buildDisciplinaryCaseFacts, buildObjectionFacts, findSeriousInquiryOrder} from './case-facts.ts'
@@ -22,17 +22,17 @@ export type CaseObligation = {
    * triggers the obligation to decide it, and is checked separately. The obligation ends once this function no longer
    * returns its step.
    */
-  startedBy(whose: ProceedingsView): DocketStep | DocketStep[] | undefined
+  startedBy(whose: AccusedProceedings): DocketStep | DocketStep[] | undefined
   /**
    * Returns the values that the compliance rule should check for one occurrence of this obligation. They override the
    * values for the case as a whole. `start` is the docket step that triggered the obligation, or undefined if it has
    * not arisen yet.
    */
-  facts?(whose: ProceedingsView, start: DocketStep | undefined, today: Day): Facts
+  facts?(whose: AccusedProceedings, start: DocketStep | undefined, today: Day): Facts
 }
 
 export type CaseObligations = {
-  facts(dossier: Dossier, whose: ProceedingsView, today: Day): Facts
+  facts(dossier: Dossier, whose: AccusedProceedings, today: Day): Facts
   rules: Record<string, CaseObligation>
 }
 
@@ -63,11 +63,11 @@ export const obligationEndingStepKinds: ReadonlySet<DocketStepName> = new Set<Do
   'suspension-reviewed',
 ])
 
-const ownInquiry = (whose: ProceedingsView) =>
+const ownInquiry = (whose: AccusedProceedings) =>
   determineProceedingsBasis(whose) === 'inquiry' ? findCurrentInquiry(whose) : undefined
-const inquiryOrder = (whose: ProceedingsView) => ownInquiry(whose)?.order
+const inquiryOrder = (whose: AccusedProceedings) => ownInquiry(whose)?.order
 
-function inquiryReport(whose: ProceedingsView) {
+function inquiryReport(whose: AccusedProceedings) {
   const step = inquiryOrder(whose) && findLastStep(whose, 'inquiry-ordered', 'inquiry-resumed', 'inquiry-reported')
   return step?.kind === 'inquiry-reported' ? step : undefined
 }
@@ -77,7 +77,7 @@ function inquiryReport(whose: ProceedingsView) {
  * are grounds to proceed. Once an inquiry committee's chair has received the appointment order, the time runs from that
  * receipt instead.
  */
-function minorCaseStart(whose: ProceedingsView) {
+function minorCaseStart(whose: AccusedProceedings) {
   const inquiry = ownInquiry(whose)
   if (findAntiCorruptionFinding(whose) || (inquiry?.order.details.serious ?? isSeriousOffence(whose))) return undefined
   const [informed] = filterStepsByKind(inquiry, 'chair-informed')
@@ -86,7 +86,7 @@ function minorCaseStart(whose: ProceedingsView) {
   )
 }
 
-function suspensionToEnd(whose: ProceedingsView) {
+function suspensionToEnd(whose: AccusedProceedings) {
   const suspended = listStepsIncludingEarlierProceedings(whose, 'suspended').at(-1)
   const isStillNeeded = listStepsAfter(whose, suspended, 'suspension-reviewed').at(-1)?.details.stillNeeded
   return isStillNeeded || findAccusedLeavingDate(whose) !== null ? undefined : suspended
@@ -97,10 +97,10 @@ function suspensionToEnd(whose: ProceedingsView) {
  * Those limits do not apply after a finding by an anti-corruption commission (ป.ป.ช. or ป.ป.ท.), so the result is then
  * undefined.
  */
-const departure = (whose: ProceedingsView) =>
+const departure = (whose: AccusedProceedings) =>
   findAntiCorruptionFinding(whose) ? undefined : listStepsIncludingEarlierProceedings(whose, 'accused-left').at(-1)
 
-function departureBeforeInquiry(whose: ProceedingsView) {
+function departureBeforeInquiry(whose: AccusedProceedings) {
   const needsNoInquiry =
     findLastStep(whose, 'anew', 'manifest') || (findCaseDecision(whose) && !findSeriousInquiryOrder(whose))
   return needsNoInquiry ? undefined : departure(whose)
@@ -110,12 +110,12 @@ function departureBeforeInquiry(whose: ProceedingsView) {
  * When an accused official leaves the service, a time limit for punishing them may start. Returns that departure if the
  * limit applies, or else undefined. Only the first penalty order is subject to the limit.
  */
-function departureBeforePenalty(whose: ProceedingsView) {
+function departureBeforePenalty(whose: AccusedProceedings) {
   const [first, second] = listStepsIncludingEarlierProceedings(whose, 'penalty-ordered', 'penalty-cancelled')
   return second || (findCaseDecision(whose) && !first) ? undefined : departure(whose)
 }
 
-const openingFacts = (whose: ProceedingsView) => ({inquiryOrderedOn: getStepDate(findSeriousInquiryOrder(whose))})
+const openingFacts = (whose: AccusedProceedings) => ({inquiryOrderedOn: getStepDate(findSeriousInquiryOrder(whose))})
 
 export const caseObligations: Record<'disciplinaryCase' | 'penaltyOrder' | 'appeal', CaseObligations> = {
   disciplinaryCase: {

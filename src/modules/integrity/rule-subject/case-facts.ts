@@ -1,18 +1,18 @@
 // Builds the facts that compliance rules check about the current disciplinary proceedings against one accused.
 import type {Day} from '#thai'
 import {
-  awaitsFindingReview,
   determineProceedingsBasis,
   findAccusedLeavingDate,
+  isAwaitingAntiCorruptionReview,
   isCorruptionCase,
   isSeriousOffence,
 } from '../branch/basis.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {
+  type AccusedProceedings,
   findLastStep,
-  listCurrentSteps,
+  listStepsInCurrentProceedings,
   listStepsIncludingEarlierProceedings,
-  type ProceedingsView,
 } from '../docket/state.ts'
 import {filterStepsByKind, findCurrentInquiry, listMemberObjections, type MemberObjection} from '../inquiry/members.ts'
 import {endsSuspension, findCaseDecision, suspensionEndingKinds} from '../penalty/case-status.ts'
@@ -21,7 +21,7 @@ import {getStepDate, listStepsAfter} from './facts.ts'
 
 export type CaseFacts = ReturnType<typeof buildDisciplinaryCaseFacts>
 
-export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsView, today: Day) {
+export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: AccusedProceedings, today: Day) {
   const basis = determineProceedingsBasis(whose)
   const decision = findCaseDecision(whose)
   const left = findAccusedLeavingDate(whose)
@@ -44,7 +44,7 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
     ...inquiryFacts(whose, order, decision),
     ...buildObjectionFacts(currentObjection(whose, today)),
     findingReceivedOn: getStepDate(finding),
-    reviewPending: !decision && awaitsFindingReview(whose),
+    reviewPending: !decision && isAwaitingAntiCorruptionReview(whose),
     reviewAnsweredOn: getStepDate(review),
     decidedOn: getStepDate(decision),
     ...reportFacts(dossier, whose, decision),
@@ -56,9 +56,9 @@ export function buildDisciplinaryCaseFacts(dossier: Dossier, whose: ProceedingsV
 }
 
 /** The order that opened the serious inquiry. An order that replaces the committee opens no new inquiry. */
-export const findSeriousInquiryOrder = (whose: ProceedingsView): DocketStep | undefined =>
+export const findSeriousInquiryOrder = (whose: AccusedProceedings): DocketStep | undefined =>
   determineProceedingsBasis(whose) === 'inquiry'
-    ? listCurrentSteps(whose, 'inquiry-ordered').find(({details}) => details.serious)
+    ? listStepsInCurrentProceedings(whose, 'inquiry-ordered').find(({details}) => details.serious)
     : undefined
 
 const sumExtensionDays = (steps: DocketStep<'extended'>[]) => steps.reduce((sum, {details}) => sum + details.days, 0)
@@ -68,7 +68,7 @@ const sumExtensionDays = (steps: DocketStep<'extended'>[]) => steps.reduce((sum,
  * to end when the case was decided. If no meeting is recorded, the first meeting is taken to be on that end date.
  */
 function inquiryFacts(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
   order: DocketStep<'inquiry-ordered'> | undefined,
   decision: DocketStep | undefined,
 ) {
@@ -87,7 +87,9 @@ function inquiryFacts(
   const finished = report ?? (order && decision)
   const [meeting] = filterStepsByKind(inquiry, 'meeting')
   const extensions = filterStepsByKind(inquiry, 'extended').filter(({details}) => details.of === 'inquiry')
-  const forDecision = order ? listStepsAfter(whose, report, 'extended') : listCurrentSteps(whose, 'extended')
+  const forDecision = order
+    ? listStepsAfter(whose, report, 'extended')
+    : listStepsInCurrentProceedings(whose, 'extended')
   return {
     inquiryOrderedOn: getStepDate(order),
     inquiryAppointedOn: getStepDate(filterStepsByKind(inquiry, 'chair-informed')[0] ?? meeting ?? report),
@@ -100,7 +102,7 @@ function inquiryFacts(
     inquiryExtendedDays: sumExtensionDays(extensions),
     decisionExtendedDays: sumExtensionDays(forDecision.filter(({details}) => details.of === 'decision')),
     reportedUpOn: getStepDate(filterStepsByKind(inquiry, 'delay-reported')[0]),
-    naccToldOn: getStepDate(listCurrentSteps(whose, 'nacc-told')[0]),
+    naccToldOn: getStepDate(listStepsInCurrentProceedings(whose, 'nacc-told')[0]),
     inquiryFinishedOn: getStepDate(finished),
     inquiryOpinion: report?.details.opinions.find(({accusedId}) => accusedId === whose.who?.id)?.guilt ?? 'none',
     sentToSubcommitteeOn: getStepDate(listStepsAfter(whose, report, 'sent-to-committee', 'resolved', 'discharged')[0]),
@@ -108,7 +110,7 @@ function inquiryFacts(
 }
 
 /** Returns the first open objection to a committee member, or else the latest objection. */
-function currentObjection(whose: ProceedingsView, today: Day) {
+function currentObjection(whose: AccusedProceedings, today: Day) {
   const objections = listMemberObjections(whose, today)
   return objections.find((each) => each.state === 'open') ?? objections.at(-1)
 }
@@ -128,7 +130,7 @@ export function buildObjectionFacts(objection: MemberObjection | undefined) {
  * authority. Which authority is right depends on the ministries of the accused. If those are unknown, the report's
  * actual addressee is assumed to be right.
  */
-function reportFacts(dossier: Dossier, whose: ProceedingsView, decision: DocketStep | undefined) {
+function reportFacts(dossier: Dossier, whose: AccusedProceedings, decision: DocketStep | undefined) {
   const reports = listStepsAfter(whose, decision, 'reported-up')
   const onMinistryResolution = findLastStep(whose, 'resolved')?.details.by === 'ministry'
   const accusedOfSeveralMinistries = (findReportingAuthority(dossier) ?? reports[0]?.details.to) === 'ocsc'
@@ -146,7 +148,7 @@ function reportFacts(dossier: Dossier, whose: ProceedingsView, decision: DocketS
  * Builds the rule facts about a suspension, which ends with reinstatement, a discharge or a penalty. The suspension of
  * an official who has left the service is ignored.
  */
-function suspensionFacts(whose: ProceedingsView) {
+function suspensionFacts(whose: AccusedProceedings) {
   const suspended =
     findAccusedLeavingDate(whose) === null ? listStepsIncludingEarlierProceedings(whose, 'suspended').at(-1) : undefined
   const ended = listStepsAfter(whose, suspended, ...suspensionEndingKinds).find(endsSuspension)

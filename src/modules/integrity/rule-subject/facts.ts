@@ -5,10 +5,10 @@ import {determineProceedingsBasis, findAccusedLeavingDate} from '../branch/basis
 import type {DocketStepName} from '../docket/details.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {
+  type AccusedProceedings,
   deriveProceedingsState,
-  listCurrentSteps,
+  listStepsInCurrentProceedings,
   listStepsIncludingEarlierProceedings,
-  type ProceedingsView,
 } from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
@@ -18,7 +18,7 @@ export const getStepDate = (step: {onDay: Day} | undefined): Day | null => step?
 
 /** Lists the steps of the given kinds that were taken after `step`. The list is empty if `step` is undefined. */
 export const listStepsAfter = <K extends DocketStepName>(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
   step: DocketStep | undefined,
   ...kinds: K[]
 ): DocketStep<K>[] =>
@@ -33,7 +33,7 @@ const filterStepsBefore = <S extends DocketStep>(steps: S[], step: DocketStep | 
  * Returns the steps of the ongoing proceedings against one accused. The lists are empty if the accused has died, or if
  * the case was handed over or merged into another.
  */
-export function getActiveProceedings({steps, proposed}: Dossier, who: AccusedTable): ProceedingsView {
+export function getActiveProceedings({steps, proposed}: Dossier, who: AccusedTable): AccusedProceedings {
   const isOver = ['accused-died', 'handed-over', 'joined'].includes(deriveProceedingsState({steps, proposed, who}))
   return isOver ? {steps: [], proposed: [], who} : {steps, proposed, who}
 }
@@ -105,12 +105,12 @@ export function buildGrievanceRuleFacts(dossier: Dossier) {
 
 const inBaht = (satang: number | null | undefined) => (typeof satang === 'number' ? satang / 100 : undefined)
 
-export function buildPenaltyFacts({docket}: Dossier, whose: ProceedingsView) {
+export function buildPenaltyFacts({docket}: Dossier, whose: AccusedProceedings) {
   const order = findPenaltyInForce(whose)
   const left = findAccusedLeavingDate(whose)
   // Collect the decisions on which a penalty order can be based: a committee's resolution, an appeal ruling, or a
   // higher body's answer that changes the penalty.
-  const resolutions = listCurrentSteps(whose, 'resolved', 'superior-answered', 'appeal-decided').filter(
+  const resolutions = listStepsInCurrentProceedings(whose, 'resolved', 'superior-answered', 'appeal-decided').filter(
     (step) => step.kind !== 'superior-answered' || step.details.changes,
   )
   return {
@@ -130,14 +130,14 @@ export function buildPenaltyFacts({docket}: Dossier, whose: ProceedingsView) {
   }
 }
 
-export const findPenaltyServiceDate = (whose: ProceedingsView, order: DocketStep | undefined): Day | null =>
+export const findPenaltyServiceDate = (whose: AccusedProceedings, order: DocketStep | undefined): Day | null =>
   listStepsAfter(whose, order, 'penalty-served')[0]?.details.knownOn ?? null
 
 /**
  * Builds the rule facts about the accused's latest appeal. A ruling that upholds the penalty counts as carried out on
  * its own date.
  */
-export function buildAppealFacts(whose: ProceedingsView) {
+export function buildAppealFacts(whose: AccusedProceedings) {
   const appealed = listStepsIncludingEarlierProceedings(whose, 'appealed').at(-1)
   const [ruling] = listStepsAfter(whose, appealed, 'appeal-decided')
   const [followed] = listStepsAfter(whose, ruling, 'penalty-ordered', 'penalty-cancelled')

@@ -5,7 +5,7 @@ import type {Facts, Occurrence, RuleParametersAndEvaluator} from '#core/rules'
 import {loadRuleParametersAndEvaluator} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import type {ProceedingsView} from '../docket/state.ts'
+import type {AccusedProceedings} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {type CaseObligation, type CaseObligations, obligationEndingStepKinds} from './case-duties.ts'
 import {getActiveProceedings} from './facts.ts'
@@ -14,7 +14,7 @@ import {getActiveProceedings} from './facts.ts'
  * A snapshot of the proceedings against one accused, taken just before the step `endedBy`. Without `endedBy`, it shows
  * the proceedings as they are now.
  */
-type Snapshot = {whose: ProceedingsView; endedBy: DocketStep | null}
+type Snapshot = {whose: AccusedProceedings; endedBy: DocketStep | null}
 
 export function buildCaseSnapshots(dossier: Dossier, who: AccusedTable): Snapshot[] {
   const {steps} = dossier

@@ -11,7 +11,7 @@ import type {DocketStepName} from '../docket/details.ts'
 import {loadDossier} from '../docket/docket.store.ts'
 import {appendQueryParam, complaintsPath, docketPath, docketStepPath, newStepPath} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {findLastStep, listApplicableSteps, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
+import {findLastStep, listStepsApplyingToAccused, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '../law.ts'
 import {findStepAvailableDate, getStepAvailability} from '../step/step.actions.ts'
@@ -164,7 +164,7 @@ function lateStep(now: Case, clocks: DocketDeadline[]): DocketStep | undefined {
   const isOnThatDay = ({onDay}: DocketStep) => onDay === clock.metOn
   return (
     (clock.name === 'firstMeeting' ? usual.find(isOnThatDay) : usual.findLast(isOnThatDay)) ??
-    listApplicableSteps(now).findLast(isOnThatDay) ??
+    listStepsApplyingToAccused(now).findLast(isOnThatDay) ??
     usual.at(-1)
   )
 }

@@ -14,7 +14,7 @@ import {
   buildStepLabelledValuesBlock,
   describeAccusation,
   formatDocketDocumentDate,
-  formatNameWithPost,
+  formatNamePositionAndAgency,
   thai,
 } from '../step/paper.ts'
 import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
@@ -112,7 +112,7 @@ export const groundsDecidedStep = defineStepKind({
           ตามที่มีการกล่าวหา {ผู้ถูกกล่าวหา} ในเรื่อง {เรื่องที่กล่าวหา} นั้น พิจารณาแล้วเห็นว่ากรณีไม่มีมูลที่ควรกล่าวหาว่ากระทำผิดวินัย
           อาศัยอำนาจตามความในมาตรา 91 และมาตรา 101 แห่ง${civilServiceAct} จึงให้{ข้อสั่งการ} {การกลับเข้ารับราชการ}`,
           required: {
-            ผู้ถูกกล่าวหา: who ? formatNameWithPost(who) : '',
+            ผู้ถูกกล่าวหา: who ? formatNamePositionAndAgency(who) : '',
             ข้อสั่งการ: 'ยุติเรื่อง',
             การกลับเข้ารับราชการ: filing.formatReturnToWorkSentence(at, effect) ?? '',
           },
@@ -132,7 +132,7 @@ export const groundsDecidedStep = defineStepKind({
           {ผลการพิจารณา}
           จึงเรียนมาเพื่อโปรดพิจารณา หากเห็นชอบ โปรดสั่งการ{ข้อเสนอ}`,
         required: {
-          ผู้ถูกกล่าวหา: who ? formatNameWithPost(who) : '',
+          ผู้ถูกกล่าวหา: who ? formatNamePositionAndAgency(who) : '',
           เหตุผล: linesToBlocks(text),
           ผลการพิจารณา: [
             buildStepLabelledValuesBlock({

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, type Reader, withoutIndex} from '#core'
+import {type Ability, preventIndexUse, type Reader} from '#core'
 import {createSimilarTextMatcher, maxSimilarityTextLength} from '#thai'
 import {docketAccessCondition} from '../docket/access.store.ts'
 import type {Dossier} from '../docket/dossier.ts'
@@ -13,7 +13,7 @@ export const selectMergeTargetDockets = (db: Reader, ability: Ability, {id, unit
   db
     .selectFrom('docket')
     .where((where) =>
-      withoutIndex(
+      preventIndexUse(
         where.and([
           where('docket.unitId', '=', unitId),
           where('docket.kind', '=', 'complaint'),
@@ -70,7 +70,7 @@ export async function findSimilarDockets(db: Reader, ability: Ability, {docket, 
 export const listMergedDockets = (db: Reader, ability: Ability, {id, joinedToId}: DocketTable) =>
   db
     .selectFrom('docket')
-    .where(withoutIndex(docketAccessCondition(ability, 'read', {few: true})))
+    .where(preventIndexUse(docketAccessCondition(ability, 'read', {few: true})))
     .select(summaryColumns)
     .where(joinedToId ? 'docket.id' : 'docket.joinedToId', '=', joinedToId ?? id)
     .orderBy('docket.receivedOn')

@@ -10,7 +10,12 @@ import {findGovernorSubstitute, formatDisciplinaryAuthority, governorSuperiorTit
 import {validateGovernorAuthority} from '../power/post.ts'
 import {findDisciplinaryAuthority, findJointInquiryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
 import * as ask from '../step/ask.ts'
-import {buildStepLabelledValuesBlock, formatDocketDocumentDate, formatNameWithPost, thai} from '../step/paper.ts'
+import {
+  buildStepLabelledValuesBlock,
+  formatDocketDocumentDate,
+  formatNamePositionAndAgency,
+  thai,
+} from '../step/paper.ts'
 import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
@@ -85,9 +90,9 @@ function buildAuthorityBlocks({accused}: DocketStepContext): DocumentBlock[] {
   const sentences = accused.map((who) => {
     const {holder, clause} = findDisciplinaryAuthority(who)
     if (holder === 'outside-act')
-      return `${formatNameWithPost(who)} เป็น${thai('power.outsideAct', {kind: who.personnelType ?? ''})}`
-    if (holder === null) return `${formatNameWithPost(who)} ยังไม่ทราบว่าผู้ใดเป็นผู้มีอำนาจ`
-    return `${formatNameWithPost(who)} อยู่ในอำนาจของ${formatDisciplinaryAuthority(who, thai)} ตามมาตรา 57 ${clause}`
+      return `${formatNamePositionAndAgency(who)} เป็น${thai('power.outsideAct', {kind: who.personnelType ?? ''})}`
+    if (holder === null) return `${formatNamePositionAndAgency(who)} ยังไม่ทราบว่าผู้ใดเป็นผู้มีอำนาจ`
+    return `${formatNamePositionAndAgency(who)} อยู่ในอำนาจของ${formatDisciplinaryAuthority(who, thai)} ตามมาตรา 57 ${clause}`
   })
   return [headingBlock('ผู้ถูกร้องเรียนและผู้มีอำนาจ'), ...linesToBlocks(sentences.join('\n'))]
 }

@@ -22,7 +22,7 @@ import {
   buildStepLabelledValuesBlock,
   describeAccusation,
   formatDocketDocumentDate,
-  formatNameWithPost,
+  formatNamePositionAndAgency,
   signerNamePlaceholder,
   thai,
 } from '../step/paper.ts'
@@ -98,7 +98,7 @@ function describeStepsTaken(at: DocketStepContext, who: AccusedTable): string {
   const stepsDone = done.flatMap((step) =>
     step ? `${thai(`docket.step.${step.kind}`)} เมื่อวันที่ ${formatDocketDocumentDate(step.onDay)}` : [],
   )
-  return [`ผู้ถูกกล่าวหา ${formatNameWithPost(who)}`, stepsDone.length > 0 && `(${stepsDone.join(', ')})`]
+  return [`ผู้ถูกกล่าวหา ${formatNamePositionAndAgency(who)}`, stepsDone.length > 0 && `(${stepsDone.join(', ')})`]
     .filter(Boolean)
     .join(' ')
 }

@@ -1,6 +1,6 @@
 // The public pages about corruption complaints: where to complain, the procedure that follows, and the yearly
 // statistics.
-import type {LivePage} from '#services/live-pages'
+import type {YearlyReportGenerator} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {loadDisciplineLaw} from '../law.ts'
 import {complaintPortal} from '../report/report.portal.ts'
@@ -14,7 +14,7 @@ import {loadPublicComplaintFigures} from './statistics.store.ts'
 
 const steps = ['receive', 'screen', 'find', 'inquire', 'decide'] as const
 
-export const complaintProcedurePage: LivePage = async ({deps, db, on, t}) => {
+export const complaintProcedurePage: YearlyReportGenerator = async ({deps, db, on, t}) => {
   const law = await loadDisciplineLaw({deps, db})
   const office = await readSetting(db, 'office.name', on)
   const days = {
@@ -41,7 +41,7 @@ export const complaintProcedurePage: LivePage = async ({deps, db, on, t}) => {
   ]
 }
 
-export const complaintChannelsPage: LivePage = async ({deps, db, on, t}) => {
+export const complaintChannelsPage: YearlyReportGenerator = async ({deps, db, on, t}) => {
   const isOpen = (await readSetting(db, 'report.open', on)) === 'on'
   const values = {
     office: await readSetting(db, 'office.name', on),
@@ -67,7 +67,7 @@ export const complaintChannelsPage: LivePage = async ({deps, db, on, t}) => {
  * The public page of complaint statistics. It uses exactly the figures of the public version, because a difference
  * between two sets of figures could reveal a single docket.
  */
-export const complaintStatisticsPage: LivePage = async ({db, provinceId, fiscalYear: year, on, t}) => {
+export const complaintStatisticsPage: YearlyReportGenerator = async ({db, provinceId, fiscalYear: year, on, t}) => {
   const figures = await loadPublicComplaintFigures(db, {provinceId}, year, on)
   if (!figures.figures) return null
   if (figures.figures.corruption.total === null) return [{text: t('tally.tooFew'), missingBecause: 'identifying'}]

@@ -8,7 +8,7 @@ import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorF
 import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import {dockets} from '../docket/docket.store.ts'
-import {deriveProceedingsState, listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
+import {type AccusedProceedings, deriveProceedingsState, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {AccusedTable} from '../docket/tables.ts'
 import {docketTabs} from '../docket/tabs.ts'
 import {thai} from '../step/paper.ts'
@@ -167,7 +167,7 @@ function buildMinistryRow(
   docket: ComplaintStatisticsDocket,
   who: AccusedTable | null,
 ): Record<string, ExportCellValue | undefined> {
-  const whose: ProceedingsView = {steps: docket.steps, proposed: [], who}
+  const whose: AccusedProceedings = {steps: docket.steps, proposed: [], who}
   const latest = <K extends DocketStepName>(kind: K) => listStepsIncludingEarlierProceedings(whose, kind).at(-1)
   const facts = latest('fact-finding-ordered')
   const inquiry = latest('inquiry-ordered')

@@ -7,11 +7,11 @@ import type {DocketStepName} from '../docket/details.ts'
 import {complaintCategories, complaintChannels, docketSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {
+  type AccusedProceedings,
   deriveProceedingsState,
   isUndecidedCase,
-  listCurrentSteps,
+  listStepsInCurrentProceedings,
   listStepsIncludingEarlierProceedings,
-  type ProceedingsView,
 } from '../docket/state.ts'
 import type {DocketTable} from '../docket/tables.ts'
 
@@ -41,14 +41,14 @@ const outcomes = [
 ] as const
 export type ComplaintOutcome = (typeof outcomes)[number]
 
-export type CountedDocket = Pick<DocketTable, 'category' | 'channel' | 'receivedOn'> & {
+export type DocketStatisticsInput = Pick<DocketTable, 'category' | 'channel' | 'receivedOn'> & {
   accused: {id: string}[]
   steps: DocketStep[]
 }
 
 /** Finds the penalty order that has not been replaced, quashed or cancelled. */
-const findEffectivePenalty = (whose: ProceedingsView): DocketStep<'penalty-ordered'> | undefined =>
-  listCurrentSteps(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<
+const findEffectivePenalty = (whose: AccusedProceedings): DocketStep<'penalty-ordered'> | undefined =>
+  listStepsInCurrentProceedings(whose, 'penalty-ordered', 'penalty-cancelled', 'appeal-decided').reduce<
     DocketStep<'penalty-ordered'> | undefined
   >((order, step) => {
     if (step.kind === 'penalty-ordered') return step
@@ -59,11 +59,11 @@ const findEffectivePenalty = (whose: ProceedingsView): DocketStep<'penalty-order
     return ends ? undefined : order
   }, undefined)
 
-export function getComplaintOutcome(whose: ProceedingsView): ComplaintOutcome {
+export function getComplaintOutcome(whose: AccusedProceedings): ComplaintOutcome {
   const state = deriveProceedingsState(whose)
   if (isUndecidedCase(state) || ['received', 'screening', 'to-send-on'].includes(state)) return 'pending'
   if (findEffectivePenalty(whose)) return 'punished'
-  const decided = listCurrentSteps(whose, 'penalty-ordered', 'discharged').at(-1)
+  const decided = listStepsInCurrentProceedings(whose, 'penalty-ordered', 'discharged').at(-1)
   if (decided) return decided.kind === 'discharged' ? 'discharged' : 'quashed'
   return outcomes.find((outcome) => outcome === state) ?? 'no-grounds'
 }
@@ -81,7 +81,7 @@ const measuredStages = {
 } satisfies Record<string, [DocketStepName[], DocketStepName[]]>
 
 function measureStageDays(
-  whose: ProceedingsView,
+  whose: AccusedProceedings,
   receivedOn: Day,
   [begins, ends]: [DocketStepName[], DocketStepName[]],
 ): number[] {
@@ -120,10 +120,10 @@ function countByName<K extends string>(names: readonly K[], found: readonly K[])
   return {total: found.length, rows: names.map((name) => ({name, count: groups.get(name)?.length ?? 0}))}
 }
 
-const listCasesByAccused = ({accused, steps}: CountedDocket): ProceedingsView[] =>
+const listCasesByAccused = ({accused, steps}: DocketStatisticsInput): AccusedProceedings[] =>
   (accused.length > 0 ? accused : [null]).map((who) => ({steps, proposed: [], who}))
 
-function countComplaintsByStatus(dockets: readonly CountedDocket[]): ComplaintCounts {
+function countComplaintsByStatus(dockets: readonly DocketStatisticsInput[]): ComplaintCounts {
   const pending = dockets.filter((docket) =>
     listCasesByAccused(docket).some((whose) => getComplaintOutcome(whose) === 'pending'),
   ).length
@@ -132,7 +132,7 @@ function countComplaintsByStatus(dockets: readonly CountedDocket[]): ComplaintCo
 
 /** Calculates a fiscal year's statistics from its dockets. Months that start after `until` are left out. */
 export function calculateComplaintFigures(
-  dockets: readonly CountedDocket[],
+  dockets: readonly DocketStatisticsInput[],
   year: number,
   until: Day,
 ): ComplaintFigures {

@@ -84,7 +84,10 @@ function getChoiceLabel(choices: readonly QuestionChoice[], value: string): stri
 
 export const singleChoice = <V extends string>(choices: readonly QuestionChoice<V>[], more?: QuestionOptions) =>
   defineQuestion<V>(
-    field.custom({kind: pickChoiceWidget(choices), options: optionsOf(choices)}, read.choice(valuesOf(choices))),
+    field.custom(
+      {kind: pickChoiceWidget(choices), options: optionsOf(choices)},
+      read.requiredChoice(valuesOf(choices)),
+    ),
     (value) => getChoiceLabel(choices, value),
     more,
   )

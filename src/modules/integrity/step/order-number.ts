@@ -7,9 +7,9 @@ import {
   buildEnteredNumberWarnings,
   orderRegisterCode,
   parseDocumentNumber,
-  recordTypedOrderNumber,
+  recordEnteredOrderNumber,
   registerYear,
-  validateTypedNumber,
+  validateEnteredDocumentNumber,
 } from '#services/registers'
 import {isDay} from '#thai'
 import {docketStepSubject} from '../docket/docket.ts'
@@ -33,7 +33,11 @@ export async function validateDocketOrderNumber(
   const {number, year} = parseDocumentNumber(text)
   if (fromPaper && /^\d+$/.test(number) && year !== null && year !== registerYear(today))
     return [{field: 'letter', message: {key: 'docket.problem.otherYear', values: {day: today}}}]
-  const message = await validateTypedNumber(db, {provinceId: docket.unitId, code: orderRegisterCode}, {text, on: today})
+  const message = await validateEnteredDocumentNumber(
+    db,
+    {provinceId: docket.unitId, code: orderRegisterCode},
+    {text, on: today},
+  )
   return message ? [{field: 'letter', message}] : []
 }
 
@@ -60,5 +64,5 @@ export async function listOrderNumberConfirmations(
 
 export function registerOrderNumber(tx: Tx, {deps, docket, today}: NumberingContext, stepId: string, text: string) {
   const holder = {subject: docketStepSubject, subjectId: stepId, label: 'คำสั่ง (ลับ)', on: today}
-  return recordTypedOrderNumber(tx, deps, {provinceId: docket.unitId, text}, holder)
+  return recordEnteredOrderNumber(tx, deps, {provinceId: docket.unitId, text}, holder)
 }

@@ -8,7 +8,7 @@ import {formatDay} from '#thai'
 import {docketById, docketStepById} from '../docket/docket.store.ts'
 import {docketPath, docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
-import {listStepsIncludingEarlierProceedings, type ProceedingsView} from '../docket/state.ts'
+import {type AccusedProceedings, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {AccusedTable, DocketStepTable, DocketTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
@@ -18,7 +18,11 @@ export const thai = translator('th')
 
 export const formatDocketDocumentDate = (day: string): string => formatDay(day, 'th', 'long')
 
-export const formatNameWithPost = ({name, post, agency}: Pick<AccusedTable, 'name' | 'post' | 'agency'>): string =>
+export const formatNamePositionAndAgency = ({
+  name,
+  post,
+  agency,
+}: Pick<AccusedTable, 'name' | 'post' | 'agency'>): string =>
   [name, post && `ตำแหน่ง${post}`, agency].filter(Boolean).join(' ')
 
 /** Builds a document block of labelled values, omitting empty values. */
@@ -148,10 +152,13 @@ export async function buildStepSigningCopy(
   if (!step || !document || (document.form !== 'order' && document.form !== 'letter')) return null
   const {recordedByName, letter} = step
   const unsigned = {recordedByName, letter, signature: JSON.stringify(lines)}
-  return {view: stepTemplate.view, model: buildSheetModel(await docketById(db, step.docketId), document, unsigned)}
+  return {
+    view: docketStepDocumentTemplate.view,
+    model: buildSheetModel(await docketById(db, step.docketId), document, unsigned),
+  }
 }
 
-export const stepTemplate: DocumentTemplate = {
+export const docketStepDocumentTemplate: DocumentTemplate = {
   name: 'docket-paper',
   view: 'integrity/step/paper',
   draw: (_deps, db, stepId) => draw(db, stepId),
@@ -167,7 +174,7 @@ export const stepTemplate: DocumentTemplate = {
  * Returns the office's latest wording of the accusation, on one line. It comes from the order that appointed the
  * inquiry, or from the step that recorded a manifest (self-evident) offence.
  */
-const statedMatter = (whose: ProceedingsView): string | undefined =>
+const statedMatter = (whose: AccusedProceedings): string | undefined =>
   listStepsIncludingEarlierProceedings(whose, 'inquiry-ordered', 'manifest')
     .findLast(({details}) => details.matter)
     ?.details.matter?.replace(/\s*\n\s*/g, ' ')
@@ -179,7 +186,7 @@ export const formatComplaintCategoryInThai = ({category}: DocketTable): string =
  * Returns the description of the case for outgoing documents: the stated accusation, or else the category. The
  * complaint's title is never used, because the complainant may have written it.
  */
-export const describeAccusation = (whose: ProceedingsView & Pick<Dossier, 'docket'>): string =>
+export const describeAccusation = (whose: AccusedProceedings & Pick<Dossier, 'docket'>): string =>
   statedMatter(whose) || formatComplaintCategoryInThai(whose.docket)
 
 /** A dotted placeholder for a signer's name that is written in by hand. */

@@ -14,7 +14,7 @@ import {lockDocket, refreshDocketState} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
-import {type ArchivedDocument, buildStepSigningCopy, stepTemplate} from './paper.ts'
+import {type ArchivedDocument, buildStepSigningCopy, docketStepDocumentTemplate} from './paper.ts'
 import {determinePaperStepSafeguards} from './signer.ts'
 import {applyStepEffects, recordOrSubmitDocketStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
@@ -60,7 +60,7 @@ export const docketStepApproval: ApprovalKind = {
     return {...request, document, ...(form === 'letter' && {covers: 'ร่างหนังสือ'})}
   },
   secrecy: 'ลับ',
-  printed: stepTemplate,
+  printed: docketStepDocumentTemplate,
   async memorandumNumber(db, id) {
     const step = await docketStepById(db, id)
     return step && parseStoredStepDocument(step)?.form === 'memo' ? step.letter : null

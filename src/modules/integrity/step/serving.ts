@@ -4,7 +4,7 @@ import {addDays, type Day} from '#thai'
 import type {DocumentServiceMethod} from '../docket/details.ts'
 import type {StepSummary} from '../docket/dossier.ts'
 import * as ask from './ask.ts'
-import type {ReportFieldError} from './step.ts'
+import type {FieldErrorCallback} from './step.ts'
 
 /** The type of document served. `order` covers both appointment orders and penalty orders. */
 type ServedDocumentKind = keyof typeof deemed
@@ -36,7 +36,7 @@ export const buildDocumentDeliveryQuestions = () => ({
 export function buildDocumentServiceDetails(
   documentKind: ServedDocumentKind,
   input: {way: DocumentServiceMethod; onDay: Day; witness: string | null},
-  refuse: ReportFieldError,
+  refuse: FieldErrorCallback,
 ): DocumentServiceDetails {
   const {way, onDay, witness} = input
   if (way === 'refused' && witness === null) refuse('witness', 'serving.noWitness')

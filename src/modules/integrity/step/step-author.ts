@@ -20,7 +20,7 @@ import {listMentionedPeople, validateWitnessAnonymity} from '../inquiry/anonymit
 import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
 import {findDocketStepKind} from '../kinds.ts'
-import {stepTemplate} from './paper.ts'
+import {docketStepDocumentTemplate} from './paper.ts'
 import {submitStep} from './step.actions.ts'
 import {buildOrderCoveringMemo, coveringMemoWordingKey, parseStoredStepDocument} from './step-wording.ts'
 import {buildStepContext} from './step-write.ts'
@@ -58,7 +58,7 @@ export async function buildStepDocumentEditLinks(db: Reader, actor: Actor, dossi
   if (row.state !== 'proposed' || (await getWordingStage(db, actor, dossier, row)) !== 'draft') return null
   const memo =
     parseStoredStepDocument(row)?.form === 'order' ? editDocumentWordingPath(coveringMemoWordingKey, row.id) : null
-  return {paper: editDocumentWordingPath(stepTemplate.name, row.id), memo}
+  return {paper: editDocumentWordingPath(docketStepDocumentTemplate.name, row.id), memo}
 }
 
 /**

@@ -18,7 +18,7 @@ import * as ask from './ask.ts'
 import {getEarliestStepDate} from './backdating.ts'
 import {isDocketOrderStep, validateDocketOrderNumber} from './order-number.ts'
 import {buildStepSignerWidget} from './signer.ts'
-import type {DocketStepContext, ReportFieldError, SharedStepInput, StepDraft, StepKind} from './step.ts'
+import type {CommonStepFormInput, DocketStepContext, FieldErrorCallback, StepDraft, StepKind} from './step.ts'
 
 const sharedNames = ['onDay', 'letter', 'words', 'files', 'signer']
 
@@ -144,7 +144,7 @@ export async function parseStepForm(
   const asks = await buildStepQuestions(kind, at)
   const {answers, problems} = await parseStepAnswers(asks, body)
   const isReadable = problems.every(({field}) => sharedNames.includes(field))
-  const refuse: ReportFieldError = (field, key, values) =>
+  const refuse: FieldErrorCallback = (field, key, values) =>
     void problems.push({field, message: values ? {key, values} : {key}})
   const from = kind.takenFrom?.(at)
   const input = {
@@ -153,7 +153,7 @@ export async function parseStepForm(
     words: null,
     ...answers,
     uploads,
-  } as ask.StepAnswers<ask.StepQuestions> & SharedStepInput
+  } as ask.StepAnswers<ask.StepQuestions> & CommonStepFormInput
   const {onDay, letter, words: text} = input
   // The date of receipt can be in the future, because a complaint that arrives after office hours counts as received on
   // a later day.

@@ -12,7 +12,7 @@ import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {refreshDocketState} from '../docket/lock.ts'
 import {raiseAlertsForNewAccessBars} from '../docket/oversight.ts'
-import {type ArchivedDocument, addProvinceToAddressee, stepTemplate} from './paper.ts'
+import {type ArchivedDocument, addProvinceToAddressee, docketStepDocumentTemplate} from './paper.ts'
 import type {DocketStepContext, StepDocument, StepDraft} from './step.ts'
 
 export const buildStepContext = (
@@ -96,7 +96,7 @@ export async function writeStep<K extends DocketStepName>(tx: Tx, at: DocketStep
   }
   const id = await docketSteps.add(tx, row, isProposed ? 'step-proposed' : 'step-recorded', {unitId})
   await attachUploads(tx, uploads, {subject: docketStepSubject, subjectId: id, unitId, sealWith: deps.keys})
-  if (paper && !isProposed) await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: row.onDay})
+  if (paper && !isProposed) await archiveIssuedDocument(tx, deps, docketStepDocumentTemplate, id, {on: row.onDay})
   if (kind === 'added') {
     await refreshDocketAccess(tx, docket.id)
     await raiseAlertsForNewAccessBars(tx, at)

@@ -3,7 +3,7 @@ import {conflict, invalid, notFound, readJson} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {submitForApproval, withdrawReturnedRequest} from '#services/approvals'
 import {archiveIssuedDocument, copyWording, loadBodyWithCustomWording} from '#services/documents'
-import {buildRecordingContext, logBackdatedActionForAuditors, markFromPaper} from '#services/from-paper'
+import {buildSignerCheckContext, logBackdatedActionForAuditors, recordActionDoneOnPaper} from '#services/from-paper'
 import {releaseExternalDocumentNumber} from '#services/registers'
 import type {RequestState, Upload} from '#web'
 import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
@@ -23,7 +23,7 @@ import {
   registerOrderNumber,
   validateDocketOrderNumber,
 } from './order-number.ts'
-import {stepTemplate} from './paper.ts'
+import {docketStepDocumentTemplate} from './paper.ts'
 import {loadStepSigningPolicy} from './signer.ts'
 import type {DocketSnapshot, DocketStepContext, StepDraft, StepKind} from './step.ts'
 import {parseStepForm} from './step-form.ts'
@@ -108,8 +108,8 @@ export async function recordOrSubmitDocketStep(tx: Tx, deps: Deps, taken: TakeSt
   if (isDocketOrderStep(kind, step) && step.letter) await registerOrderNumber(tx, at, id, step.letter)
   const record = {subjectId: id, unitId: dossier.docket.unitId}
   if (fromPaper)
-    await markFromPaper(tx, deps, 'docket-step', record, mark, {
-      power: await loadStepSigningPolicy(buildRecordingContext(tx, deps), kind, at, id),
+    await recordActionDoneOnPaper(tx, deps, 'docket-step', record, mark, {
+      power: await loadStepSigningPolicy(buildSignerCheckContext(tx, deps), kind, at, id),
     })
   else if (!kind.takenFrom?.(at)) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
   if (step.isProposed && typeof body.replaces === 'string') await inheritWording(tx, at, id, body.replaces)
@@ -233,5 +233,5 @@ export async function recordStepDocumentNumber(
     await registerOrderNumber(tx, at, id, letter)
   }
   await docketSteps.change(tx, row, {letter}, 'step-numbered', {unitId: dossier.docket.unitId, ...(reason && {reason})})
-  await archiveIssuedDocument(tx, deps, stepTemplate, id, {on: tx.today, isSamePaper: true})
+  await archiveIssuedDocument(tx, deps, docketStepDocumentTemplate, id, {on: tx.today, isSamePaper: true})
 }

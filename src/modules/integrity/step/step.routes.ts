@@ -3,16 +3,16 @@ import {conflict, newId, notFound, readJson} from '#lib'
 import {showIssuedDocument} from '#services/documents'
 import {type Ctx, type FormValues, formModel, parseQueryParams, type Routes, translatorFor} from '#web'
 import {createDocketCorrectionPreview} from '../correction/consequences.ts'
-import {showRetainedOrder} from '../disposal/destroyed.routes.ts'
+import {showOrderOfDestroyedDocket} from '../disposal/destroyed.routes.ts'
 import {findReadableDocket} from '../docket/access.store.ts'
 import {docketStepById, docketSteps} from '../docket/docket.store.ts'
 import {appendQueryParam, docketPath, docketStepPath, newStepPath} from '../docket/docket.ts'
-import {buildDocketRedirectOptions, canStillReadDocket, docketForms} from '../docket/docket-form.ts'
+import {buildDocketRedirectOptions, canStillReadDocket, createDocketFormGroup} from '../docket/docket-form.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {listOrderNumberConfirmations} from './order-number.ts'
-import {buildAmendmentNotices, stepTemplate} from './paper.ts'
+import {buildAmendmentNotices, docketStepDocumentTemplate} from './paper.ts'
 import {
   countStepsTaken,
   findStepAvailableDate,
@@ -27,7 +27,7 @@ const stepRoutePattern = docketStepPath(':id', ':step')
 
 export function stepRoutes(router: Routes, deps: Deps): void {
   router.get('/integrity/steps/:step', (ctx) => redirectToDocket(ctx, deps))
-  const form = docketForms(router, deps, 'docket')
+  const form = createDocketFormGroup(router, deps, 'docket')
   form('step', {
     path: newStepPath(':id', ':kind'),
     load: (ctx: Ctx) => loadNewStep(ctx, deps),
@@ -121,7 +121,7 @@ async function redirectToDocket(ctx: Ctx, {db}: Deps): Promise<void> {
 }
 
 async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
-  if (await showRetainedOrder(ctx, deps)) return
+  if (await showOrderOfDestroyedDocket(ctx, deps)) return
   const opened = await requireDocket(ctx, deps)
   const step = await requireDocketStep(deps, opened, ctx.params.step)
   if (step.paper === null) throw notFound()
@@ -132,5 +132,5 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
     step.state === 'withdrawn' || step.state === 'revoked'
       ? [{text: t(step.state === 'revoked' ? 'docket.paperRevoked' : 'docket.paperWithdrawn'), href: null}]
       : buildAmendmentNotices(opened.steps, step.id, t)
-  await showIssuedDocument(ctx, deps, stepTemplate, step.id, {since})
+  await showIssuedDocument(ctx, deps, docketStepDocumentTemplate, step.id, {since})
 }

@@ -68,8 +68,8 @@ export const readStepDocument = createImmutableJsonReader<AssertSchemaAccepts<ty
 )
 
 /** The input of the form fields that many step kinds share. */
-export type SharedStepInput = Pick<StepDraft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}
-export type ReportFieldError = (field: string, key: string, values?: Message['values']) => void
+export type CommonStepFormInput = Pick<StepDraft, 'onDay' | 'letter' | 'words'> & {uploads: readonly Upload[]}
+export type FieldErrorCallback = (field: string, key: string, values?: Message['values']) => void
 
 type FieldRequirement = 'required' | 'optional'
 
@@ -127,8 +127,8 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
    */
   details(
     at: DocketStepContext,
-    input: StepAnswers<A> & SharedStepInput,
-    refuse: ReportFieldError,
+    input: StepAnswers<A> & CommonStepFormInput,
+    refuse: FieldErrorCallback,
   ): DocketStepDetails[K] | Promise<DocketStepDetails[K]>
   /**
    * Some steps normally apply to the whole docket, but the form's answers can limit them to one accused person. Returns
@@ -147,7 +147,7 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
   paper?(
     at: DocketStepContext,
     draft: StepDraft<K>,
-    input: StepAnswers<A> & SharedStepInput,
+    input: StepAnswers<A> & CommonStepFormInput,
   ): StepDocument | Promise<StepDocument>
   /**
    * Applies the step's effects once it is recorded or signed; `at` already contains the step.

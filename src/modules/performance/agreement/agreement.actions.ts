@@ -4,7 +4,7 @@ import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {fullName} from '#thai'
 import {type AgreementScale, getFrameworkVersion} from '../framework/framework.ts'
 import type {NewAgreement} from './agreement.fields.ts'
-import {agreements, assertNoDuplicateAgreement, findOfficialAsParty} from './agreement.store.ts'
+import {agreements, assertNoDuplicateAgreement, findAgreementPartyOfficial} from './agreement.store.ts'
 import {type AgreementKey, agreementKinds, isPersonalAgreementLevel} from './agreement.ts'
 import {createAgreementPartyFinder} from './parties.ts'
 
@@ -16,14 +16,14 @@ export const buildRecordedByColumns = (tx: Tx) => ({recordedAt: tx.now, recorded
  */
 async function resolveResponsibleOfficial(tx: Tx, {unitId, official}: NewAgreement) {
   const own = tx.actor.officialId
-  if (official === null && own !== null) return findOfficialAsParty(tx.db, own)
+  if (official === null && own !== null) return findAgreementPartyOfficial(tx.db, own)
   if (official === null) throw invalidField('official', 'form.required')
   const [first, ...others] = unitId
     ? ((await findOfficialsByName(tx.db, await provinceOfUnit(tx.db, unitId), [official])).get(official) ?? [])
     : []
   if (!first) throw invalidField('official', 'agreement.problem.nobodyCalled', {name: official})
   if (others.length > 0) throw invalidField('official', 'agreement.problem.severalCalled', {name: official})
-  return findOfficialAsParty(tx.db, first.id)
+  return findAgreementPartyOfficial(tx.db, first.id)
 }
 
 /**
@@ -60,7 +60,7 @@ export async function addAgreement(
   side: AgreementKey,
   {scale, periods}: {scale: AgreementScale; periods: number[]},
 ): Promise<string> {
-  const person = side.officialId ? await findOfficialAsParty(tx.db, side.officialId) : null
+  const person = side.officialId ? await findAgreementPartyOfficial(tx.db, side.officialId) : null
   const maker = person ? {name: fullName(person), post: person.positionTitle ?? ''} : await parties.of(side, 'maker')
   const receiver = await parties.of(side, 'receiver')
   await assertNoDuplicateAgreement(tx.db, side)

@@ -1,6 +1,6 @@
 // The form fields for drafting a performance agreement and setting its terms.
 import {field, type Input, type VersionedInput} from '#web'
-import {choice, optionalText} from '#web/fields'
+import {optionalText, requiredChoice} from '#web/fields'
 import {requiredMultipleChoiceSchema} from '../forms.ts'
 import {reportingPeriodMonths, scoringScales} from '../framework/framework.ts'
 import {agreementKinds} from './agreement.ts'
@@ -8,7 +8,7 @@ import {agreementKinds} from './agreement.ts'
 export const newAgreementFields = {
   kind: field.custom(
     {kind: 'radios', label: 'agreement.field.framework'},
-    choice(agreementKinds.map(({value}) => value)),
+    requiredChoice(agreementKinds.map(({value}) => value)),
   ),
   fiscalYear: field.integer(2546, 2600),
   unitId: field.custom({kind: 'select', label: 'agreement.field.unit'}, optionalText(26)),

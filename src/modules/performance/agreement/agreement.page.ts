@@ -32,7 +32,7 @@ import {
   agreementsPath,
   formatAgreementParty,
   getAgreementSigners,
-  hasExternalReceiver,
+  hasExternalReceivingParty,
   isAgreementInForce,
   parseAgreementPeriods,
 } from './agreement.ts'
@@ -54,7 +54,7 @@ type SignatureData = {row: AgreementTable; changes: readonly AgreementChangeTabl
  * correction form.
  */
 function signatureCorrections({row, changes, marks}: SignatureData, t: Translate) {
-  if (!hasExternalReceiver(row) || row.state !== 'signed') return []
+  if (!hasExternalReceivingParty(row) || row.state !== 'signed') return []
   const path = agreementPath(row.id)
   const link = (label: string, of: string) => ({label, href: `${of}/signature/correction`, icon: 'pencil'})
   return [

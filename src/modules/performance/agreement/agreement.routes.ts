@@ -11,7 +11,7 @@ import {
   buildUnfinishedWorkLinks,
   type Ctx,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   loadPriorYearBacklogCard,
   loadRecordPanels,
   type PageViewerContext,
@@ -104,7 +104,7 @@ const requestedYear = (ctx: Ctx, deps: Deps): number => {
 }
 
 async function loadAgreements(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {ability} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
   const {framework, state, q = '', after = ''} = parseQueryParams(ctx)
@@ -179,7 +179,7 @@ async function listDraftOptions({db}: Deps, {ability, actor}: Caller) {
 
 async function showAgreement(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const row = await loadRequestedAgreement(ctx, deps)
   const {db} = deps
   const indicators = await listAgreementIndicators(db, row.id)

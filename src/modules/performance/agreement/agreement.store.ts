@@ -14,7 +14,7 @@ import {
 import {conflict, readJson} from '#lib'
 import {fiscalYearEndSql, leftServiceStatus, unitNameOn} from '#modules/personnel'
 import {authoredRequestsCondition} from '#services/approvals'
-import {maxOpenItems} from '#web'
+import {maxUnfinishedWorkItems} from '#web'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementState, AgreementTable} from '../tables.ts'
 import {type AgreementKey, agreementPath, agreementSubject, agreementTitle} from './agreement.ts'
@@ -129,7 +129,7 @@ export const listEarlierUnsignedAgreements = (
     .where('agreement.state', 'in', ['draft', 'proposed', 'half-signed'])
     .where(visible(ability, 'read', 'Agreement', 'agreement'))
     .orderBy('agreement.id')
-    .limit(maxOpenItems)
+    .limit(maxUnfinishedWorkItems)
     .execute()
 
 /** The fiscal years in which the reader can see an agreement, the latest first. */
@@ -167,7 +167,7 @@ export async function assertNoDuplicateAgreement(
 }
 
 /** Loads the name, position and unit of an official who makes an agreement. */
-export const findOfficialAsParty = (db: Reader, id: string) =>
+export const findAgreementPartyOfficial = (db: Reader, id: string) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')

@@ -1,5 +1,5 @@
 import {canSome, type Reader} from '#core'
-import {loadTaskItems, maxTaskItems, type ReadTasks, type Task, type TaskItem} from '#services/tasks'
+import {loadTaskItems, maxTaskItems, type Task, type TaskItem, type TaskLoader} from '#services/tasks'
 import {dashboardPath} from '../dashboard/year-context.ts'
 import {indicatorResultPath, indicatorsPath} from '../indicator/result.ts'
 import {
@@ -42,7 +42,7 @@ async function reportItems(db: Reader, reports: readonly Report[]): Promise<Task
  * Lists the user's tasks on agreements: overdue, outdated or unverified reports, and missing results of the indicators
  * that the user is responsible for.
  */
-export const agreementTasks: ReadTasks = async ({db, clock}, {actor, ability}) => {
+export const agreementTasks: TaskLoader = async ({db, clock}, {actor, ability}) => {
   const today = clock.today()
   const reports = canSome(ability, 'report', 'Agreement')
   const [{count, returned, agreementId}, results, unverified, outdated] = await Promise.all([

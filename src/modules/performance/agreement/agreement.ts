@@ -10,7 +10,7 @@ export const agreementSubject = 'Agreement'
 export const agreementDocumentType = 'performance-agreement'
 export const agreementChangeOnPaperKey = 'agreement-change-signed'
 export const agreementsPath = '/agreements'
-export const renewalPath = `${agreementsPath}/renewal`
+export const agreementRenewalPath = `${agreementsPath}/renewal`
 export const agreementPath = (id: string): string => `${agreementsPath}/${id}`
 
 /** Identifies an agreement by the unit or official that makes it, and by its framework, level and fiscal year. */
@@ -37,7 +37,7 @@ export const isAgreementInForce = ({state}: Pick<AgreementTable, 'state'>): bool
   state === 'signed' || state === 'half-signed'
 
 /** Returns true if the receiving party is outside the province and does not use Mukda. */
-export const hasExternalReceiver = (row: AgreementTable) =>
+export const hasExternalReceivingParty = (row: AgreementTable) =>
   getFrameworkVersion(row.framework, row.fiscalYear).receiver.side === 'outside'
 
 const tones = {
@@ -85,7 +85,7 @@ export function getAgreementSigners({officialId}: AgreementKey, sides: readonly 
  * Returns a short name for the party that makes an agreement: the unit for an office, the unit and its head for a
  * group, and otherwise the person.
  */
-export function formatAgreementMakerName(
+export function formatResponsiblePartyName(
   row: Pick<AgreementTable, 'level' | 'officialId' | 'makerName'>,
   unit?: string,
 ): string {

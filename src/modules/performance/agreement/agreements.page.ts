@@ -1,6 +1,6 @@
 import {canSome} from '#core'
 import {fiscalYearOf} from '#thai'
-import {buildPager, formModel, type PageReaderWithActor, type PageViewerContext, pageHead, withQuery} from '#web'
+import {buildPager, formModel, type PageViewerContext, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
 import {listAgreementScoreNotes} from '../dashboard/indicator-row.ts'
 import type {ScoredAgreement} from '../dashboard/scoring.ts'
 import {buildAgreementYearTabs} from '../dashboard/year-context.ts'
@@ -10,7 +10,7 @@ import {formatOutdatedReportWarning} from '../report/outdated.ts'
 import {formatIndicatorWeightNotDue} from '../report/report.ts'
 import type {AgreementState} from '../tables.ts'
 import type {AgreementFilter, AgreementWithUnitName} from './agreement.store.ts'
-import {agreementPath, agreementStatusBadge, agreementsPath, renewalPath} from './agreement.ts'
+import {agreementPath, agreementRenewalPath, agreementStatusBadge, agreementsPath} from './agreement.ts'
 
 export const agreementFilterStates = [
   'draft',
@@ -37,7 +37,7 @@ type AgreementsPageData = {
 /** Builds the model of the agreement list page, `/agreements`. */
 export function agreementsPage(
   {rows, scored, years, filter, after, more, total}: AgreementsPageData,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {ability, lang, t} = reader
   const {fiscalYear, framework, state, text} = filter
@@ -57,7 +57,11 @@ export function agreementsPage(
     ...pageHead(t('agreement.many')),
     lead: t('agreement.list.lead', {count: total, year: fiscalYear}),
     add,
-    renewal: add && (fiscalYear === fiscalYearOf(reader.today) + 1 ? `${renewalPath}?year=${fiscalYear}` : renewalPath),
+    renewal:
+      add &&
+      (fiscalYear === fiscalYearOf(reader.today) + 1
+        ? `${agreementRenewalPath}?year=${fiscalYear}`
+        : agreementRenewalPath),
     ...buildAgreementYearTabs('agreements', {...reader, year: fiscalYear}),
     years: years.map((year) => ({
       label: String(year),

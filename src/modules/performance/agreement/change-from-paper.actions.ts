@@ -4,9 +4,9 @@ import {conflict, invalid, orNotFound} from '#lib'
 import {correctPriorPaperApproval, submitForApproval, withdrawPriorPaperApproval} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
   type PaperRecordTable,
+  recordActionDoneOnPaper,
   type ScannedPaper,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -17,14 +17,19 @@ import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementChangeOnPaperKey, agreementDocumentType, agreementSubject, hasExternalReceiver} from './agreement.ts'
+import {
+  agreementChangeOnPaperKey,
+  agreementDocumentType,
+  agreementSubject,
+  hasExternalReceivingParty,
+} from './agreement.ts'
 import {agreementChanges, findOpenAgreementChange, listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition, compareAgreementEditions, getEditionAfterChange} from './change.ts'
 import {canManageAgreementPaperRecord} from './from-paper.actions.ts'
 import {chooseAgreementSigningRoute} from './parties.ts'
 import {undoAgreementChange} from './signed-change.actions.ts'
-import {loadAgreementCountersigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
-import {recordOutsideSignature, validateAgreementComplete} from './signing.actions.ts'
+import {loadAgreementCountersigningPolicy, recordResponsiblePartyPaperSignature} from './signer.actions.ts'
+import {recordExternalPartySignature, validateAgreementComplete} from './signing.actions.ts'
 
 /**
  * The input for recording an amendment to a performance agreement that both parties signed on paper. `signer` and
@@ -95,8 +100,11 @@ export async function recordAgreementChangeFromPaper(
   ]
   if (problems.length > 0) throw invalid(problems)
   const field = input.makerName ? 'makerName' : 'makerSignedOn'
-  await recordMakerPaperSignature(tx, deps, row, maker.doneOn, field, {partId: change.id, name: input.makerName})
-  await markFromPaper(
+  await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, field, {
+    partId: change.id,
+    name: input.makerName,
+  })
+  await recordActionDoneOnPaper(
     tx,
     deps,
     agreementChangeOnPaperKey,
@@ -106,11 +114,11 @@ export async function recordAgreementChangeFromPaper(
   const proposed = await agreementChanges.update(tx, change, {state: 'proposed', makerSignedOn: maker.doneOn})
   await agreements.change(tx, row, {}, 'change-proposed', proposed)
   const route = await chooseAgreementSigningRoute(deps, tx.db, row)
-  const earlier = hasExternalReceiver(row) ? maker : {...input, firstSide: maker}
+  const earlier = hasExternalReceivingParty(row) ? maker : {...input, firstSide: maker}
   await submitForApproval(tx, deps, {matter: agreementDocumentType, subjectId: id, route, note: null, earlier})
-  if (!hasExternalReceiver(row)) return
+  if (!hasExternalReceivingParty(row)) return
   const {version} = await agreements.locked(tx, id, null)
-  await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
+  await recordExternalPartySignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
 async function lockChange(tx: Tx, {subjectId, partId}: PaperRecordTable) {
@@ -118,7 +126,7 @@ async function lockChange(tx: Tx, {subjectId, partId}: PaperRecordTable) {
   return {row, change: orNotFound((await listAgreementChanges(tx.db, row.id)).find(({id}) => id === partId))}
 }
 
-export const agreementChangeOnPaperHandler: OnPaperHandler = {
+export const agreementChangeOnPaperHandler: PaperActionHandler = {
   label: 'agreement.changeFromPaper.act',
   subject: agreementSubject,
   async power(typing, on) {
@@ -141,12 +149,12 @@ export const agreementChangeOnPaperHandler: OnPaperHandler = {
     if (makerSignedOn !== change.makerSignedOn) {
       const name = (await findAgreementPaperSigner(tx.db, row.id, change.id, 'maker')) ?? null
       await withdrawSignatures(tx, entry)
-      await recordMakerPaperSignature(tx, deps, row, makerSignedOn, 'doneOn', {partId: change.id, name})
+      await recordResponsiblePartyPaperSignature(tx, deps, row, makerSignedOn, 'doneOn', {partId: change.id, name})
     }
     await agreementChanges.change(tx, change, {makerSignedOn, signedOn: doneOn}, 'signature-corrected', {
       unitId: row.unitId,
     })
-    const last = hasExternalReceiver(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
+    const last = hasExternalReceivingParty(row) ? {doneOn: makerSignedOn, signer: null} : {doneOn, signer: facts.signer}
     await correctPriorPaperApproval(tx, deps, {...entry, decisionId: change.decisionId}, last)
     if (change.edition === row.edition)
       await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: doneOn, isSamePaper: true})

@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import type {AgreementScale} from '../framework/framework.ts'
 import {lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
@@ -32,7 +32,7 @@ export async function withdrawAgreementChange(tx: Tx, id: string, {version}: {ve
   const row = await agreements.lockForUpdate(tx, id, 'draft', null)
   const change = await findOpenAgreementChange(tx.db, id)
   if (change?.state !== 'draft') throw conflict('agreement.problem.notADraft')
-  assertUnchanged(change, version)
+  assertVersionUnchanged(change, version)
   await agreementChanges.change(tx, change, {state: 'withdrawn'}, 'change-withdrawn', {unitId: row.unitId})
 }
 
@@ -45,7 +45,7 @@ export async function withdrawAgreementChange(tx: Tx, id: string, {version}: {ve
 export async function setAgreementTerms(tx: Tx, id: string, input: AgreementTerms): Promise<void> {
   const draft = await lockAgreementDraft(tx, id)
   const {agreement, change, indicators} = draft
-  assertUnchanged(change ?? agreement, input.version)
+  assertVersionUnchanged(change ?? agreement, input.version)
   const wanted = [...new Set([...input.periods.map(Number), ...(await listPeriodsWithData(tx.db, id))])]
   const months = wanted.find((period) => !input.periods.map(Number).includes(period))
   if (months && !change) throw invalidField('periods', 'agreement.problem.periodBegun', {months})
@@ -53,7 +53,7 @@ export async function setAgreementTerms(tx: Tx, id: string, input: AgreementTerm
   const {scale} = input
   const terms = {...(!change && pickPartyFields(input)), scale, periods}
   if (!change) await agreements.update(tx, agreement, terms)
-  const rows = indicators.map((row) => adaptIndicatorToTerms(row, agreement.scale, scale, wanted))
+  const rows = indicators.map((row) => adaptIndicatorToScaleAndPeriods(row, agreement.scale, scale, wanted))
   await saveDraftIndicators(tx, {...draft, agreement: {...agreement, ...terms}}, rows)
   agreements.tell(tx, agreement, 'terms-settled', agreements.changed(agreement, terms))
 }
@@ -68,7 +68,7 @@ const pickPartyFields = ({makerName, makerPost, receiverName, receiverPost}: Agr
 })
 
 /** Returns an indicator with its targets converted to the new scale, and without the targets of removed periods. */
-export function adaptIndicatorToTerms(
+export function adaptIndicatorToScaleAndPeriods(
   row: IndicatorTable,
   from: AgreementScale,
   to: AgreementScale,

@@ -11,8 +11,8 @@ import {
 import {archiveIssuedDocument} from '#services/documents'
 import {
   listPaperEntries,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
+  recordActionDoneOnPaper,
   type ScannedPaper,
   withdrawSignatures,
 } from '#services/from-paper'
@@ -23,13 +23,13 @@ import {deleteAgreementReport, listAgreementReports} from '../report/report.stor
 import {syncReportsWithPeriods} from '../report/report-periods.actions.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementDocumentType, agreementPath, agreementSubject, hasExternalReceiver} from './agreement.ts'
+import {agreementDocumentType, agreementPath, agreementSubject, hasExternalReceivingParty} from './agreement.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition} from './change.ts'
 import {chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
 import {rescoreAgreementResults} from './signed-change.actions.ts'
-import {loadAgreementCountersigningPolicy, recordMakerPaperSignature} from './signer.actions.ts'
-import {recordOutsideSignature, validateAgreementComplete} from './signing.actions.ts'
+import {loadAgreementCountersigningPolicy, recordResponsiblePartyPaperSignature} from './signer.actions.ts'
+import {recordExternalPartySignature, validateAgreementComplete} from './signing.actions.ts'
 
 /**
  * The input for an agreement signed on paper. `doneOn` and `signer` are the signature date and name of the receiving
@@ -76,9 +76,9 @@ export async function recordSignedAgreement(
   const row = await agreements.lockForUpdate(tx, id, 'propose', input.version)
   if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
   await validateTermsAndRescore(tx, {...row, receiverName: input.signer})
-  await markFromPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
+  await recordActionDoneOnPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
   const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
-  await recordMakerPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn')
+  await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn')
   const problems = await createAgreementPartyFinder(deps, tx.db).problems(row, {
     maker: maker.doneOn,
     receiver: input.doneOn,
@@ -87,14 +87,14 @@ export async function recordSignedAgreement(
   const receiverName = row.receiverName || input.signer
   await agreements.change(tx, row, {state: 'proposed', makerSignedOn: maker.doneOn, receiverName}, 'proposed')
   const route = await chooseAgreementSigningRoute(deps, tx.db, row)
-  const earlier = hasExternalReceiver(row) ? maker : {...input, firstSide: maker}
+  const earlier = hasExternalReceivingParty(row) ? maker : {...input, firstSide: maker}
   await submitForApproval(tx, deps, {matter: agreementDocumentType, subjectId: id, route, note: null, earlier})
-  if (!hasExternalReceiver(row)) return
+  if (!hasExternalReceivingParty(row)) return
   const {version} = await agreements.locked(tx, id, null)
-  await recordOutsideSignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
+  await recordExternalPartySignature(tx, id, {receiverName: input.signer, signedOn: input.doneOn, version})
 }
 
-export const canManageAgreementPaperRecord: NonNullable<OnPaperHandler['mayKeep']> = async (
+export const canManageAgreementPaperRecord: NonNullable<PaperActionHandler['mayKeep']> = async (
   db,
   ability,
   {subjectId},
@@ -103,7 +103,7 @@ export const canManageAgreementPaperRecord: NonNullable<OnPaperHandler['mayKeep'
   return row !== undefined && can(ability, 'propose', 'Agreement', row)
 }
 
-export const agreementOnPaperHandler: OnPaperHandler = {
+export const agreementOnPaperHandler: PaperActionHandler = {
   label: 'agreement.fromPaper.act',
   subject: agreementSubject,
   power: loadAgreementCountersigningPolicy,
@@ -118,11 +118,11 @@ export const agreementOnPaperHandler: OnPaperHandler = {
     if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     if (makerSignedOn !== row.makerSignedOn) {
       await withdrawSignatures(tx, entry)
-      await recordMakerPaperSignature(tx, deps, row, makerSignedOn, 'doneOn')
+      await recordResponsiblePartyPaperSignature(tx, deps, row, makerSignedOn, 'doneOn')
     }
     const receiverName = row.receiverName === entry.signer ? (facts.signer ?? row.receiverName) : row.receiverName
     await agreements.change(tx, row, {makerSignedOn, receiverSignedOn: doneOn, signedOn: doneOn, receiverName})
-    const last = hasExternalReceiver(row) ? {doneOn: makerSignedOn, signer: null} : facts
+    const last = hasExternalReceivingParty(row) ? {doneOn: makerSignedOn, signer: null} : facts
     await correctPriorPaperApproval(tx, deps, {...entry, decisionId: row.decisionId}, last)
     await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, row.id, {on: changedOn[0] ?? doneOn})
   },

@@ -6,7 +6,7 @@ import {listOfficialIdsAndNames} from '#modules/personnel'
 import {buildSigningPolicyForOffices, createApprovalSigningPolicyLoader} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {
-  buildRecordingContext,
+  buildSignerCheckContext,
   type DocumentInterestedParties,
   identifySigner,
   listPaperEntries,
@@ -23,7 +23,7 @@ import {agreementDocumentTemplate} from '../paper/agreement.paper.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import type {AgreementChangeTable, AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementDocumentType, agreementSubject, hasExternalReceiver} from './agreement.ts'
+import {agreementDocumentType, agreementSubject, hasExternalReceivingParty} from './agreement.ts'
 import {agreementChanges, listAgreementChanges} from './change.store.ts'
 
 const offices = {outside: [], governor: ['governor'], head: ['unit-head', 'head-of-office']} as const
@@ -46,7 +46,7 @@ export async function loadAgreementConflictsOfInterest(
   id: string,
 ): Promise<DocumentInterestedParties> {
   const row = await loadAgreementWithMakers(typing, id)
-  return hasExternalReceiver(row) ? {} : {concerned: row.makers}
+  return hasExternalReceivingParty(row) ? {} : {concerned: row.makers}
 }
 
 export async function loadAgreementCountersigningPolicy(
@@ -87,7 +87,7 @@ export async function loadResponsiblePartySigningPolicy(
  * person named in the agreement.
  * @throws Refusal invalid on `field`.
  */
-export async function recordMakerPaperSignature(
+export async function recordResponsiblePartyPaperSignature(
   tx: Tx,
   deps: Deps,
   row: AgreementTable,
@@ -95,7 +95,7 @@ export async function recordMakerPaperSignature(
   field: string,
   change?: {partId: string; name: string | null},
 ): Promise<void> {
-  const typing = buildRecordingContext(tx, deps)
+  const typing = buildSignerCheckContext(tx, deps)
   const on = {subjectId: row.id, unitId: row.unitId, ...(change && {partId: change.partId})}
   const name = change?.name ?? (await loadAgreementWithMakers(typing, row.id)).makers[0]?.name ?? row.makerName
   const power = await loadResponsiblePartySigningPolicy(typing, on)
@@ -143,7 +143,7 @@ export async function requireCorrectableExternalSignature(
   row: AgreementTable,
   change?: AgreementChangeTable,
 ) {
-  if (!hasExternalReceiver(row) || (change ?? row).state !== 'signed')
+  if (!hasExternalReceivingParty(row) || (change ?? row).state !== 'signed')
     throw conflict('agreement.outsideCorrection.none')
   const marks = await listPaperEntries(db, {subject: agreementSubject, id: row.id})
   if (marks.some(({act, partId}) => (change ? partId === change.id : act === 'agreement-signed')))

@@ -4,7 +4,7 @@ import {type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, type Problem, Refusal} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   listPartySignatures,
   listRecordDecisions,
   submitForApproval,
@@ -30,7 +30,11 @@ import {
 } from './change.ts'
 import {type AgreementParty, chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
 import {applySignedAgreementChange, undoAgreementChange} from './signed-change.actions.ts'
-import {getFullySignedDate, recordMakerPaperSignature, recordReceivingPartyPaperSignature} from './signer.actions.ts'
+import {
+  getFullySignedDate,
+  recordReceivingPartyPaperSignature,
+  recordResponsiblePartyPaperSignature,
+} from './signer.actions.ts'
 
 const thai = translator('th')
 
@@ -38,7 +42,7 @@ const thai = translator('th')
  * The input for submitting an agreement. `signedOn` is the date on which the official signed on paper if someone else
  * submits it, and is otherwise null.
  */
-type Proposal = Omit<ApprovalRouting, 'route'> & {version: number | null; signedOn: Day | null}
+type Proposal = Omit<ApprovalSubmissionInput, 'route'> & {version: number | null; signedOn: Day | null}
 
 /**
  * Sends the agreement to be signed. Officials who send their own agreement sign it by doing so.
@@ -58,7 +62,8 @@ export async function proposeAgreement(tx: Tx, deps: Deps, id: string, input: Pr
   if (!change) problems.push(...(await finder.problems({...row, ...parties})))
   if (problems.length > 0) throw invalid(problems)
   const makerSignedOn = row.officialId === null ? null : getOfficialSignatureDate(tx, row, input.signedOn)
-  if (row.officialId && input.signedOn) await recordMakerPaperSignature(tx, deps, row, input.signedOn, 'signedOn')
+  if (row.officialId && input.signedOn)
+    await recordResponsiblePartyPaperSignature(tx, deps, row, input.signedOn, 'signedOn')
   const sent = {state: 'proposed', makerSignedOn} as const
   if (change) await agreements.change(tx, row, {}, 'change-proposed', await agreementChanges.update(tx, change, sent))
   else await agreements.change(tx, row, {...sent, ...parties}, 'proposed')
@@ -215,7 +220,7 @@ async function finishChangeApproval(
  * Records the signature of an external receiving party, which does not use Mukda.
  * @throws Refusal invalid on `signedOn`.
  */
-export async function recordOutsideSignature(
+export async function recordExternalPartySignature(
   tx: Tx,
   id: string,
   {receiverName, signedOn, version}: {receiverName: string; signedOn: Day; version: number},
@@ -233,16 +238,16 @@ export async function recordOutsideSignature(
 
 /**
  * Records the signature of a receiving party outside the province, such as the ministry. Unlike
- * `recordOutsideSignature`, this also validates and logs the signature as one made on paper. Use it when the signature
+ * `recordExternalPartySignature`, this also validates and logs the signature as one made on paper. Use it when the signature
  * is entered through its own form.
  */
-export async function validateAndRecordOutsideSignature(
+export async function recordExternalPartyPaperSignature(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: Parameters<typeof recordOutsideSignature>[2],
+  input: Parameters<typeof recordExternalPartySignature>[2],
 ) {
   const change = await findOpenAgreementChange(tx.db, id)
-  await recordOutsideSignature(tx, id, input)
+  await recordExternalPartySignature(tx, id, input)
   await recordReceivingPartyPaperSignature(tx, deps, await agreements.locked(tx, id, null), change?.id ?? id, input)
 }

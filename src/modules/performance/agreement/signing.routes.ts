@@ -6,8 +6,8 @@ import {buildAcceptAttribute} from '#lib/file-kinds'
 import {
   decisionPath,
   paperApprovalFields,
-  proposedOnField,
   requestDocumentName,
+  submissionDateField,
   withTextCorrection,
 } from '#services/approvals'
 import {buildDraftLinksNotice} from '#services/documents'
@@ -43,7 +43,7 @@ import {
   agreementSignatureCorrection,
   requireCorrectableExternalSignature,
 } from './signer.actions.ts'
-import {proposeAgreement, validateAndRecordOutsideSignature} from './signing.actions.ts'
+import {proposeAgreement, recordExternalPartyPaperSignature} from './signing.actions.ts'
 
 const agreementRoutePattern = agreementPath(':id')
 const scan = field.file({optional: true, accept: buildAcceptAttribute()})
@@ -98,7 +98,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     fields: {
       signedOn: field.asRemovableField(field.actDay({help: 'agreement.field.signedOnHelp'})),
       scan,
-      proposedOn: proposedOnField,
+      proposedOn: submissionDateField,
       note: field.textarea(2000, {optional: true, help: 'agreement.field.noteHelp'}),
     },
     adapt: (row, ctx) => (isSubmittedForAnother(row, ctx) ? {} : {signedOn: null, scan: null}),
@@ -173,7 +173,7 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     values: ({receiverName}) => ({receiverName}),
     version: (row) => row.version,
     async run(tx, row, input, {version, ctx}) {
-      await validateAndRecordOutsideSignature(tx, deps, row.id, {...input, version})
+      await recordExternalPartyPaperSignature(tx, deps, row.id, {...input, version})
       await storeScans(tx, row, ctx)
     },
     flash: 'agreement.said.signed',

@@ -30,7 +30,7 @@ import {
 } from './appraisal.actions.ts'
 import {
   appraisalReviewFields,
-  developmentFields,
+  developmentNeedFields,
   grievanceFields,
   grievanceOutcomeFields,
   paperAcknowledgementFields,
@@ -113,7 +113,7 @@ export function appraisalFormRoutes(router: Routes, deps: Deps): void {
     path: `${appraisalRoutePattern}/development/new`,
     postTo: `${appraisalRoutePattern}/development`,
     ...requirePermissionOptions('develop'),
-    fields: developmentFields,
+    fields: developmentNeedFields,
     run: (tx, {id}, input) => addAppraisalDevelopmentNeed(tx, id, input),
     flash: 'appraisal.said.planned',
   })

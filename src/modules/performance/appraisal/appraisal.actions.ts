@@ -3,8 +3,8 @@
 
 import {type Action, type Deps, hasChangedFields, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, Refusal} from '#lib'
-import {isOwnFile, recordSuperiorSignature} from '#modules/personnel'
-import {countObjectedAppraisals, hasUndecidedScoreListObjection} from '../calibration/screening/index.ts'
+import {isOwnPersonnelFile, recordSuperiorSignature} from '#modules/personnel'
+import {countAppraisalsBlockedByObjection, hasUndecidedScoreListObjection} from '../calibration/screening/index.ts'
 import {lockEditableAppraisalRound} from '../round/round.actions.ts'
 import {appraisalRounds, roundById} from '../round/round.store.ts'
 import type {
@@ -116,7 +116,7 @@ export async function releaseAppraisalResults(tx: Tx, roundId: string): Promise<
   if (await hasUndecidedScoreListObjection(tx.db, roundId)) throw conflict('calibration.problem.listOpen')
   const count = await markReviewedResultsReleased(tx.db, roundId, tx.today)
   if (count === 0) {
-    const objected = await countObjectedAppraisals(tx.db, roundId)
+    const objected = await countAppraisalsBlockedByObjection(tx.db, roundId)
     if (objected > 0) throw new Refusal('conflict', {key: 'calibration.problem.formsOpen', values: {count: objected}})
     throw conflict('appraisalRound.problem.noneReviewed')
   }
@@ -186,7 +186,7 @@ export async function recordGrievanceOutcome(
   const {version, ...outcome} = input
   const row = await appraisalGrievances.lockForUpdate(tx, grievanceId, 'edit', version)
   if (row.appraisalId !== id) throw notFound()
-  if (await isOwnFile(tx, row.officialId)) throw forbidden()
+  if (await isOwnPersonnelFile(tx, row.officialId)) throw forbidden()
   if (row.decidedOn !== null) throw conflict('refusal.changed')
   if (outcome.decidedOn > tx.today) throw invalidField('decidedOn', 'appraisal.problem.notYet')
   if (outcome.decidedOn < row.filedOn)

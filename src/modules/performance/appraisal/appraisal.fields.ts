@@ -25,12 +25,12 @@ export const paperAcknowledgementFields = {
 }
 export type PaperAcknowledgementInput = VersionedInput<typeof paperAcknowledgementFields>
 
-export const developmentFields = {
+export const developmentNeedFields = {
   need: field.text(1000),
   way: field.text(1000),
   period: field.text(240, {width: 'medium', label: 'appraisal.field.developmentPeriod'}),
 }
-export type AppraisalDevelopmentInput = Input<typeof developmentFields>
+export type AppraisalDevelopmentInput = Input<typeof developmentNeedFields>
 
 export const grievanceFields = {
   reason: field.textarea(20_000, {rows: 8, label: 'appraisal.field.grievance'}),

@@ -6,7 +6,7 @@ import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
-import {type Ctx, formGroup, getPageReader, loadRecordPanels, parseQueryParams, type Routes, show} from '#web'
+import {type Ctx, formGroup, getPageViewerContext, loadRecordPanels, parseQueryParams, type Routes, show} from '#web'
 import {reviewAppraisal} from './appraisal.actions.ts'
 import {type AppraisalContent, appraisalPage} from './appraisal.page.ts'
 import {appraisalDocument} from './appraisal.paper.ts'
@@ -26,7 +26,7 @@ import {
   appraisalsToAssessPath,
   appraisalsToReviewPath,
   bulkAppraisalReviewPath,
-  parseAppraisalVersions,
+  parseAppraisalIdVersionPairs,
 } from './appraisal.ts'
 import {appraisalFormRoutes, loadRequestedAppraisal} from './appraisal-form.routes.ts'
 import {appraisalsToAssessPage, appraisalsToReviewPage, buildNextAppraiseeLink} from './tasks.page.ts'
@@ -49,7 +49,7 @@ export function appraisalRoutes(router: Routes, deps: Deps): void {
     postTo: bulkAppraisalReviewPath,
     load(ctx) {
       if (!canSome(ctx.state.caller.ability, 'review', appraisalSubject)) throw forbidden()
-      return parseAppraisalVersions(parseQueryParams(ctx).forms ?? '')
+      return parseAppraisalIdVersionPairs(parseQueryParams(ctx).forms ?? '')
     },
     async run(tx, seen) {
       for (const {id, version} of seen) await reviewAppraisal(tx, id, {agrees: true, reason: null, version})
@@ -78,7 +78,7 @@ async function showAppraisal(ctx: Ctx, deps: Deps): Promise<void> {
     {subject: appraisalResultSubject, id: content.form.id},
     ctx.state.lang,
   )
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const following = buildNextAppraiseeLink(
     await findNextAppraisalSegmentToAssess(deps.db, reader.ability, content.shares, reader.today),
   )
@@ -132,7 +132,7 @@ const readPageCursor = (ctx: Ctx): string | null => {
 }
 
 async function loadAssessments(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'assess', appraisalSegmentSubject)) throw forbidden()
   const params = {done: parseQueryParams(ctx).show === 'done', after: readPageCursor(ctx)}
   const rows = await listAppraisalSegmentsToAssess(deps.db, reader.ability, params)
@@ -140,7 +140,7 @@ async function loadAssessments(ctx: Ctx, deps: Deps) {
 }
 
 async function loadReviews(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'review', appraisalSubject)) throw forbidden()
   const after = readPageCursor(ctx)
   const rows = await listAppraisalsToReview(deps.db, reader.ability, after)

@@ -1,5 +1,5 @@
 import {canSome} from '#core'
-import {buildTaskItemsIfSingle, type ReadTasks, type Task} from '#services/tasks'
+import {buildTaskItemsIfSingle, type Task, type TaskLoader} from '#services/tasks'
 import {appraisalReminderTasks} from '../calibration/progress/index.ts'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {countReleasableResults} from './appraisal.store.ts'
@@ -21,7 +21,7 @@ import {
  * Lists the user's appraisal tasks as official, appraiser, reviewer or HR. A task is marked late from the day after its
  * due date.
  */
-export const appraisalTasks: ReadTasks = async (deps, caller) => {
+export const appraisalTasks: TaskLoader = async (deps, caller) => {
   const {db, clock} = deps
   const {ability} = caller
   const today = clock.today()

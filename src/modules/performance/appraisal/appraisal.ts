@@ -56,7 +56,7 @@ export const appraisalStateTones = {
 const maxAtOnce = 50
 
 /** Parses a comma-separated list of appraisals, each written as `id.version`. */
-export const parseAppraisalVersions = (text: string): {id: string; version: number}[] =>
+export const parseAppraisalIdVersionPairs = (text: string): {id: string; version: number}[] =>
   text
     .split(',')
     .slice(0, maxAtOnce)

@@ -2,7 +2,7 @@
 // which salary increases are calculated.
 import {can, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid} from '#lib'
-import {type AppraisalEntrySyncHandlers, isOwnFile} from '#modules/personnel'
+import {type AppraisalEntrySyncHandlers, isOwnPersonnelFile} from '#modules/personnel'
 import {buildFieldError} from '#web/fields'
 import {formatDecimal} from '../decimal.ts'
 import {syncAppraisalRoundState, withdrawImportedScore} from '../paper-scores/paper-scores.actions.ts'
@@ -30,11 +30,11 @@ async function lockSource(tx: Tx, {officialId, validFrom, details}: Entry) {
 }
 
 async function assertCanEditAppraisal(tx: Tx, form: AppraisalTable): Promise<void> {
-  if (!can(tx.ability, 'edit', appraisalSubject, form) || (await isOwnFile(tx, form.officialId)))
+  if (!can(tx.ability, 'edit', appraisalSubject, form) || (await isOwnPersonnelFile(tx, form.officialId)))
     throw forbidden('paperScores.problem.keeperOnly')
 }
 
-export const filedAppraisalResultHandlers: AppraisalEntrySyncHandlers = {
+export const appraisalFileEntrySyncHandlers: AppraisalEntrySyncHandlers = {
   async correct(tx, entry, input, reason) {
     const source = await lockSource(tx, entry)
     if (!source) return input

@@ -15,8 +15,8 @@ import {
   listOfficialsToAppraise,
   listRoundAppraisalSegments,
   listRoundAppraisals,
+  loadAppraisalOverlapPredicate,
   loadIndicatorsByOwner,
-  loadOverlappingAppraisalCheck,
   type NewAppraisalRows,
 } from './forms.store.ts'
 import {listRoundUnitIds, loadHierarchyWithSuccessors} from './hierarchy.store.ts'
@@ -112,7 +112,7 @@ async function syncRoundWithRegister(
   }
   const known = new Map((await listRoundAppraisals(tx.db, round.id)).map((form) => [form.officialId, form]))
   const stored = Map.groupBy(await listRoundAppraisalSegments(tx.db, round.id), ({appraisalId}) => appraisalId)
-  const isElsewhere = await loadOverlappingAppraisalCheck(tx.db, round)
+  const isElsewhere = await loadAppraisalOverlapPredicate(tx.db, round)
   const fresh: NewAppraisalRows = {forms: [], shares: [], items: []}
   const add = (parts: ReturnType<typeof buildNewAppraisalSegment>[]) => {
     fresh.shares.push(...parts.map(({row}) => row))

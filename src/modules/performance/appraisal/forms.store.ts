@@ -46,7 +46,7 @@ type Period = {id: string; startsOn: string; endsOn: string}
  * Returns a function that tests whether an official has an appraisal in another round that overlaps this one, since a
  * period is appraised only once. If such a round was destroyed, everyone is assumed to have had one.
  */
-export async function loadOverlappingAppraisalCheck(db: Reader, {id, startsOn, endsOn}: Period) {
+export async function loadAppraisalOverlapPredicate(db: Reader, {id, startsOn, endsOn}: Period) {
   const rows = await db
     .selectFrom('appraisalRound')
     .leftJoin('appraisal', 'appraisal.roundId', 'appraisalRound.id')

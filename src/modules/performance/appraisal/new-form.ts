@@ -11,7 +11,7 @@ import {
   type AppraisalHierarchy,
   type AppraisalSuperior,
   listReportingLineUnits,
-  listSuperiorsInOffice,
+  listSuperiorsOrSuccessors,
 } from './superiors.ts'
 import type {AppraisalItemTable, AppraisalRoundTable, AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
@@ -43,7 +43,7 @@ export function resolveAppraisalSuperiors(
 ) {
   const assessor = assigned ?? share.assessor
   const after = [assessor?.officialId ?? assessor?.office ?? null]
-  const [reviewer, upper] = listSuperiorsInOffice(house, {officialId, unitId: share.unitId}, share.endsOn, after)
+  const [reviewer, upper] = listSuperiorsOrSuccessors(house, {officialId, unitId: share.unitId}, share.endsOn, after)
   return {
     assessorId: toSuperiorColumns(assessor).id,
     assessorOffice: toSuperiorColumns(assessor).office,

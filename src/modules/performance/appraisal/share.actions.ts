@@ -1,7 +1,7 @@
 // Sets the indicators of an appraisal segment (share), and records how the official and the appraiser rate them.
-import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, can, type ExtraEventFields, type Tx} from '#core'
 import {conflict, forbidden, newId, notFound, pluckIds} from '#lib'
-import {isOwnFile} from '#modules/personnel'
+import {isOwnPersonnelFile} from '#modules/personnel'
 import {formatWeight} from '../decimal.ts'
 import {roundById} from '../round/round.store.ts'
 import {parseRatingBands} from '../round/round.ts'
@@ -55,8 +55,8 @@ async function lockShare(
   const share = (await listAppraisalSegments(tx.db, appraisalId)).find(({id}) => id === shareId)
   if (!share) throw notFound()
   if (!actions.some((action) => can(tx.ability, action, appraisalSegmentSubject, share))) throw forbidden()
-  if (isFromPaper(tx, share) && (await isOwnFile(tx, form.officialId))) throw forbidden()
-  assertUnchanged(share, version)
+  if (isFromPaper(tx, share) && (await isOwnPersonnelFile(tx, form.officialId))) throw forbidden()
+  assertVersionUnchanged(share, version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
   return {form, share, items: await listAppraisalItems(tx.db, [shareId])}
 }
@@ -201,7 +201,7 @@ export async function resetAppraisalScores(
   tx: Tx,
   form: AppraisalTable,
   scored: readonly AppraisalSegmentTable[],
-): Promise<EventExtras> {
+): Promise<ExtraEventFields> {
   await deleteAppraisalReviews(tx.db, form.id)
   for (const share of scored)
     await appraisalSegments.update(tx, share, {state: 'under-way', scoredAt: null, scoredByName: null, onPaper: 0})

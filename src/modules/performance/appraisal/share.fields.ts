@@ -3,7 +3,7 @@ import type {Problem} from '#lib'
 import {field, type Input} from '#web'
 import {buildFieldError, checkboxFlag, optionalText} from '#web/fields'
 import {formatWeight, hundredPercentWeight, weightDecimalPlaces} from '../decimal.ts'
-import {optionalDecimal} from '../decimal-field.ts'
+import {optionalScaledDecimalSchema} from '../decimal-field.ts'
 import {buildNumberedRowKeys} from '../forms.ts'
 import {maxAppraisalLevel} from './score.ts'
 import type {AppraisalItemTable} from './tables.ts'
@@ -30,7 +30,7 @@ export const buildAppraisalIndicatorRows = (keys: readonly string[]) =>
       target: field.custom({kind: 'text', label: 'appraisal.field.target', max: 2000}, optionalText(2000)),
       weight: field.custom(
         {kind: 'number', label: 'appraisal.field.weightPercent'},
-        optionalDecimal({places: weightDecimalPlaces, min: 1, max: hundredPercentWeight}),
+        optionalScaledDecimalSchema({places: weightDecimalPlaces, min: 1, max: hundredPercentWeight}),
       ),
     }),
   })
@@ -90,7 +90,7 @@ function levelRows(kind: Item['kind'], items: readonly Item[], assesses: boolean
     fieldsOf: (key) => ({
       level: field.custom(
         {...widget, label: 'appraisal.levelOf', values: {item: names.get(key) ?? ''}},
-        optionalDecimal({places: 2, min: 100, max: maxAppraisalLevel}),
+        optionalScaledDecimalSchema({places: 2, min: 100, max: maxAppraisalLevel}),
       ),
       note: field.text(2000, {label: 'appraisal.field.note', optional: true}),
     }),

@@ -1,5 +1,5 @@
 import {can} from '#core'
-import type {PageViewerContext, ShownForm} from '#web'
+import type {FormViewContext, PageViewerContext} from '#web'
 import {formatDecimal, formatWeight} from '../decimal.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {appraisalSegmentSubject} from './appraisal.ts'
@@ -17,7 +17,7 @@ export type AppraisalSegmentData = {
 
 type ReportedLevels = ReadonlyMap<string, {level: number | null; isOutdated: boolean}>
 
-type FormPage = Awaited<ReturnType<ShownForm['page']>>
+type FormPage = Awaited<ReturnType<FormViewContext['page']>>
 
 export const listAppraisalSegmentIndicators = ({items}: AppraisalSegmentData) =>
   items.filter(({kind}) => kind === 'result')
@@ -68,7 +68,7 @@ export function getRatingFormMessagePrefix(
  * Builds the page on which each indicator and competency of an appraisal is rated from 1 to 5. An appraiser also sees
  * the official's self-assessment of each item.
  */
-export function appraisalLevelsPage(
+export function appraisalRatingFormPage(
   page: FormPage,
   record: AppraisalSegmentData & {reported: ReportedLevels},
   assesses: boolean,

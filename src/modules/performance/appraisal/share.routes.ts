@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, getPageReader, type PageViewerContext, pageHead, type Routes, show} from '#web'
+import {type Ctx, formGroup, getPageViewerContext, type PageViewerContext, pageHead, type Routes, show} from '#web'
 import {buildFieldError} from '#web/fields'
 import {translateFormTexts} from '../forms.ts'
 import {buildAppraisalCrumbs} from './appraisal.page.ts'
@@ -39,7 +39,7 @@ import {
 import {
   type AppraisalSegmentData,
   appraisalIndicatorsPage,
-  appraisalLevelsPage,
+  appraisalRatingFormPage,
   buildAppraisalIndicatorFormValues,
   buildAppraisalRatingFormValues,
   getRatingFormMessagePrefix,
@@ -134,7 +134,7 @@ export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
     view: 'performance/appraisal/indicators',
     async model(record, {page}, ctx) {
       const toSettle = canDoAny(ctx, scoringActions, record) && record.share.state === 'agreeing'
-      return appraisalIndicatorsPage(await page(), listRowKeys(record, ctx), toSettle, getPageReader(ctx, deps))
+      return appraisalIndicatorsPage(await page(), listRowKeys(record, ctx), toSettle, getPageViewerContext(ctx, deps))
     },
     check: validateAppraisalIndicators,
     run(tx, record, {indicators: rows, agreed}, {version}) {
@@ -172,11 +172,11 @@ export function appraisalSegmentRoutes(router: Routes, deps: Deps): void {
         translateFormTexts(getRatingFormMessagePrefix(record, assesses, ctx.state.caller), t, buildLeadValues(record)),
       view: 'performance/appraisal/levels',
       model: async (record, {page}, ctx) =>
-        appraisalLevelsPage(
+        appraisalRatingFormPage(
           await page(),
           {...record, reported: await loadReportedIndicatorLevels(deps.db, record)},
           assesses,
-          getPageReader(ctx, deps),
+          getPageViewerContext(ctx, deps),
         ),
       check: (input, {items}) =>
         items
@@ -217,7 +217,7 @@ async function loadRequestedShare(ctx: Ctx, deps: Deps): Promise<AppraisalSegmen
 
 async function showShare(ctx: Ctx, deps: Deps): Promise<void> {
   const record = await loadRequestedShare(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const names = await loadOfficialAndUnitNames(deps.db, [record.share.assessorId], [record.share.unitId])
   const following = buildNextAppraiseeLink(
     await findNextAppraisalSegmentToAssess(deps.db, reader.ability, [record.share], reader.today),

@@ -7,8 +7,8 @@ import {
   type AppraisalHierarchy,
   type AppraisalSuperior,
   listReportingLineUnits,
-  listSuperiorsInOffice,
   listSuperiorsOnDate,
+  listSuperiorsOrSuccessors,
 } from './superiors.ts'
 
 export type AppraisalSegment = {
@@ -48,7 +48,7 @@ export function calculateAppraisalSegments(
     .filter(({days}) => days > 0)
     .map((share) => ({
       ...share,
-      assessor: listSuperiorsInOffice(hierarchy, {officialId, unitId: share.unitId}, share.startsOn)[0] ?? null,
+      assessor: listSuperiorsOrSuccessors(hierarchy, {officialId, unitId: share.unitId}, share.startsOn)[0] ?? null,
     }))
 }
 

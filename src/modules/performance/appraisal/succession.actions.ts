@@ -4,7 +4,7 @@ import {hasChangedFields, type Tx} from '#core'
 import {findDepartedOfficialIds} from '#modules/personnel'
 import {listRoundAppraisalSegments, listRoundAppraisals} from './forms.store.ts'
 import {appraisalForms, appraisalSegments} from './records.store.ts'
-import {type AppraisalHierarchy, listSuperiorsInOffice} from './superiors.ts'
+import {type AppraisalHierarchy, listSuperiorsOrSuccessors} from './superiors.ts'
 import type {AppraisalSegmentTable, AppraisalTable} from './tables.ts'
 
 /**
@@ -19,7 +19,7 @@ export function resolvePendingStepSuperiors(
   const {assessorId, assessorOffice} = last
   const isForwarded = form.state === 'forwarded'
   const after = [assessorId ?? assessorOffice, isForwarded ? (form.reviewerId ?? form.reviewerOffice) : null]
-  const [next, second] = listSuperiorsInOffice(hierarchy, last, last.endsOn, after)
+  const [next, second] = listSuperiorsOrSuccessors(hierarchy, last, last.endsOn, after)
   if (!next && form.state !== 'under-way') return {}
   if (next && isForwarded) return {upperId: next.officialId, upperOffice: next.office}
   return {
@@ -52,7 +52,7 @@ export async function reassignAppraisalsToSuccessors(
     // no appraiser is skipped, because HR must first resolve a circular assignment.
     const follows = share.assigned === 1 ? gone.has(share.assessorId ?? '') : (share.assessorId ?? share.assessorOffice)
     if (share.state === 'scored' || !follows) continue
-    const [assessor] = listSuperiorsInOffice(hierarchy, share, share.startsOn)
+    const [assessor] = listSuperiorsOrSuccessors(hierarchy, share, share.startsOn)
     const next = {assessorId: assessor?.officialId ?? null, assessorOffice: assessor?.office ?? null, assigned: 0}
     if (!hasChangedFields(share, next)) continue
     await appraisalSegments.update(tx, share, next)

@@ -91,7 +91,7 @@ export function listSuperiorsOnDate(
  * Lists an official's superiors as of `day`. A superior who has since left is replaced by their successor. Only
  * superiors above those in `after` are returned, so pass the official's existing appraisers and reviewers there.
  */
-export function listSuperiorsInOffice(
+export function listSuperiorsOrSuccessors(
   hierarchy: Hierarchy,
   {officialId, unitId}: {officialId: string; unitId: string},
   day: Day,

@@ -1,6 +1,6 @@
 // The actions with which HR assigns an appraiser to a unit or to one appraisal segment. No one may appraise themselves,
 // even through a chain of appraisers.
-import {assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound} from '#lib'
 import {findDepartedOfficialIds, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {scheduleJob} from '#services/jobs'
@@ -87,7 +87,7 @@ export async function assignAssessor(
   const all = await listAppraisalSegments(tx.db, appraisalId)
   const share = orNotFound(all.find(({id}) => id === shareId))
   tx.require('edit', appraisalSubject, form)
-  assertUnchanged(share, input.version)
+  assertVersionUnchanged(share, input.version)
   if (share.state === 'scored') throw conflict('appraisal.problem.scored')
   // The new appraiser must be in service either on the last day of this appraisal segment, or today. Someone who has
   // left since may have scored it on paper before leaving. Someone in service today can score it now.

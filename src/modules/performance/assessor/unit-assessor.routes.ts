@@ -2,7 +2,15 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, formGroup, getPageReader, type PageViewerContext, pageHead, type Routes, withdrawalForm} from '#web'
+import {
+  type Ctx,
+  formGroup,
+  getPageViewerContext,
+  type PageViewerContext,
+  pageHead,
+  type Routes,
+  withdrawalForm,
+} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
 import {listAppraisalSegments} from '../appraisal/appraisal.store.ts'
 import {appraisalFormPath, appraisalSegmentPath, appraisalSubject} from '../appraisal/appraisal.ts'
@@ -55,7 +63,7 @@ export function unitAssessorRoutes(router: Routes, deps: Deps): void {
     view: 'performance/assessor/index',
     async page(ctx) {
       const rows = await listUnitAssessors(deps.db, requireEditorAbility(ctx))
-      return assessorsPage(rows, getPageReader(ctx, deps))
+      return assessorsPage(rows, getPageViewerContext(ctx, deps))
     },
   })
   const form = formGroup(router, deps, {

@@ -1,7 +1,7 @@
 // Selects the appraisal round that a page shows, and determines which of its data the user may see.
 import {type Caller, can, canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {type Ctx, getPageReader, idParam, type PageViewerContext, pageHead, parseQueryParams} from '#web'
+import {type Ctx, getPageViewerContext, idParam, type PageViewerContext, pageHead, parseQueryParams} from '#web'
 import {appraisalsPath, roundSubject} from '../round/round.ts'
 import {type CalibrationQuery, parseCalibrationQuery, screeningSubject} from './calibration.ts'
 import {type CalibrationRound, listCalibrationRounds} from './calibration-rounds.store.ts'
@@ -80,7 +80,7 @@ export async function loadCalibrationContext(
 ): Promise<CalibrationContext> {
   return {
     ...(await selectCalibrationRound(deps, ctx.state.caller, parseQueryParams(ctx), about)),
-    reader: getPageReader(ctx, deps),
+    reader: getPageViewerContext(ctx, deps),
   }
 }
 
@@ -109,7 +109,7 @@ export async function requireEditableCalibrationRound(ctx: Ctx, deps: Deps): Pro
  * Loads the context of a page that shows scores.
  * @throws Refusal not-found if the user may see no scores, so that their existence is not revealed.
  */
-export async function loadScoresContext(ctx: Ctx, deps: Deps): Promise<CalibrationContext> {
+export async function loadScorePageContext(ctx: Ctx, deps: Deps): Promise<CalibrationContext> {
   const reading = await loadCalibrationContext(ctx, deps, 'results')
   if (!canSeeRoundScores(ctx.state.caller.ability, reading)) throw notFound()
   return reading

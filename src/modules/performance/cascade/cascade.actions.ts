@@ -8,7 +8,7 @@ import {parseAgreementPeriods} from '../agreement/agreement.ts'
 import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {type AgreementLevel, agreementLevels} from '../framework/framework.ts'
 import {type AgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
-import {findVisibleIndicator, indicatorEvents} from '../indicator/indicator.store.ts'
+import {findVisibleIndicator, indicatorAuditDefinition} from '../indicator/indicator.store.ts'
 import {sumIndicatorWeights} from '../indicator/indicator.ts'
 import {parsePeriodTargets, serialisePeriodTargets} from '../indicator/measurement.ts'
 import {indicatorPath} from '../indicator/result.ts'
@@ -64,7 +64,7 @@ export const recordIndicatorCascaded = (tx: Tx, {id, unitId}: AgreementTable, ca
     subject: 'Agreement',
     subjectId: id,
     unitId,
-    after: indicatorEvents.fieldsOf(cascaded),
+    after: indicatorAuditDefinition.fieldsOf(cascaded),
   })
 
 const findMatchingIndicator = ({indicators}: AgreementDraft, {id, name}: IndicatorTable): IndicatorTable | undefined =>

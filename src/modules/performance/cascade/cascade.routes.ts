@@ -4,7 +4,7 @@ import {unitDirectory} from '#modules/personnel'
 import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
 import {findVisibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementsPath} from '../agreement/agreement.ts'
-import {coveragePath} from '../dashboard/year-context.ts'
+import {cascadeCoveragePath} from '../dashboard/year-context.ts'
 import {formatWeight} from '../decimal.ts'
 import {requiredMultipleChoiceSchema} from '../forms.ts'
 import {setIndicatorRollUpMethod} from '../indicator/indicator.actions.ts'
@@ -22,7 +22,7 @@ export function cascadeIndicatorRoutes(router: Routes, deps: Deps): void {
     messages: 'cascade',
     keyOf: () => 'cascade.handOn',
     load: (ctx) => readIndicator(ctx, deps),
-    above: ({year}, t) => [{label: t('cascade.title'), href: `${coveragePath}?year=${year}`}],
+    above: ({year}, t) => [{label: t('cascade.title'), href: `${cascadeCoveragePath}?year=${year}`}],
   })
   form('handOn', {
     path: cascadeIndicatorPath(':id'),

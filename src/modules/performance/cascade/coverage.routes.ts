@@ -9,7 +9,7 @@ import {
   type AgreementYearContext,
   buildAgreementYearLinks,
   buildAgreementYearTabs,
-  coveragePath,
+  cascadeCoveragePath,
   loadAgreementYearContext,
 } from '../dashboard/year-context.ts'
 import {formatWeight, hundredPercentWeight} from '../decimal.ts'
@@ -53,14 +53,14 @@ function coveragePage(read: CoveragePageData, reader: AgreementYearContext) {
   return {
     ...pageHead(t('cascade.title')),
     ...buildAgreementYearTabs('coverage', reader),
-    years: buildAgreementYearLinks(coveragePath, year, years),
+    years: buildAgreementYearLinks(cascadeCoveragePath, year, years),
     lead: t(chosen ? 'cascade.lead' : 'dashboard.none', {year, count: covered.length}),
     others:
       provinces.length < 2
         ? []
         : provinces.map(({id, framework}) => ({
             label: frameworkName(framework, lang),
-            href: `${coveragePath}?year=${year}&of=${id}`,
+            href: `${cascadeCoveragePath}?year=${year}&of=${id}`,
             current: id === chosen?.id,
           })),
     of: chosen && {
@@ -83,7 +83,7 @@ function coveragePage(read: CoveragePageData, reader: AgreementYearContext) {
     items: covered.map((each) => coveredRow(each, canCascade, reader)),
     next: null,
     total: covered.length,
-    export: chosen ? {href: `${coveragePath}/export.xlsx?year=${year}&of=${chosen.id}`, count: null} : null,
+    export: chosen ? {href: `${cascadeCoveragePath}/export.xlsx?year=${year}&of=${chosen.id}`, count: null} : null,
     empty: {why: t('dashboard.none', {year}), todo: t('dashboard.noneTodo'), action: null},
   }
 }
@@ -189,7 +189,7 @@ function coverageSheet(
  */
 export function cascadeCoverageRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
-    path: coveragePath,
+    path: cascadeCoveragePath,
     view: 'performance/cascade/coverage',
     async page(ctx) {
       const {read, reader} = await readCoverage(ctx, deps)

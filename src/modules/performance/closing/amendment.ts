@@ -5,7 +5,7 @@ import {appendAmendmentNumberToTitle, type DocumentBody, toDocumentBlocks} from 
 import {type Day, formatDay} from '#thai'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {listResultNoticeSnapshots} from './closing.store.ts'
-import {type AgencyResultNotice, readClosingNotice} from './closing.ts'
+import {type AgencyResultNotice, readResultNoticeJson} from './closing.ts'
 
 /** An agency's score as it is printed, or null if the agency has no score. */
 type PrintedScore = {agreementId: string; name: string; score: string | null}
@@ -19,7 +19,7 @@ export async function readApprovedYearEndScores(
 ): Promise<ApprovedYearEndScores> {
   const scores = (await listResultNoticeSnapshots(db, decisionId)).map(({agreementId, score, notice}) => ({
     agreementId,
-    name: readClosingNotice(notice).agency,
+    name: readResultNoticeJson(notice).agency,
     score: formatOptionalScore(score),
   }))
   return {approvedOn, scores}

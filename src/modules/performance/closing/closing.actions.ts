@@ -1,21 +1,21 @@
-import {type Deps, insertOrRefuse, type Tx} from '#core'
+import {type Deps, insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict, invalid, type Problem} from '#lib'
 import {
   correctPriorPaperApproval,
   createApprovalSigningPolicyLoader,
   findPaperApproval,
-  resolveProposalDate,
+  resolveSubmissionDate,
   submitForApproval,
-  validateAmendmentDay,
+  validateAmendmentDate,
   validateAmendmentReason,
   withdrawPriorPaperApproval,
-  type YearlyProposal,
+  type YearlyDocumentSubmission,
 } from '#services/approvals'
-import {markFromPaper, type OnPaperHandler} from '#services/from-paper'
+import {type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {amendResultNotice, readApprovedYearEndScores} from './amendment.ts'
-import {findClosing, readClosingRequests} from './closing.store.ts'
+import {findAgreementClosing, listClosingApprovalRequests} from './closing.store.ts'
 import {buildResultNotice, readAgencyScores, toPrintedAgencyScore} from './closing.text.ts'
 import {
   agreementClosingApprovalKindName,
@@ -28,9 +28,9 @@ import {
 /** Returns the id of a year's closing sheet, which is created if it does not exist. @throws Refusal forbidden */
 export async function beginAgreementClosing(tx: Tx, key: YearEndClosingKey): Promise<string> {
   tx.require('propose', closingSubject, key)
-  const existing = await findClosing(tx.db, key)
+  const existing = await findAgreementClosing(tx.db, key)
   const execute = () => agreementClosings.add(tx, null, key, 'begun')
-  return existing?.id ?? insertOrRefuse({execute}, () => conflict('refusal.changed'))
+  return existing?.id ?? insertOrRejectDuplicate({execute}, () => conflict('refusal.changed'))
 }
 
 /**
@@ -38,7 +38,7 @@ export async function beginAgreementClosing(tx: Tx, key: YearEndClosingKey): Pro
  * before the previous approval.
  */
 function validateDay(field: string, stated: Day, {fiscalYear}: YearEndClosingKey, previous?: Day | null): Problem[] {
-  if (previous) return validateAmendmentDay(field, stated, previous)
+  if (previous) return validateAmendmentDate(field, stated, previous)
   const day = fiscalYearEnd(fiscalYear)
   return stated < day ? [buildFieldError(field, 'agreementClosing.problem.beforeEnd', {day})] : []
 }
@@ -49,9 +49,14 @@ function validateDay(field: string, stated: Day, {fiscalYear}: YearEndClosingKey
  * @returns The ID of the approval request.
  * @throws Refusal not-found, forbidden, invalid or conflict.
  */
-export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, input: YearlyProposal): Promise<string> {
+export async function proposeAgreementClosing(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: YearlyDocumentSubmission,
+): Promise<string> {
   const closing = await agreementClosings.lockForUpdate(tx, id, 'propose', null)
-  const requests = await readClosingRequests(tx.db, id)
+  const requests = await listClosingApprovalRequests(tx.db, id)
   if (requests.open) throw conflict('decision.problem.onItsWay')
   const {agencies} = await readAgencyScores(tx.db, closing)
   if (agencies.length === 0) throw conflict('agreementClosing.problem.noAgreements')
@@ -61,7 +66,7 @@ export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, in
     ...validateAmendmentReason(requests, input),
     ...validateDay(
       earlier ? 'doneOn' : 'proposedOn',
-      earlier?.doneOn ?? resolveProposalDate(tx, input),
+      earlier?.doneOn ?? resolveSubmissionDate(tx, input),
       closing,
       previous,
     ),
@@ -69,7 +74,13 @@ export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, in
   if (problems.length > 0) throw invalid(problems)
   agreementClosings.tell(tx, closing, 'proposed', note ? {reason: note} : {})
   if (earlier)
-    await markFromPaper(tx, deps, agreementClosingOnPaperKind, {subjectId: id, unitId: closing.unitId}, earlier)
+    await recordActionDoneOnPaper(
+      tx,
+      deps,
+      agreementClosingOnPaperKind,
+      {subjectId: id, unitId: closing.unitId},
+      earlier,
+    )
   const decisionId = await submitForApproval(tx, deps, {
     ...input,
     matter: agreementClosingApprovalKindName,
@@ -97,10 +108,10 @@ export async function proposeAgreementClosing(tx: Tx, deps: Deps, id: string, in
  */
 async function lockPaperApproval(tx: Tx, entry: {id: string; subjectId: string}) {
   const closing = await agreementClosings.locked(tx, entry.subjectId, null)
-  return {closing, ...findPaperApproval(await readClosingRequests(tx.db, closing.id), entry)}
+  return {closing, ...findPaperApproval(await listClosingApprovalRequests(tx.db, closing.id), entry)}
 }
 
-export const agreementClosingOnPaperHandler: OnPaperHandler = {
+export const agreementClosingOnPaperHandler: PaperActionHandler = {
   label: 'agreementClosing.signedAct',
   subject: closingSubject,
   power: createApprovalSigningPolicyLoader(agreementClosingApprovalKindName),

@@ -11,9 +11,9 @@ import {loadTimeline} from '#services/history'
 import type {Lang} from '#thai'
 import {callout, loadRecordPanels, pageHead} from '#web'
 import {agreementsPath} from '../agreement/agreement.ts'
-import {closingApproval} from './closing.paper.ts'
-import {readClosingRequests} from './closing.store.ts'
-import {readAgencyScores, readClosingWarnings} from './closing.text.ts'
+import {agreementClosingApprovalKind} from './closing.paper.ts'
+import {listClosingApprovalRequests} from './closing.store.ts'
+import {listYearEndScoreWarnings, readAgencyScores} from './closing.text.ts'
 import {
   type AgreementClosing,
   closingPath,
@@ -36,12 +36,12 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Agreement
   const {id} = closing
   const t = translator(lang)
   const path = closingPath(id)
-  const requests = await readClosingRequests(db, id)
+  const requests = await listClosingApprovalRequests(db, id)
   const {open, approved} = requests
   const current = open ?? approved[0]
   const document = current
     ? parseDecisionContent(current)
-    : orNotFound(await buildApprovalRequest(db, closingApproval, id)).document
+    : orNotFound(await buildApprovalRequest(db, agreementClosingApprovalKind, id)).document
   const differences = current ? await listRequestDifferences(deps, db, current) : []
   const {agencies} = await readAgencyScores(db, closing)
   const history = await loadTimeline(deps, caller, closingSubject, id, lang)
@@ -54,7 +54,7 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Agreement
         t('agreementClosing.changed'),
         differences.map(({key, values}) => t(key, values)),
       ),
-      ...buildWarningCallout(t('agreementClosing.gaps'), current ? [] : await readClosingWarnings(db, id, t)),
+      ...buildWarningCallout(t('agreementClosing.gaps'), current ? [] : await listYearEndScoreWarnings(db, id, t)),
     ],
     document: toDocumentView(document),
     notices: agencies.map(({agreement, name}) => ({name, href: resultNoticePath(agreement.id)})),

@@ -5,9 +5,20 @@ import {readSignatureLines} from '#services/documents'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
 import {proposeAgreementClosing} from './closing.actions.ts'
-import {type FinalScore, findClosing, listResultNoticeSnapshots, readClosingRequests} from './closing.store.ts'
-import {buildClosingRequest, readClosingWarnings} from './closing.text.ts'
-import {type AgencyResultNotice, agreementClosings, closingPath, closingSubject, readClosingNotice} from './closing.ts'
+import {
+  type FinalScore,
+  findAgreementClosing,
+  listClosingApprovalRequests,
+  listResultNoticeSnapshots,
+} from './closing.store.ts'
+import {buildClosingApprovalDocument, listYearEndScoreWarnings} from './closing.text.ts'
+import {
+  type AgencyResultNotice,
+  agreementClosings,
+  closingPath,
+  closingSubject,
+  readResultNoticeJson,
+} from './closing.ts'
 
 export const resultNoticeView = 'performance/closing/notice'
 
@@ -36,19 +47,19 @@ export async function readSignedResultNotice(db: Reader, {agreementId, decisionI
     frozen &&
     buildResultNoticePrintout(
       agreementId,
-      readClosingNotice(frozen.notice),
+      readResultNoticeJson(frozen.notice),
       readSignatureLines(step?.signature ?? '[]'),
       closedOn,
     )
   )
 }
 
-export const closingApproval: ApprovalKind = {
+export const agreementClosingApprovalKind: ApprovalKind = {
   label: 'agreementClosing.one',
   subject: closingSubject,
   routes: yearlyDocumentApprovalRoutes,
   href: closingPath,
-  draw: buildClosingRequest,
+  draw: buildClosingApprovalDocument,
   propose: proposeAgreementClosing,
   // The text of the year-end score sheet stays editable after approval. Such edits apply to the next amendment of the
   // sheet.
@@ -57,16 +68,16 @@ export const closingApproval: ApprovalKind = {
     return {record: {subject: closingSubject, subjectId: id, unitId}, href: closingPath(id), stage: 'draft'}
   },
   async earliestDay(db, id) {
-    const closing = await findClosing(db, {id})
+    const closing = await findAgreementClosing(db, {id})
     return closing && fiscalYearEnd(closing.fiscalYear)
   },
-  warnings: ({db}, id, lang) => readClosingWarnings(db, id, translator(lang)),
+  warnings: ({db}, id, lang) => listYearEndScoreWarnings(db, id, translator(lang)),
   async toSign(db, id, signature) {
-    const {open} = await readClosingRequests(db, id)
+    const {open} = await listClosingApprovalRequests(db, id)
     if (!open) return null
     return (await listResultNoticeSnapshots(db, open.id)).map(({agreementId, notice}) => ({
       view: resultNoticeView,
-      model: buildResultNoticePrintout(agreementId, readClosingNotice(notice), signature),
+      model: buildResultNoticePrintout(agreementId, readResultNoticeJson(notice), signature),
     }))
   },
   ended: async (tx, id, {state}) =>

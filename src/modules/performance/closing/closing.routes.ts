@@ -1,9 +1,9 @@
 import {can, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {addYearlyProposalForms, requestDocumentName} from '#services/approvals'
+import {addYearlyDocumentApprovalForms, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showDocument, showDraftDocument} from '#services/documents'
-import {type Ctx, formGroup, loadById, type PageRouteRegistrar, show} from '#web'
+import {type Ctx, createRecordByIdLoader, formGroup, type PageRouteRegistrar, show} from '#web'
 import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
@@ -11,7 +11,7 @@ import {loadAgreementYearContext} from '../dashboard/year-context.ts'
 import {beginAgreementClosing, proposeAgreementClosing} from './closing.actions.ts'
 import {buildAgreementClosingCrumbs, closingPage} from './closing.page.ts'
 import {buildResultNoticePrintout, readSignedResultNotice, resultNoticeView} from './closing.paper.ts'
-import {buildResultNotice, readClosingWarnings} from './closing.text.ts'
+import {buildResultNotice, listYearEndScoreWarnings} from './closing.text.ts'
 import {
   type AgreementClosing,
   agreementClosingApprovalKindName,
@@ -42,24 +42,24 @@ export const closingRoutes: PageRouteRegistrar = (router, deps) => {
     run: (tx, key) => beginAgreementClosing(tx, key),
     redirect: closingPath,
   })
-  const load = loadById(deps, agreementClosings, 'read')
+  const load = createRecordByIdLoader(deps, agreementClosings, 'read')
   router.get(path, async (ctx) => {
     const page = await closingPage(deps, ctx.state.caller, await load(ctx), ctx.state.lang)
     show(ctx, deps, 'performance/closing/show', page)
   })
   router.get(resultNoticePath(':id'), (ctx) => showNotice(ctx, deps))
-  addYearlyProposalForms<AgreementClosing>(router, deps, {
+  addYearlyDocumentApprovalForms<AgreementClosing>(router, deps, {
     path,
     messages,
     subject: closingSubject,
     signedAct: agreementClosingOnPaperKind,
-    load: loadById(deps, agreementClosings, 'propose'),
+    load: createRecordByIdLoader(deps, agreementClosings, 'propose'),
     above: (row, t) => [
       ...buildAgreementClosingCrumbs(row, t),
       {label: formatAgreementClosingTitle(row, t), href: closingPath(row.id)},
     ],
     draftLinks: ({id}, t) => buildDraftLinksNotice(t, requestDocumentName(agreementClosingApprovalKindName), id),
-    warnings: ({id}, t) => readClosingWarnings(deps.db, id, t),
+    warnings: ({id}, t) => listYearEndScoreWarnings(deps.db, id, t),
     propose: proposeAgreementClosing,
   })
 }

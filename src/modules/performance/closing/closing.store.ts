@@ -7,7 +7,7 @@ import {closingPath, closingSubject, newClosingPath, type YearEndClosingKey} fro
 
 export type FinalScore = {agreementId: string; decisionId: string; score: number | null; closedOn: string | null}
 
-export const findClosing = (db: Reader, key: YearEndClosingKey | {id: string}) =>
+export const findAgreementClosing = (db: Reader, key: YearEndClosingKey | {id: string}) =>
   db
     .selectFrom('agreementClosing')
     .selectAll()
@@ -15,7 +15,7 @@ export const findClosing = (db: Reader, key: YearEndClosingKey | {id: string}) =
     .executeTakeFirst()
 
 /** Reads the approval requests of a closing sheet, latest first. */
-export const readClosingRequests = (db: Reader, closingId: string) =>
+export const listClosingApprovalRequests = (db: Reader, closingId: string) =>
   readDocumentApprovalRequests(db, closingSubject, closingId)
 
 /**
@@ -78,9 +78,9 @@ export async function findAgreementClosingUrl(
 ): Promise<string | null> {
   const unitId = await findRootUnitId(db)
   if (unitId === null) return null
-  const closing = await findClosing(db, {unitId, fiscalYear})
+  const closing = await findAgreementClosing(db, {unitId, fiscalYear})
   if (can(ability, 'propose', closingSubject, {unitId}))
     return closing ? closingPath(closing.id) : newClosingPath(fiscalYear)
-  const request = closing && (await readClosingRequests(db, closing.id)).approved[0]
+  const request = closing && (await listClosingApprovalRequests(db, closing.id)).approved[0]
   return request && (await findVisibleDecision(db, ability, request.id))?.readable ? decisionPath(request.id) : null
 }

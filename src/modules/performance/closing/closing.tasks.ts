@@ -1,9 +1,9 @@
 import {type Ability, cached, can, canSome, type Reader} from '#core'
 import {findRootUnitId} from '#modules/compliance'
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import {addDays, type Day, fiscalYearOf} from '#thai'
 import {agreementsPath, parseAgreementPeriods} from '../agreement/agreement.ts'
-import {findClosing, listRecentResultNotices, readClosingRequests} from './closing.store.ts'
+import {findAgreementClosing, listClosingApprovalRequests, listRecentResultNotices} from './closing.store.ts'
 import {readAgencyScores} from './closing.text.ts'
 import {closingPath, closingSubject, newClosingPath, resultNoticePath, type YearEndClosingKey} from './closing.ts'
 
@@ -15,8 +15,8 @@ const noticeDays = 60
  * sheet once an agency has reported on the whole year. HR must amend it if a score later differs from the approved one.
  */
 const readSheetTasks = cached(async (db: Reader, key: YearEndClosingKey): Promise<Task[]> => {
-  const closing = await findClosing(db, key)
-  const requests = closing && (await readClosingRequests(db, closing.id))
+  const closing = await findAgreementClosing(db, key)
+  const requests = closing && (await listClosingApprovalRequests(db, closing.id))
   if (requests?.open) return []
   const {agencies} = await readAgencyScores(db, key)
   const href = closing ? closingPath(closing.id) : newClosingPath(key.fiscalYear)
@@ -57,7 +57,7 @@ async function readNoticeTasks(db: Reader, ability: Ability, today: Day): Promis
  * Returns the tasks about year-end agreement scores. The province's HR is reminded to submit last fiscal year's scores
  * for approval, and an agency is informed that the notice of its final score is ready.
  */
-export const closingTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const closingTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const today = clock.today()
   const unitId = canSome(ability, 'propose', closingSubject) ? await findRootUnitId(db) : null
   if (unitId !== null && can(ability, 'propose', closingSubject, {unitId}))

@@ -19,7 +19,7 @@ import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {formatWeight, hundredPercentWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {highestScore} from '../indicator/score.ts'
 import {type ApprovedYearEndScores, buildScoreChanges, readApprovedYearEndScores} from './amendment.ts'
-import {findClosing, readClosingRequests} from './closing.store.ts'
+import {findAgreementClosing, listClosingApprovalRequests} from './closing.store.ts'
 import {
   type AgencyResultNotice,
   agreementClosingApprovalKindName,
@@ -67,8 +67,8 @@ function describeGaps({agreement, period, reported}: AgencyScore, t: Translate):
 }
 
 /** Warns the proposer and the signer of every agency whose score is missing, incomplete or not verified. */
-export async function readClosingWarnings(db: Reader, id: string, t: Translate): Promise<string[]> {
-  const closing = await findClosing(db, {id})
+export async function listYearEndScoreWarnings(db: Reader, id: string, t: Translate): Promise<string[]> {
+  const closing = await findAgreementClosing(db, {id})
   if (!closing) return []
   const {agencies, unsigned} = await readAgencyScores(db, closing)
   const warnings = agencies.flatMap((agency) =>
@@ -149,14 +149,14 @@ function buildTables(agencies: readonly AgencyScore[], previous: ApprovedYearEnd
   }
 }
 
-export const buildClosingRequest: ApprovalKind['draw'] = async (db, id, frozenNames) => {
-  const closing = await findClosing(db, {id})
+export const buildClosingApprovalDocument: ApprovalKind['draw'] = async (db, id, frozenNames) => {
+  const closing = await findAgreementClosing(db, {id})
   if (!closing) return null
   const {unitId, fiscalYear} = closing
   const {say: freezeName, usedNames: names} = createSubmittedNameLookup(frozenNames)
   const province = freezeName(unitId, (await loadUnitDirectoryOnDate(db)).get(unitId)?.name ?? '')
   const {agencies} = await readAgencyScores(db, closing)
-  const {approved} = await readClosingRequests(db, id)
+  const {approved} = await listClosingApprovalRequests(db, id)
   // An amended score sheet cites the approval that it replaces, and the citation is saved when the sheet is submitted.
   // Older approval requests have no citation. Do not add one to them, because that would change their text.
   const replaced = frozenNames?.amendment === undefined ? approved[0] : undefined

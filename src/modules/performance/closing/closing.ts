@@ -20,7 +20,7 @@ export type AgreementClosing = YearEndClosingKey & {
 const noticeSchema = z.object({title: z.string(), agency: z.string(), document: documentBodySchema})
 export type AgencyResultNotice = z.infer<typeof noticeSchema>
 
-export const readClosingNotice = createImmutableJsonReader('closing notice', noticeSchema)
+export const readResultNoticeJson = createImmutableJsonReader('closing notice', noticeSchema)
 
 declare module '#core' {
   interface Permissions {

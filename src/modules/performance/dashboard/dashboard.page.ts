@@ -19,7 +19,7 @@ import {
   type AgreementYearContext,
   buildAgreementYearLinks,
   buildAgreementYearTabs,
-  coveragePath,
+  cascadeCoveragePath,
   dashboardPath,
 } from './year-context.ts'
 
@@ -273,7 +273,7 @@ function buildTiles(chosen: ScoredAgreement, scored: readonly ScoredAgreement[],
             uncarried,
             covered.length > 0,
             t('dashboard.weight', {weight: formatWeight(sumUnassignedWeight(covered))}),
-            `${coveragePath}?year=${year}&of=${agreement.id}`,
+            `${cascadeCoveragePath}?year=${year}&of=${agreement.id}`,
           ),
         ]
       : []),

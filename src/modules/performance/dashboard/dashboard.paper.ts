@@ -21,11 +21,11 @@ import {type AgreementDashboardData, buildAgreementSummary} from './dashboard.pa
 import {
   buildDashboardIndicatorRow,
   describeScoreSource,
+  formatFullScoreTarget,
   formatIndicatorStatus,
   formatIndicatorValue,
-  formatTopTarget,
 } from './indicator-row.ts'
-import type {MeasuredIndicator, ScoredAgreement} from './scoring.ts'
+import type {IndicatorWithResultsAndStatus, ScoredAgreement} from './scoring.ts'
 import {type AgreementYearContext, dashboardPath} from './year-context.ts'
 
 /**
@@ -106,7 +106,7 @@ export function dashboardSheet(
 
 function buildIndicatorCells(
   {agreement, outdated}: ScoredAgreement,
-  measured: MeasuredIndicator,
+  measured: IndicatorWithResultsAndStatus,
   {t, lang, nameOf}: AgreementYearContext,
 ): ExportCellValue[] {
   const {indicator, results} = measured
@@ -129,7 +129,7 @@ function buildIndicatorCells(
     indicator.name,
     toNumberCell(indicator.weight, hundredPercentWeight / 100),
     indicator.measure,
-    highest === undefined ? formatTopTarget(indicator, period, t) : toNumberCell(highest, indicatorValueScale),
+    highest === undefined ? formatFullScoreTarget(indicator, period, t) : toNumberCell(highest, indicatorValueScale),
     last ? last.period : null,
     last
       ? isNumber && last.value !== null

@@ -11,8 +11,8 @@ import {
 import {indicatorPath} from '../indicator/result.ts'
 import {highestScore, lowestScore} from '../indicator/score.ts'
 import {formatOutdatedReportWarning} from '../report/outdated.ts'
-import type {IndicatorStatus, MeasuredIndicator, ScoredAgreement} from './scoring.ts'
-import type {DashboardIndicatorRow, YearResult} from './year.store.ts'
+import type {IndicatorStatus, IndicatorWithResultsAndStatus, ScoredAgreement} from './scoring.ts'
+import type {DashboardIndicatorRow, ScoredIndicatorResult} from './year.store.ts'
 
 /** The dimensions of an indicator's sparkline, in SVG units. */
 const width = 72
@@ -23,7 +23,11 @@ const edge = 4
  * Builds a sparkline of an indicator's scores over the year, scaled from the lowest to the highest possible score.
  * Returns null if nothing was reported.
  */
-function trendLine(results: readonly Pick<YearResult, 'period' | 'score'>[], scale: AgreementScale, t: Translate) {
+function trendLine(
+  results: readonly Pick<ScoredIndicatorResult, 'period' | 'score'>[],
+  scale: AgreementScale,
+  t: Translate,
+) {
   const last = results.at(-1)
   if (!last) return null
   const low = lowestScore(scale)
@@ -52,7 +56,7 @@ const tones = {
  * Returns a note for an overdue indicator whose last reported result was behind target or had no data. The status
  * 'overdue' alone would hide that fact. Returns null for other indicators.
  */
-const describeOverdueWeakness = ({standing, weakness}: MeasuredIndicator, t: Translate): string | null =>
+const describeOverdueWeakness = ({standing, weakness}: IndicatorWithResultsAndStatus, t: Translate): string | null =>
   standing === 'awaited' && weakness ? t('dashboard.lastResult', {standing: t(`dashboard.standing.${weakness}`)}) : null
 
 /**
@@ -60,7 +64,7 @@ const describeOverdueWeakness = ({standing, weakness}: MeasuredIndicator, t: Tra
  * overdue and its last reported result was poor, the text mentions that too.
  */
 export const formatIndicatorStatus = (
-  measured: MeasuredIndicator,
+  measured: IndicatorWithResultsAndStatus,
   keyPrefix: 'standing' | 'why',
   t: Translate,
 ): string =>
@@ -119,13 +123,17 @@ export function describeScoreSource(scored: ScoredAgreement, t: Translate): stri
 }
 
 /** The target that earns full points in a period. */
-export function formatTopTarget(indicator: IndicatorTargetColumns, period: number, t: Translate): string {
+export function formatFullScoreTarget(indicator: IndicatorTargetColumns, period: number, t: Translate): string {
   if (indicator.direction === 'yes-no') return t('layout.yes')
   const highest = getTargetsForPeriod(indicator, period).at(-1)
   return highest === undefined ? t('dashboard.noTarget') : formatIndicatorNumber(highest)
 }
 
-export function buildDashboardIndicatorRow(measured: MeasuredIndicator, scale: AgreementScale, t: Translate) {
+export function buildDashboardIndicatorRow(
+  measured: IndicatorWithResultsAndStatus,
+  scale: AgreementScale,
+  t: Translate,
+) {
   const {indicator, results, standing, weakness, trend, atStake} = measured
   const last = results.at(-1)
   const period = last?.period ?? fullYearPeriod
@@ -137,7 +145,7 @@ export function buildDashboardIndicatorRow(measured: MeasuredIndicator, scale: A
     name: indicator.name,
     weight: formatWeight(indicator.weight),
     measure: indicator.measure,
-    target: formatTopTarget(indicator, period, t),
+    target: formatFullScoreTarget(indicator, period, t),
     targetPeriod:
       indicator.direction === 'yes-no' ? null : t(isOfYear ? 'dashboard.wholeYear' : 'dashboard.period', {period}),
     value: last ? formatIndicatorValue(last.value, indicator, t) : null,

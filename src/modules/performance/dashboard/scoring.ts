@@ -10,7 +10,12 @@ import {sumIndicatorWeights} from '../indicator/indicator.ts'
 import {calculateWeightedScore, highestScore, levelPointsByScale, lowestScore} from '../indicator/score.ts'
 import type {OutdatedReport} from '../report/outdated.ts'
 import {getReportVerificationState, type VerificationState} from '../report/report.ts'
-import type {AgreementScoringData, DashboardAgreementRow, DashboardIndicatorRow, YearResult} from './year.store.ts'
+import type {
+  AgreementScoringData,
+  DashboardAgreementRow,
+  DashboardIndicatorRow,
+  ScoredIndicatorResult,
+} from './year.store.ts'
 
 /**
  * An indicator's status on the dashboard. `coming` means that no result is expected yet, because no reporting period
@@ -42,7 +47,7 @@ const middleScore = (scale: AgreementScale): number => {
  * from `findLatestEndedPeriod`.
  */
 export function getIndicatorStatus(
-  results: readonly YearResult[],
+  results: readonly ScoredIndicatorResult[],
   ended: number | null,
   scale: AgreementScale,
 ): IndicatorStatus {
@@ -59,20 +64,20 @@ type Weakness = 'behind' | 'no-data'
  * Returns 'behind' if an indicator's latest result is behind target, 'no-data' if it has no value, and otherwise null.
  * Whether a newer result is overdue makes no difference.
  */
-function findWeakness(results: readonly YearResult[], scale: AgreementScale): Weakness | null {
+function findWeakness(results: readonly ScoredIndicatorResult[], scale: AgreementScale): Weakness | null {
   const standing = getIndicatorStatus(results, null, scale)
   return standing === 'behind' || standing === 'no-data' ? standing : null
 }
 
-export function getIndicatorTrend(results: readonly YearResult[]): IndicatorTrend | null {
+export function getIndicatorTrend(results: readonly ScoredIndicatorResult[]): IndicatorTrend | null {
   const [before, last] = results.slice(-2)
   if (!before || !last) return null
   return last.score === before.score ? 'same' : last.score > before.score ? 'better' : 'worse'
 }
 
-export type MeasuredIndicator = {
+export type IndicatorWithResultsAndStatus = {
   indicator: DashboardIndicatorRow
-  results: readonly YearResult[]
+  results: readonly ScoredIndicatorResult[]
   standing: IndicatorStatus
   /**
    * The latest reporting period that has ended, such as 6 for the first six months, or null if none has. `standing`
@@ -91,7 +96,7 @@ export type MeasuredIndicator = {
 export type ScoredAgreement = {
   agreement: DashboardAgreementRow
   ended: number | null
-  measured: MeasuredIndicator[]
+  measured: IndicatorWithResultsAndStatus[]
   /**
    * The agreement's score as shown on all pages. It comes from the year-end score sheet once that is signed, and from
    * `calculatedScore` until then.
@@ -146,10 +151,12 @@ export function scoreAgreements(read: AgreementScoringData, today: Day): ScoredA
     const {scale} = agreement
     const ended = findLatestEndedPeriod(readJson(agreement.periods), agreement.fiscalYear, today)
     const agreed = indicatorsOf.get(agreement.id) ?? none
-    const measured = agreed.map((indicator): MeasuredIndicator => {
+    const measured = agreed.map((indicator): IndicatorWithResultsAndStatus => {
       const last = lastOf(indicator)
       const waits = last?.score === null
-      const own = (resultsOf.get(indicator.id) ?? none).filter((row): row is YearResult => !waits && row.score !== null)
+      const own = (resultsOf.get(indicator.id) ?? none).filter(
+        (row): row is ScoredIndicatorResult => !waits && row.score !== null,
+      )
       const score = own.at(-1)?.score ?? lowestScore(scale)
       return {
         indicator,
@@ -181,7 +188,9 @@ export function scoreAgreements(read: AgreementScoringData, today: Day): ScoredA
  * The indicators that cost an agreement the most points, the worst first. Left out are those not due yet and those with
  * full points.
  */
-export const rankAtRiskIndicators = (measured: readonly MeasuredIndicator[]): MeasuredIndicator[] =>
+export const rankAtRiskIndicators = (
+  measured: readonly IndicatorWithResultsAndStatus[],
+): IndicatorWithResultsAndStatus[] =>
   measured
     .filter(({standing, atStake}) => atStake > 0 && standing !== 'coming')
     .sort((a, b) => b.atStake - a.atStake || a.indicator.number - b.indicator.number)

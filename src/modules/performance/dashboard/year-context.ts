@@ -5,12 +5,12 @@ import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, getPageReader, type PageReaderWithActor, parseQueryParams} from '#web'
-import {agreementsPath, formatAgreementMakerName} from '../agreement/agreement.ts'
+import {type Ctx, getPageViewerContext, type PageViewerContextWithActor, parseQueryParams} from '#web'
+import {agreementsPath, formatResponsiblePartyName} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
 import type {DashboardAgreementRow} from './year.store.ts'
 
-export type AgreementYearContext = PageReaderWithActor & {
+export type AgreementYearContext = PageViewerContextWithActor & {
   year: number
   nameOf(agreement: Pick<DashboardAgreementRow, 'level' | 'unitId' | 'officialId' | 'makerName'>): string
 }
@@ -20,7 +20,7 @@ export type AgreementYearContext = PageReaderWithActor & {
  * @throws Refusal not-found if the user may see no agreements at all.
  */
 export async function loadAgreementYearContext(ctx: Ctx, deps: Deps): Promise<AgreementYearContext> {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
   const yearParam = parseQueryParams(ctx).year ?? ''
@@ -28,17 +28,17 @@ export async function loadAgreementYearContext(ctx: Ctx, deps: Deps): Promise<Ag
   return {
     ...reader,
     year: /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today),
-    nameOf: (agreement) => formatAgreementMakerName(agreement, directory.get(agreement.unitId)?.label),
+    nameOf: (agreement) => formatResponsiblePartyName(agreement, directory.get(agreement.unitId)?.label),
   }
 }
 
 export const dashboardPath = `${agreementsPath}/dashboard`
-export const coveragePath = `${agreementsPath}/coverage`
+export const cascadeCoveragePath = `${agreementsPath}/coverage`
 
 const tabPaths = {
   dashboard: dashboardPath,
   agreements: agreementsPath,
-  coverage: coveragePath,
+  coverage: cascadeCoveragePath,
   own: indicatorsPath,
 } as const
 type TabName = keyof typeof tabPaths

@@ -41,7 +41,7 @@ export type DashboardIndicatorRow = Pick<
  */
 type SentResult = Pick<IndicatorResultTable, 'indicatorId' | 'period' | 'value' | 'score'> &
   ReportVerification & {sentScore: number | null; assessment?: {reportedValue: number | null; reason: string} | null}
-export type YearResult = SentResult & {score: number}
+export type ScoredIndicatorResult = SentResult & {score: number}
 
 /** Agreements with their indicators and results, as far as a reader may see them. */
 export type AgreementScoringData = {

@@ -7,7 +7,7 @@ import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
 import {formatIndicatorValue, listScoreCaveats} from './indicator-row.ts'
-import {type MeasuredIndicator, type ScoredAgreement, scoreAgreements} from './scoring.ts'
+import {type IndicatorWithResultsAndStatus, type ScoredAgreement, scoreAgreements} from './scoring.ts'
 import {findAgreementSeriesKey, loadAgreementScoringData} from './year.store.ts'
 import {type AgreementYearContext, loadAgreementYearContext} from './year-context.ts'
 
@@ -23,7 +23,7 @@ const shareOfFull = ({score, agreement}: ScoredAgreement): number | null =>
  */
 const normaliseName = (name: string): string => name.replace(/[^\p{L}\p{M}\p{N}]/gu, '').toLowerCase()
 
-type ComparedIndicator = {name: string; cells: (MeasuredIndicator | null)[]}
+type ComparedIndicator = {name: string; cells: (IndicatorWithResultsAndStatus | null)[]}
 
 /**
  * Matches indicators across years by name, listing those of the latest year first. `years` is in chronological order.

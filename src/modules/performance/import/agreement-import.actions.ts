@@ -12,7 +12,7 @@ import {addRowNote, deleteUploadedFile, type ImportHandler, type ImportParameter
 import {addDays, addMonths, fiscalYearStart} from '#thai'
 import {buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements, findVisibleAgreement} from '../agreement/agreement.store.ts'
-import {formatAgreementMakerName, isAgreementInForce, parseAgreementPeriods} from '../agreement/agreement.ts'
+import {formatResponsiblePartyName, isAgreementInForce, parseAgreementPeriods} from '../agreement/agreement.ts'
 import {formatWeight, hundredPercentWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {findAgreementDraft, lockAgreementDraft, saveDraftIndicators} from '../indicator/indicator.actions.ts'
@@ -31,9 +31,9 @@ import {
 } from './agreement-import.ts'
 import {
   buildIndicatorImportColumns,
-  dashboardColumns,
-  fractionColumns,
+  dashboardExportKeyColumns,
   maxAgreementImportRows,
+  numeratorDenominatorColumns,
   resultImportColumns,
 } from './columns.ts'
 import {type ImportedIndicator, isIndicatorUnchanged, parseIndicatorRows} from './indicator-rows.ts'
@@ -78,7 +78,7 @@ export async function createAgreementImportHandler(
     // example, the second target is level 2 on one scale and 75 points on the other.
     form: {
       name: draft ? `indicators:${draft.agreement.scale}` : 'results',
-      columns: [...columns, ...(draft ? [] : fractionColumns), ...dashboardColumns],
+      columns: [...columns, ...(draft ? [] : numeratorDenominatorColumns), ...dashboardExportKeyColumns],
       target: await buildAgreementImportTarget(db, agreement, what),
       maxRows: maxAgreementImportRows,
     },
@@ -128,7 +128,7 @@ async function filterRowsForAgreement(
     maker && framework ? normaliseForMatching(maker + framework) : null
   const sides = new Set(table.rows.flatMap(({values}) => sideOf(values) ?? []))
   if (what === indicatorImportKind && sides.size <= 1) return table
-  const maker = formatAgreementMakerName(agreement, (await loadUnitDirectoryOnDate(db)).get(agreement.unitId)?.label)
+  const maker = formatResponsiblePartyName(agreement, (await loadUnitDirectoryOnDate(db)).get(agreement.unitId)?.label)
   const own = langs.map((lang) => sideOf({maker, framework: frameworkName(agreement.framework, lang)}))
   const monthsOf = ({period = ''}: TableRow['values']) =>
     /^(?:รอบ)?(3|6|9|12)(?:เดือน)?$/.exec(normaliseImportText(period))?.[1] ?? what

@@ -14,7 +14,7 @@ import {
   type Ctx,
   confirmButton,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   type PageViewerContext,
   type Routes,
@@ -49,9 +49,9 @@ import {
 import {
   type AgreementImportColumn,
   buildIndicatorImportColumns,
-  fractionColumns,
   importAgencyColumn,
   maxAgreementImportRows,
+  numeratorDenominatorColumns,
   resultImportColumns,
 } from './columns.ts'
 import type {AgreementImportRow} from './read-rows.ts'
@@ -196,7 +196,7 @@ function resultsTemplate(
     periodSheetName(target) ?? '',
     [
       ...resultImportColumns,
-      ...(indicators.some((row) => parseIndicatorFraction(row)) ? fractionColumns : []),
+      ...(indicators.some((row) => parseIndicatorFraction(row)) ? numeratorDenominatorColumns : []),
       ...(target.agency ? [importAgencyColumn] : []),
     ],
     indicators.map((row) => ({
@@ -263,7 +263,7 @@ const loadImportContext = (ctx: Ctx, {db}: Deps) => loadAgreementImportContext(d
 
 async function sendTemplate(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
-  const {t} = getPageReader(ctx, deps)
+  const {t} = getPageViewerContext(ctx, deps)
   if (ctx.params.what === indicatorImportKind) {
     const row = await loadAgreementForAction(ctx, deps, 'draft')
     const {agreement, indicators} = (await findAgreementDraft(db, row)) ?? (await loadAgreementAsDraft(db, row))
@@ -290,7 +290,7 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
   const writes = can(ability, row.what === indicatorImportKind ? 'draft' : 'report', 'Agreement', agreement)
   if (!writes) throw notFound()
   show(ctx, deps, 'performance/import/preview', {
-    ...previewPage(agreement, row, writes, getPageReader(ctx, deps)),
+    ...previewPage(agreement, row, writes, getPageViewerContext(ctx, deps)),
     reading: buildImportPanel(ctx, await findUploadedTable(deps, id), row.state === 'read'),
   })
 }

@@ -1,6 +1,6 @@
 // The columns of the workbooks for indicators and results, both for writing and for reading.
 import {translator} from '#core'
-import {buildVocabulary, type Column as TableColumn} from '#lib/tables'
+import {buildAllowedValuesMatcher, type Column as TableColumn} from '#lib/tables'
 import {listExportedHeadings} from '#services/imports'
 import {indicatorValueDecimalPlaces, scoreUnitsPerPoint, weightDecimalPlaces} from '../decimal.ts'
 import type {AgreementScale} from '../framework/framework.ts'
@@ -14,7 +14,7 @@ export const maxAgreementImportRows = 500
 const thai = translator('th')
 const english = translator('en')
 
-const directionLabels = buildVocabulary(
+const directionLabels = buildAllowedValuesMatcher(
   'direction',
   indicatorDirections.map((value) => ({
     value,
@@ -117,7 +117,7 @@ export const resultImportColumns: AgreementImportColumn[] = [
  * The numerator and denominator columns of a result with a formula. They come after the other columns, because other
  * software may rely on those columns' positions.
  */
-export const fractionColumns = ['numerator', 'denominator'].map(
+export const numeratorDenominatorColumns = ['numerator', 'denominator'].map(
   (field): AgreementImportColumn => ({
     field,
     heading: thai(`agreement.field.${field}`),
@@ -143,7 +143,7 @@ const dashboardColumn = (field: string, key: string, ...also: string[]): Agreeme
 export const importAgencyColumn = dashboardColumn('maker', 'dashboard.agency.title')
 
 /** The columns of the dashboard's yearly export that identify each row's agency, framework and period. */
-export const dashboardColumns = [
+export const dashboardExportKeyColumns = [
   importAgencyColumn,
   dashboardColumn('framework', 'dashboard.frameworks'),
   dashboardColumn('period', 'dashboard.periodTitle', 'รอบ', 'รอบการรายงาน'),

@@ -3,10 +3,10 @@ import type {Problem} from '#lib'
 import {cleanCell, decodeRowPosition, type ParsedTable, type TableRow} from '#lib/tables'
 import {collectColumnProblems} from '#services/imports'
 import {calculateResultValue, listImplausibleResultWarnings, type ResultCalculationBasis} from '../indicator/figures.ts'
-import {fractionFields, indicatorResultFields} from '../indicator/indicator.fields.ts'
+import {indicatorResultFields, numeratorDenominatorFields} from '../indicator/indicator.fields.ts'
 import {parseIndicatorFraction} from '../indicator/measurement.ts'
 import {type ResultGrid, type ResultGridRow, validateIndicatorResult} from '../report/grid.ts'
-import {fractionColumns, resultImportColumns} from './columns.ts'
+import {numeratorDenominatorColumns, resultImportColumns} from './columns.ts'
 import {type AgreementImportRow, listClearedColumns, normaliseImportText, parseRowWithFields} from './read-rows.ts'
 import {stripIndicatorNumbering, stripUnitOfMeasure} from './result-cells.ts'
 
@@ -48,7 +48,7 @@ function changedParts({values}: TableRow, known: ResultGridRow | undefined) {
   const figureOf = (part: 'numerator' | 'denominator') =>
     stripUnitOfMeasure(values[part] ?? '', /\(([^()]+)\)$/.exec(fraction[part])?.[1] ?? '')
   const typed = {numerator: figureOf('numerator'), denominator: figureOf('denominator')}
-  const {data, problems} = parseRowWithFields(fractionFields(fraction), typed)
+  const {data, problems} = parseRowWithFields(numeratorDenominatorFields(fraction), typed)
   const isStored = data?.numerator === known.result?.numerator && data?.denominator === known.result?.denominator
   return {parts: isStored && values.value ? null : data, problems}
 }
@@ -84,7 +84,7 @@ export function parseResultRows({rows, reading}: ParsedTable, grid: ResultGrid):
         ? validateIndicatorResult(known, {...parsed.data, ...figures, notDue})
         : []),
     ]
-    const all = collectColumnProblems(row, [...resultImportColumns, ...fractionColumns], wrong)
+    const all = collectColumnProblems(row, [...resultImportColumns, ...numeratorDenominatorColumns], wrong)
     if (!indicator || !parsed.data || all.length > 0)
       return {...payload, problems: all, outcome: 'refused', input: null}
     seen.add(indicator.id)

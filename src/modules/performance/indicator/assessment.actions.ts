@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {agreements} from '../agreement/agreement.store.ts'
 import {lockAgreementReport} from '../report/report.store.ts'
@@ -26,7 +26,7 @@ export async function assessIndicatorResult(
   if (!(await lockAgreementReport(tx.db, agreementId, period))?.sentOn) throw conflict('agreement.problem.notReported')
   const result = await lockIndicatorResult(tx.db, id, period)
   if (!result || result.score === null) throw conflict('agreement.assessment.noResult')
-  assertUnchanged(result, version)
+  assertVersionUnchanged(result, version)
   const score = calculateIndicatorScore({
     scale,
     direction: indicator.direction,

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Reader, type Tx} from '#core'
+import {assertVersionUnchanged, can, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, type Problem, Refusal} from '#lib'
 import {findDepartedOfficialIds, findExpectedLeaverIds, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {isBeingCorrected} from '#services/approvals'
@@ -14,7 +14,7 @@ import type {AgreementChangeTable, AgreementTable, IndicatorTable, RollUpMethod}
 import type {IndicatorInput} from './indicator.fields.ts'
 import {
   deleteIndicator,
-  indicatorEvents,
+  indicatorAuditDefinition,
   insertIndicators,
   isIndicatorCascaded,
   listAgreementIndicators,
@@ -24,7 +24,7 @@ import {
   sumIndicatorWeights,
   targetFieldNames,
   validateIndicatorTargets,
-  validateSumRollUp,
+  validateSummedPercentageIndicator,
   validateWeightLimit,
 } from './indicator.ts'
 import {buildMeasurementColumns, type MeasurementInput, validateMeasurement} from './measurement.fields.ts'
@@ -106,13 +106,13 @@ export async function addIndicator(tx: Tx, agreementId: string, input: Indicator
     ...buildRecordedByColumns(tx),
   }
   await saveDraftIndicators(tx, draft, [...draft.indicators, row])
-  agreements.tell(tx, draft.agreement, 'indicator-added', {after: indicatorEvents.fieldsOf(row)})
+  agreements.tell(tx, draft.agreement, 'indicator-added', {after: indicatorAuditDefinition.fieldsOf(row)})
   return row.id
 }
 
 function requireDraftIndicator({indicators}: AgreementDraft, id: string, version: number): IndicatorTable {
   const row = orNotFound(indicators.find((each) => each.id === id))
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   return row
 }
 
@@ -163,14 +163,14 @@ async function saveChanged(
   fields: Partial<IndicatorTable>,
 ): Promise<void> {
   const changed = {...row, ...fields, version: row.version + 1}
-  const problems = fields.rollUp ? validateSumRollUp(changed, 'rollUp') : []
+  const problems = fields.rollUp ? validateSummedPercentageIndicator(changed, 'rollUp') : []
   if (problems.length > 0) throw invalid(problems)
   await saveDraftIndicators(
     tx,
     draft,
     draft.indicators.map((each) => (each === row ? changed : each)),
   )
-  agreements.tell(tx, draft.agreement, 'indicator-changed', indicatorEvents.changed(row, fields))
+  agreements.tell(tx, draft.agreement, 'indicator-changed', indicatorAuditDefinition.changed(row, fields))
 }
 
 /**
@@ -197,7 +197,10 @@ export async function reassignIndicatorOwner(
     await agreementChanges.update(tx, change, {
       newEdition: JSON.stringify({...edition, indicators: edition.indicators.map(withOwner)}),
     })
-  agreements.tell(tx, agreement, 'indicator-changed', {...indicatorEvents.changed(row, {ownerOfficialId}), reason})
+  agreements.tell(tx, agreement, 'indicator-changed', {
+    ...indicatorAuditDefinition.changed(row, {ownerOfficialId}),
+    reason,
+  })
 }
 
 export async function removeIndicator(tx: Tx, agreementId: string, id: string, version: number): Promise<void> {
@@ -212,7 +215,7 @@ export async function removeIndicator(tx: Tx, agreementId: string, id: string, v
   // the agreement's own party removes it, the assignment stays, and the missing indicator is listed as a deviation.
   if (row.parentId && can(tx.ability, 'verify', 'Agreement', draft.agreement))
     await deleteCascadedWeight(tx.db, agreementId, row.parentId)
-  agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicatorEvents.fieldsOf(row)})
+  agreements.tell(tx, draft.agreement, 'indicator-removed', {before: indicatorAuditDefinition.fieldsOf(row)})
 }
 
 /** Sets the weights of all indicators, which must add up to 100. @throws Refusal invalid at the last weight */

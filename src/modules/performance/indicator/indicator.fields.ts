@@ -1,21 +1,25 @@
 // The fields of an indicator, and those of its result for a period.
 import {field, type VersionedInput} from '#web'
-import {choice, optionalYesNo} from '#web/fields'
+import {optionalYesNo, requiredChoice} from '#web/fields'
 import {
   hundredPercentWeight,
   indicatorValueDecimalPlaces,
   indicatorValueScale,
   weightDecimalPlaces,
 } from '../decimal.ts'
-import {optionalDecimal, requiredDecimal} from '../decimal-field.ts'
+import {optionalScaledDecimalSchema, requiredScaledDecimalSchema} from '../decimal-field.ts'
 import type {IndicatorTable} from '../tables.ts'
 import type {ResultCalculationBasis} from './figures.ts'
 import {indicatorDirections} from './indicator.ts'
 import type {IndicatorFraction} from './measurement.ts'
 
-export const weightSchema = requiredDecimal({places: weightDecimalPlaces, min: 1, max: hundredPercentWeight})
+export const weightSchema = requiredScaledDecimalSchema({
+  places: weightDecimalPlaces,
+  min: 1,
+  max: hundredPercentWeight,
+})
 
-const valueSchema = optionalDecimal({places: indicatorValueDecimalPlaces})
+const valueSchema = optionalScaledDecimalSchema({places: indicatorValueDecimalPlaces})
 
 /** The field for one level's target. Its label is set by the form, because it depends on the agreement's scale. */
 const target = field.custom({kind: 'text', optional: true, width: 'figure'}, valueSchema)
@@ -35,7 +39,7 @@ export const indicatorFields = {
           help: t(`agreement.directionHelp.${value}`),
         })),
     },
-    choice(indicatorDirections),
+    requiredChoice(indicatorDirections),
   ),
   target1: target,
   target2: target,
@@ -62,10 +66,13 @@ const numericValueField = (measure: string) =>
 const fractionPartField = (name: string, values: Record<string, string>, min: number) =>
   field.custom(
     {kind: 'text', label: `agreement.field.${name}Of`, values, optional: true, width: 'medium', max: 40},
-    optionalDecimal({places: indicatorValueDecimalPlaces, min}),
+    optionalScaledDecimalSchema({places: indicatorValueDecimalPlaces, min}),
   )
 
-export const fractionFields = ({numerator, denominator}: Pick<IndicatorFraction, 'numerator' | 'denominator'>) => ({
+export const numeratorDenominatorFields = ({
+  numerator,
+  denominator,
+}: Pick<IndicatorFraction, 'numerator' | 'denominator'>) => ({
   numerator: fractionPartField('numerator', {name: numerator}, 0),
   denominator: fractionPartField('denominator', {name: denominator}, 1),
 })
@@ -83,7 +90,7 @@ export const indicatorResultFields = (indicator?: IndicatorTable) => ({
   }),
 })
 
-export const notDueField: field.Field<boolean | null> = field.checkbox({help: 'agreement.field.notDueHelp'})
+export const resultNotYetDueField: field.Field<boolean | null> = field.checkbox({help: 'agreement.field.notDueHelp'})
 
 export type IndicatorResultInput = VersionedInput<ReturnType<typeof indicatorResultFields>> &
   Partial<ResultCalculationBasis> & {notDue?: boolean | null}

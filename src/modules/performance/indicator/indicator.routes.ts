@@ -4,7 +4,7 @@ import {z} from 'zod'
 import type {Deps, Translate} from '#core'
 import {conflict, orNotFound, pluckIds} from '#lib'
 import {withTextCorrection} from '#services/approvals'
-import {type Ctx, confirmButton, field, formGroup, getPageReader, type Routes, translatorFor} from '#web'
+import {type Ctx, confirmButton, field, formGroup, getPageViewerContext, type Routes, translatorFor} from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {agreementPath, parseAgreementPeriods} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
@@ -92,7 +92,7 @@ export function indicatorRoutes(router: Routes, deps: Deps): void {
     version: ({row}) => row.version,
     async model({agreement, row}, shown, ctx) {
       const page = await shown.page()
-      const baselines = await loadIndicatorBaselines(deps.db, agreement, [row], getPageReader(ctx, deps))
+      const baselines = await loadIndicatorBaselines(deps.db, agreement, [row], getPageViewerContext(ctx, deps))
       return {
         ...page,
         lead: [page.lead, ...baselines.values()].join(' · '),

@@ -12,7 +12,7 @@ import {describeIndicatorFormula, describePeriodTargets} from './measurement.ts'
  * Defines how indicators appear in audit trail events. Do not write rows with this object: use `saveDraftIndicators`,
  * because edits to a signed agreement are stored in its pending amendment instead of the indicator table.
  */
-export const indicatorEvents = withEvents('indicator', {
+export const indicatorAuditDefinition = withEvents('indicator', {
   subject: agreementSubject,
   of: 'agreementId',
   event: 'performance.agreement',

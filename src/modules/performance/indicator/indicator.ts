@@ -84,7 +84,7 @@ const periodTargetsFit = (row: IndicatorTable, scale: AgreementScale): boolean =
  * Percentages cannot simply be added. So if a percentage indicator sums the results of subordinate agreements, this
  * checks that it defines a numerator and a denominator.
  */
-export const validateSumRollUp = (row: IndicatorTable, field: string): Problem[] =>
+export const validateSummedPercentageIndicator = (row: IndicatorTable, field: string): Problem[] =>
   row.rollUp === 'sum' && row.direction !== 'yes-no' && isPercentageIndicator(row) && row.fraction === null
     ? [buildProblem(field, 'noSum', {number: row.number})]
     : []
@@ -110,6 +110,8 @@ export function validateIndicatorsForSigning(
     ...counted
       .filter((row) => !periodTargetsFit(row, scale))
       .map(({id, number}) => ({...buildProblem('', 'periodTargets', {number}), id})),
-    ...counted.flatMap((row) => validateSumRollUp(row, '').map((problem) => ({...problem, id: row.id}))),
+    ...counted.flatMap((row) =>
+      validateSummedPercentageIndicator(row, '').map((problem) => ({...problem, id: row.id})),
+    ),
   ]
 }

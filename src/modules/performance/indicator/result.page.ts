@@ -1,7 +1,7 @@
 import {can} from '#core'
 import type {FileView} from '#services/files'
 import {fiscalYearOf} from '#thai'
-import {type Column, fact, listPage, type PageReaderWithActor, type PageViewerContext, pageHead} from '#web'
+import {type Column, fact, listPage, type PageViewerContext, type PageViewerContextWithActor, pageHead} from '#web'
 import type {AgreementWithUnitName} from '../agreement/agreement.store.ts'
 import {isAgreementInForce} from '../agreement/agreement.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
@@ -170,7 +170,7 @@ type OwnedIndicatorRow = IndicatorTable & {
 }
 
 /** Builds the page `/indicators`, which lists the indicators that the user is responsible for. */
-export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, today, t}: PageReaderWithActor) {
+export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, today, t}: PageViewerContextWithActor) {
   const place = {
     ...pageHead(t('agreement.own.title')),
     lead: t('agreement.own.lead', {count: rows.length}),

@@ -5,7 +5,7 @@ import {conflict, forbidden, invalid, notFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, getPageReader, idParam, type Routes, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {agreementById} from '../agreement/agreement.store.ts'
 import {buildAgreementCrumbs} from '../agreement/agreement-crumbs.ts'
 import {isRollUpMandatory} from '../report/grid.ts'
@@ -17,7 +17,12 @@ import {resultAssessmentPath} from './assessment.ts'
 import {loadIndicatorBaselines} from './baseline.store.ts'
 import {listImplausibleResultWarnings, resultToFormValues, validateResultFigures} from './figures.ts'
 import {findIndicatorOwner, reassignIndicatorOwner} from './indicator.actions.ts'
-import {fractionFields, indicatorFields, indicatorResultFields, notDueField} from './indicator.fields.ts'
+import {
+  indicatorFields,
+  indicatorResultFields,
+  numeratorDenominatorFields,
+  resultNotYetDueField,
+} from './indicator.fields.ts'
 import {findVisibleIndicator, listOwnedIndicators, loadIndicatorOwnerNames} from './indicator.store.ts'
 import {parseIndicatorFraction} from './measurement.ts'
 import {canReportIndicator, recordIndicatorResult} from './result.actions.ts'
@@ -29,7 +34,7 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: indicatorsPath,
     async page(ctx) {
-      const reader = getPageReader(ctx, deps)
+      const reader = getPageViewerContext(ctx, deps)
       const {officialId} = reader.actor
       if (officialId === null) throw notFound()
       const rows = await listOwnedIndicators(deps.db, reader.ability, officialId)
@@ -59,17 +64,17 @@ export function indicatorResultRoutes(router: Routes, deps: Deps): void {
       return {indicator, agreement, period, results, result, hasNotDue}
     },
     fields: {
-      ...fractionFields({numerator: '', denominator: ''}),
+      ...numeratorDenominatorFields({numerator: '', denominator: ''}),
       ...indicatorResultFields(),
-      notDue: notDueField,
+      notDue: resultNotYetDueField,
       evidence: field.files({label: 'agreement.field.evidenceFiles', accept: buildAcceptAttribute()}),
     },
     adapt({indicator, hasNotDue}) {
       const fraction = parseIndicatorFraction(indicator)
       return {
-        ...(fraction ? fractionFields(fraction) : {numerator: null, denominator: null}),
+        ...(fraction ? numeratorDenominatorFields(fraction) : {numerator: null, denominator: null}),
         ...indicatorResultFields(indicator),
-        notDue: hasNotDue ? notDueField : null,
+        notDue: hasNotDue ? resultNotYetDueField : null,
       }
     },
     widgets: ({indicator}) =>
@@ -176,7 +181,7 @@ async function loadRequestedIndicator(ctx: Ctx, {db}: Deps) {
 
 async function showIndicator(ctx: Ctx, deps: Deps): Promise<void> {
   const {indicator, agreement} = await loadRequestedIndicator(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const reports = await listAgreementReports(deps.db, agreement.id)
   const all = await listResultsOfIndicator(deps.db, indicator.id)
   const results = canReportIndicator(reader.ability, agreement, indicator) ? all : filterSubmittedResults(all, reports)

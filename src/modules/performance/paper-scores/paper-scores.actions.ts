@@ -3,13 +3,13 @@
 import {type Caller, can, type Deps, type NewRow, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import type {ParsedTable} from '#lib/tables'
-import {isOwnFile, listOfficialIdsAndNames} from '#modules/personnel'
+import {isOwnPersonnelFile, listOfficialIdsAndNames} from '#modules/personnel'
 import {
-  buildRecordingContext,
+  buildSignerCheckContext,
   isSamePerson,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
   type PaperEntryTarget,
+  recordActionDoneOnPaper,
   type ScannedPaper,
   type SignerCheckContext,
 } from '#services/from-paper'
@@ -231,8 +231,8 @@ async function recordResults(
   const paper = {...input, doneOn: input.doneOn ?? tx.today}
   assertAfterEnd(round, paper.doneOn)
   const on = {subjectId: round.id, unitId: round.unitId}
-  await markFromPaper(tx, deps, 'appraisal-scores', on, paper, {
-    power: await loadScoresSigningPolicy(buildRecordingContext(tx, deps), on, taken),
+  await recordActionDoneOnPaper(tx, deps, 'appraisal-scores', on, paper, {
+    power: await loadScoresSigningPolicy(buildSignerCheckContext(tx, deps), on, taken),
   })
   const sharesByOfficial = Map.groupBy(shares, ({officialId}) => officialId)
   const dropped: string[] = []
@@ -276,7 +276,7 @@ async function recordResults(
 export async function withdrawImportedScore(tx: Tx, {id, roundId}: {id: string; roundId: string}, reason: string) {
   const round = await lockEditableAppraisalRound(tx, roundId, ...announcedStates)
   const form = await appraisalForms.lockForUpdate(tx, id, 'edit', null)
-  if (await isOwnFile(tx, form.officialId)) throw forbidden()
+  if (await isOwnPersonnelFile(tx, form.officialId)) throw forbidden()
   if (!isImportedAppraisal(form)) throw conflict('paperScores.problem.notFromPaper')
   const own = await listAppraisalSegments(tx.db, id)
   if (own.length > 0) {
@@ -298,7 +298,7 @@ export async function withdrawImportedScore(tx: Tx, {id, roundId}: {id: string; 
   await syncAppraisalRoundState(tx, round, 'scores-corrected')
 }
 
-export const appraisalScoresOnPaperHandler: OnPaperHandler = {
+export const appraisalScoresOnPaperHandler: PaperActionHandler = {
   label: 'paperScores.act',
   subject: roundSubject,
   power: async (typing, on) =>

@@ -1,6 +1,6 @@
 // The routes that import appraisal scores from a workbook. The workbook is validated again on every preview, because
 // the personnel register may have changed.
-import {assertUnchanged, can, type Deps, type Translate} from '#core'
+import {assertVersionUnchanged, can, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {decodeRowPosition, type ParsedTable} from '#lib/tables'
 import {commonPaperRecordFields, createSignerSuggestions} from '#services/from-paper'
@@ -16,7 +16,7 @@ import {
   tableUploadField,
 } from '#services/imports'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, idParam, loadById, type Routes, translatorFor} from '#web'
+import {type Ctx, createRecordByIdLoader, field, formGroup, idParam, type Routes, translatorFor} from '#web'
 import {buildAppraisalCrumbs} from '../appraisal/appraisal.page.ts'
 import {appraisalFormPath, appraisalSubject} from '../appraisal/appraisal.ts'
 import {loadRequestedAppraisal} from '../appraisal/appraisal-form.routes.ts'
@@ -56,7 +56,7 @@ function preview(rows: readonly ScoreImportRow[], {reading}: ParsedTable, t: Tra
 }
 
 export function paperScoresRoutes(router: Routes, deps: Deps): void {
-  const editable = loadById(deps, appraisalRounds, 'edit')
+  const editable = createRecordByIdLoader(deps, appraisalRounds, 'edit')
   const form = formGroup<AppraisalRoundTable>(router, deps, {
     messages: 'paperScores',
     load: editable,
@@ -124,7 +124,7 @@ export function paperScoresRoutes(router: Routes, deps: Deps): void {
       }
     },
     run(tx, {id, sent, table}, input, {version}) {
-      assertUnchanged({version: sent.version}, version)
+      assertVersionUnchanged({version: sent.version}, version)
       return importAppraisalScores(tx, deps, id, table, input)
     },
     flash: (count) => ({key: 'paperScores.form.apply.said', values: {count}}),

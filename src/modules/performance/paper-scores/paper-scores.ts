@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import type {Message} from '#lib'
 import {buildPeriodImportTarget, type ImportTableDefinition} from '#lib/tables'
-import {loadExpectedImportAgency, personColumns} from '#modules/personnel'
+import {loadExpectedImportAgency, officialIdentityColumns} from '#modules/personnel'
 import type {ColumnProblem} from '#services/imports'
 import type {AppraisalRoundTable, AppraisalTable} from '../appraisal/tables.ts'
 import {roundPath} from '../round/round.ts'
@@ -17,7 +17,7 @@ export const scoreImportFormat: ImportTableDefinition = {
   name: 'appraisal-scores',
   people: true,
   maxRows: maxScoreImportRows,
-  columns: [...personColumns, scoreColumn, gradeColumn],
+  columns: [...officialIdentityColumns, scoreColumn, gradeColumn],
 }
 
 export const buildScoreImportFormat = async (

@@ -11,13 +11,13 @@ import {
   listOfficialsToAppraise,
   listRoundAppraisalSegments,
   listRoundAppraisals,
-  loadOverlappingAppraisalCheck,
+  loadAppraisalOverlapPredicate,
 } from '../appraisal/forms.store.ts'
 import {listRoundUnitIds, loadAppraisalHierarchy} from '../appraisal/hierarchy.store.ts'
 import {findGradeForScore} from '../appraisal/score.ts'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {hundredPercentWeight, weightDecimalPlaces} from '../decimal.ts'
-import {requiredDecimal} from '../decimal-field.ts'
+import {requiredScaledDecimalSchema} from '../decimal-field.ts'
 import {normaliseImportText, parseRowWithFields} from '../import/read-rows.ts'
 import {listUnitIdsWithOwnRound} from '../round/round.store.ts'
 import {parseRatingBands} from '../round/round.ts'
@@ -26,7 +26,7 @@ import {type ScoreImportRow, scoreImportFormat} from './paper-scores.ts'
 const scoreFields = {
   score: field.custom(
     {kind: 'number'},
-    requiredDecimal({places: weightDecimalPlaces, min: 0, max: hundredPercentWeight}),
+    requiredScaledDecimalSchema({places: weightDecimalPlaces, min: 0, max: hundredPercentWeight}),
   ),
 }
 
@@ -58,7 +58,7 @@ export async function loadScoreImportContext({db, ability}: ReadContext, round: 
   )
   const known = new Map((await listRoundAppraisals(db, round.id)).map((form) => [form.officialId, form]))
   const shares = await listRoundAppraisalSegments(db, round.id)
-  const isElsewhere = await loadOverlappingAppraisalCheck(db, round)
+  const isElsewhere = await loadAppraisalOverlapPredicate(db, round)
 
   function obstacle(officialId: string): string | null {
     const form = known.get(officialId)

@@ -8,7 +8,7 @@ import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documen
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
 import {listUnitHeadRoles} from '../agreement/parties.ts'
-import {formatIndicatorValue, formatTopTarget} from '../dashboard/indicator-row.ts'
+import {formatFullScoreTarget, formatIndicatorValue} from '../dashboard/indicator-row.ts'
 import {getReportingPeriodEnd} from '../dashboard/scoring.ts'
 import {formatScore, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
@@ -113,7 +113,7 @@ export function buildAgreementReportDocument({
         place: indicator.number,
         name: `${indicator.name} (${indicator.measure})`,
         weight: formatWeight(indicator.weight),
-        target: `${formatTopTarget(indicator, period, translateToThai)}${isScoredAgainstAnnualTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
+        target: `${formatFullScoreTarget(indicator, period, translateToThai)}${isScoredAgainstAnnualTargets(indicator, period) ? ' (ทั้งปี)' : ''}`,
         // Use a short label for 'not due', because a numeric column does not wrap. The full wording is in the notes.
         value: result?.score === null ? 'รอวัดผล' : value,
         score: formatOptionalScore(result?.score) ?? '-',

@@ -7,7 +7,7 @@ import {type RowSelection, requireSelectedRows} from '#web'
 import {addAgreement, buildRecordedByColumns} from '../agreement/agreement.actions.ts'
 import {agreements} from '../agreement/agreement.store.ts'
 import {parseAgreementPeriods} from '../agreement/agreement.ts'
-import {adaptIndicatorToTerms} from '../agreement/change.actions.ts'
+import {adaptIndicatorToScaleAndPeriods} from '../agreement/change.actions.ts'
 import {createAgreementPartyFinder, getAgreementPartyLookupDate} from '../agreement/parties.ts'
 import {isLowerAgreementLevel, recordIndicatorCascaded} from '../cascade/cascade.actions.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
@@ -17,15 +17,15 @@ import {
   saveDraftIndicators,
   updateDraftIndicator,
 } from '../indicator/indicator.actions.ts'
-import {indicatorEvents} from '../indicator/indicator.store.ts'
+import {indicatorAuditDefinition} from '../indicator/indicator.store.ts'
 import {
   listAgreementRenewals,
-  listOwnerlessIndicatorCopies,
+  listOwnerlessRenewedIndicators,
   loadServingOfficialUnits,
   loadYearAgreementsWithIndicators,
   mapUnitsToSuccessors,
 } from './renewal.store.ts'
-import {type AgreementWithIndicators, buildAgreementPartyKey, findMissingIndicators} from './renewal.ts'
+import {type AgreementWithIndicators, buildAgreementPartyKey, listIndicatorsNotYetCopied} from './renewal.ts'
 
 const ownerIds = (agreement?: AgreementWithIndicators) => agreement?.indicators.map((row) => row.ownerOfficialId) ?? []
 
@@ -108,13 +108,13 @@ export async function renewAgreements(tx: Tx, deps: Deps, year: number, ticks: R
  * Makes a departing official's successor the owner of next year's copies of an indicator. Those copies were created
  * without an owner because the official was leaving, so they do not appear in the official's handover list.
  */
-export async function reassignIndicatorCopies(
+export async function assignRenewedIndicatorsToSuccessor(
   tx: Tx,
   indicatorId: string,
   successorId: string,
   reason: string,
 ): Promise<void> {
-  for (const copy of await listOwnerlessIndicatorCopies(tx.db, tx.ability, indicatorId)) {
+  for (const copy of await listOwnerlessRenewedIndicators(tx.db, tx.ability, indicatorId)) {
     const ownerOf = await createOwnerFilter(tx, [successorId], copy.fiscalYear)
     if (ownerOf(successorId, copy.unitId)) await reassignIndicatorOwner(tx, copy, successorId, reason)
   }
@@ -147,8 +147,8 @@ async function copyIndicators(
 ) {
   const draft = await lockAgreementDraft(tx, id)
   const {agreement} = draft
-  const copies = findMissingIndicators(draft.indicators, source.indicators).map((row) => ({
-    ...adaptIndicatorToTerms(row, source.scale, agreement.scale, parseAgreementPeriods(agreement)),
+  const copies = listIndicatorsNotYetCopied(draft.indicators, source.indicators).map((row) => ({
+    ...adaptIndicatorToScaleAndPeriods(row, source.scale, agreement.scale, parseAgreementPeriods(agreement)),
     id: newId(),
     agreementId: id,
     parentId: null,
@@ -157,7 +157,8 @@ async function copyIndicators(
     ...buildRecordedByColumns(tx),
   }))
   await saveDraftIndicators(tx, draft, [...draft.indicators, ...copies])
-  for (const row of copies) agreements.tell(tx, agreement, 'indicator-added', {after: indicatorEvents.fieldsOf(row)})
+  for (const row of copies)
+    agreements.tell(tx, agreement, 'indicator-added', {after: indicatorAuditDefinition.fieldsOf(row)})
 }
 
 /**

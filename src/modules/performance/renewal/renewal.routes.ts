@@ -6,7 +6,7 @@ import {
   bulkSelectionFields,
   type Ctx,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   parseQueryParams,
@@ -15,7 +15,7 @@ import {
   toRowSelection,
   validateRowSelection,
 } from '#web'
-import {agreementPath, agreementsPath, isAgreementInForce, renewalPath} from '../agreement/agreement.ts'
+import {agreementPath, agreementRenewalPath, agreementsPath, isAgreementInForce} from '../agreement/agreement.ts'
 import {buildAgreementYearLinks} from '../dashboard/year-context.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {planAgreementRenewals, renewAgreements} from './renewal.actions.ts'
@@ -26,10 +26,10 @@ const daysAhead = 61
 
 export function agreementRenewalRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'agreement'})('renewal', {
-    path: renewalPath,
+    path: agreementRenewalPath,
     wording: 'agreement.renewal',
     load(ctx: Ctx) {
-      const {ability, today} = getPageReader(ctx, deps)
+      const {ability, today} = getPageViewerContext(ctx, deps)
       if (!canSome(ability, 'draft', 'Agreement')) throw forbidden()
       const years = [fiscalYearOf(today), fiscalYearOf(today) + 1]
       const year = Number(parseQueryParams(ctx).year ?? fiscalYearOf(addDays(today, daysAhead)))
@@ -39,15 +39,15 @@ export function agreementRenewalRoutes(router: Routes, deps: Deps): void {
     fields: bulkSelectionFields,
     view: 'ticks',
     async model({year, years}, shown, ctx) {
-      const reader = getPageReader(ctx, deps)
+      const reader = getPageViewerContext(ctx, deps)
       const {ability, t} = reader
       const plan = await planAgreementRenewals(deps, deps.db, ability, year)
       const values = {year, before: year - 1}
       const place = {
         ...pageHead(t('agreement.renewal.title'), {label: t('agreement.many'), href: `${agreementsPath}?year=${year}`}),
         lead: t('agreement.renewal.lead', values),
-        address: `${renewalPath}?year=${year}`,
-        tabs: [{label: t('list.fiscalYear'), tabs: buildAgreementYearLinks(renewalPath, year, years)}],
+        address: `${agreementRenewalPath}?year=${year}`,
+        tabs: [{label: t('list.fiscalYear'), tabs: buildAgreementYearLinks(agreementRenewalPath, year, years)}],
         heads: ['agreement.field.maker', 'agreement.field.framework', 'agreement.renewal.outcome'],
         none: t('agreement.renewal.none', values),
         act: {verb: t('agreement.renewal.submit'), total: plan.filter(({hasWork}) => hasWork).length},

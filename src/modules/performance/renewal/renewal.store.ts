@@ -40,7 +40,7 @@ export async function loadYearAgreementsWithIndicators(
   return rows.map((row) => ({...row, indicators: byAgreement.get(row.id) ?? []}))
 }
 
-export const listOwnerlessIndicatorCopies = (db: Reader, ability: Ability, indicatorId: string) =>
+export const listOwnerlessRenewedIndicators = (db: Reader, ability: Ability, indicatorId: string) =>
   db
     .selectFrom('indicator')
     .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')

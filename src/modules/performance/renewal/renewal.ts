@@ -33,7 +33,7 @@ export const buildAgreementPartyKey = ({
 export const isRenewalOfMergedUnit = ({source, side}: Pick<AgreementRenewal, 'source' | 'side'>): boolean =>
   side.officialId === null && side.unitId !== source.unitId
 
-export const findMissingIndicators = (
+export const listIndicatorsNotYetCopied = (
   target: readonly IndicatorTable[],
   source: readonly IndicatorTable[],
 ): IndicatorTable[] =>
@@ -51,7 +51,7 @@ export function shouldCopyIndicators(
   const offered = renewal.source.indicators
   if (state !== 'draft' || indicators.some(({previousId}) => offered.some(({id}) => id === previousId))) return false
   return (
-    findMissingIndicators(indicators, offered).length > 0 &&
+    listIndicatorsNotYetCopied(indicators, offered).length > 0 &&
     (isRenewalOfMergedUnit(renewal) || indicators.every(({previousId}) => previousId))
   )
 }

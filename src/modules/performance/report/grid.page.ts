@@ -12,7 +12,7 @@ import {
 import {formatIndicatorValue} from '../dashboard/indicator-row.ts'
 import {formatIndicatorNumber, formatWeight} from '../decimal.ts'
 import {findPreviousResult, resultToFormValues} from '../indicator/figures.ts'
-import {fractionFields, indicatorResultFields} from '../indicator/indicator.fields.ts'
+import {indicatorResultFields, numeratorDenominatorFields} from '../indicator/indicator.fields.ts'
 import {
   describeIndicatorFormula,
   describeRollUpMethod,
@@ -41,7 +41,7 @@ function buildRowFields(row: ResultGridRow | undefined): Fields {
     // combined, but always parsed. A choice submitted from an outdated page therefore gets an error instead of being
     // ignored.
     ...(!row || (row.carriers.length > 0 && row.indicator.direction !== 'yes-no') ? {rollUp} : {}),
-    ...(fraction && fractionFields(fraction)),
+    ...(fraction && numeratorDenominatorFields(fraction)),
     value: value.widget.kind === 'radios' ? field.custom({...value.widget, kind: 'select'}, value.schema) : value,
     note: field.withSchema(field.textarea(8000, {optional: true, rows: 1}), note.schema),
     notDue: field.checkbox(),

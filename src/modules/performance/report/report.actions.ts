@@ -1,10 +1,10 @@
-import {type Action, assertUnchanged, can, type Deps, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {
   hasInterestInDocument,
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
+  recordActionDoneOnPaper,
   type ScannedPaper,
   withdrawPaperEntries,
 } from '#services/from-paper'
@@ -43,7 +43,7 @@ async function lockReportForAction(tx: Tx, id: string, period: number, action: A
   const agreement = await agreements.lockForUpdate(tx, id, action, null)
   if (!isAgreementInForce(agreement)) throw conflict('agreement.problem.notSigned')
   const report = orNotFound(await lockAgreementReport(tx.db, id, period))
-  assertUnchanged(report, version)
+  assertVersionUnchanged(report, version)
   return {agreement, report, about: {unitId: agreement.unitId, after: {period}}}
 }
 
@@ -153,7 +153,7 @@ export async function recordAgreementReportFromLetter(
   assertAfterEnd(report, doneOn)
   await saveAgreementReportText(tx, id, period, {achievements, obstacles, plans, version})
   const on = {subjectId: id, unitId: agreement.unitId, partId: report.id}
-  await markFromPaper(tx, deps, 'agreement-reported', on, input)
+  await recordActionDoneOnPaper(tx, deps, 'agreement-reported', on, input)
   await submitAgreementReport(tx, deps, id, period, version + 1, doneOn)
 }
 
@@ -161,7 +161,7 @@ export async function recordAgreementReportFromLetter(
  * The handlers for a report recorded from a letter. There is no `withdraw` handler, because the record is withdrawn by
  * reopening the report.
  */
-export const agreementReportOnPaperHandler: OnPaperHandler = {
+export const agreementReportOnPaperHandler: PaperActionHandler = {
   label: 'agreement.report.letter.act',
   subject: agreementSubject,
   // Flag a conflict of interest if the user enters the paper report on their own agreement, because the date that they

@@ -2,7 +2,16 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {listFileViewsByRecord} from '#services/files'
 import {commonPaperRecordFields, createSignerSuggestions} from '#services/from-paper'
-import {type Ctx, type FormState, field, formGroup, getPageReader, initialFormState, type Routes, show} from '#web'
+import {
+  type Ctx,
+  type FormState,
+  field,
+  formGroup,
+  getPageViewerContext,
+  initialFormState,
+  type Routes,
+  show,
+} from '#web'
 import {buildAgreementCrumbs, formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
 import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {loadCascadedResults} from '../cascade/roll-up.store.ts'
@@ -67,7 +76,7 @@ export function agreementReportRoutes(router: Routes, deps: Deps): void {
     view: 'performance/report/grid',
     async model({grid}, shown, ctx) {
       const page = await shown.page()
-      const reader = getPageReader(ctx, deps)
+      const reader = getPageViewerContext(ctx, deps)
       const files = await listFileViewsByRecord(
         deps,
         indicatorResultSubject,
@@ -151,7 +160,7 @@ async function loadReportPage(
 ) {
   const {agreement, report} = record
   const {db} = deps
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const seesDrafts = can(reader.ability, 'report', 'Agreement', agreement)
   const indicators = await listAgreementIndicators(db, agreement.id)
   const results = seesDrafts || report.sentOn !== null ? await listAgreementResults(db, agreement.id) : []

@@ -12,7 +12,7 @@ import {
   withEvents,
 } from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {maxOpenItems} from '#web'
+import {maxUnfinishedWorkItems} from '#web'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {loadCascadedResults} from '../cascade/roll-up.store.ts'
 import {formatScore} from '../decimal.ts'
@@ -94,7 +94,7 @@ export const listOverdueAgreementReports = (db: Reader, ability: Ability, today:
     .orderBy((is) => is('agreement.level', '=', 'person'))
     .orderBy('agreementReport.endsOn')
     .orderBy('agreementReport.id')
-    .limit(maxOpenItems)
+    .limit(maxUnfinishedWorkItems)
     .execute()
 
 /**

@@ -1,11 +1,11 @@
 // Corrects the date on which a round's results were released, because appraisers may have notified their staff before
 // HR released the results in Mukda.
-import {assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {listPaperEntries, paperEntryPath} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
-import {findEarliestPostReleaseDate, moveReleaseDate} from './release-date.store.ts'
+import {findEarliestEventDateAfterRelease, updateAppraisalReleaseDates} from './release-date.store.ts'
 import {lockEditableAppraisalRound} from './round.actions.ts'
 import {appraisalRounds} from './round.store.ts'
 import {roundSubject} from './round.ts'
@@ -40,14 +40,14 @@ type Correction = ReasonOnlyInput & {toldOn: Day; version: number}
  */
 export async function correctReleaseDate(tx: Tx, id: string, {toldOn, reason, version}: Correction): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'open', 'told')
-  assertUnchanged(round, version)
+  assertVersionUnchanged(round, version)
   const former = requireRoundReleaseDate(round)
   if (await findImportedScoresCorrectionPath(tx.db, round)) throw conflict('refusal.changed')
   if (toldOn > tx.today) throw invalidField('toldOn', 'appraisal.problem.notYet')
   if (toldOn < round.endsOn) throw invalidField('toldOn', 'appraisal.problem.beforeEnd', {day: round.endsOn})
-  const latest = await findEarliestPostReleaseDate(tx.db, id, former)
+  const latest = await findEarliestEventDateAfterRelease(tx.db, id, former)
   if (latest && toldOn > latest) throw invalidField('toldOn', 'appraisalRound.releaseDate.tooLate', {day: latest})
-  await moveReleaseDate(tx.db, id, former, toldOn)
+  await updateAppraisalReleaseDates(tx.db, id, former, toldOn)
   await appraisalRounds.change(tx, round, {toldOn}, 'release-corrected', {
     before: {toldOn: former},
     after: {toldOn},

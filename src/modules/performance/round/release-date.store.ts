@@ -5,7 +5,7 @@ import type {Day} from '#thai'
  * Returns the earliest date of anything that must follow a round's first release: a later release, an acknowledgement,
  * a grievance or the publication of top ratings.
  */
-export async function findEarliestPostReleaseDate(
+export async function findEarliestEventDateAfterRelease(
   db: Reader,
   roundId: string,
   releasedOn: Day,
@@ -24,7 +24,7 @@ export async function findEarliestPostReleaseDate(
     .sort()[0]
 }
 
-export const moveReleaseDate = (db: Writer, roundId: string, from: Day, to: Day) =>
+export const updateAppraisalReleaseDates = (db: Writer, roundId: string, from: Day, to: Day) =>
   db
     .updateTable('appraisal')
     .set((set) => ({toldOn: to, version: set('version', '+', 1)}))

@@ -62,7 +62,7 @@ export async function loadScoresForSalaryIncrease(
  * Returns an official's total appraisal score in these rounds, if the user may overwrite it with a score from a signed
  * paper list.
  */
-export async function findReplaceableScore(
+export async function findScoreOverwritableByImport(
   db: Reader,
   ability: Ability,
   roundIds: readonly string[],

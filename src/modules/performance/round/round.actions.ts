@@ -1,8 +1,8 @@
-import {assertUnchanged, can, type Deps, type NewRow, type Office, type Reader, type Tx} from '#core'
+import {assertVersionUnchanged, can, type Deps, type NewRow, type Office, type Reader, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   buildSigningPolicyForOffices,
   correctPriorPaperApproval,
   submitForApproval,
@@ -10,13 +10,13 @@ import {
 } from '#services/approvals'
 import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {
-  markFromPaper,
-  type OnPaperHandler,
+  type PaperActionHandler,
   type PaperEntryTarget,
+  recordActionDoneOnPaper,
   type ScannedPaper,
   type SignerCheckContext,
 } from '#services/from-paper'
-import {announcementRegisterCode, validateTypedNumber} from '#services/registers'
+import {announcementRegisterCode, validateEnteredDocumentNumber} from '#services/registers'
 import {readSetting} from '#services/settings'
 import {addDays, addMonths, type Day, fiscalYearStart} from '#thai'
 import type {AppraisalRoundState, AppraisalRoundTable} from '../appraisal/tables.ts'
@@ -135,7 +135,7 @@ export async function lockEditableAppraisalRound(
 export async function updateAppraisalRoundRules(tx: Tx, id: string, input: RoundRulesInput): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'draft')
   const {bands, forAll, byType, version, ...rules} = input
-  assertUnchanged(round, version)
+  assertVersionUnchanged(round, version)
   const grades = parseRatingBands(round).map(({grade}, at) => ({grade, from: bands[at]?.from ?? 0}))
   const competencies: Competencies = {
     forAll,
@@ -153,7 +153,7 @@ const distinctLines = (text: string) => [...new Set(text.split('\n').map((line) 
 export const roundWithdrawal = appraisalRounds.withdrawal({
   async lock(tx, id, version) {
     const round = await lockEditableAppraisalRound(tx, id, 'draft')
-    if (version !== null) assertUnchanged(round, version)
+    if (version !== null) assertVersionUnchanged(round, version)
     return round
   },
 })
@@ -162,7 +162,7 @@ export const roundWithdrawal = appraisalRounds.withdrawal({
  * Submits a round's announcement for approval.
  * @returns The ID of the approval request.
  */
-export async function proposeRound(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+export async function proposeRound(tx: Tx, deps: Deps, id: string, input: ApprovalSubmissionInput): Promise<string> {
   const round = await lockEditableAppraisalRound(tx, id, 'draft')
   await appraisalRounds.change(tx, round, {state: 'proposed'}, 'proposed')
   return submitForApproval(tx, deps, {matter: appraisalRoundApprovalKindName, subjectId: id, ...input})
@@ -202,7 +202,7 @@ export async function announceRound(
 ): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'approved')
   const {version, scan, signerChanges, ...published} = input
-  assertUnchanged(round, version)
+  assertVersionUnchanged(round, version)
   if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
   if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
     throw invalidField('announcedOn', 'appraisalRound.problem.beforeApproval', {day: round.approvedOn})
@@ -230,7 +230,7 @@ export async function assertValidAnnouncementNumber(
   field: string,
   typed: {text: string; on: string},
 ) {
-  const problem = await validateTypedNumber(
+  const problem = await validateEnteredDocumentNumber(
     tx.db,
     {provinceId: unitId, code: announcementRegisterCode},
     {...typed, cited: true},
@@ -259,9 +259,9 @@ export async function recordRoundAnnouncementFromPaper(
   input: SignedAnnouncementInput,
 ): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'draft')
-  assertUnchanged(round, input.version)
+  assertVersionUnchanged(round, input.version)
   const {doneOn, paperNumber} = input
-  await markFromPaper(tx, deps, 'appraisal-announced', {subjectId: id, unitId: round.unitId}, input)
+  await recordActionDoneOnPaper(tx, deps, 'appraisal-announced', {subjectId: id, unitId: round.unitId}, input)
   await assertValidAnnouncementNumber(tx, round, 'paperNumber', {text: paperNumber, on: doneOn})
   await appraisalRounds.change(tx, round, {state: 'proposed'}, 'proposed')
   const route = (await roundById(tx.db, id))?.unitKind === 'province' ? 'governor' : 'unit-head'
@@ -277,7 +277,11 @@ export async function recordRoundAnnouncementFromPaper(
   await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, id, {on: doneOn})
 }
 
-export const canManageRoundPaperRecord: NonNullable<OnPaperHandler['mayKeep']> = async (db, ability, {subjectId}) => {
+export const canManageRoundPaperRecord: NonNullable<PaperActionHandler['mayKeep']> = async (
+  db,
+  ability,
+  {subjectId},
+) => {
   const round = await roundById(db, subjectId)
   return round !== undefined && mayEditRound(ability, round)
 }
@@ -300,7 +304,7 @@ export async function loadRoundSigningPolicy(
   })
 }
 
-export const roundAnnouncementOnPaperHandler: OnPaperHandler = {
+export const roundAnnouncementOnPaperHandler: PaperActionHandler = {
   label: 'appraisalRound.fromPaper.act',
   subject: roundSubject,
   power: loadRoundSigningPolicy,

@@ -4,13 +4,13 @@ import {field, type VersionedInput} from '#web'
 import {buildFieldError, requiredLineList} from '#web/fields'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight, hundredPercentWeight, weightDecimalPlaces} from '../decimal.ts'
-import {requiredDecimal} from '../decimal-field.ts'
+import {requiredScaledDecimalSchema} from '../decimal-field.ts'
 import {buildNumberedRowKeys} from '../forms.ts'
 import {competencyPositionTypes} from './competencies.ts'
 import {getRoundScheme, parseRatingBands, parseRoundCompetencies} from './round.ts'
 import type {AppraisalScheme, RatingBand} from './scheme.ts'
 
-const percent = requiredDecimal({places: weightDecimalPlaces, min: 0, max: hundredPercentWeight})
+const percent = requiredScaledDecimalSchema({places: weightDecimalPlaces, min: 0, max: hundredPercentWeight})
 
 /**
  * Builds a form field for the minimum score of each rating band, highest band first. The lowest band always starts at

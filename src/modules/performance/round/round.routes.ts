@@ -1,8 +1,8 @@
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
-import {buildProposalForm, decisionPath, decisionStateBadge, paperApprovalFields} from '#services/approvals'
+import {buildSubmitForApprovalForm, decisionPath, decisionStateBadge, paperApprovalFields} from '#services/approvals'
 import {showDestroyedRecord} from '#services/disposal'
-import {buildDraftLinksNotice, originalFields, showIssuedDocument, signerNote} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedOriginalFields, signerNote} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
@@ -13,7 +13,7 @@ import {
   correctionReason,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   loadPriorYearBacklogCard,
   loadRecordPanels,
@@ -143,7 +143,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   form('propose', {
     path: `${roundRoutePattern}/proposal`,
     requireOpen: requireState('draft'),
-    ...buildProposalForm(roundApproval.routes, 'appraisalRound.field'),
+    ...buildSubmitForApprovalForm(roundApproval.routes, 'appraisalRound.field'),
     page: ({id}, t) => ({
       callout: buildDraftLinksNotice(t, roundAnnouncementTemplate.name, id, `${roundPath(id)}/print`),
     }),
@@ -153,7 +153,7 @@ export function roundRoutes(router: Routes, deps: Deps): void {
   form('publish', {
     path: `${roundRoutePattern}/announcement`,
     requireOpen: requireState('approved'),
-    fields: {...roundPublicationFields, ...originalFields},
+    fields: {...roundPublicationFields, ...signedOriginalFields},
     values: () => ({announcedOn: deps.clock.today()}),
     version: (round) => round.version,
     questions: (round, input) =>
@@ -218,7 +218,7 @@ export async function loadRequestedAppraisalRound(ctx: Ctx, deps: Deps): Promise
 }
 
 async function loadRounds(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {actor} = ctx.state.caller
   if (!canSome(reader.ability, 'read', roundSubject)) throw forbidden()
   const now = fiscalYearOf(reader.today)
@@ -241,7 +241,7 @@ async function loadRounds(ctx: Ctx, deps: Deps) {
 
 async function showRound(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await loadRoundIncludingDestroyed(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {id, destroyedOn} = round
   if (destroyedOn) {
     const above = [appraisalsCrumb(reader.t)]

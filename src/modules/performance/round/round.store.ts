@@ -1,4 +1,4 @@
-import {type Ability, cachedRows, can, entity, type Reader, translator, visible} from '#core'
+import {type Ability, can, entity, type Reader, runQueryWithCache, translator, visible} from '#core'
 import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
@@ -65,7 +65,7 @@ export const listAppraisalRoundsOfYear = (
   ability: Ability,
   fiscalYear: number,
 ): Promise<AppraisalRoundRow[]> =>
-  cachedRows(
+  runQueryWithCache(
     db,
     visibleRows(db, ability)
       .where('appraisalRound.fiscalYear', '=', fiscalYear)
@@ -100,7 +100,7 @@ export function listEarlierUnfinishedRounds(
 
 /** The fiscal years that have rounds, the latest first. */
 export async function listAppraisalRoundYears(db: Reader, ability: Ability): Promise<number[]> {
-  const rows = await cachedRows(
+  const rows = await runQueryWithCache(
     db,
     db
       .selectFrom('appraisalRound')

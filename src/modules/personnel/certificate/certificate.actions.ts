@@ -1,6 +1,6 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, originalFields} from '#services/documents'
+import {archiveIssuedDocument, attachSignedOriginal, signedOriginalFields} from '#services/documents'
 import {certificateRegisterCode, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
 import {fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
@@ -46,7 +46,7 @@ export const certificateNumberingFields = {
     optional: true,
     usualWithin: 30,
   }),
-  ...originalFields,
+  ...signedOriginalFields,
 }
 
 type CertificateRequest = Input<typeof certificateRequestFields>

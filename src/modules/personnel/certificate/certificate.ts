@@ -4,7 +4,7 @@
 import {z} from 'zod'
 import {createImmutableJsonReader} from '#lib'
 import {buildBodyFromStandardWording} from '#services/documents'
-import {addDays, bahtText, type Day, formatBaht, formatDay, fullName} from '#thai'
+import {addDays, type Day, formatBaht, formatDay, fullName, spellOutBahtAmount} from '#thai'
 import {formatPositionName, type PersonnelType} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
@@ -68,7 +68,7 @@ export function buildCertificateBody(
       ตำแหน่ง: position.filter(Boolean).join(' '),
       หน่วยงาน: unit,
       เวลาราชการ: `${serves}${periodsText(row.enteredOn, breaks)} ${gone ? end : 'จนถึงปัจจุบัน'}`,
-      เงินเดือน: salary === null ? '' : `ได้รับ${pay} เดือนละ ${formatBaht(salary)} บาท (${bahtText(salary)})`,
+      เงินเดือน: salary === null ? '' : `ได้รับ${pay} เดือนละ ${formatBaht(salary)} บาท (${spellOutBahtAmount(salary)})`,
     },
     optional: {วัตถุประสงค์: purpose === null ? '' : `หนังสือรับรองฉบับนี้ออกให้เพื่อ${purpose.replace(/^(ใช้)?เพื่อ/, '')}`},
   })

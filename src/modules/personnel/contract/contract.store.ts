@@ -1,5 +1,5 @@
 import {type RawBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, cachedRows, canAccessAllMatchingRows, type Reader, visible} from '#core'
+import {type Ability, cached, canAccessAllMatchingRows, type Reader, runQueryWithCache, visible} from '#core'
 import {pluckIds, sumCounts} from '#lib'
 import type {Day} from '#thai'
 import type {DateCursor} from '../date-cursor.ts'
@@ -79,7 +79,7 @@ export async function countContracts(
 ): Promise<Record<ContractTab, number>> {
   const count = (tab: ContractTab) =>
     sql<number>`coalesce(sum(case when ${tabCondition(tab, query.until)} then 1 else 0 end), 0)`
-  const [found] = await cachedRows(
+  const [found] = await runQueryWithCache(
     db,
     selectVisibleEmployees(db, ability, query).select([
       count('due').as('due'),
@@ -99,7 +99,7 @@ export const listContractRows = (
   query: ContractQuery,
   {tab, after, limit}: {tab: ContractTab; after: DateCursor | null; limit: number},
 ) =>
-  cachedRows(
+  runQueryWithCache(
     db,
     selectVisibleEmployees(db, ability, query)
       .select([

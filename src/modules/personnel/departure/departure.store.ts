@@ -13,7 +13,7 @@ import {
   findLastDayInUnit,
   hasLeftPermanently,
   isOutOfServiceOn,
-  listMoveDates,
+  listOfficeTransferDates,
   type OfficialTransferFilter,
   type ServiceTimeline,
   type TimelinePosting,
@@ -169,7 +169,8 @@ export async function findDepartedOfficialIds(
   const of = await loadServiceTimelines(db, ids, 'recorded')
   return new Set(
     ids.filter(
-      (id) => isOutOfServiceOn(of(id), day) || (moved && listMoveDates(of(id), moved).some((on) => on <= day)),
+      (id) =>
+        isOutOfServiceOn(of(id), day) || (moved && listOfficeTransferDates(of(id), moved).some((on) => on <= day)),
     ),
   )
 }

@@ -70,7 +70,7 @@ const isInOrAdjacentToUnit = (
  * Lists the dates on which an official transferred to another office. A change of unit caused by a merger is not
  * counted, because the official keeps the same work.
  */
-export const listMoveDates = (
+export const listOfficeTransferDates = (
   {postings}: ServiceTimeline,
   {since, awayFrom}: OfficialTransferFilter = {since: ''},
 ): Day[] =>
@@ -87,7 +87,7 @@ export const listMoveDates = (
  */
 export function listOfficialDepartures(timeline: ServiceTimeline): Departure[] {
   const exits = listServiceExits(timeline)
-  const moves = listMoveDates(timeline).filter((day) => !exits.some(({until}) => until === day))
+  const moves = listOfficeTransferDates(timeline).filter((day) => !exits.some(({until}) => until === day))
   return [...exits, ...moves.map((day) => ({day, isFinal: false}))].sort((a, b) => a.day.localeCompare(b.day))
 }
 
@@ -108,7 +108,7 @@ export function findDepartureDate(timeline: ServiceTimeline, moveFilter: Officia
   const exit = listServiceExits(timeline).find(
     ({day, until, isUndated}) => !until || (!isUndated && day >= moveFilter.since),
   )
-  return earliest(exit?.day, ...listMoveDates(timeline, moveFilter))
+  return earliest(exit?.day, ...listOfficeTransferDates(timeline, moveFilter))
 }
 
 /**

@@ -1,4 +1,4 @@
-// SQL equivalents of `isOutOfServiceOn` and `listMoveDates`, for filtering in queries. They use recorded data only, and
+// SQL equivalents of `isOutOfServiceOn` and `listOfficeTransferDates`, for filtering in queries. They use recorded data only, and
 // a test checks that both implementations agree.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import type {Day} from '#thai'
@@ -22,7 +22,7 @@ const isInOrAdjacentToUnit = (alias: string, unitId: Operand) =>
       or ${sql.ref(`${alias}.parentId`)} = centre.id))`
 
 /** Builds the SQL expression for the date of an official's first move to another office after `since`. */
-export const firstMoveDateSql = (officialId: Operand, since: Operand, awayFrom?: Operand) =>
+export const firstOfficeTransferDateSql = (officialId: Operand, since: Operand, awayFrom?: Operand) =>
   sql<Day | null>`(select min(arrival.valid_from) from official_posting as arrival
     join unit as new_unit on new_unit.id = arrival.unit_id
     join unit as old_unit on old_unit.id = (select former.unit_id from official_posting as former

@@ -31,7 +31,7 @@ import {
 } from '../official/official-file.store.ts'
 import {deriveOfficialColumns, type OfficialRow} from '../official/official-row.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
-import {alertOverseers} from '../official/overseer.actions.ts'
+import {recordOversightAlertForOfficial} from '../official/overseer.actions.ts'
 import {loadOverseers} from '../official/overseer.store.ts'
 import {orderLines} from '../order/order.store.ts'
 import {
@@ -45,7 +45,7 @@ import {
   listOfficialDocumentIds,
   moveOfficialReferences,
 } from './duplicate.store.ts'
-import {canMergeOrVoidFile, formerFiles} from './former-file.ts'
+import {canMergeOrVoidFile, mergedOrVoidedFiles} from './former-file.ts'
 
 export type PersonnelFileToMerge = {row: OfficialRow; rows: OfficialHistoryRows}
 type DatedRow = OfficialHistoryRows[OfficialHistoryKind][number]
@@ -287,7 +287,7 @@ export async function planFileVoiding(db: Reader, {id}: OfficialRow) {
 }
 
 /** Returns a combined version of two files, so that a change to either makes a merger's preview stale. */
-export const combineFileVersions = (kept: OfficialRow, other: OfficialRow): number => kept.version + other.version
+export const getFileMergeLockVersion = (kept: OfficialRow, other: OfficialRow): number => kept.version + other.version
 
 /**
  * Merges the personnel file `otherId` into `keptId`.
@@ -302,7 +302,7 @@ export async function mergePersonnelFiles(
   if (keptId === otherId) throw notFound()
   const kept = await lockMergeableFile(tx, keptId)
   const other = await lockMergeableFile(tx, otherId)
-  if (version !== combineFileVersions(kept, other)) throw conflict('duplicate.refused.changed')
+  if (version !== getFileMergeLockVersion(kept, other)) throw conflict('duplicate.refused.changed')
   const plan = await planFileMerger(tx.db, kept, other, tx)
   await checkPlanAndDropRows(tx, plan, reason)
   await mergeLeave(tx, plan.leave, reason)
@@ -345,7 +345,7 @@ export async function voidPersonnelFile(tx: Tx, id: string, {reason, version}: C
   const plan = await planFileVoiding(tx.db, row)
   await checkPlanAndDropRows(tx, plan, reason)
   const roles = (await loadOverseers(tx.db, tx.today)).ever(id)
-  if (roles.length > 0) await alertOverseers(tx, id, 'official.alert.voided', roles)
+  if (roles.length > 0) await recordOversightAlertForOfficial(tx, id, 'official.alert.voided', roles)
   for (const fileId of await listOfficialDocumentIds(tx.db, id)) await removeFile(tx, fileId, reason)
   await deleteOfficialWithFile(tx.db, id)
   await recordFileClosure(tx, row, null, plan.dropped, reason)
@@ -378,8 +378,8 @@ async function recordFileClosure(
   // The audit trail keeps a copy of the deleted rows, although no page shows them.
   const rows = dropped.map(({reference: {table}, row}) => ({table, ...row}))
   const more = {reason, ...(rows.length > 0 && {before: {droppedRows: JSON.stringify(rows)}})}
-  const {payload} = await formerFiles.insert(tx, former, row.id)
-  formerFiles.tell(tx, row, intoId ? 'merged' : 'voided', {...payload, ...more})
+  const {payload} = await mergedOrVoidedFiles.insert(tx, former, row.id)
+  mergedOrVoidedFiles.tell(tx, row, intoId ? 'merged' : 'voided', {...payload, ...more})
   // Refresh permissions, because committee seats, exclusions and assignments may now belong to another account.
   await invalidateAllAbilities(tx)
 }

@@ -16,7 +16,7 @@ import type {OfficialRow} from '../official/official-row.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {
-  combineFileVersions,
+  getFileMergeLockVersion,
   mergePersonnelFiles,
   planFileMerger,
   planFileVoiding,
@@ -25,18 +25,18 @@ import {
 } from './duplicate.actions.ts'
 import {
   type FileMergeOrVoidObstacles,
+  findFilesSharingNameOrBirthDate,
   findOfficialAccountId,
-  findSimilarFiles,
-  listNamesakeGroups,
   listOfficialDocumentIds,
+  listPossibleDuplicateFileGroups,
 } from './duplicate.store.ts'
 import {
   canMergeOrVoidFile,
   duplicatesPath,
-  formerFilePath,
-  formerFiles,
   type MergedOrVoidedFileTable,
-  mergerPath,
+  mergedOrVoidedFilePath,
+  mergedOrVoidedFiles,
+  personnelFileMergePath,
   voidPersonnelFilePath,
 } from './former-file.ts'
 
@@ -56,7 +56,9 @@ const maxFormerFiles = 100
 async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of: OfficialRow | null) {
   const t = translator(lang)
   const directory = await unitDirectory(db)
-  const groups = of ? [[of, ...(await findSimilarFiles(db, ability, of))]] : await listNamesakeGroups(db, ability)
+  const groups = of
+    ? [[of, ...(await findFilesSharingNameOrBirthDate(db, ability, of))]]
+    : await listPossibleDuplicateFileGroups(db, ability)
   const summaryOf = (row: OfficialRow) => ({
     name: fullName(row),
     about: [
@@ -71,12 +73,16 @@ async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of:
   const pairs = groups.flatMap((group) => {
     const [kept, ...others] = group.filter((row) => canMergeOrVoidFile(ability, row))
     return kept
-      ? others.map((row) => ({href: mergerPath(kept.id, row.id), kept: summaryOf(kept), other: summaryOf(row)}))
+      ? others.map((row) => ({
+          href: personnelFileMergePath(kept.id, row.id),
+          kept: summaryOf(kept),
+          other: summaryOf(row),
+        }))
       : []
   })
   const former = of
     ? []
-    : await formerFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(maxFormerFiles).execute()
+    : await mergedOrVoidedFiles.all(db, ability).orderBy('recordedAt', 'desc').limit(maxFormerFiles).execute()
   const title = of ? t('duplicate.of.title', {name: fullName(of)}) : t('duplicate.title')
   const part = of ? 'of' : 'all'
   return {
@@ -85,7 +91,7 @@ async function duplicatesPage({db}: Deps, {caller: {ability}, lang}: Reader, of:
     pairs,
     empty: {why: t(`duplicate.${part}.none`), todo: t(`duplicate.${part}.todo`), action: null},
     former: former.map((row) => ({
-      href: formerFilePath(row.id),
+      href: mergedOrVoidedFilePath(row.id),
       name: row.name,
       fate: formatClosureType(row, t),
       at: row.recordedAt,
@@ -205,7 +211,11 @@ async function mergerPreview(deps: Deps, {lang}: Reader, kept: OfficialRow, othe
   })
   return {
     ...buildNotices(plan, 'merger', t),
-    files: {kept: officialPath(kept.id), other: officialPath(other.id), swapped: mergerPath(other.id, kept.id)},
+    files: {
+      kept: officialPath(kept.id),
+      other: officialPath(other.id),
+      swapped: personnelFileMergePath(other.id, kept.id),
+    },
     values: values.filter((row) => row.kept !== null || row.other !== null),
     backOn: plan.backOn,
     history,
@@ -256,22 +266,22 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
     const of = ctx.query.of === undefined ? null : await closable(ctx, ctx.query.of)
     show(ctx, deps, 'personnel/duplicate/index', await duplicatesPage(deps, ctx.state, of))
   })
-  router.get(formerFilePath(':id'), async (ctx) => {
+  router.get(mergedOrVoidedFilePath(':id'), async (ctx) => {
     const {ability} = ctx.state.caller
-    const row = await formerFiles.require(deps.db, ability, String(ctx.params.id), 'read')
+    const row = await mergedOrVoidedFiles.require(deps.db, ability, String(ctx.params.id), 'read')
     const into = await findVisibleOfficial(deps.db, ability, row.officialId ?? '')
     show(ctx, deps, 'personnel/duplicate/former', await formerFilePage(deps, ctx.state, row, into))
   })
 
   const form = formGroup(router, deps, {messages: 'duplicate'})
   form('merger', {
-    path: mergerPath(':id', ':other'),
+    path: personnelFileMergePath(':id', ':other'),
     async load(ctx: Ctx) {
       if (ctx.params.id === ctx.params.other) throw notFound()
       return {kept: await closable(ctx, ctx.params.id), other: await closable(ctx, ctx.params.other)}
     },
     fields: {reason: correctionReason},
-    version: ({kept, other}) => combineFileVersions(kept, other),
+    version: ({kept, other}) => getFileMergeLockVersion(kept, other),
     page: ({kept}, t) => ({above: buildCrumbs(t), back: officialPath(kept.id)}),
     view: 'personnel/duplicate/merger',
     async model({kept, other}, {page}, {state}) {
@@ -296,6 +306,6 @@ export function duplicateRoutes(router: Routes, deps: Deps): void {
       return {...(await page()), ...(await voidingPreview(deps, state, row))}
     },
     run: (tx, {id}, {reason}, {version}) => voidPersonnelFile(tx, id, {reason, version}),
-    redirect: (_, {id}) => formerFilePath(id),
+    redirect: (_, {id}) => mergedOrVoidedFilePath(id),
   })
 }

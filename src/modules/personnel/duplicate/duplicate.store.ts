@@ -5,28 +5,28 @@ import {sql} from 'kysely'
 import {
   type Ability,
   asUntypedDatabase,
-  cachedRows,
   type Reader,
   rowById,
+  runQueryWithCache,
   type TableName,
   visible,
   type Writer,
 } from '#core'
 import {sortKey} from '#thai'
 import type {OfficialRow} from '../official/official-row.ts'
-import {columnsReferencingOfficials, dependentTables, type OfficialReference} from './references.ts'
+import {cascadeDeleteChildTables, columnsReferencingOfficials, type OfficialReference} from './references.ts'
 
 export type NameAndBirthDate = Pick<OfficialRow, 'firstName' | 'surname' | 'birthDate'>
 
 /** Returns a key that is equal for people with the same name and birth date, ignoring their title. */
-export const buildNamesakeKey = ({firstName, surname, birthDate}: NameAndBirthDate): string =>
+export const buildNameAndBirthDateKey = ({firstName, surname, birthDate}: NameAndBirthDate): string =>
   `${sortKey(firstName, surname)} ${birthDate}`
 
 /**
- * Finds all files with the same name and birth date as any of these people, grouped by `buildNamesakeKey`. It applies
+ * Finds all files with the same name and birth date as any of these people, grouped by `buildNameAndBirthDateKey`. It applies
  * no permission filter.
  */
-export async function findNamesakeFiles(
+export async function findFilesByNameAndBirthDate(
   db: Reader,
   people: readonly NameAndBirthDate[],
 ): Promise<Map<string, OfficialRow[]>> {
@@ -37,7 +37,7 @@ export async function findNamesakeFiles(
     .where('sortKey', 'in', [...new Set(people.map(({firstName, surname}) => sortKey(firstName, surname)))])
     .where('birthDate', 'in', [...new Set(people.map(({birthDate}) => birthDate))])
     .execute()
-  return Map.groupBy(rows as OfficialRow[], buildNamesakeKey)
+  return Map.groupBy(rows as OfficialRow[], buildNameAndBirthDateKey)
 }
 
 const maxListed = 100
@@ -46,7 +46,11 @@ const selectMergeableFiles = (db: Reader, ability: Ability) =>
   db.selectFrom('official').where(visible(ability, 'erase', 'Official', 'official'))
 
 /** The other files with this name or this birthday. */
-export const findSimilarFiles = async (db: Reader, ability: Ability, {id, sortKey, birthDate}: OfficialRow) =>
+export const findFilesSharingNameOrBirthDate = async (
+  db: Reader,
+  ability: Ability,
+  {id, sortKey, birthDate}: OfficialRow,
+) =>
   (await selectMergeableFiles(db, ability)
     .selectAll()
     .where('id', '<>', id)
@@ -56,19 +60,19 @@ export const findSimilarFiles = async (db: Reader, ability: Ability, {id, sortKe
     .execute()) as OfficialRow[]
 
 /** The files that share both name and birthday, in groups, each with the oldest file first. */
-export async function listNamesakeGroups(db: Reader, ability: Ability): Promise<OfficialRow[][]> {
+export async function listPossibleDuplicateFileGroups(db: Reader, ability: Ability): Promise<OfficialRow[][]> {
   const shared = selectMergeableFiles(db, ability)
     .select('sortKey')
     .groupBy(['sortKey', 'birthDate'])
     .having(({fn}) => fn.countAll(), '>', 1)
-  const keys = (await cachedRows(db, shared.orderBy('sortKey').limit(maxListed))).map((row) => row.sortKey)
+  const keys = (await runQueryWithCache(db, shared.orderBy('sortKey').limit(maxListed))).map((row) => row.sortKey)
   const rows = await selectMergeableFiles(db, ability)
     .selectAll()
     .where('sortKey', 'in', ['', ...keys])
     .orderBy('sortKey')
     .orderBy('id')
     .execute()
-  return [...Map.groupBy(rows as OfficialRow[], buildNamesakeKey).values()].filter((group) => group.length > 1)
+  return [...Map.groupBy(rows as OfficialRow[], buildNameAndBirthDateKey).values()].filter((group) => group.length > 1)
 }
 
 /** The ids of the dated rows that orders wrote for these officials. */
@@ -99,7 +103,7 @@ export const listFilesMergedInto = (db: Reader, officialIds: string[]) =>
     .orderBy('id')
     .execute()
 
-export const findFormerPersonnelFile = (db: Reader, id: string) => rowById(db, 'formerFile', id)
+export const findMergedOrVoidedFile = (db: Reader, id: string) => rowById(db, 'formerFile', id)
 
 type Row = Record<string, unknown>
 
@@ -166,7 +170,7 @@ const deleteReferencingRows = (db: Writer, table: TableName, column: string, id:
     .execute()
 
 async function deleteDependents(db: Writer, table: TableName, {id}: Row): Promise<void> {
-  for (const dependent of dependentTables[table] ?? []) {
+  for (const dependent of cascadeDeleteChildTables[table] ?? []) {
     for (const row of await findReferencingRows(db, dependent, id)) await deleteDependents(db, dependent.table, row)
     await deleteReferencingRows(db, dependent.table, dependent.column ?? '', id)
   }

@@ -4,21 +4,27 @@ import type {Day} from '#thai'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {findFormerPersonnelFile} from './duplicate.store.ts'
-import {canMergeOrVoidFile, duplicatesPath, formerFilePath, formerFiles, voidPersonnelFilePath} from './former-file.ts'
+import {findMergedOrVoidedFile} from './duplicate.store.ts'
+import {
+  canMergeOrVoidFile,
+  duplicatesPath,
+  mergedOrVoidedFilePath,
+  mergedOrVoidedFiles,
+  voidPersonnelFilePath,
+} from './former-file.ts'
 import {returnToServicePath} from './namesake.ts'
 
 /** Returns the path to which a merged or voided file's URL redirects, or null if the user may not know of the file. */
-export async function findFormerFileRedirect(db: Reader, ability: Ability, id: string): Promise<string | null> {
-  const former = await findFormerPersonnelFile(db, id)
+export async function findMergedOrVoidedFileRedirect(db: Reader, ability: Ability, id: string): Promise<string | null> {
+  const former = await findMergedOrVoidedFile(db, id)
   if (!former) return null
   const into = await findVisibleOfficial(db, ability, former.officialId ?? '')
   if (into) return officialPath(into.id)
-  return (await formerFiles.one(db, ability, id)) ? formerFilePath(id) : null
+  return (await mergedOrVoidedFiles.one(db, ability, id)) ? mergedOrVoidedFilePath(id) : null
 }
 
-export const listFormerFiles = (db: Reader, ability: Ability, {id}: OfficialRow) =>
-  formerFiles.all(db, ability).where('officialId', '=', id).orderBy('id').execute()
+export const listMergedOrVoidedFiles = (db: Reader, ability: Ability, {id}: OfficialRow) =>
+  mergedOrVoidedFiles.all(db, ability).where('officialId', '=', id).orderBy('id').execute()
 
 type File = {row: OfficialRow; former: {id: string; name: string}[]}
 
@@ -44,7 +50,7 @@ export function buildFileLifecycleMenu(ability: Ability, {row, former}: File, to
       : []),
     ...former.map(({id, name}) => ({
       label: t('duplicate.menu.former', {name}),
-      href: formerFilePath(id),
+      href: mergedOrVoidedFilePath(id),
       icon: 'history',
     })),
     ...(canMergeOrVoidFile(ability, row) ? closing : []),

@@ -26,8 +26,9 @@ export type MergedOrVoidedFileTable = {
 }
 
 export const duplicatesPath = `${officialsPath}/duplicates`
-export const formerFilePath = (id: string): string => `${officialsPath}/former/${id}`
-export const mergerPath = (keptId: string, otherId: string): string => `${officialPath(keptId)}/merger/${otherId}`
+export const mergedOrVoidedFilePath = (id: string): string => `${officialsPath}/former/${id}`
+export const personnelFileMergePath = (keptId: string, otherId: string): string =>
+  `${officialPath(keptId)}/merger/${otherId}`
 export const voidPersonnelFilePath = (id: string): string => `${officialPath(id)}/voiding`
 
 /**
@@ -37,13 +38,13 @@ export const voidPersonnelFilePath = (id: string): string => `${officialPath(id)
 export const canMergeOrVoidFile = (ability: Ability, row: {id: string; unitId: string}): boolean =>
   can(ability, 'erase', 'Official', row) && can(ability, 'correct', 'Official', row)
 
-export const formerFiles = entity('formerFile', {
+export const mergedOrVoidedFiles = entity('formerFile', {
   subject: 'FormerFile',
   event: 'personnel.former-file',
   own: ['recordedAt', 'recordedByName'],
   unlogged: ['reason'],
   name: 'name',
-  page: {label: 'duplicate.former.one', href: formerFilePath},
+  page: {label: 'duplicate.former.one', href: mergedOrVoidedFilePath},
 })
 
 /**

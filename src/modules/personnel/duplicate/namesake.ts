@@ -16,21 +16,21 @@ import {
   isBrowserSubmission,
 } from '../official/unusual.ts'
 import {newOrderForOfficialPath} from '../order/order.ts'
-import {findNamesakeFiles, type NameAndBirthDate} from './duplicate.store.ts'
+import {findFilesByNameAndBirthDate, type NameAndBirthDate} from './duplicate.store.ts'
 
 /** The identifying values entered in an official's form. A value that could not be parsed is undefined. */
 type EnteredIdentity = Partial<NameAndBirthDate> & {nationalId?: string | null}
 
 async function namesakes(db: Reader, {firstName, surname, birthDate}: EnteredIdentity): Promise<OfficialRow[]> {
   if (!firstName || !surname || !birthDate) return []
-  return [...(await findNamesakeFiles(db, [{firstName, surname, birthDate}])).values()].flat()
+  return [...(await findFilesByNameAndBirthDate(db, [{firstName, surname, birthDate}])).values()].flat()
 }
 
 /**
  * Builds the warning that a file with the same name and birth date exists. If the user may not read that file, only its
  * existence is revealed, as with a duplicate national ID.
  */
-export function buildNamesakeWarning(ability: Ability, rows: readonly OfficialRow[]): Message {
+export function buildPossibleDuplicateWarning(ability: Ability, rows: readonly OfficialRow[]): Message {
   const seen = rows.find((row) => can(ability, 'read', 'Official', row))
   return {key: `duplicate.namesake.${seen ? (seen.status === leftServiceStatus ? 'left' : 'seen') : 'unseen'}`}
 }
@@ -52,7 +52,7 @@ export async function listOfficialFormConfirmations(
   const isAsked = isBrowserSubmission(body) && !problems.some(({field}) => field === 'nationalId')
   const found = isAsked ? await namesakes(tx.db, values) : []
   const isNew = found.length > 0 && !found.some(({id}) => id === row?.id)
-  const namesake = isNew ? [{field: 'surname', message: buildNamesakeWarning(tx.ability, found)}] : []
+  const namesake = isNew ? [{field: 'surname', message: buildPossibleDuplicateWarning(tx.ability, found)}] : []
   const before = row && (values.salary === row.salary ? row : await withSalaryBeforeChange(tx.db, row, body))
   return appendUnusualValuesConfirmation([
     ...findUnusualOfficialValues(before, values, tx.today, isBrowserSubmission(body)),

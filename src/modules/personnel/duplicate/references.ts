@@ -155,7 +155,7 @@ export const referencesKeepingOldOfficialId: SilentReference[] = [
 ]
 
 /** For each table, the child tables whose rows are deleted with its rows, and their foreign key column. */
-export const dependentTables: {[T in TableName]?: SilentReference[]} = {
+export const cascadeDeleteChildTables: {[T in TableName]?: SilentReference[]} = {
   personnelOrderLine: [{table: 'keyedLine', column: 'id'}],
   appraisal: [
     {table: 'appraisalShare', column: 'appraisalId'},

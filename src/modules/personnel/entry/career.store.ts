@@ -1,6 +1,6 @@
 // Loads career histories (level, pay, decorations and penalties) from the personnel files of many officials.
 
-import {type Reader, type SqlCondition, withoutIndex, yieldToEventLoop} from '#core'
+import {preventIndexUse, type Reader, type SqlCondition, yieldToEventLoop} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
 import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
@@ -51,7 +51,7 @@ export async function streamCareers(
   const officials = await db
     .selectFrom('official')
     .select('id')
-    .where(among ? withoutIndex(rows) : rows)
+    .where(among ? preventIndexUse(rows) : rows)
     .$if(among !== undefined, (query) => query.where('id', 'in', ['', ...(among ?? [])]))
     .orderBy('sortKey')
     .orderBy('id')

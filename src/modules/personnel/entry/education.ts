@@ -60,7 +60,7 @@ export const loadOfficialDegrees = (db: Reader, officialIds: string[]) =>
  * Returns the officials with `education` replaced by its derived display value. These rows must not be written back to
  * the database.
  */
-export async function withEducation<Row extends OfficialWithEducation>(
+export async function withDerivedEducationLabel<Row extends OfficialWithEducation>(
   db: Reader,
   rows: readonly Row[],
 ): Promise<Row[]> {

@@ -2,7 +2,7 @@
 import {insertMany, type Tx} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
-import type {EntryTable} from '../tables.ts'
+import type {PersonnelFileEntryTable} from '../tables.ts'
 import {removeEntry} from './entry.actions.ts'
 import {insertEntryVersions, loadValidEntriesByOfficial, supersedeEntry} from './entry.store.ts'
 import type {PersonnelEntry} from './entry.ts'
@@ -32,7 +32,11 @@ export async function recordEntries(tx: Tx, entries: readonly NewEntry[]): Promi
 type NewEntryColumns = Pick<PersonnelEntry, 'officialId' | 'kind' | 'validFrom' | 'validTo' | 'details'>
 
 /** The row of a new entry. */
-export const buildNewEntryRow = (tx: Tx, id: string, {details, ...columns}: NewEntryColumns): EntryTable => ({
+export const buildNewEntryRow = (
+  tx: Tx,
+  id: string,
+  {details, ...columns}: NewEntryColumns,
+): PersonnelFileEntryTable => ({
   id,
   entryId: id,
   ...columns,

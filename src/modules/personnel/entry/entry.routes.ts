@@ -2,16 +2,16 @@ import {type Deps, recordReadAccess, type Translate, type Tx} from '#core'
 import {idPattern, notFound} from '#lib'
 import {listFileViewsByRecord, toWithheldFileView} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, getPageReader, type Routes, translatorFor} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, type Routes, translatorFor} from '#web'
 import {recordPersonnelFileView} from '../official/file/index.ts'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {acceptRequestAfterCorrection} from '../owner/owner.actions.ts'
 import {
+  buildCorrectionRequestReply,
   copyCorrectionRequestEvidence,
   loadCorrectionRequestPrefill,
-  readCorrectionAnswer,
 } from '../owner/request-answer.ts'
 import {adaptFormToCorrectionRequest, type RequestedCorrection} from '../requested-correction.ts'
 import {findAppraisalEntrySyncHandlers} from './appraisal-result.actions.ts'
@@ -79,7 +79,7 @@ export function entryRoutes(router: Routes, deps: Deps): void {
    * @returns True if a request was answered.
    */
   async function answer(tx: Tx, {row, kind}: EntryFormContext, ctx: Ctx, entryId: string | null): Promise<boolean> {
-    const request = readCorrectionAnswer(ctx)
+    const request = buildCorrectionRequestReply(ctx)
     const answers = await acceptRequestAfterCorrection(tx, row.id, request)
     if (answers && entryId) await copyCorrectionRequestEvidence(tx, deps.keys, request.requestId ?? '', kind, entryId)
     return answers
@@ -127,15 +127,15 @@ export function entryRoutes(router: Routes, deps: Deps): void {
         verb,
       }),
     values: (record: WithEntry, ctx: Ctx) =>
-      buildEntryFormValues(record.kind, requireEntry(record), getPageReader(ctx, deps)),
+      buildEntryFormValues(record.kind, requireEntry(record), getPageViewerContext(ctx, deps)),
     suggest: ({asks}: WithEntry) => asks?.values,
     version: (record: WithEntry) => requireEntry(record).version,
     page(record: WithEntry, t: Translate, ctx: Ctx) {
       const {row, kind, asks} = record
       const entry = requireEntry(record)
       const what = [
-        formatEntryTitle(kind, entry, getPageReader(ctx, deps)),
-        formatEntryDates(entry, getPageReader(ctx, deps)),
+        formatEntryTitle(kind, entry, getPageViewerContext(ctx, deps)),
+        formatEntryDates(entry, getPageViewerContext(ctx, deps)),
       ]
         .filter(Boolean)
         .join(' · ')
@@ -222,7 +222,7 @@ async function loadEntriesPage(ctx: Ctx, deps: Deps) {
     verbs: listManualEntryActions(caller.ability, kind, row),
   }
   const listed = {row, kind, entries, files, keeps: canEdit, ordered, today: deps.clock.today()}
-  return entriesPage(listed, getPageReader(ctx, deps))
+  return entriesPage(listed, getPageViewerContext(ctx, deps))
 }
 
 /** Prefills the name change form with the current name, because most people change only their surname. */

@@ -2,11 +2,14 @@ import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Ability, cachedQuery, inBatches, insertMany, type Reader, readInBatches, visible, type Writer} from '#core'
 import {readJson} from '#lib'
 import {type Day, endOfTime} from '#thai'
-import type {EntryTable} from '../tables.ts'
+import type {PersonnelFileEntryTable} from '../tables.ts'
 import type {EntryDetails, PersonnelEntry} from './entry.ts'
 import {entryKinds, findEntryKind} from './entry-kind.ts'
 
-const parseEntryRow = (row: EntryTable): PersonnelEntry => ({...row, details: readJson<EntryDetails>(row.details)})
+const parseEntryRow = (row: PersonnelFileEntryTable): PersonnelEntry => ({
+  ...row,
+  details: readJson<EntryDetails>(row.details),
+})
 
 /**
  * Lists an official's entries of the given types that start by `until`, in recording order and including superseded
@@ -128,7 +131,7 @@ export const insertEntry = (db: Writer, {details, ...row}: PersonnelEntry) =>
  * Inserts personnel file entries whose IDs the caller has chosen, as a personnel order does. An ID may have been used
  * before, by an entry that was withdrawn for correction. The new row then gets that entry's next version number.
  */
-export const insertEntryVersions = (db: Writer, rows: EntryTable[]) =>
+export const insertEntryVersions = (db: Writer, rows: PersonnelFileEntryTable[]) =>
   inBatches(rows, async (batch) => {
     const ids = batch.map(({entryId}) => entryId)
     const earlier = await db

@@ -2,7 +2,7 @@
 // are kept when it is corrected.
 import type {Day} from '#thai'
 import {officialPath} from '../official/official.ts'
-import type {EntryTable} from '../tables.ts'
+import type {PersonnelFileEntryTable} from '../tables.ts'
 import type {EntryKind} from './entry-kind.ts'
 
 /** Returns the URL path of the entries of one type in an official's file. */
@@ -12,7 +12,7 @@ export const entriesPath = (officialId: string, kind: {name: string}): string =>
 export type EntryDetails = Record<string, string | number | null>
 
 /** An entry with its details parsed. */
-export type PersonnelEntry = Omit<EntryTable, 'details'> & {details: EntryDetails}
+export type PersonnelEntry = Omit<PersonnelFileEntryTable, 'details'> & {details: EntryDetails}
 
 /**
  * Selects a past view of a personnel file. It shows the facts that applied on `asOf`, using only data entered by the
@@ -21,7 +21,7 @@ export type PersonnelEntry = Omit<EntryTable, 'details'> & {details: EntryDetail
 export type AsOfAndKnownDates = {asOf: Day; knownOn: Day | null}
 
 /** Returns the UTC timestamp at which a day ends in Thailand. Anything recorded before it was known on that day. */
-export const endOfDay = (day: Day): string => `${day}T17:00:00.000Z`
+export const thaiEndOfDayTimestamp = (day: Day): string => `${day}T17:00:00.000Z`
 
 type Recorded = {recordedAt: string; supersededAt: string | null}
 
@@ -31,7 +31,7 @@ type Recorded = {recordedAt: string; supersededAt: string | null}
  */
 export function isRowValidAsKnownOn({recordedAt, supersededAt}: Recorded, knownOn: Day | null): boolean {
   if (knownOn === null) return supersededAt === null
-  const end = endOfDay(knownOn)
+  const end = thaiEndOfDayTimestamp(knownOn)
   return recordedAt < end && (supersededAt === null || supersededAt >= end)
 }
 

@@ -1,6 +1,6 @@
 // Actions that hand over an official's responsibilities. They grant no extra permission: each responsibility is
 // transferred by its own module's action, with the permissions of the user who agreed.
-import {type Caller, type Deps, type EventExtras, type Tx, transact, translator} from '#core'
+import {type Caller, type Deps, type ExtraEventFields, type Tx, transact, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem, Refusal} from '#lib'
 import {isSingleRecordRole} from '#services/accounts'
 import type {ResponsibilityHolder, ResponsibilityKind} from '#services/handover'
@@ -16,8 +16,8 @@ import {
   buildHandoverView,
   calculateHandoverVersion,
   clampToTodayOrLater,
+  findCallerForScheduledHandover,
   findResponsibilityHolder,
-  findTransferApproverCaller,
   type Handover,
   type HandoverRow,
   type HandoverUser,
@@ -34,10 +34,10 @@ const thai = translator('th')
  * Builds the audit event details for the handover of one responsibility. A secret responsibility gets a random subject
  * ID, so that the event appears in no official's history.
  */
-export const buildSuccessionEvent = (
+export const buildResponsibilityHandoverEvent = (
   {kinds, from}: Handover,
   {kind, secret}: Pick<ResponsibilityTransferRow, 'kind' | 'secret'>,
-): EventExtras =>
+): ExtraEventFields =>
   secret ? {subjectId: newId()} : {unitId: from.unitId, after: {work: thai(kinds.get(kind)?.label ?? 'succession.one')}}
 
 /**
@@ -138,7 +138,7 @@ async function listAgreedTransfers(deps: Deps, handover: Handover, choices: read
     const alike = choices.filter((choice) => choice.row.kind === row.kind).map((choice) => choice.row.key)
     if (state !== 'agreed' || !entry || entry.fromDay > day || item.secret) continue
     if (alike.length === 0 || alike.includes(row.key)) continue
-    const sender = await findTransferApproverCaller(deps, handover, row, entry)
+    const sender = await findCallerForScheduledHandover(deps, handover, row, entry)
     const to = await findResponsibilityHolder(deps.db, entry.successorId ?? '')
     if (sender)
       agreed.push({sender, choice: {row: {...row, mayPass: true}, way: 'pass', to, orderNumber: entry.orderNumber}})
@@ -243,8 +243,20 @@ export async function handOverResponsibilities(
         recordedBy: String(tx.actor.accountId),
       }
       if (way === 'leave' && row.entry)
-        await responsibilityTransfers.remove(tx, row.entry, 'withdrawn', buildSuccessionEvent(handover, next))
-      else await responsibilityTransfers.put(tx, row.entry, next, next.state, buildSuccessionEvent(handover, next))
+        await responsibilityTransfers.remove(
+          tx,
+          row.entry,
+          'withdrawn',
+          buildResponsibilityHandoverEvent(handover, next),
+        )
+      else
+        await responsibilityTransfers.put(
+          tx,
+          row.entry,
+          next,
+          next.state,
+          buildResponsibilityHandoverEvent(handover, next),
+        )
     }
     return handoverPath(from.officialId)
   })
@@ -288,7 +300,7 @@ export async function handBackResponsibilities(
     if (!outcome) continue
     const locked = await responsibilityTransfers.locked(tx, entry.id, entry.version)
     const refuse = (message: Message) => problems.push({field: rowField('outcome', entry.itemKey), message})
-    const event = buildSuccessionEvent(handover, entry)
+    const event = buildResponsibilityHandoverEvent(handover, entry)
     if (outcome === 'keep')
       await responsibilityTransfers.change(
         tx,

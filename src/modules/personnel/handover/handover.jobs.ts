@@ -8,15 +8,15 @@ import {listDepartureCandidateIds, loadServiceTimeline, loadServiceTimelines} fr
 import {isOutOfServiceOn, listOfficialDepartures} from '../departure/departure.ts'
 import {lockOfficials} from '../official/official-batch.store.ts'
 import {
-  buildSuccessionEvent,
+  buildResponsibilityHandoverEvent,
   explainTransferRefusal,
   listCurrentResponsibilityIds,
   transferResponsibility,
 } from './handover.actions.ts'
 import {
+  findCallerForScheduledHandover,
   findDepartureForHandover,
   findResponsibilityHolder,
-  findTransferApproverCaller,
   type Handover,
   type HandoverRow,
   type HandoverUser,
@@ -62,7 +62,7 @@ const setSuccessionState = (
     entry,
     {state, problem: problem ? JSON.stringify(problem) : null, ...(state === 'passed' && {fromDay: tx.today})},
     state,
-    buildSuccessionEvent(handover, entry),
+    buildResponsibilityHandoverEvent(handover, entry),
   )
 
 /**
@@ -73,7 +73,7 @@ async function dropOutdated(deps: Deps, system: Caller, handover: Handover): Pro
   for (const entry of handover.pending.filter(({kind}) => handover.kinds.has(kind))) {
     if (handover.hasLostCause(entry) && !handover.departure)
       await withUnchangedSuccession(deps, system, entry, (tx) =>
-        responsibilityTransfers.remove(tx, entry, 'withdrawn', buildSuccessionEvent(handover, entry)),
+        responsibilityTransfers.remove(tx, entry, 'withdrawn', buildResponsibilityHandoverEvent(handover, entry)),
       )
     else if (entry.fromDay <= handover.today && !handover.rows.some((row) => row.entry === entry))
       await withUnchangedSuccession(deps, system, entry, (tx) => setSuccessionState(tx, handover, entry, 'gone'))
@@ -174,7 +174,7 @@ async function listOfficialsToRefresh({db, clock}: Deps): Promise<string[]> {
   })
 }
 
-export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
+export const runNightlyHandoverJob: JobRunner = async (deps, {caller, signal}) => {
   // Clear labels and failure messages after a year: they quote another record, and disposing of that record does not
   // delete them.
   for (const entry of await selectTransfersWithTextToClear(deps.db, addMonths(deps.clock.today(), -12)))
@@ -199,7 +199,7 @@ export const handOverNightly: JobRunner = async (deps, {caller, signal}) => {
           handover,
           row,
           entry: row.entry,
-          sender: await findTransferApproverCaller(deps, handover, row, row.entry),
+          sender: await findCallerForScheduledHandover(deps, handover, row, row.entry),
         })
   }
   // Transfer roles first, because successors need a role before they can receive work. Each transfer runs with the

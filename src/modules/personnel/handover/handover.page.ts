@@ -14,10 +14,10 @@ import {
   textBlock,
 } from '#services/approvals'
 import {loadBodyWithCustomWording} from '#services/documents'
-import {readUnitStatus, type TransferObstacle} from '#services/handover'
+import {readUnitStatus, type TransferNotInEffectReason} from '#services/handover'
 import {addDays, type Day, formatDay} from '#thai'
 import {callout, type FormModel, rowField} from '#web'
-import {findUnitHeadOffice} from '../leave/approver.ts'
+import {getUnitHeadApproverPosition} from '../leave/approver.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {formatOrderNumber} from '../order/order.ts'
 import {canArrangeHandover, canReadHandoverItemLabel, type HandoverRow, type HandoverView} from './handover.read.ts'
@@ -37,7 +37,7 @@ function buildLines({handover, person, rows, done}: HandoverView, t: Translate) 
   function statusOf(
     state: HandoverRow['state'],
     entry: ResponsibilityTransferRow | undefined,
-    setback?: TransferObstacle,
+    setback?: TransferNotInEffectReason,
   ) {
     const section = sectionOf(state, !!entry && entry.fromDay > handover.today)
     const plan = section === 'passed' || section === 'agreed' || section === 'proposed' ? entry : undefined
@@ -196,7 +196,9 @@ export async function buildHandoverMemo(deps: Deps, view: HandoverView) {
   const names = await loadOfficeNames(deps, deps.db, office?.id ?? unitId)
   const post = String(posting?.positionTitle ?? '')
   const head =
-    office && units.get(unitId)?.kind !== 'audit-unit' ? formatOfficePosition(findUnitHeadOffice(office), names) : null
+    office && units.get(unitId)?.kind !== 'audit-unit'
+      ? formatOfficePosition(getUnitHeadApproverPosition(office), names)
+      : null
   const blocks = sections.flatMap((section) => {
     const own = lines.filter((line) => line.section === section)
     return own[0] ? [headingBlock(own[0].status), ...buildSuccessorTables(own)] : []

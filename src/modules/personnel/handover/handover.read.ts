@@ -3,8 +3,13 @@
 import {crc32} from 'node:zlib'
 import {type Caller, can, type Deps, listEnabledModules, type Reader, translator} from '#core'
 import {addMs, hashToken, readJson, startOfBangkokDay} from '#lib'
-import {cachedCaller, findAccountActor} from '#services/accounts'
-import type {Responsibility, ResponsibilityHolder, ResponsibilityKind, TransferObstacle} from '#services/handover'
+import {findAccountActor, getCachedActorAndAbility} from '#services/accounts'
+import type {
+  Responsibility,
+  ResponsibilityHolder,
+  ResponsibilityKind,
+  TransferNotInEffectReason,
+} from '#services/handover'
 import {addDays, type Day, fullName, type Lang} from '#thai'
 import {loadServiceTimeline} from '../departure/departure.store.ts'
 import {type Departure, listOfficialDepartures} from '../departure/departure.ts'
@@ -13,13 +18,13 @@ import {
   findHandoverNotice,
   findOfficialWithAccount,
   selectHandoverAccounts,
-  selectPreviousDayGrants,
   selectResponsibilityTransfers,
+  selectRoleGrantsOnDayBefore,
 } from './handover.store.ts'
 import {
   type HandoverNotice,
   handoverNoticeDays,
-  pendingSuccessionStates,
+  pendingResponsibilityTransferStates,
   type ResponsibilityTransferRow,
 } from './handover.ts'
 
@@ -59,7 +64,7 @@ export async function findResponsibilityHolder(
 export async function listHandoverUsers(deps: Deps, officialId: string): Promise<HandoverUser[]> {
   const people: HandoverUser[] = []
   for (const account of await selectHandoverAccounts(deps.db, officialId))
-    people.push(await cachedCaller(deps, account, deps.clock.today()))
+    people.push(await getCachedActorAndAbility(deps, account, deps.clock.today()))
   return people
 }
 
@@ -98,7 +103,7 @@ async function withSetback(
   from: ResponsibilityHolder,
   entry: ResponsibilityTransferRow,
   kind?: ResponsibilityKind,
-): Promise<ResponsibilityTransferRow & {setback?: TransferObstacle | undefined}> {
+): Promise<ResponsibilityTransferRow & {setback?: TransferNotInEffectReason | undefined}> {
   if (!kind?.setbacks || entry.state !== 'passed' || !entry.successorId) return entry
   const to = await findResponsibilityHolder(db, entry.successorId)
   const all = to ? await kind.setbacks(db, from, to, entry.fromDay) : []
@@ -130,7 +135,7 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
     if (entry.state !== 'stays') return hasLostCause(entry) ? 'failed' : entry.state
     return departure && (departure.isFinal || departure.day !== entry.departsOn) ? 'open' : 'stays'
   }
-  const pending = entries.filter(({state}) => pendingSuccessionStates.includes(state))
+  const pending = entries.filter(({state}) => pendingResponsibilityTransferStates.includes(state))
   const rows: HandoverRow[] = []
   for (const [kindName, kind] of kinds) {
     const days = pending.filter((entry) => entry.kind === kindName && !entry.secret).map(({fromDay}) => fromDay)
@@ -185,7 +190,7 @@ export async function readHandover(deps: Deps, caller: HandoverUser, officialId:
  * a `Caller`, or null if they are no longer allowed to do it. If that user leaves on the handover date, their roles
  * from the day before still count.
  */
-export async function findTransferApproverCaller(
+export async function findCallerForScheduledHandover(
   deps: Deps,
   {from, today}: Handover,
   {item}: HandoverRow,
@@ -200,7 +205,7 @@ export async function findTransferApproverCaller(
   // directly would be wrong under the `TODAY` override, which changes the app's date but not its timestamps.
   const began = addMs(startOfBangkokDay(deps.clock.now()), Date.parse(fromDay) - Date.parse(today))
   for (const each of goes
-    ? [actor, {...actor, grants: await selectPreviousDayGrants(deps.db, recordedBy, fromDay, began)}]
+    ? [actor, {...actor, grants: await selectRoleGrantsOnDayBefore(deps.db, recordedBy, fromDay, began)}]
     : [actor]) {
     const ability = await deps.abilityOf(each)
     if (item.mayPass(ability)) return {actor: each, ability, address: null, requestId: null}

@@ -2,7 +2,7 @@ import {cached, canSome, type Grant, type Reader, type RecordKind, visible, type
 import {addDays, type Day} from '#thai'
 import {loadOfficialNames} from '../official/official-records.store.ts'
 import {orderActions, vacatesPosition} from '../order/order.ts'
-import {type HandoverNotice, handoverPath, pendingSuccessionStates} from './handover.ts'
+import {type HandoverNotice, handoverPath, pendingResponsibilityTransferStates} from './handover.ts'
 
 export const responsibilityTransfers = withEvents('succession', {
   subject: 'Succession',
@@ -25,7 +25,7 @@ export const responsibilityTransfers = withEvents('succession', {
   ],
 })
 
-export const successionRecord: RecordKind = {
+export const handoverRecordKind: RecordKind = {
   label: 'succession.one',
   messages: 'succession',
   href: handoverPath,
@@ -56,7 +56,9 @@ export const selectOfficialsInHandover = (db: Reader, today: Day) =>
     .selectFrom('succession')
     .select('officialId')
     .distinct()
-    .where((where) => where.or([where('state', 'in', pendingSuccessionStates), where('fromDay', '>=', today)]))
+    .where((where) =>
+      where.or([where('state', 'in', pendingResponsibilityTransferStates), where('fromDay', '>=', today)]),
+    )
     .execute()
 
 /** Finds an official with their open account, or else with a closed account, to which work may still be assigned. */
@@ -91,7 +93,7 @@ export const selectHandoverAccounts = (db: Reader, officialId: string) =>
  * Lists the role assignments that an account had on the day before `day`. An assignment that a background job ended at
  * or after the timestamp `began` is still included. An assignment that a person revoked is never included.
  */
-export const selectPreviousDayGrants = (db: Reader, accountId: string, day: Day, began: string): Promise<Grant[]> =>
+export const selectRoleGrantsOnDayBefore = (db: Reader, accountId: string, day: Day, began: string): Promise<Grant[]> =>
   db
     .selectFrom('roleGrant')
     .select(['id', 'role', 'scopeKind', 'scopeId', 'fromDay as from', 'toDay as to'])
@@ -127,7 +129,7 @@ export const listOpenHandoverNotices = cached((db) =>
 )
 
 /** Finds one of these orders that was issued and may move an official, meaning any order that is not about pay. */
-export const findIssuedMoveOrder = (db: Reader, ids: string[]) =>
+export const findIssuedNonSalaryOrder = (db: Reader, ids: string[]) =>
   db
     .selectFrom('personnelOrder')
     .select('id')

@@ -1,12 +1,12 @@
 import type {RecordedEvent, Tx} from '#core'
 import {readJson} from '#lib'
 import {scheduleJob} from '#services/jobs'
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import {fullName} from '#thai'
-import {findIssuedMoveOrder, listOpenHandoverNotices} from './handover.store.ts'
+import {findIssuedNonSalaryOrder, listOpenHandoverNotices} from './handover.store.ts'
 import {type HandoverStep, handoverJob, handoverPath} from './handover.ts'
 
-export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}) =>
+export const handoverTasks: TaskLoader = async ({db, clock}, {actor: {accountId}}) =>
   (await listOpenHandoverNotices(db))
     .filter(({steps}) => steps.includes(accountId))
     .map(({officialId, departsOn, steps, ...name}): Task => {
@@ -33,6 +33,6 @@ export const handoverTasks: ReadTasks = async ({db, clock}, {actor: {accountId}}
 export async function scheduleHandoverJob({db}: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const orders = [...new Set(events.flatMap(({subject, subjectId}) => (subject === 'Order' ? subjectId : [])))]
   const isDue =
-    orders.length > 0 ? await findIssuedMoveOrder(db, orders) : (await listOpenHandoverNotices(db)).length > 0
+    orders.length > 0 ? await findIssuedNonSalaryOrder(db, orders) : (await listOpenHandoverNotices(db)).length > 0
   if (isDue) await scheduleJob(db, {kind: handoverJob, slot: handoverJob})
 }

@@ -63,7 +63,11 @@ export type HandoverNotice = {
 
 export type HandoverStep = 'arrange' | 'confirm' | 'failed' | 'waiting' | 'undone'
 
-export const pendingSuccessionStates: readonly ResponsibilityTransferRow['state'][] = ['proposed', 'agreed', 'failed']
+export const pendingResponsibilityTransferStates: readonly ResponsibilityTransferRow['state'][] = [
+  'proposed',
+  'agreed',
+  'failed',
+]
 
 export const handoverJob = 'personnel.hand-over'
 export const handoverPath = (officialId: string): string => `${officialPath(officialId)}/handover`

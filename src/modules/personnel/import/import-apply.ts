@@ -7,14 +7,14 @@ import {buildNewOfficialRow, nationalIdIndex, type OfficialRow} from '../officia
 import {personnelImports, selectImportRows} from './import.store.ts'
 import {type ConflictingImportRow, importPath} from './import.ts'
 import {catchImportConflicts, ImportConflictError} from './import-conflicts.ts'
-import {type ImportUnitLookup, loadImportDirectory} from './import-directory.ts'
+import {type ImportUnitLookup, loadImportUnitLookup} from './import-directory.ts'
 import {
   applyOfficialFieldChanges,
   type ImportedOfficialChanges,
   withDeferredOfficialIndexes,
   writeImportBatch,
 } from './import-effect.ts'
-import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
+import {buildPersonnelOrderRequiredError, findExceededImportChangeLimit} from './import-moves.ts'
 import {decryptImportRow, type ImportRowContent} from './import-row.ts'
 import type {ImportRowTable} from './tables.ts'
 
@@ -33,9 +33,9 @@ export async function applyImport(deps: Deps, run: JobRun, importId: string): Pr
 async function applyRows(deps: Deps, run: JobRun, tx: Tx, importId: string): Promise<JobResult> {
   const row = await personnelImports.lockForUpdate(tx, importId, 'read', null)
   if (row.state !== 'previewed') throw conflict('import.problem.not.apply')
-  const tooMany = await checkImportMoveLimit(tx, importId)
-  if (tooMany) throw orderRequiredRefusal(tooMany)
-  const directory = await loadImportDirectory(tx.db, tx.ability)
+  const tooMany = await findExceededImportChangeLimit(tx, importId)
+  if (tooMany) throw buildPersonnelOrderRequiredError(tooMany)
+  const directory = await loadImportUnitLookup(tx.db, tx.ability)
   const touched: ConflictingImportRow[] = []
   let done = 0
   await withDeferredOfficialIndexes(tx.db, row.created, async () => {

@@ -16,7 +16,7 @@ export type ImportUnitLookup = {
   namesOf: WorkbookUnitNameLookup
 }
 
-export async function loadImportDirectory(db: Reader, ability: Ability): Promise<ImportUnitLookup> {
+export async function loadImportUnitLookup(db: Reader, ability: Ability): Promise<ImportUnitLookup> {
   const directory = buildUnitDirectory(await allUnits(db))
   const units = toImportUnits(directory.values(), (unitId) => can(ability, 'create', 'Official', {unitId}))
   const officeOf = (unitId: string) => directory.get(unitId)?.officeId

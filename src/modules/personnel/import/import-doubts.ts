@@ -4,17 +4,17 @@ import {listEventPayloads, type Reader} from '#core'
 import type {Message} from '#lib'
 import {findAnswerChoice, type ImportAnswers, type ImportQuestion} from '#lib/tables'
 import type {Day} from '#thai'
-import {fieldsByDatedKind} from '../official/official-correction.ts'
+import {fieldsByOfficialHistoryKind} from '../official/official-correction.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
 import type {FieldChange} from './import.ts'
 import {pickChangedValues} from './import-effect.ts'
-import {formatImportedName, type PlannedRow, rejectImportRow} from './import-plan.ts'
+import {formatImportedName, type ImportRowPlan, rejectImportRow} from './import-plan.ts'
 import {listChangedCells, type WorkbookUnitNameLookup} from './import-row.ts'
 import {formatImportValue} from './import-value.ts'
 
-type Row = PlannedRow<OfficialRow>
+type Row = ImportRowPlan<OfficialRow>
 type History = Awaited<ReturnType<typeof listEventPayloads>>
 
 /**
@@ -22,7 +22,7 @@ type History = Awaited<ReturnType<typeof listEventPayloads>>
  * store data that was never true.
  */
 const linkedFields: string[][] = [
-  [...fieldsByDatedKind.posting, 'personnelType'],
+  [...fieldsByOfficialHistoryKind.posting, 'personnelType'],
   ['title', 'firstName', 'surname'],
 ]
 
@@ -69,9 +69,9 @@ const minQuestionsForBulkAnswer = 4
  */
 type Context = {answers: ImportAnswers; namesOf: WorkbookUnitNameLookup; today: Day; byPerson: boolean}
 
-export type DoubtfulValueChecker = ReturnType<typeof createDoubtfulValueChecker>
+export type SuspiciousImportValueChecker = ReturnType<typeof createSuspiciousImportValueChecker>
 
-export function createDoubtfulValueChecker({answers, namesOf, today, byPerson}: Context) {
+export function createSuspiciousImportValueChecker({answers, namesOf, today, byPerson}: Context) {
   const questionsByKind: Record<Kind, ImportQuestion[]> = {former: [], newer: [], salary: []}
   const answerTo = (id: string) => findAnswerChoice(choices, answers[id])?.value ?? null
 
@@ -149,5 +149,5 @@ export function createDoubtfulValueChecker({answers, namesOf, today, byPerson}: 
   }
 }
 
-export const omitDoubtfulValueAnswers = (answers: ImportAnswers): ImportAnswers =>
+export const omitSuspiciousValueAnswers = (answers: ImportAnswers): ImportAnswers =>
   Object.fromEntries(Object.entries(answers).filter(([id]) => !kinds.some((kind) => id.startsWith(`${kind}:`))))

@@ -2,12 +2,12 @@
 import {type Keys, newId} from '#lib'
 import type {ImportRemark} from '#lib/tables'
 import {recalculateOfficialColumns} from '../official/official-row.ts'
-import type {OfficialsWorkbookParseResult, RefusedRow} from '../workbook/reading.ts'
+import type {OfficialsWorkbookParseResult, RejectedOfficialRow} from '../workbook/reading.ts'
 import type {ImportCounts} from './import.ts'
 import type {PlannedImportRow} from './import-match.ts'
 import {formatImportedName} from './import-plan.ts'
 import {
-  buildColumnSet,
+  buildColumnBitmask,
   type ColumnBitmask,
   encryptImportRow,
   hasChangesRequiringPersonnelOrder,
@@ -66,7 +66,7 @@ export function buildImportRow(planned: PlannedImportRow, context: DraftContext)
  * Builds the stored preview row for a row that could not be parsed. Its cells are not copied from the uploaded file.
  */
 export const buildRejectedImportRow = (
-  {row, name, nationalId, problems}: RefusedRow,
+  {row, name, nationalId, problems}: RejectedOfficialRow,
   context: DraftContext,
 ): ImportRowTable => toImportRow({row, outcome: 'refused'}, {name, nationalId, problems: [...problems]}, context)
 
@@ -83,7 +83,7 @@ function toImportRow(
     sheetRow: row,
     outcome,
     columnsTouched:
-      buildColumnSet([...cells, ...refused]) |
+      buildColumnBitmask([...cells, ...refused]) |
       (content.warnings ? importRowWarningBit : 0) |
       (hasChangesRequiringPersonnelOrder(content.changes ?? []) ? overwritesOrderManagedValueFlag : 0),
     officialId: official?.id ?? null,

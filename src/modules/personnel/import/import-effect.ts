@@ -1,6 +1,6 @@
 // Saves the new and changed officials of a personnel import, and records their audit events. Used by both the web
 // import and the command line.
-import {awaitStatements, type NewEvent, type Tx, type Writer, withDeferredIndexes} from '#core'
+import {awaitPipelinedStatements, type NewEvent, type Tx, type Writer, withDeferredIndexes} from '#core'
 import {changeOfficials, insertOfficials, type OfficialChange} from '../official/official-batch.store.ts'
 import {type OfficialRow, pickOfficialValues} from '../official/official-row.ts'
 import type {FieldChange} from './import.ts'
@@ -43,7 +43,7 @@ export async function writeImportBatch(
     await insertOfficials(tx.db, created, tx)
     await changeOfficials(tx.db, changed, tx)
   }
-  await awaitStatements([written(), tx.flush()])
+  await awaitPipelinedStatements([written(), tx.flush()])
 }
 
 const buildImportedEvent = (subjectId: string, unitId: string): NewEvent => ({

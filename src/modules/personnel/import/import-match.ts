@@ -4,9 +4,9 @@ import {type Ability, can, inBatches, type Reader, yieldToEventLoop} from '#core
 import type {Keys, Message} from '#lib'
 import {type CellProblem, formatRowPositions, type ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
-import {buildNamesakeKey, findNamesakeFiles} from '../duplicate/duplicate.store.ts'
+import {buildNameAndBirthDateKey, findFilesByNameAndBirthDate} from '../duplicate/duplicate.store.ts'
 import {loadFormerNationalIds} from '../duplicate/former-file.ts'
-import {buildNamesakeWarning} from '../duplicate/namesake.ts'
+import {buildPossibleDuplicateWarning} from '../duplicate/namesake.ts'
 import {loadOfficialDegrees, resolveEducationToStore} from '../entry/education.ts'
 import {loadOfficialsByBlindIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow, recalculateOfficialColumns} from '../official/official-row.ts'
@@ -20,12 +20,12 @@ import {type PersonnelColumnField, personnelColumnHeading} from '../workbook/col
 import type {OfficialsWorkbookParseResult, ParsedOfficialRow} from '../workbook/reading.ts'
 import type {FieldChange} from './import.ts'
 import type {ImportUnitLookup} from './import-directory.ts'
-import type {DoubtfulValueChecker} from './import-doubts.ts'
+import type {SuspiciousImportValueChecker} from './import-doubts.ts'
 import {pickChangedValues} from './import-effect.ts'
 import {buildMissingOfficialRemarks, listMissingOfficialIds} from './import-missing.ts'
 import {
   formatImportedName,
-  type PlannedRow,
+  type ImportRowPlan,
   planImportRow,
   rejectOwnRecordChange,
   rejectTakenNationalId,
@@ -41,10 +41,10 @@ import {importValueToPlainText} from './import-value.ts'
  */
 async function rejectOrderConflicts(
   db: Reader,
-  planned: PlannedRow<OfficialRow>[],
+  planned: ImportRowPlan<OfficialRow>[],
   namesOf: WorkbookUnitNameLookup,
   today: string,
-): Promise<PlannedRow<OfficialRow>[]> {
+): Promise<ImportRowPlan<OfficialRow>[]> {
   const ids = planned.flatMap((row) =>
     row.outcome === 'changed' && row.changes.some(isGuarded) ? [row.stored.id] : [],
   )
@@ -108,7 +108,7 @@ function buildCellProblems(
   }))
 }
 
-type Row = PlannedRow<OfficialRow>
+type Row = ImportRowPlan<OfficialRow>
 
 /**
  * Prevents the workbook's education column from duplicating or contradicting the degrees in a personnel file. Runs at
@@ -131,7 +131,7 @@ async function retainDegrees(db: Reader, planned: Row[]): Promise<Row[]> {
   })
 }
 
-export type PlannedImportRow = PlannedRow<OfficialRow> & {nationalIdIndex: string}
+export type PlannedImportRow = ImportRowPlan<OfficialRow> & {nationalIdIndex: string}
 
 type MatchContext = {
   keys: Pick<Keys, 'index' | 'field'>
@@ -139,7 +139,7 @@ type MatchContext = {
   directory: ImportUnitLookup
   reading: OfficialsWorkbookParseResult
   today: Day
-  doubts: DoubtfulValueChecker
+  doubts: SuspiciousImportValueChecker
   onMissing(remarks: ImportRemark[]): unknown
 }
 
@@ -192,7 +192,7 @@ function planOne(
   ability: Ability,
   {officeOf}: ImportUnitLookup,
   today: Day,
-): PlannedRow<OfficialRow> {
+): ImportRowPlan<OfficialRow> {
   if (stored && !can(ability, 'read', 'Official', stored)) return rejectTakenNationalId(read)
   const planned = planImportRow(read, stored, officeOf)
   if (planned.outcome !== 'changed' && planned.outcome !== 'created') return planned
@@ -216,7 +216,7 @@ function planOne(
 function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[]) {
   const firstRows = new Map<string, number>()
   return async (planned: readonly Row[]): Promise<void> => {
-    const stored = await findNamesakeFiles(
+    const stored = await findFilesByNameAndBirthDate(
       db,
       planned.flatMap((row) => (row.outcome === 'created' ? row.official : [])),
     )
@@ -224,12 +224,12 @@ function namesakeWarnings(db: Reader, ability: Ability, sheets: readonly string[
       if (row.outcome === 'changed' && row.stored.status === leftServiceStatus && !isDepartedStatus(row.values.status))
         warn(row, 'status', {key: 'duplicate.namesake.returns'})
       if (row.outcome !== 'created') continue
-      const key = buildNamesakeKey(row.official)
+      const key = buildNameAndBirthDateKey(row.official)
       const first = firstRows.getOrInsert(key, row.row)
       const files = stored.get(key)
       if (first !== row.row)
         warn(row, 'surname', {key: 'duplicate.namesake.inFile', values: {row: formatRowPositions([first], sheets)}})
-      else if (files) warn(row, 'surname', buildNamesakeWarning(ability, files))
+      else if (files) warn(row, 'surname', buildPossibleDuplicateWarning(ability, files))
     }
   }
 }

@@ -16,7 +16,7 @@ export type ExceededImportChangeLimit = {rows: number; allowed: number}
  * Checks whether an import changes the position, pay or status of more officials than the setting `imports.movedRows`
  * allows. Returns the count and the limit if so, and otherwise null.
  */
-export async function checkImportMoveLimit(
+export async function findExceededImportChangeLimit(
   {db, today}: {db: Reader; today: Day},
   importId: string,
 ): Promise<ExceededImportChangeLimit | null> {
@@ -25,5 +25,5 @@ export async function checkImportMoveLimit(
   return rows > allowed ? {rows, allowed} : null
 }
 
-export const orderRequiredRefusal = (values: ExceededImportChangeLimit): Refusal =>
+export const buildPersonnelOrderRequiredError = (values: ExceededImportChangeLimit): Refusal =>
   invalid([{field: '', message: {key: 'import.problem.orderNeeded', values}}])

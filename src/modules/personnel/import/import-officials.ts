@@ -1,6 +1,6 @@
 // Imports a workbook without a preview and reports on it, for the command line and the example province.
 import {
-  awaitStatements,
+  awaitPipelinedStatements,
   type Caller,
   canSome,
   type Deps,
@@ -34,8 +34,8 @@ import {insertImport, insertImportRows, personnelImports} from './import.store.t
 import {type ImportCounts, serializeSheets} from './import.ts'
 import {retryOnDuplicateOfficial} from './import-apply.ts'
 import {createClearedValueCounter} from './import-cleared.ts'
-import {type ImportUnitLookup, loadImportDirectory} from './import-directory.ts'
-import {createDoubtfulValueChecker, omitDoubtfulValueAnswers} from './import-doubts.ts'
+import {type ImportUnitLookup, loadImportUnitLookup} from './import-directory.ts'
+import {createSuspiciousImportValueChecker, omitSuspiciousValueAnswers} from './import-doubts.ts'
 import {
   addToImportTally,
   buildImportRow,
@@ -46,7 +46,7 @@ import {
 import {type ImportedOfficialChanges, withDeferredOfficialIndexes, writeImportBatch} from './import-effect.ts'
 import {type PlannedImportRow, planImportRows} from './import-match.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
-import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
+import {buildPersonnelOrderRequiredError, findExceededImportChangeLimit} from './import-moves.ts'
 import {hasChangesRequiringPersonnelOrder, listChangedCells} from './import-row.ts'
 import {importValueToPlainText} from './import-value.ts'
 import type {ImportRowTable} from './tables.ts'
@@ -101,7 +101,7 @@ function createReporter(
     questions: buildQuestionViews(reading.table, t),
   }
   const cleared = createClearedValueCounter(namesOf)
-  const doubts = createDoubtfulValueChecker({answers, namesOf, today, byPerson: false})
+  const doubts = createSuspiciousImportValueChecker({answers, namesOf, today, byPerson: false})
   async function onMissing(remarks: ImportRemark[]) {
     const missing = await buildMissingOfficialsCallout(db, ability, remarks, t)
     if (missing) report.missing = missing.items.map(({text}) => text)
@@ -166,11 +166,11 @@ export async function importOfficials(
   options: ImportOptions = {},
 ): Promise<ImportReport> {
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
-  const directory = await loadImportDirectory(deps.db, caller.ability)
+  const directory = await loadImportUnitLookup(deps.db, caller.ability)
   const office = await findUploaderOffice(deps.db, caller.actor)
   const answers = {...(await loadSavedImportAnswers(deps.db, office)), ...options.answers}
   const reading = await parseWorkbook(bytes, {units: directory.units, today: deps.clock.today(), answers}, options)
-  const answered = matchAnswersToQuestions(omitDoubtfulValueAnswers(options.answers ?? {}), reading.table)
+  const answered = matchAnswersToQuestions(omitSuspiciousValueAnswers(options.answers ?? {}), reading.table)
   const isUnreadable = reading.read === 0 && reading.problems.length > 0
   if (options.dryRun || isUnreadable) return reportDryRun(deps, caller, reading, directory, options)
   return retryOnDuplicateOfficial(() =>
@@ -244,13 +244,13 @@ async function importParsedWorkbook(
     for await (const {planned, drafts, effect} of prefetchNext(drafted())) {
       addToImportTally(tally, drafts)
       reporter.add(planned)
-      await awaitStatements([writeImportBatch(tx, importId, effect), insertImportRows(tx.db, drafts)])
+      await awaitPipelinedStatements([writeImportBatch(tx, importId, effect), insertImportRows(tx.db, drafts)])
       done += planned.length
       progress?.(done, rows.length)
     }
   })
-  const tooMany = await checkImportMoveLimit(tx, importId)
-  if (tooMany) throw orderRequiredRefusal(tooMany)
+  const tooMany = await findExceededImportChangeLimit(tx, importId)
+  if (tooMany) throw buildPersonnelOrderRequiredError(tooMany)
   const applied = {
     ...tally,
     state: 'applied',

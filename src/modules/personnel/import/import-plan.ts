@@ -22,7 +22,7 @@ type StoredOfficial = OfficialValues & {id: string; version: number}
 
 type PlannedRowBase = {row: number; nationalId: string; warnings: ImportRemark[]}
 
-export type PlannedRow<S = StoredOfficial> =
+export type ImportRowPlan<S = StoredOfficial> =
   | (PlannedRowBase & {outcome: 'created'; official: ParsedOfficial})
   | (PlannedRowBase & {outcome: 'changed'; stored: S; values: OfficialValues; changes: FieldChange[]})
   | (PlannedRowBase & {outcome: 'unchanged'; stored: S})
@@ -38,7 +38,7 @@ export function planImportRow<S extends StoredOfficial>(
   read: ParsedOfficialRow,
   stored: S | null,
   officeOf: (unitId: string) => string | undefined,
-): PlannedRow<S> {
+): ImportRowPlan<S> {
   const {row, official} = read
   const newValues = stored ? mergeWithStored(read, pickOfficialValues(stored), officeOf) : official
   const planned = {

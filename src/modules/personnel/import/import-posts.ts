@@ -12,9 +12,9 @@ import {needsPositionLookup, type PositionReference, positionTitlesMatch} from '
 import {departmentPositionKey, holdSamePosition, listPositionNumberHolders} from '../position/shared-post.store.ts'
 import {allUnits} from '../unit/unit.store.ts'
 import {personnelColumnHeading} from '../workbook/columns.ts'
-import type {PlannedRow} from './import-plan.ts'
+import type {ImportRowPlan} from './import-plan.ts'
 
-type Row = PlannedRow<OfficialRow>
+type Row = ImportRowPlan<OfficialRow>
 
 /**
  * An official's posting as described by one workbook row. If `isNew` is true, saving the row looks up the position in

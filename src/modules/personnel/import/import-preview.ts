@@ -10,8 +10,8 @@ import type {OfficialsWorkbookParseResult} from '../workbook/reading.ts'
 import {deleteImportRows, insertImportRows, personnelImports} from './import.store.ts'
 import {importPath, serializeSheets} from './import.ts'
 import {createClearedValueCounter} from './import-cleared.ts'
-import {loadImportDirectory} from './import-directory.ts'
-import {createDoubtfulValueChecker} from './import-doubts.ts'
+import {loadImportUnitLookup} from './import-directory.ts'
+import {createSuspiciousImportValueChecker} from './import-doubts.ts'
 import {
   addToImportTally,
   buildImportRow,
@@ -37,7 +37,7 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
   if (!row?.fileId) throw notFound()
   await deletePreviewRows(deps, run, importId)
   progress(0.05, {key: 'import.doing.reading'})
-  const directory = await loadImportDirectory(deps.db, caller.ability)
+  const directory = await loadImportUnitLookup(deps.db, caller.ability)
   const {bytes, answers} = await loadUploadedFile(deps, row.fileId)
   const reading = await tryParseWorkbook(bytes, {
     answers,
@@ -65,7 +65,7 @@ export async function previewImport(deps: Deps, run: JobRun, importId: string): 
     await write(refused.slice(from, from + batchSize).map((each) => buildRejectedImportRow(each, context)))
   }
   const today = deps.clock.today()
-  const doubts = createDoubtfulValueChecker({answers, namesOf: directory.namesOf, today, byPerson: true})
+  const doubts = createSuspiciousImportValueChecker({answers, namesOf: directory.namesOf, today, byPerson: true})
   const missing: ImportRemark[] = []
   const onMissing = (remarks: ImportRemark[]) => missing.push(...remarks)
   const matching = {keys: deps.keys, ability: caller.ability, directory, reading, today, doubts, onMissing}

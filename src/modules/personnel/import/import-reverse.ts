@@ -17,7 +17,7 @@ import type {ImportRowTable} from './tables.ts'
 const batchSize = 250
 const maxConflicts = 1000
 
-export const reverseImport = (deps: Deps, run: JobRun, importId: string): Promise<JobResult> =>
+export const undoPersonnelImport = (deps: Deps, run: JobRun, importId: string): Promise<JobResult> =>
   catchImportConflicts(deps, run, importId, 'reversal-held', () =>
     transact(deps, run.caller, (tx) => reverseRows(deps, run, tx, importId)),
   )

@@ -1,6 +1,6 @@
 // How one spreadsheet row of a personnel import is stored. Its values are encrypted, but queries can still see which
 // columns the row affects.
-import {type Keys, readJson, sealBytes, unsealBytes} from '#lib'
+import {decryptBytes, encryptBytes, type Keys, readJson} from '#lib'
 import type {CellProblem, ImportRemark} from '#lib/tables'
 import type {Day} from '#thai'
 import {type PersonnelColumnField, personnelWorkbookColumns} from '../workbook/columns.ts'
@@ -29,7 +29,7 @@ export const encryptImportRow = (
   importId: string,
   row: number,
   content: ImportRowContent,
-): Buffer => sealBytes(keys.file, encryptionPurpose(importId, row), Buffer.from(JSON.stringify(content)))
+): Buffer => encryptBytes(keys.file, encryptionPurpose(importId, row), Buffer.from(JSON.stringify(content)))
 
 export const decryptImportRow = (
   keys: Pick<Keys, 'file'>,
@@ -37,7 +37,7 @@ export const decryptImportRow = (
   row: number,
   sealed: Uint8Array,
 ): ImportRowContent =>
-  readJson<ImportRowContent>(unsealBytes(keys.file, encryptionPurpose(importId, row), sealed).toString('utf8'))
+  readJson<ImportRowContent>(decryptBytes(keys.file, encryptionPurpose(importId, row), sealed).toString('utf8'))
 
 /**
  * A bitmask of personnel workbook columns, in which bit 0 stands for the first column. The bits after the last column
@@ -77,7 +77,7 @@ export const hasChangesRequiringPersonnelOrder = (changes: readonly FieldChange[
  */
 export const findColumnBit = (name: string): ColumnBitmask => bits.get(name) ?? 0
 
-export const buildColumnSet = (names: Iterable<string>): ColumnBitmask => {
+export const buildColumnBitmask = (names: Iterable<string>): ColumnBitmask => {
   let set = 0
   for (const name of names) set |= findColumnBit(name)
   return set

@@ -5,7 +5,7 @@ import {isJobActive, loadJobProgress, scheduleJob} from '#services/jobs'
 import {findUploaderOffice, listHrManagedUnitIds} from '../workbook/office.ts'
 import {deleteImportRows, insertImport, personnelImports} from './import.store.ts'
 import {type ImportAction, importJobs, importPath, importsPath, isImportActionAllowed} from './import.ts'
-import {checkImportMoveLimit, orderRequiredRefusal} from './import-moves.ts'
+import {buildPersonnelOrderRequiredError, findExceededImportChangeLimit} from './import-moves.ts'
 import type {ImportTable} from './tables.ts'
 
 const encryptionPurpose = 'import.file_name'
@@ -116,8 +116,8 @@ const eventNames = {
 export async function scheduleImportJob(tx: Tx, seen: VersionedId, verb: keyof typeof eventNames): Promise<string> {
   const row = await lockImportForAction(tx, seen, verb)
   if (verb === 'preview' && row.fileId === null) throw conflict('import.problem.noFile')
-  const tooMany = verb === 'apply' ? await checkImportMoveLimit(tx, row.id) : null
-  if (tooMany) throw orderRequiredRefusal(tooMany)
+  const tooMany = verb === 'apply' ? await findExceededImportChangeLimit(tx, row.id) : null
+  if (tooMany) throw buildPersonnelOrderRequiredError(tooMany)
   const jobId = await enqueueJob(tx, verb, row.id)
   const changes = {jobId, touched: null, ...(verb === 'preview' && {state: 'reading' as const})}
   await personnelImports.change(tx, row, changes, eventNames[verb])

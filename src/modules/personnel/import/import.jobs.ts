@@ -6,13 +6,13 @@ import {deleteImportWithFile} from './import.actions.ts'
 import {listExpiredImports} from './import.store.ts'
 import {applyImport} from './import-apply.ts'
 import {previewImport} from './import-preview.ts'
-import {reverseImport} from './import-reverse.ts'
+import {undoPersonnelImport} from './import-reverse.ts'
 
 const preview: JobRunner = (deps, run) => previewImport(deps, run, String(run.payload.importId))
 
 const apply: JobRunner = (deps, run) => applyImport(deps, run, String(run.payload.importId))
 
-const reverse: JobRunner = (deps, run) => reverseImport(deps, run, String(run.payload.importId))
+const reverse: JobRunner = (deps, run) => undoPersonnelImport(deps, run, String(run.payload.importId))
 
 const batchSize = 10
 

@@ -1,4 +1,12 @@
-import {type Ability, canSome, type Deps, latestEvents, type Reader, recordReadAccess, type Translate} from '#core'
+import {
+  type Ability,
+  canSome,
+  type Deps,
+  loadLatestEventByRecord,
+  type Reader,
+  recordReadAccess,
+  type Translate,
+} from '#core'
 import {forbidden, idPattern, notFound, orNotFound, readJson} from '#lib'
 import {formatRowPositions} from '#lib/tables'
 import {loadTimeline} from '#services/history'
@@ -16,27 +24,27 @@ import {readSetting} from '#services/settings'
 import {
   buildPager,
   type Ctx,
+  type FormViewContext,
   formGroup,
   pageHead,
   type Routes,
-  type ShownForm,
   sendWorkbook,
   translatorFor,
   withQuery,
 } from '#web'
 import {loadVisibleOfficialsById} from '../official/official-records.store.ts'
 import {countUnregisteredPositions} from '../position/position-fill.store.ts'
-import {positionsFromOfficialsPath} from '../position/position-import.ts'
+import {createPositionsFromOfficialsPath} from '../position/position-import.ts'
 import {readWorkbookRowCells} from '../workbook/cells-of-rows.ts'
 import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
 import {decryptImportFileName, removeImport, scheduleImportJob} from './import.actions.ts'
 import {type ConflictingRowView, importPage, importStatusBadge, parseImportWarnings} from './import.page.ts'
 import {listVisibleImports, personnelImports} from './import.store.ts'
 import {importPath, importsPath, isImportActionAllowed, parseImportSheetNames} from './import.ts'
-import {loadImportDirectory} from './import-directory.ts'
+import {loadImportUnitLookup} from './import-directory.ts'
 import {buildExamplePersonnelWorkbook} from './import-example.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
-import {checkImportMoveLimit} from './import-moves.ts'
+import {findExceededImportChangeLimit} from './import-moves.ts'
 import {formatImportedName} from './import-plan.ts'
 import {importRowsPage, listRejectedImportRows, loadImportPreviewRows} from './import-rows.page.ts'
 import type {ImportTable} from './tables.ts'
@@ -54,7 +62,7 @@ async function loadConflictViews(
   const shown = rows.slice(0, maxShownConflicts)
   const ids = shown.map(({officialId}) => officialId).filter((id) => id !== '')
   const officials = await loadVisibleOfficialsById(db, ability, ids)
-  const events = await latestEvents(db, 'Official', [...officials.keys()])
+  const events = await loadLatestEventByRecord(db, 'Official', [...officials.keys()])
   return {
     count,
     rows: shown.map(({row, officialId}) => {
@@ -79,7 +87,7 @@ type ImportsPageInput = {
   more: boolean
   mayUpload: boolean
   keptDays: number
-  shown: ShownForm
+  shown: FormViewContext
   t: Translate
 }
 
@@ -101,7 +109,7 @@ function importsPage({imports, before, more, mayUpload, keptDays: retentionDays,
 }
 
 /** Returns the upload form with any refusal in its error summary, because the page has no callout for refusals. */
-function uploadForm({form, state: {refused}}: ShownForm, t: Translate) {
+function uploadForm({form, state: {refused}}: FormViewContext, t: Translate) {
   if (!refused) return form
   const text = t(refused.key, refused.values)
   return {...form, errors: [{href: null, text}], summary: {title: text, items: []}}
@@ -172,7 +180,7 @@ export function importRoutes(router: Routes, deps: Deps): void {
     })
 }
 
-async function listImports(ctx: Ctx, deps: Deps, shown: ShownForm) {
+async function listImports(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const {ability} = ctx.state.caller
   const mayUpload = canSome(ability, 'create', 'Official')
   const before = typeof ctx.query.before === 'string' && idPattern.test(ctx.query.before) ? ctx.query.before : null
@@ -191,18 +199,20 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const row = await load(ctx, deps)
   const {caller, lang} = ctx.state
   const job = row.jobId ? await loadJobProgress(deps.db, row.jobId) : null
-  const {namesOf} = await loadImportDirectory(deps.db, caller.ability)
+  const {namesOf} = await loadImportUnitLookup(deps.db, caller.ability)
   const t = translatorFor(ctx)
   const seen = {row, fileName: decryptImportFileName(deps.keys, row), job, ability: caller.ability, t, lang}
   const touched = await loadConflictViews(deps, caller.ability, row)
   const tooMany =
-    row.state === 'previewed' ? await checkImportMoveLimit({db: deps.db, today: deps.clock.today()}, row.id) : null
+    row.state === 'previewed'
+      ? await findExceededImportChangeLimit({db: deps.db, today: deps.clock.today()}, row.id)
+      : null
   const {events, all} = await loadTimeline(deps, caller, 'Import', row.id, lang)
   const sent = isJobActive(job) ? null : await findUploadedTable(deps, row.fileId)
   const reading = buildImportPanel(ctx, sent, isImportActionAllowed('preview', row.state))
   const unanswered = reading?.questions.length ?? 0
   const count = row.state === 'applied' ? await countUnregisteredPositions(deps.db, caller.ability) : 0
-  const fill = [{text: t('positionImport.fill.title'), href: positionsFromOfficialsPath}]
+  const fill = [{text: t('positionImport.fill.title'), href: createPositionsFromOfficialsPath}]
   return {
     ...importPage({...seen, touched, tooMany, unanswered}),
     reading,
@@ -228,7 +238,7 @@ async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await load(ctx, deps)
   if (row.fileId === null || row.refused === 0) throw notFound()
   const refused = await listRejectedImportRows(deps, row)
-  const {units} = await loadImportDirectory(deps.db, ctx.state.caller.ability)
+  const {units} = await loadImportUnitLookup(deps.db, ctx.state.caller.ability)
   const rows = refused.map((each) => each.row)
   const table = await readWorkbookRowCells({
     ...(await loadUploadedFile(deps, row.fileId)),

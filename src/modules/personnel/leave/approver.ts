@@ -4,8 +4,8 @@ import type {Actor, Office, Reader} from '#core'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {listOfficeHoldersFromRegister} from '../office-holders.store.ts'
 import type {DirectoryUnit, UnitDirectory} from '../unit/unit-directory.ts'
-import {countUnbrokenLeaveDays, type LeaveRequest} from './balance.ts'
-import type {LawDeps, LeaveLaw} from './law.ts'
+import {countConsecutiveLeaveDays, type LeaveRequest} from './balance.ts'
+import type {LeaveLaw, LeaveLawDeps} from './law.ts'
 import {isMedicalLeaveKind, type LeaveApprover, type LeaveKind} from './leave.ts'
 import type {OfficialLeaveProfile} from './person.ts'
 import {findLeaveApprovingUnit} from './waiting.ts'
@@ -21,7 +21,7 @@ function findApproverByLimits(
 ): LeaveApprover {
   const {kind, fromDay} = request
   if (!isMedicalLeaveKind(kind) && kind !== 'personal') return kindsApprovedByHead.includes(kind) ? 'head' : 'governor'
-  const days = countUnbrokenLeaveDays(person, request, law)
+  const days = countConsecutiveLeaveDays(person, request, law)
   const isWithin = (who: string) =>
     days <= law.number('approver', `${who}${isMedicalLeaveKind(kind) ? 'Sick' : 'Personal'}Days`, fromDay)
   if (!isWithin('governor')) return 'department'
@@ -66,17 +66,20 @@ export async function determineLeaveApprover(
     : 'head'
 }
 
-export const findUnitHeadOffice = ({kind}: DirectoryUnit): Office =>
+export const getUnitHeadApproverPosition = ({kind}: DirectoryUnit): Office =>
   kind === 'province' ? 'governor' : kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
 
 /** Returns the approver's title as addressed on the leave form, or null if the approver is outside the province. */
 export async function loadLeaveApproverTitle(
-  deps: LawDeps,
+  deps: LeaveLawDeps,
   db: Reader,
   leave: {approver: LeaveApprover; unitId: string; decidedOn?: string | null},
   directory: UnitDirectory,
 ): Promise<string | null> {
   const unit = directory.get(findLeaveApprovingUnit(leave, directory) ?? '')
   if (!unit) return null
-  return formatOfficePosition(findUnitHeadOffice(unit), await loadOfficeNames(deps, db, unit.id, leave.decidedOn))
+  return formatOfficePosition(
+    getUnitHeadApproverPosition(unit),
+    await loadOfficeNames(deps, db, unit.id, leave.decidedOn),
+  )
 }

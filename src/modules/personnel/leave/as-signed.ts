@@ -12,17 +12,17 @@ import {
 } from '#services/approvals'
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {findUnitHeadOffice, loadLeaveApproverTitle} from './approver.ts'
+import {getUnitHeadApproverPosition, loadLeaveApproverTitle} from './approver.ts'
 import {calculateVacationEntitlement, isLeaveUsageKnown, sumDaysOfLeaveRequests, toLeaveLimitKind} from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, type Leave, withLeaveInterruptions} from './days.ts'
-import {type LawDeps, type LeaveLaw, loadLeaveLaw} from './law.ts'
+import {type LeaveLaw, type LeaveLawDeps, loadLeaveLaw} from './law.ts'
 import {getFiscalYearDateRange} from './leave.ts'
-import {filterPersonLeave, findUnitAtLeaveDecision, type OfficialLeaveProfile} from './person.ts'
+import {filterLeaveInProfile, findUnitAtLeaveDecision, type OfficialLeaveProfile} from './person.ts'
 import {signedLeaveFormSchema} from './signed-leave-form.schema.ts'
 import type {LeaveTable} from './tables.ts'
 import {findLeaveApprovingUnit} from './waiting.ts'
 
-type FormDeps = LawDeps & Pick<Deps, 'abilityOf'> & {db: Reader}
+type FormDeps = LeaveLawDeps & Pick<Deps, 'abilityOf'> & {db: Reader}
 type Form = Leave & Pick<LeaveTable, 'approver' | 'decidedOn' | 'decidedByName'>
 
 export const formatLeaveFormDate = (day: Day) => formatDay(day, 'th', 'long')
@@ -37,7 +37,7 @@ function statisticsOf(person: OfficialLeaveProfile, form: Form, law: LeaveLaw) {
     ({state, decidedOn}) => state === 'approved' && (!form.decidedOn || (decidedOn ?? '') <= form.decidedOn),
   )
   const then = {...person, leaves: known.map((leave) => withLeaveInterruptions(leave, known))}
-  const earlier = filterPersonLeave(then, (leave) => firstHalfDayIndex(leave) < firstHalfDayIndex(form))
+  const earlier = filterLeaveInProfile(then, (leave) => firstHalfDayIndex(leave) < firstHalfDayIndex(form))
   const kinds = own === 'vacation' ? [own] : [...new Set(['sick', 'personal', 'maternity', own] as const)]
   const last = earlier.leaves.findLast(({kind}) => toLeaveLimitKind(kind) === own)
   const {fresh, carried} = calculateVacationEntitlement(form.decidedOn ? then : person, year, law)
@@ -60,7 +60,7 @@ async function actingSigner(deps: FormDeps, person: OfficialLeaveProfile, {appro
     findLeaveApprovingUnit({approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}, directory) ?? '',
   )
   if (!unit) return null
-  const office = findUnitHeadOffice(unit)
+  const office = getUnitHeadApproverPosition(unit)
   const step = {office, unitId: unit.id, matter: 'leave', amount: null, proposedBy: null}
   const holders = await listEligibleSigners(deps, deps.db, step, decidedOn ?? deps.clock.today())
   const signer = decidedByName ? holders.find(({name}) => isSameName(name, decidedByName)) : pickLikelySigner(holders)
@@ -79,10 +79,16 @@ async function deciderPost(deps: FormDeps, unitId: string, {approver, decidedOn:
   const directory = await loadUnitDirectoryOnDate(deps.db)
   const unit = directory.get(findLeaveApprovingUnit({approver, unitId}, directory) ?? '')
   if (!unit || !day || !decidedByName) return []
-  return findSignerTitleLines(deps, deps.db, decidedByName, [findUnitHeadOffice(unit), 'deputy-governor', 'governor'], {
-    unitId: unit.id,
-    day,
-  })
+  return findSignerTitleLines(
+    deps,
+    deps.db,
+    decidedByName,
+    [getUnitHeadApproverPosition(unit), 'deputy-governor', 'governor'],
+    {
+      unitId: unit.id,
+      day,
+    },
+  )
 }
 
 async function buildFormContent(deps: FormDeps, person: OfficialLeaveProfile, form: Form) {
@@ -138,5 +144,5 @@ export async function loadLeaveFormContent(
   // Earlier releases stored no snapshot, so rebuild the form without the leave that was recorded after the decision.
   const wasThere = ({recordedAt}: LeaveTable) =>
     !row.decidedOn || recordedAt <= row.recordedAt || bangkokDay(recordedAt) <= row.decidedOn
-  return buildFormContent(deps, filterPersonLeave(person, wasThere), row)
+  return buildFormContent(deps, filterLeaveInProfile(person, wasThere), row)
 }

@@ -18,9 +18,9 @@ import {halfDaysToDays} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
 import {findFiscalHalfYear, getFiscalYearDateRange, isMedicalLeaveKind, type LeaveKind} from './leave.ts'
 import {
-  countLeaveDaysWithoutForms,
-  countVacationDaysWithoutForms,
-  filterPersonLeave,
+  countLeaveDaysOnlyInAgencyTotal,
+  countVacationDaysOnlyInAgencyTotal,
+  filterLeaveInProfile,
   findHalfYearTotal,
   findLastServiceBreak,
   isLeaveYearFullyRecorded,
@@ -74,7 +74,7 @@ export const isLeaveUsageKnown = (
   (kind === 'vacation'
     ? isVacationFullyRecorded(person, year)
     : isLeaveYearFullyRecorded(person, year) &&
-      (!isSickOrPersonalLeave(kind) || countLeaveDaysWithoutForms(person, year, calendar) === 0))
+      (!isSickOrPersonalLeave(kind) || countLeaveDaysOnlyInAgencyTotal(person, year, calendar) === 0))
 
 export const countLeaveDaysUsed = (
   person: OfficialLeaveProfile,
@@ -83,7 +83,7 @@ export const countLeaveDaysUsed = (
   law: LeaveLaw,
 ): number =>
   sumDaysOfLeaveRequests(person, kind, year, law) +
-  (kind === 'vacation' ? countVacationDaysWithoutForms(person, year, law.calendar) : 0)
+  (kind === 'vacation' ? countVacationDaysOnlyInAgencyTotal(person, year, law.calendar) : 0)
 
 type Bounds = {min: number; max: number}
 
@@ -174,7 +174,7 @@ function findAdjoiningLeave({leaves}: OfficialLeaveProfile, leave: Leave, {calen
   return groupAdjoiningLeave<Leave>([...alike, leave], calendar).find((each) => each.includes(leave)) ?? []
 }
 
-export function countUnbrokenLeaveDays(person: OfficialLeaveProfile, leave: Leave, law: LeaveLaw): number {
+export function countConsecutiveLeaveDays(person: OfficialLeaveProfile, leave: Leave, law: LeaveLaw): number {
   const run = findAdjoiningLeave(person, leave, law)
   return run.length > 1
     ? (Math.max(...run.map(lastHalfDayIndex)) - Math.min(...run.map(firstHalfDayIndex)) + 1) / 2
@@ -219,7 +219,7 @@ export function buildLeaveRequestFacts(
     isSickOrPersonalLeave(limit) || limit === 'vacation'
       ? calculateLeaveBalance(person, limit, year, law).days - daysInYear
       : -1
-  const withoutForms = limit === 'vacation' ? countVacationDaysWithoutForms : countLeaveDaysWithoutForms
+  const withoutForms = limit === 'vacation' ? countVacationDaysOnlyInAgencyTotal : countLeaveDaysOnlyInAgencyTotal
   const isUncertain = spare >= 0 && withoutForms(person, year, law.calendar) > spare
   return {
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},
@@ -231,7 +231,7 @@ export function buildLeaveRequestFacts(
     hasCertificate: request.hasCertificate === 1,
     isYearOfEntry: fiscalYearOf(person.enteredOn) === year,
     days,
-    daysInARow: Math.max(countUnbrokenLeaveDays(earlier, request, law), kind === 'maternity' ? days : 0),
+    daysInARow: Math.max(countConsecutiveLeaveDays(earlier, request, law), kind === 'maternity' ? days : 0),
     ...(!isUncertain && {daysInYear}),
   }
 }
@@ -241,7 +241,7 @@ export function buildLeaveRequestFacts(
  * starts earlier, even if it was entered later.
  */
 export function buildStoredLeaveFacts(person: OfficialLeaveProfile, leave: LeaveTable, law: LeaveLaw): Facts {
-  const earlier = filterPersonLeave(person, (other) => firstHalfDayIndex(other) < firstHalfDayIndex(leave))
+  const earlier = filterLeaveInProfile(person, (other) => firstHalfDayIndex(other) < firstHalfDayIndex(leave))
   // If the official left the service and returned after this leave, use the start date of the earlier period of
   // service, in which the leave was taken.
   const returned = person.breaks.findLast(({backOn}) => backOn !== null && backOn <= leave.fromDay)

@@ -16,7 +16,7 @@ import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
 import {validateLeaveRequest} from './leave.actions.ts'
 import {getFiscalYearDateRange} from './leave.ts'
-import {countLeaveDaysWithoutForms, type OfficialLeaveProfile} from './person.ts'
+import {countLeaveDaysOnlyInAgencyTotal, type OfficialLeaveProfile} from './person.ts'
 
 export function formatLeaveSpan(
   {fromDay, toDay, startsAtNoon, endsAtNoon}: LeaveSpan,
@@ -63,7 +63,7 @@ export async function buildLeavePreview(
       left - countLeaveDays(withLeaveInterruptions(request, person.leaves), law.calendar, getFiscalYearDateRange(year)),
     )
     if (kind === 'vacation') return t(isWhole ? 'leave.count.left' : 'leave.count.leftAtLeast', {days})
-    const more = countLeaveDaysWithoutForms(person, year, law.calendar)
+    const more = countLeaveDaysOnlyInAgencyTotal(person, year, law.calendar)
     return [t('leave.count.paidLeft', {days}), ...(more > 0 ? [t('leave.notice.withoutForms', {days: more})] : [])]
   })
   const problems = validateLeaveRequest(person, request, law).map(({message}) => t(message.key, message.values))

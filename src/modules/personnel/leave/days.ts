@@ -1,5 +1,5 @@
 // Counts leave in two ways: as consecutive calendar days, and as the days that count against a limit.
-import {type Calendar, type Day, dayFromNumber, dayNumber, daysBetween, isWorkingDay} from '#thai'
+import {type Calendar, type Day, daysBetween, fromEpochDayNumber, isWorkingDay, toEpochDayNumber} from '#thai'
 import {isMedicalLeaveKind, type LeaveKind} from './leave.ts'
 
 export type LeaveSpan = {fromDay: Day; toDay: Day; startsAtNoon: number; endsAtNoon: number}
@@ -21,9 +21,9 @@ const kindsCountedInWorkingDays: readonly LeaveKind[] = [
  * range of integers.
  */
 export const firstHalfDayIndex = (span: Pick<LeaveSpan, 'fromDay' | 'startsAtNoon'>) =>
-  dayNumber(span.fromDay) * 2 + span.startsAtNoon
-export const lastHalfDayIndex = (span: LeaveSpan) => dayNumber(span.toDay) * 2 + 1 - span.endsAtNoon
-export const halfDayIndexToDate = (half: number): Day => dayFromNumber(Math.floor(half / 2))
+  toEpochDayNumber(span.fromDay) * 2 + span.startsAtNoon
+export const lastHalfDayIndex = (span: LeaveSpan) => toEpochDayNumber(span.toDay) * 2 + 1 - span.endsAtNoon
+export const halfDayIndexToDate = (half: number): Day => fromEpochDayNumber(Math.floor(half / 2))
 
 export const leaveSpansOverlap = (one: LeaveSpan, other: LeaveSpan) =>
   firstHalfDayIndex(one) <= lastHalfDayIndex(other) && firstHalfDayIndex(other) <= lastHalfDayIndex(one)
@@ -91,8 +91,8 @@ export function countLeaveDays(leave: Leave, calendar: Calendar, within?: LeaveD
       (sum, part) => sum + countLeaveDays({...part, kind: leave.kind}, calendar, within),
       0,
     )
-  const first = Math.max(firstHalfDayIndex(leave), within ? dayNumber(within.from) * 2 : -Infinity)
-  const last = Math.min(lastHalfDayIndex(leave), within ? dayNumber(within.to) * 2 + 1 : Infinity)
+  const first = Math.max(firstHalfDayIndex(leave), within ? toEpochDayNumber(within.from) * 2 : -Infinity)
+  const last = Math.min(lastHalfDayIndex(leave), within ? toEpochDayNumber(within.to) * 2 + 1 : Infinity)
   if (last < first) return 0
   return (kindsCountedInWorkingDays.includes(leave.kind) ? workingHalves(first, last, calendar) : last - first + 1) / 2
 }

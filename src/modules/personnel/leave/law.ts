@@ -21,10 +21,10 @@ const rules = {
 }
 
 type RuleName = keyof typeof rules
-export type LawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
+export type LeaveLawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
 export type LeaveLaw = Awaited<ReturnType<typeof loadLeaveLaw>>
 
-export async function loadLeaveLaw({modules, clock, officeLaw}: LawDeps, db: Reader) {
+export async function loadLeaveLaw({modules, clock, officeLaw}: LeaveLawDeps, db: Reader) {
   const ask = modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no module knows the law')
   const read = new Map<string, Awaited<ReturnType<typeof ask>>>()

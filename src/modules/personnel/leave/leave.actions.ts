@@ -1,9 +1,9 @@
 // Actions that request leave, record it from paper or from the audit schedule, and decide, cancel or correct it.
-import {assertUnchanged, type Deps, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
 import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
-  buildRecordingContext,
+  buildSignerCheckContext,
   recordSignatureWithoutPageNotice,
   type SignerCheckContext,
   type SigningPolicy,
@@ -13,9 +13,9 @@ import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearOf, type Lang} from '#thai'
 import type {Input, VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
-import {isOwnFile, listOfficialIdsAndNames} from '../official/signers.ts'
+import {isOwnPersonnelFile, listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {determineLeaveApprover, findUnitHeadOffice} from './approver.ts'
+import {determineLeaveApprover, getUnitHeadApproverPosition} from './approver.ts'
 import {snapshotLeaveForm} from './as-signed.ts'
 import {buildLeaveRequestFacts, findFirstUnpaidDate, type LeaveRequest} from './balance.ts'
 import {
@@ -42,7 +42,7 @@ import {
   findLastServiceBreak,
   findUnitAtLeaveDecision,
   type OfficialLeaveProfile,
-  omitLeaveFromPerson,
+  omitLeaveFromProfile,
   validateLeaveWithinService,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
@@ -75,7 +75,8 @@ export async function loadLeaveSigningAuthority(
   const powers = [...new Set(unitIds)]
     .flatMap((id) => directory.get(id ?? '') ?? [])
     .map((unit) => {
-      const offices = unit.kind === 'province' ? (['governor', 'deputy-governor'] as const) : [findUnitHeadOffice(unit)]
+      const offices =
+        unit.kind === 'province' ? (['governor', 'deputy-governor'] as const) : [getUnitHeadApproverPosition(unit)]
       return buildSigningPolicyForOffices(typing, {offices, unitId: unit.id, matter: 'leave'})
     })
   return {
@@ -112,7 +113,7 @@ async function recordApproverSignature(
     (await loadOfficialLeaveProfiles(tx.db, [leave.officialId])).get(leave.officialId)!,
     leave.decidedOn,
   )
-  const power = {...(await loadLeaveSigningAuthority(buildRecordingContext(tx, deps), {...leave, unitId})), facts}
+  const power = {...(await loadLeaveSigningAuthority(buildSignerCheckContext(tx, deps), {...leave, unitId})), facts}
   // Set `partId` if the decision is about cancelling the leave. Its signature is then stored separately from the one on
   // the original request.
   const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
@@ -248,9 +249,9 @@ export async function recordLeave(
  */
 async function lockLeave(tx: Tx, id: string, version: number) {
   const seen = orNotFound(await findVisibleLeave(tx.db, tx.ability, id))
-  const person = omitLeaveFromPerson(await lockPerson(tx, seen.officialId), id)
+  const person = omitLeaveFromProfile(await lockPerson(tx, seen.officialId), id)
   const row = await leaves.locked(tx, id, null)
-  assertUnchanged({version: row.version}, version)
+  assertVersionUnchanged({version: row.version}, version)
   return {row, person, placed: {...row, unitId: person.unitId}, at: {unitId: person.unitId}}
 }
 
@@ -281,7 +282,7 @@ export async function decideLeave(
   if (problems.length > 0) throw invalid(problems)
   const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
   if (isOnPaper) await recordApproverSignature(tx, deps, {...placed, ...decided, signedAs: input.signedAs}, outcome)
-  else if (await isOwnFile(tx, row.officialId)) throw forbidden()
+  else if (await isOwnPersonnelFile(tx, row.officialId)) throw forbidden()
   if (row.cancelFrom === null) {
     const state = outcome === 'approve' ? 'approved' : 'refused'
     const signedAs = isOnPaper ? input.signedAs : findLeaveSignerCapacity(tx.ability, placed, directory)
@@ -332,7 +333,7 @@ type Correction = LeaveInput & ReasonAndVersion & Pick<SignedLeaveInput, 'signed
 export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: Correction): Promise<void> {
   const {row, person, at} = await lockLeave(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
-  if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
+  if (await isOwnPersonnelFile(tx, person.id)) throw forbidden('official.file.ownFile')
   const request = await buildValidatedRequest(
     tx,
     deps,
@@ -360,7 +361,7 @@ export async function withdrawLeaveEntry(
 ): Promise<void> {
   const {row, person, at} = await lockLeave(tx, id, input.version)
   tx.require('record', 'OfficialLeave', person)
-  if (await isOwnFile(tx, person.id)) throw forbidden('official.file.ownFile')
+  if (await isOwnPersonnelFile(tx, person.id)) throw forbidden('official.file.ownFile')
   await withdrawSignatures(tx, {subjectId: id})
   const more = {...at, reason: input.why}
   if (input.wrong === 'leave') return removeLeave(tx, row, more)

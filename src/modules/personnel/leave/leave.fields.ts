@@ -18,7 +18,7 @@ import type {LeaveTable} from './tables.ts'
  */
 const maxLeaveDays = 8 * 366
 
-export const leaveCountFields = {
+export const leaveDayCalculatorFields = {
   kind: field.select(leaveKinds, 'leave.kind', {blank: null}),
   from: field.plannedDay({label: 'leave.field.fromDay'}),
   to: field.date({label: 'leave.field.toDay', help: true, optional: true}),
@@ -41,7 +41,7 @@ export const leaveKindFields = {
 }
 
 export const leaveFields = {
-  ...leaveCountFields,
+  ...leaveDayCalculatorFields,
   ...leaveKindFields,
   reason: field.textarea(500, {rows: 2, help: true, optional: true, neededWhen: 'leave.needed.reason'}),
   contact: field.text(200, {optional: true}),
@@ -69,7 +69,7 @@ export const leaveCancellationFields = {
 }
 
 export type LeaveInput = Input<typeof leaveFields>
-type CountInput = Input<typeof leaveCountFields>
+type CountInput = Input<typeof leaveDayCalculatorFields>
 
 const spanOf = ({kind, from, to, startsAtNoon, endsAtNoon}: CountInput): Leave => ({
   kind,

@@ -11,7 +11,7 @@ import {loadNameChangeEntries} from '../entry/entry.store.ts'
 import {getDisplayNameAsOf} from '../entry/name-history.ts'
 import {formatPositionName} from '../official/official.ts'
 import {loadUnitDirectoryOnDate, unitDirectory} from '../unit/unit-directory.ts'
-import {findUnitHeadOffice, loadLeaveApproverTitle} from './approver.ts'
+import {getUnitHeadApproverPosition, loadLeaveApproverTitle} from './approver.ts'
 import {formatLeaveFormDate, loadLeaveFormContent} from './as-signed.ts'
 import {buildStoredLeaveFacts, toLeaveLimitKind} from './balance.ts'
 import {formatLeavePeriods, formatLeaveSpan} from './count.page.ts'
@@ -26,7 +26,7 @@ import {
   findLeavePostingOnDate,
   findUnitAtLeaveDecision,
   type OfficialLeaveProfile,
-  omitLeaveFromPerson,
+  omitLeaveFromProfile,
   validateLeaveWithinService,
 } from './person.ts'
 import {
@@ -109,7 +109,7 @@ function noticesOf(row: LeaveRow, calendar: Calendar, lang: Lang, t: Translate) 
  * later.
  */
 function warningsOf(person: OfficialLeaveProfile, row: LeaveRow, law: LeaveLaw, t: Translate) {
-  const others = omitLeaveFromPerson(person, row.id)
+  const others = omitLeaveFromProfile(person, row.id)
   const messages = [
     ...[...validateLeaveOverlap(others, row), ...validateLeaveWithinService(person, row, '')].map(
       ({message}) => message,
@@ -216,7 +216,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
   const {addressee, statistics, acting, deciderPost = [], span, days} = await loadLeaveFormContent(deps, person, row)
   const {fresh, carried, last, rows} = statistics
   const over = directory.get(findLeaveApprovingUnit(row, directory) ?? '')
-  const holder = over && (await findOfficeHolderOn(deps, deps.db, findUnitHeadOffice(over), over.id, asOf))
+  const holder = over && (await findOfficeHolderOn(deps, deps.db, getUnitHeadApproverPosition(over), over.id, asOf))
   const kind = t(`leave.kind.${own}`)
   const name = row.kind === 'vacation' ? 'ใบลาพักผ่อน' : 'ใบลาป่วย ลาคลอดบุตร ลากิจส่วนตัว'
   return {

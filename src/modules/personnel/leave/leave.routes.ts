@@ -8,6 +8,7 @@ import {
   buildFormWidgets,
   type Ctx,
   correctionReason,
+  type FormViewContext,
   field,
   formGroup,
   formModel,
@@ -16,7 +17,6 @@ import {
   parseFields,
   parseQueryParams,
   type Routes,
-  type ShownForm,
   show,
   translatorFor,
   wantsJson,
@@ -41,7 +41,7 @@ import {
 import {
   type LeaveInput,
   leaveCancellationFields,
-  leaveCountFields,
+  leaveDayCalculatorFields,
   leaveDecisionFields,
   leaveFields,
   leaveKindFields,
@@ -62,14 +62,14 @@ import {
   officialLeaveCrumbs,
 } from './leave.page.ts'
 import {findVisibleLeave, type LeaveRow, leaves, listUnreadLeaveRejections} from './leave.store.ts'
-import {leaveCountPath, leavePath, leavesPath, officialLeavePath} from './leave.ts'
-import {leaveOverviewRoutes, requireLeavePerson} from './overview.routes.ts'
+import {leaveDayCalculatorPath, leavePath, leavesPath, officialLeavePath} from './leave.ts'
+import {leaveOverviewRoutes, requireOfficialLeaveProfile} from './overview.routes.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
-import {findLastServiceBreak, omitLeaveFromPerson} from './person.ts'
+import {findLastServiceBreak, omitLeaveFromProfile} from './person.ts'
 import {leaveTotalsRoutes} from './totals.routes.ts'
 import {canDecideLeave, canSeeLeaveReason, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
 
-const fields = {...leaveCountFields, ...leaveKindFields}
+const fields = {...leaveDayCalculatorFields, ...leaveKindFields}
 
 /**
  * Parses the query string of the leave day calculator. Invalid input throws for an API client, and is returned as field
@@ -90,7 +90,7 @@ function parseCountQuery(ctx: Ctx) {
  * `except` excludes a leave that is being corrected.
  */
 function countRoutes(router: Routes, deps: Deps): void {
-  router.get(leaveCountPath, async (ctx) => {
+  router.get(leaveDayCalculatorPath, async (ctx) => {
     const {caller, lang} = ctx.state
     const t = translatorFor(ctx)
     const query = parseQueryParams(ctx)
@@ -101,7 +101,7 @@ function countRoutes(router: Routes, deps: Deps): void {
     const [found] =
       request && query.official ? (await loadOfficialLeaveProfiles(deps.db, [query.official])).values() : []
     const isSeen = found && can(caller.ability, 'read', 'OfficialLeave', found)
-    const person = isSeen && omitLeaveFromPerson(found, query.except)
+    const person = isSeen && omitLeaveFromProfile(found, query.except)
     const split = request && withLeaveInterruptions(request, person ? person.leaves : [])
     const counted = split && canCountLeaveDays(split, calendar) ? countLeaveDays(split, calendar) : null
     const days =
@@ -114,7 +114,7 @@ function countRoutes(router: Routes, deps: Deps): void {
       ...(request && person && (await buildLeavePreview(deps, caller, person, request, lang, t))),
     }
     const form = formModel(
-      {fields: buildFormWidgets(leaveCountFields, 'leave', t).visible, submission: null},
+      {fields: buildFormWidgets(leaveDayCalculatorFields, 'leave', t).visible, submission: null},
       query,
       problems,
       t,
@@ -131,12 +131,12 @@ const view = 'personnel/leave/form'
  * Builds the leave form's model with the URL of its live day count. The common leave fields appear before the count,
  * and `rest` holds the other fields.
  */
-async function withCount({db}: Deps, {page}: ShownForm, official: string, except?: string) {
+async function withCount({db}: Deps, {page}: FormViewContext, official: string, except?: string) {
   const shown = await page()
   const rest = {list: shown.form.list.filter(({name}) => !(name in leaveFields))}
   const hasReturned =
     findLastServiceBreak((await loadOfficialLeaveProfiles(db, [official])).get(official)!) !== undefined
-  return {...shown, rest, hasReturned, count: withQuery(leaveCountPath, {official, except})}
+  return {...shown, rest, hasReturned, count: withQuery(leaveDayCalculatorPath, {official, except})}
 }
 
 async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | 'unitId' | 'approver'>, {state}: Ctx) {
@@ -153,7 +153,7 @@ async function listWarningsToConfirm(
   input: LeaveInput,
   {lang, isApproved, except}: ConfirmationOptions,
 ) {
-  const person = omitLeaveFromPerson((await loadOfficialLeaveProfiles(deps.db, [officialId])).get(officialId)!, except)
+  const person = omitLeaveFromProfile((await loadOfficialLeaveProfiles(deps.db, [officialId])).get(officialId)!, except)
   const request = {...toLeaveColumns(input), askedOn: deps.clock.today()}
   const law = await loadLeaveLaw(deps, deps.db)
   const breaches = isApproved
@@ -177,7 +177,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'leave'})
   form('ask', {
     path: `${leavesPath}/new`,
-    load: (ctx: Ctx) => requireLeavePerson(ctx, deps, ctx.state.caller.actor.officialId ?? ''),
+    load: (ctx: Ctx) => requireOfficialLeaveProfile(ctx, deps, ctx.state.caller.actor.officialId ?? ''),
     fields: leaveFields,
     page: (_, t) => ({above: [{label: t('leave.many'), href: leavesPath}], back: leavesPath}),
     view,
@@ -191,7 +191,7 @@ function newLeaveRoutes(router: Routes, deps: Deps): void {
   form('paper', {
     path: `${officialLeavePath(':official')}/paper`,
     async load(ctx: Ctx) {
-      const person = await requireLeavePerson(ctx, deps)
+      const person = await requireOfficialLeaveProfile(ctx, deps)
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
       return person
     },

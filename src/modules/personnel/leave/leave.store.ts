@@ -2,6 +2,7 @@ import {
   type Ability,
   cachedQuery,
   createRowPrecheck,
+  preventIndexUse,
   type Reader,
   type RecordedEvent,
   readInBatches,
@@ -10,7 +11,6 @@ import {
   type Tx,
   visible,
   withEvents,
-  withoutIndex,
 } from '#core'
 import {addDays, type Day} from '#thai'
 import type {LeaveDateRange} from './days.ts'
@@ -74,7 +74,7 @@ export const selectReadableLeave = (db: Reader, ability: Ability) => withOfficia
  */
 const selectLeaveWithNames = (db: Reader, rows: SqlCondition) =>
   withOfficial(db)
-    .where(withoutIndex(rows))
+    .where(preventIndexUse(rows))
     .selectAll('officialLeave')
     .select(['title', 'firstName', 'surname', 'unitId'])
     .orderBy('fromDay')

@@ -3,7 +3,7 @@ import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearSta
 
 export const leavesPath = '/personnel/leave'
 export const leavePath = (id: string): string => `${leavesPath}/${id}`
-export const leaveCountPath = `${leavesPath}/count`
+export const leaveDayCalculatorPath = `${leavesPath}/count`
 export const leaveYearPath = `${leavesPath}/officials`
 /** The path of the page that lists one official's leave. */
 export const officialLeavePath = (officialId: string): string => `${leaveYearPath}/${officialId}`

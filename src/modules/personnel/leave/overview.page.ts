@@ -2,7 +2,7 @@
 
 import {type Ability, can, canSome, type Deps, type Translate} from '#core'
 import {addMonths, type Calendar, type Day, fiscalYearOf, formatNumber, fullName} from '#thai'
-import {fact, type PageReaderWithActor, pageHead, withQuery} from '#web'
+import {fact, type PageViewerContextWithActor, pageHead, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
   calculateLeaveBalance,
@@ -30,7 +30,7 @@ import {
 } from './leave.ts'
 import {formatLeaveFigure, halfYearLeaveColumns} from './people.page.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
-import {calculatePersonHalfYearLeave, countLeaveDaysWithoutForms, type OfficialLeaveProfile} from './person.ts'
+import {calculatePersonHalfYearLeave, countLeaveDaysOnlyInAgencyTotal, type OfficialLeaveProfile} from './person.ts'
 import {listLeaveAwaitingUser} from './waiting.ts'
 
 export const canSeeOthersLeave = (ability: Ability) =>
@@ -54,7 +54,7 @@ export const buildLeaveYearLinks = (year: number, path: string, query: Record<st
     current: each === year,
   }))
 
-const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PageReaderWithActor) => ({
+const itemOf = (row: LeaveRow, calendar: Calendar, {lang, t}: PageViewerContextWithActor) => ({
   id: row.id,
   href: leavePath(row.id),
   name: t(`leave.kind.${row.kind}`),
@@ -69,7 +69,7 @@ async function buildYearSummary(
   person: OfficialLeaveProfile,
   year: number,
   law: LeaveLaw,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {ability, t} = reader
   const rows = await listOfficialLeave(db, ability, person.id, getFiscalYearDateRange(year))
@@ -96,7 +96,7 @@ async function buildYearSummary(
   }
 }
 
-export async function leaveOverviewPage(deps: Deps, reader: PageReaderWithActor) {
+export async function leaveOverviewPage(deps: Deps, reader: PageViewerContextWithActor) {
   const {db} = deps
   const {ability, actor, today, t} = reader
   const law = await loadLeaveLaw(deps, db)
@@ -133,7 +133,7 @@ export async function officialLeavePage(
   deps: Deps,
   person: OfficialLeaveProfile,
   year: number,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {ability, t} = reader
   const records = can(ability, 'record', 'OfficialLeave', person)
@@ -141,7 +141,7 @@ export async function officialLeavePage(
   const law = await loadLeaveLaw(deps, deps.db)
   const totalsOf = (from: Day) => (records ? officialLeaveTotalPath(from, person.id) : null)
   const {sent, max} = calculateYearEndVacationLeft(person, year - 1, law)
-  const days = countLeaveDaysWithoutForms(person, year, law.calendar)
+  const days = countLeaveDaysOnlyInAgencyTotal(person, year, law.calendar)
   const items = [
     ...listLeaveTotalContradictions(person, year, law).map(({key, values}) => ({
       text: t(key, values),

@@ -2,7 +2,7 @@ import {can, canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, getPageReader, pageHead, parseQueryParams, type Routes, show, withQuery} from '#web'
+import {type Ctx, getPageViewerContext, pageHead, parseQueryParams, type Routes, show, withQuery} from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
@@ -30,7 +30,7 @@ import {leaveYearSource} from './year.source.ts'
  * Loads an official's leave records, by default for the route parameter `:official`.
  * @throws Refusal `not-found` if the user may not read them
  */
-export async function requireLeavePerson(
+export async function requireOfficialLeaveProfile(
   ctx: Ctx,
   {db}: Deps,
   id = String(ctx.params.official),
@@ -45,11 +45,11 @@ export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
     Number(/^2[56]\d\d$/.exec(parseQueryParams(ctx).year ?? '')?.[0] ?? fiscalYearOf(deps.clock.today()))
   function ofOthers(ctx: Ctx) {
     if (!canSeeOthersLeave(ctx.state.caller.ability)) throw notFound()
-    return getPageReader(ctx, deps)
+    return getPageViewerContext(ctx, deps)
   }
   router.get(leavesPath, async (ctx) => {
     if (!canSome(ctx.state.caller.ability, 'read', 'OfficialLeave')) throw notFound()
-    show(ctx, deps, 'personnel/leave/index', await leaveOverviewPage(deps, getPageReader(ctx, deps)))
+    show(ctx, deps, 'personnel/leave/index', await leaveOverviewPage(deps, getPageViewerContext(ctx, deps)))
   })
   listRoutes(router, deps, {
     path: leaveYearPath,
@@ -88,9 +88,9 @@ export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
   router.get(officialLeavePath(':official'), async (ctx) => {
     const model = await officialLeavePage(
       deps,
-      await requireLeavePerson(ctx, deps),
+      await requireOfficialLeaveProfile(ctx, deps),
       yearOf(ctx),
-      getPageReader(ctx, deps),
+      getPageViewerContext(ctx, deps),
     )
     show(ctx, deps, 'personnel/leave/person', model)
   })

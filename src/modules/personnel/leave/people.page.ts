@@ -31,8 +31,8 @@ import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {getFiscalYearDateRange, officialLeavePath} from './leave.ts'
 import {loadOfficialLeaveProfiles, searchLeavePeople} from './person.store.ts'
 import {
-  countLeaveDaysWithoutForms,
-  filterPersonLeave,
+  countLeaveDaysOnlyInAgencyTotal,
+  filterLeaveInProfile,
   isLeaveYearFullyRecorded,
   listLeaveInFiscalYear,
   type OfficialLeaveProfile,
@@ -61,12 +61,12 @@ export const parseLeavePeopleFilter = (ctx: Ctx) => {
 
 /** Loads one page of people for a leave table, plus one extra row to detect whether another page follows. */
 export const loadLeavePeoplePage = (db: Reader, ctx: Ctx) =>
-  listLeavePeople(db, ctx.state.caller.ability, parseLeavePeopleFilter(ctx), {
+  listOfficialsForLeaveTable(db, ctx.state.caller.ability, parseLeavePeopleFilter(ctx), {
     offset: readPageOffset(ctx),
     limit: officialListPageSize + 1,
   })
 
-export async function listLeavePeople(
+export async function listOfficialsForLeaveTable(
   db: Reader,
   ability: Ability,
   {q, unit}: ReturnType<typeof parseLeavePeopleFilter>,
@@ -78,7 +78,7 @@ export async function listLeavePeople(
   return rows.map((row) => ({...row, name: fullName(row), under: directory.get(row.unitId)?.label ?? ''}))
 }
 
-export type LeaveTablePerson = Awaited<ReturnType<typeof listLeavePeople>>[number]
+export type LeaveTablePerson = Awaited<ReturnType<typeof listOfficialsForLeaveTable>>[number]
 
 export const halfYearLeaveColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
 
@@ -143,7 +143,7 @@ export function buildLeavePeopleTable(
 export const leaveYearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left', 'withoutForms'] as const
 
 export function calculateLeaveYearFigures(all: OfficialLeaveProfile, year: number, law: LeaveLaw) {
-  const person = filterPersonLeave(all, ({state}) => state === 'approved')
+  const person = filterLeaveInProfile(all, ({state}) => state === 'approved')
   const leaves = listLeaveInFiscalYear(person, year)
   const sum = (kind: LimitedLeaveKind | undefined) => {
     if (kind) return isLeaveUsageKnown(person, kind, year, law) ? countLeaveDaysUsed(person, kind, year, law) : null
@@ -158,7 +158,7 @@ export function calculateLeaveYearFigures(all: OfficialLeaveProfile, year: numbe
     ...{sick: sum('sick'), personal: sum('personal'), vacation: sum('vacation'), other: sum(undefined)},
     carried: calculateVacationEntitlement(all, year, law).carried,
     left: isWhole && isLeaveUsageKnown(all, 'vacation', year, law) ? left : null,
-    withoutForms: hasTotal ? countLeaveDaysWithoutForms(all, year, law.calendar) : null,
+    withoutForms: hasTotal ? countLeaveDaysOnlyInAgencyTotal(all, year, law.calendar) : null,
   }
 }
 

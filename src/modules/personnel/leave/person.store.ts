@@ -1,5 +1,5 @@
 // Loads officials with all the records from which their leave balances are calculated.
-import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible, withoutIndex} from '#core'
+import {type Ability, cachedQuery, inBatches, lockRow, preventIndexUse, type Reader, type Tx, visible} from '#core'
 import {buildNormalisedSearchText, type Day, endOfTime, fullName} from '#thai'
 import {leftServiceStatus, servingElsewhereStatus} from '../official/official-status.ts'
 import {matchesCurrentOfficialText} from '../official/search/index.ts'
@@ -36,7 +36,7 @@ export const searchLeavePeople = (db: Reader, ability: Ability, {q, unitIds, off
   db
     .selectFrom('official')
     // Makes the database read in name order until the page is full, instead of sorting all officials.
-    .where(withoutIndex(visible(ability, 'read', 'OfficialLeave', 'official')))
+    .where(preventIndexUse(visible(ability, 'read', 'OfficialLeave', 'official')))
     .select(['official.id', 'title', 'firstName', 'surname', 'unitId'])
     .$if(q === '', (all) => all.where('status', '<>', leftServiceStatus))
     .$if(q !== '', (all) => all.where(matchesCurrentOfficialText(buildNormalisedSearchText(q))))

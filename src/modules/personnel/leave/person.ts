@@ -37,7 +37,7 @@ export type OfficialLeaveProfile = {
 export const findLastServiceBreak = ({breaks, servingSince}: OfficialLeaveProfile) =>
   breaks.find(({backOn}) => backOn === servingSince)
 
-export const filterPersonLeave = (
+export const filterLeaveInProfile = (
   person: OfficialLeaveProfile,
   keeps: (leave: LeaveTable) => boolean,
 ): OfficialLeaveProfile => ({
@@ -49,7 +49,7 @@ export const filterPersonLeave = (
  * Returns a copy of a person's leave data without the leave `id`, which is being edited. If that leave interrupted a
  * vacation, the interruption is removed too.
  */
-export function omitLeaveFromPerson(person: OfficialLeaveProfile, id: string | undefined): OfficialLeaveProfile {
+export function omitLeaveFromProfile(person: OfficialLeaveProfile, id: string | undefined): OfficialLeaveProfile {
   const others = person.leaves.filter((leave) => leave.id !== id)
   return {...person, leaves: others.map((leave) => withLeaveInterruptions(leave, others))}
 }
@@ -129,7 +129,11 @@ export const isVacationFullyRecorded = (person: OfficialLeaveProfile, year: numb
     return !hasFigures && isComplete(person, half)
   })
 
-export const countVacationDaysWithoutForms = (person: OfficialLeaveProfile, year: number, calendar: Calendar): number =>
+export const countVacationDaysOnlyInAgencyTotal = (
+  person: OfficialLeaveProfile,
+  year: number,
+  calendar: Calendar,
+): number =>
   listFiscalHalfYears(year).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.vacationHalves ?? 0) / 2
     const forms = person.leaves.filter(({kind}) => kind === 'vacation')
@@ -141,7 +145,11 @@ export const countVacationDaysWithoutForms = (person: OfficialLeaveProfile, year
  * example, a reported total of 10 days with 7 days of requests gives 3. It is unknown whether those days were sick or
  * personal leave.
  */
-export const countLeaveDaysWithoutForms = (person: OfficialLeaveProfile, year: number, calendar: Calendar): number =>
+export const countLeaveDaysOnlyInAgencyTotal = (
+  person: OfficialLeaveProfile,
+  year: number,
+  calendar: Calendar,
+): number =>
   listFiscalHalfYears(year).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.leaveHalves ?? 0) / 2
     return sum + Math.max(0, sent - countHalfYearLeave(person.leaves, calendar, half).days)

@@ -10,12 +10,12 @@ import {holidayCalendar} from '#services/settings'
 import {arabicDigits, type Calendar, type Day, monthOf} from '#thai'
 import {field, type Input, parseFields} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
-import {isOwnFile} from '../official/signers.ts'
+import {isOwnPersonnelFile} from '../official/signers.ts'
 import {lockProvince, provinceOfUnit} from '../unit/unit.store.ts'
 import {loadUnitDirectoryOnDate, unitDirectory} from '../unit/unit-directory.ts'
 import {loadExpectedImportAgency} from '../workbook/agency-target.ts'
 import {createImportRowOfficialFinder} from '../workbook/official-finder.ts'
-import {personColumns} from '../workbook/person-columns.ts'
+import {officialIdentityColumns} from '../workbook/person-columns.ts'
 import {countLeaveDays} from './days.ts'
 import {
   calculateHalfYearLeave,
@@ -90,7 +90,7 @@ const sick = '(?:ลา)?ป่วย'
 const personal = '(?:ลา)?กิจ(?:ส่วนตัว)?'
 const both = `${sick}(?:และ)?${personal}`
 
-export const sickAndPersonalColumns: Column[] = [
+export const sickAndPersonalLeaveColumns: Column[] = [
   {field: 'sickDays', heading: 'วันลาป่วย', also: [daysHeading(sick)], ...days},
   {field: 'personalDays', heading: 'วันลากิจ', also: [daysHeading(personal)], ...days},
   {field: 'sickTimes', heading: 'จำนวนครั้งที่ลาป่วย', also: [timesHeading(sick)], ...times},
@@ -108,7 +108,7 @@ export const buildLeaveTotalsImportFormat = (halfYearFrom: Day): ImportTableDefi
   people: true,
   maxRows: maxLeaveTotalRows,
   columns: [
-    ...personColumns,
+    ...officialIdentityColumns,
     {
       field: 'leaveDays',
       heading: 'วันลาป่วยและลากิจ',
@@ -117,7 +117,7 @@ export const buildLeaveTotalsImportFormat = (halfYearFrom: Day): ImportTableDefi
       ...days,
     },
     {field: 'leaveTimes', heading: 'จำนวนครั้งที่ลา', also: [timesHeading(`ลา|${both}`)], ...times},
-    ...sickAndPersonalColumns,
+    ...sickAndPersonalLeaveColumns,
     {field: 'lateTimes', heading: 'จำนวนครั้งที่มาสาย', also: ['มาสาย', 'สาย', timesHeading('(?:มา)?สาย')], ...times},
     {field: 'unexcusedDays', heading: 'วันขาดราชการ', also: ['ขาดราชการ', 'ขาด'], ...days},
     {field: 'daysAway', heading: 'วันลาศึกษาหรือติดตามคู่สมรส', ...days},
@@ -294,7 +294,8 @@ export async function createLeaveTotalsImportHandler(
         const {figures, hasGap} = parseRowFigures(row)
         const officialId = await find(values)
         if (typeof officialId !== 'string') return {unmatched: officialId}
-        if (await isOwnFile(tx, officialId)) return {skipped: buildFieldError('name', 'leaveTotal.problem.own')}
+        if (await isOwnPersonnelFile(tx, officialId))
+          return {skipped: buildFieldError('name', 'leaveTotal.problem.own')}
         if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
         const filled = Object.entries(figures).filter(([, figure]) => figure !== null)

@@ -4,14 +4,14 @@ import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#se
 import {listRoutes} from '#services/lists'
 import {holidayCalendar} from '#services/settings'
 import {addMonths, fullName, isDay, yearOf} from '#thai'
-import {type Ctx, field, formGroup, getPageReader, pageHead, type Routes, withQuery} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, pageHead, type Routes, withQuery} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import type {LeaveDateRange} from './days.ts'
 import {listLeaveCompletenessDeclarations, loadHalfYearLeave, parseLeaveStatementAuthorIds} from './half-year.store.ts'
 import {findLeaveTotal} from './leave.store.ts'
 import {findFiscalHalfYear, leavesPath, leaveTotalsPath, officialLeavePath} from './leave.ts'
 import {canSeeOthersLeave, leaveTabs} from './overview.page.ts'
-import {requireLeavePerson} from './overview.routes.ts'
+import {requireOfficialLeaveProfile} from './overview.routes.ts'
 import {
   buildLeavePeopleTable,
   halfYearLeaveColumns,
@@ -29,7 +29,7 @@ import {
   leaveTotalFields,
   maxLeaveTotalRows,
   saveLeaveTotal,
-  sickAndPersonalColumns,
+  sickAndPersonalLeaveColumns,
   toLeaveTotalFormValues,
 } from './totals.actions.ts'
 
@@ -63,7 +63,7 @@ async function officesFor({db}: Deps, ctx: Ctx, action: 'read' | 'record') {
 
 async function totalsPage(deps: Deps, ctx: Ctx) {
   const half = requireHalfYear(ctx)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {ability, today, t} = reader
   const path = leaveTotalsPath(half.from)
   const rows = await loadLeavePeoplePage(deps.db, ctx)
@@ -143,7 +143,7 @@ export function leaveTotalsRoutes(router: Routes, deps: Deps): void {
   router.get(`${base}/import/example.xlsx`, (ctx) => {
     const {from, to} = requireRecordableHalfYear(ctx)
     const shown = buildLeaveTotalsImportFormat(from).columns.filter(
-      (each) => each.field !== 'surname' && !sickAndPersonalColumns.includes(each),
+      (each) => each.field !== 'surname' && !sickAndPersonalLeaveColumns.includes(each),
     )
     return sendExampleWorkbook(ctx, 'leaveTotal.one', shown, undefined, {period: {from, to}})
   })
@@ -165,7 +165,7 @@ export function leaveTotalsRoutes(router: Routes, deps: Deps): void {
     path: `${base}/officials/:official`,
     async load(ctx: Ctx) {
       const half = requireRecordableHalfYear(ctx)
-      const person = await requireLeavePerson(ctx, deps)
+      const person = await requireOfficialLeaveProfile(ctx, deps)
       if (!can(ctx.state.caller.ability, 'record', 'OfficialLeave', person)) throw forbidden()
       const {contradictions = [], laterForms = []} = calculatePersonHalfYearLeave(
         person,

@@ -8,7 +8,7 @@ import {
   type calculateLeaveYearFigures,
   type LeaveTablePerson,
   leaveYearColumns,
-  listLeavePeople,
+  listOfficialsForLeaveTable,
   loadLeaveYearRows,
   parseLeavePeopleFilter,
 } from './people.page.ts'
@@ -26,7 +26,7 @@ const summedFigures = ['sick', 'personal', 'vacation', 'other'] as const
  */
 const readAllRows = cached(
   async (db, deps: Deps, ability: Ability, q: string, unit: string, year: number | null, _law: unknown[]) => {
-    const people: Row[] = await listLeavePeople(db, ability, {q, unit})
+    const people: Row[] = await listOfficialsForLeaveTable(db, ability, {q, unit})
     if (year === null) return people
     const items = await loadLeaveYearRows(deps, people, year)
     return people.map((person, index): Row => ({...person, figures: items[index]?.figures}))

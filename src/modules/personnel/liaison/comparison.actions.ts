@@ -3,7 +3,7 @@ import {conflict, encryptFieldText, forbidden, type Keys, newId} from '#lib'
 import {formatRowPositions, type ParsedTable} from '#lib/tables'
 import {deleteUploadedFile, type ImportHandler, type ImportParameters, type UploadReference} from '#services/imports'
 import {fullName} from '#thai'
-import {withEducation} from '../entry/education.ts'
+import {withDerivedEducationLabel} from '../entry/education.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {isDepartedStatus, leftServiceStatus} from '../official/official-status.ts'
 import {allUnits} from '../unit/unit.store.ts'
@@ -65,7 +65,7 @@ async function compare(
 ) {
   const before = again ? await clearUndecidedComparison(tx, id) : null
   const directory = await loadUnitDirectoryOnDate(tx.db)
-  const registered = await withEducation(tx.db, await listOfficialsToCompare(tx.db, tx.ability))
+  const registered = await withDerivedEducationLabel(tx.db, await listOfficialsToCompare(tx.db, tx.ability))
   const byIndex = new Map(registered.map((row) => [row.nationalIdIndex, row]))
   const read = table.rows.map(parseExternalOfficialRow).map((theirs) => ({
     theirs,

@@ -9,22 +9,22 @@ import {
   type Ctx,
   checkboxListPageSize,
   confirmButton,
+  createRecordByIdLoader,
+  type FormViewContext,
   field,
   formGroup,
   type Input,
-  loadById,
   parseQueryParams,
   type Routes,
   readPageOffset,
-  type ShownForm,
   toRowSelection,
   toUntranslatedOptions,
   translatorFor,
   validateRowSelection,
   withdrawalForm,
 } from '#web'
-import {buildFieldError, choice} from '#web/fields'
-import {hideUnneededConfirmation, unusualValueConfirmationFields} from '../official/unusual.ts'
+import {buildFieldError, requiredChoice} from '#web/fields'
+import {hideUnusedConfirmationCheckbox, unusualValueConfirmationFields} from '../official/unusual.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
 import {countDifferences, countOpenDifferences, selectDifferences} from './comparison.store.ts'
@@ -44,7 +44,7 @@ import {
 const uploadFields = {
   system: field.custom(
     {kind: 'radios', options: toUntranslatedOptions(externalPersonnelSystems)},
-    choice(externalPersonnelSystems),
+    requiredChoice(externalPersonnelSystems),
   ),
   covers: field.radios(staffComparisonScopes, 'comparison.covers'),
   file: tableUploadField('listed.file', maxComparedRows),
@@ -54,14 +54,14 @@ const sides = ['ours', 'theirs'] as const
 
 const decisionFields = {
   ...bulkSelectionFields,
-  right: field.custom({kind: 'radios'}, choice(sides)),
+  right: field.custom({kind: 'radios'}, requiredChoice(sides)),
   since: field.date({help: 'comparison.sinceHelp', optional: true}),
   ...unusualValueConfirmationFields,
 }
 
 export function comparisonRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {messages: 'comparison', back: () => comparisonsPath})
-  const readable = loadById(deps, comparisons, 'read')
+  const readable = createRecordByIdLoader(deps, comparisons, 'read')
   listRoutes(router, deps, comparisonList(deps))
   form('send', {
     path: `${comparisonsPath}/new`,
@@ -90,7 +90,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
         : {right: null, since: null},
     view: 'personnel/liaison/comparison',
     model: (row, shown, ctx) =>
-      comparisonPage(ctx, deps, row, {...shown, form: hideUnneededConfirmation(shown.form, shown.state)}),
+      comparisonPage(ctx, deps, row, {...shown, form: hideUnusedConfirmationCheckbox(shown.form, shown.state)}),
     check: validateRowSelection,
     run: async (tx, {id}, input, {ctx}) => ({
       right: input.right,
@@ -104,7 +104,7 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawal', {
     path: `${comparisonPath(':id')}/withdrawal`,
-    load: loadById(deps, comparisons, 'edit'),
+    load: createRecordByIdLoader(deps, comparisons, 'edit'),
     ...withdrawalForm(deps, comparisonWithdrawal),
     page: ({id, fileName}) => ({above: [{label: fileName, href: comparisonPath(id)}], grave: true}),
     flash: 'comparison.said.removed',
@@ -175,7 +175,7 @@ const unreadCallout = (id: string, t: Translate) => ({
 
 type Comparison = Awaited<ReturnType<typeof comparisons.require>>
 
-async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, shown: ShownForm) {
+async function comparisonPage(ctx: Ctx, deps: Deps, comparison: Comparison, shown: FormViewContext) {
   const {id, system, fileName, people, alike, compared, covers} = comparison
   const {ability, actor} = ctx.state.caller
   const t = translatorFor(ctx)

@@ -12,7 +12,7 @@ import {
   buildPersonnelImportFormat,
   type PersonnelImportField,
 } from '../workbook/officials-form.ts'
-import {mayHaveLevel} from '../workbook/position-vocabulary.ts'
+import {canStaffCategoryHaveLevel} from '../workbook/position-vocabulary.ts'
 import {type CellParseResult, validCell} from '../workbook/read-cell.ts'
 import {readFirstNameCell, readNationalIdCell, readSurnameCell, readTitleCell} from '../workbook/read-person.ts'
 import {readLevelCell, readPositionTypeCell, readSalaryCell} from '../workbook/read-position.ts'
@@ -106,7 +106,7 @@ export function parseExternalOfficialRow(row: TableRow<PersonnelImportField>): E
   }
   const title = of('title', (text) => readTitleCell(text, ''))
   function level(): string | undefined {
-    if (!has('positionLevel') || !mayHaveLevel(cell('personnelType'))) return
+    if (!has('positionLevel') || !canStaffCategoryHaveLevel(cell('personnelType'))) return
     const written = take('positionType', readPositionTypeCell(cell('positionType')))
     const read = take('positionLevel', readLevelCell(cell('positionLevel'), written ?? null))
     return read

@@ -15,11 +15,15 @@ import {
 } from '#lib'
 import {type Day, formatBaht} from '#thai'
 import {type RowSelection, requireSelectedRows} from '#web'
-import {withEducation} from '../entry/education.ts'
+import {withDerivedEducationLabel} from '../entry/education.ts'
 import {type OfficialFormBody, toOfficialFormValues} from '../official/change/index.ts'
 import {correctOfficial, createOfficial} from '../official/official.actions.ts'
 import {findOfficialByNationalId} from '../official/official-batch.store.ts'
-import {fieldsByDatedKind, loggedOfficialFields, officialHistoryKinds} from '../official/official-correction.ts'
+import {
+  fieldsByOfficialHistoryKind,
+  loggedOfficialFields,
+  officialHistoryKinds,
+} from '../official/official-correction.ts'
 import {findVisibleOfficial, lockVisibleOfficial} from '../official/official-file.store.ts'
 import {atWorkStatus, leftServiceStatus} from '../official/official-status.ts'
 import {unusualConfirmationField} from '../official/unusual.ts'
@@ -180,7 +184,7 @@ async function correctOfficialFromExport(
   {since, confirming, reason, units}: CorrectionOptions,
 ): Promise<void> {
   const stored = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, some[0]?.officialId ?? ''))
-  const [row = stored] = await withEducation(tx.db, [stored])
+  const [row = stored] = await withDerivedEducationLabel(tx.db, [stored])
   const values: ComparedValues = {}
   for (const {about, ours, theirs} of some) {
     if (!isComparedField(about)) Object.assign(values, row.status !== leftServiceStatus && {status: leftServiceStatus})
@@ -195,7 +199,9 @@ async function correctOfficialFromExport(
     version: String(row.version),
     reason,
   }
-  for (const kind of officialHistoryKinds.filter((each) => fieldsByDatedKind[each].some((field) => field in values)))
+  for (const kind of officialHistoryKinds.filter((each) =>
+    fieldsByOfficialHistoryKind[each].some((field) => field in values),
+  ))
     Object.assign(body, {[`${kind}Manner`]: since ? 'change' : 'correction', [`${kind}Since`]: since ?? ''})
   await correctOfficial(tx, keys, row.id, {...body, ...confirming})
 }

@@ -8,11 +8,11 @@ import {
   bulkSelectionFields,
   type Ctx,
   checkboxListPageSize,
+  type FormViewContext,
   formGroup,
   parseQueryParams,
   type Routes,
   readPageOffset,
-  type ShownForm,
   toRowSelection,
   translatorFor,
   validateRowSelection,
@@ -100,7 +100,7 @@ function inSection(ctx: Ctx, path: string, total: number, t: Translate) {
   return {...section, ...place, tabs: [{label: tabsLabel, tabs}, ...place.tabs]}
 }
 
-async function ordersPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
+async function ordersPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)
@@ -152,7 +152,7 @@ const lineText = (
     .filter(Boolean)
     .join(' · ')
 
-async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
+async function linesPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)
@@ -204,7 +204,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
   return buildCheckboxListPage(place, items, before, shown, t)
 }
 
-async function differencesPage(ctx: Ctx, deps: Deps, shown: ShownForm) {
+async function differencesPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const {ability} = ctx.state.caller
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)

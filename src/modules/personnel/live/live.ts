@@ -1,5 +1,5 @@
 // Pages generated from current records: the province's organisational structure, its HR plan and its HR report.
-import type {LivePage, LivePageBlock, LivePageRequest} from '#services/live-pages'
+import type {GeneratedReportBlock, GeneratedReportContext, YearlyReportGenerator} from '#services/live-pages'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart, formatNumber} from '#thai'
 import {personnelTypes} from '../official/official.ts'
 import type {OrderAction} from '../order/order.ts'
@@ -14,7 +14,7 @@ import {
 } from './live.store.ts'
 import {buildStaffTurnoverBlocks} from './staff-balance.ts'
 
-const reportDate = ({fiscalYear, on}: LivePageRequest): Day =>
+const reportDate = ({fiscalYear, on}: GeneratedReportContext): Day =>
   fiscalYearEnd(fiscalYear) < on ? fiscalYearEnd(fiscalYear) : on
 
 const countByStaffCategory = (staff: {personnelType: string}[]): string[] =>
@@ -22,7 +22,7 @@ const countByStaffCategory = (staff: {personnelType: string}[]): string[] =>
     formatNumber,
   )
 
-export const provinceStructurePage: LivePage = async (context) => {
+export const provinceStructurePage: YearlyReportGenerator = async (context) => {
   const {db, provinceId, on, t} = context
   const day = reportDate(context)
   const directory = await loadUnitDirectoryOnDate(db, day)
@@ -39,7 +39,7 @@ export const provinceStructurePage: LivePage = async (context) => {
   )
   const under = (id: string | null) =>
     id === provinceId ? t('yearTold.structure.governor') : (above(id)?.name ?? t('yearTold.structure.governor'))
-  const ofGroups: LivePageBlock = {
+  const ofGroups: GeneratedReportBlock = {
     heading: t('yearTold.structure.groups'),
     table: {
       head: [t('yearTold.structure.group'), t('yearTold.structure.under')],
@@ -73,11 +73,11 @@ export const provinceStructurePage: LivePage = async (context) => {
  * Builds the HR plan's sections on probation and appraisal criteria, using the rule parameters in force, including any
  * that the office has set.
  */
-async function buildCriteriaBlocks(context: LivePageRequest): Promise<LivePageBlock[]> {
+async function buildCriteriaBlocks(context: GeneratedReportContext): Promise<GeneratedReportBlock[]> {
   const {deps, db, t} = context
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
   if (!ask) throw new Error('no slice knows the law')
-  const blocks: LivePageBlock[] = []
+  const blocks: GeneratedReportBlock[] = []
   for (const [name, rule] of Object.entries({probation: 'probation-evaluated', appraisal: 'appraisal-weights'})) {
     const {periods, instrument} = await ask({...deps, db}, `civil-service/${rule}`)
     const {parameters} = periods.findLast(({from}) => from <= reportDate(context)) ?? periods[0] ?? {}
@@ -89,7 +89,7 @@ async function buildCriteriaBlocks(context: LivePageRequest): Promise<LivePageBl
 
 const yearsAhead = 5
 
-export const hrPlanLivePage: LivePage = async (context) => {
+export const hrPlanLivePage: YearlyReportGenerator = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const day = reportDate(context)
   const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
@@ -100,7 +100,7 @@ export const hrPlanLivePage: LivePage = async (context) => {
       return [kind, ...[all.length, filled, all.length - filled].map(formatNumber)]
     },
   )
-  const ofPosts: LivePageBlock = {
+  const ofPosts: GeneratedReportBlock = {
     heading: t('yearTold.plan.posts', {day: on}),
     text: t('yearTold.plan.postsBasis'),
     table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
@@ -147,7 +147,7 @@ const reportedActions: OrderAction[] = [
   'renew',
 ]
 
-export const hrReportLivePage: LivePage = async (context) => {
+export const hrReportLivePage: YearlyReportGenerator = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const from = fiscalYearStart(fiscalYear)
   const day = reportDate(context)

@@ -1,5 +1,5 @@
 // The HR report's table of opening staff, entries, departures and closing staff.
-import type {LivePageBlock, LivePageRequest} from '#services/live-pages'
+import type {GeneratedReportBlock, GeneratedReportContext} from '#services/live-pages'
 import {type Day, formatNumber} from '#thai'
 import type {OrderAction} from '../order/order.ts'
 import {
@@ -15,7 +15,7 @@ import {
  * releases have no turnover table to compare with.
  */
 async function explainOpening(
-  {readPublished, fiscalYear, t}: LivePageRequest,
+  {readPublished, fiscalYear, t}: GeneratedReportContext,
   {day, serving, remaining}: StaffTurnover['opening'],
 ) {
   const year = fiscalYear - 1
@@ -37,7 +37,10 @@ async function explainOpening(
     .slice(0, 1)
 }
 
-export async function buildStaffTurnoverBlocks(context: LivePageRequest, day: Day): Promise<LivePageBlock[]> {
+export async function buildStaffTurnoverBlocks(
+  context: GeneratedReportContext,
+  day: Day,
+): Promise<GeneratedReportBlock[]> {
   const {db, provinceId, fiscalYear, t} = context
   const {opening, entries, departures, closing} = await readStaffTurnover(db, provinceId, fiscalYear, day)
   const row = (key: string, count: number) => [t(key), formatNumber(count)]

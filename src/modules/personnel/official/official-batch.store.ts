@@ -1,7 +1,7 @@
 // Bulk reads, inserts and updates of officials and their dated rows.
 
 import {
-  awaitStatements,
+  awaitPipelinedStatements,
   inBatches,
   insertMany,
   lockRow,
@@ -68,7 +68,7 @@ export async function insertOfficials(db: Writer, officials: OfficialRow[], time
 }
 
 const insertBatch = (db: Writer, rows: OfficialRow[], times: Times): Promise<void> =>
-  awaitStatements([
+  awaitPipelinedStatements([
     insertOfficialRows(db, rows),
     insertMany(
       db,

@@ -4,13 +4,13 @@ import {type OfficialRow, type OfficialValues, postingFields, readOfficialField}
 import {leftServiceStatus} from './official-status.ts'
 
 /** The fields stored in each of an official's three histories: posting, salary and status. */
-export const fieldsByDatedKind = {
+export const fieldsByOfficialHistoryKind = {
   posting: [...postingFields, 'positionSince'],
   salary: ['salary'],
   status: ['status'],
 } as const satisfies Record<OfficialHistoryKind, readonly (keyof OfficialValues)[]>
 
-export const officialHistoryKinds = Object.keys(fieldsByDatedKind) as OfficialHistoryKind[]
+export const officialHistoryKinds = Object.keys(fieldsByOfficialHistoryKind) as OfficialHistoryKind[]
 
 /** The fields that the trail records, in the order of the file. */
 export const loggedOfficialFields = [

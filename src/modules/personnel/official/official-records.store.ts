@@ -2,7 +2,7 @@
 // modules.
 
 import {sql} from 'kysely'
-import {type Ability, type Reader, readInBatches, visible, withoutIndex} from '#core'
+import {type Ability, preventIndexUse, type Reader, readInBatches, visible} from '#core'
 import {readJson} from '#lib'
 import {type Day, fullName} from '#thai'
 import type {OfficialTable} from '../tables.ts'
@@ -41,7 +41,7 @@ export async function loadVisibleOfficialsById(
     .selectFrom('official')
     .select(['id', 'title', 'firstName', 'surname'])
     .where('id', 'in', ids)
-    .where(withoutIndex(visible(ability, 'read', 'Official', 'official')))
+    .where(preventIndexUse(visible(ability, 'read', 'Official', 'official')))
     .execute()
   return new Map(rows.map((row) => [row.id, row]))
 }

@@ -2,7 +2,7 @@
 
 import {blindIndex, decryptFieldText, encryptFieldText, type Keys} from '#lib'
 import {buildNormalisedSearchText, nationalIdEncryptionPurpose, sortKey, stripThousandsSeparators} from '#thai'
-import {retirementAge, retirementDay} from '../retirement/retirement.ts'
+import {calculateRetirementDate, retirementAge} from '../retirement/retirement.ts'
 import type {OfficialTable, PostingColumns} from '../tables.ts'
 import type {ParsedOfficial} from '../workbook/reading.ts'
 import {resolveOfficialStatus, toStoredOfficialStatus} from './official-status.ts'
@@ -63,7 +63,7 @@ export function deriveOfficialColumns(official: OfficialValues, formerNames: str
     sortKey: key,
     searchText: (sought + former).slice(0, maxSearchTextLength),
     shelf: calculateOfficialSearchBucket(key),
-    retiresOn: retirementDay(birthDate, retirementAge),
+    retiresOn: calculateRetirementDate(birthDate, retirementAge),
   }
 }
 

@@ -14,13 +14,13 @@ export type OfficialStatus = (typeof officialStatuses)[number]
 /** The status 'at work', which is the default. */
 export const atWorkStatus: OfficialStatus = 'ปฏิบัติราชการ'
 
-export const onStudyLeave: OfficialStatus = 'ลาศึกษาต่อ'
+export const studyLeaveStatus: OfficialStatus = 'ลาศึกษาต่อ'
 
 /**
  * The value of a list's status filter that selects officials who have neither left the service nor moved out of the
  * province.
  */
-export const inServiceFilter = 'in-service'
+export const inServiceStatusFilterValue = 'in-service'
 /** The value of a list's status filter that selects all officials, including those who have left. */
 export const allStatusesFilterValue = 'all'
 

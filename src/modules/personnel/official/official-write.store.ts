@@ -1,5 +1,5 @@
 // All writes of whole official rows go through this file, which keeps the search index up to date.
-import {changeMany, insertMany, type Writer} from '#core'
+import {insertMany, updateManyRows, type Writer} from '#core'
 import type {OfficialTable} from '../tables.ts'
 import {queueOfficialIndexUpdates} from './search/index.ts'
 
@@ -13,7 +13,7 @@ export async function updateOfficialRows(
   db: Writer,
   changes: readonly {row: OfficialTable; next: OfficialTable}[],
 ): Promise<void> {
-  await changeMany(db, 'official', changes)
+  await updateManyRows(db, 'official', changes)
   await queueOfficialIndexUpdates(
     db,
     changes.map(({next}) => next),

@@ -16,7 +16,7 @@ const relevantEventPattern = /^personnel\.(position\.|official\.(created|correct
 const relevantFieldPattern =
   /^(firstName|surname|birthDate|retiresOn|enteredOn|unitId|position(Title|Number|Type)|postingSince|status(Since)?|formerFileId)$/
 
-export async function alertOverseerChanges(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+export async function alertOnOversightOfficerChanges(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const changes = events.filter(({type}) => relevantEventPattern.test(type))
   if (changes.length === 0) return
   const overseers = await loadOverseers(tx.db, tx.today)
@@ -28,7 +28,7 @@ export async function alertOverseerChanges(tx: Tx, events: readonly RecordedEven
     const isFirstImport =
       !before && event.type.endsWith('.imported') && (await isInitialRegisterImport(tx.db, changes.length, tx.now))
     if (!isFirstImport && Object.keys({...before, ...after}).some((field) => relevantFieldPattern.test(field)))
-      await alertOverseers(tx, event.subjectId, 'official.alert.changed', roles, after)
+      await recordOversightAlertForOfficial(tx, event.subjectId, 'official.alert.changed', roles, after)
   }
   await tx.flush()
 }
@@ -49,7 +49,7 @@ async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: Re
     const roles = [before?.positionTitle, post.title]
       .flatMap(byTitle)
       .filter((it) => !byTitle(post.positionTitle).includes(it))
-    if (roles.length > 0) await alertOverseers(tx, post.officialId, 'official.alert.changed', roles)
+    if (roles.length > 0) await recordOversightAlertForOfficial(tx, post.officialId, 'official.alert.changed', roles)
   }
 }
 
@@ -64,7 +64,7 @@ export const findOrderAuthorAccount = async (db: Reader, orderId: string) =>
  * Records an alert about an official for the oversight officers. It omits the status, the reason and a secret order's
  * number, which could reveal a disciplinary case.
  */
-export async function alertOverseers(
+export async function recordOversightAlertForOfficial(
   tx: Tx,
   id: string,
   key: string,

@@ -1,7 +1,7 @@
 // Finds the province's oversight officers by their user role, their mandate, or their position in the personnel
 // register. A position is enough even without a role, because it entitles its holder to sign on paper.
 import type {Reader, Role} from '#core'
-import {protectedRoles, selectUnexpiredMandates, toRoleMessages} from '#services/accounts'
+import {rolesRequiringOrderToRemove, selectUnexpiredMandates, toRoleMessages} from '#services/accounts'
 import {scorePositionForSigningRole} from '../office-holders.store.ts'
 import type {PostingColumns} from '../tables.ts'
 import type {OfficialRow} from './official-row.ts'
@@ -44,7 +44,7 @@ export async function loadOverseers(db: Reader, day: string) {
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
     .select(['officialId', 'role'])
-    .where('role', 'in', protectedRoles)
+    .where('role', 'in', rolesRequiringOrderToRemove)
     .where('revokedAt', 'is', null)
     .where('closedAt', 'is', null)
     .where((where) => where('toDay', 'is', null).or('toDay', '>=', day))

@@ -12,7 +12,10 @@ export const listOfficialIdsAndNames = async (db: Reader, ids: string[]) =>
  * Whether a personnel file is the user's own. An account that is not linked to an official is matched by name, because
  * permissions only know the linked file.
  */
-export const isOwnFile = async ({db, actor}: {db: Reader; actor: Actor}, officialId: string): Promise<boolean> =>
+export const isOwnPersonnelFile = async (
+  {db, actor}: {db: Reader; actor: Actor},
+  officialId: string,
+): Promise<boolean> =>
   actor.officialId === null
     ? (await listOfficialIdsAndNames(db, [officialId])).some((each) => isSamePerson(each, actor))
     : actor.officialId === officialId

@@ -97,7 +97,7 @@ export const unusualValueConfirmationFields = {
 }
 
 /** Hides the confirmation checkbox until the form has asked for confirmation, so that no one ticks it out of habit. */
-export function hideUnneededConfirmation(form: FormModel, {values, problems}: FormState): FormModel {
+export function hideUnusedConfirmationCheckbox(form: FormModel, {values, problems}: FormState): FormModel {
   if (areUnusualValuesConfirmed(values ?? {}) || problems.some(({field}) => field === unusualConfirmationField))
     return form
   const {[unusualConfirmationField]: box, ...fields} = form.fields

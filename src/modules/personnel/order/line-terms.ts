@@ -3,7 +3,7 @@
 
 import {type Deps, type Reader, translator} from '#core'
 import {formatOfficePosition, loadApprovalKinds, loadOfficeNames} from '#services/approvals'
-import {bahtText, formatBaht} from '#thai'
+import {formatBaht, spellOutBahtAmount} from '#thai'
 import {formatPositionName} from '../official/official.ts'
 import type {PostingColumns} from '../tables.ts'
 import {loadUnitLetterheads} from '../unit/unit-directory.ts'
@@ -19,7 +19,7 @@ import {parseValuesBeforeOrder} from './values-before.ts'
  * The extra wording printed for one line of a personnel order. `office` is the position whose authority the official
  * receives. `conditions` states the limits of that authority or, for a transfer, the new department and paying office.
  */
-export type OrderLineTerms = {office: string; conditions: string}
+export type OrderLineAuthorityWording = {office: string; conditions: string}
 
 const t = translator('th')
 
@@ -52,7 +52,7 @@ export async function describeAuthorityLimits(
   return phrases(
     matters.length > 0 ? `เฉพาะเรื่อง${joinThaiList(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',
     !isWholeOffice && `ในส่วนของ${joinThaiList(agencies.map((id) => units.get(id) ?? ''))} รวมถึงหน่วยงานในสังกัด`,
-    limit !== null && `ภายในวงเงินไม่เกิน ${formatBaht(limit)} บาท (${bahtText(limit)}) ต่อเรื่อง`,
+    limit !== null && `ภายในวงเงินไม่เกิน ${formatBaht(limit)} บาท (${spellOutBahtAmount(limit)}) ต่อเรื่อง`,
   )
 }
 
@@ -70,7 +70,7 @@ async function powerTerms(deps: Deps, db: Reader, order: OrderTable, line: Order
   return {office, conditions: phrases(limits, !isNamed && `โดยลงนามในตำแหน่ง${power.position}`)}
 }
 
-function belongingTerms(line: OrderLineTable, to: DepartmentAffiliation | undefined): OrderLineTerms {
+function belongingTerms(line: OrderLineTable, to: DepartmentAffiliation | undefined): OrderLineAuthorityWording {
   const department = line.toDepartment ?? to?.department
   const keeper = line.toRegisterKeeper ?? to?.registerKeeper
   const payer = line.toPayer ?? to?.payer
@@ -92,7 +92,7 @@ export async function buildCurrentOrderLineTerms(
   lines: readonly OrderLineTable[],
 ) {
   const transfers = await planDepartmentTransfers(db, order, lines)
-  const terms = new Map<string, OrderLineTerms>()
+  const terms = new Map<string, OrderLineAuthorityWording>()
   for (const line of lines) {
     const power = parseGrantedAuthority(line)
     terms.set(
@@ -114,7 +114,7 @@ export const serializeOrderLineWordingInputs = ({
   toPayer,
 }: OrderLineTable): string => JSON.stringify([details, toDepartment, toRegisterKeeper, toPayer])
 
-export function readSubmittedOrderLineTerms(line: OrderLineTable): OrderLineTerms {
+export function readSubmittedOrderLineTerms(line: OrderLineTable): OrderLineAuthorityWording {
   const {terms} = parseValuesBeforeOrder(line.eve ?? '{}')
   return terms?.source === serializeOrderLineWordingInputs(line) ? terms : belongingTerms(line, undefined)
 }

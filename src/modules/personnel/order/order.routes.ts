@@ -1,13 +1,13 @@
 import {type Deps, recordReadAccess, type Translate} from '#core'
 import {type Message, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {buildProposalForm, requestDocumentName} from '#services/approvals'
+import {buildSubmitForApprovalForm, requestDocumentName} from '#services/approvals'
 import {
   buildDraftLinksNotice,
   editDocumentWordingPath,
-  originalFields,
   type SignedOriginalScanInput,
   showIssuedDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {
@@ -17,7 +17,7 @@ import {
   orderRegisterCode,
   registerYear,
 } from '#services/registers'
-import {type Ctx, field, parseQueryParams, type Routes, type ShownForm, translatorFor} from '#web'
+import {type Ctx, type FormViewContext, field, parseQueryParams, type Routes, translatorFor} from '#web'
 import {listOrdersInBatch} from './folder.store.ts'
 import {isSalaryAmendment, loadSalaryRoundHooks} from './increase/increase.ts'
 import {attachOrderScan, putRecordedOrderInForce} from './order.actions.ts'
@@ -27,7 +27,7 @@ import {isDisciplinaryOrderKind, orderApprovalKindName, orderPath} from './order
 import {orderForms, requireVisibleOrder} from './order-forms.ts'
 import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.ts'
 import {loadOrderPayVisibility, orderDocumentTemplate, revealOrderNationalIds} from './paper/paper.page.ts'
-import {orderApproval} from './paper/paper.proposal.ts'
+import {orderApprovalKind} from './paper/paper.proposal.ts'
 import {issueOrder, proposeOrder, refreshOutdatedOrder} from './proposal.actions.ts'
 import {signerChangesRoutes} from './signer-changes/signer-changes.routes.ts'
 import {
@@ -68,14 +68,14 @@ export function orderRoutes(router: Routes, deps: Deps): void {
   })
   const compared = {
     view: 'personnel/order/step',
-    model: async (order: OrderTable, {page}: ShownForm, {state}: Ctx) => ({
+    model: async (order: OrderTable, {page}: FormViewContext, {state}: Ctx) => ({
       ...(await page()),
       differences: await buildOrderDifferencesNotice(deps, state.caller, order, state.lang),
     }),
     suggest: () => ({together: true}),
   }
   const together = async (order: OrderTable) => ((await listOrdersInBatch(deps.db, order)).length > 1 ? {} : null)
-  const proposal = buildProposalForm(orderApproval.routes, 'order.propose')
+  const proposal = buildSubmitForApprovalForm(orderApprovalKind.routes, 'order.propose')
   form('propose', {
     path: `${orderRoutePath}/proposal`,
     ...proposal,
@@ -91,7 +91,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     ...compared,
     fields: {
       ...orderIssueFields,
-      ...originalFields,
+      ...signedOriginalFields,
       together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
       asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
     },

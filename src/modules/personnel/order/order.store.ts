@@ -164,7 +164,7 @@ export type LatestOfficialHistoryStartDates = Partial<Record<OfficialHistoryKind
  * Loads, for each official, the latest start date of their postings, salaries or statuses (as selected by `kinds`),
  * including future dates.
  */
-export async function loadLatestStartDates(db: Reader, ids: string[], kinds: readonly OfficialHistoryKind[]) {
+export async function loadLatestHistoryStartDates(db: Reader, ids: string[], kinds: readonly OfficialHistoryKind[]) {
   const found = new Map<string, LatestOfficialHistoryStartDates>()
   for (const kind of kinds)
     await inBatches(ids, async (batch) => {

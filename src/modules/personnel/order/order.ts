@@ -200,7 +200,7 @@ export const orderStatusBadge = (state: OrderState, t: Translate) => ({
 })
 
 /** The authorities under which an order can be issued, regardless of who signs it. */
-export const orderAuthorities = ['governor', 'department', 'ministry', 'other'] as const
+export const orderIssuingAuthorities = ['governor', 'department', 'ministry', 'other'] as const
 
 /** The number and year of an order; null before it has them. */
 export const formatOrderNumber = (order: {number: string | null; numberYear: number | null}): string | null =>

@@ -3,7 +3,7 @@
 import type {Reader} from '#core'
 import type {Problem} from '#lib'
 import type {OfficialCorrectionPlan} from '../official/change/index.ts'
-import {fieldsByDatedKind} from '../official/official-correction.ts'
+import {fieldsByOfficialHistoryKind} from '../official/official-correction.ts'
 import type {OfficialHistoryRows} from '../official/official-file.store.ts'
 import {type OfficialRow, type OfficialValues, readOfficialField} from '../official/official-row.ts'
 import {pickValuesSetByOrderLine} from './line-values.ts'
@@ -46,7 +46,7 @@ export async function validateAgainstAppliedOrders(
   return replacing
     .flatMap(({kind, step, values}) => {
       const replaced = rows[kind].find(({id}) => step.supersedes.includes(id))
-      return fieldsByDatedKind[kind].flatMap((field): Problem[] => {
+      return fieldsByOfficialHistoryKind[kind].flatMap((field): Problem[] => {
         const writer = kind === 'salary' ? lines.find(({id}) => id === (replaced?.lineId ?? replaced?.id)) : undefined
         const order =
           writer ?? findOrderThatSetValue({field, before: readOfficialField(row, field), after: values[field]}, lines)

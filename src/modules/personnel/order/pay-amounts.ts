@@ -1,6 +1,6 @@
 // Finds the pay amounts that must be redacted if a writer types them into an order's reason, wording or memorandum.
 import type {Reader} from '#core'
-import {markWithheld} from '#services/documents'
+import {markRestrictedPassage} from '#services/documents'
 import {formatBaht} from '#thai'
 import {listOrderLines, orderById} from './order.store.ts'
 import type {OrderTable} from './tables.ts'
@@ -32,7 +32,7 @@ export async function listOrderPayAmounts(db: Reader, order: OrderTable): Promis
     const {salaries} = await loadPrintedValuesBeforeOrder(db, lines, each)
     for (const {officialId, toSalary} of lines)
       for (const satang of [salaries.get(officialId)?.salary, toSalary])
-        if (typeof satang === 'number') amounts.push(markWithheld(officialId, formatBaht(satang)))
+        if (typeof satang === 'number') amounts.push(markRestrictedPassage(officialId, formatBaht(satang)))
   }
   return amounts
 }

@@ -5,7 +5,7 @@ import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, type Message, notFound} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   assertNoDifferences,
   decisionPath,
   listRecordDecisions,
@@ -42,7 +42,12 @@ import {freezeValuesBeforeOrder} from './values-before.store.ts'
  * Submits a draft order for approval. With `together`, also submits the other drafts of its salary round.
  * @throws Refusal `conflict` or `invalid`
  */
-export async function proposeOrder(tx: Tx, deps: Deps, id: string, input: ApprovalRouting & {together?: boolean}) {
+export async function proposeOrder(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ApprovalSubmissionInput & {together?: boolean},
+) {
   const order = await lockDraftOrder(tx, id)
   if (order.origin !== 'own') throw conflict('order.problem.notOwn')
   const others = input.together ? await listOrdersInBatch(tx.db, order) : []
@@ -57,7 +62,7 @@ async function proposeFolder(
   tx: Tx,
   deps: Deps,
   ids: string[],
-  {route, note, proposedOn}: ApprovalRouting,
+  {route, note, proposedOn}: ApprovalSubmissionInput,
 ): Promise<string> {
   const [subjectId = ''] = ids
   for (const former of await listOrdersSharingApproval(tx.db, await lockDraftOrder(tx, subjectId)))
@@ -207,7 +212,7 @@ export async function refreshOutdatedOrder(tx: Tx, deps: Deps, id: string): Prom
  * Recalls an order and submits it again. If it has problems, it stays a draft and the path of the page for fixing them
  * is returned.
  */
-export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: ApprovalRouting): Promise<string> {
+export async function resubmitOrder(tx: Tx, deps: Deps, id: string, route: ApprovalSubmissionInput): Promise<string> {
   const drafts: OrderTable[] = []
   for (const order of (await lockFolder(tx, id)).filter(isWaiting)) {
     await orders.change(tx, order, {state: 'draft'}, 'recalled', {after: {day: tx.today}})

@@ -11,12 +11,12 @@ import {
 } from '#services/approvals'
 import {filesOfRecord} from '#services/files'
 import {
-  buildRecordingContext,
+  buildSignerCheckContext,
   type DocumentInterestedParties,
   hasInterestInDocument,
   identifySigner,
   isSamePerson,
-  type OnPaperHandler,
+  type PaperActionHandler,
   type PersonIdentity,
   recordSignatureWithoutPageNotice,
   type SignerCheckContext,
@@ -171,7 +171,7 @@ async function loadSigningAuthority(typing: SignerCheckContext, order: OrderTabl
 async function signerProblem(tx: Tx, deps: Deps, id: string) {
   const order = await orderById(tx.db, id)
   if (!order?.signedByName || !order.orderedOn) return undefined
-  const typing = buildRecordingContext(tx, deps)
+  const typing = buildSignerCheckContext(tx, deps)
   return (await identifySigner(typing, await loadSigningAuthority(typing, order), order.signedByName, order.orderedOn))
     .problem
 }
@@ -222,7 +222,7 @@ async function buildVerificationContent(
  */
 export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable): Promise<void> {
   const on = {subjectId: order.id, unitId: order.unitId}
-  const power = await loadSigningAuthority(buildRecordingContext(tx, deps), order)
+  const power = await loadSigningAuthority(buildSignerCheckContext(tx, deps), order)
   const paper = {doneOn: order.orderedOn ?? tx.today, signer: order.signedByName, paperNumber: null}
   await withdrawSignatures(tx, on)
   await recordSignatureWithoutPageNotice(tx, deps, 'order-signed', on, paper, {
@@ -235,7 +235,7 @@ export async function recordOrderSignature(tx: Tx, deps: Deps, order: OrderTable
   })
 }
 
-export const orderSignatureOnPaperHandler: OnPaperHandler = {
+export const orderSignatureOnPaperHandler: PaperActionHandler = {
   label: 'order.signedAct',
   subject: 'Order',
   async titleOf({db}, {subjectId}, t) {

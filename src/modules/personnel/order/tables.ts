@@ -17,7 +17,7 @@ export type OrderTable = {
   /** The province that the people in the order belong to. */
   unitId: string
   issuer: string
-  /** The authority under which the order is issued, one of `orderAuthorities`, or null if unknown. */
+  /** The authority under which the order is issued, one of `orderIssuingAuthorities`, or null if unknown. */
   orderedBy: string | null
   number: string | null
   numberYear: number | null
@@ -38,7 +38,7 @@ export type OrderTable = {
   correctsOrderId: string | null
   /** The salary round that calculated this order's entries. */
   salaryRoundId: string | null
-  /** The salary round's pool and budget details for this order, as JSON. See `IncreaseTerms`. */
+  /** The salary round's pool and budget details for this order, as JSON. See `SalaryIncreaseTerms`. */
   terms?: string | null
   /**
    * Set if several orders were submitted together under one approval request. It is the ID of the order that owns the

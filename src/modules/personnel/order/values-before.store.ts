@@ -1,6 +1,6 @@
 // The posting and salary of an order's people on the day before it takes effect. These values are frozen once the order
 // is submitted for signing.
-import {changeMany, type Reader, type Writer} from '#core'
+import {type Reader, updateManyRows, type Writer} from '#core'
 import {readJson} from '#lib'
 import {addDays} from '#thai'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
@@ -76,5 +76,5 @@ export async function freezeValuesBeforeOrder(
     const next = {id, eve: JSON.stringify({...values, terms: termsOf(line)})}
     return {row: {id, eve} as OrderLineTable, next: next as OrderLineTable}
   })
-  await changeMany(db, 'personnelOrderLine', changes)
+  await updateManyRows(db, 'personnelOrderLine', changes)
 }

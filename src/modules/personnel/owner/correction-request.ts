@@ -76,4 +76,4 @@ export function requestCorrectionFormPath(
 }
 
 /** The number of days for which an answer to a correction request is shown as new. */
-export const correctionAnswerNoticeDays = 30
+export const daysToShowCorrectionAnswerAsNew = 30

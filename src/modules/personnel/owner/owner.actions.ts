@@ -9,10 +9,10 @@ import {lockVisibleOfficial} from '../official/official-file.store.ts'
 import {correctionRequestableFields, diffRequestedChanges} from './correction-request.ts'
 import {
   type CorrectionRequestRow,
-  certifications,
   correctionRequests,
   findCorrectionRequest,
   findLatestFileCertification,
+  personnelFileCertifications,
 } from './owner.store.ts'
 
 /** The explanation and attachment fields of a correction request, shown after the fields of the section concerned. */
@@ -37,7 +37,7 @@ export async function certifyFile(tx: Tx, officialId: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   tx.require('certify', 'Official', row)
   const payload = {certifiedOn: tx.today, certifiedAt: tx.now, certifiedByName: tx.actor.name}
-  await certifications.add(tx, {officialId, ...payload}, 'certified', {unitId: row.unitId})
+  await personnelFileCertifications.add(tx, {officialId, ...payload}, 'certified', {unitId: row.unitId})
 }
 
 /**
@@ -49,7 +49,7 @@ export async function withdrawCertification(tx: Tx, officialId: string, id: stri
   tx.require('certify', 'Official', row)
   const last = await findLatestFileCertification(tx.db, officialId)
   if (last?.id !== id) throw conflict('refusal.changed')
-  await certifications.remove(tx, last, 'certification-withdrawn', {
+  await personnelFileCertifications.remove(tx, last, 'certification-withdrawn', {
     unitId: row.unitId,
     before: {day: last.certifiedOn},
     reason,

@@ -4,9 +4,18 @@ import {loadRolesEverGranted} from '#services/accounts'
 import {listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
 import {type Day, fullName} from '#thai'
-import {type Ctx, correctionReason, formGroup, getPageReader, idParam, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  correctionReason,
+  formGroup,
+  getPageViewerContext,
+  idParam,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {certificatesPanel, listVisibleCertificatesOfOfficial} from '../certificate/certificate.page.ts'
-import {withEducation} from '../entry/education.ts'
+import {withDerivedEducationLabel} from '../entry/education.ts'
 import {buildDetailRowsField, buildEntryKindFields, entryFields} from '../entry/entry.fields.ts'
 import {filterValidEntryIds, findCurrentEntry, listOfficialEntries} from '../entry/entry.store.ts'
 import {validateFileEntry} from '../entry/entry-input.ts'
@@ -20,7 +29,7 @@ import {
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
-import {buildHrAnswersReadEvent, countUnreadHrAnswers} from '../requests.store.ts'
+import {buildHrRepliesMarkedReadEvent, countUnreadHrRequestReplies} from '../requests.store.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {correctableFileSections, correctionRequestableFields, correctionRequestsPath} from './correction-request.ts'
 import {
@@ -72,7 +81,7 @@ function correctionRequestRoutes(router: Routes, deps: Deps): void {
           about,
           entry,
           kind: findEntryKind(about),
-          stood: buildCorrectionRequestFormValues(row, about, entry, getPageReader(ctx, deps)),
+          stood: buildCorrectionRequestFormValues(row, about, entry, getPageViewerContext(ctx, deps)),
         }
       },
       fields: {...entryFields, ...correctionRequestFields},
@@ -117,7 +126,7 @@ async function requireOwnFile(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
 /** Loads the personnel file section and the entry that the URL identifies. */
 async function loadRequestTarget(ctx: Ctx, deps: Deps) {
   const stored = await requireOwnFile(ctx, deps)
-  const [row = stored] = await withEducation(deps.db, [stored])
+  const [row = stored] = await withDerivedEducationLabel(deps.db, [stored])
   const about = orNotFound(correctableFileSections.find((each) => each === ctx.params.about))
   const entryId = ctx.params.entry
   if (entryId === undefined) {
@@ -137,7 +146,7 @@ async function showParts(ctx: Ctx, deps: Deps): Promise<void> {
     ctx,
     deps,
     'personnel/owner/ask',
-    newCorrectionRequestPage(row, entries, deps.clock.today(), getPageReader(ctx, deps)),
+    newCorrectionRequestPage(row, entries, deps.clock.today(), getPageViewerContext(ctx, deps)),
   )
 }
 
@@ -200,9 +209,9 @@ async function showOwner(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await requireOwnFile(ctx, deps)
   const {caller} = ctx.state
   const t = translatorFor(ctx)
-  if ((await countUnreadHrAnswers(deps.db, row.id, deps.clock.now())) > 0)
+  if ((await countUnreadHrRequestReplies(deps.db, row.id, deps.clock.now())) > 0)
     await recordReadAccess(deps, caller, async (tx) =>
-      tx.record({...buildHrAnswersReadEvent(row.id), unitId: row.unitId}),
+      tx.record({...buildHrRepliesMarkedReadEvent(row.id), unitId: row.unitId}),
     )
   const certified = await findLatestFileCertification(deps.db, row.id)
   const above = unitsAbove(await unitDirectory(deps.db), row.unitId)

@@ -1,9 +1,9 @@
 // Queries for the certifications, correction requests and access log of a personnel file.
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, type Reader, visible, withEvents, withoutIndex} from '#core'
+import {type Ability, cachedQuery, preventIndexUse, type Reader, visible, withEvents} from '#core'
 import type {CertificationTable} from './tables.ts'
 
-export const certifications = withEvents('officialCertification', {
+export const personnelFileCertifications = withEvents('officialCertification', {
   subject: 'Official',
   of: 'officialId',
   event: 'personnel.official',
@@ -120,7 +120,7 @@ const requests = (db: Reader, ability: Ability) =>
     .innerJoin('official', 'official.id', 'correctionRequest.officialId')
     .selectAll('correctionRequest')
     .select(['title', 'firstName', 'surname', 'unitId'])
-    .where(withoutIndex(visible(ability, 'read', 'CorrectionRequest', 'official')))
+    .where(preventIndexUse(visible(ability, 'read', 'CorrectionRequest', 'official')))
 
 export type CorrectionRequestRow = Awaited<ReturnType<typeof listCorrectionRequests>>[number]
 

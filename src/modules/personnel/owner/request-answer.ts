@@ -33,7 +33,7 @@ export async function loadCorrectionRequestPrefill(
  * Builds the reply to an official's correction request from the form that HR submitted. The reply is the reason that HR
  * entered, or else a standard message that the correction was made.
  */
-export function readCorrectionAnswer(ctx: Ctx): {requestId: string | undefined; answer: string} {
+export function buildCorrectionRequestReply(ctx: Ctx): {requestId: string | undefined; answer: string} {
   const {reason} = ctx.state.body
   const text = typeof reason === 'string' ? reason.trim() : ''
   return {requestId: parseQueryParams(ctx).request, answer: text || translatorFor(ctx)('entry.owner.done')}

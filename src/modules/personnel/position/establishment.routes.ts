@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {listRoutes, type SpreadsheetExport} from '#services/lists'
-import {type Ctx, getPageReader, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
+import {type Ctx, getPageViewerContext, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
 import {createUnitExportEventBuilder, resolveExportUnitId, unitDirectory} from '../unit/unit-directory.ts'
@@ -50,7 +50,7 @@ export function establishmentRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: establishmentPath,
     view: 'personnel/position/establishment',
-    page: async (ctx) => establishmentPage(await readTable(ctx, deps), getPageReader(ctx, deps)),
+    page: async (ctx) => establishmentPage(await readTable(ctx, deps), getPageViewerContext(ctx, deps)),
     filters: (ctx) => filtersOf(ctx, deps),
     sheet: (ctx) => sheetOf(ctx, deps),
   })
@@ -96,7 +96,7 @@ async function filtersOf(ctx: Ctx, deps: Deps) {
 
 async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const read = await readTable(ctx, deps)
-  const locale = getPageReader(ctx, deps)
+  const locale = getPageViewerContext(ctx, deps)
   const unitId = resolveExportUnitId(read.directory, read.filter.unit)
   return establishmentSheet(buildEstablishmentTable(read, locale), unitId, locale)
 }

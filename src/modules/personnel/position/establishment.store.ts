@@ -1,6 +1,6 @@
 // Reads the establishment table in one query: the number of posts of each kind in every unit, and each vacant post.
 import {sql} from 'kysely'
-import {type Ability, cachedRows, type Reader, visible} from '#core'
+import {type Ability, type Reader, runQueryWithCache, visible} from '#core'
 import type {Day} from '#thai'
 import {leftServiceStatus} from '../official/official-status.ts'
 import type {EstablishmentRow} from './establishment.ts'
@@ -39,7 +39,7 @@ export function loadEstablishmentRows(db: Reader, ability: Ability, {units, kind
     ])
     .groupBy(['unitId', 'kind', 'positionType', 'levelLow', 'levelHigh', 'held', 'frozen'])
     .groupBy([unlessHeld('id'), unlessHeld('number'), unlessHeld('title'), unlessHeld('numberKey')])
-  return cachedRows(
+  return runQueryWithCache(
     db,
     db.selectFrom(counted.as('counted')).selectAll().select(vacantSinceSql(today).as('since')).orderBy('numberKey'),
   ) as Promise<EstablishmentRow[]>

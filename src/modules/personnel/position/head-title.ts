@@ -45,7 +45,7 @@ function appendPlaceName(title: string, unit: string): string {
 }
 
 /** Scores how likely a position is to be that of the unit's head; 0 means that it cannot be. */
-export function scoreUnitHeadPosition(unit: string, post: PositionTitleAndLevel): number {
+export function scoreUnitHeadLikelihood(unit: string, post: PositionTitleAndLevel): number {
   const title = extractOfficeTitle(post.title)
   const isNamedAfter = area.test(title) && unit.includes(title)
   return title === '' || nonHeadTitlePattern.test(title) ? 0 : rankManagerialPosition(post) + (isNamedAfter ? 0.5 : 0)
@@ -58,7 +58,7 @@ export function scoreUnitHeadPosition(unit: string, post: PositionTitleAndLevel)
  */
 export function deriveUnitHeadTitle(unit: string, posts: readonly PositionTitleAndLevel[]): string | null {
   const [head] = posts
-    .map((post) => ({title: extractOfficeTitle(post.title), rank: scoreUnitHeadPosition(unit, post)}))
+    .map((post) => ({title: extractOfficeTitle(post.title), rank: scoreUnitHeadLikelihood(unit, post)}))
     .filter(({rank}) => rank > 0)
     .sort((a, b) => b.rank - a.rank)
   if (head) return appendPlaceName(head.title, unit)

@@ -6,7 +6,7 @@ import {leftServiceStatus} from '../official/official-status.ts'
  * A period in which an official held a position. `from` is null if the start date is unknown. `to` is the day after the
  * period ends, or null if it continues.
  */
-export type PositionHolding = {officialId: string; positionId: string; from: Day | null; to: Day | null}
+export type PositionHoldingPeriod = {officialId: string; positionId: string; from: Day | null; to: Day | null}
 
 type DatedRow = {validFrom: Day | null; id: string}
 export type PostingRow = DatedRow & {positionId: string | null}
@@ -30,11 +30,11 @@ export function listPositionHoldings(
   officialId: string,
   postings: readonly PostingRow[],
   statuses: readonly StatusRow[],
-): PositionHolding[] {
+): PositionHoldingPeriod[] {
   const posted = [...postings].sort(byDay)
   const stated = [...statuses].sort(byDay)
   const days = [...new Set([...posted, ...stated].map(({validFrom}) => validFrom ?? ''))].sort()
-  const found: PositionHolding[] = []
+  const found: PositionHoldingPeriod[] = []
   for (const day of days) {
     const left = rowInForceOn(stated, day)?.status === leftServiceStatus
     const positionId = left ? null : (rowInForceOn(posted, day)?.positionId ?? null)
@@ -48,11 +48,11 @@ export function listPositionHoldings(
   return found
 }
 
-export const isPositionHeldOn = ({from, to}: PositionHolding, day: Day): boolean =>
+export const isPositionHeldOn = ({from, to}: PositionHoldingPeriod, day: Day): boolean =>
   (from === null || from <= day) && (to === null || to > day)
 
 /** The day on which a post became vacant; null if it is occupied or no holder is known. */
-export function findVacancyStartDate(holdings: readonly PositionHolding[], today: Day): Day | null {
+export function findVacancyStartDate(holdings: readonly PositionHoldingPeriod[], today: Day): Day | null {
   if (holdings.some((each) => isPositionHeldOn(each, today))) return null
   const ended = holdings.flatMap(({to}) => (to !== null && to <= today ? [to] : []))
   return ended.sort().at(-1) ?? null

@@ -10,9 +10,9 @@ import {savePositionImportPreview} from './position-import.actions.ts'
 import {loadUsedPositionKeys} from './position-import.store.ts'
 import {
   checkPositionRows,
+  createPositionsFromOfficialsPath,
   positionIdentityKey,
   positionImportPath,
-  positionsFromOfficialsPath,
 } from './position-import.ts'
 
 type Departments = Awaited<ReturnType<typeof groupUnregisteredPositions>>
@@ -71,7 +71,7 @@ export function positionFillRoutes(router: Routes, deps: Deps): void {
     keyOf: () => 'positionImport.fill',
     above: (_, t) => [{label: t('position.many'), href: positionsPath}],
   })('fill', {
-    path: positionsFromOfficialsPath,
+    path: createPositionsFromOfficialsPath,
     load({state: {caller}}) {
       if (!canSome(caller.ability, 'edit', 'Position')) throw forbidden()
       return groupUnregisteredPositions(deps.db, caller.ability)

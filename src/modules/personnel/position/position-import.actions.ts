@@ -2,7 +2,7 @@
 import {type Caller, can, canSome, type Deps, isDuplicateKeyError, type Tx, transact} from '#core'
 import {conflict, forbidden, readJson} from '#lib'
 import {
-  buildVocabulary,
+  buildAllowedValuesMatcher,
   type Column,
   type ColumnAllowedValues,
   type ImportTableDefinition,
@@ -17,7 +17,7 @@ import {maxListImportRows} from '../workbook/list-import.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
 import {alternativePersonnelHeadings} from '../workbook/officials-form.ts'
 import {
-  mayHaveLevel,
+  canStaffCategoryHaveLevel,
   positionLevelVocabulary,
   positionTypeAllowedValues,
   splitTitleAndLevel,
@@ -30,7 +30,7 @@ import {buildNewPositionRow} from './position.ts'
 import {loadPositionsByKey, loadUsedPositionKeys, positionImports} from './position-import.store.ts'
 import {
   type AcceptedPositionRow,
-  applyPositionsJob,
+  applyPositionImportJobName,
   checkPositionRows,
   type ParsedPositionField,
   type PositionImportContext,
@@ -67,7 +67,7 @@ const splitRange: Split = (text, beside) => {
 const splitTitle: Split = (text, beside) => {
   const [first = '', ...higher] = text.replace(/\)\s*$/, '').split(rangeSeparator)
   const parts = splitTitleAndLevel(first)
-  if (!parts || !higher.every(parseLevel) || !mayHaveLevel(beside('kind'))) return null
+  if (!parts || !higher.every(parseLevel) || !canStaffCategoryHaveLevel(beside('kind'))) return null
   const own = [beside('levelLow'), beside('levelHigh')]
     .flatMap((each = '') => each.split(rangeSeparator))
     .filter(Boolean)
@@ -82,7 +82,7 @@ const administrationOption = (value: string, word: string, ...ends: string[]) =>
     .flatMap((start) => ['', ...ends].map((end) => start + word + end))
     .concat(listExportedHeadings(`position.administration.${value}`)),
 })
-const administrations = buildVocabulary('administration', [
+const administrations = buildAllowedValuesMatcher('administration', [
   administrationOption('provincial', 'ภูมิภาค'),
   administrationOption('central', 'กลาง', 'ที่ตั้งอยู่ในจังหวัด', 'ในภูมิภาค'),
 ])
@@ -114,7 +114,7 @@ export function buildPositionImportFormat(
   today: Day,
 ): ImportTableDefinition<ParsedPositionField> {
   const {unit, group} = buildUnitColumnAllowedValues(units)
-  const applies: Column<ParsedPositionField>['applies'] = ({kind}) => mayHaveLevel(kind)
+  const applies: Column<ParsedPositionField>['applies'] = ({kind}) => canStaffCategoryHaveLevel(kind)
   const level = {within: 'positionType', applies} as const
   return {
     name: 'positions',
@@ -236,10 +236,10 @@ export async function schedulePositionImport(tx: Tx, id: string, version: number
   if (version !== null && version !== row.version) throw conflict(row.jobId ? 'refusal.changed' : 'listed.readAgain')
   if (row.accepted === 0) throw conflict('positionImport.problem.nothing')
   const jobId = await scheduleJob(tx.db, {
-    kind: applyPositionsJob,
+    kind: applyPositionImportJobName,
     payload: {importId: id},
     accountId: tx.actor.accountId,
-    slot: `${applyPositionsJob} ${id}`,
+    slot: `${applyPositionImportJobName} ${id}`,
   })
   await positionImports.change(tx, row, {jobId}, 'application-requested')
   return positionImportPath(id)

@@ -21,7 +21,7 @@ import {
 import {
   buildListUploadPage,
   describeUnansweredQuestions,
-  listUploadField,
+  listImportFileField,
   paginatePreviewRows,
   translateRowProblems,
 } from '../workbook/list-import.page.ts'
@@ -177,7 +177,7 @@ export function positionImportRoutes(router: Routes, deps: Deps): void {
   form('send', {
     path: positionImportsPath,
     load: requireEdit,
-    fields: {file: listUploadField},
+    fields: {file: listImportFileField},
     view: 'personnel/listed/send',
     model: (_, shown, ctx) => sendPositionsPage(shown.form, translatorFor(ctx)),
     ...buildImportFormOptions(deps, 'positions'),

@@ -2,7 +2,7 @@
 // how to fix them.
 
 import type {Message, Problem} from '#lib'
-import {cleanCell, formatRowPositions, type ParsedTable, type RowNote, type TableRow} from '#lib/tables'
+import {cleanCell, formatRowPositions, type ImportRowNote, type ParsedTable, type TableRow} from '#lib/tables'
 import {type Day, toIdentifierComparisonKey} from '#thai'
 import {rowSchema} from '#web'
 import {zodErrorToFieldErrors} from '#web/fields'
@@ -13,8 +13,8 @@ import {inferPositionTypeFromLevel, positionTypes, readPositionLevel} from './po
 
 export const positionImportsPath = `${positionsPath}/imports`
 export const positionImportPath = (id: string): string => `${positionImportsPath}/${id}`
-export const positionsFromOfficialsPath = `${positionsPath}/from-officials`
-export const applyPositionsJob = 'personnel.apply-positions'
+export const createPositionsFromOfficialsPath = `${positionsPath}/from-officials`
+export const applyPositionImportJobName = 'personnel.apply-positions'
 
 export const positionImportHeadings = {
   kind: 'ประเภทบุคลากร',
@@ -87,8 +87,8 @@ export function checkPositionRows(
   {rows, reading: {sheets}}: Pick<ParsedTable<ParsedPositionField>, 'rows'> & {reading: {sheets: string[]}},
   context: PositionImportContext,
   today: Day,
-): PositionImportPreview & {known: RowNote[]} {
-  const known: RowNote[] = []
+): PositionImportPreview & {known: ImportRowNote[]} {
+  const known: ImportRowNote[] = []
   const accepted: AcceptedPositionRow[] = []
   const refused: RejectedPositionRow[] = []
   const seen = new Map<string, number>()

@@ -4,7 +4,7 @@ import {buildPager, pageHead, withQuery} from '#web'
 import {officialPath} from '../official/official.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {buildPositionTabs} from './establishment.page.ts'
-import {formatLevelRange, type Occupancy, positionPath, positionsPath} from './position.ts'
+import {formatLevelRange, type PositionOccupancyStatus, positionPath, positionsPath} from './position.ts'
 import {positionImportsPath} from './position-import.ts'
 import {
   encodeKeysetCursor,
@@ -19,12 +19,15 @@ import type {PositionColumns} from './tables.ts'
 
 const tones = {occupied: 'good', vacant: 'attention', frozen: 'neutral'} as const
 
-export const resolvePositionOccupancy = ({row, holders}: Pick<PositionWithHolders, 'row' | 'holders'>): Occupancy => {
+export const resolvePositionOccupancy = ({
+  row,
+  holders,
+}: Pick<PositionWithHolders, 'row' | 'holders'>): PositionOccupancyStatus => {
   if (holders.length > 0) return 'occupied'
   return row.frozen === 1 ? 'frozen' : 'vacant'
 }
 
-export const occupancyBadge = (state: Occupancy, t: Translate) => ({
+export const occupancyBadge = (state: PositionOccupancyStatus, t: Translate) => ({
   tone: tones[state],
   label: t(`position.state.${state}`),
 })

@@ -1,5 +1,5 @@
 import {type ExpressionBuilder, sql} from 'kysely'
-import {type Ability, cachedRows, columnContains, type Database, type Reader, visible} from '#core'
+import {type Ability, columnContains, type Database, type Reader, runQueryWithCache, visible} from '#core'
 import {buildNormalisedSearchText, compareThaiText, stripThousandsSeparators} from '#thai'
 import {leftServiceStatus} from '../official/official-status.ts'
 import type {KeysetCursor, PositionFilter} from './position-list.ts'
@@ -50,7 +50,7 @@ export function listPositions(
   limit: number,
 ) {
   const column = listQuery.filter.order === 'title' ? 'position.sortKey' : 'position.numberKey'
-  return cachedRows(
+  return runQueryWithCache(
     db,
     filtered(db, ability, listQuery)
       .selectAll('position')
@@ -66,7 +66,7 @@ export function listPositions(
 }
 
 export async function countPositions(db: Reader, ability: Ability, listQuery: PositionListQuery): Promise<number> {
-  const [row] = await cachedRows(
+  const [row] = await runQueryWithCache(
     db,
     filtered(db, ability, listQuery).select(({fn}) => fn.countAll<number>().as('count')),
   )

@@ -1,4 +1,4 @@
-import {assertUnchanged, can, hasChangedFields, isDuplicateKeyError, type Tx} from '#core'
+import {assertVersionUnchanged, can, hasChangedFields, isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import type {Day} from '#thai'
 import type {LatestChangeInput} from '../latest-change.ts'
@@ -88,7 +88,7 @@ function assertNoProblems(problems: readonly (Problem | null | '')[]): void {
 async function lockForUpdate(tx: Tx, id: string, seen: number): Promise<PositionTable> {
   const row = await positions.lockForUpdate(tx, id, 'edit', null)
   if (row.abolishedOn !== null) throw conflict('position.problem.isAbolished')
-  assertUnchanged(row, seen)
+  assertVersionUnchanged(row, seen)
   return row
 }
 

@@ -1,6 +1,6 @@
 import type {Problem} from '#lib'
 import {field, type Input, toUntranslatedOptions, type VersionedInput} from '#web'
-import {buildFieldError, choice, optionalChoice, requiredIdentifierNumber} from '#web/fields'
+import {buildFieldError, optionalChoice, requiredChoice, requiredIdentifierNumber} from '#web/fields'
 import {changeOrCorrectionOptions} from '../fields.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {administrationLevels} from './position.ts'
@@ -13,7 +13,7 @@ const oneOf = <V extends string>(values: readonly V[], extras: {help?: true} = {
   )
 
 const positionFields = {
-  kind: field.custom({kind: 'radios', options: toUntranslatedOptions(personnelTypes)}, choice(personnelTypes)),
+  kind: field.custom({kind: 'radios', options: toUntranslatedOptions(personnelTypes)}, requiredChoice(personnelTypes)),
   number: field.withSchema(field.text(60, {width: 'medium'}), requiredIdentifierNumber(60)),
   title: field.text(255),
   positionType: oneOf(positionTypes, {help: true}),

@@ -14,7 +14,7 @@ import {
   getGovernorAuthorityReasonKey,
   governorAuthorityAreas,
 } from './governor-power.ts'
-import {findVacancyStartDate, type PositionHolding} from './occupancy.ts'
+import {findVacancyStartDate, type PositionHoldingPeriod} from './occupancy.ts'
 import {positions} from './position.store.ts'
 import {formatLevelRange, positionPath, positionsPath} from './position.ts'
 import {formatWorksElsewhereNote, occupancyBadge, resolvePositionOccupancy} from './position-list.page.ts'
@@ -26,7 +26,7 @@ type Named = {id: string; title: string; firstName: string; surname: string; pos
 type PositionPageData = {
   row: PositionTable
   holders: PositionHolder[]
-  holdings: PositionHolding[]
+  holdings: PositionHoldingPeriod[]
   officials: ReadonlyMap<string, Named>
   states: PositionStateTable[]
   directory: UnitDirectory

@@ -8,7 +8,7 @@ import {
   type Ctx,
   correctionForm,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   parseQueryParams,
   type Routes,
@@ -284,5 +284,5 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
     directory: await unitDirectory(deps.db),
     history: await loadTimeline(deps, caller, 'Position', row.id, lang),
   }
-  show(ctx, deps, 'personnel/position/show', positionPage(details, getPageReader(ctx, deps)))
+  show(ctx, deps, 'personnel/position/show', positionPage(details, getPageViewerContext(ctx, deps)))
 }

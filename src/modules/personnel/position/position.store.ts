@@ -9,11 +9,11 @@ import {
   entity,
   inBatches,
   insertMany,
+  preventIndexUse,
   type Reader,
   readInBatches,
   visible,
   type Writer,
-  withoutIndex,
 } from '#core'
 import {newId} from '#lib'
 import {buildNormalisedSearchText, type Day} from '#thai'
@@ -22,7 +22,7 @@ import {deriveUnitHeadTitle} from './head-title.ts'
 import {
   isPositionHeldOn,
   listPositionHoldings,
-  type PositionHolding,
+  type PositionHoldingPeriod,
   type PostingRow,
   type StatusRow,
 } from './occupancy.ts'
@@ -183,14 +183,14 @@ const statusRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 )
 
 /** The past, present and future holders of each of these posts, earliest first. */
-export async function loadPositionHoldings(db: Reader, ids: string[]): Promise<Map<string, PositionHolding[]>> {
+export async function loadPositionHoldings(db: Reader, ids: string[]): Promise<Map<string, PositionHoldingPeriod[]>> {
   const wanted = new Set(ids)
   const officials = new Set<string>()
   await inBatches(ids, async (batch) => {
     const rows = await everPosted(db, {ids: batch})
     for (const {officialId} of rows) officials.add(officialId)
   })
-  const found: PositionHolding[] = []
+  const found: PositionHoldingPeriod[] = []
   await inBatches([...officials], async (batch) => {
     const [postings, statuses] = await Promise.all([postingRows(db, {ids: batch}), statusRows(db, {ids: batch})])
     const posted: Map<string, PostingRow[]> = Map.groupBy(postings, ({officialId}) => officialId)
@@ -237,7 +237,7 @@ export async function loadVisibleOfficialNames(db: Reader, ability: Ability, ids
       .selectFrom('official')
       .select(['id', 'title', 'firstName', 'surname', 'positionLevel'])
       .where('id', 'in', batch)
-      .where(withoutIndex(visible(ability, 'read', 'Official', 'official'))),
+      .where(preventIndexUse(visible(ability, 'read', 'Official', 'official'))),
   )
   return new Map(rows.map((row) => [row.id, row]))
 }

@@ -19,7 +19,7 @@ export type AdministrationType = (typeof administrationLevels)[number]
 
 /** The occupancy statuses of a position. `frozen` means that it is vacant and may not be filled for now. */
 export const positionOccupancyStatuses = ['occupied', 'vacant', 'frozen'] as const
-export type Occupancy = (typeof positionOccupancyStatuses)[number]
+export type PositionOccupancyStatus = (typeof positionOccupancyStatuses)[number]
 
 /** Checks that a change to a position starts neither in the future nor before its latest change. */
 export function validatePositionChangeDate(since: Day, latest: Day | null, today: Day): Problem | null {

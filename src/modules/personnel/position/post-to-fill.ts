@@ -2,7 +2,7 @@
 import {lockRow, type Tx, type Writer} from '#core'
 import type {Problem} from '#lib'
 import {type Day, fullName} from '#thai'
-import {isPositionHeldOn, type PositionHolding} from './occupancy.ts'
+import {isPositionHeldOn, type PositionHoldingPeriod} from './occupancy.ts'
 import {loadPositionHoldings, loadVisibleOfficialNames} from './position.store.ts'
 import {loadPositionCandidates, pickMatchingPosition} from './position-link.store.ts'
 import type {PositionReference} from './position-link.ts'
@@ -42,7 +42,7 @@ const problem = (why: string, values?: Record<string, string>): Problem => ({
  * Whether another official's time in a position overlaps a new posting to it, which starts on `since` and has no end
  * date. If `since` is unknown, only today's holder counts as a conflict.
  */
-const conflictsWithPosting = (each: PositionHolding, since: Day | null, today: Day): boolean =>
+const conflictsWithPosting = (each: PositionHoldingPeriod, since: Day | null, today: Day): boolean =>
   since === null ? isPositionHeldOn(each, today) : each.to === null || each.to > since
 
 /** Locks the post, so that two people cannot fill it at the same time. */

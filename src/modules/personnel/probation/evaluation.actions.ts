@@ -1,4 +1,4 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Tx} from '#core'
 import {invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
@@ -27,12 +27,12 @@ export const listProbationEvaluationChoices = (probations: readonly Probation[])
     })),
   )
 
-export type EvaluationChoice = ReturnType<typeof listProbationEvaluationChoices>[number]
+export type ProbationEvaluationChoice = ReturnType<typeof listProbationEvaluationChoices>[number]
 
 type EvaluationInput = {evaluation: string; evaluatedOn: Day | null; remove: boolean; reason: string | null}
 
 function validateEvaluation(
-  choice: EvaluationChoice,
+  choice: ProbationEvaluationChoice,
   {evaluatedOn, remove, reason}: EvaluationInput,
   today: Day,
 ): Problem[] {
@@ -60,7 +60,7 @@ export async function saveProbationEvaluation(
 ): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   assertCanCorrectOfficial(tx, row)
-  assertUnchanged({version: row.version}, version)
+  assertVersionUnchanged({version: row.version}, version)
   const probations = (await readProbations(tx.db, [row])).get(officialId) ?? []
   const choice = listProbationEvaluationChoices(probations).find(({value}) => value === input.evaluation)
   if (!choice) throw invalidField('evaluation', 'form.choiceUnknown')

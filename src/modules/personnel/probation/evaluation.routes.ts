@@ -6,7 +6,11 @@ import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes} from
 import {assertCanCorrectOfficial} from '../official/official.actions.ts'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
-import {type EvaluationChoice, listProbationEvaluationChoices, saveProbationEvaluation} from './evaluation.actions.ts'
+import {
+  listProbationEvaluationChoices,
+  type ProbationEvaluationChoice,
+  saveProbationEvaluation,
+} from './evaluation.actions.ts'
 import {readProbations} from './history.store.ts'
 import type {Probation} from './history.ts'
 import {probationStageKey} from './occurrences.ts'
@@ -19,7 +23,7 @@ const fields = {
   reason: field.textarea(2000, {rows: 2, optional: true, neededWhen: 'probationEvaluation.needed.reason'}),
 }
 
-function choiceLabel({number, stored, probation: {since}}: EvaluationChoice, t: Translate): string {
+function choiceLabel({number, stored, probation: {since}}: ProbationEvaluationChoice, t: Translate): string {
   if (stored?.evaluatedOn) return t('probationEvaluation.choice.dated', {number, since, day: stored.evaluatedOn})
   return t(stored ? 'probationEvaluation.choice.undated' : 'probationEvaluation.choice.next', {number, since})
 }

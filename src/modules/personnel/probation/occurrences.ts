@@ -35,7 +35,7 @@ function evaluationFacts(evaluation: ProbationEvaluation | undefined, hasPassed:
  * Lists the evaluations and result orders that an official's probations require. `leftOn` is the date on which the
  * official left the service.
  */
-export const listProbationStepsToCheck = (
+export const listRequiredProbationSteps = (
   probations: readonly Probation[],
   law: RuleParametersAndEvaluator,
   leftOn: Day | null,

@@ -16,8 +16,8 @@ import {listProbationers, type ProbationRow} from './probation.store.ts'
 import {
   calculateProbationSchedule,
   loadProbationRules,
+  type ProbationDeadlineRules,
   type ProbationFilter,
-  type ProbationLaw,
   type ProbationTab,
   probationEvaluationPath,
   probationFilterToParams,
@@ -34,7 +34,11 @@ import {
 const nothingDue = '9999-12-31'
 
 /** Adds due dates and a status to each probation, and sorts by the next due date and then by name. */
-const buildSortedProbations = (rows: readonly ProbationRow[], law: ProbationLaw, today: Day): ProbationListItem[] =>
+const buildSortedProbations = (
+  rows: readonly ProbationRow[],
+  law: ProbationDeadlineRules,
+  today: Day,
+): ProbationListItem[] =>
   rows
     .map((row) => {
       const evaluations = calculateProbationSchedule(row, law)
@@ -59,7 +63,7 @@ const filterByTab = (rows: readonly ProbationListItem[], tab: ProbationTab): Pro
   rows.filter(({standing}) => tab === 'all' || standing === tab)
 
 type PageContext = {
-  law: ProbationLaw
+  law: ProbationDeadlineRules
   filter: ProbationFilter
   directory: UnitDirectory
   today: Day

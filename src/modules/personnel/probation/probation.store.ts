@@ -1,5 +1,13 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  preventIndexUse,
+  type Reader,
+  runQueryWithCache,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {civilServant} from '../official/official.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
 
@@ -21,7 +29,7 @@ const selectProbationers = (db: Reader, rows: SqlCondition) =>
     .where('onProbationSince', 'is not', null)
     .where('personnelType', '=', civilServant)
     .where('status', '<>', leftServiceStatus)
-    .where(withoutIndex(rows))
+    .where(preventIndexUse(rows))
 
 const countByProgress = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   selectProbationers(db, rows)
@@ -64,5 +72,5 @@ export function listProbationers(db: Reader, ability: Ability, {units, may}: Pro
   ])
   if (may === 'export') query = query.where(visible(ability, 'export', 'Official', 'official'))
   if (units) query = query.where(units.length > 0 ? sql<SqlBool>`unit_id in (${sql.join(units)})` : sql<SqlBool>`0 = 1`)
-  return cachedRows(db, query)
+  return runQueryWithCache(db, query)
 }

@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Reader} from '#core'
 import {pluckIds, sumCounts} from '#lib'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, maxTaskItems, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, maxTaskItems, type Task, type TaskLoader} from '#services/tasks'
 import {type Day, fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
 import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
@@ -26,7 +26,7 @@ type Group = {count: number; dueOn: Day | null; named: {id: string; name: string
  * Lists HR's tasks about officials on probation. They cover overdue evaluations, and officials who have been fully
  * evaluated but still need an order that states the result.
  */
-export const probationTasks: ReadTasks = async (deps, {ability}) => {
+export const probationTasks: TaskLoader = async (deps, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
   const [counts, law] = await Promise.all([countProbationersByProgress(deps.db, ability), loadProbationRules(deps)])
   async function readGroup(status: ProbationTab): Promise<Group> {

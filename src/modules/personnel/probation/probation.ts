@@ -38,7 +38,7 @@ export const probationFilterToParams = ({tab, unit}: ProbationFilter, without = 
  * The parameters for probation due dates. `all` holds the legal rule on completing the evaluations, and `firstMonths`
  * is the office's setting for the months until the first evaluation.
  */
-export type ProbationLaw = {firstMonths: number; all: RuleParametersAndEvaluator}
+export type ProbationDeadlineRules = {firstMonths: number; all: RuleParametersAndEvaluator}
 
 export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise<RuleParametersAndEvaluator> {
   const ask = deps.modules.map(({lawNumbers}) => lawNumbers).find(Boolean)
@@ -46,7 +46,7 @@ export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise
   return ask(deps, ruleId)
 }
 
-export async function loadProbationRules(deps: Deps): Promise<ProbationLaw> {
+export async function loadProbationRules(deps: Deps): Promise<ProbationDeadlineRules> {
   const [firstMonths, all] = await Promise.all([
     readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
     loadPersonnelRuleParameters(deps, probationRuleId),
@@ -79,7 +79,7 @@ export type ProbationSchedule = {
 
 export function calculateProbationSchedule(
   {onProbationSince, ...row}: ProbationProgress,
-  {firstMonths, all}: ProbationLaw,
+  {firstMonths, all}: ProbationDeadlineRules,
 ): ProbationSchedule {
   const since = onProbationSince ?? ''
   const extensions = row.probationExtended + row.probationExtendedAgain

@@ -17,7 +17,7 @@ import {calculatePersonHalfYearLeave, listLeaveInFiscalYear, type OfficialLeaveP
 import {findOngoingServiceBreak} from '../official/tenure/index.ts'
 import type {PersonnelFileOrder} from '../order/list/list.official.ts'
 import {formatOrderNumber} from '../order/order.ts'
-import {isActiveMoveOut} from './official-record.ts'
+import {isUncancelledTransferOut} from './official-record.ts'
 
 const t = translator('th')
 
@@ -30,12 +30,12 @@ const fact = (label: string, value: string | null | undefined) => ({
  * Builds the section for a pending move order, or else for the move from which the official has not returned.
  * @throws Refusal `not-found` if there is no such move
  */
-export async function buildMoveOutSection(deps: Deps, id: string, orders: readonly PersonnelFileOrder[]) {
+export async function buildTransferOutSection(deps: Deps, id: string, orders: readonly PersonnelFileOrder[]) {
   const person = orNotFound((await loadOfficialLeaveProfiles(deps.db, [id])).get(id))
   const away = findOngoingServiceBreak(person.elsewhere ?? [])
   const order = orders
     .map(({order}) => order)
-    .find((each) => isActiveMoveOut(each) && (each.state === 'in-force' || each.effectiveOn === away?.from))
+    .find((each) => isUncancelledTransferOut(each) && (each.state === 'in-force' || each.effectiveOn === away?.from))
   const on = order?.effectiveOn ?? orNotFound(away).from
   const here = {...person, elsewhere: person.elsewhere?.filter((each) => each !== away) ?? []}
   return {

@@ -14,13 +14,13 @@ import {parseAsOfDateParams} from '../official/moment/moment.page.ts'
 import {formatPositionName, officialPath} from '../official/official.ts'
 import {findVisibleOfficial, loadOfficialDatedRows} from '../official/official-file.store.ts'
 import {resolveOfficialStatus} from '../official/official-status.ts'
-import {loadOfficialsOnStudyLeave, withStudyLeave} from '../official/study-leave.store.ts'
+import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../official/study-leave.store.ts'
 import {findOngoingServiceBreak, listServiceBreaksFromFile} from '../official/tenure/index.ts'
 import {listPersonnelFileOrders, orderNumbersByHistoryRow} from '../order/list/list.official.ts'
 import {unitDirectory, unitLabelOnDate} from '../unit/unit-directory.ts'
-import {buildMoveOutSection} from './move.paper.ts'
-import {findPositionRegisterKeeper} from './official-record.store.ts'
-import {canPrintMoveOutRecord, canPrintPersonnelRecord} from './official-record.ts'
+import {buildTransferOutSection} from './move.paper.ts'
+import {findOfficeKeepingServiceRecord} from './official-record.store.ts'
+import {canPrintPersonnelRecord, canPrintTransferOutRecord} from './official-record.ts'
 
 /** Official papers are in Thai for every reader. */
 const locale = {t: translator('th'), lang: 'th' as const}
@@ -69,7 +69,7 @@ function recordDocument({file, moment, today, orders, keeper}: PrintoutData) {
       {label: t('official.field.enteredOn'), value: day(file.row.enteredOn)},
       {label: t('official.field.personnelType'), value: row.personnelType},
       {label: t('official.field.unitId'), value: unitLabelOnDate(file.directory, row.unitId, lastDayHere) ?? ''},
-      {label: t('official.field.status'), value: resolveOfficialStatus(withStudyLeave(row, file.studying))},
+      {label: t('official.field.status'), value: resolveOfficialStatus(withStudyLeaveStatus(row, file.studying))},
       {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
     ],
     education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
@@ -157,7 +157,7 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await findVisibleOfficial(db, ability, id)
   if (!row || !canPrintPersonnelRecord(buildFieldPermissionCheck(ability, 'read', 'Official', row))) throw notFound()
   const isForNewOffice = parseQueryParams(ctx).for === 'new-office'
-  if (isForNewOffice && !canPrintMoveOutRecord(ctx.state.caller, row)) throw notFound()
+  if (isForNewOffice && !canPrintTransferOutRecord(ctx.state.caller, row)) throw notFound()
   await recordPersonnelFileView(deps, ctx.state.caller, row)
   const today = deps.clock.today()
   const {moment} = parseAsOfDateParams(isForNewOffice ? {} : parseQueryParams(ctx), today)
@@ -178,9 +178,9 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
     orders: orderNumbersByHistoryRow(orders),
     keeper:
       findRegisterKeeper(entries, moment ?? {asOf: today, knownOn: null}) ??
-      (await findPositionRegisterKeeper(db, row.positionId)),
+      (await findOfficeKeepingServiceRecord(db, row.positionId)),
   }
-  const move = isForNewOffice ? await buildMoveOutSection(deps, row.id, orders) : null
+  const move = isForNewOffice ? await buildTransferOutSection(deps, row.id, orders) : null
   await showDocument(ctx, deps, 'personnel/official/record', {...recordDocument(read), move})
 }
 

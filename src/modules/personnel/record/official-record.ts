@@ -16,8 +16,8 @@ export const canPrintPersonnelRecord = (may: (field: string) => boolean): boolea
  * Whether the user may print the personnel record that goes to the new office of an official who transfers out. It
  * includes leave data, so it is not available with an API token.
  */
-export const canPrintMoveOutRecord = ({ability, actor}: Caller, row: {id: string; unitId: string}): boolean =>
+export const canPrintTransferOutRecord = ({ability, actor}: Caller, row: {id: string; unitId: string}): boolean =>
   !actor.token && can(ability, 'read', 'OfficialLeave', row)
 
-export const isActiveMoveOut = ({action, state}: {action: string; state: string}): boolean =>
+export const isUncancelledTransferOut = ({action, state}: {action: string; state: string}): boolean =>
   action === 'move-out' && state !== 'cancelled'

@@ -8,7 +8,7 @@ export const retirementAge = 60
  * 2494, s.19). An age is reached on the day before the birthday. So somebody born on 1 October leaves on that very
  * day, and somebody born on 2 October a year later.
  */
-export function retirementDay(birthDate: Day, age: number): Day {
+export function calculateRetirementDate(birthDate: Day, age: number): Day {
   const reachedOn = addDays(addYears(birthDate, age), -1)
   return fiscalYearStart(fiscalYearOf(reachedOn) + 1)
 }

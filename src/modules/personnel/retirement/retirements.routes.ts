@@ -8,9 +8,9 @@ import {arabicDigits, formatDay, fullName} from '#thai'
 import {
   buildUnfinishedWorkLinks,
   type Ctx,
-  getPageReader,
+  getPageViewerContext,
   loadPriorYearBacklogCard,
-  maxOpenItems,
+  maxUnfinishedWorkItems,
   parseQueryParams,
   type Routes,
   translatorFor,
@@ -119,7 +119,7 @@ export function retirementRoutes(router: Routes, deps: Deps): void {
 }
 
 async function loadPage(ctx: Ctx, deps: Deps) {
-  const {ability, t} = getPageReader(ctx, deps)
+  const {ability, t} = getPageViewerContext(ctx, deps)
   const usual = await readList(ctx, deps, officialListPageSize)
   const source = retirementsSource(deps.db, ability, {question: usual.reading, directory: usual.directory}, t)
   const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
@@ -169,14 +169,16 @@ async function readList(ctx: Ctx, deps: Deps, limit: number) {
 
 /** Lists the officials whose retirement date fell in an earlier year, but whose departure has not been recorded. */
 function stillInService(ctx: Ctx, deps: Deps, {reading, filter}: Awaited<ReturnType<typeof readList>>) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const before = {...reading, span: {from: '1900-01-01', until: reading.span.from}}
   return loadPriorYearBacklogCard(filter.from, reader, async () =>
-    (await listRetirements(deps.db, reader.ability, before, {after: null, limit: maxOpenItems})).map((row) => ({
-      label: fullName(row),
-      note: reader.t('personnel.stillInService', {day: formatDay(row.retiresOn ?? '', reader.lang, 'short')}),
-      href: officialPath(row.id),
-    })),
+    (await listRetirements(deps.db, reader.ability, before, {after: null, limit: maxUnfinishedWorkItems})).map(
+      (row) => ({
+        label: fullName(row),
+        note: reader.t('personnel.stillInService', {day: formatDay(row.retiresOn ?? '', reader.lang, 'short')}),
+        href: officialPath(row.id),
+      }),
+    ),
   )
 }
 

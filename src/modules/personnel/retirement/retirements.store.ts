@@ -1,5 +1,13 @@
 import {type RawBuilder, sql} from 'kysely'
-import {type Ability, cachedQuery, cachedRows, type Reader, type SqlCondition, visible, withoutIndex} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  preventIndexUse,
+  type Reader,
+  runQueryWithCache,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {addDays, type Day} from '#thai'
 import type {DateCursor} from '../date-cursor.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
@@ -29,7 +37,7 @@ const leavingWithin = (db: Reader, {rows, from, until}: Within) =>
     .where('retiresOn', '>=', from)
     .where('retiresOn', '<', until)
     .where('status', '<>', leftServiceStatus)
-    .where(withoutIndex(rows))
+    .where(preventIndexUse(rows))
 
 /** Counts the serving officials who retire within a date range and whose retirement date the user may see. */
 function selectRetiring(db: Reader, ability: Ability, {span, units, only, may}: RetirementQuery) {
@@ -42,7 +50,7 @@ function selectRetiring(db: Reader, ability: Ability, {span, units, only, may}: 
 }
 
 export async function countRetirements(db: Reader, ability: Ability, query: RetirementQuery): Promise<number> {
-  const [row] = await cachedRows(
+  const [row] = await runQueryWithCache(
     db,
     selectRetiring(db, ability, query).select(({fn}) => fn.countAll<number>().as('count')),
   )
@@ -94,7 +102,7 @@ export async function countRetirementsByBreakdown(
   query: RetirementQuery,
   by: RetirementBreakdown,
 ): Promise<{retiresOn: Day; thing: string | null; count: number}[]> {
-  const rows = await cachedRows(
+  const rows = await runQueryWithCache(
     db,
     selectRetiring(db, ability, query)
       .select(({fn}) => ['retiresOn', breakdownSql[by].as('thing'), fn.countAll<number>().as('count')])
@@ -112,7 +120,7 @@ export const listRetirements = (
   query: RetirementQuery,
   {after, limit}: {after: DateCursor | null; limit: number},
 ) =>
-  cachedRows(
+  runQueryWithCache(
     db,
     selectRetiring(db, ability, query)
       .select([
@@ -179,7 +187,7 @@ export async function findPendingDepartureOrders(db: Reader, ability: Ability, o
 
 /** Counts the retiring officials who are already named in a draft or pending departure order. */
 export async function countRetirementsWithOrder(db: Reader, ability: Ability, query: RetirementQuery): Promise<number> {
-  const [row] = await cachedRows(
+  const [row] = await runQueryWithCache(
     db,
     selectRetiring(db, ability, query)
       .select(({fn}) => fn.countAll<number>().as('count'))

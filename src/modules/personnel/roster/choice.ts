@@ -14,7 +14,13 @@ import {allStatusesFilterValue, officialStatuses} from '../official/official-sta
 import {sexes} from '../official/sex.ts'
 import {levelsByPositionType, positionTypes} from '../position/position-level.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
-import {canReadRosterColumn, formatRosterValue, noLevel, type RosterColumnName, rosterColumnNames} from './columns.ts'
+import {
+  canReadRosterColumn,
+  formatRosterValue,
+  notApplicablePositionLevel,
+  type RosterColumnName,
+  rosterColumnNames,
+} from './columns.ts'
 
 /** The filter value that selects officials for whom a column has no recorded value. */
 export const unrecordedFilterValue = 'unrecorded'
@@ -26,7 +32,7 @@ const levels = positionTypes.flatMap((type) =>
 /** The possible values of each fixed-choice column, in display order. */
 export const rosterFilterValues = {
   kind: personnelTypes,
-  level: [...levels, noLevel, unrecordedFilterValue],
+  level: [...levels, notApplicablePositionLevel, unrecordedFilterValue],
   sex: [...sexes, unrecordedFilterValue],
   educationLevel: [...educationLevels, 'other', unrecordedFilterValue],
   status: [allStatusesFilterValue, ...officialStatuses],

@@ -91,11 +91,11 @@ function degreesOf(row: RosterRow, {degrees}: RosterCellContext): string | null 
 }
 
 /** The level value for staff other than civil servants, who have no level. It distinguishes them from missing data. */
-export const noLevel = 'none'
+export const notApplicablePositionLevel = 'none'
 
 function levelOf({personnelType, positionType, positionLevel}: RosterRow): string | null {
   if (positionLevel !== null) return formatPositionLevel(positionType, positionLevel)
-  return personnelType === civilServant ? null : noLevel
+  return personnelType === civilServant ? null : notApplicablePositionLevel
 }
 
 const declared = {
@@ -154,7 +154,7 @@ export function formatRosterValue(
   if (value === hiddenValue) return t('list.hiddenValue')
   if (value === null) return t('roster.unrecorded')
   if (name === 'agency' || name === 'unit') return directory.get(String(value))?.name ?? t('roster.unrecorded')
-  if (name === 'level' && value === noLevel) return t('roster.noLevel')
+  if (name === 'level' && value === notApplicablePositionLevel) return t('roster.noLevel')
   if (name !== 'educationLevel') return String(value)
   return t(value === 'other' ? 'roster.otherEducation' : `entry.value.educationLevel.${value}`)
 }

@@ -2,7 +2,12 @@
 import {type Caller, canSome, type Deps, type NewEvent, recordReadAccess, type Translate, translator} from '#core'
 import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {buildSortedOrGroupedExport, type ColumnValue, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
+import {
+  buildSortedOrGroupedExport,
+  type ColumnValue,
+  type SpreadsheetExportLoader,
+  splitRowsIntoBatches,
+} from '#services/lists'
 import {formatDay} from '#thai'
 import {buildRosterFilters, parseRosterColumnsAndFilters} from './choice.ts'
 import {formatRosterValue, type RosterColumnName, readRosterCell, rosterColumns} from './columns.ts'
@@ -11,7 +16,7 @@ import {rosterListColumns} from './roster.source.ts'
 import {type RosterRow, rosterBatchSize} from './roster.store.ts'
 import {rosterViewedEvent} from './roster.ts'
 
-export const rosterSheet: SheetLoader = async (deps, {ability}, {query, lang}) => {
+export const rosterSheet: SpreadsheetExportLoader = async (deps, {ability}, {query, lang}) => {
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
   const roster = await createRosterLoader(deps, ability, 'export', parseRosterColumnsAndFilters(query, ability))
   const t = translator(lang)

@@ -23,7 +23,7 @@ import {
 } from './columns.ts'
 import type {Roster} from './roster.read.ts'
 import type {RosterRow} from './roster.store.ts'
-import {rosterChoicePath, rosterPath} from './roster.ts'
+import {rosterOptionsFormPath, rosterPath} from './roster.ts'
 
 /** Loads one page of a roster. The total is counted only for the first page. */
 async function pageOf(roster: Roster, after: OfficialListCursor | null) {
@@ -76,7 +76,7 @@ export async function rosterPage(roster: Roster, after: OfficialListCursor | nul
       choice.columns.includes('age') || (choice.ageFrom ?? choice.ageTo) !== null,
       reader,
     ),
-    choose: withQuery(rosterChoicePath, query),
+    choose: withQuery(rosterOptionsFormPath, query),
     export: mayExport ? {href: withQuery(`${rosterPath}/export.xlsx`, query), count: null} : null,
     chips: buildRosterFilterChips(roster, rosterPath, reader),
     clear: withQuery(rosterPath, {columns: query.columns}),

@@ -10,7 +10,7 @@ import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {tryDecryptNationalId} from '../official/official-row.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import type {OfficialListCursor} from '../official/search/index.ts'
-import {loadOfficialsOnStudyLeave, withStudyLeave} from '../official/study-leave.store.ts'
+import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {
@@ -28,8 +28,8 @@ import {
 } from './columns.ts'
 import {
   loadDegreesOnDate,
-  loadLeaverStatuses,
   loadRosterBatch,
+  loadStatusHistoryOfLeavers,
   type RosterQuery,
   type RosterRow,
   rosterBatchSize,
@@ -81,7 +81,7 @@ export async function createRosterLoader(
     const ids = pluckIds(rows)
     const needs = new Set(ids.length > 0 ? names.map((name) => rosterColumns[name].needs) : [])
     const degrees = needs.has('degrees') ? await loadDegreesOnDate(deps.db, ids, day) : null
-    const statuses = needs.has('breaks') ? await loadLeaverStatuses(deps.db, ids, day) : null
+    const statuses = needs.has('breaks') ? await loadStatusHistoryOfLeavers(deps.db, ids, day) : null
     const details = needs.has('details') ? await detailsOn(deps, ids, asOf, names.includes('nationalId')) : null
     return {
       day,
@@ -99,7 +99,7 @@ export async function createRosterLoader(
     const studying = await loadOfficialsOnStudyLeave(deps.db, day)
     for (let from = after; ; await yieldToEventLoop()) {
       const read = await loadRosterBatch(deps.db, question, asOf, from)
-      const shown = read.map((row) => withStudyLeave(row, studying))
+      const shown = read.map((row) => withStudyLeaveStatus(row, studying))
       const rows = choice.status === null ? shown.filter(isInService) : shown
       const facts = await factsOf(rows, filtered)
       yield rows.filter((row) => filters.every(({name, passes}) => passes(readRosterCell(name, row, facts))))

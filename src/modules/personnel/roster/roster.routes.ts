@@ -3,11 +3,11 @@ import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {
   type Ctx,
+  createRecordByIdLoader,
   field,
   formGroup,
   getCallerWithSubmissionId,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   parseQueryParams,
   type Routes,
   wantsJson,
@@ -25,11 +25,11 @@ import {
   toRosterQueryParams,
   validateRosterRanges,
 } from './choice.ts'
-import {savedListWithdrawal, saveRosterList} from './roster.actions.ts'
+import {savedRosterListWithdrawal, saveRosterList} from './roster.actions.ts'
 import {listUsedRosterColumns, recordRosterViewed, rosterSheet} from './roster.export.ts'
 import {rosterPage} from './roster.page.ts'
 import {createRosterLoader} from './roster.read.ts'
-import {canListOfficials, rosterChoicePath, rosterPath, savedLists} from './roster.ts'
+import {canListOfficials, rosterOptionsFormPath, rosterPath, savedRosterLists} from './roster.ts'
 import {readSavedLists} from './saved-lists.ts'
 import {staffListPath} from './staff-list.ts'
 
@@ -40,7 +40,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
       ctx.status = 303
       return ctx.redirect(staffListPath(choice))
     }
-    const reader = getPageReader(ctx, deps)
+    const reader = getPageViewerContext(ctx, deps)
     const roster = await createRosterLoader(deps, reader.ability, 'read', choice)
     const page = await rosterPage(roster, parseOfficialListCursor({after: parseQueryParams(ctx).after}).from, reader)
     await recordRosterViewed(deps, ctx.state.caller, roster, listUsedRosterColumns(roster), page.items.length)
@@ -58,7 +58,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
     above: (_, t) => [{label: t('official.many'), href: officialsPath}],
   })
   form('choice', {
-    path: rosterChoicePath,
+    path: rosterOptionsFormPath,
     load: requireChoice,
     fields: {...rosterColumnAndFilterFields, name: field.text(120, {optional: true, help: true})},
     widgets: async (_, t, {state: {caller}}) => buildRosterFormWidgets(caller.ability, await unitDirectory(deps.db), t),
@@ -77,8 +77,8 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
   })
   form('removal', {
     postTo: `${rosterPath}/:id/removal`,
-    load: loadById(deps, savedLists, 'edit'),
-    ...withdrawalForm(deps, savedListWithdrawal),
+    load: createRecordByIdLoader(deps, savedRosterLists, 'edit'),
+    ...withdrawalForm(deps, savedRosterListWithdrawal),
     fields: {},
     redirect: (_result, _list, ctx) => (wantsJson(ctx) ? rosterPath : officialsPath),
   })

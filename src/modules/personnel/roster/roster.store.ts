@@ -72,7 +72,7 @@ export async function loadDegreesOnDate(db: Reader, ids: string[], day: Day) {
  * Loads the service status history up to a date, earliest first. Only officials who have left the service at some time
  * are included.
  */
-export async function loadLeaverStatuses(db: Reader, ids: string[], day: Day) {
+export async function loadStatusHistoryOfLeavers(db: Reader, ids: string[], day: Day) {
   const text = `select official_id as officialId, valid_from as validFrom, status, is_elsewhere as isElsewhere
     from official_status where official_id in (select official_id from official_status where official_id in (${placeholders}) and status = ?)
     and superseded_at is null and coalesce(valid_from, '') <= ? order by valid_from, id`

@@ -13,7 +13,7 @@ declare module '#core' {
 }
 
 export const rosterPath = '/personnel/lists'
-export const rosterChoicePath = `${rosterPath}/choice`
+export const rosterOptionsFormPath = `${rosterPath}/choice`
 export const staffStatisticsPath = '/personnel/statistics'
 
 export const rosterViewedEvent = 'personnel.roster.viewed'
@@ -21,7 +21,7 @@ export const rosterViewedEvent = 'personnel.roster.viewed'
 /** Whether the reader may see the officials of any unit. Those who may read only their own file need no list. */
 export const canListOfficials = (ability: Ability): boolean => resolveOfficialScope(ability, 'read').units?.length !== 0
 
-export const savedLists = entity('savedList', {
+export const savedRosterLists = entity('savedList', {
   subject: 'SavedList',
   event: 'personnel.savedList',
   name: 'name',

@@ -1,10 +1,10 @@
 import type {Deps} from '#core'
 import {confirmButton, type PageViewerContext} from '#web'
-import {rosterPath, savedLists} from './roster.ts'
+import {rosterPath, savedRosterLists} from './roster.ts'
 
 /** Reads the choices of columns and filters that the reader has saved, each with its link and its delete button. */
 export async function readSavedLists({db}: Deps, {ability, t}: PageViewerContext) {
-  const lists = await savedLists.all(db, ability).orderBy('name').execute()
+  const lists = await savedRosterLists.all(db, ability).orderBy('name').execute()
   return lists.map(({id, name, query}) => ({
     name,
     href: `${rosterPath}?${query}`,

@@ -6,7 +6,7 @@ import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
 import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
-import {allStatusesFilterValue, inServiceFilter} from '../official/official-status.ts'
+import {allStatusesFilterValue, inServiceStatusFilterValue} from '../official/official-status.ts'
 import {parseRosterColumnsAndFilters, type RosterOptionsInput} from './choice.ts'
 
 /** The roster options (extra columns and filters) that the staff list supports in addition to its basic filters. */
@@ -56,7 +56,7 @@ export function staffListToRosterOptions(
   const details = Object.fromEntries(detailFields.map((name) => [name, query[toStaffListParameter(name)] ?? '']))
   const within = String(new URLSearchParams(own))
   return parseRosterColumnsAndFilters(
-    {...details, status: status === inServiceFilter ? '' : status, asOf: asOf ?? '', within},
+    {...details, status: status === inServiceStatusFilterValue ? '' : status, asOf: asOf ?? '', within},
     ability,
   )
 }

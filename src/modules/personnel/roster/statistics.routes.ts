@@ -6,7 +6,7 @@ import {
   buildFormWidgets,
   type Ctx,
   formModel,
-  getPageReader,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   parseQueryParams,
@@ -112,7 +112,7 @@ export function staffStatisticsRoutes(router: Routes, deps: Deps): void {
 
 function allowedReader(ctx: Ctx, deps: Deps): PageViewerContext {
   if (!canListOfficials(ctx.state.caller.ability)) throw notFound()
-  return getPageReader(ctx, deps)
+  return getPageViewerContext(ctx, deps)
 }
 
 async function loadStatistics(ctx: Ctx, deps: Deps) {

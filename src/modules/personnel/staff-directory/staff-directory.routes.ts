@@ -27,7 +27,7 @@ import {formatPositionName} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
 import {loadOfficialCounts} from '../official/search/index.ts'
-import {scoreUnitHeadPosition} from '../position/head-title.ts'
+import {scoreUnitHeadLikelihood} from '../position/head-title.ts'
 import {findVisibleUnit, unitRows} from '../unit/unit.store.ts'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
 import {type DirectoryUnit, unitDirectory, unitFilter} from '../unit/unit-directory.ts'
@@ -104,7 +104,7 @@ function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
   const rankOf = ({positionTitle, ...rank}: Candidate) =>
     isSubunitWithinOffice(unit)
       ? Number(/^(หัวหน้า|ผู้อำนวยการ)(กลุ่ม|ฝ่าย|ส่วน|หน่วย)/.test(positionTitle ?? ''))
-      : scoreUnitHeadPosition(unit.name, {...rank, title: positionTitle ?? ''})
+      : scoreUnitHeadLikelihood(unit.name, {...rank, title: positionTitle ?? ''})
   const highest = Math.max(...staff.map(rankOf))
   const [head, other] = staff.filter((each) => highest > 0 && rankOf(each) === highest)
   return head && !other ? {name: fullName(head), post: head.positionTitle} : null

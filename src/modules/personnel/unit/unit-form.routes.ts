@@ -7,12 +7,12 @@ import {
   correctionForm,
   type FormModel,
   type FormState,
+  type FormViewContext,
   field,
   formGroup,
   idParam,
   pageHead,
   type Routes,
-  type ShownForm,
   translatorFor,
   withQuery,
 } from '#web'
@@ -44,7 +44,7 @@ type PageLayout = {title: string; submit: string; action: string; back: string; 
 const unitChangePage = (
   {title, ...place}: PageLayout,
   {unit, directory}: {unit: Unit | null; directory: UnitDirectory},
-  {form, state}: ShownForm,
+  {form, state}: FormViewContext,
   t: Translate,
 ) => ({
   ...pageHead(
@@ -208,7 +208,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
     },
     version: ({unit}: Loaded) => unit.version,
     view,
-    async model(record: Loaded, shown: ShownForm, ctx: Ctx) {
+    async model(record: Loaded, shown: FormViewContext, ctx: Ctx) {
       const t = translatorFor(ctx)
       const back = pathOf(record.unit.id)
       const texts = {title: t(`personnel.unit.verb.${action}`), submit: t(`personnel.unit.${action}Submit`)}

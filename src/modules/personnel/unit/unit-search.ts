@@ -1,5 +1,5 @@
 // The global search source for open units, matched by Thai name, English name or abbreviation.
-import {can, canSome, termsInEnglish} from '#core'
+import {can, canSome, translateGlossaryTermsToEnglish} from '#core'
 import {createObjectCache} from '#lib'
 import type {SearchSource} from '#services/search'
 import {buildNormalisedSearchText} from '#thai'
@@ -18,7 +18,7 @@ const searchedUnitsOf = (directory: UnitDirectory) =>
     .sort((one, other) => Number(isSubunitWithinOffice(one)) - Number(isSubunitWithinOffice(other)))
     .map((unit) => ({
       unit,
-      nameKey: buildNormalisedSearchText(unit.name, termsInEnglish(unit.name)),
+      nameKey: buildNormalisedSearchText(unit.name, translateGlossaryTermsToEnglish(unit.name)),
       shortKey: withoutDots(buildNormalisedSearchText(unit.abbreviation ?? '')),
     }))
 

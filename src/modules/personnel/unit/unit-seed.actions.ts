@@ -3,13 +3,13 @@ import {forbidden, invalid, newId, type Problem} from '#lib'
 import type {ImportAnswers, ParsedTable} from '#lib/tables'
 import {invalidateAllAbilities} from '#services/accounts'
 import {
+  addAlreadyExistsRowNote,
   assertTableHasRows,
   buildQuestionViews,
   type ImportHandler,
   listDifferingFields,
   loadSavedImportAnswers,
   matchAnswersToQuestions,
-  noteExistingRow,
   parseTableFile,
   saveImportAnswers,
 } from '#services/imports'
@@ -18,7 +18,7 @@ import {rejectDuplicateAbbreviation} from './unit.actions.ts'
 import {allUnits, insertUnits, unitRows} from './unit.store.ts'
 import {type Unit, unitsPath, validateUnitPlacement} from './unit.ts'
 import {createRegisteredUnitFinder, normaliseUnitName, parseUnitImportRows, type UnitImportRow} from './unit-table.ts'
-import {type UnitField, unitImportFormat} from './unit-table-form.ts'
+import {type UnitImportField, unitImportFormat} from './unit-table-form.ts'
 
 type SeedCounts = {added: number; known: number}
 
@@ -26,7 +26,7 @@ type SeedCounts = {added: number; known: number}
  * Builds the upload handler for a table of units, which is imported completely or not at all.
  * @throws Refusal `forbidden`
  */
-export async function createUnitImportHandler(_deps: Deps, {ability}: Caller): Promise<ImportHandler<UnitField>> {
+export async function createUnitImportHandler(_deps: Deps, {ability}: Caller): Promise<ImportHandler<UnitImportField>> {
   if (!canSome(ability, 'import', 'Unit')) throw forbidden()
   return {
     // The user's answers to import questions are saved for the whole installation (`unitId: null`), because no province
@@ -70,10 +70,10 @@ export async function importUnits(
 
 type OnKnown = (row: UnitImportRow, differing: string[]) => void
 
-const seedTable = async (tx: Tx, table: ParsedTable<UnitField>): Promise<SeedCounts> =>
+const seedTable = async (tx: Tx, table: ParsedTable<UnitImportField>): Promise<SeedCounts> =>
   seedUnits(tx, parseUnitImportRows(table, await allUnits(tx.db)), ({name, parent}, differing) => {
     const row = table.rows.find(({values}) => values.name === name && (values.parent || null) === parent)
-    noteExistingRow(table.reading, {place: row?.place ?? 0, name}, unitImportFormat.columns, differing)
+    addAlreadyExistsRowNote(table.reading, {place: row?.place ?? 0, name}, unitImportFormat.columns, differing)
   })
 
 /**

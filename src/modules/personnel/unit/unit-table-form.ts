@@ -1,10 +1,10 @@
 // A table of units, in Thai or English: what its columns are called, and what they hold.
 import {translator} from '#core'
-import {buildVocabulary, type ImportTableDefinition} from '#lib/tables'
+import {buildAllowedValuesMatcher, type ImportTableDefinition} from '#lib/tables'
 import {type UnitKind, unitKinds} from './unit.ts'
 
 /** The columns of a table of units. Each name also serves as the English heading. */
-export type UnitField = 'name' | 'abbreviation' | 'parent' | 'reports_to' | 'ministry' | 'kind'
+export type UnitImportField = 'name' | 'abbreviation' | 'parent' | 'reports_to' | 'ministry' | 'kind'
 
 const informalKindNames: Record<UnitKind, string[]> = {
   province: [],
@@ -15,7 +15,7 @@ const informalKindNames: Record<UnitKind, string[]> = {
   'audit-unit': ['หน่วยงานตรวจสอบภายใน', 'ตรวจสอบภายใน'],
 }
 
-const kindLabels = buildVocabulary(
+const kindLabels = buildAllowedValuesMatcher(
   'unitKind',
   unitKinds.map((value) => {
     const key = `personnel.unit.kinds.${value}`
@@ -23,7 +23,7 @@ const kindLabels = buildVocabulary(
   }),
 )
 
-export const unitImportFormat: ImportTableDefinition<UnitField> = {
+export const unitImportFormat: ImportTableDefinition<UnitImportField> = {
   name: 'units',
   maxRows: 5000,
   columns: [

@@ -5,7 +5,7 @@ import {parseCsvSheets} from '#lib/sheets/parse'
 import {cleanCell, formatRowPositions, type ParsedTable, readTable, type TableRow} from '#lib/tables'
 import {arabicDigits, cleanText} from '#thai'
 import {type Unit, type UnitKind, unitKinds} from './unit.ts'
-import {type UnitField, unitImportFormat} from './unit-table-form.ts'
+import {type UnitImportField, unitImportFormat} from './unit-table-form.ts'
 
 /**
  * A line of the table. `parent` and `reportsTo` are names of units in the table or else in the register. Without a
@@ -30,7 +30,7 @@ type RowProblemAt = {row: number; reason: string; values?: Message['values']; ot
  * `field` is its row number.
  */
 export function parseUnitImportRows(
-  {rows, reading: {sheets}}: ParsedTable<UnitField>,
+  {rows, reading: {sheets}}: ParsedTable<UnitImportField>,
   known: readonly Unit[],
 ): UnitImportRow[] {
   const items = rows.map(rowOf)
@@ -50,7 +50,7 @@ export function parseUnitImportRows(
 export const parseUnitsCsv = (bytes: Uint8Array): UnitImportRow[] =>
   parseUnitImportRows(readTable(parseCsvSheets(bytes, sheetLimits), unitImportFormat, {today: '2000-01-01'}), [])
 
-const rowOf = ({place, values}: TableRow<UnitField>): NumberedUnitRow => ({
+const rowOf = ({place, values}: TableRow<UnitImportField>): NumberedUnitRow => ({
   row: place,
   name: values.name ?? '',
   abbreviation: values.abbreviation || null,
@@ -62,7 +62,7 @@ const rowOf = ({place, values}: TableRow<UnitField>): NumberedUnitRow => ({
 
 const maxCellLength = 255
 
-function* wrongCells({place: row, values, written, problems}: TableRow<UnitField>): Generator<RowProblemAt> {
+function* wrongCells({place: row, values, written, problems}: TableRow<UnitImportField>): Generator<RowProblemAt> {
   for (const {field, heading: column} of unitImportFormat.columns) {
     const text = values[field] ?? ''
     const value = cleanCell(written[field])

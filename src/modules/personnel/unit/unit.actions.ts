@@ -1,5 +1,5 @@
 // Opens, changes, merges and closes units.
-import {type Action, assertUnchanged, hasChangedFields, isDuplicateKeyError, type Reader, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, hasChangedFields, isDuplicateKeyError, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import type {Day} from '#thai'
@@ -44,7 +44,7 @@ async function loadUnit(tx: Tx, id: string, seen: number, action: Action<'Unit'>
   const units = await allUnits(tx.db)
   const current = units.find((each) => each.id === id) ?? unit
   if (current.closedOn !== null) throw conflict('personnel.unit.isClosed')
-  assertUnchanged(current, seen)
+  assertVersionUnchanged(current, seen)
   return {unit: current, units}
 }
 

@@ -10,11 +10,11 @@ import {loadOfficialCounts} from '../official/search/index.ts'
 import {buildActingAppointmentsPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
 import {allUnits, findVisibleUnit, listUnitStates, listUnitsOnDate} from './unit.store.ts'
-import {parentColumnByTree, type Unit, type UnitTree, unitsPath, unitTrees} from './unit.ts'
+import {parentColumnByHierarchy, type Unit, type UnitHierarchy, unitHierarchies, unitsPath} from './unit.ts'
 import {sortSiblingUnits} from './unit-directory.ts'
 import {unitFormRoutes} from './unit-form.routes.ts'
 
-type UnitsParams = {tree: UnitTree; on: Day | null; text: string}
+type UnitsParams = {tree: UnitHierarchy; on: Day | null; text: string}
 
 /**
  * The data for the list of units. `people` is the staff count of each unit whose people the user may see; it is null if
@@ -46,7 +46,7 @@ function unitsPage(read: UnitsPageData, can: Can, t: Translate) {
       placeholder: t('personnel.unit.searchPlaceholder'),
       keep: fields(params, ['q']).map(([name, value]) => ({name, value})),
     },
-    tabs: unitTrees.map((tree) => ({
+    tabs: unitHierarchies.map((tree) => ({
       label: t(`personnel.unit.tree.${tree}`),
       href: withQuery(unitsPath, fields({...params, tree})),
       current: tree === params.tree,
@@ -108,7 +108,7 @@ type UnitNode = {
  * The province's node starts expanded.
  */
 function treeOf({units, people, asked: params}: UnitsPageData, t: Translate): UnitNode[] {
-  const link = parentColumnByTree[params.tree]
+  const link = parentColumnByHierarchy[params.tree]
   const byId = new Map(units.map((unit) => [unit.id, unit]))
   const children = Map.groupBy(units, (unit) => (unit[link] !== null && byId.has(unit[link]) ? unit[link] : null))
   const sought = buildNormalisedSearchText(params.text)
@@ -177,7 +177,7 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const on = read?.ok && read.day !== today ? read.day : null
   const params: UnitsParams = {
-    tree: unitTrees.find((tree) => tree === single(ctx.query.tree)) ?? 'belongs-to',
+    tree: unitHierarchies.find((tree) => tree === single(ctx.query.tree)) ?? 'belongs-to',
     on,
     text: single(ctx.query.q).trim().slice(0, 255),
   }

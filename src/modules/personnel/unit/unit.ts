@@ -23,22 +23,22 @@ export type Unit = UnitTable
  * The two hierarchies of units. `belongs-to` links a unit to the unit that it is part of. `reports-to` links it to the
  * unit that it answers to, and determines the scope of roles.
  */
-export const unitTrees = ['belongs-to', 'reports-to'] as const
-export type UnitTree = (typeof unitTrees)[number]
+export const unitHierarchies = ['belongs-to', 'reports-to'] as const
+export type UnitHierarchy = (typeof unitHierarchies)[number]
 
 type Link = 'parentId' | 'reportsToId'
-export const parentColumnByTree = {'belongs-to': 'parentId', 'reports-to': 'reportsToId'} as const satisfies Record<
-  UnitTree,
-  Link
->
+export const parentColumnByHierarchy = {
+  'belongs-to': 'parentId',
+  'reports-to': 'reportsToId',
+} as const satisfies Record<UnitHierarchy, Link>
 
 type Linked = Pick<Unit, 'id' | 'parentId' | 'reportsToId'>
 
 /** The ids of a unit and of all units below it in one tree. */
-export function collectUnitSubtree(units: readonly Linked[], id: string, tree: UnitTree): Set<string> {
+export function collectUnitSubtree(units: readonly Linked[], id: string, tree: UnitHierarchy): Set<string> {
   const below = new Map<string, string[]>()
   for (const unit of units) {
-    const above = unit[parentColumnByTree[tree]]
+    const above = unit[parentColumnByHierarchy[tree]]
     if (above !== null) below.getOrInsert(above, []).push(unit.id)
   }
   const found = new Set([id])

@@ -16,7 +16,7 @@ import {
   readPositionTypeCell,
 } from './read-position.ts'
 import type {ParsedOfficialRow} from './reading.ts'
-import type {FieldCells} from './row-cells.ts'
+import type {OfficialFieldReader} from './row-cells.ts'
 
 const civilFields = ['positionNumber', 'positionTitle', 'positionType', 'positionLevel'] as const
 type CivilField = (typeof civilFields)[number]
@@ -41,7 +41,7 @@ type CivilPosition = {
  * Reads an official's position from a workbook row. An empty position cell is an error only if the workbook explicitly
  * says that the person is a civil servant.
  */
-export function readCivilPosition(row: FieldCells): CivilPosition {
+export function readCivilServantPosition(row: OfficialFieldReader): CivilPosition {
   const {cell, take, has} = row
   const personnelType = take('personnelType', readPersonnelTypeCell(cell('personnelType')))
   const positionNumber = take('positionNumber', readOptionalText(normaliseIdentifierNumber(cell('positionNumber'))))
@@ -61,7 +61,7 @@ export function readCivilPosition(row: FieldCells): CivilPosition {
   return {fields, unfilled, typeFromLevel: coded !== null && !has('positionType')}
 }
 
-function warnIgnored({cell, warn}: FieldCells, type: PersonnelType): void {
+function warnIgnored({cell, warn}: OfficialFieldReader, type: PersonnelType): void {
   for (const field of ['positionType', 'positionLevel'] as const) {
     if (isBlankOrDash(cell(field))) continue
     warn(field, buildWorkbookImportMessage('position.ignored', {column: personnelColumnHeading(field), type}))
@@ -72,7 +72,7 @@ function warnIgnored({cell, warn}: FieldCells, type: PersonnelType): void {
  * Rejects a civil servant's empty position cells, but only in columns that the workbook has. Fields without a column
  * are checked later against the official's stored values.
  */
-function refuseUnfilled({take, has}: FieldCells, fields: PositionRead): CivilField[] {
+function refuseUnfilled({take, has}: OfficialFieldReader, fields: PositionRead): CivilField[] {
   const empty = civilFields.filter((field) => fields[field] === null)
   const isCertain = has('personnelType')
   return empty.filter((field) => {

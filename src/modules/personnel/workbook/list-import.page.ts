@@ -5,7 +5,7 @@ import {tableUploadField} from '#services/imports'
 import {buildPager, type Crumb, type FormModel, withQuery} from '#web'
 import {type ListImportColumns, maxListImportRows, type RowProblem} from './list-import.ts'
 
-export const listUploadField = tableUploadField('listed.file', maxListImportRows)
+export const listImportFileField = tableUploadField('listed.file', maxListImportRows)
 
 type UploadPageLayout = {title: string; above: Crumb[]; lead: string; action: string; back: string}
 

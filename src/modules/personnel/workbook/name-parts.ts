@@ -48,4 +48,4 @@ export function splitNameCell(text: string, title: string | undefined) {
   return {...id, ...titled, firstName, ...(words.length > 0 && {surname: words.join(' ')}), ...more}
 }
 
-export const isWholeName = (text: string): boolean => splitTitle(text)?.rest.includes(' ') ?? false
+export const hasTitleFirstNameAndSurname = (text: string): boolean => splitTitle(text)?.rest.includes(' ') ?? false

@@ -3,9 +3,9 @@
 import type {Column, ImportTableDefinition} from '#lib/tables'
 import {addYears, cleanText, type Day, readTitle} from '#thai'
 import {type PersonnelColumnField, personnelWorkbookColumns} from './columns.ts'
-import {isWholeName, splitNameCell, splitTitleAndName} from './name-parts.ts'
+import {hasTitleFirstNameAndSurname, splitNameCell, splitTitleAndName} from './name-parts.ts'
 import {
-  mayHaveLevel,
+  canStaffCategoryHaveLevel,
   officialStatusAllowedValues,
   positionLevelVocabulary,
   positionTypeAllowedValues,
@@ -121,7 +121,7 @@ const splitFirstName: Split = (text, beside) => {
 
 const splitPositionTitle: Split = (text, beside) => {
   const parts = splitLevelFromPositionTitle(text, beside('positionLevel'))
-  return parts && mayHaveLevel(beside('personnelType'))
+  return parts && canStaffCategoryHaveLevel(beside('personnelType'))
     ? {positionTitle: parts.title, positionLevel: parts.level}
     : null
 }
@@ -137,7 +137,8 @@ export function buildPersonnelImportFormat(
   const {unit, group} = buildUnitColumnAllowedValues(units)
   const inService: Column<PersonnelImportField>['fits'] = (day, beside) =>
     day <= addYears(today, 1) && day >= addYears(beside('birthDate') ?? addYears(today, -maxAge), minAge)
-  const ofCivilServants: Column<PersonnelImportField>['applies'] = ({personnelType}) => mayHaveLevel(personnelType)
+  const ofCivilServants: Column<PersonnelImportField>['applies'] = ({personnelType}) =>
+    canStaffCategoryHaveLevel(personnelType)
   const specs: Record<PersonnelColumnField, Omit<Column<PersonnelImportField>, 'field' | 'heading'>> = {
     nationalId: {kind: 'nationalId', key: true, unique: true},
     title: {kind: 'text', holds: (text) => readTitle(text).ok},
@@ -170,7 +171,7 @@ export function buildPersonnelImportFormat(
     kind: 'text',
     key: true,
     gives: ['firstName', 'surname'],
-    holds: isWholeName,
+    holds: hasTitleFirstNameAndSurname,
     split: (text, beside) => splitNameCell(text, beside('title')),
   }
   const own = personnelWorkbookColumns.map(({field, heading, required: needed}) => ({

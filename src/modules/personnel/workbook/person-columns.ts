@@ -1,7 +1,7 @@
 import type {Column} from '#lib/tables'
 
 /** The import columns that identify the official in each row: national ID and name. */
-export const personColumns: readonly Column[] = [
+export const officialIdentityColumns: readonly Column[] = [
   {
     field: 'nationalId',
     heading: 'เลขประจำตัวประชาชน',

@@ -117,5 +117,5 @@ export function splitLevelFromPositionTitle(text: string, own = '') {
  * Whether staff of the category in a workbook cell can have a position level. Only civil servants have one. Also true
  * for an empty or unrecognised category, since it may turn out to mean civil servant.
  */
-export const mayHaveLevel = (kind: string | undefined): boolean =>
+export const canStaffCategoryHaveLevel = (kind: string | undefined): boolean =>
   (readPersonnelType(kind ?? '') ?? 'ข้าราชการ') === 'ข้าราชการ'

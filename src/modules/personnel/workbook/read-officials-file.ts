@@ -1,10 +1,10 @@
 // Reads a personnel workbook from its bytes, in a worker thread.
 import {checkFileSize, runInWorker} from '#lib/sheets'
 import {assembleWorkbookParseResult, type WorkbookParseOptions, type WorkbookParseSummary} from './read-officials.ts'
-import type {OfficialsWorkbookParseResult, ParsedOfficialRow, RefusedRow} from './reading.ts'
+import type {OfficialsWorkbookParseResult, ParsedOfficialRow, RejectedOfficialRow} from './reading.ts'
 
 export type WorkbookParseTask = {bytes: Uint8Array} & WorkbookParseOptions
-export type ParsedRowBatch = {rows: ParsedOfficialRow[]} | {refused: RefusedRow[]}
+export type ParsedRowBatch = {rows: ParsedOfficialRow[]} | {refused: RejectedOfficialRow[]}
 
 const worker = new URL('./read-officials.worker.ts', import.meta.url)
 
@@ -18,7 +18,7 @@ export async function readOfficialsFile(
 ): Promise<OfficialsWorkbookParseResult> {
   checkFileSize(bytes)
   const rows: ParsedOfficialRow[] = []
-  const refused: RefusedRow[] = []
+  const refused: RejectedOfficialRow[] = []
   const task: WorkbookParseTask = {bytes, ...options}
   const frame = await runInWorker<WorkbookParseTask, ParsedRowBatch, WorkbookParseSummary>(worker, task, (piece) => {
     if ('rows' in piece) for (const row of piece.rows) rows.push(row)

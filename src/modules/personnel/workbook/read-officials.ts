@@ -4,7 +4,7 @@ import {type ImportAnswers, readTable, type TableRow} from '#lib/tables'
 import {type Day, fullName} from '#thai'
 import {buildPersonnelImportFormat, type PersonnelImportField} from './officials-form.ts'
 import {createOfficialRowParser} from './read-row.ts'
-import type {OfficialsWorkbookParseResult, ParsedOfficialRow, RefusedRow} from './reading.ts'
+import type {OfficialsWorkbookParseResult, ParsedOfficialRow, RejectedOfficialRow} from './reading.ts'
 import type {ImportUnit} from './unit-lookup.ts'
 
 export type WorkbookParseOptions = {
@@ -15,7 +15,7 @@ export type WorkbookParseOptions = {
 }
 
 /** Receives the rows one by one, in the order of the sheet. */
-type RowHandler = {good(row: ParsedOfficialRow): void; refused(row: RefusedRow): void}
+type RowHandler = {good(row: ParsedOfficialRow): void; refused(row: RejectedOfficialRow): void}
 
 /** The result of parsing a workbook, without its rows. */
 export type WorkbookParseSummary = Pick<OfficialsWorkbookParseResult, 'read' | 'warnings' | 'table'>
@@ -29,8 +29,11 @@ export function parseOfficialSheets(
   options: WorkbookParseOptions,
 ): OfficialsWorkbookParseResult {
   const rows: ParsedOfficialRow[] = []
-  const refused: RefusedRow[] = []
-  const frame = readEachOfficial(sheets, options, {good: (row) => rows.push(row), refused: (row) => refused.push(row)})
+  const refused: RejectedOfficialRow[] = []
+  const frame = parseOfficialRowsWithCallback(sheets, options, {
+    good: (row) => rows.push(row),
+    refused: (row) => refused.push(row),
+  })
   return assembleWorkbookParseResult(frame, rows, refused)
 }
 
@@ -38,7 +41,7 @@ export function parseOfficialSheets(
 export const assembleWorkbookParseResult = (
   frame: WorkbookParseSummary,
   rows: ParsedOfficialRow[],
-  refused: RefusedRow[],
+  refused: RejectedOfficialRow[],
 ): OfficialsWorkbookParseResult => ({
   ...frame,
   rows,
@@ -47,7 +50,7 @@ export const assembleWorkbookParseResult = (
 })
 
 /** Parses a personnel workbook like `parseOfficialSheets`, but passes each row to `taker` as soon as it is parsed. */
-export function readEachOfficial(
+export function parseOfficialRowsWithCallback(
   sheets: readonly Sheet[],
   options: WorkbookParseOptions,
   taker: RowHandler,

@@ -2,15 +2,15 @@
 
 import {createBatchedSender, serveWorkerTasks} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {readEachOfficial, type WorkbookParseSummary} from './read-officials.ts'
+import {parseOfficialRowsWithCallback, type WorkbookParseSummary} from './read-officials.ts'
 import type {ParsedRowBatch, WorkbookParseTask} from './read-officials-file.ts'
-import type {ParsedOfficialRow, RefusedRow} from './reading.ts'
+import type {ParsedOfficialRow, RejectedOfficialRow} from './reading.ts'
 
 await serveWorkerTasks<WorkbookParseTask, ParsedRowBatch, WorkbookParseSummary>(async ({bytes, ...options}, send) => {
   const sheets = await parseSheets(bytes)
   const good = createBatchedSender<ParsedOfficialRow>((rows) => send({rows}))
-  const refused = createBatchedSender<RefusedRow>((rows) => send({refused: rows}))
-  const frame = readEachOfficial(sheets, options, {good: good.add, refused: refused.add})
+  const refused = createBatchedSender<RejectedOfficialRow>((rows) => send({refused: rows}))
+  const frame = parseOfficialRowsWithCallback(sheets, options, {good: good.add, refused: refused.add})
   good.end()
   refused.end()
   return frame

@@ -5,7 +5,7 @@ import {type CellProblem, type ImportRemark, isBlankOrDash, type TableRow} from 
 import {addYears, type Day, readPhone, readThaiDate} from '#thai'
 import {findUnusualOfficialValues} from '../official/unusual.ts'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
-import {readCivilPosition} from './civil-position.ts'
+import {readCivilServantPosition} from './civil-position.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from './columns.ts'
 import {
   buildWorkbookImportMessage,
@@ -23,7 +23,7 @@ import {
 } from './read-person.ts'
 import {readSalaryCell, readStatusCell} from './read-position.ts'
 import type {OfficialField, ParsedOfficial, ParsedOfficialRow} from './reading.ts'
-import {createRowCellReader, type FieldCells} from './row-cells.ts'
+import {createRowCellReader, type OfficialFieldReader} from './row-cells.ts'
 import type {ImportUnit} from './unit-lookup.ts'
 
 const maxAgeYears = 100
@@ -101,7 +101,7 @@ export function createOfficialRowParser({units, today}: {units: readonly ImportU
     const cells = createRowCellReader(row)
     const {cell, take, has, problems, warnings} = cells
     if (row.alone) return {read: null, problems, warnings}
-    const position = readCivilPosition(cells)
+    const position = readCivilServantPosition(cells)
     const unit = cell('unit')
       ? validCell(cell('group') || cell('unit'))
       : invalidCell(missingCellMessage('unit'), buildWorkbookImportMessage('unit.write'))
@@ -173,7 +173,7 @@ const isWhole = (
  * Parses a row's title, first name and surname. The title and first name are parsed together, because each cell can
  * affect how the other is read.
  */
-export function readNameCells({cell, take}: FieldCells) {
+export function readNameCells({cell, take}: OfficialFieldReader) {
   const title = take('title', readTitleCell(cell('title'), cell('firstName')))
   const firstName = take('firstName', readFirstNameCell(cell('firstName'), title ?? null))
   return {title, firstName, surname: take('surname', readSurnameCell(cell('surname')))}
@@ -183,7 +183,7 @@ export function readNameCells({cell, take}: FieldCells) {
  * Parses an official's date of birth and date of entering government service, and checks that the two dates are
  * consistent.
  */
-export function readBirthAndEntryDates({cell, take}: FieldCells, today: Day) {
+export function readBirthAndEntryDates({cell, take}: OfficialFieldReader, today: Day) {
   const born = take('birthDate', readDayCell(cell('birthDate'), 'birthDate'))
   const birthDate = born === undefined ? undefined : take('birthDate', checkBirth(born, today))
   const entered = take('enteredOn', readDayCell(cell('enteredOn'), 'enteredOn'))
@@ -194,7 +194,7 @@ export function readBirthAndEntryDates({cell, take}: FieldCells, today: Day) {
 /**
  * Parses the cells that can be validated without looking at other cells, such as salary, education and phone number.
  */
-export const readRemainingOfficialCells = ({cell, take}: FieldCells) => ({
+export const readRemainingOfficialCells = ({cell, take}: OfficialFieldReader) => ({
   salary: take('salary', readSalaryCell(cell('salary'))),
   positionSince: take('positionSince', readOptionalDayCell(cell('positionSince'), 'positionSince')),
   education: take('education', readOptionalText(cell('education'))),

@@ -51,13 +51,13 @@ export type ParsedOfficialRow = {
 }
 
 /** A rejected workbook row with its problems. The name and national ID are exactly as written in the file. */
-export type RefusedRow = {row: number; name: string; nationalId: string; problems: readonly CellProblem[]}
+export type RejectedOfficialRow = {row: number; name: string; nationalId: string; problems: readonly CellProblem[]}
 
 export type OfficialsWorkbookParseResult = {
   /** The number of officials in the file, including refused rows. */
   read: number
   rows: ParsedOfficialRow[]
-  refused: RefusedRow[]
+  refused: RejectedOfficialRow[]
   /** The problems of all refused rows, and of the headings if they make the file unreadable. */
   problems: CellProblem[]
   /** The warnings about individual rows. */

@@ -6,7 +6,7 @@ import {type PersonnelColumnField, personnelColumnHeading} from './columns.ts'
 import type {CellParseResult} from './read-cell.ts'
 
 /** The source from which an official is read: the cells of a row, or the fields of a form. */
-export type FieldCells = {
+export type OfficialFieldReader = {
   /** Whether the spreadsheet or form has a column or input for this field, even an empty one. */
   has(field: PersonnelColumnField): boolean
   /** Returns the field's cleaned text, or '' if it is empty or missing. */
@@ -16,7 +16,7 @@ export type FieldCells = {
   warn(field: PersonnelColumnField, problem: Message): void
 }
 
-type RowCells = FieldCells & {problems: CellProblem[]; warnings: ImportRemark[]}
+type RowCells = OfficialFieldReader & {problems: CellProblem[]; warnings: ImportRemark[]}
 
 export function createRowCellReader({
   place: row,

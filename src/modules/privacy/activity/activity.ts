@@ -1,7 +1,7 @@
 // The record of processing activities (Personal Data Protection Act, s.39): Mukda's built-in activities as completed by
 // the office, and activities outside Mukda.
 import type {Translate} from '#core'
-import type {LivePageBlock} from '#services/live-pages'
+import type {GeneratedReportBlock} from '#services/live-pages'
 import type {PrivacyRecordColumns} from '../privacy.ts'
 import {builtInActivityCodes} from './activity.tables.ts'
 
@@ -77,7 +77,7 @@ export function describeProcessingActivity(
 export const buildProcessingRecordBlocks = (
   activities: readonly ProcessingActivity[],
   t: Translate,
-): LivePageBlock[] => [
+): GeneratedReportBlock[] => [
   {text: t('processing.rights')},
   ...activities
     .filter(({row}) => !row?.ended)

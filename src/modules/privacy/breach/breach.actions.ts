@@ -1,5 +1,5 @@
 import {
-  assertUnchanged,
+  assertVersionUnchanged,
   type Caller,
   type Deps,
   formatTrailActor,
@@ -34,10 +34,10 @@ import {
   addHoursToInstant,
   type BreachStepName,
   type BreachTable,
-  breachSteps,
+  breachResponseSteps,
   breachSubject,
-  listUnwrittenNoticeParts,
-  noticeCompletedOn,
+  getBreachNoticeCompletionDate,
+  listBlankBreachNoticeParts,
 } from './breach.ts'
 
 /**
@@ -90,9 +90,9 @@ async function lockBreachForStep(
   id: string,
   version: number | null,
 ): Promise<BreachTable> {
-  const row = await breaches.lockForUpdate(tx, id, breachSteps[step].action, null)
-  if (row.destroyedOn || !breachSteps[step].offered(row)) throw conflict('dataBreach.problem.notNow')
-  if (version !== null) assertUnchanged(row, version)
+  const row = await breaches.lockForUpdate(tx, id, breachResponseSteps[step].action, null)
+  if (row.destroyedOn || !breachResponseSteps[step].offered(row)) throw conflict('dataBreach.problem.notNow')
+  if (version !== null) assertVersionUnchanged(row, version)
   return row
 }
 
@@ -147,8 +147,8 @@ async function send(
   input: Partial<BreachTable> & SignedOriginalScanInput,
 ) {
   const {scan, signerChanges, ...changes} = input
-  const missing = listUnwrittenNoticeParts(row)
-  const earlier = noticeCompletedOn(row)
+  const missing = listBlankBreachNoticeParts(row)
+  const earlier = getBreachNoticeCompletionDate(row)
   const completedOn = earlier === null && missing.length === 0 ? (row.completedOn ?? on) : (earlier ?? row.completedOn)
   const sent = {...changes, lastSentOn: on, completedOn, partsMissing: JSON.stringify(missing)}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')

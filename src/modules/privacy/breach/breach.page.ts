@@ -9,11 +9,11 @@ import {
   type BreachTable,
   breachesPath,
   breachPath,
-  breachSteps,
+  breachResponseSteps,
   breachSubject,
+  listBlankBreachNoticeParts,
   listMissingNoticeParts,
   listPendingBreachNotices,
-  listUnwrittenNoticeParts,
 } from './breach.ts'
 
 const isLate = ({dueAt}: BreachTable, {clock}: Deps) => bangkokDay(dueAt) < clock.today() || dueAt < clock.now()
@@ -57,7 +57,7 @@ async function calloutOf(row: BreachTable, deps: Deps, t: Translate) {
   const missing = listMissingNoticeParts(row).map((part) =>
     t(`dataBreach.field.${part === 'nature' && lacksOnlyNumber ? 'persons' : part}`),
   )
-  const lacking = listUnwrittenNoticeParts(row).length === 0 ? 'written' : row.notifiedAt ? 'lacked' : 'lacks'
+  const lacking = listBlankBreachNoticeParts(row).length === 0 ? 'written' : row.notifiedAt ? 'lacked' : 'lacks'
   const texts = [
     open.includes('notice') && t(late ? 'dataBreach.wasDue' : 'dataBreach.due', {at: row.dueAt, day: lastDay}),
     missing.length > 0 && t(`dataBreach.${lacking}`, {parts: missing.join(', ')}),
@@ -89,7 +89,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
   // If a supplementary breach notice is due but details are still missing, suggest the form for those details first.
   // Without them, the supplement would say nothing new.
   const next: string[] = listPendingBreachNotices(row).map((it) =>
-    it === 'supplement' && listUnwrittenNoticeParts(row).length > 0 ? 'facts' : it,
+    it === 'supplement' && listBlankBreachNoticeParts(row).length > 0 ? 'facts' : it,
   )
   const documentLink = (name: string, label: string) => ({
     label: t(`dataBreach.paper.${label}`),
@@ -101,7 +101,7 @@ export async function breachPage(deps: Deps, row: BreachTable, ability: Ability,
     badge: breachBadge(row, deps, t),
     callout: await calloutOf(row, deps, t),
     ways: [
-      ...Object.entries(breachSteps)
+      ...Object.entries(breachResponseSteps)
         .filter(([, {offered, action}]) => offered(row) && can(ability, action, breachSubject, row))
         .map(([name]) => ({
           label: t(`dataBreach.step.${name}.title`),

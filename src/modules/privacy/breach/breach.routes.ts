@@ -5,8 +5,8 @@ import {showDestroyedRecord} from '#services/disposal'
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showIssuedDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
@@ -16,13 +16,13 @@ import {bangkokDateTime, bangkokDay, formatInstant} from '#thai'
 import {
   type Ctx,
   correctionReason,
+  createRecordByIdLoader,
+  type FormSubmissionContext,
   field,
   formGroup,
-  loadById,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
-  type Submission,
   show,
   translatorFor,
 } from '#web'
@@ -52,9 +52,9 @@ import {
   type BreachTable,
   breachesPath,
   breachPath,
-  breachSteps,
+  breachResponseSteps,
   breachSubject,
-  noticeCompletedOn,
+  getBreachNoticeCompletionDate,
 } from './breach.ts'
 
 const breachRoute = breachPath(':id')
@@ -81,12 +81,12 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
   const step = (name: BreachStepName) => ({
     path: `${breachRoute}/${name}`,
     async load(ctx: Ctx) {
-      const row = await loadById(deps, breaches, breachSteps[name].action)(ctx)
+      const row = await createRecordByIdLoader(deps, breaches, breachResponseSteps[name].action)(ctx)
       if (row.destroyedOn) throw notFound()
       return row
     },
     requireOpen(row: BreachTable) {
-      if (!breachSteps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
+      if (!breachResponseSteps[name].offered(row)) throw conflict('dataBreach.problem.notNow')
     },
     ...saveButtonOptions,
   })
@@ -96,7 +96,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
    */
   const versioned = <T>(action: (tx: Tx, deps: Deps, id: string, input: T, version: number) => Promise<void>) => ({
     version: (row: BreachTable) => row.version,
-    run: (tx: Tx, row: BreachTable, input: T, {version}: Submission) =>
+    run: (tx: Tx, row: BreachTable, input: T, {version}: FormSubmissionContext) =>
       action(tx, deps, row.id, input, version || row.version),
   })
 
@@ -131,7 +131,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     // deadline counts from that time.
     adapt: (row) => ({
       ...(row.notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
-      ...(noticeCompletedOn(row) === null && {completedOn: null}),
+      ...(getBreachNoticeCompletionDate(row) === null && {completedOn: null}),
     }),
     values: ({knownAt, kinds, ...row}) => ({
       ...row,
@@ -147,7 +147,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
   })
   form('notice', {
     ...step('notice'),
-    fields: {...breachNoticeFields, ...originalFields},
+    fields: {...breachNoticeFields, ...signedOriginalFields},
     page: pageWithDraft(breachNoticeTemplate.name, breachPrintPages.notice),
     questions: ({id}, {letter, notifiedOn}) =>
       listDuplicateRegistryNumberQuestions(deps.db, letter, notifiedOn, {
@@ -161,7 +161,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
   })
   form('supplement', {
     ...step('supplement'),
-    fields: {...breachSupplementFields, ...originalFields},
+    fields: {...breachSupplementFields, ...signedOriginalFields},
     page: pageWithDraft(breachSupplementDraftTemplate.name, breachPrintPages.supplement),
     questions: (_, {letter, lastSentOn}) => listDuplicateRegistryNumberQuestions(deps.db, letter, lastSentOn),
     adapt: ({lastSentOn}) => ({lastSentOn: since(lastSentOn ?? '')}),
@@ -208,7 +208,7 @@ export function breachRoutes(router: Routes, deps: Deps): void {
   router.get(breachRoute, (ctx) => showBreach(ctx, deps))
   for (const [name, paper] of Object.entries({notice: breachNoticeTemplate, telling: dataSubjectNotificationTemplate}))
     router.get(`${breachRoute}/papers/${name}`, async (ctx) => {
-      const {id, destroyedOn, notifiedAt, toldOn} = await loadById(deps, breaches, 'know')(ctx)
+      const {id, destroyedOn, notifiedAt, toldOn} = await createRecordByIdLoader(deps, breaches, 'know')(ctx)
       if (destroyedOn) throw notFound()
       if (parseQueryParams(ctx).draft === 'supplement')
         return showIssuedDocument(ctx, deps, breachSupplementDraftTemplate, id)
@@ -247,7 +247,7 @@ const breachList = (deps: Deps) =>
   })
 
 async function showBreach(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await loadById(deps, breaches, 'know')(ctx)
+  const row = await createRecordByIdLoader(deps, breaches, 'know')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = row
   if (destroyedOn) {

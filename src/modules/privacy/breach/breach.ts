@@ -56,11 +56,11 @@ export const addHoursToInstant = (instant: string, hours: number): string => add
  * Lists the required parts of a data breach notification that are not filled in yet. The description of the breach
  * (`nature`) also counts as missing until the number of people affected is entered.
  */
-export const listUnwrittenNoticeParts = (row: BreachTable): string[] =>
+export const listBlankBreachNoticeParts = (row: BreachTable): string[] =>
   requiredBreachNoticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
 
 export const listMissingNoticeParts = (row: BreachTable): string[] =>
-  row.partsMissing === null ? listUnwrittenNoticeParts(row) : readJson(row.partsMissing)
+  row.partsMissing === null ? listBlankBreachNoticeParts(row) : readJson(row.partsMissing)
 
 /**
  * Whether a letter about a data breach, sent on `day`, counts as on time. It does if it was sent by the notification
@@ -74,7 +74,7 @@ export const isBreachLetterOnTime = ({dueAt, notifiedAt}: BreachTable, day: Day)
  * rows do not store this date. For them, the last sending date is returned if it was in time, and otherwise undefined
  * (unknown).
  */
-export function noticeCompletedOn(row: BreachTable): Day | null | undefined {
+export function getBreachNoticeCompletionDate(row: BreachTable): Day | null | undefined {
   if (row.notifiedAt === null || listMissingNoticeParts(row).length > 0) return null
   const lastSentOn = row.lastSentOn ?? bangkokDay(row.notifiedAt)
   return row.completedOn ?? (isBreachLetterOnTime(row, lastSentOn) ? lastSentOn : undefined)
@@ -99,7 +99,7 @@ export function listPendingBreachNotices(row: BreachTable): ('notice' | 'supplem
  * The steps of handling a breach, each with its required permission and the condition under which it is offered. Anyone
  * who may see a breach may attach evidence, because that does not change the record.
  */
-export const breachSteps = {
+export const breachResponseSteps = {
   notice: {action: 'edit', offered: ({risk, notifiedAt}: BreachTable) => risk !== 'none' && notifiedAt === null},
   supplement: {action: 'edit', offered: ({notifiedAt}: BreachTable) => notifiedAt !== null},
   telling: {action: 'edit', offered: ({toldOn}: BreachTable) => toldOn === null},
@@ -109,7 +109,7 @@ export const breachSteps = {
   mistake: {action: 'edit', offered: ({notifiedAt, toldOn}: BreachTable) => Boolean(notifiedAt ?? toldOn)},
 } as const
 
-export type BreachStepName = keyof typeof breachSteps
+export type BreachStepName = keyof typeof breachResponseSteps
 
 /**
  * Whether an instant has passed. Dates are compared before times, because the clock's `today` may be set to a different

@@ -46,7 +46,7 @@ async function findLastActivityDate(db: Reader, {id, knownAt, lastSentOn, toldOn
   return [...days, lastSentOn ?? '', toldOn ?? ''].reduce((one, other) => (other > one ? other : one))
 }
 
-export const disposableBreaches: DisposableRecordType = {
+export const dataBreachDisposalOperations: DisposableRecordType = {
   subject: breachSubject,
   async ended(db, ability, until, id) {
     const rows = await selectUndestroyedBreaches(db, ability)

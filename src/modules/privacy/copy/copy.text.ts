@@ -68,7 +68,7 @@ const findTableMessages = (deps: Deps, it: TableInPersonalDataCopy) => ({
 
 const labelSubjectByTable: Record<string, string> = {planActivity: 'IndividualPlan', difference: 'Comparison'}
 
-export function copiedTableLabel(deps: Deps, it: TableInPersonalDataCopy, lang: Lang): string {
+export function personalDataTableLabel(deps: Deps, it: TableInPersonalDataCopy, lang: Lang): string {
   const label = hasCopyMessage('table', it.table)
     ? `held.table.${it.table}`
     : recordKinds(deps).get(tableSubject(it))?.label
@@ -90,7 +90,7 @@ export async function describePersonalDataColumns(deps: Deps, code: string, lang
     (it) => it.code === code && hasCopyMessage('table', it.table),
   )
   return tables.map((it) => ({
-    label: copiedTableLabel(deps, it, lang),
+    label: personalDataTableLabel(deps, it, lang),
     value: it.columns
       .flatMap((column) => (isDisclosed(column) ? copiedColumnLabel(deps, it, column, lang) : []))
       .join(', '),

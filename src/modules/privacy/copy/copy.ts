@@ -4,9 +4,9 @@
 import {Readable} from 'node:stream'
 import {ZipFile} from 'yazl'
 import {anonymousActor, type Caller, type Deps, translator} from '#core'
-import {buildOfficeWordFile, emptyLayout, parseSheet} from '#services/documents'
+import {buildOfficeWordFile, emptyLayoutModel, parseDocumentHtml} from '#services/documents'
 import {formatFileSize, readFileName, streamFileContent} from '#services/files'
-import type {LivePageBlock} from '#services/live-pages'
+import type {GeneratedReportBlock} from '#services/live-pages'
 import {dataCopyExclusionReasons} from '../activity/activity.tables.ts'
 import {buildPrivacyDocument, privacyDocumentView} from '../paper.ts'
 import {
@@ -16,7 +16,7 @@ import {
   loadPersonalDataRows,
   type PersonalDataRow,
 } from './copy.store.ts'
-import {copiedTableLabel, describePersonalDataRow, loadReferencedRecordNames} from './copy.text.ts'
+import {describePersonalDataRow, loadReferencedRecordNames, personalDataTableLabel} from './copy.text.ts'
 
 type CopyRequest = {officialId: string; applicant: string; unitId: string; back: string}
 
@@ -45,7 +45,7 @@ export async function buildPersonalDataCopy(
   const names = await loadReferencedRecordNames(deps, all)
   const found = await listPersonalDataFiles(deps, person, all)
   const files = found.map((file, at) => ({...file, name: `${at + 1} ${readFileName(deps, file)}`}))
-  const blocks: LivePageBlock[] = [{text: t('held.lead', {name: applicant})}]
+  const blocks: GeneratedReportBlock[] = [{text: t('held.lead', {name: applicant})}]
   if (person.bearer) blocks.push({text: t('held.byBearer')})
   for (const it of tables.toSorted((one, other) => one.rank - other.rank)) {
     const rows = await Promise.all(it.rows.toSorted(byDay).map((row) => describePersonalDataRow(deps, it, row, names)))
@@ -54,7 +54,7 @@ export async function buildPersonalDataCopy(
       rows.length === 1
         ? {head: [t('privacy.what'), t('privacy.said')], rows: rows[0] ?? []}
         : {head: [t('held.nth'), t('privacy.said')], rows: inLines}
-    blocks.push({heading: copiedTableLabel(deps, it, 'th'), table})
+    blocks.push({heading: personalDataTableLabel(deps, it, 'th'), table})
   }
   const listed = {
     head: [t('held.file'), t('held.size')],
@@ -81,7 +81,7 @@ export async function zipPersonalDataCopy(
 ): Promise<Readable> {
   const zip = new ZipFile()
   const pieces = zip.outputStream as Readable
-  const sheet = parseSheet(deps.render(privacyDocumentView, {...model, ...emptyLayout}, 'th'))
+  const sheet = parseDocumentHtml(deps.render(privacyDocumentView, {...model, ...emptyLayoutModel}, 'th'))
   zip.addBuffer(Buffer.from(await buildOfficeWordFile(deps, sheet, model.title)), `${model.title}.docx`)
   for (const {id, name} of files) {
     const content = Readable.from(streamFileContent(deps, id)).on('error', (error) => pieces.destroy(error))

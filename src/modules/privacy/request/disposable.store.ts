@@ -10,7 +10,7 @@ import {requestSubject} from './request.ts'
 const selectUndestroyedRequests = (db: Reader, ability: Ability) =>
   dataRequests.all(db, ability).where('destroyedOn', 'is', null)
 
-export const disposableRequests: DisposableRecordType = {
+export const dataRequestDisposalOperations: DisposableRecordType = {
   subject: requestSubject,
   async ended(db, ability, until, id) {
     const rows = await selectUndestroyedRequests(db, ability)

@@ -9,9 +9,9 @@ import {type Day, fullName, toIdentifierComparisonKey} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalIdentifierNumber} from '#web/fields'
 import {loadDataRequestDueDateCalculator, requireOwnProvinceId} from '../law.ts'
-import {answerTemplate} from './request.paper.ts'
+import {dataRequestAnswerLetterTemplate} from './request.paper.ts'
 import {dataRequests, listOpenDataRequests, lockOfficial} from './request.store.ts'
-import {isCopyAvailable, type RequestTable, requestKinds, requestSubject} from './request.ts'
+import {isDataCopyDownloadable, type RequestTable, requestKinds, requestSubject} from './request.ts'
 
 export const validateDateNotInFuture = (name: string, day: Day | undefined, today: Day) =>
   day && day > today ? [buildFieldError(name, 'privacy.ahead')] : []
@@ -153,7 +153,7 @@ export async function answerDataRequest(tx: Tx, deps: Deps, id: string, {files, 
   if (row.state !== 'waiting') throw conflict('dataRequest.problem.answered')
   await dataRequests.change(tx, row, input, 'answered')
   await attachUploads(tx, files, {subject: requestSubject, subjectId: id, unitId: row.unitId, sealWith: deps.keys})
-  await archiveIssuedDocument(tx, deps, answerTemplate, id, {on: input.answeredOn})
+  await archiveIssuedDocument(tx, deps, dataRequestAnswerLetterTemplate, id, {on: input.answeredOn})
 }
 
 /**
@@ -163,7 +163,7 @@ export async function answerDataRequest(tx: Tx, deps: Deps, id: string, {files, 
  */
 export async function recordCopyDownload(tx: Tx, id: string) {
   const row = await dataRequests.lockForUpdate(tx, id, 'copy', null)
-  if (row.officialId === null || !isCopyAvailable(row, tx.today)) throw conflict('dataRequest.problem.noCopy')
+  if (row.officialId === null || !isDataCopyDownloadable(row, tx.today)) throw conflict('dataRequest.problem.noCopy')
   if (row.copiedOn) dataRequests.tell(tx, row, 'exported')
   else await dataRequests.change(tx, row, {copiedOn: tx.today}, 'exported')
   if (tx.actor.officialId !== row.officialId) {

@@ -10,8 +10,8 @@ import {dataRequests, listOpenDataRequests, listPendingFileCorrections} from './
 import {
   dataRequestPath,
   getDataCopyDownloadDeadline,
-  isCopyAvailable,
-  ownDataLinks,
+  isDataCopyDownloadable,
+  ownDataRequestLinks,
   type RequestTable,
   requestBadge,
   requestSubject,
@@ -89,7 +89,7 @@ export async function requestsPage(deps: Deps, caller: Caller, before: string | 
   return {
     ...pageHead(t('dataRequest.many'), privacyCrumb(t)),
     record: canSome(ability, 'record', requestSubject) ? `${requestsPath}/new` : null,
-    own: actor.officialId && {...ownDataLinks(actor.officialId), all: null},
+    own: actor.officialId && {...ownDataRequestLinks(actor.officialId), all: null},
     rows: [
       ...items(waiting),
       ...(before ? [] : await correctionItems(deps, caller, lang)),
@@ -116,7 +116,7 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
   const waits = row.state === 'waiting'
   const channel = t(`dataRequest.channel.${row.channel}`)
   const badge = requestBadge(row, today, t)
-  const copy = until && t(`dataRequest.copy.${isCopyAvailable(row, today) ? row.channel : 'over'}`, {day: until})
+  const copy = until && t(`dataRequest.copy.${isDataCopyDownloadable(row, today) ? row.channel : 'over'}`, {day: until})
   const text = waits ? t('dataRequest.due', {day: row.dueOn}) : copy
   const title = t(`dataRequest.kind.${row.kind}`)
   return {
@@ -127,7 +127,7 @@ export function requestPage(row: RequestTable, {ability}: Caller, today: Day, la
       ...(waits && may('answer') ? [link('answer', `${path}/answer`, true)] : []),
       ...(waits && may('answer') && may('copy') && officialId ? [link('file', officialPath(officialId))] : []),
       ...(row.state !== 'withdrawn' && may('redate') ? [link('receipt', `${path}/receipt`)] : []),
-      ...(isCopyAvailable(row, today) && may('copy')
+      ...(isDataCopyDownloadable(row, today) && may('copy')
         ? [link('zip', `${path}/copy/zip`, true), link('copy', `${path}/copy`)]
         : []),
       ...(row.answeredOn ? [link('letter', `${path}/letter`)] : []),

@@ -5,7 +5,7 @@ import {textBlock} from '#services/approvals'
 import {archiveIssuedDocument, type DocumentTemplate} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {buildPrivacyLetter, privacyDocumentView} from '../paper.ts'
-import {dataRequests, requestById} from './request.store.ts'
+import {dataRequestById, dataRequests} from './request.store.ts'
 import {dataRequestPath, getDataCopyDownloadDeadline, requestSubject} from './request.ts'
 
 const templateName = 'data-request-answer'
@@ -18,7 +18,7 @@ const answerText = (outcome: string) => `
   จึงเรียนมาเพื่อทราบ`
 
 async function buildAnswerLetter(deps: Deps, db: Reader, id: string, signedOn?: Day) {
-  const row = await requestById(db, id)
+  const row = await dataRequestById(db, id)
   if (!row?.answeredOn || row.destroyedOn) return null
   const kindName = translator('th')(`dataRequest.kind.${row.kind}`)
   const until = getDataCopyDownloadDeadline(row)
@@ -44,7 +44,7 @@ async function buildAnswerLetter(deps: Deps, db: Reader, id: string, signedOn?: 
   })
 }
 
-export const answerTemplate: DocumentTemplate = {
+export const dataRequestAnswerLetterTemplate: DocumentTemplate = {
   name: templateName,
   view: privacyDocumentView,
   draw: buildAnswerLetter,
@@ -62,7 +62,7 @@ export const answerTemplate: DocumentTemplate = {
     const row = await dataRequests.lockForUpdate(tx, id, 'answer', null)
     if (signedOn < row.receivedOn) throw invalidField('signedOn', 'privacy.notBefore', {day: row.receivedOn})
     await dataRequests.change(tx, row, {letter})
-    const dated = {...answerTemplate, draw: () => buildAnswerLetter(deps, tx.db, id, signedOn)}
+    const dated = {...dataRequestAnswerLetterTemplate, draw: () => buildAnswerLetter(deps, tx.db, id, signedOn)}
     await archiveIssuedDocument(tx, deps, dated, id, {on: signedOn, reason: 'ลงเลขที่และวันที่หลังลงนาม', isSamePaper: true})
   },
   unkept: async () => [],

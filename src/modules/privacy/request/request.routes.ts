@@ -10,9 +10,9 @@ import {
   type Ctx,
   correctionForm,
   correctionReason,
+  createRecordByIdLoader,
   field,
   formGroup,
-  loadById,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -39,17 +39,23 @@ import {
   validateDateNotInFuture,
 } from './request.actions.ts'
 import {requestPage, requestsPage} from './request.page.ts'
-import {answerTemplate} from './request.paper.ts'
-import {dataRequests, requestById} from './request.store.ts'
-import {dataRequestPath, type RequestTable, requestSubject, requestsPath, stopProcessingKinds} from './request.ts'
+import {dataRequestAnswerLetterTemplate} from './request.paper.ts'
+import {dataRequestById, dataRequests} from './request.store.ts'
+import {
+  dataRequestPath,
+  type RequestTable,
+  requestSubject,
+  requestsPath,
+  stopProcessingRequestKinds,
+} from './request.ts'
 
 const requestRoute = dataRequestPath(':id')
 const requestCrumbs = (t: Translate) => [privacyCrumb(t), {label: t('dataRequest.many'), href: requestsPath}]
 const answerVariant = ({kind, officialId}: RequestTable) => (kind !== 'see' ? kind : officialId ? 'copy' : 'public')
 
 export function requestRoutes(router: Routes, deps: Deps): void {
-  const known = loadById(deps, dataRequests, 'know')
-  const answerable = loadById(deps, dataRequests, 'answer')
+  const known = createRecordByIdLoader(deps, dataRequests, 'know')
+  const answerable = createRecordByIdLoader(deps, dataRequests, 'answer')
   const form = formGroup(router, deps, {
     messages: 'dataRequest',
     flashOf: () => 'privacy.saved',
@@ -85,7 +91,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   })
   form('objection', {
     ...ofOfficial('objection'),
-    fields: {kind: field.radios(stopProcessingKinds, 'dataRequest.kind'), words: field.textarea(4000)},
+    fields: {kind: field.radios(stopProcessingRequestKinds, 'dataRequest.kind'), words: field.textarea(4000)},
     run: (tx, _, {kind, words}) => submitOwnDataRequest(tx, deps, kind, words),
   })
   form('new', {
@@ -126,19 +132,22 @@ export function requestRoutes(router: Routes, deps: Deps): void {
     }),
     check: (input, row) => validateDataRequestAnswer(input, row, deps.clock.today()),
     questions: ({id}, {letter, answeredOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, answeredOn, {kind: answerTemplate.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, letter, answeredOn, {
+        kind: dataRequestAnswerLetterTemplate.name,
+        subjectId: id,
+      }),
     run: (tx, {id}, input) => answerDataRequest(tx, deps, id, input),
     redirect: (_, {id}) => dataRequestPath(id),
   })
   form('receipt', {
     path: `${requestRoute}/receipt`,
-    load: loadById(deps, dataRequests, 'redate'),
+    load: createRecordByIdLoader(deps, dataRequests, 'redate'),
     ...correctionForm(deps, dataRequestReceiptCorrection),
     fields: {receivedOn: field.actDay(), wrongScans: mistakenlyAttachedScansField, reason: field.text(500)},
     widgets: scanWidget,
     values: ({receivedOn}) => ({receivedOn}),
     async follows(db, {id}, t) {
-      const row = await requestById(db, id)
+      const row = await dataRequestById(db, id)
       return row ? [{label: t('dataRequest.one'), value: t('dataRequest.due', {day: row.dueOn})}] : []
     },
     page: ({id}) => ({back: dataRequestPath(id)}),
@@ -165,7 +174,7 @@ export function requestRoutes(router: Routes, deps: Deps): void {
   router.get(`${requestRoute}/letter`, async (ctx) => {
     const {id, answeredOn} = await known(ctx)
     if (!answeredOn) throw notFound()
-    await showIssuedDocument(ctx, deps, answerTemplate, id)
+    await showIssuedDocument(ctx, deps, dataRequestAnswerLetterTemplate, id)
   })
   router.get(`${requestRoute}/copy`, async (ctx) =>
     showDocument(ctx, deps, privacyDocumentView, (await recordAndBuildCopy(ctx, deps)).model),
@@ -179,14 +188,14 @@ export function requestRoutes(router: Routes, deps: Deps): void {
 }
 
 async function recordAndBuildCopy(ctx: Ctx, deps: Deps) {
-  const {id} = await loadById(deps, dataRequests, 'copy')(ctx)
+  const {id} = await createRecordByIdLoader(deps, dataRequests, 'copy')(ctx)
   const {caller} = ctx.state
   const row = await transact(deps, caller, (tx) => recordCopyDownload(tx, id))
   return buildPersonalDataCopy(deps, caller, {...row, back: dataRequestPath(id)})
 }
 
 async function showRequest(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await loadById(deps, dataRequests, 'know')(ctx)
+  const row = await createRecordByIdLoader(deps, dataRequests, 'know')(ctx)
   const {caller, lang} = ctx.state
   const {id, destroyedOn} = row
   if (destroyedOn) {

@@ -76,7 +76,7 @@ export const listOpenDataRequests = async (db: Reader, ability: Ability) =>
     ? openRequestsQuery(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
     : []
 
-export const requestById = (db: Reader, id: string) => rowById(db, 'dataRequest', id)
+export const dataRequestById = (db: Reader, id: string) => rowById(db, 'dataRequest', id)
 
 export const lockOfficial = (db: Reader, id: string) =>
   lockRow(

@@ -9,10 +9,11 @@ import {type PrivacyRecordColumns, privacyPath} from '../privacy.ts'
  * The request types that ask the office to stop processing data. The Act's deadline for access requests does not apply
  * to them, so they have their own rule.
  */
-export const stopProcessingKinds = ['erase', 'object'] as const
-export const requestKinds = ['see', 'correct', ...stopProcessingKinds] as const
+export const stopProcessingRequestKinds = ['erase', 'object'] as const
+export const requestKinds = ['see', 'correct', ...stopProcessingRequestKinds] as const
 
-export const isStopProcessingKind = (kind: string): boolean => stopProcessingKinds.some((each) => each === kind)
+export const isStopProcessingRequestKind = (kind: string): boolean =>
+  stopProcessingRequestKinds.some((each) => each === kind)
 
 export type RequestTable = PrivacyRecordColumns & {
   kind: (typeof requestKinds)[number]
@@ -47,7 +48,7 @@ export const requestsPath = `${privacyPath}/requests`
 export const dataRequestPath = (id: string): string => `${requestsPath}/${id}`
 
 /** Returns the links with which an official can make requests about their own data. */
-export const ownDataLinks = (officialId: string) => ({
+export const ownDataRequestLinks = (officialId: string) => ({
   see: `${requestsPath}/own`,
   correct: `${officialPath(officialId)}/correction-requests/new`,
   stop: `${requestsPath}/objection`,
@@ -67,7 +68,7 @@ const copyDays = 30
 export const getDataCopyDownloadDeadline = ({kind, state, officialId, answeredOn}: RequestTable): Day | null =>
   kind === 'see' && state === 'granted' && officialId && answeredOn ? addDays(answeredOn, copyDays) : null
 
-export const isCopyAvailable = (request: RequestTable, today: Day): boolean =>
+export const isDataCopyDownloadable = (request: RequestTable, today: Day): boolean =>
   today <= (getDataCopyDownloadDeadline(request) ?? '')
 
 export function requestBadge({state, dueOn}: {state: string; dueOn: Day}, today: Day, t: Translate) {

@@ -4,10 +4,15 @@ import {type Ability, type Deps, type Reader, type Tx, transact, yieldToEventLoo
 import {conflict, invalidField, pluckIds} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {lockProvince} from '#modules/personnel'
-import {type ApprovalRouting, resolveProposalDate, submitForApproval, withdrawRequest} from '#services/approvals'
-import type {DisposableRecordType, EndedRecord} from '#services/disposal'
+import {
+  type ApprovalSubmissionInput,
+  resolveSubmissionDate,
+  submitForApproval,
+  withdrawRequest,
+} from '#services/approvals'
+import type {DisposableRecordType, DisposalCandidateRecord} from '#services/disposal'
 import {type JobRunner, listActiveLegalHolds, scheduleJob} from '#services/jobs'
-import {buddhistOffset, type Day, yearOf} from '#thai'
+import {buddhistEraYearOffset, type Day, yearOf} from '#thai'
 import {
   disposalLines,
   disposals,
@@ -17,6 +22,7 @@ import {
   readRetentionYears,
 } from './retention.store.ts'
 import {
+  canSubmitDisposalList,
   type DisposalLineTable,
   type DisposalTable,
   directToGovernorRetentionKinds,
@@ -24,7 +30,6 @@ import {
   disposalPath,
   disposalSubject,
   isDisposalActive,
-  isDisposalProposable,
   isUnderLegalHold,
   loadDisposalOperations,
   maxDisposalLines,
@@ -87,7 +92,7 @@ export async function listDisposalCandidates(deps: Deps, at: QueryContext, kind:
   const years = await readRetentionYears(at.db, kind)
   const listed = await findIdsAwaitingDisposal(at.db)
   const all = (await listExpiredRecords(at, kind, disposable)).filter(({id}) => !listed.has(id))
-  const free: EndedRecord[] = []
+  const free: DisposalCandidateRecord[] = []
   for (let from = 0; from < all.length && free.length < maxDisposalLines; from += maxDisposalLines) {
     const some = all.slice(from, from + maxDisposalLines)
     const ids = pluckIds(some)
@@ -101,7 +106,7 @@ export async function listDisposalCandidates(deps: Deps, at: QueryContext, kind:
  * Takes the lock that serialises changes to legal holds, retention periods and disposal lists. Call this before the
  * transaction reads anything.
  */
-export async function lockRetention(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<string> {
+export async function acquireRetentionLock(tx: Tx, {db}: Pick<Deps, 'db'>): Promise<string> {
   // Read outside the transaction, because the transaction's snapshot would otherwise start before the lock is taken.
   const unitId = (await findRootUnitId(db)) ?? ''
   await lockProvince(tx.db, unitId)
@@ -116,14 +121,14 @@ export async function createDisposalList(
   tx: Tx,
   deps: Deps,
   kind: string,
-  input: Omit<ApprovalRouting, 'route'> & {records: string[]; asDraft?: boolean},
+  input: Omit<ApprovalSubmissionInput, 'route'> & {records: string[]; asDraft?: boolean},
 ) {
-  const unitId = await lockRetention(tx, deps)
+  const unitId = await acquireRetentionLock(tx, deps)
   tx.require('edit', disposalSubject, {unitId, kind})
   const {years, records} = await listDisposalCandidates(deps, tx, kind)
   const chosen = records.filter(({id}) => input.records.includes(id))
   if (chosen.length < input.records.length) throw invalidField('records', 'disposal.problem.notFree')
-  const year = yearOf(resolveProposalDate(tx, input)) + buddhistOffset
+  const year = yearOf(resolveSubmissionDate(tx, input)) + buddhistEraYearOffset
   const number = await nextDisposalNumber(tx.db, year)
   const list = {unitId, kind, year, number, years, state: input.asDraft ? 'draft' : 'proposed'} as const
   const disposalId = await disposals.add(tx, null, list, input.asDraft ? 'added' : 'proposed')
@@ -137,7 +142,7 @@ const requestApproval = (
   tx: Tx,
   deps: Deps,
   {id, kind}: Pick<DisposalTable, 'id' | 'kind'>,
-  {note, proposedOn}: Omit<ApprovalRouting, 'route'>,
+  {note, proposedOn}: Omit<ApprovalSubmissionInput, 'route'>,
 ) =>
   submitForApproval(tx, deps, {
     matter: disposalApprovalKindName,
@@ -155,18 +160,18 @@ export async function proposeDisposalList(
   tx: Tx,
   deps: Deps,
   id: string,
-  input: Omit<ApprovalRouting, 'route'> & {version: number},
+  input: Omit<ApprovalSubmissionInput, 'route'> & {version: number},
 ) {
-  await lockRetention(tx, deps)
+  await acquireRetentionLock(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
-  if (!isDisposalProposable(list)) throw conflict('disposal.problem.proposed')
+  if (!canSubmitDisposalList(list)) throw conflict('disposal.problem.proposed')
   await disposals.change(tx, list, {state: 'proposed'}, 'proposed')
   await requestApproval(tx, deps, list, input)
 }
 
 /** Cancels a disposal list. Records that are not yet destroyed are kept and can be listed again. */
 export async function cancelDisposalList(tx: Tx, deps: Deps, id: string, input: {reason: string; version: number}) {
-  await lockRetention(tx, deps)
+  await acquireRetentionLock(tx, deps)
   const list = await disposals.lockForUpdate(tx, id, 'edit', input.version)
   if (!isDisposalActive(list)) throw conflict('disposal.problem.over')
   await withdrawRequest(tx, disposalSubject, id)
@@ -213,7 +218,7 @@ export const destroyListedRecords: JobRunner = async (deps, {payload, caller, pr
   const id = String(payload.id)
   const onList = (act: (tx: Tx, list: DisposalTable) => Promise<void>) =>
     transact(deps, caller, async (tx) => {
-      await lockRetention(tx, deps)
+      await acquireRetentionLock(tx, deps)
       const list = await disposals.lockForUpdate(tx, id, 'edit', null)
       if (list.state === 'approved') await act(tx, list)
       else if (list.state !== 'destroyed') throw conflict('disposal.problem.notApproved')

@@ -16,13 +16,13 @@ import {type Day, formatDay} from '#thai'
 import {disposalById, disposals, listDisposalLines} from './retention.store.ts'
 import {
   calculateRetentionEndDate,
+  canSubmitDisposalList,
   type DisposalLineTable,
   type DisposalTable,
   disposalPath,
   disposalSubject,
   formatDisposalNumber,
-  isDisposalProposable,
-  minimumPeriodText,
+  formatMinimumRetentionPeriod,
 } from './retention.ts'
 
 const thai = translator('th')
@@ -79,7 +79,7 @@ export const disposalApprovalKind: ApprovalKind = {
   ],
   href: disposalPath,
   stake: assessDutyWaiverConflictOfInterest,
-  doubt: async (_db, _id, t) => minimumPeriodText(t),
+  doubt: async (_db, _id, t) => formatMinimumRetentionPeriod(t),
   async draw(db, id) {
     const list = await disposalById(db, id)
     if (!list) return null
@@ -106,7 +106,7 @@ export const disposalApprovalKind: ApprovalKind = {
   async requireAuthor(_, db, {ability}, id) {
     const list = await disposals.require(db, ability, id, 'edit')
     const record = {subject: disposalSubject, subjectId: id, unitId: list.unitId}
-    return {record, href: disposalPath(id), stage: isDisposalProposable(list) ? 'draft' : 'frozen'}
+    return {record, href: disposalPath(id), stage: canSubmitDisposalList(list) ? 'draft' : 'frozen'}
   },
   async reopen(tx, id) {
     const list = await disposals.locked(tx, id, null)

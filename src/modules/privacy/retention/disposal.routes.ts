@@ -6,21 +6,33 @@ import {
   findVisibleDecision,
   listRecordDecisions,
   loadOfficeNames,
-  proposedOnField,
   requestDocumentName,
+  submissionDateField,
   toBlockViews,
 } from '#services/approvals'
 import {buildDraftLinksNotice, showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  createRecordByIdLoader,
+  fact,
+  field,
+  formGroup,
+  listPage,
+  pageHead,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import * as act from './disposal.actions.ts'
 import {buildDisposalListTable, disposalListTitle} from './disposal.paper.ts'
 import {disposals, listDisposalLines} from './retention.store.ts'
 import {
   calculateRetentionEndDate,
+  canSubmitDisposalList,
   type DisposalLineTable,
   type DisposalTable,
   disposalApprovalKindName,
@@ -29,11 +41,10 @@ import {
   disposalSubject,
   disposalsPath,
   formatDisposalNumber,
+  formatMinimumRetentionPeriod,
   isDisposalActive,
-  isDisposalProposable,
   loadDisposalOperations,
   maxDisposalLines,
-  minimumPeriodText,
   newDisposalPath,
   retentionCrumbs,
   retentionPageHead,
@@ -60,7 +71,7 @@ function listingRoutes(router: Routes, deps: Deps): void {
         {kind: 'checkboxes', label: 'disposal.new.records', help: 'disposal.new.help'},
         requiredCheckboxIdsSchema(),
       ),
-      proposedOn: proposedOnField,
+      proposedOn: submissionDateField,
       note,
       asDraft: field.checkbox({label: 'disposal.new.asDraft', help: 'disposal.new.asDraftHelp', optional: true}),
     },
@@ -75,7 +86,7 @@ function listingRoutes(router: Routes, deps: Deps): void {
     async page({kind, expired}, t) {
       const {years, records} = await expired()
       const lead = t('disposal.new.lead', {years, count: records.length, most: maxDisposalLines})
-      return {title: listingTitle(kind, t), lead: `${lead} ${minimumPeriodText(t)}`}
+      return {title: listingTitle(kind, t), lead: `${lead} ${formatMinimumRetentionPeriod(t)}`}
     },
     view: async ({expired}) => ((await expired()).records.length > 0 ? 'form' : 'list'),
     async model({kind, expired}, {page}, ctx) {
@@ -123,7 +134,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<DisposalTable>(router, deps, {
     messages: 'disposal',
     keyOf: (name) => `disposal.${name}`,
-    load: loadById(deps, disposals, 'edit'),
+    load: createRecordByIdLoader(deps, disposals, 'edit'),
     above: (list, t) => [
       ...retentionCrumbs('disposal', t),
       {label: formatDisposalNumber(list), href: disposalPath(list.id)},
@@ -140,9 +151,9 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
   form('proposal', {
     path: `${disposalRoute}/proposal`,
     requireOpen(list) {
-      if (!isDisposalProposable(list)) throw conflict('disposal.problem.proposed')
+      if (!canSubmitDisposalList(list)) throw conflict('disposal.problem.proposed')
     },
-    fields: {proposedOn: proposedOnField, note},
+    fields: {proposedOn: submissionDateField, note},
     version: step.version,
     page: ({id}, t) => ({callout: buildDraftLinksNotice(t, requestDocumentName(disposalApprovalKindName), id)}),
     run: (tx, {id}, input, {version}) => act.proposeDisposalList(tx, deps, id, {...input, version}),
@@ -218,7 +229,7 @@ async function loadLineOutcomes(deps: Deps, list: DisposalTable, t: Translate) {
 }
 
 async function showList(ctx: Ctx, deps: Deps): Promise<void> {
-  const list = await loadById(deps, disposals, 'read')(ctx)
+  const list = await createRecordByIdLoader(deps, disposals, 'read')(ctx)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const [{lines, fateOf, textOf}, [paper], history, {subject}] = await Promise.all([
@@ -247,7 +258,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
     crumbs: [...retentionCrumbs('disposal', t), {label: formatDisposalNumber(list), href: null}],
     badge: disposalBadge(list, t),
     lead: t(`disposal.next.${list.state}`),
-    propose: canEdit && isDisposalProposable(list) ? `${path}/proposal` : null,
+    propose: canEdit && canSubmitDisposalList(list) ? `${path}/proposal` : null,
     destroy: canEdit && list.state === 'approved' ? `${path}/destroy` : null,
     menu: [
       {label: t('disposal.print'), href: `${path}/print`, icon: 'printer'},
@@ -257,7 +268,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
         : []),
     ],
     facts: Object.entries(facts).map(([name, value]) =>
-      fact(t(`disposal.field.${name}`), value, {note: name === 'years' ? minimumPeriodText(t) : null}),
+      fact(t(`disposal.field.${name}`), value, {note: name === 'years' ? formatMinimumRetentionPeriod(t) : null}),
     ),
     lines: lines.map((row) => ({
       reference: row.reference,
@@ -275,7 +286,7 @@ async function showList(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
-  const list = await loadById(deps, disposals, 'read')(ctx)
+  const list = await createRecordByIdLoader(deps, disposals, 'read')(ctx)
   const thai = translator('th')
   const {lines, textOf} = await loadLineOutcomes(deps, list, thai)
   const long = (day: string | null) => day && formatDay(day, 'th', 'long')

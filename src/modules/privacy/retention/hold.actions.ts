@@ -1,11 +1,11 @@
 import {type Ability, can, canSome, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {arabicDigits, type Day} from '#thai'
-import {lockRetention} from './disposal.actions.ts'
+import {acquireRetentionLock} from './disposal.actions.ts'
 import {legalHolds} from './retention.store.ts'
 import {
-  holdSubject,
-  listDisposableKinds,
+  legalHoldSubject,
+  listDisposableRecordTypes,
   loadDisposalOperations,
   temporaryDataRetentionSettingKeys,
 } from './retention.ts'
@@ -17,18 +17,23 @@ export type LegalHoldScope = (typeof legalHoldScopes)[number]
  * Lists the record types on which the user may place a legal hold of this scope. A hold on a single record also
  * requires permission to read that type.
  */
-export async function listHoldableKinds(deps: Deps, ability: Ability, unitId: string | null, scope: LegalHoldScope) {
-  const may = (kind: string) => can(ability, 'place', holdSubject, {unitId, kind})
+export async function listRecordTypesForLegalHold(
+  deps: Deps,
+  ability: Ability,
+  unitId: string | null,
+  scope: LegalHoldScope,
+) {
+  const may = (kind: string) => can(ability, 'place', legalHoldSubject, {unitId, kind})
   if (scope !== 'record')
-    return [...listDisposableKinds(deps), ...Object.keys(temporaryDataRetentionSettingKeys)].filter(may)
+    return [...listDisposableRecordTypes(deps), ...Object.keys(temporaryDataRetentionSettingKeys)].filter(may)
   const found: string[] = []
-  for (const kind of listDisposableKinds(deps).filter(may))
+  for (const kind of listDisposableRecordTypes(deps).filter(may))
     if (canSome(ability, 'read', (await loadDisposalOperations(deps, kind)).subject)) found.push(kind)
   return found
 }
 
 export const canPlaceHoldOnPerson = (ability: Ability, unitId: string | null): boolean =>
-  can(ability, 'place', holdSubject, {unitId, kind: null})
+  can(ability, 'place', legalHoldSubject, {unitId, kind: null})
 
 const normaliseReference = (typed: string) => arabicDigits(typed).replaceAll(' ', '')
 
@@ -52,7 +57,7 @@ export type NewHold = {reason: string; person?: string; kind?: string; reference
  * @throws Refusal forbidden; invalid
  */
 export async function placeHold(tx: Tx, deps: Deps, scope: LegalHoldScope, input: NewHold): Promise<string> {
-  const unitId = await lockRetention(tx, deps)
+  const unitId = await acquireRetentionLock(tx, deps)
   const add = (record?: {reference: string; recordId: string}) =>
     legalHolds.add(
       tx,
@@ -62,7 +67,7 @@ export async function placeHold(tx: Tx, deps: Deps, scope: LegalHoldScope, input
     )
   if (scope === 'person') return add()
   const {kind = '', reference = ''} = input
-  if (!(await listHoldableKinds(deps, tx.ability, unitId, scope)).includes(kind)) throw forbidden()
+  if (!(await listRecordTypesForLegalHold(deps, tx.ability, unitId, scope)).includes(kind)) throw forbidden()
   if (scope === 'kind') return add()
   const recordId = await findRecordIdByReference(deps, tx, kind, reference)
   if (!recordId) throw invalidField('reference', 'hold.problem.unknown')

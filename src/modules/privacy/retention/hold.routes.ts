@@ -5,14 +5,25 @@ import {loadTimeline} from '#services/history'
 import type {LegalHoldTable} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {bangkokDay, formatDay} from '#thai'
-import {type Ctx, fact, field, formGroup, listPage, loadById, pageHead, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  createRecordByIdLoader,
+  fact,
+  field,
+  formGroup,
+  listPage,
+  pageHead,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {buildFieldError} from '#web/fields'
 import {
   canPlaceHoldOnPerson,
   findRecordIdByReference,
   type LegalHoldScope,
   legalHoldScopes,
-  listHoldableKinds,
+  listRecordTypesForLegalHold,
   type NewHold,
   placeHold,
   releaseHold,
@@ -21,8 +32,8 @@ import {requireRetentionAccess} from './period.routes.ts'
 import {legalHolds} from './retention.store.ts'
 import {
   formatLegalHoldName,
-  holdPath,
-  holdSubject,
+  legalHoldPath,
+  legalHoldSubject,
   legalHoldsPath,
   retentionCrumbs,
   retentionPageHead,
@@ -38,22 +49,25 @@ const newPath = (scope: LegalHoldScope) => `${legalHoldsPath}/new/${scope}`
 async function listKindChoices({state: {caller}}: Ctx, deps: Deps, scope: LegalHoldScope): Promise<string[] | null> {
   const unitId = await findRootUnitId(deps.db)
   if (scope === 'person') return canPlaceHoldOnPerson(caller.ability, unitId) ? [] : null
-  const kinds = await listHoldableKinds(deps, caller.ability, unitId, scope)
+  const kinds = await listRecordTypesForLegalHold(deps, caller.ability, unitId, scope)
   return kinds.length > 0 ? kinds : null
 }
 
-export function holdRoutes(router: Routes, deps: Deps): void {
+export function legalHoldRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {path: legalHoldsPath, view: 'privacy/retention/holds', page: (ctx) => loadHolds(ctx, deps)})
   newHoldRoutes(router, deps)
-  router.get(holdPath(':id'), (ctx) => showHold(ctx, deps))
+  router.get(legalHoldPath(':id'), (ctx) => showHold(ctx, deps))
   const form = formGroup<LegalHoldTable>(router, deps, {
     messages: 'hold',
     keyOf: (name) => `hold.${name}`,
-    above: (hold, t) => [...retentionCrumbs('hold', t), {label: formatLegalHoldName(hold, t), href: holdPath(hold.id)}],
+    above: (hold, t) => [
+      ...retentionCrumbs('hold', t),
+      {label: formatLegalHoldName(hold, t), href: legalHoldPath(hold.id)},
+    ],
   })
   form('release', {
-    path: `${holdPath(':id')}/release`,
-    load: loadById(deps, legalHolds, 'release'),
+    path: `${legalHoldPath(':id')}/release`,
+    load: createRecordByIdLoader(deps, legalHolds, 'release'),
     requireOpen({releasedOn}) {
       if (releasedOn) throw conflict('hold.problem.released')
     },
@@ -78,7 +92,7 @@ function newHoldRoutes(router: Routes, deps: Deps): void {
     values: (kinds: string[]) => (kinds.length === 1 ? {kind: kinds[0]} : {}),
     page: (_: unknown, t: Translate) => ({title: t(`hold.new.${scope}`), lead: t(`hold.keeps.${scope}`)}),
     run: (tx: Tx, _: unknown, input: NewHold) => placeHold(tx, deps, scope, input),
-    redirect: holdPath,
+    redirect: legalHoldPath,
     created: true as const,
   })
   form('record', {
@@ -110,7 +124,7 @@ async function loadHolds(ctx: Ctx, deps: Deps) {
   const items = rows
     .toSorted((one, other) => Number(one.releasedOn !== null) - Number(other.releasedOn !== null))
     .map((hold) => ({
-      href: holdPath(hold.id),
+      href: legalHoldPath(hold.id),
       name: formatLegalHoldName(hold, t),
       under: hold.reason,
       placed: formatDay(bangkokDay(hold.recordedAt), ctx.state.lang, 'short'),
@@ -142,20 +156,20 @@ async function loadHolds(ctx: Ctx, deps: Deps) {
 }
 
 async function showHold(ctx: Ctx, deps: Deps): Promise<void> {
-  const hold = await loadById(deps, legalHolds, 'read')(ctx)
+  const hold = await createRecordByIdLoader(deps, legalHolds, 'read')(ctx)
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
-  const {events} = await loadTimeline(deps, caller, holdSubject, hold.id, lang)
+  const {events} = await loadTimeline(deps, caller, legalHoldSubject, hold.id, lang)
   const {reason, releasedOn, releaseReason} = hold
   const facts = {reason, ...(releasedOn && {releasedOn: formatDay(releasedOn, lang, 'long'), releaseReason})}
-  const mayRelease = releasedOn === null && can(caller.ability, 'release', holdSubject, hold)
+  const mayRelease = releasedOn === null && can(caller.ability, 'release', legalHoldSubject, hold)
   show(ctx, deps, 'privacy/retention/hold', {
     id: hold.id,
     version: hold.version,
     ...pageHead(formatLegalHoldName(hold, t), ...retentionCrumbs('hold', t)),
     badge: holdBadge(hold, t),
     lead: t(releasedOn ? 'hold.release.said' : `hold.keeps.${hold.scope}`),
-    release: mayRelease ? `${holdPath(hold.id)}/release` : null,
+    release: mayRelease ? `${legalHoldPath(hold.id)}/release` : null,
     facts: Object.entries(facts).map(([name, value]) => fact(t(`hold.field.${name}`), value)),
     history: events,
   })

@@ -1,6 +1,6 @@
 // The retention module: how long records are kept, and how they are destroyed through approved disposal lists.
 import {can, canSome, type Module} from '#core'
-import {audienceWithPermission, type ReadTasks} from '#services/tasks'
+import {audienceWithPermission, type TaskLoader} from '#services/tasks'
 import {destroyListedRecords} from './disposal.actions.ts'
 import {disposals, legalHolds, listApprovedDisposals, retentionPeriods} from './retention.store.ts'
 import {
@@ -13,7 +13,7 @@ import {
   retentionPeriodSubject,
 } from './retention.ts'
 
-const disposalTasks: ReadTasks = async ({db}, {ability}) => {
+const disposalTasks: TaskLoader = async ({db}, {ability}) => {
   const lists = await listApprovedDisposals(db, ability)
   return lists
     .filter((list) => can(ability, 'edit', disposalSubject, list))

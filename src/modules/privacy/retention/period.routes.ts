@@ -3,16 +3,16 @@ import {conflict, notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, formGroup, type Routes, show, translatorFor} from '#web'
-import {lockRetention} from './disposal.actions.ts'
+import {acquireRetentionLock} from './disposal.actions.ts'
 import {legalHolds, listOfficeRetentionPeriods, retentionPeriods} from './retention.store.ts'
 import {
   disposalSubject,
+  formatMinimumRetentionPeriod,
+  legalMinimumRetention,
   maxRetentionYears,
-  minimumPeriodText,
   newDisposalPath,
   retentionCrumbs,
   retentionKinds,
-  retentionLaw,
   retentionPageHead,
   retentionPath,
   retentionPeriodPath,
@@ -29,7 +29,7 @@ export function requireRetentionAccess({state: {caller}}: Ctx): Ability {
   return caller.ability
 }
 
-export function periodRoutes(router: Routes, deps: Deps): void {
+export function retentionPeriodRoutes(router: Routes, deps: Deps): void {
   router.get(retentionPath, (ctx) => showPeriods(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'retention',
@@ -44,9 +44,9 @@ export function periodRoutes(router: Routes, deps: Deps): void {
       return {...found, own: (await listOfficeRetentionPeriods(deps.db)).find(({kind}) => kind === found.kind)}
     },
     fields: {
-      years: field.integer(retentionLaw.leastYears, maxRetentionYears, {
+      years: field.integer(legalMinimumRetention.leastYears, maxRetentionYears, {
         help: 'retention.help',
-        values: {least: retentionLaw.leastYears, most: maxRetentionYears},
+        values: {least: legalMinimumRetention.leastYears, most: maxRetentionYears},
       }),
       reason: field.textarea(1000, {rows: 3}),
     },
@@ -54,10 +54,10 @@ export function periodRoutes(router: Routes, deps: Deps): void {
     version: ({own}) => own?.version ?? 0,
     page: ({kind}, t) => ({
       title: t('retention.title', {kind: t(`retention.kind.${kind}`)}),
-      lead: `${t('retention.changing')} ${minimumPeriodText(t)}`,
+      lead: `${t('retention.changing')} ${formatMinimumRetentionPeriod(t)}`,
     }),
     async run(tx, {kind}, input, {version}) {
-      const unitId = await lockRetention(tx, deps)
+      const unitId = await acquireRetentionLock(tx, deps)
       tx.require('edit', retentionPeriodSubject, {unitId})
       const own = (await listOfficeRetentionPeriods(tx.db)).find((each) => each.kind === kind)
       if ((own?.version ?? 0) !== version) throw conflict('refusal.changed')
@@ -94,7 +94,9 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
   const kindRows = retentionKinds.map(({kind, years}) => {
     if (years === null) return row(kind, 'never', t('retention.forEver'), t('retention.basis.practice'))
     const set = own.find((each) => each.kind === kind)
-    const basis = set ? t('retention.basis.own', {reason: set.reason}) : t(`rules.certainty.${retentionLaw.certainty}`)
+    const basis = set
+      ? t('retention.basis.own', {reason: set.reason})
+      : t(`rules.certainty.${legalMinimumRetention.certainty}`)
     return {
       ...row(kind, 'list', t('retention.years', {years: set?.years ?? years}), basis),
       change: canSome(ability, 'edit', retentionPeriodSubject) ? retentionPeriodPath(kind) : null,
@@ -105,7 +107,7 @@ async function showPeriods(ctx: Ctx, deps: Deps): Promise<void> {
   )
   show(ctx, deps, 'privacy/retention/periods', {
     ...retentionPageHead('retention', t),
-    law: minimumPeriodText(t),
+    law: formatMinimumRetentionPeriod(t),
     kinds: [...kindRows, ...copies],
   })
 }

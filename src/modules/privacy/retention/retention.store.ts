@@ -19,8 +19,8 @@ import {
   disposalSubject,
   formatDisposalNumber,
   formatLegalHoldName,
-  holdPath,
-  holdSubject,
+  legalHoldPath,
+  legalHoldSubject,
   retentionKinds,
   retentionPath,
   retentionPeriodSubject,
@@ -55,15 +55,15 @@ function abilities({allow, provinces, units, actor}: Abilities): void {
   for (const role of approvers) {
     const approverScope = {...of(role), ...(role !== 'governor' && {kind: {$nin: directToGovernorRetentionKinds}})}
     allow('read', disposalSubject, approverScope)
-    allow('read', holdSubject, {scope: {$ne: 'person'}, ...approverScope})
+    allow('read', legalHoldSubject, {scope: {$ne: 'person'}, ...approverScope})
   }
-  allow(['read', 'place', 'release'], holdSubject, of('privacy-officer'))
+  allow(['read', 'place', 'release'], legalHoldSubject, of('privacy-officer'))
   for (const {kind, lister} of retentionKinds) {
     if (!lister || provinces(lister).length === 0) continue
     const listerScope = {kind, unitId: {$in: (unitScopedKinds.includes(kind) ? units : provinces)(lister)}}
     allow(['read', 'edit'], disposalSubject, listerScope)
-    allow(['read', 'place'], holdSubject, listerScope)
-    allow('release', holdSubject, {...listerScope, placedBy: actor.accountId})
+    allow(['read', 'place'], legalHoldSubject, listerScope)
+    allow('release', legalHoldSubject, {...listerScope, placedBy: actor.accountId})
   }
 }
 
@@ -108,12 +108,12 @@ export const disposalLines = withEvents('disposalLine', {
 })
 
 export const legalHolds = entity('legalHold', {
-  subject: holdSubject,
+  subject: legalHoldSubject,
   event: 'privacy.hold',
   name: buildNameLookup('legalHold', (row) => formatLegalHoldName(row, translator('th'))),
   unlogged: ['recordId', 'placedBy'],
   say: {kind: kindLabel},
-  page: {label: 'hold.one', messages: 'hold', table: 'legal_hold', href: holdPath},
+  page: {label: 'hold.one', messages: 'hold', table: 'legal_hold', href: legalHoldPath},
 })
 
 export const listOfficeRetentionPeriods = (db: Reader) => db.selectFrom('retentionPeriod').selectAll().execute()

@@ -46,11 +46,11 @@ export type DisposalLineTable = {
 }
 
 export const activeDisposalStates = ['draft', 'proposed', 'returned', 'approved'] as const
-export const isDisposalProposable = ({state}: DisposalTable): boolean => state === 'draft' || state === 'returned'
+export const canSubmitDisposalList = ({state}: DisposalTable): boolean => state === 'draft' || state === 'returned'
 export const isDisposalActive = ({state}: DisposalTable): boolean => activeDisposalStates.some((live) => live === state)
 
 export const disposalSubject = 'Disposal'
-export const holdSubject = 'LegalHold'
+export const legalHoldSubject = 'LegalHold'
 export const retentionPeriodSubject = 'RetentionPeriod'
 export const disposalApprovalKindName = 'disposal-list'
 export const recordDestructionJobName = 'retention.destroy'
@@ -61,22 +61,22 @@ export const disposalsPath = `${privacyPath}/disposals`
 export const disposalPath = (id: string): string => `${disposalsPath}/${id}`
 export const newDisposalPath = (kind: string): string => `${retentionPeriodPath(kind)}/list`
 export const legalHoldsPath = `${privacyPath}/holds`
-export const holdPath = (id: string): string => `${legalHoldsPath}/${id}`
+export const legalHoldPath = (id: string): string => `${legalHoldsPath}/${id}`
 
 export const maxRetentionYears = 100
 export const maxDisposalLines = 500
 
-export const retentionLaw = shipped.papers
+export const legalMinimumRetention = shipped.papers
 
 /**
  * Formats the legal minimum retention period with its source and certainty. Shown wherever a user relies on a retention
  * period.
  */
-export const minimumPeriodText = (t: Translate): string =>
+export const formatMinimumRetentionPeriod = (t: Translate): string =>
   t('retention.law', {
-    years: retentionLaw.leastYears,
-    instrument: retentionLaw.instrument,
-    certainty: t(`rules.certainty.${retentionLaw.certainty}`),
+    years: legalMinimumRetention.leastYears,
+    instrument: legalMinimumRetention.instrument,
+    certainty: t(`rules.certainty.${legalMinimumRetention.certainty}`),
   })
 
 /**
@@ -97,7 +97,7 @@ export const temporaryDataRetentionSettingKeys = {
   'traffic-log': 'traffic.keptDays',
 } as const
 
-export const listDisposableKinds = ({modules}: Pick<Deps, 'modules'>): string[] =>
+export const listDisposableRecordTypes = ({modules}: Pick<Deps, 'modules'>): string[] =>
   retentionKinds.map(({kind}) => kind).filter((kind) => modules.some(({disposables: disposes}) => disposes?.[kind]))
 
 /**
@@ -106,7 +106,7 @@ export const listDisposableKinds = ({modules}: Pick<Deps, 'modules'>): string[] 
  */
 export function loadDisposalOperations({modules}: Pick<Deps, 'modules'>, kind: string): Promise<DisposableRecordType> {
   const read =
-    listDisposableKinds({modules}).includes(kind) &&
+    listDisposableRecordTypes({modules}).includes(kind) &&
     modules.map(({disposables: disposes}) => disposes?.[kind]).find(Boolean)
   if (!read) throw notFound()
   return read()

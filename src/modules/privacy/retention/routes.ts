@@ -1,10 +1,10 @@
 import type {PageRouteRegistrar} from '#web'
 import {disposalRoutes} from './disposal.routes.ts'
-import {holdRoutes} from './hold.routes.ts'
-import {periodRoutes} from './period.routes.ts'
+import {legalHoldRoutes} from './hold.routes.ts'
+import {retentionPeriodRoutes} from './period.routes.ts'
 
 export const routes: PageRouteRegistrar = (router, deps) => {
-  periodRoutes(router, deps)
+  retentionPeriodRoutes(router, deps)
   disposalRoutes(router, deps)
-  holdRoutes(router, deps)
+  legalHoldRoutes(router, deps)
 }

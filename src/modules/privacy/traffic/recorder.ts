@@ -5,7 +5,7 @@ import type {Deps} from '#core'
 import {Refusal, refusalHttpStatus} from '#lib'
 import {listPortals, type Middleware} from '#web'
 import {insertTrafficEntries} from './traffic.store.ts'
-import {isPathLogged, loggedPagePattern, type TrafficEntry} from './traffic.ts'
+import {isPathLogged, type TrafficEntry, toLoggedRoutePattern} from './traffic.ts'
 
 const flushIntervalMs = 2000
 const batchSize = 250
@@ -36,7 +36,7 @@ export function trafficLogMiddleware(deps: Deps): Middleware {
     } finally {
       const {id: accountId = null, name: actor = null} = state.account ?? {}
       const address = state.address.slice(0, 60).trim()
-      const page = loggedPagePattern(path, ctx.routerPath)
+      const page = toLoggedRoutePattern(path, ctx.routerPath)
       // Anonymous page views are not logged, because the visitor may be about to file a complaint.
       const onlyLooks = accountId === null && method !== 'POST' && !state.byProgram
       if (!onlyLooks && lines.length < maxBufferedEntries)

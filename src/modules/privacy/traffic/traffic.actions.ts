@@ -4,7 +4,7 @@ import {findRootUnitId} from '#modules/compliance'
 import {type JobRunner, listActiveLegalHolds} from '#services/jobs'
 import {readSetting} from '#services/settings'
 import {addDays, bangkokInstant} from '#thai'
-import {lockRetention} from '../retention/disposal.actions.ts'
+import {acquireRetentionLock} from '../retention/disposal.actions.ts'
 import {mayMentionPerson} from '../retention/retention.ts'
 import {flushTrafficLog} from './recorder.ts'
 import {
@@ -24,7 +24,7 @@ import {type TrafficLogTable, wallClockDate} from './traffic.ts'
 export async function ensureTrafficLog(deps: Deps, caller: Caller): Promise<TrafficLogTable> {
   await flushTrafficLog(deps)
   return transact(deps, caller, async (tx) => {
-    const unitId = await lockRetention(tx, deps)
+    const unitId = await acquireRetentionLock(tx, deps)
     const existing = await findTrafficLog(tx.db)
     if (existing) return existing
     if (!unitId) throw conflict('traffic.problem.noUnits')
@@ -54,7 +54,7 @@ export const purgeExpiredTraffic: JobRunner = async (deps, {caller, signal}) => 
   for await (const some of goesOn ? streamTrafficEntries(deps.db, '', bangkokInstant(retainedFrom)) : []) {
     if (signal.aborted) return null
     forgotten += await transact(deps, caller, async (tx) => {
-      await lockRetention(tx, deps)
+      await acquireRetentionLock(tx, deps)
       const holds = await listActiveLegalHolds(tx.db, 'traffic-log')
       const isFree = (actor: string | null) =>
         !holds.some(({person}) => person && actor && mayMentionPerson(actor, person))

@@ -1,4 +1,4 @@
-import {entity, hasRole, overwriteMany, type Reader, retryOnLockConflict, type Writer} from '#core'
+import {entity, hasRole, type Reader, retryOnLockConflict, upsertManyRows, type Writer} from '#core'
 import {newId} from '#lib'
 import {bangkokDay, bangkokInstant, type Day} from '#thai'
 import {type TrafficEntry, trafficLogSubject} from './traffic.ts'
@@ -36,7 +36,7 @@ export const findTrafficLog = (db: Reader) => db.selectFrom('trafficLog').select
 export function insertTrafficEntries(db: Reader, entries: readonly TrafficEntry[]) {
   const rows = entries.map((entry) => ({id: newId(), ...entry}))
   // A retry overwrites the rows, because a database node may have stored them before it failed.
-  return retryOnLockConflict(() => overwriteMany(db as Writer, 'trafficLine', rows))
+  return retryOnLockConflict(() => upsertManyRows(db as Writer, 'trafficLine', rows))
 }
 
 export async function findFirstTrafficDate(db: Reader, day: Day | null): Promise<Day | null> {

@@ -63,7 +63,7 @@ export const isPathLogged = (path: string, portals: string[]): boolean =>
  * Returns the value to log as a request's page.
  * @param route the route pattern that matched, if any
  */
-export function loggedPagePattern(path: string, route: unknown): string {
+export function toLoggedRoutePattern(path: string, route: unknown): string {
   if (onlyByArea.includes(firstPathSegment(path))) return `/${firstPathSegment(path)}`
   return typeof route === 'string' ? route : '-'
 }

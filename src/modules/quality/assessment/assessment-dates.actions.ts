@@ -1,7 +1,7 @@
 import {conflict, invalid, type Problem} from '#lib'
-import {type CorrectedDates, validateConclusionDates} from './assessment.fields.ts'
+import {type AssessmentDatesCorrectionInput, validateConclusionDates} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
-import {isAssessmentCompleted, isReportedOnPaper} from './assessment.ts'
+import {isAssessmentCompleted, wasReportedToGovernorOnPaper} from './assessment.ts'
 
 const lateDateMessages = {completedOn: 'assessment.dates.afterReport', reportedOn: 'assessment.dates.afterSending'}
 
@@ -9,7 +9,7 @@ const lateDateMessages = {completedOn: 'assessment.dates.afterReport', reportedO
  * Returns a validation error if the date in `value` is later than `day`, the date of the assessment's next workflow
  * stage. The check is skipped if either date is null.
  */
-export const validateNotAfter = (
+export const validateDateNotAfterNextStage = (
   field: keyof typeof lateDateMessages,
   value: string | null,
   day: string | null,
@@ -24,17 +24,17 @@ export const assessmentDatesCorrection = assessments.correction({
   guard(_db, row) {
     if (!isAssessmentCompleted(row)) throw conflict('assessment.problem.notConcluded')
   },
-  async apply(tx, row, input: CorrectedDates) {
+  async apply(tx, row, input: AssessmentDatesCorrectionInput) {
     const dates = {
       completedOn: input.completedOn,
       improvementPlanOn: input.improvementPlanOn ?? row.improvementPlanOn,
-      ...(isReportedOnPaper(row) && {reportedOn: input.reportedOn ?? row.reportedOn}),
+      ...(wasReportedToGovernorOnPaper(row) && {reportedOn: input.reportedOn ?? row.reportedOn}),
     }
     const problems = [
       ...validateConclusionDates(dates, tx.today),
       ...(dates.reportedOn
-        ? validateNotAfter('reportedOn', dates.reportedOn, row.sentOn)
-        : validateNotAfter('completedOn', dates.completedOn, row.reportedOn)),
+        ? validateDateNotAfterNextStage('reportedOn', dates.reportedOn, row.sentOn)
+        : validateDateNotAfterNextStage('completedOn', dates.completedOn, row.reportedOn)),
     ]
     if (problems.length > 0) throw invalid(problems)
     await assessments.change(tx, row, dates, 'dates-corrected', {reason: input.reason})

@@ -3,9 +3,9 @@ import {type Action, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound} from '#lib'
 import {requireOwnAuditUnit} from '#modules/audit'
 import type {Lang} from '#thai'
-import {type Ctx, loadById} from '#web'
+import {type Ctx, createRecordByIdLoader} from '#web'
 import {assessments} from './assessment.store.ts'
-import {crumbsToAssessment} from './practice-score.page.ts'
+import {assessmentSubpageCrumbs} from './practice-score.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
 /** An assessment with the user's language, which is needed to name the assessment's type. */
@@ -14,11 +14,11 @@ export type LoadedAssessment = QualityAssessmentTable & {lang: Lang}
 export const loadAssessment =
   (deps: Deps, action: Action<'QualityAssessment'>) =>
   async (ctx: Ctx): Promise<LoadedAssessment> => ({
-    ...(await loadById(deps, assessments, action)(ctx)),
+    ...(await createRecordByIdLoader(deps, assessments, action)(ctx)),
     lang: ctx.state.lang,
   })
 
-export const assessmentCrumbs = (row: LoadedAssessment, t: Translate) => crumbsToAssessment(row, row.lang, t)
+export const assessmentCrumbs = (row: LoadedAssessment, t: Translate) => assessmentSubpageCrumbs(row, row.lang, t)
 
 /**
  * Returns a loader for the caller's audit unit. Without permission for `action`, users who can read assessments get

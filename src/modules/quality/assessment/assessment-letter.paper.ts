@@ -43,7 +43,7 @@ const defaultWording = `
  * The letter that reports a quality assessment's results to the Comptroller General's Department, after the governor
  * has seen them.
  */
-export const assessmentLetter: DocumentTemplate = {
+export const assessmentResultsLetterTemplate: DocumentTemplate = {
   name: assessmentLetterKind,
   view: 'quality/assessment/letter',
   async draw(deps, db, id) {
@@ -107,7 +107,7 @@ export async function readAssessmentReportContent(db: Reader, row: QualityAssess
  * Returns a warning for the signer if the printed improvement plan has rows without an owner or a due date. Changes
  * made after submission do not affect the printed plan.
  */
-export async function readPlanWarnings(db: Reader, id: string): Promise<Message[]> {
+export async function loadImprovementPlanWarnings(db: Reader, id: string): Promise<Message[]> {
   const content = await readAssessmentReportContent(db, await assessmentById(db, id))
   const count = content ? countImprovementsLackingOwnerOrDate(content.document) : 0
   return count === 0 ? [] : [{key: 'assessment.report.unplanned', values: {count}}]

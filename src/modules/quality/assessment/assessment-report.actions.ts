@@ -1,10 +1,10 @@
 import {isDeepStrictEqual} from 'node:util'
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {applyOfficeWording} from '#modules/audit'
+import {applyOfficeTemplateEdits} from '#modules/audit'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   listRecordDecisions,
   parseDecisionContent,
   submitForApproval,
@@ -20,7 +20,7 @@ import {
   isBeingAmended,
 } from './assessment.ts'
 import {buildAssessmentReportBody, extractComparableResults} from './assessment-document.ts'
-import {assessmentLetter} from './assessment-letter.paper.ts'
+import {assessmentResultsLetterTemplate} from './assessment-letter.paper.ts'
 import {scoresOfAssessments} from './practice-score.store.ts'
 import {readAssessmentReportData} from './read-report.ts'
 import {getManuallyEnteredVerdict} from './verdict.ts'
@@ -29,10 +29,15 @@ import {getManuallyEnteredVerdict} from './verdict.ts'
  * Freezes the report and submits it to the governor.
  * @throws Refusal conflict when the assessment is not concluded
  */
-export async function proposeAssessment(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+export async function proposeAssessment(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ApprovalSubmissionInput,
+): Promise<string> {
   const row = await assessments.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'concluded') throw conflict('assessment.problem.notConcluded')
-  const document = await applyOfficeWording(
+  const document = await applyOfficeTemplateEdits(
     tx.db,
     buildAssessmentReportBody(await readAssessmentReportData(tx.db, row)),
     id,
@@ -78,7 +83,7 @@ export async function reopenAssessmentReport(tx: Tx, id: string): Promise<void> 
  * Records the letter that sent the results to the Department. @throws Refusal conflict when the governor has not seen
  * them; invalid at `sentOn`
  */
-export async function sendAssessment(
+export async function recordAssessmentResultsSent(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -93,22 +98,22 @@ export async function sendAssessment(
   const isUnstated =
     row.sentOn === null && getManuallyEnteredVerdict(row, await scoresOfAssessments(tx.db, [id])) === null
   await assessments.change(tx, row, {sentOn, sentLetter, ...(isUnstated && {conclusion: null})}, 'sent')
-  await archiveIssuedDocument(tx, deps, assessmentLetter, id, {on: sentOn})
+  await archiveIssuedDocument(tx, deps, assessmentResultsLetterTemplate, id, {on: sentOn})
   const record = {subject: assessmentSubject, subjectId: id, unitId: row.unitId}
-  await attachSignedOriginal(tx, deps, {kind: assessmentLetter.name, subjectId: id, record}, original)
+  await attachSignedOriginal(tx, deps, {kind: assessmentResultsLetterTemplate.name, subjectId: id, record}, original)
 }
 
 /**
  * Withdraws an amendment and restores the report that the governor noted.
  * @throws Refusal conflict: the assessment's results now differ from that report
  */
-export const amendmentWithdrawal = assessments.withdrawal({
+export const assessmentAmendmentWithdrawal = assessments.withdrawal({
   action: 'propose',
   async apply(tx, row, {reason}: ReasonOnlyInput) {
     const noted = (await listRecordDecisions(tx.db, assessmentSubject, row.id)).find(({state}) => state === 'noted')
     if (!noted || !isAssessmentReportUnsubmitted(row)) throw conflict('assessment.problem.state')
     const reported = await readAssessmentReportData(tx.db, row)
-    const document = await applyOfficeWording(
+    const document = await applyOfficeTemplateEdits(
       tx.db,
       buildAssessmentReportBody(reported, parseDecisionContent(noted)),
       row.id,

@@ -6,17 +6,17 @@ import {buildAuditApprovalRequestForm, loadRecordWarningNotes} from '#modules/au
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showIssuedDocument,
+  signedOriginalFields,
   signerNote,
 } from '#services/documents'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, translatorFor, withdrawalForm} from '#web'
 import {buildFieldError} from '#web/fields'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
 import {
+  buildRecommendationFormValues,
   buildRecommendationRowsField,
   groupRecommendationFields,
-  recommendationValues,
   validateRecommendations,
 } from '../improvement/recommendation.fields.ts'
 import {findScoreBandForPercent} from '../standard/bands.ts'
@@ -33,12 +33,12 @@ import {
 import {
   assessmentDatesFields,
   assessmentSendingFields,
+  assessmentStartDateField,
   conclusionFields,
   discardAssessmentFields,
-  startsOnField,
   validateConclusionDates,
 } from './assessment.fields.ts'
-import {assessmentApproval, assessmentMemorandumTemplate} from './assessment.paper.ts'
+import {assessmentApprovalKind, assessmentMemorandumTemplate} from './assessment.paper.ts'
 import {requireVisibleAssessment} from './assessment.routes.ts'
 import {
   acceptsOverallVerdict,
@@ -49,14 +49,18 @@ import {
   isAssessmentCompleted,
   isBeingAmended,
   isOpenForScoring,
-  isPastPaperAssessment,
-  isReportedOnPaper,
+  isPriorYearAssessmentOnPaper,
   isSelfAssessment,
+  wasReportedToGovernorOnPaper,
 } from './assessment.ts'
 import {assessmentDatesCorrection} from './assessment-dates.actions.ts'
 import {assessmentCrumbs, type LoadedAssessment, loadAssessment} from './assessment-forms.ts'
-import {assessmentLetter, readPlanWarnings} from './assessment-letter.paper.ts'
-import {amendmentWithdrawal, proposeAssessment, sendAssessment} from './assessment-report.actions.ts'
+import {assessmentResultsLetterTemplate, loadImprovementPlanWarnings} from './assessment-letter.paper.ts'
+import {
+  assessmentAmendmentWithdrawal,
+  proposeAssessment,
+  recordAssessmentResultsSent,
+} from './assessment-report.actions.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import {incompletePracticesCallout} from './practice-rows.page.ts'
 import {sendAssessmentDraft, submitResponsesToAssessors} from './practice-score.actions.ts'
@@ -100,7 +104,7 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'preparing') throw conflict('assessment.problem.state')
     },
-    fields: {startsOn: startsOnField},
+    fields: {startsOn: assessmentStartDateField},
     run: (tx, {id}, {startsOn}) => startAssessment(tx, id, startsOn ?? tx.today),
     flash: 'assessment.said.started',
   })
@@ -111,7 +115,7 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'concluded') throw conflict('assessment.problem.notConcluded')
     },
-    ...buildAuditApprovalRequestForm(assessmentApproval, assessmentMemorandumTemplate.name, localisedName),
+    ...buildAuditApprovalRequestForm(assessmentApprovalKind, assessmentMemorandumTemplate.name, localisedName),
     run: (tx, {id}, input) => proposeAssessment(tx, deps, id, input),
     flash: 'audit.said.proposed',
   })
@@ -121,15 +125,20 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     requireOpen({state}) {
       if (state !== 'reported') throw conflict('assessment.problem.notReported')
     },
-    fields: {...assessmentSendingFields, ...originalFields},
+    fields: {...assessmentSendingFields, ...signedOriginalFields},
     page: ({id, sentOn}, t) => ({
-      callout: sentOn ? null : buildDraftLinksNotice(t, assessmentLetter.name, id, `${assessmentPath(id)}/letter`),
+      callout: sentOn
+        ? null
+        : buildDraftLinksNotice(t, assessmentResultsLetterTemplate.name, id, `${assessmentPath(id)}/letter`),
     }),
     questions: ({id}, {sentLetter, sentOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, sentLetter, sentOn, {kind: assessmentLetter.name, subjectId: id}),
+      listDuplicateRegistryNumberQuestions(deps.db, sentLetter, sentOn, {
+        kind: assessmentResultsLetterTemplate.name,
+        subjectId: id,
+      }),
     values: (row) => row,
     ...versionAndLead,
-    run: (tx, {id}, input, {version}) => sendAssessment(tx, deps, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => recordAssessmentResultsSent(tx, deps, id, {...input, version}),
     flash: 'assessment.said.sent',
   })
   form('dates', {
@@ -137,7 +146,7 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
     load: loadAssessment(deps, 'edit'),
     ...correctionForm(deps, assessmentDatesCorrection),
     fields: assessmentDatesFields,
-    adapt: (row) => (isReportedOnPaper(row) ? {} : {reportedOn: null}),
+    adapt: (row) => (wasReportedToGovernorOnPaper(row) ? {} : {reportedOn: null}),
     lead: versionAndLead.lead,
   })
   form('amend', {
@@ -150,7 +159,7 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
   form('dropAmendment', {
     path: `${assessmentRoute}/revision/removal`,
     load: loadAssessment(deps, 'propose'),
-    ...withdrawalForm(deps, amendmentWithdrawal),
+    ...withdrawalForm(deps, assessmentAmendmentWithdrawal),
     lead: versionAndLead.lead,
   })
   discardRoutes(router, deps)
@@ -184,13 +193,13 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     widgets: (row) => ({
       verdict: {optional: isSelfAssessment(row)},
       improvementPlanOn: row.onPaper ? {} : null,
-      reportedOn: isPastPaperAssessment(row, clock.today()) ? {} : null,
+      reportedOn: isPriorYearAssessmentOnPaper(row, clock.today()) ? {} : null,
     }),
     values: async (row) => ({
-      ...recommendationValues(await listAssessmentImprovements(db, row.id)),
+      ...buildRecommendationFormValues(await listAssessmentImprovements(db, row.id)),
       verdict: row.verdict,
       summary: row.summary,
-      completedOn: isPastPaperAssessment(row, clock.today()) ? row.dueOn : clock.today(),
+      completedOn: isPriorYearAssessmentOnPaper(row, clock.today()) ? row.dueOn : clock.today(),
     }),
     ...versionAndLead,
     page: (row, t) => (isSelfAssessment(row) || row.onPaper ? {} : {verb: t('assessment.conclusionForm.sign')}),
@@ -262,10 +271,10 @@ async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Pro
   const text = await loadUnconfirmedScaleWarning(deps.db, row.id, translator('th'))
   const t = translatorFor(ctx)
   const isUnsigned = drafting || (kind === 'print' && row.state !== 'reported')
-  const planWarnings = isUnsigned ? await readPlanWarnings(deps.db, row.id) : []
+  const planWarnings = isUnsigned ? await loadImprovementPlanWarnings(deps.db, row.id) : []
   const previous = kind === 'letter' && drafting ? await findPreviousLetter(deps.db, row) : null
   const warnings = isUnsigned ? await loadRecordWarningNotes(ctx, deps, assessmentSubject, row.id) : []
-  const notedOn = kind === 'print' && isReportedOnPaper(row) && row.reportedOn
+  const notedOn = kind === 'print' && wasReportedToGovernorOnPaper(row) && row.reportedOn
   const since = [
     ...(notedOn
       ? [signerNote(t, {key: 'assessment.report.notedOnPaper', values: {day: notedOn}}, assessmentPath(row.id))]
@@ -275,8 +284,14 @@ async function showDocument(ctx: Ctx, deps: Deps, kind: 'print' | 'letter'): Pro
     ...planWarnings.map((message) => signerNote(t, message)),
     ...(previous ? [{text: t('assessment.report.previousLetter'), href: previous.href}] : []),
   ]
-  await showIssuedDocument(ctx, deps, kind === 'letter' ? assessmentLetter : assessmentMemorandumTemplate, row.id, {
-    drafting,
-    since,
-  })
+  await showIssuedDocument(
+    ctx,
+    deps,
+    kind === 'letter' ? assessmentResultsLetterTemplate : assessmentMemorandumTemplate,
+    row.id,
+    {
+      drafting,
+      since,
+    },
+  )
 }

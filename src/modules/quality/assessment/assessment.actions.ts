@@ -1,20 +1,20 @@
-import {type Action, can, type Deps, type EventExtras, insertOrRefuse, type NewRow, type Tx} from '#core'
+import {type Action, can, type Deps, type ExtraEventFields, insertOrRejectDuplicate, type NewRow, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {withdrawReturnedRequest} from '#services/approvals'
-import {logBackdatedActionForAuditors, type OnPaperHandler} from '#services/from-paper'
+import {logBackdatedActionForAuditors, type PaperActionHandler} from '#services/from-paper'
 import {fiscalYearOf, type Lang} from '#thai'
 import {removeAssessorsAndSample} from '../assessor/selection.actions.ts'
 import {cycleSteps, deleteCycleSteps} from '../cycle/cycle.store.ts'
 import {buildPreparationSteps} from '../cycle/cycle.ts'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
-import {findLastPlanDate, isImprovementActive, isImprovementPlanned} from '../improvement/improvement.ts'
+import {findLatestImprovementPlanDate, isImprovementActive, isImprovementPlanned} from '../improvement/improvement.ts'
 import {
   removeRecommendations,
-  saveListedRecommendations,
-  saveScoredRecommendations,
+  saveRecommendationRows,
+  saveRecommendationsFromScores,
 } from '../improvement/recommendation.actions.ts'
-import {readEditionInUse} from '../standard/edition-choice.store.ts'
+import {loadUnitStandardsEdition} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {
   type AssessmentConclusionInput,
@@ -36,13 +36,13 @@ import {
   isBeingAmended,
   isFromExternalAssessorReport,
   isOpenForScoring,
-  isPastPaperAssessment,
+  isPriorYearAssessmentOnPaper,
   isSelfAssessment,
   selfAssessmentKind,
 } from './assessment.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
 import {deleteScores, practiceScores, scoresOfAssessments} from './practice-score.store.ts'
-import {calculateAssessmentResult, findMissingPracticePart, listEditionPractices} from './practice-score.ts'
+import {calculateAssessmentResult, findMissingPracticeScoreField, listEditionPractices} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {findVerdictThaiLabel} from './verdict.ts'
 
@@ -55,15 +55,15 @@ export const addAssessment = (
   action: Action<'QualityAssessment'>,
   row: NewRow<'qualityAssessment'>,
   verb: string,
-  more?: EventExtras,
+  more?: ExtraEventFields,
 ) =>
-  insertOrRefuse({execute: () => assessments.add(tx, action, row, verb, more)}, () =>
+  insertOrRejectDuplicate({execute: () => assessments.add(tx, action, row, verb, more)}, () =>
     invalidField('year', 'assessment.problem.there', {year: row.fiscalYear}),
   )
 
 async function readStartingEdition(tx: Tx, unitId: string, startsOn: string): Promise<string> {
   if (startsOn > tx.today) throw invalidField('startsOn', 'assessment.problem.future')
-  return (await readEditionInUse(tx.db, unitId, startsOn)).edition
+  return (await loadUnitStandardsEdition(tx.db, unitId, startsOn)).edition
 }
 
 /**
@@ -167,7 +167,7 @@ async function loadSelfAssessmentScores(tx: Tx, {unitId}: QualityAssessmentTable
  */
 export async function adoptCurrentStandardsEdition(tx: Tx, id: string, version: number): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
-  const next = await readEditionInUse(tx.db, row.unitId, tx.today)
+  const next = await loadUnitStandardsEdition(tx.db, row.unitId, tx.today)
   if (!isOpenForScoring(row) || isAssessmentCompleted(row) || next.edition === row.edition)
     throw conflict('assessment.problem.state')
   const rows = await scoresOfAssessments(tx.db, [id])
@@ -194,7 +194,7 @@ export async function discardAssessment(tx: Tx, id: string, {reason, version}: D
   await assessments.remove(tx, row, 'given-up', {reason})
 }
 
-export const assessmentCompletionOnPaperHandler: OnPaperHandler = {
+export const assessmentCompletionOnPaperHandler: PaperActionHandler = {
   label: 'assessment.completedAct',
   subject: assessmentSubject,
 }
@@ -213,15 +213,15 @@ export async function concludeAssessment(
   const row = await assessments.lockForUpdate(tx, id, 'conclude', version)
   if (!isOpenForScoring(row)) throw conflict('assessment.problem.notScoring')
   if (!hasUnitHadChanceToRespond(row)) throw conflict('assessment.problem.notHeard')
-  if (dates.reportedOn !== null && !isPastPaperAssessment(row, tx.today))
+  if (dates.reportedOn !== null && !isPriorYearAssessmentOnPaper(row, tx.today))
     throw invalidField('reportedOn', 'assessment.problem.toPropose')
   const rows = await scoresOfAssessments(tx.db, [id])
   const isOverall = (typedVerdict ?? overall) !== null && acceptsOverallVerdict(row, rows, tx.today)
   const verdict = typedVerdict ?? (isOverall ? findVerdictThaiLabel(row.edition, overall) : null)
   if (isOverall && verdict === null) throw invalidField('overall', 'form.choiceUnknown')
   if (!isOverall) requireCompleteScores(row, rows)
-  await saveScoredRecommendations(tx, row, rows)
-  await saveListedRecommendations(tx, row, recommendations)
+  await saveRecommendationsFromScores(tx, row, rows)
+  await saveRecommendationRows(tx, row, recommendations)
   const verdictByName = verdict && !isSelfAssessment(row) && row.onPaper === 0 ? tx.actor.name : null
   await completeAssessment(tx, deps, row, {
     result: {verdict, verdictByName, summary},
@@ -232,7 +232,7 @@ export async function concludeAssessment(
 
 function requireCompleteScores(row: QualityAssessmentTable, rows: readonly PracticeScoreTable[]): void {
   const {scale} = requireStandardsEdition(row.edition)
-  if (rows.some((each) => findMissingPracticePart(each, scale, row.onPaper === 0)))
+  if (rows.some((each) => findMissingPracticeScoreField(each, scale, row.onPaper === 0)))
     throw conflict('assessment.problem.incomplete')
   if (!calculateAssessmentResult(rows, scale)) throw conflict('assessment.problem.nothingCounts')
 }
@@ -241,7 +241,7 @@ type Completion = {
   result: Partial<QualityAssessmentTable>
   dates: ConclusionDates
   listsAllRecommendations: boolean
-  event?: EventExtras
+  event?: ExtraEventFields
 }
 
 /**
@@ -265,7 +265,7 @@ export async function completeAssessment(
   // Work out a default date for the improvement plan, used only if every action has been planned. A reopened assessment
   // keeps its existing plan date. Otherwise use the date on which the last action was planned, falling back to the
   // assessment's completion date.
-  const plannedOn = actions.length > 0 ? (row.improvementPlanOn ?? findLastPlanDate(actions)) : null
+  const plannedOn = actions.length > 0 ? (row.improvementPlanOn ?? findLatestImprovementPlanDate(actions)) : null
   const improvementPlanOn = dates.improvementPlanOn ?? (isPlanComplete ? (plannedOn ?? completedOn) : null)
   // The governor acknowledged the report on paper, so any recalled or returned approval request in Mukda is obsolete.
   if (reportedOn) await withdrawReturnedRequest(tx, assessmentSubject, row.id)

@@ -2,14 +2,17 @@
 import type {Translate} from '#core'
 import {mistakenlyAttachedScansField} from '#services/from-paper'
 import {correctionReason, field, type Input, type Option, type VersionedInput} from '#web'
-import {buildFieldError, choice, optionalChoice, optionalText, wholeNumber} from '#web/fields'
+import {buildFieldError, optionalChoice, optionalText, requiredChoice, wholeNumber} from '#web/fields'
 import {buildRecommendationRowsField} from '../improvement/recommendation.fields.ts'
 import type {ScoringScale} from '../standard/standard.ts'
 import {externalAssessmentMethods} from './assessment.ts'
 import {externalAssessmentKinds} from './external-kind.ts'
 import {isLowScore, listAllowedScores} from './practice-score.ts'
 
-export const yearField = field.custom({kind: 'select', label: 'audit.fiscalYear', blank: null}, wholeNumber(2550, 2650))
+export const assessmentFiscalYearField = field.custom(
+  {kind: 'select', label: 'audit.fiscalYear', blank: null},
+  wholeNumber(2550, 2650),
+)
 
 const formOptions = (t: Translate) =>
   externalAssessmentMethods.map((value) => ({
@@ -19,12 +22,15 @@ const formOptions = (t: Translate) =>
   }))
 
 export const externalAssessmentFields = {
-  kind: field.custom({kind: 'radios', label: 'assessment.kind'}, choice(externalAssessmentKinds.map(({kind}) => kind))),
+  kind: field.custom(
+    {kind: 'radios', label: 'assessment.kind'},
+    requiredChoice(externalAssessmentKinds.map(({kind}) => kind)),
+  ),
   form: field.custom(
     {kind: 'radios', label: 'assessment.form.title', options: formOptions},
-    choice(externalAssessmentMethods),
+    requiredChoice(externalAssessmentMethods),
   ),
-  year: yearField,
+  year: assessmentFiscalYearField,
   dueOn: field.date({label: 'assessment.dueOn', help: 'assessment.dueOnHelp'}),
 }
 export type NewExternalAssessment = Input<typeof externalAssessmentFields>
@@ -56,7 +62,7 @@ const checkConclusion = ({completedOn, ...after}: Partial<ConclusionDates>) =>
     return completedOn && day && day < completedOn ? [buildFieldError(name, 'assessment.problem.beforeCompleted')] : []
   })
 
-export const startsOnField = field.actDay({
+export const assessmentStartDateField = field.actDay({
   label: 'assessment.fact.startsOn',
   help: 'assessment.help.emptyIsToday',
   optional: true,
@@ -84,7 +90,7 @@ export const receivedReportFields = {
   reason: field.asRemovableField(correctionReason),
   recommendations: conclusionFields.recommendations,
 }
-export type ReceivedReport = Input<typeof receivedReportFields>
+export type ReceivedAssessorReportInput = Input<typeof receivedReportFields>
 
 /** Validates the dates of a conclusion against today and against each other. */
 export const validateConclusionDates = (dates: Partial<ConclusionDates>, today: string) => [
@@ -101,7 +107,7 @@ export const assessmentDatesFields = {
   reportedOn: field.actDay({label: 'assessment.fact.reportedOn', optional: true}),
   reason: correctionReason,
 }
-export type CorrectedDates = Input<typeof assessmentDatesFields>
+export type AssessmentDatesCorrectionInput = Input<typeof assessmentDatesFields>
 
 export const assessmentSendingFields = {
   sentLetter: field.text(255, {label: 'assessment.sentLetter'}),

@@ -16,16 +16,16 @@ import {assessorNotesPath} from '../note/assessor-note.ts'
 import {samplePath} from '../sample/engagement-sample.ts'
 import type {StandardsEdition} from '../standard/standard.ts'
 import {
-  acceptsReceivedReport,
   assessmentPath,
   assessmentsPath,
   canAmendAssessment,
   canHavePendingPreparationSteps,
+  canRecordAssessorReport,
   canReopenAssessment,
   hasUnitHadChanceToRespond,
   isAssessmentCompleted,
   isAssessmentReportUnsubmitted,
-  isAssessorsTurn,
+  isAwaitingAssessorAction,
   isBeingAmended,
   isFromExternalAssessorReport,
   isOpenForScoring,
@@ -35,7 +35,7 @@ import {
 } from './assessment.ts'
 import {assessmentBadge, assessmentListCrumbs, assessmentName} from './assessment-text.page.ts'
 import {buildDraftResultsCallout, buildPracticeGroups, incompletePracticesCallout} from './practice-rows.page.ts'
-import {calculateAssessmentResult, findPracticePartBlockingDraft} from './practice-score.ts'
+import {calculateAssessmentResult, findScoreFieldRequiredForDraft} from './practice-score.ts'
 import type {PreviousLetter} from './previous-letter.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 import {getManuallyEnteredVerdict} from './verdict.ts'
@@ -47,7 +47,7 @@ function buildAssessorGuide(
   {row, steps}: {row: QualityAssessmentTable; steps: readonly unknown[] | null},
   {t}: PageViewerContext,
 ) {
-  if (steps !== null || isSelfAssessment(row) || !isAssessorsTurn(row.state)) return []
+  if (steps !== null || isSelfAssessment(row) || !isAwaitingAssessorAction(row.state)) return []
   const link = (key: string, href: string) => ({
     label: t(`assessment.guide.${key}`),
     note: t(`assessment.guide.${key}Note`),
@@ -167,7 +167,7 @@ function buildPageActions(read: AssessmentPageData, {ability, t}: PageViewerCont
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   const open = isOpenForScoring(row)
   const {version} = row
-  const scored = !scores.some((each) => findPracticePartBlockingDraft(each, read.by.scale))
+  const scored = !scores.some((each) => findScoreFieldRequiredForDraft(each, read.by.scale))
   const complete = incompletePracticesCallout(read, t) === null
   const isSendable = row.state === 'reported' && !isSelfAssessment(row)
   const item = (key: string, icon: string, path: string) => ({label: t(key), icon, href: `${pagePath}/${path}`})
@@ -187,7 +187,7 @@ function buildPageActions(read: AssessmentPageData, {ability, t}: PageViewerCont
     score: open && may('score') ? `${pagePath}/scores` : null,
     complete,
     record:
-      acceptsReceivedReport(row) && !isAssessmentCompleted(row) && may('edit') ? receivedReportPath(row.id) : null,
+      canRecordAssessorReport(row) && !isAssessmentCompleted(row) && may('edit') ? receivedReportPath(row.id) : null,
     conclude: open && hasUnitHadChanceToRespond(row) && may('conclude') ? `${pagePath}/conclusion` : null,
     sendDraft:
       row.state === 'scoring' && !isSelfAssessment(row) && row.onPaper === 0 && scored && may('conclude')
@@ -220,7 +220,7 @@ function recordingLinks(row: QualityAssessmentTable) {
     [
       'assessment.receivedReport.correct',
       'received-report',
-      isFromExternalAssessorReport(row) && acceptsReceivedReport(row),
+      isFromExternalAssessorReport(row) && canRecordAssessorReport(row),
     ],
     ['assessment.withdrawReport.title', 'received-report/withdrawal', mayWithdrawReport(row)],
   ] as const

@@ -2,7 +2,7 @@
 
 import {type Reader, translator} from '#core'
 import {
-  applyOfficeWording,
+  applyOfficeTemplateEdits,
   defineAuditMemorandum,
   deputyApprovalRoute,
   governorApprovalRoute,
@@ -12,7 +12,7 @@ import {type ApprovalKind, type ApprovalRequest, diffDocumentLines, listRecordDe
 import {assessmentById, assessments} from './assessment.store.ts'
 import {assessmentApprovalKindName, assessmentPath, assessmentSubject} from './assessment.ts'
 import {buildAssessmentReportBody} from './assessment-document.ts'
-import {readAssessmentReportContent, readPlanWarnings} from './assessment-letter.paper.ts'
+import {loadImprovementPlanWarnings, readAssessmentReportContent} from './assessment-letter.paper.ts'
 import {applyAssessmentDecision, proposeAssessment, reopenAssessmentReport} from './assessment-report.actions.ts'
 import {readAssessmentReportData} from './read-report.ts'
 import {loadUnconfirmedScaleWarning} from './scale-caveat.ts'
@@ -28,7 +28,7 @@ export const assessmentMemorandumTemplate = defineAuditMemorandum({
   },
 })
 
-export const assessmentApproval: ApprovalKind = {
+export const assessmentApprovalKind: ApprovalKind = {
   isFromUnitHead: true,
   label: 'assessment.report.one',
   subject: assessmentSubject,
@@ -40,11 +40,11 @@ export const assessmentApproval: ApprovalKind = {
     if (!row) return []
     const [request] = await listRecordDecisions(db, assessmentSubject, subjectId)
     const body = buildAssessmentReportBody(await readAssessmentReportData(db, row), document)
-    return diffDocumentLines(document, await applyOfficeWording(db, body, subjectId, request?.id))
+    return diffDocumentLines(document, await applyOfficeTemplateEdits(db, body, subjectId, request?.id))
   },
   earliestDay: async (db, id) => (await assessmentById(db, id))?.completedOn,
   warnings: async ({db}, id, lang) =>
-    (await readPlanWarnings(db, id)).map(({key, values}) => translator(lang)(key, values)),
+    (await loadImprovementPlanWarnings(db, id)).map(({key, values}) => translator(lang)(key, values)),
   doubt: loadUnconfirmedScaleWarning,
   printed: assessmentMemorandumTemplate,
   requireAuthor: assessmentMemorandumTemplate.requireAuthor,

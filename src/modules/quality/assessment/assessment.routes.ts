@@ -8,7 +8,7 @@ import {fiscalYearOf, formatDay} from '#thai'
 import {
   type Ctx,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   loadRecordPanels,
   type PageViewerContext,
@@ -18,7 +18,7 @@ import {
   translatorFor,
 } from '#web'
 import {buildAssessmentTimelinePanel} from '../cycle/cycle.page.ts'
-import {stepsOfAssessment} from '../cycle/cycle.store.ts'
+import {listAssessmentPreparationSteps} from '../cycle/cycle.store.ts'
 import type {AssessmentCycle} from '../cycle/cycle.ts'
 import {loadAssessmentCycle} from '../cycle/unit-cycle.ts'
 import {
@@ -28,10 +28,10 @@ import {
   readFollowUps,
 } from '../improvement/improvement.store.ts'
 import {qualityTabs} from '../quality-tabs.ts'
-import {readEditionInUse} from '../standard/edition-choice.store.ts'
+import {loadUnitStandardsEdition} from '../standard/edition-choice.store.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {beginSelfAssessment, prepareExternalAssessment} from './assessment.actions.ts'
-import {externalAssessmentFields, startsOnField, yearField} from './assessment.fields.ts'
+import {assessmentFiscalYearField, assessmentStartDateField, externalAssessmentFields} from './assessment.fields.ts'
 import {assessmentPage} from './assessment.page.ts'
 import {assessments, listUnitAssessments, visibleAssessments} from './assessment.store.ts'
 import {
@@ -128,7 +128,7 @@ async function loadAssessments(ctx: Ctx, deps: Deps) {
   const scores = await scoresOfAssessments(deps.db, pluckIds(rows.filter(isAssessmentCompleted)))
   const [unit] = await listOwnAuditUnits(deps.db, ability, 'read', 'ImprovementAction')
   const cycle = unit ? await loadAssessmentCycle(deps, unit.id) : null
-  return assessmentsPage({rows, scores, cycle}, getPageReader(ctx, deps))
+  return assessmentsPage({rows, scores, cycle}, getPageViewerContext(ctx, deps))
 }
 
 /**
@@ -153,12 +153,12 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
    * result. A missing or future year gives the current fiscal year.
    */
   const linkedYear = (ctx: Ctx) =>
-    Math.min(yearField.schema.safeParse(parseQueryParams(ctx).year).data ?? thisYear(), thisYear())
+    Math.min(assessmentFiscalYearField.schema.safeParse(parseQueryParams(ctx).year).data ?? thisYear(), thisYear())
   form('newSelf', {
     path: `${assessmentsPath}/new`,
     postTo: assessmentsPath,
     load: loadAuditUnit(deps, 'prepare'),
-    fields: {year: yearField, startsOn: startsOnField},
+    fields: {year: assessmentFiscalYearField, startsOn: assessmentStartDateField},
     suggest: (_, ctx) => ({year: String(linkedYear(ctx))}),
     async widgets(_, t, ctx) {
       const own = (await visibleAssessments(deps.db, ctx.state.caller.ability)).filter(isSelfAssessment)
@@ -206,7 +206,12 @@ async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   const which: AssessmentComparisonFilter = assessmentComparisonFilters.find((each) => each === requested) ?? 'all'
   const rows = pickAssessmentsToCompare(await visibleAssessments(deps.db, ability), which)
   const scores = await scoresOfAssessments(deps.db, pluckIds(rows))
-  show(ctx, deps, 'quality/assessment/comparison', comparisonPage({rows, scores, which}, getPageReader(ctx, deps)))
+  show(
+    ctx,
+    deps,
+    'quality/assessment/comparison',
+    comparisonPage({rows, scores, which}, getPageViewerContext(ctx, deps)),
+  )
 }
 
 async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
@@ -219,7 +224,7 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
   const actions = isAssessmentCompleted(row) ? await listAssessmentImprovements(db, id) : null
   const today = deps.clock.today()
   const prepared = unitSide && !isSelfAssessment(row)
-  const inUse = await readEditionInUse(db, unitId, today)
+  const inUse = await loadUnitStandardsEdition(db, unitId, today)
   const details = {
     row,
     // An assessment's edition of the standards is fixed when the assessors start. During preparation, the page shows
@@ -227,7 +232,7 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     by: row.state === 'preparing' ? inUse : requireStandardsEdition(row.edition),
     scores: await scoresOfAssessments(db, [id]),
     isScaleChecked: await isQualityRatingScaleVerified(db),
-    steps: prepared ? await stepsOfAssessment(db, id) : null,
+    steps: prepared ? await listAssessmentPreparationSteps(db, id) : null,
     ofUnit: prepared ? await listUnitAssessments(db, unitId) : [],
     actions: actions && (await clearDepartedOwners(db, actions, today)),
     followUps: unitSide ? null : await readFollowUps(db, pluckIds(actions ?? [])),
@@ -243,5 +248,5 @@ async function showAssessment(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await loadRecordPanels(deps, caller, {subject: 'QualityAssessment', id}, lang),
     history: await loadTimeline(deps, caller, 'QualityAssessment', id, lang),
   }
-  show(ctx, deps, 'quality/assessment/show', assessmentPage(details, getPageReader(ctx, deps)))
+  show(ctx, deps, 'quality/assessment/show', assessmentPage(details, getPageViewerContext(ctx, deps)))
 }

@@ -117,14 +117,14 @@ const awaitingHeadQuery = cachedQuery((db: Reader, {unitIds}: {unitIds: readonly
  * Lists the assessments that await the heads of these units: fully scored self-assessments to conclude, and concluded
  * assessments to report.
  */
-export const listAssessmentsAwaitingHead = async (
+export const listAssessmentsAwaitingChiefAuditor = async (
   db: Reader,
   unitIds: readonly string[],
 ): Promise<Pick<QualityAssessmentTable, 'id' | 'state' | 'kind' | 'fiscalYear'>[]> =>
   unitIds.length === 0 ? [] : awaitingHeadQuery(db, {unitIds})
 
 /** The assessed unit of each assessment, by the assessment's id. */
-export async function mapAssessedUnitIds(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
+export async function loadUnitIdByAssessmentId(db: Reader, ids: readonly string[]): Promise<Map<string, string>> {
   if (ids.length === 0) return new Map()
   const rows = await db
     .selectFrom('qualityAssessment')

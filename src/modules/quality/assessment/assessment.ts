@@ -19,7 +19,7 @@ export const isSelfAssessment = ({kind}: Pick<QualityAssessmentTable, 'kind'>): 
 export const isOpenForScoring = ({state}: Pick<Row, 'state'>): boolean => state === 'scoring' || state === 'finalising'
 
 /** Whether it is the assessors' turn: to prepare themselves, to score or to conclude. */
-export const isAssessorsTurn = (state: AssessmentState): boolean =>
+export const isAwaitingAssessorAction = (state: AssessmentState): boolean =>
   state === 'preparing' || state === 'scoring' || state === 'finalising'
 
 /**
@@ -41,7 +41,7 @@ export const isAssessmentReportUnsubmitted = ({state}: Pick<Row, 'state'>): bool
  * Whether the assessment was made on paper in a past fiscal year. The governor may then have seen its report on paper
  * too.
  */
-export const isPastPaperAssessment = (
+export const isPriorYearAssessmentOnPaper = (
   {onPaper, fiscalYear}: Pick<QualityAssessmentTable, 'onPaper' | 'fiscalYear'>,
   today: Day,
 ) => onPaper === 1 && fiscalYear < fiscalYearOf(today)
@@ -54,21 +54,21 @@ export const acceptsOverallVerdict = (
   row: QualityAssessmentTable,
   scores: readonly PracticeScoreTable[],
   today: Day,
-): boolean => isPastPaperAssessment(row, today) && scores.every(({score}) => score === null)
+): boolean => isPriorYearAssessmentOnPaper(row, today) && scores.every(({score}) => score === null)
 
 /**
  * Whether a concluded assessment, or an assessment reported on paper, can be reopened for correction. A report that the
  * governor has seen in Mukda must be amended instead.
  */
 export const canReopenAssessment = (row: QualityAssessmentTable): boolean =>
-  !isFromExternalAssessorReport(row) && (row.state === 'concluded' || isReportedOnPaper(row))
+  !isFromExternalAssessorReport(row) && (row.state === 'concluded' || wasReportedToGovernorOnPaper(row))
 
 /** Whether a report that the governor has already seen is being amended. The dates of the first report remain valid. */
 export const isBeingAmended = ({state, reportedOn}: Pick<QualityAssessmentTable, 'state' | 'reportedOn'>): boolean =>
   reportedOn !== null && state !== 'reported'
 
 export const canAmendAssessment = (row: QualityAssessmentTable): boolean =>
-  row.state === 'reported' && !isReportedOnPaper(row)
+  row.state === 'reported' && !wasReportedToGovernorOnPaper(row)
 
 export const isAssessmentCompleted = ({completedOn}: Pick<QualityAssessmentTable, 'completedOn'>): boolean =>
   completedOn !== null
@@ -86,7 +86,7 @@ export const externalAssessmentMethods = ['full', 'validated-self-assessment'] a
  * Whether the governor saw the report on paper, so that `reportedOn` was entered with the conclusion and does not come
  * from an approval request.
  */
-export const isReportedOnPaper = (row: Pick<QualityAssessmentTable, 'state' | 'decisionId'>): boolean =>
+export const wasReportedToGovernorOnPaper = (row: Pick<QualityAssessmentTable, 'state' | 'decisionId'>): boolean =>
   row.state === 'reported' && row.decisionId === null
 
 /**
@@ -116,10 +116,10 @@ export const isFromExternalAssessorReport = ({assessorNames}: Pick<QualityAssess
  * Whether a report received from the assessors can be recorded. Such a report never replaces a verdict that assessors
  * signed in Mukda, or a verdict submitted to the governor.
  */
-export const acceptsReceivedReport = (row: QualityAssessmentTable): boolean =>
+export const canRecordAssessorReport = (row: QualityAssessmentTable): boolean =>
   !isSelfAssessment(row) &&
-  (isAssessmentReportUnsubmitted(row) || isReportedOnPaper(row)) &&
+  (isAssessmentReportUnsubmitted(row) || wasReportedToGovernorOnPaper(row)) &&
   (!isAssessmentCompleted(row) || isFromExternalAssessorReport(row) || row.onPaper === 1)
 
 export const mayWithdrawReport = (row: QualityAssessmentTable): boolean =>
-  isFromExternalAssessorReport(row) && acceptsReceivedReport(row) && !isBeingAmended(row) && row.sentOn === null
+  isFromExternalAssessorReport(row) && canRecordAssessorReport(row) && !isBeingAmended(row) && row.sentOn === null

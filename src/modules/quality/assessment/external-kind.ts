@@ -32,7 +32,7 @@ export type ExternalAssessmentKind = {
 export const externalAssessmentKinds: readonly ExternalAssessmentKind[] = table.kinds
 
 /** How many months before an external assessment is due the unit and the governor are warned. */
-export const assessmentWarningMonths: number = table.warnMonths
+export const assessmentDueWarningMonths: number = table.warnMonths
 
 export const findExternalAssessmentKind = (kind: string): ExternalAssessmentKind | undefined =>
   externalAssessmentKinds.find((each) => each.kind === kind)

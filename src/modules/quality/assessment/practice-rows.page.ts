@@ -8,12 +8,12 @@ import {assessmentPath, hasUnitHadChanceToRespond, isOpenForScoring, isSelfAsses
 import {shortScoreBadge} from './assessment-text.page.ts'
 import {
   averageScoresByStandard,
-  findMissingPracticePart,
-  findPracticePartBlockingDraft,
+  findMissingPracticeScoreField,
+  findScoreFieldRequiredForDraft,
   highestScaleScore,
   isLowScore,
   listEditionPractices,
-  type MissingPracticePart,
+  type MissingPracticeScoreField,
 } from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
@@ -62,7 +62,7 @@ const maxListed = 10
  */
 export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageData, t: Translate) {
   if (!isOpenForScoring(row)) return null
-  const lacking = (of: (score: PracticeScoreTable) => MissingPracticePart | null) =>
+  const lacking = (of: (score: PracticeScoreTable) => MissingPracticeScoreField | null) =>
     listEditionPractices(by).flatMap(({practice}) => {
       const score = scores.find((each) => each.practice === practice.code)
       const lack = score ? of(score) : null
@@ -70,11 +70,13 @@ export function incompletePracticesCallout({row, by, scores}: PracticeRowsPageDa
     })
   const forDraft = hasUnitHadChanceToRespond(row)
     ? []
-    : lacking((score) => findPracticePartBlockingDraft(score, by.scale))
+    : lacking((score) => findScoreFieldRequiredForDraft(score, by.scale))
   const lacks =
-    forDraft.length > 0 ? forDraft : lacking((score) => findMissingPracticePart(score, by.scale, row.onPaper === 0))
+    forDraft.length > 0
+      ? forDraft
+      : lacking((score) => findMissingPracticeScoreField(score, by.scale, row.onPaper === 0))
   if (lacks.length === 0) return null
-  const textOf = (lack: MissingPracticePart, code: string) =>
+  const textOf = (lack: MissingPracticeScoreField, code: string) =>
     t(`assessment.lack.${lack === 'remedy' && !isSelfAssessment(row) ? 'gap' : lack}`, {code})
   return {
     tone: 'info',

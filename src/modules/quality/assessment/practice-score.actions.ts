@@ -1,11 +1,11 @@
-import {assertUnchanged, hasChangedFields, type Tx} from '#core'
+import {assertVersionUnchanged, hasChangedFields, type Tx} from '#core'
 import {conflict, invalid, notFound, orNotFound, type Problem, Refusal} from '#lib'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import type {PracticeScoreInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {isOpenForScoring} from './assessment.ts'
 import {practiceScores, saveDraftScores, scoresOfAssessments} from './practice-score.store.ts'
-import {findPracticePartBlockingDraft, listEditionPractices, scoreFingerprint} from './practice-score.ts'
+import {findScoreFieldRequiredForDraft, listEditionPractices, scoreFingerprint} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 /**
@@ -26,7 +26,7 @@ const recordedByColumns = ({now, actor}: Tx) => ({recordedAt: now, recordedByNam
 async function requireScoreRow(tx: Tx, id: string, practice: string, version: number): Promise<PracticeScoreTable> {
   const row = (await scoresOfAssessments(tx.db, [id])).find((each) => each.practice === practice)
   if (!row) throw notFound()
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   return row
 }
 
@@ -83,7 +83,7 @@ export async function sendAssessmentDraft(tx: Tx, id: string, version: number): 
   const rows = await scoresOfAssessments(tx.db, [id])
   if (rows.some(({score}) => score === null)) throw conflict('assessment.problem.incomplete')
   const {scale} = requireStandardsEdition(row.edition)
-  const codes = rows.filter((each) => findPracticePartBlockingDraft(each, scale)).map(({practice}) => practice)
+  const codes = rows.filter((each) => findScoreFieldRequiredForDraft(each, scale)).map(({practice}) => practice)
   if (codes.length > 0)
     throw new Refusal('conflict', {key: 'assessment.problem.lowWithoutGap', values: {codes: codes.sort().join(', ')}})
   await saveDraftScores(tx.db, id)

@@ -1,10 +1,10 @@
 import {type Action, can, type Translate} from '#core'
 import type {Lang} from '#thai'
-import {callout, type PageViewerContext, type Panel, pageHead, rowField, type ShownForm} from '#web'
+import {callout, type FormViewContext, type PageViewerContext, type Panel, pageHead, rowField} from '#web'
 import {improvementRows} from '../improvement/improvement-rows.page.ts'
 import type {ImprovementActionTable} from '../improvement/tables.ts'
-import {percentText} from '../readiness/readiness.page.ts'
-import {type Readiness, standardReadinessPercent} from '../readiness/readiness.ts'
+import {formatReadinessPercent} from '../readiness/readiness.page.ts'
+import {type ReadinessByStandard, standardReadinessPercent} from '../readiness/readiness.ts'
 import {buildEvidencePanel, type EvidencePanelData} from '../readiness/shown-evidence.page.ts'
 import type {StandardsEdition} from '../standard/standard.ts'
 import {assessmentPath, isOpenForScoring, isSelfAssessment} from './assessment.ts'
@@ -28,10 +28,10 @@ export type PracticePageData = {
   panels: readonly Panel[]
 }
 
-export const practicePartLabelKey = (row: QualityAssessmentTable, part: string) =>
+export const practiceScoreFieldLabelKey = (row: QualityAssessmentTable, part: string) =>
   `assessment.part.${isSelfAssessment(row) ? 'self' : 'external'}.${part}`
 
-export const crumbsToAssessment = (row: QualityAssessmentTable, lang: Lang, t: Translate) => [
+export const assessmentSubpageCrumbs = (row: QualityAssessmentTable, lang: Lang, t: Translate) => [
   ...assessmentListCrumbs(t),
   {label: assessmentName(row, lang, t), href: assessmentPath(row.id)},
 ]
@@ -55,7 +55,7 @@ export function practicePage(
   const may = (action: Action<'QualityAssessment'>) => can(ability, action, 'QualityAssessment', row)
   return {
     title: `${practice.code} ${practice[lang]}`,
-    crumbs: [...crumbsToAssessment(row, lang, t), {label: practice.code, href: null}],
+    crumbs: [...assessmentSubpageCrumbs(row, lang, t), {label: practice.code, href: null}],
     lead: t('assessment.ofStandard', {code: standard.code, name: standard[lang]}),
     badge: scoreBadge(score.score, by.scale, lang, t),
     draft:
@@ -65,7 +65,7 @@ export function practicePage(
     edit: isOpenForScoring(row) && may('score') ? `${path}/edit` : null,
     answer: row.state === 'answering' && may('answer') ? `${path}/answer` : null,
     parts: [
-      ...texts.map((part) => ({id: part, label: t(practicePartLabelKey(row, part)), text: score[part]})),
+      ...texts.map((part) => ({id: part, label: t(practiceScoreFieldLabelKey(row, part)), text: score[part]})),
       ...(isSelfAssessment(row) ? [] : [{id: 'answer', label: t('assessment.part.answer'), text: score.answer}]),
     ],
     before: before.map((each) => ({
@@ -86,21 +86,21 @@ type ScoreTablePageData = {
   by: StandardsEdition
   scores: readonly PracticeScoreTable[]
   /** How well the audit unit meets each standard today, as calculated from the records in Mukda. */
-  shown: Readiness
+  shown: ReadinessByStandard
   /** The scores of the assessment before this one. */
   before: readonly PracticeScoreTable[]
 }
 
 export function scoreTablePage(
   {row, by, scores, shown: readiness, before}: ScoreTablePageData,
-  {form, state: formState}: ShownForm,
+  {form, state: formState}: FormViewContext,
   {lang, t}: PageViewerContext,
 ) {
   const found = new Map(scores.map((each) => [each.practice, each]))
   const items = listEditionPractices(by).filter(({practice}) => found.has(practice.code))
   const path = assessmentPath(row.id)
   return {
-    ...pageHead(t('assessment.scoreTable.title'), ...crumbsToAssessment(row, lang, t)),
+    ...pageHead(t('assessment.scoreTable.title'), ...assessmentSubpageCrumbs(row, lang, t)),
     lead: t('assessment.scoreTable.lead'),
     refused: formState.refused && callout('attention', t(formState.refused.key, formState.refused.values)),
     form,
@@ -121,7 +121,7 @@ export function scoreTablePage(
       code: practice.code,
       name: practice[lang],
       hints: [
-        ...(percent === null ? [] : [t('assessment.scoreTable.shown', {percent: percentText(percent, t)})]),
+        ...(percent === null ? [] : [t('assessment.scoreTable.shown', {percent: formatReadinessPercent(percent, t)})]),
         ...(last === null
           ? []
           : [t('assessment.scoreTable.before', {score: shortScoreBadge(last, by.scale, lang, t).label})]),

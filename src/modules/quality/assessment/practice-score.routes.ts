@@ -7,7 +7,7 @@ import {
   type Ctx,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   loadRecordPanels,
   type Routes,
   rowField,
@@ -17,7 +17,7 @@ import {
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {readEarlierImprovements} from '../improvement/improvement.store.ts'
 import {readReadiness} from '../readiness/read-readiness.ts'
-import {buildEvidencePanel, listAddedEvidence} from '../readiness/shown-evidence.page.ts'
+import {buildEvidencePanel, listManuallyAddedEvidence} from '../readiness/shown-evidence.page.ts'
 import type {Standard} from '../standard/standard.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {buildScoreTableField, practiceFields, practiceScoreSchema, validateGapAndRemedy} from './assessment.fields.ts'
@@ -33,9 +33,9 @@ import {
   savePracticeScore,
   savePracticeScores,
 } from './practice-score.actions.ts'
-import {type PracticePageData, practicePage, practicePartLabelKey, scoreTablePage} from './practice-score.page.ts'
-import {scoresOfAssessments, suggestPreviousReasons} from './practice-score.store.ts'
-import {findPracticePartBlockingDraft, listEditionPractices} from './practice-score.ts'
+import {type PracticePageData, practicePage, practiceScoreFieldLabelKey, scoreTablePage} from './practice-score.page.ts'
+import {scoresOfAssessments, suggestPreviousScoreJustifications} from './practice-score.store.ts'
+import {findScoreFieldRequiredForDraft, listEditionPractices} from './practice-score.ts'
 import type {PracticeScoreTable, QualityAssessmentTable} from './tables.ts'
 
 const assessmentRoute = `${assessmentsPath}/:id`
@@ -71,7 +71,7 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
         row,
         by: requireStandardsEdition(row.edition),
         scores,
-        offers: await suggestPreviousReasons(deps.db, row, scores),
+        offers: await suggestPreviousScoreJustifications(deps.db, row, scores),
       }
     },
     requireOpen: ({row}) => requireScoring(row),
@@ -97,7 +97,7 @@ function scoreTableRoutes(router: Routes, deps: Deps): void {
       const today = deps.clock.today()
       const shown = (await readReadiness(deps, {unitId: row.unitId, days: [today], years: 1})).get(today) ?? new Map()
       const before = await scoresOfAssessments(deps.db, pluckIds((await assessmentsBefore(ctx, deps, row)).slice(0, 1)))
-      return scoreTablePage({row, by, scores, shown, before}, shownForm, getPageReader(ctx, deps))
+      return scoreTablePage({row, by, scores, shown, before}, shownForm, getPageViewerContext(ctx, deps))
     },
     run(tx, {row, offers}, {rows}, {ctx}) {
       // Rows that were not sent are left as they are.
@@ -128,7 +128,10 @@ async function withPractice<Row extends QualityAssessmentTable>(ctx: Ctx, {db}: 
 function practiceFormRoutes(router: Routes, deps: Deps): void {
   const loadFor = (action: 'score' | 'answer') => async (ctx: Ctx) => {
     const found = await withPractice(ctx, deps, await loadAssessment(deps, action)(ctx))
-    return {...found, offer: (await suggestPreviousReasons(deps.db, found.row, [found.score])).get(found.practice.code)}
+    return {
+      ...found,
+      offer: (await suggestPreviousScoreJustifications(deps.db, found.row, [found.score])).get(found.practice.code),
+    }
   }
   const form = formGroup(router, deps, {
     messages: 'assessment',
@@ -144,10 +147,13 @@ function practiceFormRoutes(router: Routes, deps: Deps): void {
     widgets: ({row, by, offer}, t) => ({
       keepReason: offerWidget(offer),
       score: {options: scoreOptions(by.scale, row.lang, t)},
-      reason: {label: practicePartLabelKey(row, 'reason'), ...(row.onPaper === 0 && {help: 'assessment.reasonHelp'})},
-      evidence: {label: practicePartLabelKey(row, 'evidence')},
-      gap: {label: practicePartLabelKey(row, 'gap')},
-      remedy: {label: practicePartLabelKey(row, 'remedy')},
+      reason: {
+        label: practiceScoreFieldLabelKey(row, 'reason'),
+        ...(row.onPaper === 0 && {help: 'assessment.reasonHelp'}),
+      },
+      evidence: {label: practiceScoreFieldLabelKey(row, 'evidence')},
+      gap: {label: practiceScoreFieldLabelKey(row, 'gap')},
+      remedy: {label: practiceScoreFieldLabelKey(row, 'remedy')},
     }),
     values: ({score}) => score,
     version: ({score}) => score.version,
@@ -158,7 +164,7 @@ function practiceFormRoutes(router: Routes, deps: Deps): void {
     }),
     view: 'quality/assessment/practice-form',
     async model({row, standard}, {page}, ctx) {
-      const reader = getPageReader(ctx, deps)
+      const reader = getPageViewerContext(ctx, deps)
       return {
         ...(await page()),
         evidence: buildEvidencePanel(standard, await readStandardEvidence(deps, row, standard, reader.t), reader),
@@ -233,7 +239,7 @@ async function readStandardEvidence(deps: Deps, row: QualityAssessmentTable, sta
   const past = await readReadiness(deps, {unitId: row.unitId, days: evidenceDates(row, deps.clock.today()), years: 1})
   return {
     past,
-    files: await listFileViewsByRecord(deps, evidenceSubject, pluckIds(listAddedEvidence(standard, past)), t),
+    files: await listFileViewsByRecord(deps, evidenceSubject, pluckIds(listManuallyAddedEvidence(standard, past)), t),
   }
 }
 
@@ -251,7 +257,12 @@ const isBefore = (each: QualityAssessmentTable, row: QualityAssessmentTable): bo
   each.completedOn !== null && each.id !== row.id && each.edition === row.edition && each.fiscalYear <= row.fiscalYear
 
 async function showPractice(ctx: Ctx, deps: Deps): Promise<void> {
-  show(ctx, deps, 'quality/assessment/practice', practicePage(await readPractice(ctx, deps), getPageReader(ctx, deps)))
+  show(
+    ctx,
+    deps,
+    'quality/assessment/practice',
+    practicePage(await readPractice(ctx, deps), getPageViewerContext(ctx, deps)),
+  )
 }
 
 /**
@@ -264,7 +275,7 @@ function nextIncompletePath(row: QualityAssessmentTable, scores: readonly Practi
   const at = codes.indexOf(code)
   const order = [...codes.slice(at + 1), ...codes.slice(0, at)]
   const lacking = scores.filter((each) =>
-    findPracticePartBlockingDraft(each, requireStandardsEdition(row.edition).scale),
+    findScoreFieldRequiredForDraft(each, requireStandardsEdition(row.edition).scale),
   )
   const open = order.find((each) => lacking.some(({practice}) => practice === each))
   return open ? `${practicePath(row.id, open)}/edit` : assessmentPath(row.id)

@@ -28,7 +28,7 @@ export const scoresOfAssessments = async (db: Reader, ids: readonly string[]): P
  * For each practice whose score has no justification yet, suggests the one given in the previous self-assessment.
  * Suggestions are not saved, so one that the user has not confirmed is never printed or counted.
  */
-export async function suggestPreviousReasons(
+export async function suggestPreviousScoreJustifications(
   db: Reader,
   row: QualityAssessmentTable,
   own: readonly PracticeScoreTable[],
@@ -55,6 +55,6 @@ export const saveDraftScores = (db: Writer, assessmentId: string) =>
 export const deleteScores = (db: Writer, assessmentId: string) =>
   db.deleteFrom('practiceScore').where('assessmentId', '=', assessmentId).execute()
 
-export const hasScoreSheet = async (db: Reader, assessmentId: string): Promise<boolean> =>
+export const hasPracticeScoreRows = async (db: Reader, assessmentId: string): Promise<boolean> =>
   (await db.selectFrom('practiceScore').select('id').where('assessmentId', '=', assessmentId).limit(1).execute())
     .length > 0

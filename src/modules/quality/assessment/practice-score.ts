@@ -29,18 +29,18 @@ export const highestScaleScore = ({levels}: ScoringScale): number => Math.max(..
 export const isLowScore = (score: string | null, scale: ScoringScale): boolean =>
   score !== null && score !== notApplicableScore && Number(score) * 2 < highestScaleScore(scale)
 
-export type MissingPracticePart = 'score' | 'reason' | 'remedy'
+export type MissingPracticeScoreField = 'score' | 'reason' | 'remedy'
 
 /**
  * Returns what must still be entered for one assessed practice, or null if it is complete. Every practice needs a
  * score, and a low score also needs a gap description and a remedy. If `reasons` is true, every score needs a reason
  * too.
  */
-export function findMissingPracticePart(
+export function findMissingPracticeScoreField(
   row: PracticeScoreTable,
   scale: ScoringScale,
   reasons: boolean,
-): MissingPracticePart | null {
+): MissingPracticeScoreField | null {
   if (row.score === null) return 'score'
   if (reasons && row.reason === null) return 'reason'
   return isLowScore(row.score, scale) && (row.gap === null || row.remedy === null) ? 'remedy' : null
@@ -50,10 +50,10 @@ export function findMissingPracticePart(
  * Returns what a practice lacks before the draft can go to the audit unit: a score, or the gap and remedy of a low
  * score.
  */
-export const findPracticePartBlockingDraft = (
+export const findScoreFieldRequiredForDraft = (
   row: PracticeScoreTable,
   scale: ScoringScale,
-): MissingPracticePart | null => findMissingPracticePart(row, scale, false)
+): MissingPracticeScoreField | null => findMissingPracticeScoreField(row, scale, false)
 
 export type StandardPractice = {standard: Standard; practice: Practice}
 

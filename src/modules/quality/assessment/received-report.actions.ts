@@ -8,20 +8,20 @@ import {removeScans} from '#services/from-paper'
 import {type Day, fiscalYearOf} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
-import {removeRecommendations, saveListedRecommendations} from '../improvement/recommendation.actions.ts'
+import {removeRecommendations, saveRecommendationRows} from '../improvement/recommendation.actions.ts'
 import {validateRecommendations} from '../improvement/recommendation.fields.ts'
-import {readEditionInUse} from '../standard/edition-choice.store.ts'
+import {loadUnitStandardsEdition} from '../standard/edition-choice.store.ts'
 import {findStandardsEdition} from '../standard/standard.ts'
 import {addAssessment, completeAssessment, discardAssessment} from './assessment.actions.ts'
-import {type ReceivedReport, validateConclusionDates} from './assessment.fields.ts'
+import {type ReceivedAssessorReportInput, validateConclusionDates} from './assessment.fields.ts'
 import {assessments, listUnitAssessments} from './assessment.store.ts'
-import {acceptsReceivedReport, assessmentSubject, isAssessmentCompleted, mayWithdrawReport} from './assessment.ts'
-import {validateNotAfter} from './assessment-dates.actions.ts'
+import {assessmentSubject, canRecordAssessorReport, isAssessmentCompleted, mayWithdrawReport} from './assessment.ts'
+import {validateDateNotAfterNextStage} from './assessment-dates.actions.ts'
 import {findExternalAssessmentKind} from './external-kind.ts'
-import {hasScoreSheet} from './practice-score.store.ts'
+import {hasPracticeScoreRows} from './practice-score.store.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
-export function validateReceivedReport(input: Partial<ReceivedReport>, today: Day): Problem[] {
+export function validateReceivedReport(input: Partial<ReceivedAssessorReportInput>, today: Day): Problem[] {
   const {edition} = input
   return [
     ...validateConclusionDates(input, today),
@@ -30,18 +30,23 @@ export function validateReceivedReport(input: Partial<ReceivedReport>, today: Da
   ]
 }
 
-export function assertAcceptsReceivedReport(row: QualityAssessmentTable): void {
-  if (!acceptsReceivedReport(row)) throw conflict('assessment.problem.state')
+export function assertCanRecordAssessorReport(row: QualityAssessmentTable): void {
+  if (!canRecordAssessorReport(row)) throw conflict('assessment.problem.state')
 }
 
 /** Completes the unfinished assessment of the report's kind and year, or else adds an assessment. Returns its id. */
-export async function addReceivedReport(tx: Tx, deps: Deps, unitId: string, input: ReceivedReport): Promise<string> {
+export async function addReceivedReport(
+  tx: Tx,
+  deps: Deps,
+  unitId: string,
+  input: ReceivedAssessorReportInput,
+): Promise<string> {
   const {kind, form, completedOn} = input
   const fiscalYear = input.year ?? fiscalYearOf(completedOn)
   const begun = (await listUnitAssessments(tx.db, unitId)).find(
     (row) => row.kind === kind && row.fiscalYear === fiscalYear && !isAssessmentCompleted(row),
   )
-  const {edition} = await readEditionInUse(tx.db, unitId, completedOn)
+  const {edition} = await loadUnitStandardsEdition(tx.db, unitId, completedOn)
   const row = {unitId, kind, form, fiscalYear, edition, onPaper: 1, startsOn: completedOn, state: 'preparing'} as const
   const id = begun?.id ?? (await addAssessment(tx, 'edit', row, 'report-received'))
   await saveReceivedReport(tx, deps, {id, version: begun?.version ?? 1}, input)
@@ -53,17 +58,17 @@ export async function saveReceivedReport(
   tx: Tx,
   deps: Deps,
   {id, version}: {id: string; version: number},
-  input: ReceivedReport,
+  input: ReceivedAssessorReportInput,
 ): Promise<void> {
   const row = await assessments.lockForUpdate(tx, id, 'edit', version)
-  assertAcceptsReceivedReport(row)
+  assertCanRecordAssessorReport(row)
   const {kind, form, assessorNames, verdict, statedScore, summary, completedOn, reason} = input
   const fiscalYear = input.year ?? fiscalYearOf(completedOn)
   const others = (await listUnitAssessments(tx.db, row.unitId)).filter((each) => each.id !== id)
   if (others.some((each) => each.kind === kind && each.fiscalYear === fiscalYear))
     throw invalidField('year', 'assessment.problem.there', {year: fiscalYear})
   if (row.sentOn && row.state === 'reported' && !input.reportedOn) throw invalidField('reportedOn', 'form.required')
-  const problems = validateNotAfter('reportedOn', input.reportedOn, row.sentOn)
+  const problems = validateDateNotAfterNextStage('reportedOn', input.reportedOn, row.sentOn)
   if (problems.length > 0) throw invalid(problems)
   const result = {
     kind,
@@ -78,7 +83,7 @@ export async function saveReceivedReport(
     coversAllStandards: Number(input.coversAllStandards),
     assessorsConfirmed: Number(input.assessorsConfirmed),
   }
-  await saveListedRecommendations(tx, {...row, ...result}, input.recommendations)
+  await saveRecommendationRows(tx, {...row, ...result}, input.recommendations)
   const event = {after: {kind: findExternalAssessmentKind(kind)?.name.th}, ...(reason && {reason})}
   await completeAssessment(tx, deps, row, {result, dates: input, listsAllRecommendations: true, event})
   await removeScans(tx, assessmentSubject, id, input)
@@ -90,9 +95,9 @@ export async function saveReceivedReport(
  * already has score rows in Mukda, its edition is not changed, because those scores become valid again if the report is
  * withdrawn.
  */
-async function chooseEdition(tx: Tx, row: QualityAssessmentTable, {edition, completedOn}: ReceivedReport) {
-  if (!(await hasScoreSheet(tx.db, row.id)))
-    return edition ?? (await readEditionInUse(tx.db, row.unitId, completedOn)).edition
+async function chooseEdition(tx: Tx, row: QualityAssessmentTable, {edition, completedOn}: ReceivedAssessorReportInput) {
+  if (!(await hasPracticeScoreRows(tx.db, row.id)))
+    return edition ?? (await loadUnitStandardsEdition(tx.db, row.unitId, completedOn)).edition
   if (edition && edition !== row.edition) throw invalidField('edition', 'assessment.problem.otherEdition')
   return row.edition
 }
@@ -127,7 +132,7 @@ export const receivedReportWithdrawal = assessments.withdrawal({
       reason,
     })
     await withdrawReturnedRequest(tx, assessmentSubject, id)
-    const state = (await hasScoreSheet(tx.db, id)) ? 'scoring' : 'preparing'
+    const state = (await hasPracticeScoreRows(tx.db, id)) ? 'scoring' : 'preparing'
     await assessments.change(tx, row, {...noResult, state}, 'report-withdrawn', {reason})
     await invalidateAllAbilities(tx)
     if (row.dueOn === null) await discardAssessment(tx, id, {reason, version: row.version + 1})

@@ -2,13 +2,13 @@ import type {Deps} from '#core'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import {fiscalYearOf} from '#thai'
-import {type Ctx, field, formGroup, type Routes, type ShownForm, withdrawalForm} from '#web'
+import {type Ctx, type FormViewContext, field, formGroup, type Routes, withdrawalForm} from '#web'
 import {optionalText} from '#web/fields'
 import {listAssessmentImprovements} from '../improvement/improvement.store.ts'
 import {
+  buildRecommendationFormValues,
   buildRecommendationRowsField,
   groupRecommendationFields,
-  recommendationValues,
 } from '../improvement/recommendation.fields.ts'
 import {listStandardsEditions} from '../standard/standard.ts'
 import {receivedReportFields} from './assessment.fields.ts'
@@ -27,7 +27,7 @@ import {externalAssessmentKinds} from './external-kind.ts'
 import {readAssessmentAuthors} from './read-report.ts'
 import {
   addReceivedReport,
-  assertAcceptsReceivedReport,
+  assertCanRecordAssessorReport,
   receivedReportWithdrawal,
   saveReceivedReport,
   validateReceivedReport,
@@ -41,7 +41,7 @@ const listChoices = ({state: {lang}}: Ctx) => ({
 const reportForm = {
   fields: receivedReportFields,
   view: 'quality/assessment/conclusion',
-  model: async (_: unknown, {page, form}: ShownForm) => ({
+  model: async (_: unknown, {page, form}: FormViewContext) => ({
     ...(await page()),
     ...groupRecommendationFields(form),
     lacks: null,
@@ -67,7 +67,7 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {...group, load: loadAssessment(deps, 'edit'), above: assessmentCrumbs})
   form('receivedReport', {
     path: receivedReportPath(':id'),
-    requireOpen: assertAcceptsReceivedReport,
+    requireOpen: assertCanRecordAssessorReport,
     ...reportForm,
     adapt: async (row, ctx) => ({
       recommendations: buildRecommendationRowsField(await listAssessmentImprovements(deps.db, row.id), ctx),
@@ -90,7 +90,7 @@ export function receivedReportRoutes(router: Routes, deps: Deps): void {
       const hasOwnPlanDate = actions.length > 0 || row.improvementPlanOn !== row.completedOn
       return {
         ...row,
-        ...recommendationValues(actions),
+        ...buildRecommendationFormValues(actions),
         assessorNames: row.assessorNames ?? authors.join('\n'),
         edition: row.state === 'preparing' ? null : row.edition,
         year: row.completedOn && fiscalYearOf(row.completedOn) === row.fiscalYear ? null : row.fiscalYear,

@@ -1,7 +1,7 @@
 // The scope of a role that is limited to one assessment: the assessment, its sampled engagements, and the unit's
 // evidence.
 import {type Ability, can, type ResolveScope} from '#core'
-import {mapAssessedUnitIds, readPreviousAssessments} from '../assessment/assessment.store.ts'
+import {loadUnitIdByAssessmentId, readPreviousAssessments} from '../assessment/assessment.store.ts'
 import {mapSampledEngagementIds} from '../sample/engagement-sample.store.ts'
 
 /**
@@ -18,7 +18,7 @@ const tagAssessedUnit = (unitId: string): string => `assessed ${unitId}`
 export const resolveAssessmentScope: ResolveScope = async (db, grants) => {
   const ids = grants.flatMap(({scopeId}) => scopeId ?? [])
   const engagements = await mapSampledEngagementIds(db, ids)
-  const units = await mapAssessedUnitIds(db, ids)
+  const units = await loadUnitIdByAssessmentId(db, ids)
   const previous = await readPreviousAssessments(db, ids)
   return new Map(
     grants.map(({id, scopeId}) => [

@@ -23,7 +23,7 @@ const tones = {on: 'good', 'to-come': 'info', over: 'neutral', ended: 'neutral'}
   string
 >
 
-export const selectionBadge = (state: AssessorSelectionState, t: Translate) => ({
+export const assessorSelectionBadge = (state: AssessorSelectionState, t: Translate) => ({
   tone: tones[state],
   label: t(`assessor.state.${state}`),
 })

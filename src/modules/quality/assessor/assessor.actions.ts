@@ -6,7 +6,7 @@ import {requireOwnAuditUnit} from '#modules/audit'
 import {field, type Input, type VersionedInput} from '#web'
 import {optionalText} from '#web/fields'
 import {assessors} from './assessor.store.ts'
-import {assessorQualifications, assessorRoles, assessorSubject, parseNamesakeIds} from './assessor.ts'
+import {assessorQualifications, assessorRoles, assessorSubject, parseSameNameOfficialIds} from './assessor.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
 
 export const assessorFields = {
@@ -62,14 +62,14 @@ export async function changeAssessor(tx: Tx, id: string, input: AssessorInput): 
  * Records whether an official with the same name is the assessor. If so, the official's period of service counts in the
  * independence check.
  */
-export async function resolveAssessorNamesake(
+export async function recordWhetherOfficialIsAssessor(
   tx: Tx,
   id: string,
   officialId: string,
   {isHe, reason, version}: {isHe: 'yes' | 'no'; reason: string; version: number},
 ): Promise<void> {
   const row = await assessors.lockForUpdate(tx, id, 'edit', version)
-  const others = parseNamesakeIds(row).filter((each) => each !== officialId)
+  const others = parseSameNameOfficialIds(row).filter((each) => each !== officialId)
   const changes =
     isHe === 'yes'
       ? {officialId, namesakes: JSON.stringify(others)}

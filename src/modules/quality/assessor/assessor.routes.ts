@@ -7,11 +7,11 @@ import {listRoutes} from '#services/lists'
 import {type Day, formatDay} from '#thai'
 import {
   type Ctx,
+  createRecordByIdLoader,
   fact,
   field,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   type Routes,
@@ -26,8 +26,8 @@ import {
   assessorFields,
   assessorWithdrawal,
   changeAssessor,
+  recordWhetherOfficialIsAssessor,
   registerAssessor,
-  resolveAssessorNamesake,
 } from './assessor.actions.ts'
 import {assessors, loadAssessorConflicts, visibleAssessors} from './assessor.store.ts'
 import {
@@ -41,13 +41,13 @@ import {
 import {
   assessorIndependenceBadge,
   assessorListCrumbs,
+  assessorSelectionBadge,
   buildAssessorConflictListItems,
   qualificationLabels,
-  selectionBadge,
 } from './assessor-text.page.ts'
 import type {AssessorConflict} from './conflict-of-interest.ts'
 import {selectionsOfAssessor} from './selection.store.ts'
-import {isOmittedFromReport} from './selection.ts'
+import {isAssessorOmittedFromReport} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
 type Register = {rows: readonly AssessorTable[]; tiesOf(row: AssessorTable): readonly AssessorConflict[]}
@@ -122,10 +122,10 @@ function assessorPage({row, ties, parts, assessments, history}: AssessorPageData
       return {
         href: assessorTeamPath(part.assessmentId),
         assessment: assessmentName(assessment, lang, t),
-        role: t(isOmittedFromReport(assessment, row) ? 'assessor.notInReport' : `assessor.role.${part.role}`),
+        role: t(isAssessorOmittedFromReport(assessment, row) ? 'assessor.notInReport' : `assessor.role.${part.role}`),
         fromDay: part.fromDay,
         toDay: part.toDay,
-        badge: selectionBadge(assessorSelectionState(part, today), t),
+        badge: assessorSelectionBadge(assessorSelectionState(part, today), t),
       }
     }),
     ...toHistoryViewModel(history),
@@ -159,7 +159,7 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   router.get(assessorRoute, (ctx) => showAssessor(ctx, deps))
-  const editable = loadById(deps, assessors, 'edit')
+  const editable = createRecordByIdLoader(deps, assessors, 'edit')
   const form = formGroup(router, deps, {
     messages: 'assessor',
     load: editable,
@@ -195,13 +195,14 @@ export function assessorRoutes(router: Routes, deps: Deps): void {
       name,
       official: [official.name, official.positionTitle].filter((part) => part !== null).join(' '),
     }),
-    run: (tx, {id, official}, input, {version}) => resolveAssessorNamesake(tx, id, official.id, {...input, version}),
+    run: (tx, {id, official}, input, {version}) =>
+      recordWhetherOfficialIsAssessor(tx, id, official.id, {...input, version}),
     flash: 'assessor.said.settled',
   })
 }
 
 async function loadAssessors(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', assessorSubject)) throw notFound()
   const rows = await visibleAssessors(deps.db, reader.ability)
   const ties = new Map<string, Awaited<ReturnType<typeof loadAssessorConflicts>>>()
@@ -212,8 +213,8 @@ async function loadAssessors(ctx: Ctx, deps: Deps) {
 }
 
 async function showAssessor(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await loadById(deps, assessors, 'read')(ctx)
-  const reader = getPageReader(ctx, deps)
+  const row = await createRecordByIdLoader(deps, assessors, 'read')(ctx)
+  const reader = getPageViewerContext(ctx, deps)
   const details = {
     row,
     ties: (await loadAssessorConflicts(deps.db, row.unitId, [row], reader.today)).get(row.id) ?? [],

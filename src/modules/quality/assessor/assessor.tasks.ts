@@ -1,11 +1,11 @@
 import {canSome} from '#core'
-import {buildSummaryTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type TaskLoader} from '#services/tasks'
 import {visibleAssessments} from '../assessment/assessment.store.ts'
 import {
   assessmentPath,
   assessmentSubject,
   isAssessmentCompleted,
-  isAssessorsTurn,
+  isAwaitingAssessorAction,
   selfAssessmentKind,
 } from '../assessment/assessment.ts'
 import {canSeeAssessmentFieldwork} from './assessment-scope.ts'
@@ -16,13 +16,13 @@ import {readAssessorTeam} from './read-team.ts'
  * Lists the tasks concerning assessors. The head of the audit unit is warned of assessors with a conflict of interest,
  * and an external assessor gets a link to the assigned assessment.
  */
-export const assessorTasks: ReadTasks = async ({db, clock}, {ability, actor}) => {
+export const assessorTasks: TaskLoader = async ({db, clock}, {ability, actor}) => {
   const today = clock.today()
   if (actor.grants.some(({role, scopeKind}) => role === 'external-assessor' && scopeKind === 'quality-assessment'))
     return (await visibleAssessments(db, ability))
       .filter((row) => row.kind !== selfAssessmentKind && canSeeAssessmentFieldwork(ability, row))
       .map(({id, state}) => {
-        const awaitsAssessor = isAssessorsTurn(state)
+        const awaitsAssessor = isAwaitingAssessorAction(state)
         return {
           label: {key: `assessor.tile.${awaitsAssessor ? state : 'invited'}`},
           href: assessmentPath(id),

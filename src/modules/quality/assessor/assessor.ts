@@ -27,7 +27,7 @@ export const parseAssessorQualifications = ({
   qualifications: stored,
 }: Pick<AssessorTable, 'qualifications'>): Qualification[] => readJson<Qualification[]>(stored)
 
-export const parseNamesakeIds = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] => readJson(namesakes)
+export const parseSameNameOfficialIds = ({namesakes}: Pick<AssessorTable, 'namesakes'>): string[] => readJson(namesakes)
 
 export const splitTrimmedLines = (text: string | null): string[] =>
   (text ?? '')

@@ -4,7 +4,7 @@
 import type {Message} from '#lib'
 import type {OfficialNameMatch, Tenure} from '#modules/personnel'
 import {addYears, type Day, isSameFullName} from '#thai'
-import {parseNamesakeIds, splitTrimmedLines} from './assessor.ts'
+import {parseSameNameOfficialIds, splitTrimmedLines} from './assessor.ts'
 import type {AssessorTable} from './tables.ts'
 
 /**
@@ -73,7 +73,7 @@ function findEmploymentConflicts(
   day: Day,
 ): AssessorConflict[] {
   const {officialId, workedUntil, name} = assessor
-  const others = parseNamesakeIds(assessor)
+  const others = parseSameNameOfficialIds(assessor)
   const bearers = (records.called.get(name) ?? []).filter(({id}) => id !== officialId && !others.includes(id))
   const candidates = [...(officialId === null ? [] : [{id: officialId, name}]), ...bearers]
   const found = candidates.flatMap(({id, name: called}): AssessorConflict[] => {

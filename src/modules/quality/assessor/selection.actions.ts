@@ -2,7 +2,7 @@
 
 import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {endRecordScopedGrants, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
+import {endRecordScopedGrants, findOpenAccountId, grantRecordScopedRole} from '#services/accounts'
 import {addMonths, addYears} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
@@ -19,7 +19,7 @@ import {
   listAssessmentSelections,
   selectionsOfAssessor,
 } from './selection.store.ts'
-import {isAssessmentAuthor, isOmittedFromReport, listAssessorIneligibilityReasons} from './selection.ts'
+import {isAssessmentAuthor, isAssessorOmittedFromReport, listAssessorIneligibilityReasons} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
 
 /** The role that lets an account see one assessment. */
@@ -62,7 +62,7 @@ export async function selectAssessor(
   if (problems.length > 0) throw invalid(problems)
   const {accountName: _, fromDay, toDay, role, reason} = input
   if (account.id !== null)
-    await grantRoleOverRecord(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
+    await grantRecordScopedRole(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
   const {id: assessorId, unitId, name, office} = assessor
   const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay, declaredOn}
   await assessorSelections.add(tx, part, 'assessor-selected', {after: {assessor: name, office}, reason})
@@ -196,7 +196,7 @@ export const assessorAccessRenewal = assessorSelections.correction({
       throw invalidField('toDay', 'assessor.problem.tooLong', {months: maxAssessorAccessMonths})
     if ((await accountOfAssessor(tx.db, part.accountId))?.officialId) throw conflict('assessor.problem.accountFromHere')
     await revokeAccess(tx, part, reason)
-    await grantRoleOverRecord(
+    await grantRecordScopedRole(
       tx,
       part.accountId,
       {...assessorGrant(assessment.id), fromDay, toDay, reason},
@@ -218,7 +218,7 @@ export const assessorSelectionWithdrawal = assessorSelections.withdrawal({
   parent: lockExternalAssessment,
   async apply(tx, part, {reason}: ReasonOnlyInput, {parent: assessment}) {
     const [assessor] = await assessorsById(tx.db, [part.assessorId])
-    const isOmitted = assessor && isOmittedFromReport(assessment, assessor)
+    const isOmitted = assessor && isAssessorOmittedFromReport(assessment, assessor)
     if (!isAssessmentReportUnsubmitted(assessment) && !isOmitted && isAssessmentAuthor(part, assessment.completedOn))
       throw conflict('assessor.problem.inReport')
     // The account's access is revoked only if this assignment as an assessor is current or in the future. If the

@@ -5,7 +5,7 @@ import {
   correctionForm,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   type Routes,
@@ -16,7 +16,7 @@ import {
 import {assessmentSubject, assessmentsPath, isAssessmentCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
-import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
+import {assessmentSubpageCrumbs} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {assessorSelectionFields} from './assessor.actions.ts'
 import {loadAssessorConflicts, visibleAssessors} from './assessor.store.ts'
@@ -28,7 +28,7 @@ import {
   assessorTeamPath,
   splitTrimmedLines,
 } from './assessor.ts'
-import {assessorIndependenceBadge, qualificationLabels, selectionBadge} from './assessor-text.page.ts'
+import {assessorIndependenceBadge, assessorSelectionBadge, qualificationLabels} from './assessor-text.page.ts'
 import {assessorViewSubject} from './assessor-viewing.ts'
 import {assertAssessmentNotCompleted, loadExternalAssessment} from './load-external-assessment.ts'
 import {readAssessorTeam} from './read-team.ts'
@@ -41,7 +41,7 @@ import {
 } from './selection.actions.ts'
 import {
   isAssessmentAuthor,
-  isOmittedFromReport,
+  isAssessorOmittedFromReport,
   listAssessmentAuthors,
   listAssessorIneligibilityReasons,
   type SelectedAssessor,
@@ -55,7 +55,7 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageViewerCon
   const path = assessorTeamPath(assessment.id)
   const canEdit = can(ability, 'edit', assessmentSubject, assessment)
   return {
-    ...pageHead(t('assessor.team'), ...crumbsToAssessment(assessment, lang, t)),
+    ...pageHead(t('assessor.team'), ...assessmentSubpageCrumbs(assessment, lang, t)),
     lead: t('assessor.teamLead', {assessment: assessmentName(assessment, lang, t)}),
     add: canEdit && !isAssessmentCompleted(assessment) ? `${path}/new` : null,
     notices: buildConflictNotices({assessment, chosen}, canEdit, reader),
@@ -67,12 +67,14 @@ function teamPage({assessment, chosen}: SelectionPageData, reader: PageViewerCon
         href: assessorPath(assessor.id),
         name: assessor.name,
         office: assessor.office,
-        role: t(isOmittedFromReport(assessment, assessor) ? 'assessor.notInReport' : `assessor.role.${part.role}`),
+        role: t(
+          isAssessorOmittedFromReport(assessment, assessor) ? 'assessor.notInReport' : `assessor.role.${part.role}`,
+        ),
         qualifications: qualificationLabels(assessor, t),
         reason: part.reason,
         fromDay: part.fromDay,
         toDay: part.toDay,
-        badge: selectionBadge(state, t),
+        badge: assessorSelectionBadge(state, t),
         standing: state === 'ended' ? null : assessorIndependenceBadge(ties, t),
         account: part.accountId === null ? t('assessor.onPaper') : null,
         endReason: part.endReason,
@@ -213,7 +215,7 @@ async function loadAssessmentForTeam(ctx: Ctx, deps: Deps, action?: Action<'Qual
 
 async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
   const assessment = await loadAssessmentForTeam(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const chosen = await readAssessorTeam(deps.db, assessment, reader.today)
   show(ctx, deps, 'quality/assessor/team', teamPage({assessment, chosen}, reader))
 }

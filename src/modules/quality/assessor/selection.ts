@@ -51,7 +51,7 @@ export const isAssessmentAuthor = (
  * Whether this assessor is missing from the names in the report that the external assessors sent. False if no such
  * report is recorded. Personal titles and spaces are ignored when comparing names.
  */
-export function isOmittedFromReport(
+export function isAssessorOmittedFromReport(
   {assessorNames}: QualityAssessmentTable,
   {name}: Pick<AssessorTable, 'name'>,
 ): boolean {
@@ -65,7 +65,7 @@ export const listAssessmentAuthors = (
 ): SelectedAssessor[] =>
   team.filter(
     ({part, assessor}) =>
-      isAssessmentAuthor(part, assessment.completedOn) && !isOmittedFromReport(assessment, assessor),
+      isAssessmentAuthor(part, assessment.completedOn) && !isAssessorOmittedFromReport(assessment, assessor),
   )
 
 /**

@@ -1,10 +1,10 @@
-import {assertUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Tx} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {field, type VersionedInput} from '#web'
 import {assessments} from '../assessment/assessment.store.ts'
 import {isAssessmentCompleted, isSelfAssessment} from '../assessment/assessment.ts'
 import {requireTaskOwnerName} from '../colleagues.ts'
-import {cycleSteps, findPreparationStep, stepsOfAssessment} from './cycle.store.ts'
+import {cycleSteps, findPreparationStep, listAssessmentPreparationSteps} from './cycle.store.ts'
 import type {CycleStepTable} from './tables.ts'
 
 const messagePrefix = 'cycle.stepForm'
@@ -49,7 +49,7 @@ export async function addCycleStep(tx: Tx, id: string, text: StepInput): Promise
   const row = await lockForPreparation(tx, id)
   if (isAssessmentCompleted(row) && text.doneOn === null) throw conflict('assessment.problem.completed')
   const input = await toStepColumns(tx, row.unitId, text)
-  const place = (await stepsOfAssessment(tx.db, id)).length + 1
+  const place = (await listAssessmentPreparationSteps(tx.db, id)).length + 1
   await cycleSteps.add(tx, {assessmentId: id, unitId: row.unitId, place, ...input}, 'step-added')
 }
 
@@ -60,7 +60,7 @@ export async function addCycleStep(tx: Tx, id: string, text: StepInput): Promise
 export async function changeCycleStep(tx: Tx, id: string, stepId: string, text: StepInput): Promise<void> {
   const row = await lockForPreparation(tx, id)
   const step = orNotFound(await findPreparationStep(tx.db, id, stepId))
-  assertUnchanged(step, text.version)
+  assertVersionUnchanged(step, text.version)
   const input = await toStepColumns(tx, row.unitId, text, step)
   const verb = step.doneOn === null && input.doneOn !== null ? 'step-done' : 'step-changed'
   await cycleSteps.change(tx, step, input, verb)

@@ -4,7 +4,7 @@ import {assessmentPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {assessmentKindLabel} from '../assessment/assessment-text.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {type AssessmentCycle, cycleStepStatus} from './cycle.ts'
-import {isStepDone, type PreparationStepLink} from './step-work.ts'
+import {isPreparationStepDone, type PreparationStepLink} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
 type Reader = Pick<PageViewerContext, 'lang' | 'today' | 't'>
@@ -94,7 +94,7 @@ export const buildPreparationStepRows = (
   {lang, today, t}: Reader,
 ) =>
   steps.map((step) => {
-    const status = isStepDone(step, ofUnit) ? 'done' : cycleStepStatus(step, today)
+    const status = isPreparationStepDone(step, ofUnit) ? 'done' : cycleStepStatus(step, today)
     const task = taskOf?.(step) ?? null
     return {
       id: step.id,

@@ -2,7 +2,7 @@ import {cachedQuery, type Reader, type Writer, withEvents} from '#core'
 import type {Day} from '#thai'
 import {assessmentEventOptions, listUnitAssessments} from '../assessment/assessment.store.ts'
 import {selfAssessmentKind} from '../assessment/assessment.ts'
-import {isStepDone} from './step-work.ts'
+import {isPreparationStepDone} from './step-work.ts'
 import type {CycleStepTable} from './tables.ts'
 
 const daysOfUnit = cachedQuery((db: Reader, {unitId}: {unitId: string}) =>
@@ -37,7 +37,7 @@ export const cycleSteps = withEvents('cycleStep', {
 })
 
 /** Lists an assessment's preparation steps by due date. */
-export const stepsOfAssessment = (db: Reader, assessmentId: string): Promise<CycleStepTable[]> =>
+export const listAssessmentPreparationSteps = (db: Reader, assessmentId: string): Promise<CycleStepTable[]> =>
   db
     .selectFrom('cycleStep')
     .selectAll()
@@ -79,7 +79,7 @@ export async function listDueCycleSteps(db: Reader, unitIds: readonly string[], 
   const unticked = unitIds.length === 0 ? [] : await openSteps(db, {unitIds, by})
   const units = [...new Set(unticked.map(({unitId}) => unitId))]
   const assessments = await Promise.all(units.map((unitId) => listUnitAssessments(db, unitId)))
-  return unticked.filter((step) => !isStepDone(step, assessments[units.indexOf(step.unitId)] ?? []))
+  return unticked.filter((step) => !isPreparationStepDone(step, assessments[units.indexOf(step.unitId)] ?? []))
 }
 
 export async function listOpenPreparationStepsByOwner(db: Reader, ownerId: string): Promise<CycleStepTable[]> {

@@ -1,6 +1,6 @@
 // The five years between two external assessments: when the next one is due, and the steps that prepare it.
 import {addMonths, addYears, type Day, type Lang} from '#thai'
-import {assessmentWarningMonths, findExternalAssessmentKind} from '../assessment/external-kind.ts'
+import {assessmentDueWarningMonths, findExternalAssessmentKind} from '../assessment/external-kind.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {CycleStepTable} from './tables.ts'
 
@@ -31,7 +31,7 @@ export function calculateAssessmentCycle(
     from,
     counts: lastCompletedOn ? 'assessment' : 'establishment',
     dueOn,
-    warnOn: addMonths(dueOn, -assessmentWarningMonths),
+    warnOn: addMonths(dueOn, -assessmentDueWarningMonths),
   }
 }
 

@@ -39,7 +39,10 @@ const stateOrder = ['answering', 'finalising', 'concluded', 'proposed', 'reporte
  * Whether a step in preparing for an external assessment is done. Either a user marked it as done, or the progress of
  * the audit unit's assessments implies it.
  */
-export function isStepDone({assessmentId, name, dueOn, doneOn}: CycleStepTable, rows: StepTaskValues['rows']): boolean {
+export function isPreparationStepDone(
+  {assessmentId, name, dueOn, doneOn}: CycleStepTable,
+  rows: StepTaskValues['rows'],
+): boolean {
   if (doneOn !== null) return true
   const assessment = rows.find(({id}) => id === assessmentId)
   const known = findExternalAssessmentKind(assessment?.kind ?? '')?.steps ?? []

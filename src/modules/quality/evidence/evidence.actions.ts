@@ -1,4 +1,4 @@
-import {assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {type AttachResult, attachUploads} from '#services/files'
 import {field, type Input, type Upload} from '#web'
@@ -41,7 +41,7 @@ export const evidenceWithdrawal = standardEvidence.withdrawal({
     const row = await standardEvidence.lockForUpdate(tx, id, 'add', null)
     // The version is not checked for withdrawn evidence, because the guard's 'already withdrawn' error is more helpful
     // than 'changed meanwhile'.
-    if (row.withdrawnOn === null && version !== null) assertUnchanged(row, version)
+    if (row.withdrawnOn === null && version !== null) assertVersionUnchanged(row, version)
     return row
   },
   guard(_, {withdrawnOn}) {

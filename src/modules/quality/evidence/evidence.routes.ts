@@ -6,7 +6,7 @@ import {buildUploadSuccessMessage} from '#services/files'
 import {type Ctx, field, formGroup, type Routes, withdrawalForm} from '#web'
 import {buildFieldError} from '#web/fields'
 import {qualityPath} from '../quality-tabs.ts'
-import {conformanceCheckNamesByStandard, readinessBaseEdition} from '../readiness/collectors.ts'
+import {conformanceCheckNamesByStandard, conformanceChecksStandardsEdition} from '../readiness/collectors.ts'
 import {requiredEvidenceText} from '../readiness/readiness.page.ts'
 import {requireStandardsEdition, standardPath} from '../standard/standard.ts'
 import {addEvidence, evidenceFields, evidenceWithdrawal} from './evidence.actions.ts'
@@ -39,7 +39,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     check: ({fromDay, toDay}) =>
       fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'audit.problem.endsBeforeItBegins')] : [],
     run: (tx, {unitId, standard}, {files, ...input}) =>
-      addEvidence(tx, {unitId, edition: readinessBaseEdition, standard}, input, files),
+      addEvidence(tx, {unitId, edition: conformanceChecksStandardsEdition, standard}, input, files),
     flash: (attached) => buildUploadSuccessMessage('readiness.said.added', attached),
     created: true,
   })
@@ -61,11 +61,13 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
 }
 
 /**
- * Loads the standard named in the URL. Evidence is always stored under the standard codes of `readinessBaseEdition`.
+ * Loads the standard named in the URL. Evidence is always stored under the standard codes of `conformanceChecksStandardsEdition`.
  * Other editions find the evidence by mapping their codes to that edition.
  */
 async function loadStandard(ctx: Ctx, deps: Deps) {
-  const standard = requireStandardsEdition(readinessBaseEdition).standards.find(({code}) => code === ctx.params.code)
+  const standard = requireStandardsEdition(conformanceChecksStandardsEdition).standards.find(
+    ({code}) => code === ctx.params.code,
+  )
   const {ability} = ctx.state.caller
   const unit = await requireOwnAuditUnit(deps.db, ability, 'read', evidenceSubject)
   if (!standard) throw notFound()

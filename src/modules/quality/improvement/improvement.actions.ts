@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {attachUploads} from '#services/files'
 import {field, type Upload, type VersionedInput} from '#web'
@@ -11,7 +11,7 @@ import {
   listImprovementFollowUps,
 } from './improvement.store.ts'
 import {
-  findLastPlanDate,
+  findLatestImprovementPlanDate,
   isDuplicateOrCarryOverFollowUp,
   isImprovementActive,
   isImprovementPlanned,
@@ -54,7 +54,7 @@ async function lockActiveImprovement(
 ): Promise<ImprovementActionTable> {
   const row = await improvements.lockForUpdate(tx, id, action, null)
   if (!isImprovementActive(row)) throw conflict('improvement.problem.over')
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   return row
 }
 
@@ -93,7 +93,7 @@ async function recordPlanDateIfComplete(
     throw invalidField(dateField, 'assessment.problem.beforeCompleted')
   const actions = await listAssessmentImprovements(tx.db, assessmentId)
   if (!actions.filter(isImprovementActive).every(isImprovementPlanned)) return
-  const lastPlannedOn = findLastPlanDate(actions) ?? plannedOn
+  const lastPlannedOn = findLatestImprovementPlanDate(actions) ?? plannedOn
   const improvementPlanOn = lastPlannedOn > plannedOn ? lastPlannedOn : plannedOn
   await assessments.change(tx, assessment, {improvementPlanOn}, 'improvement-planned')
 }

@@ -8,11 +8,11 @@ import {formatDay} from '#thai'
 import {
   type Ctx,
   createChildEntryLoader,
+  createRecordByIdLoader,
   fact,
   field,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   parseQueryParams,
@@ -192,7 +192,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   })
   form('planForm', {
     path: `${improvementRoute}/plan`,
-    load: loadById(deps, improvements, 'plan'),
+    load: createRecordByIdLoader(deps, improvements, 'plan'),
     requireOpen(row, ctx) {
       assertActive(row)
       return createHasAuditorsCheck(deps)(row, ctx)
@@ -216,7 +216,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   form('followUpForm', {
     path: `${improvementRoute}/follow-ups/new`,
     postTo: `${improvementRoute}/follow-ups`,
-    load: loadById(deps, improvements, 'improve'),
+    load: createRecordByIdLoader(deps, improvements, 'improve'),
     requireOpen: assertActive,
     fields: {...improvementFollowUpFields, files: field.files({label: 'improvement.files'})},
     ...ofOutcome,
@@ -225,7 +225,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   })
   form('sameForm', {
     path: `${improvementRoute}/sameness`,
-    load: loadById(deps, improvements, 'plan'),
+    load: createRecordByIdLoader(deps, improvements, 'plan'),
     requireOpen: assertActive,
     fields: duplicateImprovementFields,
     widgets: async (row, _, ctx) => ({sameAsId: {options: await readDuplicateOptions(ctx, deps, row)}}),
@@ -234,7 +234,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => markImprovementAsDuplicate(tx, id, {...input, version}),
     flash: 'improvement.said.followed',
   })
-  const improvable = loadById(deps, improvements, 'improve')
+  const improvable = createRecordByIdLoader(deps, improvements, 'improve')
   const loadFollowUp = createChildEntryLoader(deps, improvable, listImprovementFollowUps, 'step')
   form('withdrawal', {
     path: `${improvementRoute}/follow-ups/:step/mistake`,
@@ -254,7 +254,7 @@ export function improvementRoutes(router: Routes, deps: Deps): void {
   })
   form('verificationForm', {
     path: `${improvementRoute}/verification`,
-    load: loadById(deps, improvements, 'verify'),
+    load: createRecordByIdLoader(deps, improvements, 'verify'),
     requireOpen(row) {
       assertActive(row)
       if (row.state !== 'done') throw conflict('improvement.problem.notDone')
@@ -290,7 +290,7 @@ async function readDuplicateOptions(ctx: Ctx, deps: Deps, {id, unitId}: Improvem
     .map((row) => ({
       value: row.id,
       label: `${row.practice} ${row.remedy}`.trim(),
-      help: `${sources.get(row.assessmentId)} · ${improvementBadge(row, getPageReader(ctx, deps)).label}`,
+      help: `${sources.get(row.assessmentId)} · ${improvementBadge(row, getPageViewerContext(ctx, deps)).label}`,
     }))
 }
 
@@ -303,11 +303,11 @@ async function loadList(ctx: Ctx, deps: Deps) {
     await listVisibleImprovements(deps.db, ability, statesByList[which]),
     deps.clock.today(),
   )
-  return improvementsPage(rows, await readSourceNames(ctx, deps), which, getPageReader(ctx, deps))
+  return improvementsPage(rows, await readSourceNames(ctx, deps), which, getPageViewerContext(ctx, deps))
 }
 
 async function showImprovement(ctx: Ctx, deps: Deps): Promise<void> {
-  const row = await loadById(deps, improvements, 'read')(ctx)
+  const row = await createRecordByIdLoader(deps, improvements, 'read')(ctx)
   const assessment = orNotFound(await assessmentById(deps.db, row.assessmentId))
   const {actor} = ctx.state.caller
   const files = await listFileViewsByRecord(
@@ -325,5 +325,5 @@ async function showImprovement(ctx: Ctx, deps: Deps): Promise<void> {
     files: [...files.values()].flat(),
     history: await loadTimeline(deps, ctx.state.caller, 'ImprovementAction', row.id, ctx.state.lang),
   }
-  show(ctx, deps, 'quality/improvement/show', improvementPage(details, getPageReader(ctx, deps)))
+  show(ctx, deps, 'quality/improvement/show', improvementPage(details, getPageViewerContext(ctx, deps)))
 }

@@ -23,7 +23,7 @@ export const isImprovementOverdue = (
 export const isImprovementPlanned = ({ownerId, dueOn}: Pick<ImprovementActionTable, 'ownerId' | 'dueOn'>): boolean =>
   ownerId !== null && dueOn !== null
 
-export const findLastPlanDate = (rows: readonly ImprovementActionTable[]): Day | null =>
+export const findLatestImprovementPlanDate = (rows: readonly ImprovementActionTable[]): Day | null =>
   rows
     .flatMap(({plannedOn}) => plannedOn ?? [])
     .sort()

@@ -69,7 +69,7 @@ export async function removeRecommendations(tx: Tx, rows: readonly ImprovementAc
  * Saves the recommendations that were entered with practice scores. A recommendation that was removed from its score is
  * deleted, unless it has an owner or has been followed up.
  */
-export async function saveScoredRecommendations(
+export async function saveRecommendationsFromScores(
   tx: Tx,
   assessment: QualityAssessmentTable,
   scores: readonly PracticeScoreTable[],
@@ -86,7 +86,7 @@ export async function saveScoredRecommendations(
 }
 
 /** Saves the rows of a form's list. An emptied row is deleted. @throws Refusal invalid: that row has been followed up */
-export async function saveListedRecommendations(
+export async function saveRecommendationRows(
   tx: Tx,
   assessment: QualityAssessmentTable,
   rows: readonly RecommendationRow[],

@@ -32,7 +32,7 @@ export function buildRecommendationRowsField(actions: readonly ImprovementAction
   return field.rows({keys, fieldsOf: (key) => rowFields(keys.indexOf(key) + 1, hasPlan(key))})
 }
 
-export const recommendationValues = (actions: readonly ImprovementActionTable[]) =>
+export const buildRecommendationFormValues = (actions: readonly ImprovementActionTable[]) =>
   Object.fromEntries(actions.flatMap((row) => parts.map((part) => [rowField(part, row.id), row[part]])))
 
 export const validateRecommendations = (rows: readonly RecommendationRow[] = []) =>

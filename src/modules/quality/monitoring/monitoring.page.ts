@@ -7,7 +7,7 @@ import {buildConformanceRecordLinks} from '../readiness/collected-records.page.t
 import type {ConformanceCheckInput, ConformanceCheckResult} from '../readiness/collector.ts'
 import {
   type MonitoringMeasure,
-  measureNames,
+  monitoringMeasureNames,
   monitoringMeasures,
   monitoringPath,
   quarterPath,
@@ -25,7 +25,7 @@ export function monitoringPage(read: readonly MonitoredQuarter[], {ability, t, t
     lead: t('monitoring.lead', {day: today}),
     ...qualityTabs('monitoring', ability, t),
     charts: [
-      ...measureNames.map((measure) => ({
+      ...monitoringMeasureNames.map((measure) => ({
         id: measure,
         title: t(`monitoring.chart.${measure}`),
         key: {done: t(`monitoring.done.${measure}`), rest: t(`monitoring.rest.${measure}`)},
@@ -115,7 +115,7 @@ export function quarterPage({quarter, grounds}: MonitoredQuarter, others: readon
       href: quarterPath(other),
       current: other.from === quarter.from,
     })),
-    measures: measureNames.map((measure) => measurePage(measure, grounds, t)),
+    measures: monitoringMeasureNames.map((measure) => measurePage(measure, grounds, t)),
     training: {
       value: minutes === 0 ? t('monitoring.none') : t('monitoring.hours', {hours: formatHours(minutes)}),
       people: trained.map((each) => ({

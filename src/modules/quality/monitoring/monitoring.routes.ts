@@ -1,12 +1,12 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {type AuditUnit, addDestroyedDataNotice, requireOwnAuditUnit} from '#modules/audit'
-import {type Ctx, getPageReader, type Routes, show} from '#web'
+import {type Ctx, getPageViewerContext, type Routes, show} from '#web'
 import {evidenceSubject} from '../evidence/evidence.ts'
 import {loadConformanceCheckInputs} from '../readiness/read-readiness.ts'
 import {type MonitoredQuarter, monitoringPage, quarterPage} from './monitoring.page.ts'
 import {monitoringPath} from './monitoring.ts'
-import {parseQuarterId, type Quarter, quartersUntil} from './quarter.ts'
+import {listRecentQuarters, parseQuarterId, type Quarter} from './quarter.ts'
 
 /** How many quarters the charts show: two fiscal years. */
 const quartersShown = 8
@@ -18,18 +18,18 @@ export function monitoringRoutes(router: Routes, deps: Deps): void {
 
 async function showMonitoring(ctx: Ctx, deps: Deps): Promise<void> {
   const unit = await requireAuditUnit(ctx, deps)
-  const reader = getPageReader(ctx, deps)
-  const read = await loadQuarters(deps, unit.id, quartersUntil(reader.today, quartersShown))
+  const reader = getPageViewerContext(ctx, deps)
+  const read = await loadQuarters(deps, unit.id, listRecentQuarters(reader.today, quartersShown))
   show(ctx, deps, 'quality/monitoring/index', monitoringPage(read, reader))
 }
 
 async function showQuarter(ctx: Ctx, deps: Deps): Promise<void> {
   const unit = await requireAuditUnit(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const quarter = parseQuarterId(String(ctx.params.quarter), reader.today)
   const [read] = quarter ? await loadQuarters(deps, unit.id, [quarter]) : []
   if (!read) throw notFound()
-  const page = quarterPage(read, quartersUntil(reader.today, quartersShown), reader)
+  const page = quarterPage(read, listRecentQuarters(reader.today, quartersShown), reader)
   show(
     ctx,
     deps,

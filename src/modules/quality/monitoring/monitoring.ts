@@ -1,7 +1,7 @@
 // Ongoing monitoring: quality indicators calculated from the audit unit's work in each quarter.
 import {fiscalYearOf} from '#thai'
 import {type ConformanceCheck, type ConformanceCheckInput, classifyConformance} from '../readiness/collector.ts'
-import {conformanceCollectors} from '../readiness/collectors.ts'
+import {conformanceChecksByName} from '../readiness/collectors.ts'
 import {type Quarter, quarterId} from './quarter.ts'
 
 export const monitoringPath = '/audit/quality/monitoring'
@@ -12,9 +12,9 @@ export const quarterPath = (quarter: Quarter): string => `${monitoringPath}/${qu
  * `monitoring.chart.<measure>`.
  */
 export const monitoringMeasures = {
-  reportInTime: conformanceCollectors.reportInTime,
-  papersReviewed: conformanceCollectors.papersReviewed,
-  fiveParts: conformanceCollectors.fiveParts,
+  reportInTime: conformanceChecksByName.reportInTime,
+  papersReviewed: conformanceChecksByName.papersReviewed,
+  fiveParts: conformanceChecksByName.fiveParts,
   implemented: ({conduct: {ended, open}}) =>
     classifyConformance('finding', [...open, ...ended], ({endedOn, verified}) => endedOn !== null && verified),
   // Measures how many items of that fiscal year's audit plan had been carried out by the end of the quarter.
@@ -26,7 +26,7 @@ export const monitoringMeasures = {
 
 export type MonitoringMeasure = keyof typeof monitoringMeasures
 
-export const measureNames = Object.keys(monitoringMeasures) as MonitoringMeasure[]
+export const monitoringMeasureNames = Object.keys(monitoringMeasures) as MonitoringMeasure[]
 
 /** Minutes of training of each auditor within the quarter. */
 export const trainingMinutesByAuditor = (

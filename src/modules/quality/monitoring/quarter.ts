@@ -21,11 +21,11 @@ export function parseQuarterId(id: string, today: Day): Quarter | null {
   const [, year, quarter] = /^(2[45]\d\d)-([1-4])$/.exec(id) ?? []
   if (!year || !quarter) return null
   const from = addMonths(fiscalYearStart(Number(year)), (Number(quarter) - 1) * 3)
-  return from <= today ? (quartersUntil(from, 1)[0] ?? null) : null
+  return from <= today ? (listRecentQuarters(from, 1)[0] ?? null) : null
 }
 
 /** The quarter of a day and the ones before it, earliest first. */
-export function quartersUntil(day: Day, count: number): Quarter[] {
+export function listRecentQuarters(day: Day, count: number): Quarter[] {
   const first = dayFromParts(yearOf(day), monthOf(day) - ((monthOf(day) - 1) % 3), 1)
   return Array.from({length: count}, (_, at) => {
     const from = addMonths(first, (at + 1 - count) * 3)
@@ -35,6 +35,6 @@ export function quartersUntil(day: Day, count: number): Quarter[] {
 
 /** The last days of the quarters that ended before a day, earliest first. */
 export const listPreviousQuarterEndDates = (day: Day, count: number): Day[] =>
-  quartersUntil(day, count + 1)
+  listRecentQuarters(day, count + 1)
     .slice(0, -1)
     .map(({to}) => to)

@@ -5,7 +5,7 @@ import {
   type Ctx,
   confirmButton,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   type Routes,
@@ -13,7 +13,7 @@ import {
 } from '#web'
 import {assessmentsPath} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
-import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
+import {assessmentSubpageCrumbs} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {loadExternalAssessment} from '../assessor/load-external-assessment.ts'
 import type {AssessorNoteTable} from '../assessor/tables.ts'
@@ -34,7 +34,7 @@ function notesPage(
 ) {
   const path = assessorNotesPath(assessment.id)
   return {
-    ...pageHead(t('assessor.note.title'), ...crumbsToAssessment(assessment, lang, t)),
+    ...pageHead(t('assessor.note.title'), ...assessmentSubpageCrumbs(assessment, lang, t)),
     lead: t('assessor.note.lead'),
     add: `${path}/new`,
     items: rows.map(({id, about, words: text, writtenAt, version}) => ({
@@ -115,5 +115,5 @@ async function loadAssessmentForNotes(ctx: Ctx, deps: Deps) {
 async function loadNotes(ctx: Ctx, deps: Deps) {
   const assessment = await loadAssessmentForNotes(ctx, deps)
   const rows = await visibleNotes(deps.db, ctx.state.caller.ability, assessment.id)
-  return notesPage(assessment, rows, getPageReader(ctx, deps))
+  return notesPage(assessment, rows, getPageViewerContext(ctx, deps))
 }

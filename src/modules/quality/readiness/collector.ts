@@ -1,6 +1,6 @@
 // A collector examines live records, and sorts them into those that conform to a standard and those that do not.
 import type {AuditUnitWorkSummary, QualityEvidenceRecords} from '#modules/audit'
-import type {Deadlines} from '#modules/compliance'
+import type {RuleDeadlineCalculator} from '#modules/compliance'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import type {auditDeadlineRuleIds, ReadinessRuleParameter} from './params.ts'
 
@@ -17,7 +17,7 @@ export type ConformanceCheckInput = {
   conduct: AuditUnitWorkSummary
   assessments: readonly QualityAssessmentTable[]
   numbers: Readonly<Record<ReadinessRuleParameter, number | null>>
-  dueOn: Deadlines<keyof typeof auditDeadlineRuleIds>['dueOn']
+  dueOn: RuleDeadlineCalculator<keyof typeof auditDeadlineRuleIds>['dueOn']
 }
 
 /**

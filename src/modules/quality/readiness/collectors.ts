@@ -104,7 +104,7 @@ const assessmentCollectors = {
  * All automatic checks of conformance with the audit standards, by name. Each check's label is the message
  * `readiness.collector.<name>`.
  */
-export const conformanceCollectors = {
+export const conformanceChecksByName = {
   ...auditUnitConformanceChecks,
   ...auditPlanConformanceChecks,
   ...engagementCollectors,
@@ -112,15 +112,15 @@ export const conformanceCollectors = {
   ...assessmentCollectors,
 } as const satisfies Record<string, ConformanceCheck>
 
-export type CollectorName = keyof typeof conformanceCollectors
+export type ConformanceCheckName = keyof typeof conformanceChecksByName
 
 /**
  * The edition of the audit standards for which the automatic conformance checks are defined. Standards of other
  * editions are first mapped to their equivalents in this edition.
  */
-export const readinessBaseEdition = 'global-2024'
+export const conformanceChecksStandardsEdition = 'global-2024'
 
-export const conformanceCheckNamesByStandard: Readonly<Record<string, readonly CollectorName[]>> = {
+export const conformanceCheckNamesByStandard: Readonly<Record<string, readonly ConformanceCheckName[]>> = {
   '1.1': ['seriousAtOnce', 'disagreementReported'],
   '1.2': ['ethicsAcknowledged'],
   '2.1': ['noLookBack'],

@@ -8,7 +8,7 @@ import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {listStandardEvidence} from '../evidence/evidence.store.ts'
 import type {ConformanceCheckInput} from './collector.ts'
 import {auditDeadlineRuleIds, type ReadinessRuleParameter, readinessRuleParameters} from './params.ts'
-import {calculateReadiness, type Readiness} from './readiness.ts'
+import {calculateReadiness, type ReadinessByStandard} from './readiness.ts'
 
 /**
  * The period over which readiness for assessment is calculated. Records are read in their state on `to`, and only
@@ -71,7 +71,7 @@ const cachedReadiness = cached(
 export function readReadiness(
   deps: Deps,
   {unitId, days, years}: {unitId: string; days: readonly Day[]; years: number},
-): Promise<Map<Day, Readiness>> {
+): Promise<Map<Day, ReadinessByStandard>> {
   return cachedReadiness(
     deps.db,
     deps,

@@ -12,7 +12,7 @@ import {type ReadinessParams, readinessLookbackYearOptions, readinessPath} from 
 import {
   mapStandardToBaseEditionCodes,
   meanReadinessPercent,
-  type Readiness,
+  type ReadinessByStandard,
   type ScoredConformanceCheck,
   type StandardReadiness,
   standardReadinessPercent,
@@ -20,12 +20,12 @@ import {
 
 type ReadinessPageData = {
   asked: ReadinessParams
-  readiness: Readiness
-  before: {day: Day; readiness: Readiness}
+  readiness: ReadinessByStandard
+  before: {day: Day; readiness: ReadinessByStandard}
 }
 
 /** Whole percents, rounded down, so that 99.9 does not appear as 100. */
-export const percentText = (percent: number | null, t: Translate): string =>
+export const formatReadinessPercent = (percent: number | null, t: Translate): string =>
   percent === null ? '–' : t('readiness.percent', {percent: Math.floor(percent)})
 
 const barWidth = (percent: number | null): string => String(Math.floor(percent ?? 0))
@@ -113,7 +113,7 @@ function buildPercentBar(percent: number | null, earlier: number | null, t: Tran
   const direction = percent === null || earlier === null || points === 0 ? 'same' : points > 0 ? 'up' : 'down'
   return {
     percent,
-    text: percentText(percent, t),
+    text: formatReadinessPercent(percent, t),
     width: barWidth(percent),
     change: {
       label: t(`readiness.${direction}`, {points: Math.abs(points)}),
@@ -142,8 +142,10 @@ function buildStandardRow(standard: Standard, {asked: params, readiness, before,
   }
 }
 
-export const listEquivalentStandardsReadiness = (readiness: Readiness, standard: Standard): StandardReadiness[] =>
-  mapStandardToBaseEditionCodes(standard).flatMap((code) => readiness.get(code) ?? [])
+export const listEquivalentStandardsReadiness = (
+  readiness: ReadinessByStandard,
+  standard: Standard,
+): StandardReadiness[] => mapStandardToBaseEditionCodes(standard).flatMap((code) => readiness.get(code) ?? [])
 
 /** Lists the labels of the checks that are not fully met and of the evidence that is still required. */
 function listUnmetChecks(behind: readonly StandardReadiness[], t: Translate): string[] {
@@ -156,7 +158,7 @@ function listUnmetChecks(behind: readonly StandardReadiness[], t: Translate): st
 export const requiredEvidenceText = (code: string, t: Translate): string =>
   t(`readiness.asks.${code.replace('.', '-')}`)
 
-type ToDoParams = {asked: ReadinessParams; readiness: Readiness; today: Day}
+type ToDoParams = {asked: ReadinessParams; readiness: ReadinessByStandard; today: Day}
 type ToDoItem = {label: string; href: string; tone: string; lacks: string | null; standards: Set<string>}
 
 /**
@@ -176,7 +178,7 @@ export function listReadinessToDos(
   }
   for (const standard of standards)
     for (const {code, seen, asks} of listEquivalentStandardsReadiness(readiness, standard)) {
-      // Links use the standard codes of the edition that the user chose, not those of `readinessBaseEdition`.
+      // Links use the standard codes of the edition that the user chose, not those of `conformanceChecksStandardsEdition`.
       const href = readinessPath(standardPath(standard.code), params, today)
       if (asks)
         add(code, standard.code, () => ({label: requiredEvidenceText(code, t), href, tone: 'neutral', lacks: null}))
@@ -214,7 +216,7 @@ export function compareWithSelfAssessment(
   scores: readonly PracticeScoreTable[],
   {lang, t, today}: PageViewerContext,
 ) {
-  const ready = percentText(meanReadinessPercent(readiness, params.edition.standards), t)
+  const ready = formatReadinessPercent(meanReadinessPercent(readiness, params.edition.standards), t)
   if (!self)
     return {ready, result: t('readiness.self.none'), href: assessmentsPath, name: t('assessment.many'), gaps: []}
   const by = requireStandardsEdition(self.edition)
@@ -230,8 +232,8 @@ export function compareWithSelfAssessment(
     return {
       label: `${standard.code} ${standard[lang]}`,
       href: readinessPath(standardPath(standard.code), params, today),
-      ready: percentText(shown, t),
-      scored: percentText(scored, t),
+      ready: formatReadinessPercent(shown, t),
+      scored: formatReadinessPercent(scored, t),
       why: shown < scored ? t('readiness.self.lacks', {lacking}) : t('readiness.self.ahead'),
       points: Math.abs(scored - shown),
     }
@@ -240,7 +242,7 @@ export function compareWithSelfAssessment(
   const overall = calculateAssessmentResult(scores, by.scale)
   return {
     ready,
-    result: [overall && percentText(overall.percent, t), getManuallyEnteredVerdict(self, scores)]
+    result: [overall && formatReadinessPercent(overall.percent, t), getManuallyEnteredVerdict(self, scores)]
       .filter(Boolean)
       .join(' · '),
     href: assessmentPath(self.id),

@@ -3,7 +3,7 @@ import {notFound, pluckIds} from '#lib'
 import {addDestroyedDataNotice, requireOwnAuditUnit} from '#modules/audit'
 import {listFileViewsByRecord} from '#services/files'
 import {addMonths, addYears} from '#thai'
-import {type Ctx, getPageReader, parseQueryParams, type Routes, show} from '#web'
+import {type Ctx, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
 import {listUnitAssessments} from '../assessment/assessment.store.ts'
 import {assessmentsPath, isSelfAssessment} from '../assessment/assessment.ts'
 import {scoresOfAssessments} from '../assessment/practice-score.store.ts'
@@ -58,7 +58,7 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
     readiness: found.get(params.day) ?? new Map(),
     before: {day: before, readiness: found.get(before) ?? new Map()},
   }
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const since = {unitId: unit.id, from: addYears(before, -params.years)}
   const cycle = await loadAssessmentCycle(deps, unit.id)
   const rows = await listUnitAssessments(deps.db, unit.id)
@@ -78,7 +78,7 @@ async function showReadiness(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 async function showStandard(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', evidenceSubject)) throw notFound()
   const unit = await requireOwnAuditUnit(deps.db, reader.ability, 'read', evidenceSubject)
   const params = parseReadinessQuery(

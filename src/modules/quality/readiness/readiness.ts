@@ -7,13 +7,17 @@ import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {requireStandardsEdition, type Standard, type StandardsEdition} from '../standard/standard.ts'
 import type {ConformanceCheckInput, ConformanceCheckResult} from './collector.ts'
 import {
-  type CollectorName,
+  type ConformanceCheckName,
   conformanceCheckNamesByStandard,
-  conformanceCollectors,
-  readinessBaseEdition,
+  conformanceChecksByName,
+  conformanceChecksStandardsEdition,
 } from './collectors.ts'
 
-export type ScoredConformanceCheck = {collector: CollectorName; sight: ConformanceCheckResult; percent: number | null}
+export type ScoredConformanceCheck = {
+  collector: ConformanceCheckName
+  sight: ConformanceCheckResult
+  percent: number | null
+}
 
 /**
  * How well the audit unit's records meet one audit standard. Each automatic check gives a percentage of conforming
@@ -28,7 +32,7 @@ export type StandardReadiness = {
   asks: boolean
 }
 
-export type Readiness = ReadonlyMap<string, StandardReadiness>
+export type ReadinessByStandard = ReadonlyMap<string, StandardReadiness>
 
 const conformingPercent = ({shows, against, missing}: ConformanceCheckResult): number | null => {
   const all = shows.length + against.length
@@ -42,18 +46,18 @@ function meanOf(percents: readonly (number | null)[]): number | null {
 }
 
 /**
- * Calculates the audit unit's readiness for each standard of `readinessBaseEdition`. Each conformance check runs once,
+ * Calculates the audit unit's readiness for each standard of `conformanceChecksStandardsEdition`. Each conformance check runs once,
  * even if several standards use it.
  */
 export function calculateReadiness(
   grounds: ConformanceCheckInput,
   evidence: readonly StandardEvidenceTable[],
-): Readiness {
-  const resultCache = new Map<CollectorName, ScoredConformanceCheck>()
-  const runCollector = (collector: CollectorName): ScoredConformanceCheck => {
+): ReadinessByStandard {
+  const resultCache = new Map<ConformanceCheckName, ScoredConformanceCheck>()
+  const runCollector = (collector: ConformanceCheckName): ScoredConformanceCheck => {
     const known = resultCache.get(collector)
     if (known) return known
-    const sight = conformanceCollectors[collector](grounds)
+    const sight = conformanceChecksByName[collector](grounds)
     const seen = {collector, sight, percent: conformingPercent(sight)}
     resultCache.set(collector, seen)
     return seen
@@ -63,7 +67,7 @@ export function calculateReadiness(
     ({standard}) => standard,
   )
   return new Map(
-    requireStandardsEdition(readinessBaseEdition).standards.map(({code}) => {
+    requireStandardsEdition(conformanceChecksStandardsEdition).standards.map(({code}) => {
       const seen = (conformanceCheckNamesByStandard[code] ?? []).map(runCollector)
       const added = byStandard.get(code) ?? []
       const byPersons = meanOf(added.map(({conforms}) => (conforms === 1 ? 100 : 0)))
@@ -75,15 +79,17 @@ export function calculateReadiness(
 }
 
 /**
- * Maps a standard of any edition to the codes of the equivalent standards in `readinessBaseEdition`, the edition for
+ * Maps a standard of any edition to the codes of the equivalent standards in `conformanceChecksStandardsEdition`, the edition for
  * which readiness is calculated.
  */
 export const mapStandardToBaseEditionCodes = ({edition, code, crosswalk}: Standard): readonly string[] =>
-  edition === readinessBaseEdition ? [code] : crosswalk
+  edition === conformanceChecksStandardsEdition ? [code] : crosswalk
 
-export const standardReadinessPercent = (readiness: Readiness, standard: Standard): number | null =>
+export const standardReadinessPercent = (readiness: ReadinessByStandard, standard: Standard): number | null =>
   meanOf(mapStandardToBaseEditionCodes(standard).map((code) => readiness.get(code)?.percent ?? null))
 
 /** Returns the mean readiness percentage of the given standards. */
-export const meanReadinessPercent = (readiness: Readiness, standards: StandardsEdition['standards']): number | null =>
-  meanOf(standards.map((standard) => standardReadinessPercent(readiness, standard)))
+export const meanReadinessPercent = (
+  readiness: ReadinessByStandard,
+  standards: StandardsEdition['standards'],
+): number | null => meanOf(standards.map((standard) => standardReadinessPercent(readiness, standard)))

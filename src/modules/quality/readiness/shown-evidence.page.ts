@@ -7,22 +7,26 @@ import type {Day} from '#thai'
 import type {PageViewerContext} from '#web'
 import type {StandardEvidenceTable} from '../evidence/tables.ts'
 import {type Standard, standardPath} from '../standard/standard.ts'
-import {listEquivalentStandardsReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
-import {type Readiness, standardReadinessPercent} from './readiness.ts'
+import {formatReadinessPercent, listEquivalentStandardsReadiness, requiredEvidenceText} from './readiness.page.ts'
+import {type ReadinessByStandard, standardReadinessPercent} from './readiness.ts'
 
 /**
  * The data for the panel that shows the evidence for one standard. `past` maps dates to the readiness results on those
  * dates: first the scoring date, then today if that is a different date.
  */
-export type EvidencePanelData = {past: ReadonlyMap<Day, Readiness>; files: ReadonlyMap<string, FileView[]>}
+export type EvidencePanelData = {past: ReadonlyMap<Day, ReadinessByStandard>; files: ReadonlyMap<string, FileView[]>}
 
-const latestReadiness = (past: ReadonlyMap<Day, Readiness>): Readiness => [...past.values()].at(-1) ?? new Map()
+const latestReadiness = (past: ReadonlyMap<Day, ReadinessByStandard>): ReadinessByStandard =>
+  [...past.values()].at(-1) ?? new Map()
 
 /**
  * Lists the evidence that users added for an audit standard. `past` holds readiness snapshots by date, and only the
  * latest is used.
  */
-export const listAddedEvidence = (standard: Standard, past: ReadonlyMap<Day, Readiness>): StandardEvidenceTable[] =>
+export const listManuallyAddedEvidence = (
+  standard: Standard,
+  past: ReadonlyMap<Day, ReadinessByStandard>,
+): StandardEvidenceTable[] =>
   listEquivalentStandardsReadiness(latestReadiness(past), standard).flatMap(({added}) => added)
 
 export function buildEvidencePanel(
@@ -42,7 +46,7 @@ export function buildEvidencePanel(
   })
   return {
     shown: [...past].map(([day, readiness]) =>
-      t('assessment.shown', {day, percent: percentText(standardReadinessPercent(readiness, standard), t)}),
+      t('assessment.shown', {day, percent: formatReadinessPercent(standardReadinessPercent(readiness, standard), t)}),
     ),
     proofs: [
       ...counted,
@@ -54,7 +58,7 @@ export function buildEvidencePanel(
           note: t('assessment.evidence.asks'),
           files: [],
         })),
-      ...listAddedEvidence(standard, past).map(({id, conforms, words: text, recordedByName: name}) => ({
+      ...listManuallyAddedEvidence(standard, past).map(({id, conforms, words: text, recordedByName: name}) => ({
         tone: conforms ? 'good' : 'attention',
         name: text,
         note: t('readiness.evidence.addedBy', {name}),

@@ -11,11 +11,11 @@ import {qualityPath} from '../quality-tabs.ts'
 import {requireStandardsEdition, type Standard, type StandardsEdition, standardPath} from '../standard/standard.ts'
 import {buildConformanceRecordLinks} from './collected-records.page.ts'
 import type {ConformanceRecords} from './collector.ts'
-import {readinessBaseEdition} from './collectors.ts'
+import {conformanceChecksStandardsEdition} from './collectors.ts'
 import {type ReadinessParams, readinessPath} from './params.ts'
-import {listEquivalentStandardsReadiness, percentText, requiredEvidenceText} from './readiness.page.ts'
+import {formatReadinessPercent, listEquivalentStandardsReadiness, requiredEvidenceText} from './readiness.page.ts'
 import {
-  type Readiness,
+  type ReadinessByStandard,
   type ScoredConformanceCheck,
   type StandardReadiness,
   standardReadinessPercent,
@@ -26,7 +26,7 @@ export type StandardPageData = {
   edition: StandardsEdition
   standard: Standard
   /** The readiness on several dates, earliest first. The last entry is for the requested date. */
-  past: [Day, Readiness][]
+  past: [Day, ReadinessByStandard][]
   unitId: string
   /** The evidence for the standards shown, including what was withdrawn. */
   evidence: StandardEvidenceTable[]
@@ -56,7 +56,7 @@ export function standardPage(read: StandardPageData, reader: PageViewerContext) 
     history: past.map(([day, of]) => ({
       label: t('readiness.shortDay', {day}),
       href: null,
-      value: percentText(standardReadinessPercent(of, standard), t),
+      value: formatReadinessPercent(standardReadinessPercent(of, standard), t),
       width: String(Math.floor(standardReadinessPercent(of, standard) ?? 0)),
     })),
     practices: standard.practices.filter(({code}) => code !== standard.code).map((each) => ({text: each[lang]})),
@@ -77,12 +77,12 @@ function buildStandardSection(
   read: StandardPageData,
   {ability, lang, t}: PageViewerContext,
 ) {
-  const own = requireStandardsEdition(readinessBaseEdition).standards.find((each) => each.code === code)
+  const own = requireStandardsEdition(conformanceChecksStandardsEdition).standards.find((each) => each.code === code)
   const mayAdd = can(ability, 'add', 'StandardEvidence', {unitId: read.unitId})
   return {
     code,
     name: own ? own[lang] : code,
-    percent: percentText(percent, t),
+    percent: formatReadinessPercent(percent, t),
     asks: asks ? requiredEvidenceText(code, t) : null,
     sights: seen.map((each) => buildCollectorSection(each, t)),
     add: mayAdd ? newEvidencePath(code) : null,

@@ -16,12 +16,12 @@ import {
 } from './engagement-sample.store.ts'
 import {
   buildEngagementPopulation,
-  drawEngagements,
+  drawEngagementSample,
   drawNextEngagement,
-  type PopulationMember,
   populationHash,
   readSamplePopulation,
-  strataKinds,
+  type SamplePopulationMember,
+  stratificationKinds,
 } from './engagement-sample.ts'
 import type {SampledEngagementTable} from './tables.ts'
 
@@ -30,7 +30,7 @@ const maxSampleSize = 200
 export const engagementSampleFields = {
   fromDay: field.date(),
   toDay: field.date(),
-  strata: field.radios(strataKinds, 'assessor.sample.strata'),
+  strata: field.radios(stratificationKinds, 'assessor.sample.strata'),
   size: field.integer(1, maxSampleSize),
   seed: field.text(60, {help: 'assessor.sample.seedHelp', optional: true, autocomplete: 'off'}),
   // Shown, and then required by the action, only when the sample is drawn again.
@@ -70,7 +70,7 @@ export async function drawAssessmentSample(tx: Tx, id: string, input: SamplePara
   )
   if (population.length === 0) throw invalidField('toDay', 'assessor.problem.nothingCompleted')
   const seed = input.seed ?? newId()
-  const drawn = drawEngagements(population, size, seed)
+  const drawn = drawEngagementSample(population, size, seed)
   const row = {
     assessmentId: id,
     unitId: assessment.unitId,
@@ -132,7 +132,7 @@ async function nextInStratum(
   {population, seed}: {population: string; seed: string},
   stratum: string,
   all: readonly SampledEngagementTable[],
-): Promise<PopulationMember | null> {
+): Promise<SamplePopulationMember | null> {
   const members = readSamplePopulation(population)
   const now = await loadEngagementSummariesById(tx.db, pluckIds(members))
   const gone = members

@@ -12,7 +12,7 @@ import {
   fact,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   type Routes,
@@ -21,7 +21,7 @@ import {
 import {assessmentSubject, assessmentsPath, isAssessmentCompleted} from '../assessment/assessment.ts'
 import {assessmentCrumbs} from '../assessment/assessment-forms.ts'
 import {assessmentName} from '../assessment/assessment-text.page.ts'
-import {crumbsToAssessment} from '../assessment/practice-score.page.ts'
+import {assessmentSubpageCrumbs} from '../assessment/practice-score.page.ts'
 import type {QualityAssessmentTable} from '../assessment/tables.ts'
 import {assertAssessmentNotCompleted, loadExternalAssessment} from '../assessor/load-external-assessment.ts'
 import {
@@ -60,7 +60,7 @@ function samplePage(
   const current = shown.filter(({row}) => row.dropped === 0)
   const cancelled = current.filter(({engagement}) => engagement.state === 'cancelled')
   return {
-    ...pageHead(t('assessor.sample.title'), ...crumbsToAssessment(assessment, lang, t)),
+    ...pageHead(t('assessor.sample.title'), ...assessmentSubpageCrumbs(assessment, lang, t)),
     lead: t('assessor.sample.lead', {count: current.length, assessment: assessmentName(assessment, lang, t)}),
     draw,
     drawAgain: sample !== null,
@@ -221,5 +221,5 @@ async function showSample(ctx: Ctx, deps: Deps): Promise<void> {
       rows.map(({engagementId}) => engagementId),
     ),
   }
-  show(ctx, deps, 'quality/sample/show', samplePage(details, getPageReader(ctx, deps)))
+  show(ctx, deps, 'quality/sample/show', samplePage(details, getPageViewerContext(ctx, deps)))
 }

@@ -3,17 +3,17 @@
 
 import {z} from 'zod'
 import {createImmutableJsonReader} from '#lib'
-import {type CompletedEngagement, drawSample, hashOfLines} from '#modules/audit'
+import {type CompletedEngagement, drawSample, hashPopulationLines} from '#modules/audit'
 import {assessmentPath} from '../assessment/assessment.ts'
 
 export const samplePath = (assessmentId: string): string => `${assessmentPath(assessmentId)}/sample`
 
 /** The attributes by which the population can be stratified. Each stratum gets its share of the sample. */
-export const strataKinds = ['kind', 'year'] as const
-export type StratificationKind = (typeof strataKinds)[number]
+export const stratificationKinds = ['kind', 'year'] as const
+export type StratificationKind = (typeof stratificationKinds)[number]
 
 const memberSchema = z.object({id: z.string(), stratum: z.string()})
-export type PopulationMember = z.infer<typeof memberSchema>
+export type SamplePopulationMember = z.infer<typeof memberSchema>
 export const readSamplePopulation = createImmutableJsonReader('sample population', z.array(memberSchema))
 
 /**
@@ -23,13 +23,13 @@ export const readSamplePopulation = createImmutableJsonReader('sample population
 export const buildEngagementPopulation = (
   completed: readonly CompletedEngagement[],
   strata: StratificationKind,
-): PopulationMember[] =>
+): SamplePopulationMember[] =>
   completed
     .map(({id, kind, fiscalYear}) => ({id, stratum: strata === 'kind' ? kind : String(fiscalYear)}))
     .sort((a, b) => (a.id < b.id ? -1 : 1))
 
-export const populationHash = (population: readonly PopulationMember[]): string =>
-  hashOfLines(population.map(({id, stratum}) => `${stratum} ${id}`))
+export const populationHash = (population: readonly SamplePopulationMember[]): string =>
+  hashPopulationLines(population.map(({id, stratum}) => `${stratum} ${id}`))
 
 /**
  * How many engagements to draw from each stratum: in proportion to its size, with the rest going to the largest
@@ -58,22 +58,22 @@ export function allocateSampleToStrata(counts: ReadonlyMap<string, number>, size
 }
 
 /** The engagements drawn, by stratum. */
-export function drawEngagements(
-  population: readonly PopulationMember[],
+export function drawEngagementSample(
+  population: readonly SamplePopulationMember[],
   size: number,
   seed: string,
-): PopulationMember[] {
+): SamplePopulationMember[] {
   const strata = Map.groupBy(population, ({stratum}) => stratum)
   const shares = allocateSampleToStrata(new Map([...strata].map(([name, members]) => [name, members.length])), size)
   return [...shares].flatMap(([stratum, share]) => drawFromStratum(strata.get(stratum) ?? [], stratum, share, seed))
 }
 
 const drawFromStratum = (
-  members: readonly PopulationMember[],
+  members: readonly SamplePopulationMember[],
   stratum: string,
   size: number,
   seed: string,
-): PopulationMember[] =>
+): SamplePopulationMember[] =>
   size === 0
     ? []
     : drawSample({count: members.length, size, method: 'random', seed: `${seed}:${stratum}`}).flatMap(
@@ -85,11 +85,11 @@ const drawFromStratum = (
  * left.
  */
 export function drawNextEngagement(
-  population: readonly PopulationMember[],
+  population: readonly SamplePopulationMember[],
   stratum: string,
   taken: ReadonlySet<string>,
   seed: string,
-): PopulationMember | null {
+): SamplePopulationMember | null {
   const members = population.filter((each) => each.stratum === stratum)
   for (let size = 1; size <= members.length; size++) {
     const next = drawFromStratum(members, stratum, size, seed).find(({id}) => !taken.has(id))

@@ -1,6 +1,6 @@
 import type {Json} from '#lib'
 import type {RecordedByColumns} from '../assessment/tables.ts'
-import type {PopulationMember, StratificationKind} from './engagement-sample.ts'
+import type {SamplePopulationMember, StratificationKind} from './engagement-sample.ts'
 
 declare module '#core' {
   interface Database {
@@ -22,7 +22,7 @@ export type EngagementSampleTable = RecordedByColumns & {
   strata: StratificationKind
   fromDay: string
   toDay: string
-  population: Json<PopulationMember[]>
+  population: Json<SamplePopulationMember[]>
   populationHash: string
   /** Why the sample was drawn again; null for the first one. */
   reason: string | null

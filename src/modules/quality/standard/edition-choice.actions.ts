@@ -1,6 +1,6 @@
-import {insertOrRefuse, type Tx} from '#core'
+import {insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict} from '#lib'
-import {editionChoices, readEditionChoice} from './edition-choice.store.ts'
+import {readEditionChoice, standardsEditionChoices} from './edition-choice.store.ts'
 
 type Choice = {unitId: string; edition: string; usedFrom: string | null; bands: string | null}
 
@@ -8,8 +8,8 @@ type Choice = {unitId: string; edition: string; usedFrom: string | null; bands: 
 export async function saveEditionChoice(tx: Tx, choice: Choice, version: number): Promise<void> {
   tx.require('correct', 'QualityProgramme', {unitId: choice.unitId})
   const stored = await readEditionChoice(tx.db, choice.unitId, choice.edition)
-  const row = stored && (await editionChoices.locked(tx, stored.id, version))
-  await insertOrRefuse({execute: () => editionChoices.put(tx, row, choice, 'edition-chosen')}, () =>
+  const row = stored && (await standardsEditionChoices.locked(tx, stored.id, version))
+  await insertOrRejectDuplicate({execute: () => standardsEditionChoices.put(tx, row, choice, 'edition-chosen')}, () =>
     conflict('refusal.changed'),
   )
 }

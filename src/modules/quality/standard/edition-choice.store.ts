@@ -18,7 +18,7 @@ declare module '#core' {
   }
 }
 
-export const editionChoices = withEvents('editionChoice', {
+export const standardsEditionChoices = withEvents('editionChoice', {
   subject: 'QualityProgramme',
   event: 'quality.programme',
   of: 'unitId',
@@ -31,7 +31,7 @@ export const readEditionChoices = (db: Reader, unitId: string) =>
 export const readEditionChoice = async (db: Reader, unitId: string, edition: string) =>
   (await readEditionChoices(db, unitId)).find((each) => each.edition === edition)
 
-export const readEditionInUse = async (db: Reader, unitId: string, day: Day): Promise<StandardsEdition> =>
+export const loadUnitStandardsEdition = async (db: Reader, unitId: string, day: Day): Promise<StandardsEdition> =>
   findStandardsInForce(day, await readEditionChoices(db, unitId))
 
 /**

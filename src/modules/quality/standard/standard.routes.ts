@@ -7,7 +7,7 @@ import {
   fact,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type PageViewerContext,
   parseQueryParams,
   type Routes,
@@ -17,7 +17,7 @@ import {buildFieldError} from '#web/fields'
 import {qualityTabs} from '../quality-tabs.ts'
 import {parseScoreBands} from './bands.ts'
 import {saveEditionChoice} from './edition-choice.actions.ts'
-import {readEditionChoice, readEditionInUse, readVerdictScoreBands} from './edition-choice.store.ts'
+import {loadUnitStandardsEdition, readEditionChoice, readVerdictScoreBands} from './edition-choice.store.ts'
 import {
   findStandardsEdition,
   listStandardsEditions,
@@ -131,11 +131,11 @@ export function standardRoutes(router: Routes, deps: Deps): void {
 
 /** Shows an edition of the standards to any user who may read quality assessments. */
 async function showStandards(ctx: Ctx, deps: Deps): Promise<void> {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', 'QualityAssessment')) throw notFound()
   const [unit] = await listOwnAuditUnits(deps.db, reader.ability, 'inspect', 'StandardEvidence')
   const unitId = unit?.id ?? ''
-  const inUse = await readEditionInUse(deps.db, unitId, reader.today)
+  const inUse = await loadUnitStandardsEdition(deps.db, unitId, reader.today)
   const edition = findStandardsEdition(parseQueryParams(ctx).edition ?? '') ?? inUse
   const use = {
     isInUse: edition === inUse,

@@ -2,25 +2,30 @@
 // salary. An official's original increase stays in force until the amending order is issued.
 import {can, type Deps, type RecordedEvent, type Tx, transact, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, pluckIds} from '#lib'
-import {discardSalaryIncreaseOrder, isOwnFile, type OrderTable, parseSalaryIncreaseTerms} from '#modules/personnel'
+import {
+  discardSalaryIncreaseOrder,
+  isOwnPersonnelFile,
+  type OrderTable,
+  parseSalaryIncreaseTerms,
+} from '#modules/personnel'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
 import {diffEligibilityAnswers} from '../line/line.actions.ts'
 import {
-  listLineEditions,
   listSalaryLinesInOrders,
+  listSalaryLineVersions,
   loadSalaryLineFigures,
   salaryLines,
   updateSalaryLines,
 } from '../line/line.store.ts'
-import {type HrEnteredEligibilityFacts, parseLineAnswers, parseLineReasons} from '../line/line.ts'
+import {type HrEnteredEligibilityFacts, parseEligibilityAnswers, parseEligibilityReasons} from '../line/line.ts'
 import {saveManuallyEnteredScore} from '../line/typed-score.actions.ts'
 import {createSalaryOrderDrafter} from '../order/draft.actions.ts'
 import {isSalaryOrderIssued} from '../order/order.ts'
 import {listSalaryOrderEntries, loadSalariesBeingAmended} from '../order/pay.store.ts'
 import {arrearsCutoffDate} from '../order/pay-plan.ts'
 import {loadArrearsCalculator} from '../order/recalculate.ts'
-import {calculatePoolTotals, parsePoolTerms} from '../pool/pool.ts'
+import {calculatePoolTotals, parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {ordersOfRound, salaryPools, salaryRoundEntity} from '../round/round.store.ts'
 import {amendmentsPath, salaryRecheckJobName} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
@@ -35,11 +40,11 @@ import {
   isReadyToAmend,
   listChangedSalaryResults,
   listSalaryResultsToAmend,
-  needsAmending,
-  type ResultToAmend,
   type RevisedSalaryDecision,
+  type SalaryAmendmentCandidate,
+  salaryResultNeedsAmendment,
 } from './amendment.ts'
-import {syncSalaryNewcomers} from './newcomers.actions.ts'
+import {syncOfficialsInIssuedRounds} from './newcomers.actions.ts'
 
 const t = translator('th')
 
@@ -72,15 +77,15 @@ async function lockedResults(tx: Tx, deps: Deps, officialIds: string[], rulings:
  * Calculates a budget pool's limit and spending after the amendments. The limit is a percentage of the payroll, so
  * correcting a salary downwards also lowers the limit. Overspending caused only by that effect needs no extra funding.
  */
-async function calculateAmendedBudget(tx: Tx, deps: Deps, results: ResultToAmend[]) {
-  const [{round, line}] = results as [ResultToAmend]
+async function calculateAmendedBudget(tx: Tx, deps: Deps, results: SalaryAmendmentCandidate[]) {
+  const [{round, line}] = results as [SalaryAmendmentCandidate]
   const pool = await salaryPools.locked(tx, line.poolId, null)
   const law = await loadSalaryLaw(deps, tx.db, round)
   const amended = new Map(results.map((each) => [each.was.id, {...each.line, ...each.increase}]))
   const all = await loadSalaryLineFigures(tx.db, 'poolId', pool.id)
   const {budget, used} = calculatePoolTotals(
     all.map((each) => amended.get(each.id) ?? each),
-    parsePoolTerms(pool),
+    parsePoolRatesAndReserve(pool),
     law,
   )
   return {
@@ -88,17 +93,23 @@ async function calculateAmendedBudget(tx: Tx, deps: Deps, results: ResultToAmend
     pool,
     budget,
     used,
-    needsFunding: used > budget && used > calculatePoolTotals(all, parsePoolTerms(pool), law).used,
+    needsFunding: used > budget && used > calculatePoolTotals(all, parsePoolRatesAndReserve(pool), law).used,
   }
 }
 
 type AmendedPool = Awaited<ReturnType<typeof calculateAmendedBudget>>
 
-async function addLineVersion(tx: Tx, {was, line, increase}: ResultToAmend, orderId: string): Promise<void> {
+async function addLineVersion(tx: Tx, {was, line, increase}: SalaryAmendmentCandidate, orderId: string): Promise<void> {
   const {title, firstName, surname, nationalIdSealed, ...columns} = line
-  const edition = (await listLineEditions(tx.db, line)).length + 1
+  const edition = (await listSalaryLineVersions(tx.db, line)).length + 1
   const row = {...columns, ...increase, edition, orderId, state: 'drafted' as const, letterSentOn: null, toAmend: null}
-  await salaryLines.add(tx, null, row, 'added', diffEligibilityAnswers(parseLineAnswers(was), parseLineAnswers(line)))
+  await salaryLines.add(
+    tx,
+    null,
+    row,
+    'added',
+    diffEligibilityAnswers(parseEligibilityAnswers(was), parseEligibilityAnswers(line)),
+  )
 }
 
 /**
@@ -106,7 +117,7 @@ async function addLineVersion(tx: Tx, {was, line, increase}: ResultToAmend, orde
  * own amending order.
  */
 async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedPool, funding: string | null) {
-  const [{round}] = all as [ResultToAmend]
+  const [{round}] = all as [SalaryAmendmentCandidate]
   const until = arrearsCutoffDate(tx.today)
   const terms = {budget, used, funding, arrearsUntil: until, screening: t('salaryRound.paper.notScreened')}
   const issued = (await ordersOfRound(tx.db, round.id)).filter(
@@ -144,7 +155,7 @@ async function draftForPool(tx: Tx, {results: all, pool, budget, used}: AmendedP
 async function draftAmendments(
   tx: Tx,
   deps: Deps,
-  found: ResultToAmend[],
+  found: SalaryAmendmentCandidate[],
   {remark, funding}: AmendmentGrounds,
 ): Promise<string[]> {
   const ready = found
@@ -196,7 +207,7 @@ export async function amendSalaryLine(tx: Tx, deps: Deps, shown: SalaryLineTable
   const {ownPercent, remark} = input
   await lockOrderedRounds(tx)
   const line = await salaryLines.lockForUpdate(tx, id, 'edit', null)
-  if (await isOwnFile(tx, officialId)) throw forbidden('salaryLine.problem.own')
+  if (await isOwnPersonnelFile(tx, officialId)) throw forbidden('salaryLine.problem.own')
   const round = await salaryRoundEntity.lockForUpdate(tx, roundId, 'edit', null)
   if (line.state !== 'ordered' && (line.state !== 'open' || round.state !== 'ordered'))
     throw conflict('salaryLine.problem.notOrdered')
@@ -207,7 +218,7 @@ export async function amendSalaryLine(tx: Tx, deps: Deps, shown: SalaryLineTable
   if (result.waitsFor) throw conflict('salaryLine.problem.beingAmended')
   if (result.line.verdict === 'unanswered')
     throw invalid(
-      parseLineReasons(result.line).map((reason) => ({field: '', message: {key: `salaryLine.asks.${reason}`}})),
+      parseEligibilityReasons(result.line).map((reason) => ({field: '', message: {key: `salaryLine.asks.${reason}`}})),
     )
   if (result.lacksRate) throw invalidField('ownPercent', 'salaryLine.problem.noRate')
   return (await draftAmendments(tx, deps, found, input))[0] ?? ''
@@ -257,13 +268,13 @@ export async function scheduleSalaryRecheck({db}: Tx, all: readonly RecordedEven
 
 export const recheckSalaryResults: JobRunner = async (deps, {caller, payload}) => {
   const officialIds = (payload.officialIds as string[] | undefined) ?? null
-  await syncSalaryNewcomers(deps, caller, officialIds)
+  await syncOfficialsInIssuedRounds(deps, caller, officialIds)
   const found = await listChangedSalaryResults(deps, deps.db, {officialIds})
   const flagged = await selectOutdatedSalaryLines(deps.db)
     .select(['id', 'roundId', 'toAmend'])
     .$if(officialIds !== null, (query) => query.where('officialId', 'in', officialIds ?? []))
     .execute()
-  const flags = new Map<string, 0 | 1>(found.map((each) => [each.was.id, needsAmending(each) ? 1 : 0]))
+  const flags = new Map<string, 0 | 1>(found.map((each) => [each.was.id, salaryResultNeedsAmendment(each) ? 1 : 0]))
   const changed = [
     ...found.map(({was}) => was).filter(({id, toAmend}) => toAmend !== flags.get(id)),
     ...flagged.filter(({id}) => !flags.has(id)),

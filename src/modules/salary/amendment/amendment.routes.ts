@@ -16,7 +16,7 @@ import {requireSalaryProvince} from '../round/round.store.ts'
 import {amendmentsPath, roundName, roundsCrumb, salaryLinePath} from '../round/round.ts'
 import {amendSalaryResults} from './amendment.actions.ts'
 import {selectLinesToAmend} from './amendment.store.ts'
-import {isReadyToAmend, listSalaryResultsToAmend, type ResultToAmend} from './amendment.ts'
+import {isReadyToAmend, listSalaryResultsToAmend, type SalaryAmendmentCandidate} from './amendment.ts'
 
 /** The maximum number of officials on the page. The rest appear once these have been amended. */
 const maxPeople = 300
@@ -30,7 +30,7 @@ async function loadFlaggedResults(ctx: Ctx, deps: Deps) {
   return {found, people, more: flagged.length - officialIds.length}
 }
 
-function buildResultItem(each: ResultToAmend, arrears: number, t: Translate) {
+function buildResultItem(each: SalaryAmendmentCandidate, arrears: number, t: Translate) {
   const {was, line, increase, round, special, waitsFor} = each
   const pay = (salary: number | null, raised: number | null, specialPay = 0) => ({
     'column.salaryAfter': formatBahtOrNull((salary ?? 0) + (raised ?? 0)),
@@ -65,7 +65,7 @@ function buildResultItem(each: ResultToAmend, arrears: number, t: Translate) {
   }
 }
 
-async function buildResultItems({db, clock}: Deps, found: ResultToAmend[], t: Translate) {
+async function buildResultItems({db, clock}: Deps, found: SalaryAmendmentCandidate[], t: Translate) {
   const until = arrearsCutoffDate(clock.today())
   const items = []
   for (const [round, results] of Map.groupBy(found, (each) => each.round)) {

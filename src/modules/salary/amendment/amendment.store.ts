@@ -79,7 +79,7 @@ export function listSalaryLinesWithoutOrder(db: Reader, roundId: string, officia
  * The record types whose events trigger a recheck of salary results. Changes to positions, units and rules are found by
  * the nightly recheck.
  */
-export const salarySourceSubjects = [
+export const subjectsTriggeringSalaryRecheck = [
   ...leaveEventSubjects,
   'OfficialEntry',
   'Appraisal',

@@ -5,7 +5,7 @@ import type {OrderTable} from '#modules/personnel'
 import {linesOfRound, listSalaryLinesOfOfficials} from '../line/line.store.ts'
 import {givesSpecialPay, type IssuedSalaryResult, loadIssuedSalaryLookup} from '../order/issued.ts'
 import {belongsInProvincialSalaryOrder, isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
-import {listSalaryOrderEntries, loadSalariesBeingAmended, type PlannedSalaries} from '../order/pay.store.ts'
+import {listSalaryOrderEntries, loadSalariesBeingAmended, type PendingAmendedSalaries} from '../order/pay.store.ts'
 import {type RecalculatedResult, recalculateSalaryLines} from '../order/recalculate.ts'
 import {ordersOfRound} from '../round/round.store.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
@@ -22,17 +22,25 @@ export type RevisedSalaryDecision = Pick<
  * `waitsFor` is another order for the same official and round that is still pending. It must be applied or abandoned
  * first.
  */
-export type ResultToAmend = RecalculatedResult & {
+export type SalaryAmendmentCandidate = RecalculatedResult & {
   round: SalaryRoundTable
   special: IssuedSalaryResult['special']
   waitsFor: OrderTable | undefined
   isRuled: boolean
 }
 
-export const isReadyToAmend = ({line, lacksRate, waitsFor}: ResultToAmend): boolean =>
+export const isReadyToAmend = ({line, lacksRate, waitsFor}: SalaryAmendmentCandidate): boolean =>
   line.verdict !== 'unanswered' && !lacksRate && !waitsFor
 
-export function needsAmending({was, line, increase, steps, special, waitsFor, isRuled}: ResultToAmend): boolean {
+export function salaryResultNeedsAmendment({
+  was,
+  line,
+  increase,
+  steps,
+  special,
+  waitsFor,
+  isRuled,
+}: SalaryAmendmentCandidate): boolean {
   if (was.state === 'open') return belongsInProvincialSalaryOrder(line) || line.verdict === 'unanswered'
   if (line.verdict !== was.verdict || line.salary !== was.salary || increase.raised !== was.raised) return true
   if (increase.specialPay !== was.specialPay) return true
@@ -48,7 +56,7 @@ async function findChangedInRound(
   db: Reader,
   round: SalaryRoundTable,
   query: Query,
-  planned: PlannedSalaries,
+  planned: PendingAmendedSalaries,
 ) {
   const {officialIds, rulings = []} = query
   const all = await (officialIds ? listSalaryLinesOfOfficials(db, round.id, officialIds) : linesOfRound(db, round.id))
@@ -67,7 +75,7 @@ async function findChangedInRound(
   const lines = currentLines.map((line) => ({...line, ...ruled.get(line.officialId)}))
   return (await recalculateSalaryLines(deps, db, round, lines, planned))
     .map(
-      (each, at): ResultToAmend => ({
+      (each, at): SalaryAmendmentCandidate => ({
         ...each,
         was: currentLines[at] ?? each.was,
         round,
@@ -76,25 +84,33 @@ async function findChangedInRound(
         isRuled: ruled.has(each.line.officialId),
       }),
     )
-    .filter((each) => each.line.recorded !== each.was.recorded || needsAmending(each))
+    .filter((each) => each.line.recorded !== each.was.recorded || salaryResultNeedsAmendment(each))
 }
 
 /**
  * Lists the salary increase results that must be amended, or whose underlying records have changed. Results of the
  * earliest salary round come first. Set `query.officialIds` to null to check every official.
  */
-export async function listChangedSalaryResults(deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> {
+export async function listChangedSalaryResults(
+  deps: Deps,
+  db: Reader,
+  query: Query,
+): Promise<SalaryAmendmentCandidate[]> {
   const planned = await loadSalariesBeingAmended(db)
-  const found: ResultToAmend[] = []
+  const found: SalaryAmendmentCandidate[] = []
   for (const round of await listRoundsWithOrders(db))
     for (const each of await findChangedInRound(deps, db, round, query, planned)) {
       found.push(each)
-      if (!needsAmending(each)) continue
+      if (!salaryResultNeedsAmendment(each)) continue
       const salaries = isReadyToAmend(each) ? each.steps.map(({validFrom, due}) => ({validFrom, salary: due})) : []
       planned.getOrInsert(each.line.officialId, []).push(...salaries)
     }
   return found
 }
 
-export const listSalaryResultsToAmend = async (deps: Deps, db: Reader, query: Query): Promise<ResultToAmend[]> =>
-  (await listChangedSalaryResults(deps, db, query)).filter(needsAmending)
+export const listSalaryResultsToAmend = async (
+  deps: Deps,
+  db: Reader,
+  query: Query,
+): Promise<SalaryAmendmentCandidate[]> =>
+  (await listChangedSalaryResults(deps, db, query)).filter(salaryResultNeedsAmendment)

@@ -5,7 +5,7 @@ import {pluckIds} from '#lib'
 import {type OrderTable, parseSalaryIncreaseTerms, updateDraftOrderBudget} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
 import {listSalaryLinesInOrders, loadSalaryLineFigures} from '../line/line.store.ts'
-import {calculatePoolTotals, parsePoolTerms} from '../pool/pool.ts'
+import {calculatePoolTotals, parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {findSalaryRoundsOfOrders, listRoundPools, ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
 import type {SalaryPoolTable} from '../tables.ts'
 
@@ -35,7 +35,11 @@ export const syncAmendmentBudgets = (deps: Deps) => async (tx: Tx, events: reado
     for (const pool of await listRoundPools(tx.db, roundId)) {
       const own = drafts.filter((order) => parseSalaryIncreaseTerms(order)?.poolId === pool.id)
       if (own.length === 0) continue
-      const {budget, used} = calculatePoolTotals(await figuresAfterDrafts(tx.db, pool), parsePoolTerms(pool), law)
+      const {budget, used} = calculatePoolTotals(
+        await figuresAfterDrafts(tx.db, pool),
+        parsePoolRatesAndReserve(pool),
+        law,
+      )
       const funding = own.map((order) => parseSalaryIncreaseTerms(order)?.funding).findLast(Boolean) ?? null
       for (const {id} of own) await updateDraftOrderBudget(tx, id, {budget, used, funding})
     }

@@ -3,7 +3,7 @@
 import {type Caller, type Deps, type Reader, transact} from '#core'
 import {pluckIds} from '#lib'
 import {deleteSalaryLines} from '../line/line.store.ts'
-import {readRoundRecords} from '../line/read-records.ts'
+import {loadOfficialFactsForRound} from '../line/read-records.ts'
 import {findRoundChanges} from '../round/changes.ts'
 import {addSalaryLines} from '../round/round.actions.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
@@ -18,7 +18,7 @@ async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: s
   const candidates = await listOfficialsMissingFromRound(db, round, officialIds)
   const waiting = await listSalaryLinesWithoutOrder(db, round.id, officialIds)
   const ids = [...candidates, ...waiting.map(({officialId}) => officialId)]
-  const people = ids.length > 0 ? (await readRoundRecords(db, round, ids)).people : []
+  const people = ids.length > 0 ? (await loadOfficialFactsForRound(db, round, ids)).people : []
   const belonging = new Set(people.map(({officialId}) => officialId))
   return {
     missing: new Set(candidates.filter((id) => belonging.has(id))),
@@ -30,7 +30,11 @@ async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: s
  * Updates the salary rounds whose orders are already issued, to match the personnel register. It adds officials who are
  * missing from a round, and removes those added by mistake. Pass null as `officialIds` to check everyone.
  */
-export async function syncSalaryNewcomers(deps: Deps, caller: Caller, officialIds: string[] | null): Promise<void> {
+export async function syncOfficialsInIssuedRounds(
+  deps: Deps,
+  caller: Caller,
+  officialIds: string[] | null,
+): Promise<void> {
   for (const each of await listRoundsWithOrders(deps.db)) {
     if (each.state !== 'ordered') continue
     const found = await findNewcomers(deps.db, each, officialIds)

@@ -3,25 +3,27 @@
 import type {Translate} from '#core'
 import {formatBaht} from '#thai'
 import {fact} from '#web'
-import {formatHundredthsAsDecimal, type Increase} from '../increase.ts'
+import {formatHundredthsAsDecimal, type SalaryIncrease} from '../increase.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {mergeSalaryEligibilityData, parseLineReasons} from './line.ts'
+import {mergeSalaryEligibilityData, parseEligibilityReasons} from './line.ts'
 
 const tones = {eligible: 'good', 'not-eligible': 'neutral', unanswered: 'attention', elsewhere: 'info', left: 'neutral'}
 
-export const verdictBadge = ({verdict}: Pick<SalaryLineTable, 'verdict'>, t: Translate) => ({
+export const eligibilityVerdictBadge = ({verdict}: Pick<SalaryLineTable, 'verdict'>, t: Translate) => ({
   tone: tones[verdict],
   label: t(`salaryLine.verdict.${verdict}`),
 })
 
 export const describeEligibilityReasons = (line: SalaryLineTable, t: Translate): string[] =>
-  parseLineReasons(line).map((reason) => t(`salaryLine.${line.verdict === 'unanswered' ? 'asks' : 'fails'}.${reason}`))
+  parseEligibilityReasons(line).map((reason) =>
+    t(`salaryLine.${line.verdict === 'unanswered' ? 'asks' : 'fails'}.${reason}`),
+  )
 
 export function describeIncreaseCalculation(
   line: SalaryLineTable,
   round: SalaryRoundTable,
-  increase: Increase,
+  increase: SalaryIncrease,
   t: Translate,
 ) {
   const {salary, base, ceiling, grade} = line

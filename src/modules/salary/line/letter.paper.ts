@@ -29,8 +29,8 @@ import {ordersOfRound, roundById, salaryRoundEntity} from '../round/round.store.
 import {isEmployeeRound, roundName, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {describeIncreaseCalculation} from './calculation-steps.ts'
-import {listRoundLineEditions, type SalaryLineWithNames} from './line.store.ts'
-import {parseRecordedLineFacts} from './line.ts'
+import {listSalaryLineVersionsInRound, type SalaryLineWithNames} from './line.store.ts'
+import {parseSalaryFactsFromPersonnelFile} from './line.ts'
 
 const t = translator('th')
 
@@ -97,7 +97,7 @@ export const amendmentWarnings = (lines: readonly SalaryLineWithNames[]) =>
     .map((line) => ({key: 'salaryLine.toAmend.named', values: {name: fullName(line)}}))
 
 const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
-  (await listRoundLineEditions(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
+  (await listSalaryLineVersionsInRound(db, roundId)).some(({letterSentOn}) => letterSentOn !== null)
 
 /**
  * The editable wording of a round's letters. All letters share one wording, so the editor shows placeholders instead of
@@ -169,7 +169,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
       isFirst: at === 0,
       datedOn: line.letterSentOn ?? clock.today(),
       name: fullName(line),
-      post: formatPositionName(parseRecordedLineFacts(line)),
+      post: formatPositionName(parseSalaryFactsFromPersonnelFile(line)),
       unit: units.get(line.unitId)?.label ?? '',
       opening: t(line.edition > 1 && hadResult ? 'salaryRound.paper.amended' : 'salaryRound.paper.ordered', {
         issuer: order?.issuer ?? '',

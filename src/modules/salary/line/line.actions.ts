@@ -1,7 +1,7 @@
 // Saves HR's answers about one official in a salary round, which supply the facts that the records lack.
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {isOwnFile} from '#modules/personnel'
+import {isOwnPersonnelFile} from '#modules/personnel'
 import {hasOtherRoleHolder} from '#services/accounts'
 import {getFormEntryDate, recordSignatureWithoutPageNotice} from '#services/from-paper'
 import type {Day} from '#thai'
@@ -10,7 +10,7 @@ import {lockOpenSalaryRound} from '../round/round.actions.ts'
 import {listRoundPools} from '../round/round.store.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import {salaryLines} from './line.store.ts'
-import {deriveLineColumns, type HrEnteredEligibilityFacts, parseLineAnswers} from './line.ts'
+import {deriveLineColumns, type HrEnteredEligibilityFacts, parseEligibilityAnswers} from './line.ts'
 import {saveManuallyEnteredScore} from './typed-score.actions.ts'
 
 // HR staff may not enter the eligibility answers for their own salary increase. The exception is an office with only
@@ -23,7 +23,7 @@ export const mustEnterOwnEligibilityAnswers = async (
   {officialId, unitId}: SalaryLineTable,
 ): Promise<boolean> =>
   can(asker.ability, 'edit', 'SalaryLine', {unitId}) &&
-  (await isOwnFile(asker, officialId)) &&
+  (await isOwnPersonnelFile(asker, officialId)) &&
   !(await hasOtherRoleHolder(asker.db, ['hr-head', 'hr-officer'], [asker.actor.accountId], asker.today))
 
 /**
@@ -62,7 +62,7 @@ export function diffEligibilityAnswers(before: HrEnteredEligibilityFacts, after:
  * answers are saved even if they put the official's pool over budget. The pool is then flagged, and no salary order can
  * be made for it.
  */
-export async function saveLineAnswers(
+export async function saveEligibilityAnswers(
   tx: Tx,
   deps: Deps,
   {id, roundId, version}: LineRef,
@@ -72,7 +72,7 @@ export async function saveLineAnswers(
   const line = await salaryLines.lockForUpdate(tx, id, 'read', version)
   if (line.state !== 'open') throw conflict('salaryRound.problem.settled')
   const isOwn = await mustEnterOwnEligibilityAnswers(tx, line)
-  if (!isOwn && (await isOwnFile(tx, line.officialId))) throw forbidden('salaryLine.problem.own')
+  if (!isOwn && (await isOwnPersonnelFile(tx, line.officialId))) throw forbidden('salaryLine.problem.own')
   tx.require('edit', 'SalaryLine', {unitId: line.unitId})
   const pool = (await listRoundPools(tx.db, roundId)).find((each) => each.id === poolId)
   if (!pool) throw invalidField('poolId', 'form.choiceUnknown')
@@ -81,7 +81,7 @@ export async function saveLineAnswers(
   const next = isOwn
     ? {answers: JSON.stringify(answers), recorded: line.recorded}
     : await saveManuallyEnteredScore(tx, deps, {...line, round}, answers)
-  const {before, after} = diffEligibilityAnswers(parseLineAnswers(line), answers)
+  const {before, after} = diffEligibilityAnswers(parseEligibilityAnswers(line), answers)
   const changes = {
     ...next,
     poolId,

@@ -1,16 +1,16 @@
 // The form fields with which HR supplies the facts that the records lack about one official.
 import {z} from 'zod'
 import {field, type Input} from '#web'
-import {hundredthsField} from '../hundredths-field.ts'
-import {formatHundredthsAsDecimal, hundredPercent} from '../increase.ts'
+import {twoDecimalNumberField} from '../hundredths-field.ts'
+import {formatHundredthsAsDecimal, hundredPercentInBasisPoints} from '../increase.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import {payGroups} from '../table/salary-table.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {
   type HrEnteredEligibilityFacts,
-  listAbsenceAnswersExceedingRecords,
-  parseLineAnswers,
-  parseRecordedLineFacts,
+  listEnteredAbsencesAboveRecorded,
+  parseEligibilityAnswers,
+  parseSalaryFactsFromPersonnelFile,
 } from './line.ts'
 
 const optional = {optional: true} as const
@@ -24,14 +24,14 @@ function yesOrNo(labels: string) {
 }
 
 function decimalFieldUpTo(max: number) {
-  const {widget, schema} = hundredthsField(max * 100)
+  const {widget, schema} = twoDecimalNumberField(max * 100)
   return field.custom(widget, schema.pipe(z.transform((typed) => (typed === null ? null : typed / 100))))
 }
 
 export const salaryEligibilityFields = {
   isHere: yesOrNo('isHere'),
-  firstScore: hundredthsField(hundredPercent),
-  score: hundredthsField(hundredPercent, {help: true}),
+  firstScore: twoDecimalNumberField(hundredPercentInBasisPoints),
+  score: twoDecimalNumberField(hundredPercentInBasisPoints, {help: true}),
   monthsServed: decimalFieldUpTo(12),
   monthsSuspended: decimalFieldUpTo(12),
   leaveDays: decimalFieldUpTo(366),
@@ -48,11 +48,11 @@ const employeeOnlyFields: readonly string[] = ['firstScore', 'payGroup']
 const commonFields: readonly string[] = ['isHere', 'score', 'monthsServed']
 
 export function getOmittedEligibilityFields(line: SalaryLineTable, round: SalaryRoundTable, canCorrectScore: boolean) {
-  const recorded = parseRecordedLineFacts(line)
+  const recorded = parseSalaryFactsFromPersonnelFile(line)
   const isAsked = (name: keyof HrEnteredEligibilityFacts) => {
     if (name === 'isHere') return recorded.isHere !== false
     if (recorded.leaveContradictions?.some(({figure}) => figure === name)) return false
-    if (listAbsenceAnswersExceedingRecords(recorded, parseLineAnswers(line)).includes(name)) return true
+    if (listEnteredAbsencesAboveRecorded(recorded, parseEligibilityAnswers(line)).includes(name)) return true
     const concerns = commonFields.includes(name) || employeeOnlyFields.includes(name) === isEmployeeRound(round)
     if (name === 'firstScore' || name === 'score') return concerns && (recorded.score === null || canCorrectScore)
     return concerns && recorded[name] === null
@@ -60,7 +60,7 @@ export function getOmittedEligibilityFields(line: SalaryLineTable, round: Salary
   return Object.fromEntries(names.filter((name) => !isAsked(name)).map((name) => [name, null]))
 }
 
-export const pickLineAnswers = (input: Input<typeof salaryEligibilityFields>): HrEnteredEligibilityFacts =>
+export const pickEligibilityAnswers = (input: Input<typeof salaryEligibilityFields>): HrEnteredEligibilityFacts =>
   Object.fromEntries(names.map((name) => [name, input[name] ?? null]))
 
 export function buildEligibilityFormValues(line: SalaryLineTable) {
@@ -71,8 +71,8 @@ export function buildEligibilityFormValues(line: SalaryLineTable) {
   // HR may have typed a score here before the appraisal had a result. Once the appraisal has one, the typed score is
   // not prefilled, because submitting the form would overwrite the appraisal's result.
   const answers = {
-    ...parseLineAnswers(line),
-    ...(parseRecordedLineFacts(line).score !== null && {firstScore: null, score: null}),
+    ...parseEligibilityAnswers(line),
+    ...(parseSalaryFactsFromPersonnelFile(line).score !== null && {firstScore: null, score: null}),
   }
   return {...Object.fromEntries(Object.entries(answers).map(shown)), poolId: line.poolId}
 }

@@ -16,7 +16,7 @@ import {
   fact,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   loadRecordPanels,
   type PageViewerContext,
   pageHead,
@@ -24,12 +24,12 @@ import {
   show,
 } from '#web'
 import {amendSalaryLine} from '../amendment/amendment.actions.ts'
-import {hundredthsField} from '../hundredths-field.ts'
-import {formatHundredthsAsDecimal, hundredPercent, type Increase} from '../increase.ts'
+import {twoDecimalNumberField} from '../hundredths-field.ts'
+import {formatHundredthsAsDecimal, hundredPercentInBasisPoints, type SalaryIncrease} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
 import {belongsInProvincialSalaryOrder} from '../order/order.ts'
 import {recalculateSalaryLines} from '../order/recalculate.ts'
-import {increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
+import {getSalaryLineIncrease, parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {assertSalaryRoundOpen} from '../round/round.actions.ts'
 import {listRoundPools, ordersOfRound, roundById} from '../round/round.store.ts'
 import {
@@ -43,18 +43,23 @@ import {
   salaryRoundDates,
 } from '../round/round.ts'
 import type {SalaryLineTable, SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
-import {describeEligibilityReasons, describeIncreaseCalculation, verdictBadge} from './calculation-steps.ts'
+import {describeEligibilityReasons, describeIncreaseCalculation, eligibilityVerdictBadge} from './calculation-steps.ts'
 import {amendmentWarnings, buildSalaryLetters} from './letter.paper.ts'
-import {mustEnterOwnEligibilityAnswers, saveLineAnswers} from './line.actions.ts'
+import {mustEnterOwnEligibilityAnswers, saveEligibilityAnswers} from './line.actions.ts'
 import {
   amendmentFields,
   buildEligibilityFormValues,
   getOmittedEligibilityFields,
-  pickLineAnswers,
+  pickEligibilityAnswers,
   salaryEligibilityFields,
 } from './line.fields.ts'
-import {findSalaryLineWithNames, listLineEditions, type SalaryLineWithNames} from './line.store.ts'
-import {mergeSalaryEligibilityData, parseLineAnswers, parseLineReasons, parseRecordedLineFacts} from './line.ts'
+import {findSalaryLineWithNames, listSalaryLineVersions, type SalaryLineWithNames} from './line.store.ts'
+import {
+  mergeSalaryEligibilityData,
+  parseEligibilityAnswers,
+  parseEligibilityReasons,
+  parseSalaryFactsFromPersonnelFile,
+} from './line.ts'
 import {hasCorrectableScore, listScoreOverwriteConfirmations} from './typed-score.actions.ts'
 
 type LoadedLine = SalaryLineWithNames & {round: SalaryRoundTable; pool: SalaryPoolTable}
@@ -72,8 +77,8 @@ const conditions = [
 
 function describeConditions(line: LoadedLine, t: Translate) {
   const now = mergeSalaryEligibilityData(line, line.round)
-  const recorded = parseRecordedLineFacts(line)
-  const answers: Record<string, unknown> = parseLineAnswers(line)
+  const recorded = parseSalaryFactsFromPersonnelFile(line)
+  const answers: Record<string, unknown> = parseEligibilityAnswers(line)
   return conditions.slice(0, isEmployeeRound(line.round) ? 1 : undefined).map((name) => {
     const value = now[name]
     const text = typeof value === 'boolean' ? t(`salaryLine.has.${value ? 'yes' : 'no'}`) : value?.toString()
@@ -85,7 +90,7 @@ function describeConditions(line: LoadedLine, t: Translate) {
 }
 
 type LinePageDetails = {
-  increase: Increase
+  increase: SalaryIncrease
   unit: string
   orders: Awaited<ReturnType<typeof ordersOfRound>>
   editions: SalaryLineTable[]
@@ -98,7 +103,7 @@ function linePage(
 ) {
   const {round, id} = line
   const title = fullName(line)
-  const recorded = parseRecordedLineFacts(line)
+  const recorded = parseSalaryFactsFromPersonnelFile(line)
   const canEdit = can(ability, 'edit', 'SalaryLine', line)
   const order = orders.find((each) => each.id === line.orderId)
   const others = editions.filter((each) => each.id !== id && can(ability, 'read', 'SalaryLine', each))
@@ -121,7 +126,7 @@ function linePage(
         : [{label: t('personnel.nav.own'), href: officialPath(line.officialId)}]),
     ),
     lead: [roundName(round, t), formatPositionName(recorded), unit].filter(Boolean).join(' · '),
-    badge: verdictBadge(line, t),
+    badge: eligibilityVerdictBadge(line, t),
     state: line.state,
     verdict: line.verdict,
     increase,
@@ -136,7 +141,7 @@ function linePage(
           text: t('leaveTotal.contradiction', {...salaryRoundDates(round), ...each}),
           href: canEdit ? officialLeaveTotalPath(salaryRoundDates(round).from, line.officialId) : null,
         })),
-        ...(parseLineReasons(line).includes('leaveLater') ? (recorded.laterLeave ?? []) : []).map((each) => ({
+        ...(parseEligibilityReasons(line).includes('leaveLater') ? (recorded.laterLeave ?? []) : []).map((each) => ({
           text: t('leaveTotal.later.question', each),
           href: canEdit ? officialLeaveTotalPath(salaryRoundDates(round).from, line.officialId) : null,
         })),
@@ -198,7 +203,7 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
   router.get(`${lineRoute}/print`, async (ctx) => {
     const line = await loadLine(ctx, deps)
     if (line.state !== 'ordered') throw notFound()
-    const {ability, t} = getPageReader(ctx, deps)
+    const {ability, t} = getPageViewerContext(ctx, deps)
     const warnings = can(ability, 'edit', 'SalaryRound', line.round) ? amendmentWarnings([line]) : []
     const notes = warnings.map((warning) => signerNote(t, warning))
     const model = {...(await buildSalaryLetters(deps, line.round, [line])), back: salaryLinePath(line.id)}
@@ -222,14 +227,19 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     },
     adapt: leftOut,
     questions: (line, input, {state}) =>
-      listScoreOverwriteConfirmations(deps.db, state.caller.ability, line, pickLineAnswers(input)),
+      listScoreOverwriteConfirmations(deps.db, state.caller.ability, line, pickEligibilityAnswers(input)),
     widgets: async ({roundId}) => ({
       poolId: {options: (await listRoundPools(deps.db, roundId)).map(({id, name}) => ({value: id, label: name}))},
     }),
     values: (line) => ({...buildEligibilityFormValues(line), remark: line.remark}),
     version: ({version}) => version,
     run: (tx, {id, roundId}, {poolId, remark, ...input}, {version}) =>
-      saveLineAnswers(tx, deps, {id, roundId, version}, {answers: pickLineAnswers(input), poolId, remark}),
+      saveEligibilityAnswers(
+        tx,
+        deps,
+        {id, roundId, version},
+        {answers: pickEligibilityAnswers(input), poolId, remark},
+      ),
   })
   form('amend', {
     path: `${lineRoute}/amendment`,
@@ -245,21 +255,21 @@ export function salaryLineRoutes(router: Routes, deps: Deps): void {
     },
     fields: {
       ...salaryEligibilityFields,
-      ownPercent: hundredthsField(hundredPercent, {help: true}),
+      ownPercent: twoDecimalNumberField(hundredPercentInBasisPoints, {help: true}),
       ...amendmentFields,
     },
     questions: (line, input, {state}) =>
-      listScoreOverwriteConfirmations(deps.db, state.caller.ability, line, pickLineAnswers(input)),
+      listScoreOverwriteConfirmations(deps.db, state.caller.ability, line, pickEligibilityAnswers(input)),
     adapt: async (line, ctx) => ({
       ...(await leftOut(line, ctx)),
-      ownPercent: hundredthsField((await loadSalaryLaw(deps, deps.db, line.round)).most, {help: true}),
+      ownPercent: twoDecimalNumberField((await loadSalaryLaw(deps, deps.db, line.round)).most, {help: true}),
     }),
     values: (line) => ({
       ...buildEligibilityFormValues(line),
       ownPercent: line.ownPercent === null ? '' : formatHundredthsAsDecimal(line.ownPercent),
     }),
     run: (tx, line, {ownPercent, remark, funding, ...input}) =>
-      amendSalaryLine(tx, deps, line, {answers: pickLineAnswers(input), ownPercent, remark, funding}),
+      amendSalaryLine(tx, deps, line, {answers: pickEligibilityAnswers(input), ownPercent, remark, funding}),
     redirect: orderPath,
   })
 }
@@ -269,15 +279,19 @@ async function showLine(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const line = await loadLine(ctx, deps)
   const more = {
-    increase: increaseOfLine(line, parsePoolTerms(line.pool).rates, await loadSalaryLaw(deps, db, line.round)),
+    increase: getSalaryLineIncrease(
+      line,
+      parsePoolRatesAndReserve(line.pool).rates,
+      await loadSalaryLaw(deps, db, line.round),
+    ),
     unit: (await unitDirectory(db)).get(line.unitId)?.label ?? '',
     orders: await ordersOfRound(db, line.roundId),
-    editions: await listLineEditions(db, line),
+    editions: await listSalaryLineVersions(db, line),
   }
   const answersOwn = line.round.state === 'open' && (await isOwnToAnswer(ctx, deps, line))
   const canEdit = answersOwn || can(caller.ability, 'edit', 'SalaryLine', line)
   show(ctx, deps, 'salary/line', {
-    ...linePage(line, more, getPageReader(ctx, deps)),
+    ...linePage(line, more, getPageViewerContext(ctx, deps)),
     ...(answersOwn && {answer: `${salaryLinePath(line.id)}/answers`}),
     panels: canEdit ? await loadRecordPanels(deps, caller, {subject: 'SalaryLine', id: line.id}, lang) : [],
     history: canEdit ? (await loadTimeline(deps, caller, 'SalaryLine', line.id, lang)).events : [],

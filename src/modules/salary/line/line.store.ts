@@ -1,11 +1,11 @@
 import {
   type Ability,
-  changeMany,
   columnContains,
   entity,
   inBatches,
   type Reader,
   readInBatches,
+  updateManyRows,
   visible,
   type Writer,
 } from '#core'
@@ -89,7 +89,7 @@ export const listSalaryLinesInOrders = (db: Reader, orderIds: string[]) =>
  * Lists the salary increases in an issued order, sorted by the officials' names. Increases that an amendment has
  * replaced are left out.
  */
-export const currentLinesOfOrder = (db: Reader, orderId: string) =>
+export const listCurrentSalaryLinesInOrder = (db: Reader, orderId: string) =>
   selectLinesWithNames(db)
     .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
     .select('salaryPool.name as poolName')
@@ -111,15 +111,19 @@ export const loadSalaryLineFigures = (db: Reader, column: 'roundId' | 'poolId', 
     .where('state', 'in', activeStates)
     .execute()
 
-export type LineFigures = Awaited<ReturnType<typeof loadSalaryLineFigures>>[number]
+export type SalaryLineFigures = Awaited<ReturnType<typeof loadSalaryLineFigures>>[number]
 
-export type LinesQuery = {text: string; verdict: EligibilityVerdict | null; offset: number; limit: number}
+export type SalaryLinesQuery = {text: string; verdict: EligibilityVerdict | null; offset: number; limit: number}
 
 /**
  * Loads one page of a pool's lines. The IDs are paged first, because sorting a large pool's full rows takes as long as
  * calculating all its increases.
  */
-export async function listSalaryPoolLines(db: Reader, poolId: string, {text, verdict, offset, limit}: LinesQuery) {
+export async function listSalaryPoolLines(
+  db: Reader,
+  poolId: string,
+  {text, verdict, offset, limit}: SalaryLinesQuery,
+) {
   const page = await db
     .selectFrom('salaryLine')
     .innerJoin('official', 'official.id', 'salaryLine.officialId')
@@ -153,7 +157,10 @@ export const countUndecidedEligibilityByReason = (db: Reader, roundId: string) =
     .groupBy('reasons')
     .execute()
 
-export const listLineEditions = (db: Reader, {roundId, officialId}: Pick<SalaryLineTable, 'roundId' | 'officialId'>) =>
+export const listSalaryLineVersions = (
+  db: Reader,
+  {roundId, officialId}: Pick<SalaryLineTable, 'roundId' | 'officialId'>,
+) =>
   db
     .selectFrom('salaryLine')
     .selectAll()
@@ -166,7 +173,7 @@ export async function updateSalaryLines(db: Writer, changes: readonly [SalaryLin
   const columns = [...new Set(changes.flatMap(([, change]) => Object.keys(change)))] as (keyof SalaryLineTable)[]
   const some = (line: SalaryLineTable, version: number) =>
     ({id: line.id, ...Object.fromEntries(columns.map((name) => [name, line[name]])), version}) as SalaryLineTable
-  await changeMany(
+  await updateManyRows(
     db,
     'salaryLine',
     changes.map(([line, change]) => ({
@@ -179,7 +186,7 @@ export async function updateSalaryLines(db: Writer, changes: readonly [SalaryLin
 export const deleteSalaryLines = (db: Writer, ids: string[]) =>
   inBatches(ids, (batch) => db.deleteFrom('salaryLine').where('id', 'in', batch).execute())
 
-export const listRoundLineEditions = (db: Reader, roundId: string) =>
+export const listSalaryLineVersionsInRound = (db: Reader, roundId: string) =>
   db.selectFrom('salaryLine').selectAll().where('roundId', '=', roundId).orderBy('edition').execute()
 
 export async function countUnsentLetters(db: Reader, roundId: string): Promise<number> {

@@ -5,7 +5,7 @@ import type {Evaluation, Facts} from '#core/rules'
 import {readJson} from '#lib'
 import type {HalfYearLeave} from '#modules/personnel'
 import {type GradeScoreBand, isEmployeeRound, parseRoundGrades, salaryRoundDates} from '../round/round.ts'
-import {findSalaryBase, type SalaryBases} from '../table/salary-table.ts'
+import {findSalaryBase, type SalaryBasesAndCeilings} from '../table/salary-table.ts'
 import type {EligibilityVerdict, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 
 /** The facts that the eligibility conditions need. Null means 'not recorded'. The score is in hundredths. */
@@ -28,7 +28,7 @@ type EligibilityFacts = {
  * The facts about an official from the records. The position and `salary` are as of the day before the increase;
  * `payroll` is the salary on the date the payroll was frozen.
  */
-export type RecordedLineFacts = EligibilityFacts & {
+export type SalaryFactsFromPersonnelFile = EligibilityFacts & {
   unitId: string
   positionNumber: string | null
   positionTitle: string | null
@@ -57,11 +57,11 @@ export type HrEnteredEligibilityFacts = Partial<EligibilityFacts & {firstScore: 
 
 type StoredFacts = Pick<SalaryLineTable, 'recorded' | 'answers'>
 
-export const parseRecordedLineFacts = ({recorded}: StoredFacts): RecordedLineFacts =>
-  readJson<RecordedLineFacts>(recorded)
-export const parseLineAnswers = ({answers}: StoredFacts): HrEnteredEligibilityFacts =>
+export const parseSalaryFactsFromPersonnelFile = ({recorded}: StoredFacts): SalaryFactsFromPersonnelFile =>
+  readJson<SalaryFactsFromPersonnelFile>(recorded)
+export const parseEligibilityAnswers = ({answers}: StoredFacts): HrEnteredEligibilityFacts =>
   readJson<HrEnteredEligibilityFacts>(answers)
-export const parseLineReasons = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => readJson(reasons)
+export const parseEligibilityReasons = ({reasons}: Pick<SalaryLineTable, 'reasons'>): string[] => readJson(reasons)
 
 const findGrade = (score: number | null, bands: readonly GradeScoreBand[]) =>
   score === null ? null : (bands.find(({from}) => score >= from)?.grade ?? null)
@@ -78,8 +78,8 @@ export function meanScore(answers: HrEnteredEligibilityFacts): number | null {
  * Lists the leave and absence figures for which HR entered a higher number than Mukda's leave records show. HR's number
  * must not be replaced silently just because one leave form was entered late, or the records were declared complete.
  */
-export const listAbsenceAnswersExceedingRecords = (
-  recorded: RecordedLineFacts,
+export const listEnteredAbsencesAboveRecorded = (
+  recorded: SalaryFactsFromPersonnelFile,
   answers: HrEnteredEligibilityFacts,
 ): (keyof HrEnteredEligibilityFacts)[] =>
   (['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedAbsenceDays'] as const).filter(
@@ -95,9 +95,9 @@ export const listAbsenceAnswersExceedingRecords = (
 export function mergeSalaryEligibilityData(
   line: StoredFacts,
   round: SalaryRoundTable,
-): RecordedLineFacts & {halfYearsScored: number | null} {
-  const recorded = parseRecordedLineFacts(line)
-  const answers = parseLineAnswers(line)
+): SalaryFactsFromPersonnelFile & {halfYearsScored: number | null} {
+  const recorded = parseSalaryFactsFromPersonnelFile(line)
+  const answers = parseEligibilityAnswers(line)
   const known = <Name extends keyof EligibilityFacts>(name: Name) => recorded[name] ?? answers[name] ?? null
   const score = recorded.score ?? meanScore(answers)
   const declared = round.conductDeclared ? false : null
@@ -157,9 +157,13 @@ export function toEligibilityRuleFacts(
   }
 }
 
-export type EligibilityContext = {round: SalaryRoundTable; bases: SalaryBases; judge(facts: Facts): Evaluation[]}
+export type EligibilityContext = {
+  round: SalaryRoundTable
+  bases: SalaryBasesAndCeilings
+  judge(facts: Facts): Evaluation[]
+}
 
-function findBaseAndCeiling(now: RecordedLineFacts, {round, bases}: EligibilityContext) {
+function findBaseAndCeiling(now: SalaryFactsFromPersonnelFile, {round, bases}: EligibilityContext) {
   if (now.salary === null) return null
   if (!isEmployeeRound(round)) return findSalaryBase(bases, now, now.salary)
   const ceiling = bases.groupMaxima[now.payGroup ?? '']
@@ -218,7 +222,7 @@ function decideVerdict(
   const gaps = [...(now.isHere ? [] : ['isHere']), ...(now.salary === null || now.payroll === null ? ['salary'] : [])]
   if (gaps.length === 0 && now.ends === 'left') return ['left', []]
   if (now.leaveContradictions) return ['unanswered', [...gaps, 'leaveDiffers']]
-  if (listAbsenceAnswersExceedingRecords(now, parseLineAnswers(line)).length > 0) gaps.push('leaveAnswered')
+  if (listEnteredAbsencesAboveRecorded(now, parseEligibilityAnswers(line)).length > 0) gaps.push('leaveAnswered')
   const {failed, missing} = evaluateConditions(now, judging)
   if (failed.length > 0) return gaps.length > 0 ? ['unanswered', gaps] : ['not-eligible', failed]
   if (now.laterLeave && evaluateConditions(withLaterLeave(now), judging).failed.length > 0) gaps.push('leaveLater')

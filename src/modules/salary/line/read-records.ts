@@ -14,11 +14,11 @@ import {
   suspendedStatus,
 } from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
-import type {PlannedSalaries} from '../order/pay.store.ts'
+import type {PendingAmendedSalaries} from '../order/pay.store.ts'
 import {findRowValidOn} from '../order/pay-plan.ts'
 import {isEmployeeRound, type RoundKey, salaryRoundDates} from '../round/round.ts'
-import {daysInAMonth, type RecordedLineFacts} from './line.ts'
-import {maxIdsInFilter, readSalaryRegister, type SalaryRegister} from './register.store.ts'
+import {daysInAMonth, type SalaryFactsFromPersonnelFile} from './line.ts'
+import {loadPersonnelDataForSalaryRound, maxIdsInFilter, type SalaryRoundPersonnelData} from './register.store.ts'
 
 type Period = {from: Day; to: Day}
 type Status = {validFrom: Day | null; status: string}
@@ -54,9 +54,9 @@ export function countMonthsByStatus(statuses: readonly Status[], atFirst: string
 }
 
 type Round = RoundKey & {unitId: string}
-type Person = SalaryRegister['people'][number]
+type Person = SalaryRoundPersonnelData['people'][number]
 
-const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: SalaryRegister, day: Day) =>
+const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: SalaryRoundPersonnelData, day: Day) =>
   enteredOn <= day &&
   (retiresOn === null || retiresOn > day) &&
   findRowValidOn(statuses.get(id), day)?.status !== leftServiceStatus
@@ -65,7 +65,7 @@ const isInService = ({id, enteredOn, retiresOn}: Person, {statuses}: SalaryRegis
  * Returns an official's posting, department, administration and paying office on a date. An entry in the personnel file
  * takes precedence over the position's data.
  */
-function findAffiliation({id}: Person, {postings, entries, posts}: SalaryRegister, day: Day) {
+function findAffiliation({id}: Person, {postings, entries, posts}: SalaryRoundPersonnelData, day: Day) {
   const posting = findRowValidOn(postings.get(id), day) ?? postings.get(id)?.[0]
   const post = posts.get(posting?.positionId ?? '')
   const own = findRowValidOn(
@@ -84,15 +84,15 @@ function findAffiliation({id}: Person, {postings, entries, posts}: SalaryRegiste
  * Loads the data needed to decide each official's salary increase, and the name of their budget pool. It covers
  * everyone who served in the province on the round's payroll date.
  */
-export async function readRoundRecords(
+export async function loadOfficialFactsForRound(
   db: Reader,
   round: Round,
   officialIds: string[] | null = null,
-  planned?: PlannedSalaries,
+  planned?: PendingAmendedSalaries,
 ) {
   const {unitId: provinceId, staffKind, effectiveOn} = round
   const days = salaryRoundDates(round)
-  const register = await readSalaryRegister(db, {provinceId, staffKind, officialIds, until: effectiveOn})
+  const register = await loadPersonnelDataForSalaryRound(db, {provinceId, staffKind, officialIds, until: effectiveOn})
   for (const [officialId, more] of planned ?? []) {
     const salaries = [...(register.salaries.get(officialId) ?? []), ...more.map((each) => ({...each, officialId}))]
     register.salaries.set(
@@ -130,7 +130,7 @@ export async function readRoundRecords(
     elsewhere,
     people: people.map((person) => {
       const {score = null, grade = null} = scores.get(person.id) ?? {}
-      const recorded: RecordedLineFacts = {
+      const recorded: SalaryFactsFromPersonnelFile = {
         ...postAndPay(person, register, round),
         ...calculateServiceFacts(person, register, round, leave.get(person.id)),
         score,
@@ -142,7 +142,7 @@ export async function readRoundRecords(
   }
 }
 
-function postAndPay(person: Person & {unitId: string}, register: SalaryRegister, round: Round) {
+function postAndPay(person: Person & {unitId: string}, register: SalaryRoundPersonnelData, round: Round) {
   const {frozenOn, to} = salaryRoundDates(round)
   const retires = person.retiresOn === round.effectiveOn && isInService(person, register, to)
   // A retiring official's increase takes effect on their last day, so that day's salary may already include it.
@@ -177,7 +177,7 @@ function postAndPay(person: Person & {unitId: string}, register: SalaryRegister,
 
 function calculateServiceFacts(
   person: Person,
-  register: SalaryRegister,
+  register: SalaryRoundPersonnelData,
   round: Round,
   leave: HalfYearLeave | undefined,
 ) {

@@ -18,7 +18,10 @@ export const maxIdsInFilter = 500
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
 /** Reads the personnel data for a salary round. Rows and entries are in date order, with undated ones first. */
-export async function readSalaryRegister(db: Reader, {provinceId, staffKind, officialIds, until}: RegisterQuery) {
+export async function loadPersonnelDataForSalaryRound(
+  db: Reader,
+  {provinceId, staffKind, officialIds, until}: RegisterQuery,
+) {
   const units = await db.selectFrom('unit').selectAll().where('provinceId', '=', provinceId).orderBy('id').execute()
   const people = db
     .selectFrom('official')
@@ -66,4 +69,4 @@ export async function readSalaryRegister(db: Reader, {provinceId, staffKind, off
   }
 }
 
-export type SalaryRegister = Awaited<ReturnType<typeof readSalaryRegister>>
+export type SalaryRoundPersonnelData = Awaited<ReturnType<typeof loadPersonnelDataForSalaryRound>>

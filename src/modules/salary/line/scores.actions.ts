@@ -30,14 +30,14 @@ import {parseRoundGrades, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {diffEligibilityAnswers} from './line.actions.ts'
 import {salaryEligibilityFields} from './line.fields.ts'
-import {listRoundLineEditions, salaryLines, updateSalaryLines} from './line.store.ts'
+import {listSalaryLineVersionsInRound, salaryLines, updateSalaryLines} from './line.store.ts'
 import {
   deriveLineColumns,
   type HrEnteredEligibilityFacts,
   meanScore,
   mergeSalaryEligibilityData,
-  parseLineAnswers,
-  parseRecordedLineFacts,
+  parseEligibilityAnswers,
+  parseSalaryFactsFromPersonnelFile,
 } from './line.ts'
 import {buildSalaryScoreImportLayout} from './scores.ts'
 import {buildScoreOverwriteWarning, isCompleteScore} from './typed-score.actions.ts'
@@ -75,7 +75,7 @@ type Row = {line: SalaryLineTable; answers: HrEnteredEligibilityFacts; result?: 
  */
 async function importScores(tx: Tx, deps: Deps, id: string, table: ParsedTable, toldOn: Day | null) {
   const round = await lockOpenSalaryRound(tx, id)
-  const byOfficial = new Map((await listRoundLineEditions(tx.db, id)).map((line) => [line.officialId, line]))
+  const byOfficial = new Map((await listSalaryLineVersionsInRound(tx.db, id)).map((line) => [line.officialId, line]))
   const find = await createImportRowOfficialFinder(tx.db, deps.keys, table.rows, {
     provinceId: round.unitId,
     includes: (officialId) => byOfficial.has(officialId),
@@ -163,7 +163,7 @@ function checkRow(
   released: number | null,
   isResult: boolean,
 ): RowCheckResult<Row> {
-  const answers = parseLineAnswers(line)
+  const answers = parseEligibilityAnswers(line)
   const score = meanScore(scores)
   if (released !== null && (score ?? released) === released) return {known: true, data: {line, answers}}
   const before = released ?? meanScore(answers)
@@ -188,10 +188,10 @@ type ReleasedScores = Awaited<ReturnType<typeof loadScoresForSalaryIncrease>>
 async function updateLines(tx: Tx, deps: Deps, round: SalaryRoundTable, rows: Row[], released: ReleasedScores) {
   const judging = await loadEligibilityContext(deps, tx.db, round)
   const changed = rows.flatMap(({line, answers}) => {
-    const was = parseRecordedLineFacts(line)
+    const was = parseSalaryFactsFromPersonnelFile(line)
     const {score = null, grade = null} = released.get(line.officialId) ?? {}
     const change = diffEligibilityAnswers(
-      {...parseLineAnswers(line), ...(was.score !== null && {score: was.score})},
+      {...parseEligibilityAnswers(line), ...(was.score !== null && {score: was.score})},
       {...answers, score: score ?? answers.score ?? null},
     )
     if (Object.keys(change.after).length === 0 && was.score === score) return []

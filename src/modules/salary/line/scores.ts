@@ -1,7 +1,7 @@
 // The scores of a round as a workbook, for an office that appraises on paper or in another system.
 import {buildPeriodImportTarget, type Column, type ImportTableDefinition} from '#lib/tables'
 import {gradeColumn, scoreColumn} from '#modules/performance'
-import {personColumns} from '#modules/personnel'
+import {officialIdentityColumns} from '#modules/personnel'
 import {isEmployeeRound, type RoundKey, salaryRoundDates} from '../round/round.ts'
 
 export const maxSalaryScoreRows = 10_000
@@ -32,5 +32,5 @@ export const buildSalaryScoreImportLayout = (round: RoundKey): ImportTableDefini
   target: buildPeriodImportTarget(salaryRoundDates(round).from, salaryRoundDates(round).to),
   people: true,
   maxRows: maxSalaryScoreRows,
-  columns: [...personColumns, ...(isEmployeeRound(round) ? halfYears : [scoreColumn]), gradeColumn],
+  columns: [...officialIdentityColumns, ...(isEmployeeRound(round) ? halfYears : [scoreColumn]), gradeColumn],
 })

@@ -3,7 +3,7 @@
 import type {Ability, Deps, Reader, Tx} from '#core'
 import {invalidField, type Message} from '#lib'
 import {
-  findReplaceableScore,
+  findScoreOverwritableByImport,
   loadAppraisalRoundsEndingOn,
   loadScoresForSalaryIncrease,
   prepareRoundsForScoreImport,
@@ -11,7 +11,12 @@ import {
 import {formatHundredthsAsDecimal} from '../increase.ts'
 import {isEmployeeRound, salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {type HrEnteredEligibilityFacts, meanScore, parseLineAnswers, parseRecordedLineFacts} from './line.ts'
+import {
+  type HrEnteredEligibilityFacts,
+  meanScore,
+  parseEligibilityAnswers,
+  parseSalaryFactsFromPersonnelFile,
+} from './line.ts'
 
 const appraisalIdsOf = async (db: Reader, round: SalaryRoundTable) =>
   (await loadAppraisalRoundsEndingOn(db, round.unitId, round.staffKind, salaryRoundDates(round).to)).ids
@@ -27,17 +32,17 @@ export const isCompleteScore = (
  * already saved on the line and the line has no score from other records.
  */
 function newScore(line: SalaryLineTable, typed: HrEnteredEligibilityFacts): number | null {
-  const stored = parseLineAnswers(line)
+  const stored = parseEligibilityAnswers(line)
   const isRepeated = (['firstScore', 'score'] as const).every(
     (name) => (stored[name] ?? null) === (typed[name] ?? null),
   )
-  return isRepeated && parseRecordedLineFacts(line).score === null ? null : meanScore(typed)
+  return isRepeated && parseSalaryFactsFromPersonnelFile(line).score === null ? null : meanScore(typed)
 }
 
 type LineInRound = SalaryLineTable & {round: SalaryRoundTable}
 
 const scoreToReplace = async (db: Reader, ability: Ability, {round, officialId}: LineInRound) =>
-  findReplaceableScore(db, ability, await appraisalIdsOf(db, round), officialId)
+  findScoreOverwritableByImport(db, ability, await appraisalIdsOf(db, round), officialId)
 
 /**
  * Whether HR can correct an official's appraisal score in a salary round by typing a new one. This is true if the score
@@ -89,13 +94,17 @@ export async function saveManuallyEnteredScore(
   const before = (await result())?.score ?? null
   if (before !== score) {
     const isTaken = isCompleteScore(typed, round) && appraisal.takes(officialId, score)
-    if (before !== null && (!isTaken || before !== parseRecordedLineFacts(line).score))
+    if (before !== null && (!isTaken || before !== parseSalaryFactsFromPersonnelFile(line).score))
       throw invalidField('score', 'salaryLine.problem.otherScore', {score: formatHundredthsAsDecimal(before)})
     if (!isTaken) return unchanged
     await appraisal.record([{officialId, score}], null)
   }
   return {
     answers: JSON.stringify({...typed, firstScore: null, score: null}),
-    recorded: JSON.stringify({...parseRecordedLineFacts(line), score, grade: (await result())?.grade ?? null}),
+    recorded: JSON.stringify({
+      ...parseSalaryFactsFromPersonnelFile(line),
+      score,
+      grade: (await result())?.grade ?? null,
+    }),
   }
 }

@@ -1,7 +1,7 @@
 // Builds the links from an issued salary order to the forms that amend each official's increase.
 import {type Ability, can, type Reader} from '#core'
 import {fullName} from '#thai'
-import {currentLinesOfOrder} from '../line/line.store.ts'
+import {listCurrentSalaryLinesInOrder} from '../line/line.store.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
 import {poolPath, salaryLinePath} from '../round/round.ts'
 
@@ -12,7 +12,7 @@ const maxListedPeople = 20
  * returns links to its budget pools instead, where the user can search for an official.
  */
 export async function amendmentLinks(db: Reader, ability: Ability, orderId: string) {
-  const lines = await currentLinesOfOrder(db, orderId)
+  const lines = await listCurrentSalaryLinesInOrder(db, orderId)
   const round = lines[0] && (await salaryRoundEntity.one(db, ability, lines[0].roundId))
   if (!round || !can(ability, 'edit', 'SalaryRound', round)) return []
   if (lines.length <= maxListedPeople)

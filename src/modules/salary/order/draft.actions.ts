@@ -3,12 +3,12 @@ import {type Tx, translator} from '#core'
 import {invalid} from '#lib'
 import {
   draftSalaryIncreaseOrder,
-  type IncreaseFigures,
-  type IncreaseOrder,
   loadUnitDirectoryOnDate,
+  type SalaryIncreaseFigures,
+  type SalaryIncreaseOrderInput,
 } from '#modules/personnel'
 import {formatDay, fullName} from '#thai'
-import {parseRecordedLineFacts} from '../line/line.ts'
+import {parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
 import {isEmployeeRound} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import {buildIncreaseFiguresFromResult, increaseEffectiveDate, type SalaryResult} from './order.ts'
@@ -18,21 +18,21 @@ const t = translator('th')
 const maxNamed = 20
 
 export type SalaryOrderHeading = Pick<
-  IncreaseOrder,
+  SalaryIncreaseOrderInput,
   'preamble' | 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'
 >
 
 type Draft = {
-  kind: IncreaseOrder['kind']
+  kind: SalaryIncreaseOrderInput['kind']
   pool: SalaryPoolTable
   heading: SalaryOrderHeading
   correctsOrderId: string | null
-  terms: Omit<IncreaseOrder['terms'], 'poolId' | 'department' | 'roundOn' | 'pay'>
+  terms: Omit<SalaryIncreaseOrderInput['terms'], 'poolId' | 'department' | 'roundOn' | 'pay'>
   /**
    * The salary increases to include in the order. One order never mixes retiring officials with those who stay in
    * service.
    */
-  results: readonly (SalaryResult & {more?: Partial<IncreaseFigures>})[]
+  results: readonly (SalaryResult & {more?: Partial<SalaryIncreaseFigures>})[]
 }
 
 /**
@@ -56,7 +56,7 @@ export async function createSalaryOrderDrafter(tx: Tx, round: SalaryRoundTable) 
     const what = t(`salaryRound.order.${purpose}`, {day: formatDay(effectiveOn, 'th', 'long')})
     const lines = [...Map.groupBy(results, agencyOf).values()].flat().map((result) => ({
       officialId: result.line.officialId,
-      eve: parseRecordedLineFacts(result.line),
+      eve: parseSalaryFactsFromPersonnelFile(result.line),
       figures: {
         ...buildIncreaseFiguresFromResult(round, isSpecial ? {...result, steps: [], nextOn: null} : result),
         agency: agencyOf(result),

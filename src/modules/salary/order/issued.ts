@@ -6,7 +6,7 @@ import {
   formatArrears,
   formatMonthlyArrears,
   formatOrderNumber,
-  type MonthAmount,
+  type MonthlyArrearsAmount,
   type OrderTable,
   parseSalaryIncreaseTerms,
   sumMonthlyAmounts,
@@ -15,7 +15,7 @@ import type {Day} from '#thai'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {isSalaryOrderIssued} from './order.ts'
-import {listSalaryOrderEntries, loadPayRows, loadPayrollStatus} from './pay.store.ts'
+import {listSalaryOrderEntries, loadPayrollStatus, loadSalaryHistoryRows} from './pay.store.ts'
 import {arrearsCutoffDate, createPayChangeLookup, prorateByMonth} from './pay-plan.ts'
 import {type OrderUpdateForPayroll, parseSentOrderIds} from './payer-updates.ts'
 
@@ -68,7 +68,7 @@ function lastDayOwed(order: OrderTable): Day {
 export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, officialIds: string[]) {
   const {isPaid, exitOf} = await loadPayrollStatus(db, officialIds)
   const {to, paidUntil} = salaryRoundDates(round)
-  const rows = await loadPayRows(db, officialIds, to)
+  const rows = await loadSalaryHistoryRows(db, officialIds, to)
   const sent = parseSentOrderIds(round)
   function monthsOf(line: IssuedLine, earlier: IssuedLine[], until: Day, isUndone = false) {
     const {id, officialId, order, specialPay} = line
@@ -117,7 +117,7 @@ export async function loadOrderArrears(db: Reader, round: SalaryRoundTable, offi
   return {owed, unsent, exitOf, rows}
 }
 
-type OrderArrears = {order: OrderTable; months: MonthAmount[]; arrearsBefore: MonthAmount[]}
+type OrderArrears = {order: OrderTable; months: MonthlyArrearsAmount[]; arrearsBefore: MonthlyArrearsAmount[]}
 
 export function buildArrearsParagraphs({order, months, arrearsBefore}: OrderArrears): string[] {
   const values = {

@@ -6,11 +6,11 @@ import type {ExportCellValue} from '#lib/sheets'
 import {formatOrderNumber, formatPositionLevel, sumMonthlyAmounts, tryDecryptNationalId} from '#modules/personnel'
 import type {SpreadsheetExport} from '#services/lists'
 import {addDays, fullName} from '#thai'
-import type {Increase} from '../increase.ts'
+import type {SalaryIncrease} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
 import {linesOfRound} from '../line/line.store.ts'
 import {mergeSalaryEligibilityData} from '../line/line.ts'
-import {increaseAtPercent, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
+import {calculateIncreaseAtPercent, getSalaryLineIncrease, parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {listRoundPools, ordersOfRound} from '../round/round.store.ts'
 import {roundName, salaryRoundDates} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
@@ -24,7 +24,7 @@ const t = translator('th')
 
 const movementCodes: Record<string, string> = {พอใช้: '21315', ดี: '21325', ดีมาก: '21335', ดีเด่น: '21345'}
 
-function findMovementCode({raised, specialPay}: Increase, grade: string | null): string | null {
+function findMovementCode({raised, specialPay}: SalaryIncrease, grade: string | null): string | null {
   if (raised > 0) return movementCodes[grade ?? ''] ?? null
   return specialPay > 0 ? '21415' : '21375'
 }
@@ -34,7 +34,7 @@ const decimal = (hundredths: number | null) => (hundredths === null ? null : hun
 async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: string | undefined, forPayer: boolean) {
   const law = await loadSalaryLaw(deps, deps.db, round)
   const pools = new Map(
-    (await listRoundPools(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...parsePoolTerms(pool)}]),
+    (await listRoundPools(deps.db, round.id)).map((pool) => [pool.id, {...pool, ...parsePoolRatesAndReserve(pool)}]),
   )
   const orders = new Map((await ordersOfRound(deps.db, round.id)).map((order) => [order.id, order]))
   const issuedTo = await loadIssuedSalaryLookup(deps.db, [...orders.values()])
@@ -58,7 +58,9 @@ async function loadExportRows(deps: Deps, round: SalaryRoundTable, poolId: strin
     const issued = issuedTo(line.officialId)
     const {amounts, cancellations} = unsent(issued, news)
     const isCancelled = isOut && line.state !== 'ordered'
-    const increase = isCancelled ? increaseAtPercent(line, 0, law) : increaseOfLine(line, pool?.rates ?? {}, law)
+    const increase = isCancelled
+      ? calculateIncreaseAtPercent(line, 0, law)
+      : getSalaryLineIncrease(line, pool?.rates ?? {}, law)
     const order = isCancelled ? amounts[0]?.order : orders.get(line.orderId ?? '')
     const specialPay = isOut ? (issued.special?.specialPay ?? 0) : increase.specialPay
     const exit = exitOf(line.officialId)

@@ -5,31 +5,31 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
-import {listIssuedSalaryLetters, listRoundLineEditions, updateSalaryLines} from '../line/line.store.ts'
+import {listIssuedSalaryLetters, listSalaryLineVersionsInRound, updateSalaryLines} from '../line/line.store.ts'
 import {assertDateUpToToday} from '../round/round.actions.ts'
 import {ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {listOrderUpdatesForPayroll, parseSentOrderIds} from './payer-updates.ts'
-import {salaryPublication} from './publication.paper.ts'
+import {increaseRatesAnnouncementTemplate} from './publication.paper.ts'
 
 /**
  * Asserts that a round has an issued order.
  * @returns the date of its first order.
  * @throws Refusal conflict
  */
-export function assertRoundOrdered({orderedOn}: SalaryRoundTable): Day {
+export function assertRoundHasIssuedOrder({orderedOn}: SalaryRoundTable): Day {
   if (orderedOn === null) throw conflict('salaryRound.problem.notOrdered')
   return orderedOn
 }
 
 async function lockOrderedRound(tx: Tx, id: string, field: string, day: Day) {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
-  assertDateUpToToday(tx, field, day, assertRoundOrdered(round))
+  assertDateUpToToday(tx, field, day, assertRoundHasIssuedOrder(round))
   return round
 }
 
-export async function publishRates(
+export async function publishIncreaseRates(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -38,9 +38,9 @@ export async function publishRates(
 ): Promise<void> {
   const round = await lockOrderedRound(tx, id, 'publishedOn', publishedOn)
   await salaryRoundEntity.change(tx, round, {publishedOn}, 'published')
-  await archiveIssuedDocument(tx, deps, salaryPublication, id, {on: publishedOn})
+  await archiveIssuedDocument(tx, deps, increaseRatesAnnouncementTemplate, id, {on: publishedOn})
   const record = {subject: 'SalaryRound', subjectId: id, unitId: round.unitId}
-  await attachSignedOriginal(tx, deps, {kind: salaryPublication.name, subjectId: id, record}, original)
+  await attachSignedOriginal(tx, deps, {kind: increaseRatesAnnouncementTemplate.name, subjectId: id, record}, original)
 }
 
 /**
@@ -56,7 +56,7 @@ export async function recordSalaryLettersSent(
 ): Promise<void> {
   const round = await lockOrderedRound(tx, id, 'letterSentOn', letterSentOn)
   const orderDates = new Map((await listIssuedSalaryLetters(tx.db, id)).map((letter) => [letter.id, letter.orderedOn]))
-  const all = await listRoundLineEditions(tx.db, id)
+  const all = await listSalaryLineVersionsInRound(tx.db, id)
   const ordered = all.filter((line) => (ordersOf ? orderDates.get(line.id) === ordersOf : line.state === 'ordered'))
   if (ordersOf && ordered.length === 0) throw invalidField('ordersOf', 'form.choiceUnknown')
   if (ordersOf) assertDateUpToToday(tx, 'letterSentOn', letterSentOn, ordersOf)
@@ -80,16 +80,16 @@ export async function recordSalaryLettersSent(
  * sent.
  * @throws Refusal conflict
  */
-export const assertPayerListAvailable = (round: SalaryRoundTable): Day =>
-  parseSentOrderIds(round).length > 0 ? salaryRoundDates(round).to : assertRoundOrdered(round)
+export const assertHasOrdersForPayingOffice = (round: SalaryRoundTable): Day =>
+  parseSentOrderIds(round).length > 0 ? salaryRoundDates(round).to : assertRoundHasIssuedOrder(round)
 
 /**
  * Records the date on which the list was sent to the paying office. The list covers only orders up to that date, so the
  * step stays open if there are later orders.
  */
-export async function recordSentToPayer(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
+export async function recordListSentToPayingOffice(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
-  assertDateUpToToday(tx, 'sentToPayerOn', sentToPayerOn, assertPayerListAvailable(round))
+  assertDateUpToToday(tx, 'sentToPayerOn', sentToPayerOn, assertHasOrdersForPayingOffice(round))
   const news = await listOrderUpdatesForPayroll(tx.db, await ordersOfRound(tx.db, id))
   const sent = news.flatMap(({paper}) => ((paper.orderedOn ?? '') <= sentToPayerOn ? paper.id : []))
   await salaryRoundEntity.change(tx, round, {sentToPayerOn})

@@ -2,21 +2,26 @@
 // steps, and each may be left for later.
 import type {Deps} from '#core'
 import {loadAppraisalRoundsEndingOn, publishTopRatedOfficials} from '#modules/performance'
-import {buildDraftLinksNotice, originalFields} from '#services/documents'
-import {type Ctx, field, formGroup, loadById, type Routes} from '#web'
+import {buildDraftLinksNotice, signedOriginalFields} from '#services/documents'
+import {type Ctx, createRecordByIdLoader, field, formGroup, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
 import {countUnsentLetters} from '../line/line.store.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
 import {roundCrumbs, roundPath, roundPublicationPrintPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {assertRoundOrdered, publishRates, recordSalaryLettersSent, recordSentToPayer} from './notification.actions.ts'
-import {salaryPublication} from './publication.paper.ts'
+import {
+  assertRoundHasIssuedOrder,
+  publishIncreaseRates,
+  recordListSentToPayingOffice,
+  recordSalaryLettersSent,
+} from './notification.actions.ts'
+import {increaseRatesAnnouncementTemplate} from './publication.paper.ts'
 
 const optional = {optional: true} as const
 const dateFields = ['publishedOn', 'letterSentOn', 'sentToPayerOn'] as const
 
 async function load(ctx: Ctx, deps: Deps) {
-  const round = await loadById(deps, salaryRoundEntity, 'edit')(ctx)
+  const round = await createRecordByIdLoader(deps, salaryRoundEntity, 'edit')(ctx)
   const {main} = await loadAppraisalRoundsEndingOn(deps.db, round.unitId, round.staffKind, salaryRoundDates(round).to)
   const hasNames = main?.toldOn && !main.destroyedOn && !main.namesPublishedOn && round.publishedOn === null
   return {...round, namesRoundId: hasNames ? main.id : null, unsent: await countUnsentLetters(deps.db, round.id)}
@@ -26,10 +31,10 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
   formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', above: roundCrumbs})('notify', {
     path: `${roundPath(':id')}/notification`,
     load: (ctx: Ctx) => load(ctx, deps),
-    requireOpen: assertRoundOrdered,
+    requireOpen: assertRoundHasIssuedOrder,
     fields: {
       publishedOn: field.actDay(optional),
-      ...originalFields,
+      ...signedOriginalFields,
       number: field.text(120, {
         ...optional,
         label: 'salaryRound.field.namesNumber',
@@ -45,7 +50,9 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
       ...(sentToPayerOn ? {sentToPayerOn: null} : {}),
     }),
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, roundPublicationPrintPath(id)),
+      callout: publishedOn
+        ? null
+        : buildDraftLinksNotice(t, increaseRatesAnnouncementTemplate.name, id, roundPublicationPrintPath(id)),
     }),
     check: (input, {orderedOn}) => [
       ...(dateFields.every((name) => input[name] === null) ? [buildFieldError('', 'salaryRound.problem.noDate')] : []),
@@ -61,11 +68,11 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
       }),
     ],
     async run(tx, {id, namesRoundId}, {publishedOn, number, letterSentOn, sentToPayerOn, ...original}) {
-      if (publishedOn) await publishRates(tx, deps, id, publishedOn, original)
+      if (publishedOn) await publishIncreaseRates(tx, deps, id, publishedOn, original)
       if (publishedOn && number && namesRoundId)
         await publishTopRatedOfficials(tx, deps, namesRoundId, {publishedOn, number, percents: [], version: 0})
       if (letterSentOn) await recordSalaryLettersSent(tx, id, letterSentOn)
-      if (sentToPayerOn) await recordSentToPayer(tx, id, sentToPayerOn)
+      if (sentToPayerOn) await recordListSentToPayingOffice(tx, id, sentToPayerOn)
     },
   })
 }

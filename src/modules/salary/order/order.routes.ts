@@ -4,13 +4,13 @@ import {can, type Deps, recordReadAccess} from '#core'
 import {notFound} from '#lib'
 import {
   buildDraftLinksNotice,
-  originalFields,
   showIssuedDocument,
   showWithSignedCopies,
+  signedOriginalFields,
   signerNote,
 } from '#services/documents'
-import {sendSheet} from '#services/lists'
-import {type Ctx, field, formGroup, loadById, parseQueryParams, type Routes, translatorFor} from '#web'
+import {sendSpreadsheetExport} from '#services/lists'
+import {type Ctx, createRecordByIdLoader, field, formGroup, parseQueryParams, type Routes, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {amendmentWarnings, buildSalaryLetters, editableSalaryLetters} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
@@ -22,21 +22,21 @@ import {isEmployeeRound, roundCrumbs, roundPath, roundPublicationPrintPath} from
 import type {SalaryRoundTable} from '../tables.ts'
 import {buildSalaryExportSheet} from './lists.ts'
 import {
-  assertPayerListAvailable,
-  assertRoundOrdered,
-  publishRates,
+  assertHasOrdersForPayingOffice,
+  assertRoundHasIssuedOrder,
+  publishIncreaseRates,
+  recordListSentToPayingOffice,
   recordSalaryLettersSent,
-  recordSentToPayer,
 } from './notification.actions.ts'
 import {notificationRoutes} from './notification.routes.ts'
-import {salaryPublication} from './publication.paper.ts'
-import {salaryRoundOperations} from './salary-rounds.ts'
+import {increaseRatesAnnouncementTemplate} from './publication.paper.ts'
+import {salaryRoundHooks} from './salary-rounds.ts'
 import {draftSalaryRoundOrders, reopenRound} from './settle.actions.ts'
 
 const roundRoute = roundPath(':id')
 
 export function salaryOrderRoutes(router: Routes, deps: Deps): void {
-  const editable = loadById(deps, salaryRoundEntity, 'edit')
+  const editable = createRecordByIdLoader(deps, salaryRoundEntity, 'edit')
   const form = formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', load: editable, above: roundCrumbs})
   const today = () => deps.clock.today()
   form('settle', {
@@ -63,7 +63,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       ...(!screenedOn && (await hasChangedSinceScreening(deps, round))
         ? [{key: 'salaryRound.changedSinceScreening'}]
         : []),
-      ...(await salaryRoundOperations.questions(deps.db, round.id)),
+      ...(await salaryRoundHooks.questions(deps.db, round.id)),
     ],
     async run(tx, {id}, {cites, funding, screenedOn, screening}) {
       if (screenedOn && screening) await recordScreening(tx, deps, id, {screenedOn, screening}, null)
@@ -78,17 +78,19 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
   notificationRoutes(router, deps)
   form('publish', {
     path: `${roundRoute}/publication`,
-    requireOpen: assertRoundOrdered,
-    fields: {publishedOn: field.actDay(), ...originalFields},
+    requireOpen: assertRoundHasIssuedOrder,
+    fields: {publishedOn: field.actDay(), ...signedOriginalFields},
     page: ({id, publishedOn}, t) => ({
-      callout: publishedOn ? null : buildDraftLinksNotice(t, salaryPublication.name, id, roundPublicationPrintPath(id)),
+      callout: publishedOn
+        ? null
+        : buildDraftLinksNotice(t, increaseRatesAnnouncementTemplate.name, id, roundPublicationPrintPath(id)),
     }),
     values: ({publishedOn}) => ({publishedOn: publishedOn ?? today()}),
-    run: (tx, {id}, {publishedOn, ...original}) => publishRates(tx, deps, id, publishedOn, original),
+    run: (tx, {id}, {publishedOn, ...original}) => publishIncreaseRates(tx, deps, id, publishedOn, original),
   })
   form('letters', {
     path: `${roundRoute}/letters`,
-    requireOpen: assertRoundOrdered,
+    requireOpen: assertRoundHasIssuedOrder,
     fields: {
       letterSentOn: field.actDay(),
       ordersOf: field.text(10, {kind: 'select', optional: true, blank: 'salaryRound.allOrders'}),
@@ -103,18 +105,18 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
   })
   form('payer', {
     path: `${roundRoute}/payer`,
-    requireOpen: assertPayerListAvailable,
+    requireOpen: assertHasOrdersForPayingOffice,
     fields: {sentToPayerOn: field.actDay()},
     values: ({sentToPayerOn}) => ({sentToPayerOn: sentToPayerOn ?? today()}),
-    run: (tx, {id}, {sentToPayerOn}) => recordSentToPayer(tx, id, sentToPayerOn),
+    run: (tx, {id}, {sentToPayerOn}) => recordListSentToPayingOffice(tx, id, sentToPayerOn),
   })
   for (const list of ['dpis', 'payer'] as const)
     router.get(`${roundRoute}/${list}.xlsx`, async (ctx) => {
       const round = await editable(ctx)
-      if (list === 'payer') assertPayerListAvailable(round)
+      if (list === 'payer') assertHasOrdersForPayingOffice(round)
       const pool = (await listRoundPools(deps.db, round.id)).find(({id}) => id === parseQueryParams(ctx).pool)
       if (parseQueryParams(ctx).pool && !pool) throw notFound()
-      await sendSheet(
+      await sendSpreadsheetExport(
         ctx,
         deps,
         await buildSalaryExportSheet(deps, round, list, pool, parseQueryParams(ctx).everybody === 'yes'),
@@ -125,7 +127,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
 }
 
 async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Promise<void> {
-  assertRoundOrdered(round)
+  assertRoundHasIssuedOrder(round)
   const {caller} = ctx.state
   const {pool, unsent} = parseQueryParams(ctx)
   const ordered = (await linesOfRound(deps.db, round.id)).filter(
@@ -148,7 +150,7 @@ async function printPublication(ctx: Ctx, deps: Deps): Promise<void> {
   const round = await roundById(deps.db, String(ctx.params.id))
   const reads = round !== undefined && can(ability, 'read', 'SalaryRound', round)
   if (!round || !(reads || (round.publishedOn !== null && actor.officialId !== null))) throw notFound()
-  await showIssuedDocument(ctx, deps, salaryPublication, round.id, {
+  await showIssuedDocument(ctx, deps, increaseRatesAnnouncementTemplate, round.id, {
     drafting: round.publishedOn === null,
     ...(reads && {back: roundPath(round.id)}),
   })

@@ -1,19 +1,23 @@
 // Converts a round's results to the figures and remarks printed in its orders.
 
 import {translator} from '#core'
-import type {IncreaseFigures} from '#modules/personnel'
+import type {SalaryIncreaseFigures} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
-import type {Increase} from '../increase.ts'
+import type {SalaryIncrease} from '../increase.ts'
 import type {SalaryLineWithNames} from '../line/line.store.ts'
-import {mergeSalaryEligibilityData, parseLineReasons, parseRecordedLineFacts} from '../line/line.ts'
+import {mergeSalaryEligibilityData, parseEligibilityReasons, parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {isAnnualRetirementDate, type PayRow, type SalaryTimeline} from './pay-plan.ts'
+import {isAnnualRetirementDate, type SalaryHistoryRow, type SalaryTimeline} from './pay-plan.ts'
 
 /** Official papers are in Thai for every reader. */
 const t = translator('th')
 
-export type SalaryResult = SalaryTimeline & {line: SalaryLineWithNames; increase: Increase; rows: readonly PayRow[]}
+export type SalaryResult = SalaryTimeline & {
+  line: SalaryLineWithNames
+  increase: SalaryIncrease
+  rows: readonly SalaryHistoryRow[]
+}
 
 /**
  * Explains why an official is left out of the province's salary increase order, for example because they have left
@@ -22,12 +26,18 @@ export type SalaryResult = SalaryTimeline & {line: SalaryLineWithNames; increase
 export function listExclusionReasonMessageKeys(line: SalaryLineTable): string[] {
   if (line.verdict === 'left') return ['salaryLine.leftBefore']
   if (line.verdict !== 'elsewhere') return []
-  return [parseRecordedLineFacts(line).servedElsewhere ? 'salaryLine.servedElsewhere' : 'salaryLine.verdict.elsewhere']
+  return [
+    parseSalaryFactsFromPersonnelFile(line).servedElsewhere
+      ? 'salaryLine.servedElsewhere'
+      : 'salaryLine.verdict.elsewhere',
+  ]
 }
 
 export const formatLineRemark = (line: SalaryLineTable): string =>
   [
-    ...(line.verdict === 'not-eligible' ? parseLineReasons(line).map((reason) => t(`salaryLine.fails.${reason}`)) : []),
+    ...(line.verdict === 'not-eligible'
+      ? parseEligibilityReasons(line).map((reason) => t(`salaryLine.fails.${reason}`))
+      : []),
     ...listExclusionReasonMessageKeys(line).map((key) => t(key)),
     ...(line.remark === null ? [] : [line.remark]),
   ].join(' ')
@@ -48,7 +58,7 @@ export function describeEffectOnLaterSalaries({line, increase, steps}: SalaryRes
   })
 }
 
-export function buildIncreaseFiguresFromResult(round: SalaryRoundTable, result: SalaryResult): IncreaseFigures {
+export function buildIncreaseFiguresFromResult(round: SalaryRoundTable, result: SalaryResult): SalaryIncreaseFigures {
   const {line, increase, steps, nextOn} = result
   const salary = (line.salary ?? 0) + increase.raised
   const restated = steps

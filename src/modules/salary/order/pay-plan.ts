@@ -1,12 +1,12 @@
 // Calculates how an increase affects the later salaries in a personnel file, and the arrears for past months.
-import {appointmentOrderActions, type MonthAmount} from '#modules/personnel'
+import {appointmentOrderActions, type MonthlyArrearsAmount} from '#modules/personnel'
 import {addDays, addMonths, type Day, daysBetween} from '#thai'
 
 /**
  * One row of an official's salary history. Arrays of these rows are sorted by date, then ID. `action` is the type of
  * order line that created the row. `lineId` is set if the row only restates a salary because an order was entered late.
  */
-export type PayRow = {
+export type SalaryHistoryRow = {
   id: string
   validFrom: Day | null
   salary: number | null
@@ -20,20 +20,20 @@ export type PayRow = {
 export const findRowValidOn = <Row extends {validFrom: Day | null}>(rows: readonly Row[] | undefined, day: Day) =>
   rows?.findLast(({validFrom}) => validFrom === null || validFrom <= day)
 
-const isIncrease = ({salaryRoundId, lineId}: PayRow) => salaryRoundId !== null && !lineId
+const isIncrease = ({salaryRoundId, lineId}: SalaryHistoryRow) => salaryRoundId !== null && !lineId
 
 /**
  * Whether a salary recorded by an appointment order only repeats an amount that the official already had. Such an order
  * quotes the salary known when it was drafted, which may be out of date. It therefore counts as a change of pay only if
  * the amount is new.
  */
-function repeatsEarlierSalary(row: PayRow, all: readonly PayRow[]): boolean {
+function repeatsEarlierSalary(row: SalaryHistoryRow, all: readonly SalaryHistoryRow[]): boolean {
   if (!appointmentOrderActions.some((action) => action === row.action)) return false
-  const isBefore = (other: PayRow) =>
+  const isBefore = (other: SalaryHistoryRow) =>
     (other.validFrom ?? '') < (row.validFrom ?? '') || (other.validFrom === row.validFrom && isIncrease(other))
   // Ignore superseded rows of the same action when looking for an earlier, equal salary. Otherwise an appointment that
   // was cancelled and reissued for a later date would seem to repeat its own salary.
-  const isReplaced = (other: PayRow) => other.supersededAt !== null && other.action === row.action
+  const isReplaced = (other: SalaryHistoryRow) => other.supersededAt !== null && other.action === row.action
   return all.some((other) => other.salary === row.salary && isBefore(other) && !isReplaced(other))
 }
 
@@ -46,10 +46,10 @@ export const isAnnualRetirementDate = (day: Day | null): boolean => day?.endsWit
  * Keeps only the salary history rows that change what the official is paid. It drops rows that merely repeat an earlier
  * salary, and a retiring official's increase on 30 September, which is never paid out.
  */
-const paidRows = (all: readonly PayRow[]) =>
+const paidRows = (all: readonly SalaryHistoryRow[]) =>
   all.filter((row) => !repeatsEarlierSalary(row, all) && !(isIncrease(row) && isAnnualRetirementDate(row.validFrom)))
 
-const isValid = ({supersededAt}: PayRow) => supersededAt === null
+const isValid = ({supersededAt}: SalaryHistoryRow) => supersededAt === null
 
 /**
  * An official's salary from the date `validFrom`. `filed` is the amount in the personnel file, `paid` is the amount
@@ -62,7 +62,7 @@ type PayStep = {validFrom: Day; filed: number; paid: number; due: number; other:
  * Calculates an official's recorded, paid and correct salary for each period from the date of an increase. The periods
  * end at the returned `nextOn`, the date on which a later round's increase takes effect.
  */
-export function buildSalaryTimeline(all: readonly PayRow[], roundId: string, from: Day, salary: number) {
+export function buildSalaryTimeline(all: readonly SalaryHistoryRow[], roundId: string, from: Day, salary: number) {
   const rows = all.filter(isValid)
   const paid = paidRows(all).filter(isValid)
   const later = rows.filter(({validFrom}) => (validFrom ?? '') > from)
@@ -75,7 +75,7 @@ export function buildSalaryTimeline(all: readonly PayRow[], roundId: string, fro
     // because a promotion never lowers pay.
     const decides = other && paid.includes(other) && (other.action !== 'promote' || (other.salary ?? 0) >= due)
     if (decides) due = other.salary ?? 0
-    const salaryIn = (some: PayRow[]) => findRowValidOn(some, validFrom)?.salary ?? 0
+    const salaryIn = (some: SalaryHistoryRow[]) => findRowValidOn(some, validFrom)?.salary ?? 0
     return {
       validFrom,
       filed: salaryIn(rows),
@@ -90,8 +90,8 @@ export function buildSalaryTimeline(all: readonly PayRow[], roundId: string, fro
 export type SalaryTimeline = ReturnType<typeof buildSalaryTimeline>
 
 /** Sums a difference in monthly pay for each month, prorated by day. Months with no difference are omitted. */
-export function prorateByMonth(from: Day, until: Day, differenceOn: (day: Day) => number): MonthAmount[] {
-  const months: MonthAmount[] = []
+export function prorateByMonth(from: Day, until: Day, differenceOn: (day: Day) => number): MonthlyArrearsAmount[] {
+  const months: MonthlyArrearsAmount[] = []
   for (let month = `${from.slice(0, 8)}01`; month <= until; month = addMonths(month, 1)) {
     const next = addMonths(month, 1)
     let sum = 0
@@ -108,17 +108,21 @@ export function prorateByMonth(from: Day, until: Day, differenceOn: (day: Day) =
  * after the salary round's increase was recorded. A correction of a copying error is ignored, because the actual pay
  * did not change.
  */
-export function calculateEarlierArrears(all: readonly PayRow[], roundId: string, from: Day): MonthAmount[] {
+export function calculateEarlierArrears(
+  all: readonly SalaryHistoryRow[],
+  roundId: string,
+  from: Day,
+): MonthlyArrearsAmount[] {
   const rows = paidRows(all).filter(isValid)
   const result = all.filter(isValid).findLast((row) => isIncrease(row) && row.salaryRoundId === roundId)
   const since = rows.findLast((row) => isIncrease(row) && (row.validFrom ?? '') < from)?.validFrom ?? ''
-  const isLate = ({id, validFrom, salaryRoundId}: PayRow) =>
+  const isLate = ({id, validFrom, salaryRoundId}: SalaryHistoryRow) =>
     result !== undefined &&
     id > result.id &&
     salaryRoundId === null &&
     (validFrom ?? '') > since &&
     !all.some((other) => other.supersededAt !== null && other.validFrom === validFrom && other.id < result.id)
-  const isCancelled = ({id, validFrom, salaryRoundId, supersededAt, action}: PayRow) =>
+  const isCancelled = ({id, validFrom, salaryRoundId, supersededAt, action}: SalaryHistoryRow) =>
     action !== null &&
     salaryRoundId === null &&
     (validFrom ?? '') > since &&
@@ -127,7 +131,7 @@ export function calculateEarlierArrears(all: readonly PayRow[], roundId: string,
     !rows.some((other) => other.validFrom === validFrom)
   const known = paidRows(all).filter((row) => (isValid(row) ? !isLate(row) : isCancelled(row)))
   const first = paidRows(all).find((row) => rows.includes(row) !== known.includes(row))
-  const salaryOn = (some: readonly PayRow[], day: Day) => findRowValidOn(some, day)?.salary
+  const salaryOn = (some: readonly SalaryHistoryRow[], day: Day) => findRowValidOn(some, day)?.salary
   return prorateByMonth(first?.validFrom ?? from, addDays(from, -1), (day) => {
     const now = salaryOn(rows, day) ?? 0
     return now - (salaryOn(known, day) ?? now)
@@ -139,10 +143,14 @@ export function calculateEarlierArrears(all: readonly PayRow[], roundId: string,
  * compares the salary history with and without that line. The history is taken as it stood when the line was applied
  * or, if `atEnd` is set, when it was cancelled.
  */
-export function createPayChangeLookup(all: readonly PayRow[], lineId: string, atEnd = false): (day: Day) => number {
+export function createPayChangeLookup(
+  all: readonly SalaryHistoryRow[],
+  lineId: string,
+  atEnd = false,
+): (day: Day) => number {
   const at = all.find(({id}) => id === lineId)?.[atEnd ? 'supersededAt' : 'recordedAt'] ?? ''
-  const isOwn = (row: PayRow) => (row.lineId ?? row.id) === lineId
-  const wasKnown = ({id, lineId: of, recordedAt = '', supersededAt}: PayRow) =>
+  const isOwn = (row: SalaryHistoryRow) => (row.lineId ?? row.id) === lineId
+  const wasKnown = ({id, lineId: of, recordedAt = '', supersededAt}: SalaryHistoryRow) =>
     `${recordedAt} ${of ?? id}` < `${at} ${lineId}` && (supersededAt === null || supersededAt > at)
   const after = paidRows(all).filter((row) => isOwn(row) || wasKnown(row))
   const before = after.filter((row) => !isOwn(row))
@@ -156,7 +164,7 @@ export function createPayChangeLookup(all: readonly PayRow[], lineId: string, at
  * Finds the official's next salary change after a round of salary increases. This is the first valid row that starts
  * after `from` and has an amount other than `salary`.
  */
-export const findNextSalary = (all: readonly PayRow[], from: Day, salary: number) =>
+export const findNextSalary = (all: readonly SalaryHistoryRow[], from: Day, salary: number) =>
   paidRows(all).find(
     (row) =>
       isValid(row) &&

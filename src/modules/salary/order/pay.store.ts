@@ -2,9 +2,9 @@
 import {type Reader, readInBatches} from '#core'
 import type {Message} from '#lib'
 import {
-  type IncreaseFigures,
   leftServiceStatus,
   parseIncreaseFigures,
+  type SalaryIncreaseFigures,
   selectSalariesWithSourceOrder,
   suspendedStatus,
 } from '#modules/personnel'
@@ -17,7 +17,7 @@ const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupB
  * Loads the full salary history of each official in `ids` who has a salary change on or after `from`. The other
  * officials are omitted, because they have no later salary that an increase on that date could affect.
  */
-export async function loadPayRows(db: Reader, ids: string[], from: Day) {
+export async function loadSalaryHistoryRows(db: Reader, ids: string[], from: Day) {
   const later = await readInBatches(ids, (batch) =>
     db
       .selectFrom('officialSalary')
@@ -68,16 +68,16 @@ export async function listSalaryOrderEntries(db: Reader, orders: readonly {id: s
     .$if(officialId !== undefined, (query) => query.where('officialId', '=', officialId ?? ''))
     .orderBy('id')
     .execute()
-  return rows.map(({details, ...row}) => ({...row, ...(parseIncreaseFigures({details}) as IncreaseFigures)}))
+  return rows.map(({details, ...row}) => ({...row, ...(parseIncreaseFigures({details}) as SalaryIncreaseFigures)}))
 }
 
 /**
  * Salaries from pending amendments that are not yet in the personnel files, keyed by official ID. Later rounds'
  * increases are calculated as if these salaries already applied.
  */
-export type PlannedSalaries = Map<string, {validFrom: Day; salary: number; orderId?: string}[]>
+export type PendingAmendedSalaries = Map<string, {validFrom: Day; salary: number; orderId?: string}[]>
 
-export async function loadSalariesBeingAmended(db: Reader): Promise<PlannedSalaries> {
+export async function loadSalariesBeingAmended(db: Reader): Promise<PendingAmendedSalaries> {
   const orders = await db
     .selectFrom('personnelOrder')
     .select(['id', 'effectiveOn'])
@@ -86,7 +86,7 @@ export async function loadSalariesBeingAmended(db: Reader): Promise<PlannedSalar
     .where('correctsOrderId', 'is not', null)
     .where('state', 'in', ['draft', 'proposed', 'approved', 'in-force'])
     .execute()
-  const planned: PlannedSalaries = new Map()
+  const planned: PendingAmendedSalaries = new Map()
   for (const {orderId, officialId, toSalary, restated = []} of await listSalaryOrderEntries(db, orders)) {
     const validFrom = orders.find(({id}) => id === orderId)?.effectiveOn ?? ''
     planned.getOrInsert(officialId, []).push({validFrom, salary: toSalary ?? 0, orderId}, ...restated)

@@ -14,8 +14,8 @@ import {
 import {formatDay, fullName} from '#thai'
 import {formatHundredthsAsDecimal} from '../increase.ts'
 import {linesOfRound} from '../line/line.store.ts'
-import {parseRecordedLineFacts} from '../line/line.ts'
-import {parsePoolTerms} from '../pool/pool.ts'
+import {parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
+import {parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
 import {isEmployeeRound, parseRoundGrades, roundPublicationPrintPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -32,9 +32,11 @@ async function topNames(db: Reader, round: SalaryRoundTable) {
     ordered
       .filter(
         (line) =>
-          line.grade === grade && parseRecordedLineFacts(line).score === null && !appraised.has(line.officialId),
+          line.grade === grade &&
+          parseSalaryFactsFromPersonnelFile(line).score === null &&
+          !appraised.has(line.officialId),
       )
-      .map((line) => ({grade, name: fullName(line), post: parseRecordedLineFacts(line).positionTitle})),
+      .map((line) => ({grade, name: fullName(line), post: parseSalaryFactsFromPersonnelFile(line).positionTitle})),
   )
 }
 
@@ -55,14 +57,17 @@ const namesBlocks = (names: Awaited<ReturnType<typeof topNames>>): DocumentBlock
   },
 ]
 
-export const salaryPublication: DocumentTemplate = {
+export const increaseRatesAnnouncementTemplate: DocumentTemplate = {
   name: 'salary-percentages',
   view: 'salary/publication',
   async draw(deps, db, id, on) {
     const round = await roundById(db, id)
     if (!round) return null
     const province = (await loadUnitDirectoryOnDate(db, on)).get(round.unitId)?.name ?? ''
-    const tables = (await listRoundPools(db, id)).map((pool) => ({pool: pool.name, rates: parsePoolTerms(pool).rates}))
+    const tables = (await listRoundPools(db, id)).map((pool) => ({
+      pool: pool.name,
+      rates: parsePoolRatesAndReserve(pool).rates,
+    }))
     const cells = tables.flatMap(({rates}) => Object.keys(rates))
     const grades = parseRoundGrades(round)
       .map(({grade}) => grade)

@@ -2,18 +2,18 @@
 import {type Deps, hasChangedFields, type Reader} from '#core'
 import {readJson} from '#lib'
 import {addDays, type Day} from '#thai'
-import type {Increase} from '../increase.ts'
+import type {SalaryIncrease} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
 import type {SalaryLineWithNames} from '../line/line.store.ts'
-import {deriveLineColumns, parseRecordedLineFacts, type RecordedLineFacts} from '../line/line.ts'
-import {readRoundRecords} from '../line/read-records.ts'
-import {increaseAtPercent, parsePoolTerms, rateCellKey, toIncreaseAmounts} from '../pool/pool.ts'
+import {deriveLineColumns, parseSalaryFactsFromPersonnelFile, type SalaryFactsFromPersonnelFile} from '../line/line.ts'
+import {loadOfficialFactsForRound} from '../line/read-records.ts'
+import {calculateIncreaseAtPercent, parsePoolRatesAndReserve, rateCellKey, toIncreaseAmounts} from '../pool/pool.ts'
 import {loadEligibilityContext} from '../round/changes.ts'
 import {listRoundPools} from '../round/round.store.ts'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {increaseEffectiveDate, type SalaryResult} from './order.ts'
-import {loadPayRows, loadPayrollStatus, type PlannedSalaries} from './pay.store.ts'
+import {loadPayrollStatus, loadSalaryHistoryRows, type PendingAmendedSalaries} from './pay.store.ts'
 import {
   buildSalaryTimeline,
   calculateEarlierArrears,
@@ -25,12 +25,12 @@ import {
 /**
  * Adds to each result the official's salary history, and the salaries that are due in each period after the increase.
  */
-export async function addSalaryTimelines<Each extends {line: SalaryLineWithNames; increase: Increase}>(
+export async function addSalaryTimelines<Each extends {line: SalaryLineWithNames; increase: SalaryIncrease}>(
   db: Reader,
   round: SalaryRoundTable,
   results: readonly Each[],
 ): Promise<(Each & SalaryResult)[]> {
-  const all = await loadPayRows(
+  const all = await loadSalaryHistoryRows(
     db,
     results.map(({line}) => line.officialId),
     salaryRoundDates(round).to,
@@ -54,7 +54,7 @@ export async function addSalaryTimelines<Each extends {line: SalaryLineWithNames
  */
 function mergeCurrentRecords(line: SalaryLineWithNames, now: string | undefined, isElsewhere: boolean): string {
   if (now === line.recorded) return now
-  const before = parseRecordedLineFacts(line)
+  const before = parseSalaryFactsFromPersonnelFile(line)
   // When an official transferred elsewhere, older releases amended the salary order to say that the official had left
   // service. Keep that status, so that the order is not amended a second time just to change its wording.
   const isAmended = before.ends === 'left' && line.state === 'ordered'
@@ -62,7 +62,7 @@ function mergeCurrentRecords(line: SalaryLineWithNames, now: string | undefined,
     return JSON.stringify({...before, isHere: false, servedElsewhere: true, payroll: 0})
   if (now === undefined) return JSON.stringify({...before, ends: 'left', payroll: 0})
   if (line.state !== 'ordered' && line.edition === 1) return now
-  const after = readJson<RecordedLineFacts>(now)
+  const after = readJson<SalaryFactsFromPersonnelFile>(now)
   after.score ??= before.score
   after.grade ??= before.grade
   // An agency's leave summary may give the days of leave but not the number of times, or the reverse. Earlier releases
@@ -83,9 +83,9 @@ export async function loadCurrentSalaryFactsLookup(
   db: Reader,
   round: SalaryRoundTable,
   lines: SalaryLineWithNames[],
-  planned?: PlannedSalaries,
+  planned?: PendingAmendedSalaries,
 ) {
-  const {people, elsewhere} = await readRoundRecords(
+  const {people, elsewhere} = await loadOfficialFactsForRound(
     db,
     round,
     lines.map(({officialId}) => officialId),
@@ -106,20 +106,22 @@ export async function recalculateSalaryLines(
   db: Reader,
   round: SalaryRoundTable,
   lines: SalaryLineWithNames[],
-  planned?: PlannedSalaries,
+  planned?: PendingAmendedSalaries,
 ) {
   if (lines.length === 0) return []
   const currentRecord = await loadCurrentSalaryFactsLookup(db, round, lines, planned)
   const judging = await loadEligibilityContext(deps, db, round)
   const law = await loadSalaryLaw(deps, db, round)
-  const rates = new Map((await listRoundPools(db, round.id)).map((pool) => [pool.id, parsePoolTerms(pool).rates]))
+  const rates = new Map(
+    (await listRoundPools(db, round.id)).map((pool) => [pool.id, parsePoolRatesAndReserve(pool).rates]),
+  )
   const results = lines.map((was) => {
     const recorded = currentRecord(was)
     const now = deriveLineColumns({recorded, answers: was.answers}, judging)
     const line = {...was, recorded, ...now}
     const percent = line.verdict === 'eligible' ? (line.ownPercent ?? rates.get(line.poolId)?.[rateCellKey(line)]) : 0
     const stays = percent === was.percent && !hasChangedFields(was, now)
-    const increase = stays ? toIncreaseAmounts(was) : increaseAtPercent(line, percent ?? 0, law)
+    const increase = stays ? toIncreaseAmounts(was) : calculateIncreaseAtPercent(line, percent ?? 0, law)
     return {was, line, increase, stays, lacksRate: percent === undefined}
   })
   return addSalaryTimelines(db, round, results)

@@ -5,10 +5,10 @@ import {createObjectCache, type Message, pluckIds} from '#lib'
 import {
   formatMonthlyArrears,
   formatPositionName,
-  type IncreaseFigures,
   listPendingOrderedDepartures,
   type OrderTable,
   parseSalaryIncreaseTerms,
+  type SalaryIncreaseFigures,
   type SalaryRoundHooks,
 } from '#modules/personnel'
 import {fullName} from '#thai'
@@ -16,7 +16,7 @@ import {redraftAmendments} from '../amendment/amendment.actions.ts'
 import {selectLinesToAmend} from '../amendment/amendment.store.ts'
 import {formatBahtOrNull, formatHundredthsAsDecimal} from '../increase.ts'
 import {listSalaryLinesOfOfficials} from '../line/line.store.ts'
-import {parseRecordedLineFacts} from '../line/line.ts'
+import {parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
 import {describeLineDifferences, formatChangedLineValues} from '../round/changes.page.ts'
 import {
   countEventsSinceRoundBegan,
@@ -44,8 +44,8 @@ const t = translator('th')
  * Returns the details of an official's salary increase that the order prints or writes to the personnel file. The order
  * is outdated only if one of them changes. For example, an extra day of leave within the limit does not affect it.
  */
-function printedValues(line: SalaryLineTable, figures: IncreaseFigures, {kind}: OrderTable) {
-  const {positionNumber, ...post} = parseRecordedLineFacts(line)
+function printedValues(line: SalaryLineTable, figures: SalaryIncreaseFigures, {kind}: OrderTable) {
+  const {positionNumber, ...post} = parseSalaryFactsFromPersonnelFile(line)
   const {base, ceiling, score, grade, percent, raised, specialPay, remark, arrears = []} = figures
   return {
     'column.post': formatPositionName(post),
@@ -138,7 +138,7 @@ async function outdatedOrders(deps: Deps, db: Reader, all: readonly OrderTable[]
   return found
 }
 
-export const salaryRoundOperations: SalaryRoundHooks = {
+export const salaryRoundHooks: SalaryRoundHooks = {
   amendmentLinks,
 
   async followsTable(db, roundId, officialId) {

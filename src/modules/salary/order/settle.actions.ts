@@ -5,8 +5,8 @@ import {conflict, invalid, type Problem, pluckIds} from '#lib'
 import {discardSalaryIncreaseOrder, type OrderTable, parseSalaryIncreaseTerms} from '#modules/personnel'
 import {scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
-import {linesOfRound, listRoundLineEditions, updateSalaryLines} from '../line/line.store.ts'
-import {calculatePoolTotals, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
+import {linesOfRound, listSalaryLineVersionsInRound, updateSalaryLines} from '../line/line.store.ts'
+import {calculatePoolTotals, getSalaryLineIncrease, parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {findRoundChanges} from '../round/changes.ts'
 import {hashRoundFigures} from '../round/read-round.ts'
 import {lockOpenSalaryRound, refreshLinesFromRecords} from '../round/round.actions.ts'
@@ -40,10 +40,10 @@ async function readOpenResults(tx: Tx, deps: Deps, round: SalaryRoundTable, fund
   const byPool = Map.groupBy(all, ({poolId}) => poolId)
   const pools = (await listRoundPools(tx.db, round.id)).map((pool) => {
     const own = byPool.get(pool.id) ?? []
-    const terms = parsePoolTerms(pool)
+    const terms = parsePoolRatesAndReserve(pool)
     const results = own
       .filter((line) => line.state === 'open' && belongsInProvincialSalaryOrder(line))
-      .map((line) => ({line, increase: increaseOfLine(line, terms.rates, law)}))
+      .map((line) => ({line, increase: getSalaryLineIncrease(line, terms.rates, law)}))
     // A budget pool's increase percentages are fixed once any of its increases has been ordered. An official who joins
     // the pool later is entitled to the same percentages, even if the budget is spent.
     const isFixed = own.some(({state}) => state === 'ordered')
@@ -140,7 +140,7 @@ const reopenedLineColumns = {
  */
 async function discardOrdersAndReopen(tx: Tx, round: SalaryRoundTable, orders: readonly OrderTable[], reason: string) {
   const ids = new Set(pluckIds(orders))
-  const all = await listRoundLineEditions(tx.db, round.id)
+  const all = await listSalaryLineVersionsInRound(tx.db, round.id)
   const freed = all.filter(
     ({edition, state, orderId}) => edition === 1 && state === 'drafted' && ids.has(orderId ?? ''),
   )
@@ -223,7 +223,7 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
   const round = await salaryRoundEntity.locked(tx, id, null)
   if (!round.orderedOn && !isListChanged) return
   const orders = new Map((await ordersOfRound(tx.db, id)).map((order) => [order.id, order]))
-  const all = await listRoundLineEditions(tx.db, id)
+  const all = await listSalaryLineVersionsInRound(tx.db, id)
   const orderOf = ({orderId}: SalaryLineTable) => orders.get(orderId ?? '') ?? {state: 'none'}
   const issuedEditions = new Map(
     all.filter((line) => isSalaryOrderIssued(orderOf(line))).map((line) => [line.officialId, line.edition]),

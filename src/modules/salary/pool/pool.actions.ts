@@ -1,8 +1,8 @@
 import {type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
-import {isOwnFile} from '#modules/personnel'
+import {isOwnPersonnelFile} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
-import {type LineFigures, loadSalaryLineFigures, salaryLines} from '../line/line.store.ts'
+import {loadSalaryLineFigures, type SalaryLineFigures, salaryLines} from '../line/line.store.ts'
 import {lockOpenSalaryRound} from '../round/round.actions.ts'
 import {listRoundPools, salaryPools} from '../round/round.store.ts'
 import {parseRoundGrades} from '../round/round.ts'
@@ -10,8 +10,8 @@ import {
   calculatePoolTotals,
   type PoolRatesAndReserve,
   type PoolTotals,
-  parsePoolTerms,
-  proposeRates,
+  parsePoolRatesAndReserve,
+  proposeIncreaseRates,
   rateCellKey,
 } from './pool.ts'
 
@@ -22,9 +22,9 @@ import {
 export type IndividualPercentOverride = {id: string; ownPercent: number | null; remark: string | null}
 
 export const applyIndividualPercentOverride = (
-  all: readonly LineFigures[],
+  all: readonly SalaryLineFigures[],
   own: IndividualPercentOverride | null,
-): readonly LineFigures[] =>
+): readonly SalaryLineFigures[] =>
   own ? all.map((line) => (line.id === own.id ? {...line, ownPercent: own.ownPercent} : line)) : all
 
 /** @throws Refusal invalid if the pool's increases exceed its budget */
@@ -32,7 +32,7 @@ function assertWithinBudget({remainder, budget}: PoolTotals): void {
   if (remainder < 0) throw invalidField('', 'salaryPool.problem.over', {over: -remainder, budget})
 }
 
-const isInOrder = ({percent}: LineFigures) => percent !== null
+const isInOrder = ({percent}: SalaryLineFigures) => percent !== null
 
 type PoolRef = {roundId: string; id: string; version: number}
 
@@ -47,8 +47,8 @@ export async function setPoolRates(
   const round = await lockOpenSalaryRound(tx, roundId)
   const pool = await salaryPools.locked(tx, id, version, {roundId})
   const all = await loadSalaryLineFigures(tx.db, 'poolId', id)
-  const {rates} = parsePoolTerms(pool)
-  const isTouched = (line: LineFigures) =>
+  const {rates} = parsePoolRatesAndReserve(pool)
+  const isTouched = (line: SalaryLineFigures) =>
     line.id === own?.id || (line.verdict === 'eligible' && terms.rates[rateCellKey(line)] !== rates[rateCellKey(line)])
   if (all.some((line) => isInOrder(line) && isTouched(line))) throw conflict('salaryPool.problem.inOrder')
   assertWithinBudget(
@@ -58,7 +58,7 @@ export async function setPoolRates(
   await salaryPools.change(tx, pool, changes, 'rates-set', {unitId: round.unitId})
   if (!own) return
   const line = await salaryLines.lockForUpdate(tx, own.id, 'edit', null)
-  if (await isOwnFile(tx, line.officialId)) throw forbidden('salaryLine.problem.own')
+  if (await isOwnPersonnelFile(tx, line.officialId)) throw forbidden('salaryLine.problem.own')
   if (line.poolId !== id) throw conflict('refusal.changed')
   if (hasChangedFields(line, own)) await salaryLines.change(tx, line, {ownPercent: own.ownPercent, remark: own.remark})
 }
@@ -81,9 +81,11 @@ export async function proposeRatesForAllPools(
   let count = 0
   for (const pool of await listRoundPools(tx.db, roundId)) {
     const own = byPool.get(pool.id) ?? []
-    const {people, withoutRate, remainder} = calculatePoolTotals(own, parsePoolTerms(pool), law)
+    const {people, withoutRate, remainder} = calculatePoolTotals(own, parsePoolRatesAndReserve(pool), law)
     if (people.eligible === 0 || own.some(isInOrder) || (!anew && withoutRate === 0 && remainder >= 0)) continue
-    const rates = JSON.stringify(proposeRates({lines: own, reservePercent, grades: parseRoundGrades(round), law}))
+    const rates = JSON.stringify(
+      proposeIncreaseRates({lines: own, reservePercent, grades: parseRoundGrades(round), law}),
+    )
     await salaryPools.change(tx, pool, {reservePercent, rates}, 'rates-set', {unitId: round.unitId})
     count += 1
   }

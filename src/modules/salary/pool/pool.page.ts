@@ -6,31 +6,31 @@ import {formatBaht, fullName} from '#thai'
 import {buildPager, type FormModel, type PageViewerContext, pageHead, withQuery} from '#web'
 import {formatBahtOrNull, formatHundredthsAsDecimal} from '../increase.ts'
 import type {SalaryLaw} from '../law.ts'
-import {describeEligibilityReasons, verdictBadge} from '../line/calculation-steps.ts'
-import type {LineFigures, SalaryLineWithNames} from '../line/line.store.ts'
-import {parseRecordedLineFacts} from '../line/line.ts'
+import {describeEligibilityReasons, eligibilityVerdictBadge} from '../line/calculation-steps.ts'
+import type {SalaryLineFigures, SalaryLineWithNames} from '../line/line.store.ts'
+import {parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
 import {parseRoundGrades, poolPath, roundCrumbs, roundPath, salaryLinePath} from '../round/round.ts'
 import {type EligibilityVerdict, eligibilityVerdicts, type SalaryPoolTable, type SalaryRoundTable} from '../tables.ts'
 import {applyIndividualPercentOverride, type IndividualPercentOverride} from './pool.actions.ts'
 import {
   calculatePoolTotals,
-  increaseOfLine,
+  getSalaryLineIncrease,
   isAboveCeiling,
   type PoolRatesAndReserve,
   type PoolTotals,
-  parsePoolTerms,
+  parsePoolRatesAndReserve,
   rateCellKey,
 } from './pool.ts'
 
 export const poolPageSize = 50
 
-export type RateCell = {positionType: string; grade: string}
+export type IncreaseRateTableCell = {positionType: string; grade: string}
 
 export type PoolPageData = SalaryPoolTable & {
   round: SalaryRoundTable
   law: SalaryLaw
-  figures: LineFigures[]
-  cells: RateCell[]
+  figures: SalaryLineFigures[]
+  cells: IncreaseRateTableCell[]
   /** The line of the official whose individual percentage is being previewed. */
   person: SalaryLineWithNames | null
 }
@@ -40,7 +40,7 @@ export type PoolPageData = SalaryPoolTable & {
  * included if some official with it is eligible or may still be. The pairs are sorted by type, then from the highest
  * rating down.
  */
-export function listRateCells(round: SalaryRoundTable, figures: readonly LineFigures[]): RateCell[] {
+export function listRateCells(round: SalaryRoundTable, figures: readonly SalaryLineFigures[]): IncreaseRateTableCell[] {
   const here = figures.filter(
     ({verdict, grade}) => grade !== null && (verdict === 'eligible' || verdict === 'unanswered'),
   )
@@ -92,7 +92,7 @@ function ceilingRemarks({figures}: PoolPageData): Message[] {
  */
 export function listIncreaseRateWarnings(pool: PoolPageData, {terms, own}: IncreaseRatePreview): Message[] {
   const {cells, person, round} = pool
-  const saved = parsePoolTerms(pool).rates
+  const saved = parsePoolRatesAndReserve(pool).rates
   const fromOf = (grade: string | null) => parseRoundGrades(round).find((each) => each.grade === grade)?.from ?? 0
   const typed = cells.flatMap((cell) => {
     const name = rateCellKey(cell)
@@ -132,9 +132,9 @@ export function poolPage(
   const at = (more: object) => withQuery(path, {q, verdict, ...more})
   const rowOf = (line: SalaryLineWithNames) => {
     const tried = own?.id === line.id ? {...line, ownPercent: own.ownPercent} : line
-    const {percent, raised, specialPay} = increaseOfLine(tried, terms.rates, law)
+    const {percent, raised, specialPay} = getSalaryLineIncrease(tried, terms.rates, law)
     const isEligible = line.verdict === 'eligible'
-    const recorded = parseRecordedLineFacts(line)
+    const recorded = parseSalaryFactsFromPersonnelFile(line)
     return {
       id: line.id,
       href: salaryLinePath(line.id),
@@ -148,7 +148,7 @@ export function poolPage(
         .filter(Boolean)
         .join(' · '),
       verdict: line.verdict,
-      badge: isEligible ? null : verdictBadge(line, t),
+      badge: isEligible ? null : eligibilityVerdictBadge(line, t),
       why: describeEligibilityReasons(line, t).join(' · '),
       grade: line.grade,
       salary: formatBahtOrNull(line.salary),

@@ -7,7 +7,7 @@ import {
   type Ctx,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type Input,
   parseFields,
   parseQueryParams,
@@ -15,8 +15,8 @@ import {
   readPageOffset,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {hundredthsField} from '../hundredths-field.ts'
-import {formatHundredthsAsDecimal, hundredPercent} from '../increase.ts'
+import {twoDecimalNumberField} from '../hundredths-field.ts'
+import {formatHundredthsAsDecimal, hundredPercentInBasisPoints} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
 import {findSalaryLineWithNames, listSalaryPoolLines, loadSalaryLineFigures} from '../line/line.store.ts'
 import {listRoundPools, salaryRoundEntity} from '../round/round.store.ts'
@@ -25,22 +25,22 @@ import {eligibilityVerdicts} from '../tables.ts'
 import {applyIndividualPercentOverride, setPoolRates} from './pool.actions.ts'
 import {
   type IncreaseRatePreview,
+  type IncreaseRateTableCell,
   listIncreaseRateWarnings,
   listRateCells,
   type PoolPageData,
   poolPage,
   poolPageSize,
-  type RateCell,
   rateFieldName,
 } from './pool.page.ts'
-import {parsePoolTerms, proposeRates, rateCellKey} from './pool.ts'
+import {parsePoolRatesAndReserve, proposeIncreaseRates, rateCellKey} from './pool.ts'
 
-const rateRows = (cells: readonly RateCell[], max: number) =>
+const rateRows = (cells: readonly IncreaseRateTableCell[], max: number) =>
   field.rows({
     keys: cells.map(rateCellKey),
     nameOf: (_, key) => rateFieldName(key),
     fieldsOf: (key) => ({
-      percent: hundredthsField(max, {
+      percent: twoDecimalNumberField(max, {
         width: 'figure',
         label: 'salaryPool.rate',
         values: {grade: key.slice(key.indexOf(' ') + 1)},
@@ -49,16 +49,18 @@ const rateRows = (cells: readonly RateCell[], max: number) =>
   })
 
 const fields = {
-  rates: rateRows([], hundredPercent),
-  reservePercent: hundredthsField(hundredPercent, {help: true}),
-  ownPercent: hundredthsField(hundredPercent, {help: true}),
+  rates: rateRows([], hundredPercentInBasisPoints),
+  reservePercent: twoDecimalNumberField(hundredPercentInBasisPoints, {help: true}),
+  ownPercent: twoDecimalNumberField(hundredPercentInBasisPoints, {help: true}),
   remark: field.text(500, {optional: true, neededWhen: 'salaryPool.needed.remark'}),
 }
 
 const adaptFieldsToPool = (pool: PoolPageData) => ({
   rates: rateRows(pool.cells, pool.law.most),
-  reservePercent: hundredthsField(pool.law.budget, {help: true}),
-  ...(pool.person ? {ownPercent: hundredthsField(pool.law.most, {help: true})} : {ownPercent: null, remark: null}),
+  reservePercent: twoDecimalNumberField(pool.law.budget, {help: true}),
+  ...(pool.person
+    ? {ownPercent: twoDecimalNumberField(pool.law.most, {help: true})}
+    : {ownPercent: null, remark: null}),
 })
 
 function inputToTrial({person}: PoolPageData, input: Input<typeof fields>): IncreaseRatePreview {
@@ -72,14 +74,14 @@ function inputToTrial({person}: PoolPageData, input: Input<typeof fields>): Incr
  * the saved values.
  */
 function resolveTrial(pool: PoolPageData, typed: Record<string, unknown> | null): IncreaseRatePreview {
-  const saved: IncreaseRatePreview = {terms: parsePoolTerms(pool), own: null, state: 'saved'}
+  const saved: IncreaseRatePreview = {terms: parsePoolRatesAndReserve(pool), own: null, state: 'saved'}
   if (typed === null || pool.round.state !== 'open') return saved
   try {
     const present = Object.entries({...fields, ...adaptFieldsToPool(pool)}).filter(([, each]) => each !== null)
     const tried = inputToTrial(pool, parseFields(Object.fromEntries(present) as typeof fields, typed as never))
     if (typed.try !== 'propose') return tried
     const {figures, round, law} = pool
-    const rates = proposeRates({
+    const rates = proposeIncreaseRates({
       ...tried.terms,
       lines: applyIndividualPercentOverride(figures, tried.own),
       grades: parseRoundGrades(round),
@@ -134,7 +136,7 @@ export function poolRoutes(router: Routes, deps: Deps): void {
       fields,
       adapt: adaptFieldsToPool,
       values: (pool) => ({
-        ...typedRates(pool, parsePoolTerms(pool)),
+        ...typedRates(pool, parsePoolRatesAndReserve(pool)),
         reservePercent: formatHundredthsAsDecimal(pool.reservePercent),
         ownPercent:
           typeof pool.person?.ownPercent === 'number' ? formatHundredthsAsDecimal(pool.person.ownPercent) : '',
@@ -164,7 +166,7 @@ export function poolRoutes(router: Routes, deps: Deps): void {
           limit: poolPageSize + 1,
         })
         const {form, refused} = await page()
-        return {...poolPage(pool, pool.trial, {q, verdict, from, rows}, form, getPageReader(ctx, deps)), refused}
+        return {...poolPage(pool, pool.trial, {q, verdict, from, rows}, form, getPageViewerContext(ctx, deps)), refused}
       },
       run(tx, pool, input, {version}) {
         const {terms, own} = inputToTrial(pool, input)

@@ -1,9 +1,9 @@
 // Calculates each official's increase from a pool's percentages, totals the cost, and proposes percentages.
 
 import {readJson} from '#lib'
-import {calculateIncrease, type Increase, noIncrease, percentOfAmount} from '../increase.ts'
+import {calculateIncrease, noIncrease, percentOfAmount, type SalaryIncrease} from '../increase.ts'
 import type {SalaryLaw} from '../law.ts'
-import type {LineFigures} from '../line/line.store.ts'
+import type {SalaryLineFigures} from '../line/line.store.ts'
 import type {GradeScoreBand} from '../round/round.ts'
 import type {SalaryPoolTable} from '../tables.ts'
 
@@ -14,7 +14,7 @@ type Rates = Readonly<Record<string, number>>
 
 export type PoolRatesAndReserve = {rates: Rates; reservePercent: number}
 
-export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolRatesAndReserve => ({
+export const parsePoolRatesAndReserve = ({rates, reservePercent}: SalaryPoolTable): PoolRatesAndReserve => ({
   rates: readJson(rates),
   reservePercent,
 })
@@ -23,13 +23,13 @@ export const parsePoolTerms = ({rates, reservePercent}: SalaryPoolTable): PoolRa
  * Returns the key for looking up an official's salary increase percentage. There is one percentage for each combination
  * of position type and appraisal rating (SR-09).
  */
-export const rateCellKey = ({positionType, grade}: Pick<LineFigures, 'positionType' | 'grade'>): string =>
+export const rateCellKey = ({positionType, grade}: Pick<SalaryLineFigures, 'positionType' | 'grade'>): string =>
   `${positionType} ${grade}`
 
 /** Whether a line's payroll salary exceeds its ceiling. Such a salary is probably mistyped, and inflates the budget. */
-export const isAboveCeiling = ({payroll, ceiling}: LineFigures): boolean => ceiling !== null && payroll > ceiling
+export const isAboveCeiling = ({payroll, ceiling}: SalaryLineFigures): boolean => ceiling !== null && payroll > ceiling
 
-export function increaseAtPercent(line: LineFigures, percent: number, law: SalaryLaw): Increase {
+export function calculateIncreaseAtPercent(line: SalaryLineFigures, percent: number, law: SalaryLaw): SalaryIncrease {
   const {verdict, salary, base, ceiling} = line
   if (verdict !== 'eligible' || salary === null || base === null || ceiling === null) return noIncrease
   const increase = calculateIncrease({salary, base, ceiling}, percent, law.step)
@@ -38,7 +38,7 @@ export function increaseAtPercent(line: LineFigures, percent: number, law: Salar
   return law.hasSpecialPay && line.retires === 0 ? increase : {...increase, specialPay: 0}
 }
 
-export const toIncreaseAmounts = ({percent, calculated, raised, specialPay}: LineFigures): Increase => ({
+export const toIncreaseAmounts = ({percent, calculated, raised, specialPay}: SalaryLineFigures): SalaryIncrease => ({
   percent: percent ?? 0,
   calculated: calculated ?? 0,
   raised: raised ?? 0,
@@ -49,12 +49,12 @@ export const toIncreaseAmounts = ({percent, calculated, raised, specialPay}: Lin
  * Returns one official's salary increase, calculated from the current `rates`. Once the increase is in a personnel
  * order, returns the stored figures instead.
  */
-export const increaseOfLine = (line: LineFigures, rates: Rates, law: SalaryLaw): Increase =>
+export const getSalaryLineIncrease = (line: SalaryLineFigures, rates: Rates, law: SalaryLaw): SalaryIncrease =>
   line.percent === null
-    ? increaseAtPercent(line, line.ownPercent ?? rates[rateCellKey(line)] ?? 0, law)
+    ? calculateIncreaseAtPercent(line, line.ownPercent ?? rates[rateCellKey(line)] ?? 0, law)
     : toIncreaseAmounts(line)
 
-const budgetCost = ({raised, specialPay}: Increase, law: SalaryLaw): number =>
+const budgetCost = ({raised, specialPay}: SalaryIncrease, law: SalaryLaw): number =>
   raised + (law.specialPayCounts ? specialPay : 0)
 
 /**
@@ -62,9 +62,9 @@ const budgetCost = ({raised, specialPay}: Increase, law: SalaryLaw): number =>
  * amended result. Either may end up in force, so the more expensive one is charged to the budget.
  */
 function pickCostliestEditions(
-  lines: readonly LineFigures[],
-  cost: (line: LineFigures) => number,
-): readonly LineFigures[] {
+  lines: readonly SalaryLineFigures[],
+  cost: (line: SalaryLineFigures) => number,
+): readonly SalaryLineFigures[] {
   if (lines.every(({edition}) => edition === 1)) return lines
   return [...Map.groupBy(lines, ({officialId}) => officialId).values()].map((editions) =>
     editions.reduce((one, other) => (cost(other) > cost(one) ? other : one)),
@@ -72,11 +72,11 @@ function pickCostliestEditions(
 }
 
 export function calculatePoolTotals(
-  all: readonly LineFigures[],
+  all: readonly SalaryLineFigures[],
   {rates, reservePercent}: PoolRatesAndReserve,
   law: SalaryLaw,
 ) {
-  const cost = (line: LineFigures) => budgetCost(increaseOfLine(line, rates, law), law)
+  const cost = (line: SalaryLineFigures) => budgetCost(getSalaryLineIncrease(line, rates, law), law)
   const cells = new Map<string, {people: number; cost: number}>()
   const people = {eligible: 0, 'not-eligible': 0, unanswered: 0, elsewhere: 0, left: 0}
   let payroll = 0
@@ -101,14 +101,19 @@ export function calculatePoolTotals(
 
 export type PoolTotals = ReturnType<typeof calculatePoolTotals>
 
-type Pool = {lines: readonly LineFigures[]; reservePercent: number; grades: readonly GradeScoreBand[]; law: SalaryLaw}
+type Pool = {
+  lines: readonly SalaryLineFigures[]
+  reservePercent: number
+  grades: readonly GradeScoreBand[]
+  law: SalaryLaw
+}
 
 /**
  * Whether to ignore an official's share of the budget when proposing salary increase percentages. If their eligibility
  * is still undecided, that share is kept for them. If their salary is above the ceiling, it may be mistyped, and the
  * share calculated from it may not really be available.
  */
-const isHeldBack = (line: LineFigures) => line.verdict === 'unanswered' || isAboveCeiling(line)
+const isHeldBack = (line: SalaryLineFigures) => line.verdict === 'unanswered' || isAboveCeiling(line)
 
 /**
  * Proposes the highest percentages that fit a pool's budget and leave its reserve. Each rating starts in proportion to
@@ -116,14 +121,15 @@ const isHeldBack = (line: LineFigures) => line.verdict === 'unanswered' || isAbo
  * higher rating. The lowest rating, whose minimum score is 0, gets nothing. If the top rating reaches the legal limit,
  * the rest stays unspent, because spending it would make all ratings alike.
  */
-export function proposeRates({lines, reservePercent, grades, law}: Pool): Rates {
+export function proposeIncreaseRates({lines, reservePercent, grades, law}: Pool): Rates {
   const counted = lines.filter((line) => !isHeldBack(line))
   const {budget, reserve} = calculatePoolTotals(counted, {rates: {}, reservePercent}, law)
   const eligible = lines.filter(({verdict}) => verdict === 'eligible')
   const levels = grades
     .map(({grade, from}) => ({from, lines: eligible.filter((line) => line.grade === grade)}))
     .filter((level) => level.lines.length > 0)
-  const costAt = (line: LineFigures, percent: number) => budgetCost(increaseAtPercent(line, percent, law), law)
+  const costAt = (line: SalaryLineFigures, percent: number) =>
+    budgetCost(calculateIncreaseAtPercent(line, percent, law), law)
 
   /**
    * Whether the budget covers these increase percentages, given as one per performance rating. The standard increases

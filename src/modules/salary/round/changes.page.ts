@@ -2,7 +2,7 @@ import type {Translate} from '#core'
 import {formatPositionName} from '#modules/personnel'
 import {fullName} from '#thai'
 import {formatBahtOrNull, formatHundredthsAsDecimal} from '../increase.ts'
-import {parseRecordedLineFacts} from '../line/line.ts'
+import {parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
 import type {SalaryLineTable} from '../tables.ts'
 import type {RoundChanges} from './changes.ts'
 import {salaryLinePath} from './round.ts'
@@ -13,7 +13,7 @@ type Compared = Pick<SalaryLineTable, 'recorded' | 'answers' | 'verdict' | 'base
 
 function comparableValues(line: Compared, t: Translate): Record<string, string | number | null> {
   const {score, salary, leaveDays, leaveTimes, lateTimes, unexcusedAbsenceDays, monthsServed, ...more} =
-    parseRecordedLineFacts(line)
+    parseSalaryFactsFromPersonnelFile(line)
   return {
     'column.post': formatPositionName(more),
     movedShort: more.hasMoved ? t('salaryLine.has.yes') : t('salaryLine.has.no'),

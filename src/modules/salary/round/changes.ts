@@ -7,7 +7,7 @@ import {loadAppraisalRoundsEndingOn, loadOfficeRatingBands} from '#modules/perfo
 import {loadEligibilityEvaluator} from '../law.ts'
 import {linesOfRound, type SalaryLineWithNames} from '../line/line.store.ts'
 import {deriveLineColumns, type EligibilityContext} from '../line/line.ts'
-import {readRoundRecords} from '../line/read-records.ts'
+import {loadOfficialFactsForRound} from '../line/read-records.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import {parseSalaryBases} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -38,7 +38,7 @@ async function readCurrentGrades(
  * Asks HR to confirm the rating bands and the minimum score for an increase before the first round for government
  * employees. These values have not been checked against a legal text.
  */
-export async function listFirstRoundRatingPrompts(deps: Deps, round: RoundKey & {unitId: string}) {
+export async function listRatingSettingsToConfirm(deps: Deps, round: RoundKey & {unitId: string}) {
   if (await hasRoundForStaffKind(deps.db, round)) return []
   const grades = readJson<{grade: string; from: number}[]>(
     await readCurrentGrades(deps, deps.db, {...round, state: 'open', grades: ''}),
@@ -68,7 +68,7 @@ export async function loadEligibilityContext(
 }
 
 export async function findRoundChanges(deps: Deps, db: Reader, round: SalaryRoundTable) {
-  const {people} = await readRoundRecords(db, round)
+  const {people} = await loadOfficialFactsForRound(db, round)
   const grades = await readCurrentGrades(deps, db, round)
   const judging = await loadEligibilityContext(deps, db, {...round, grades})
   const currentLines = (await linesOfRound(db, round.id)).filter(

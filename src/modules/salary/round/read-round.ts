@@ -12,7 +12,7 @@ import {
   loadSalaryLineFigures,
 } from '../line/line.store.ts'
 import {isOrderAbandoned} from '../order/order.ts'
-import {calculatePoolTotals, increaseOfLine, parsePoolTerms} from '../pool/pool.ts'
+import {calculatePoolTotals, getSalaryLineIncrease, parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import {eligibilityVerdicts, type SalaryRoundTable} from '../tables.ts'
 import {listRoundPools, ordersOfRound} from './round.store.ts'
@@ -23,7 +23,7 @@ export async function listSalaryPoolsWithTotals(db: Reader, roundId: string, law
   const byPool = Map.groupBy(await loadSalaryLineFigures(db, 'roundId', roundId), ({poolId}) => poolId)
   return (await listRoundPools(db, roundId)).flatMap((pool) => {
     const lines = byPool.get(pool.id)
-    return lines ? {...pool, totals: calculatePoolTotals(lines, parsePoolTerms(pool), law)} : []
+    return lines ? {...pool, totals: calculatePoolTotals(lines, parsePoolRatesAndReserve(pool), law)} : []
   })
 }
 
@@ -74,9 +74,11 @@ export type SalaryRoundDetails = Awaited<ReturnType<typeof readSalaryRound>>
 /** Returns a hash of every official's increase and special pay, to detect changes after the screening. */
 export async function hashRoundFigures(deps: Deps, db: Reader, round: SalaryRoundTable): Promise<string> {
   const law = await loadSalaryLaw(deps, db, round)
-  const rates = new Map((await listRoundPools(db, round.id)).map((pool) => [pool.id, parsePoolTerms(pool).rates]))
+  const rates = new Map(
+    (await listRoundPools(db, round.id)).map((pool) => [pool.id, parsePoolRatesAndReserve(pool).rates]),
+  )
   const results = (await loadSalaryLineFigures(db, 'roundId', round.id)).map((line) => {
-    const {raised, specialPay} = increaseOfLine(line, rates.get(line.poolId) ?? {}, law)
+    const {raised, specialPay} = getSalaryLineIncrease(line, rates.get(line.poolId) ?? {}, law)
     return `${line.id} ${raised} ${specialPay}`
   })
   return hash('sha256', results.sort().join())

@@ -1,4 +1,11 @@
-import {assertUnchanged, type Deps, hasChangedFields, type ReasonOnlyInput, type RecordedEvent, type Tx} from '#core'
+import {
+  assertVersionUnchanged,
+  type Deps,
+  hasChangedFields,
+  type ReasonOnlyInput,
+  type RecordedEvent,
+  type Tx,
+} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
   copyScreeningToAppraisalRounds,
@@ -7,16 +14,16 @@ import {
 } from '#modules/performance'
 import {lockProvince} from '#modules/personnel'
 import type {Day} from '#thai'
-import {deleteSalaryLines, listRoundLineEditions, salaryLines, updateSalaryLines} from '../line/line.store.ts'
+import {deleteSalaryLines, listSalaryLineVersionsInRound, salaryLines, updateSalaryLines} from '../line/line.store.ts'
 import {deriveLineColumns} from '../line/line.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {findRoundChanges, loadEligibilityContext, type RoundChanges} from './changes.ts'
 import {hashRoundFigures} from './read-round.ts'
 import {
-  dropRoundContent,
+  deleteRoundLinesAndPools,
   listRoundPools,
+  listSalaryRoundKeys,
   ordersOfRound,
-  roundKeys,
   salaryPools,
   salaryRoundEntity,
 } from './round.store.ts'
@@ -33,7 +40,7 @@ export async function lockOpenSalaryRound(
 ): Promise<SalaryRoundTable> {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
   assertSalaryRoundOpen(round)
-  if (version !== null) assertUnchanged(round, version)
+  if (version !== null) assertVersionUnchanged(round, version)
   return round
 }
 
@@ -124,7 +131,7 @@ export async function setRoundConditions(tx: Tx, deps: Deps, id: string, input: 
   }
   await salaryRoundEntity.change(tx, round, input)
   const judging = await loadEligibilityContext(deps, tx.db, {...round, ...input})
-  const anew = (await listRoundLineEditions(tx.db, id))
+  const anew = (await listSalaryLineVersionsInRound(tx.db, id))
     .filter(({state}) => state === 'open')
     .map((line) => [line, deriveLineColumns(line, judging)] as const)
   await updateSalaryLines(
@@ -171,7 +178,7 @@ async function hashScreenedFigures(tx: Tx, deps: Deps, round: SalaryRoundTable, 
 export const syncSalaryScreening = (deps: Deps) => async (tx: Tx, events: readonly RecordedEvent[]) => {
   const ids = events.flatMap(({type, subjectId}) => (type.endsWith('.screening-recorded') ? subjectId : []))
   if (ids.length === 0) return
-  for (const {id, ...key} of await roundKeys(tx.db)) {
+  for (const {id, ...key} of await listSalaryRoundKeys(tx.db)) {
     const {main} = await loadAppraisalRoundsEndingOn(tx.db, key.unitId, key.staffKind, salaryRoundDates(key).to)
     if (!main || !ids.includes(main.id)) continue
     const round = await salaryRoundEntity.locked(tx, id, null)
@@ -198,7 +205,7 @@ export const roundWithdrawal = salaryRoundEntity.withdrawal({
   guard: (_, round) => assertSalaryRoundOpen(round),
   async apply(tx, round, {reason}: ReasonOnlyInput) {
     if ((await ordersOfRound(tx.db, round.id)).length > 0) throw conflict('salaryRound.problem.hasOrders')
-    await dropRoundContent(tx.db, round.id)
+    await deleteRoundLinesAndPools(tx.db, round.id)
     await salaryRoundEntity.remove(tx, round, 'removed', {reason})
   },
 })

@@ -3,7 +3,7 @@ import {isLegalBasisUnconfirmed} from '#core/rules'
 import {formatOrderNumber, leaveTotalsPath, orderPath, orderStatusBadge} from '#modules/personnel'
 import {formatDay} from '#thai'
 import {buildStageProgress, fact, type PageViewerContext, pageHead, withQuery} from '#web'
-import {parseLineReasons} from '../line/line.ts'
+import {parseEligibilityReasons} from '../line/line.ts'
 import {isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
 import {budgetTiles} from '../pool/pool.page.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -66,7 +66,7 @@ function buildNextStep(read: SalaryRoundDetails, t: Translate) {
   const link = (name: string, end: string) => ({label: t(`salaryRound.form.${name}.title`), href: `${path}/${end}`})
   const countByReason = new Map<string, number>()
   for (const each of questions)
-    for (const reason of parseLineReasons(each))
+    for (const reason of parseEligibilityReasons(each))
       countByReason.set(reason, (countByReason.get(reason) ?? 0) + Number(each.count))
   const links = {
     facts: [...(countByReason.has('score') ? [link('scores', 'scores')] : []), link('changes', 'changes')],

@@ -8,10 +8,10 @@ import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {endOfTime} from '#thai'
 import {
   type Ctx,
+  createRecordByIdLoader,
   field,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -20,15 +20,15 @@ import {
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {hundredthsField} from '../hundredths-field.ts'
-import {hundredPercent} from '../increase.ts'
+import {twoDecimalNumberField} from '../hundredths-field.ts'
+import {hundredPercentInBasisPoints} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
 import {buildSalaryScoreImportLayout, maxSalaryScoreRows} from '../line/scores.ts'
 import {proposeRatesForAllPools} from '../pool/pool.actions.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {salaryRoundChangesPage} from './changes.page.ts'
-import {findRoundChanges, listFirstRoundRatingPrompts} from './changes.ts'
+import {findRoundChanges, listRatingSettingsToConfirm} from './changes.ts'
 import {readSalaryRound} from './read-round.ts'
 import {
   assertSalaryRoundOpen,
@@ -102,7 +102,7 @@ export function roundListRoutes(router: Routes, deps: Deps): void {
     }),
     async questions({id}, {round}) {
       const key = listStartableSalaryRounds(deps.clock.today()).find((each) => roundOptionValue(each) === round)
-      return key && isEmployeeRound(key) ? listFirstRoundRatingPrompts(deps, {...key, unitId: id}) : []
+      return key && isEmployeeRound(key) ? listRatingSettingsToConfirm(deps, {...key, unitId: id}) : []
     },
     async run(tx, {id}, {round, postsDeclared, conductDeclared}) {
       const key = listStartableSalaryRounds(tx.today).find((each) => roundOptionValue(each) === round)
@@ -127,16 +127,16 @@ const civilServantOnlyFields = {
 export function roundRoutes(router: Routes, deps: Deps): void {
   router.get(roundRoute, async (ctx) => {
     const {caller, lang} = ctx.state
-    const round = await loadById(deps, salaryRoundEntity, 'read')(ctx)
+    const round = await createRecordByIdLoader(deps, salaryRoundEntity, 'read')(ctx)
     const {events, all} = await loadTimeline(deps, caller, 'SalaryRound', round.id, lang)
     show(ctx, deps, 'salary/round', {
-      ...roundPage(await readSalaryRound(deps, round), getPageReader(ctx, deps)),
+      ...roundPage(await readSalaryRound(deps, round), getPageViewerContext(ctx, deps)),
       panels: await loadRecordPanels(deps, caller, {subject: 'SalaryRound', id: round.id}, lang),
       history: events,
       allHistory: all,
     })
   })
-  const load = loadById(deps, salaryRoundEntity, 'edit')
+  const load = createRecordByIdLoader(deps, salaryRoundEntity, 'edit')
   const form = formGroup<SalaryRoundTable>(router, deps, {messages: 'salaryRound', load, above: roundCrumbs})
   form('conditions', {
     path: `${roundRoute}/conditions`,
@@ -211,9 +211,9 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     path: `${roundRoute}/proposal`,
     requireOpen: assertSalaryRoundOpen,
     messages: 'salaryPool',
-    fields: {reservePercent: hundredthsField(hundredPercent), anew: field.checkbox(optional)},
+    fields: {reservePercent: twoDecimalNumberField(hundredPercentInBasisPoints), anew: field.checkbox(optional)},
     adapt: async (round) => ({
-      reservePercent: hundredthsField((await loadSalaryLaw(deps, deps.db, round)).budget, {help: true}),
+      reservePercent: twoDecimalNumberField((await loadSalaryLaw(deps, deps.db, round)).budget, {help: true}),
     }),
     run: (tx, {id}, {reservePercent, anew}) =>
       proposeRatesForAllPools(tx, deps, id, {reservePercent: reservePercent ?? 0, anew}),

@@ -73,7 +73,7 @@ export async function requireSalaryProvince(db: Reader, ability: Ability) {
   return own
 }
 
-export async function dropRoundContent(db: Writer, roundId: string): Promise<void> {
+export async function deleteRoundLinesAndPools(db: Writer, roundId: string): Promise<void> {
   await db.deleteFrom('salaryLine').where('roundId', '=', roundId).execute()
   await db.deleteFrom('salaryPool').where('roundId', '=', roundId).execute()
 }
@@ -158,7 +158,7 @@ export const hasRoundForStaffKind = async (
     .where('staffKind', '=', staffKind)
     .executeTakeFirst()) !== undefined
 
-export const roundKeys = (db: Reader) =>
+export const listSalaryRoundKeys = (db: Reader) =>
   db.selectFrom('salaryRound').select(['id', 'unitId', 'staffKind', 'effectiveOn']).execute()
 
 export async function hasReadableRound(db: Reader, ability: Ability): Promise<boolean> {

@@ -5,7 +5,7 @@ import type {Occurrence} from '#core/rules'
 import type {Day} from '#thai'
 import {distinctOrderDates, type IssuedLetter} from '../line/line.store.ts'
 
-export const notificationRule = 'civil-service/pay-rise-results-told'
+export const salaryResultNotificationRuleId = 'civil-service/pay-rise-results-told'
 
 /**
  * Builds one instance of the duty to send salary letters for each date on which orders were issued. The result is as of

@@ -3,7 +3,7 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
-import {findNextOrderIssuingForm, orderPath} from '#modules/personnel'
+import {findFormForNextOrderStep, orderPath} from '#modules/personnel'
 import {loadSalaryLaw} from '../law.ts'
 import {listSalaryPoolsWithTotals} from '../round/read-round.ts'
 import {roundById} from '../round/round.store.ts'
@@ -43,7 +43,7 @@ export async function findFormToFixSalaryLineBreach(
     .executeTakeFirst()
   if (!line) return null
   const {orderId} = line
-  if (orderId && line.state !== 'drafted') return findNextOrderIssuingForm(orderId, context)
+  if (orderId && line.state !== 'drafted') return findFormForNextOrderStep(orderId, context)
   const {ability} = caller
   return {
     href: orderId ? `${orderPath(orderId)}#differences` : `${salaryLinePath(id)}/amendment`,
@@ -130,7 +130,7 @@ export async function findFormToFixSalaryOrderBreach(
     return (await findSalaryTableOn(deps.db, unitId ?? '', effectiveOn)) ? beginning : `${salaryTablesPath}/new`
   for (const state of orderStates) {
     const orderId = rows.find(({orderState}) => orderState === state)?.orderId
-    if (orderId) return findNextOrderIssuingForm(orderId, context)
+    if (orderId) return findFormForNextOrderStep(orderId, context)
   }
   if (round.state !== 'open') return `${roundPath(round.id)}/reopening`
   // If the screening committee has not yet reviewed the salary round, link to the round's page. That page lists the

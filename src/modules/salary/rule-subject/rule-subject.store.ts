@@ -1,11 +1,11 @@
 import {
   type Deps,
+  preventIndexUse,
   type Reader,
   type RecordBatchSelector,
   type RecordedEvent,
   readInBatches,
   translator,
-  withoutIndex,
 } from '#core'
 import type {Facts, RuleRecord} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
@@ -25,9 +25,9 @@ import {toIncreaseAmounts} from '../pool/pool.ts'
 import {listSalaryPoolsWithTotals} from '../round/read-round.ts'
 import {isEmployeeRound, roundName, salaryRoundDates} from '../round/round.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
-import {findSalaryBase, parseSalaryBases, type SalaryBases} from '../table/salary-table.ts'
+import {findSalaryBase, parseSalaryBases, type SalaryBasesAndCeilings} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {listSalaryLetterObligations, notificationRule} from './letter-occurrences.ts'
+import {listSalaryLetterObligations, salaryResultNotificationRuleId} from './letter-occurrences.ts'
 
 const t = translator('th')
 
@@ -43,7 +43,11 @@ const inBaht = (amounts: Record<string, number | null | undefined>): Facts =>
     Object.entries(amounts).flatMap(([name, satang]) => (satang == null ? [] : [[name, satang / 100]])),
   )
 
-function lineFacts(line: SalaryLineWithNames, round: SalaryRoundTable, bases: SalaryBases | undefined): Facts {
+function lineFacts(
+  line: SalaryLineWithNames,
+  round: SalaryRoundTable,
+  bases: SalaryBasesAndCeilings | undefined,
+): Facts {
   const now = mergeSalaryEligibilityData(line, round)
   // The leave total that an agency reports cannot be lower than the sum of the approved leave forms. If it is, the sum
   // of the forms is used.
@@ -101,7 +105,7 @@ export async function loadLineRuleRecords(
     // Keep the database from using the index on `roundId`. With that index, it would read and sort all salary lines of
     // these rounds again for every batch.
     .where(({eb, and}) =>
-      withoutIndex(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
+      preventIndexUse(and([eb('roundId', 'in', idsOfRounds), eb('salaryLine.state', 'in', ['drafted', 'ordered'])])),
     )
     .orderBy('salaryLine.id')
   const lines: SalaryLineWithNames[] =
@@ -112,7 +116,7 @@ export async function loadLineRuleRecords(
           .limit(which.limit)
           .execute()
   for (const round of rounds) await refreshRecords(db, round, lines, which)
-  const tables = new Map<string, SalaryBases | undefined>()
+  const tables = new Map<string, SalaryBasesAndCeilings | undefined>()
   for (const {id, unitId, effectiveOn} of rounds.filter((round) => lines.some(({roundId}) => roundId === round.id))) {
     const table = await findSalaryTableOn(db, unitId, effectiveOn)
     tables.set(id, table && parseSalaryBases(table))
@@ -161,7 +165,7 @@ export async function loadRoundRuleRecords(
       lettersUnsent: await countUnsentLetters(db, round.id),
     }
     const letters = isEmployeeRound(round) ? [] : await listIssuedSalaryLetters(db, round.id)
-    const occurrences = {[notificationRule]: listSalaryLetterObligations(letters, on)}
+    const occurrences = {[salaryResultNotificationRuleId]: listSalaryLetterObligations(letters, on)}
     records.push({id: round.id, unitId: round.unitId, label: roundName(round, t), facts, occurrences})
   }
   return records

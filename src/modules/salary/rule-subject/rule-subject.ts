@@ -3,8 +3,8 @@
 import {can} from '#core'
 import type {Fact, RuleFunctionDefinition, RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '#modules/personnel'
-import {salarySourceSubjects} from '../amendment/amendment.store.ts'
-import {calculateIncrease, type Increase} from '../increase.ts'
+import {subjectsTriggeringSalaryRecheck} from '../amendment/amendment.store.ts'
+import {calculateIncrease, type SalaryIncrease} from '../increase.ts'
 import {civilServantStaffKind, employeeStaffKind} from '../round/round.ts'
 import {findFormToFixSalaryLineBreach, findFormToFixSalaryRoundBreach} from './resolving-forms.store.ts'
 import {
@@ -26,7 +26,7 @@ const fact = {from: 'fact', type: 'number'} as const
  * special pay. Rules work in baht and the calculation in satang, so amounts are converted both ways.
  */
 const partOfIncrease = (
-  part: keyof Increase,
+  part: keyof SalaryIncrease,
   words: RuleFunctionDefinition['words'] & object,
 ): RuleFunctionDefinition => ({
   gives: 'number',
@@ -143,7 +143,7 @@ const buildLineRuleSubject = (subject: Subject, staffKind: string): RuleSubject 
   mend: findFormToFixSalaryLineBreach,
   mayMend: (ability, record) => can(ability, 'edit', 'SalaryLine', record),
   touchedBy: {
-    hears: ['SalaryRound', ...salarySourceSubjects],
+    hears: ['SalaryRound', ...subjectsTriggeringSalaryRecheck],
     ids: (db, events) => findAffectedLineIds(db, staffKind, events),
   },
 })

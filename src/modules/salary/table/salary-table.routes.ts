@@ -3,13 +3,23 @@ import {invalidField, type Message, type Problem} from '#lib'
 import {checkSalaryPlausibility, lockProvince} from '#modules/personnel'
 import {defineSimpleListPage, listRoutes} from '#services/lists'
 import {endOfTime, formatDay} from '#thai'
-import {type Ctx, field, formGroup, type Input, loadById, type Routes, rowField, type ShownForm, wantsJson} from '#web'
+import {
+  type Ctx,
+  createRecordByIdLoader,
+  type FormViewContext,
+  field,
+  formGroup,
+  type Input,
+  type Routes,
+  rowField,
+  wantsJson,
+} from '#web'
 import {buildFieldError} from '#web/fields'
 import {requireSalaryProvince} from '../round/round.store.ts'
 import {roundPath, roundsCrumb, salaryTablesPath} from '../round/round.ts'
-import type {SalaryTableTable} from '../tables.ts'
+import type {SalaryScaleTable} from '../tables.ts'
 import {findSalaryTableOn, salaryTables} from './salary-table.store.ts'
-import {defaultSalaryBases, parseSalaryBases, payGroups, type SalaryBases} from './salary-table.ts'
+import {defaultSalaryBases, parseSalaryBases, payGroups, type SalaryBasesAndCeilings} from './salary-table.ts'
 
 const amounts = ['split', 'lowerBase', 'upperBase', 'ceiling'] as const
 
@@ -57,7 +67,7 @@ const checkTable = ({levels = []}: Partial<TableInput>): Problem[] =>
  * Asks the user to confirm implausible amounts, because a mistyped base would change the increase of everyone at its
  * level.
  */
-function tableQuestions(input: TableInput, before: SalaryBases): Message[] {
+function tableQuestions(input: TableInput, before: SalaryBasesAndCeilings): Message[] {
   const {levels, groupMaxima} = parseSalaryBases(storedTable(input))
   const ask = (label: string, level: string, amount: number | null, old?: number | null) => {
     const doubt = checkSalaryPlausibility(amount, old)
@@ -84,7 +94,7 @@ const storedTable = ({validFrom, source, levels, groups}: TableInput) => ({
   ),
 })
 
-const tableValues = ({levels, groupMaxima}: SalaryBases) =>
+const tableValues = ({levels, groupMaxima}: SalaryBasesAndCeilings) =>
   Object.fromEntries([
     ...levels.flatMap((row, at) => Object.entries(row).map(([part, value]) => [rowField(part, String(at)), value])),
     ...Object.entries(groupMaxima).map(([group, most]) => [rowField('maximum', group), most]),
@@ -96,7 +106,7 @@ async function assertUniqueStartDate(tx: Tx, provinceId: string, validFrom: stri
   if (other?.validFrom === validFrom && other.id !== id) throw invalidField('validFrom', 'salaryTable.problem.sameDay')
 }
 
-async function buildGridModel(_: object, {page}: ShownForm) {
+async function buildGridModel(_: object, {page}: FormViewContext) {
   const shown = await page()
   const {fields} = shown.form
   return {
@@ -161,9 +171,9 @@ export function salaryTableRoutes(router: Routes, deps: Deps): void {
     redirect: (isFirst, _, ctx) => (isFirst && !wantsJson(ctx) ? roundPath('new') : salaryTablesPath),
     created: true,
   })
-  form<SalaryTableTable, typeof tableFields>('edit', {
+  form<SalaryScaleTable, typeof tableFields>('edit', {
     path: `${salaryTablesPath}/:id`,
-    load: loadById(deps, salaryTables, 'edit'),
+    load: createRecordByIdLoader(deps, salaryTables, 'edit'),
     ...grid,
     values: (table) => ({...table, ...tableValues(parseSalaryBases(table))}),
     questions: (table, input) => tableQuestions(input, parseSalaryBases(table)),

@@ -4,7 +4,7 @@
 import {readJson} from '#lib'
 import shipped from '#rules/parameters/salary-bases.json' with {type: 'json'}
 import {buildNormalisedSearchText} from '#thai'
-import type {SalaryTableTable} from '../tables.ts'
+import type {SalaryScaleTable} from '../tables.ts'
 
 /**
  * The salary table's row for one position level: the base amounts for calculating increases, and the maximum salary. If
@@ -21,20 +21,20 @@ type LevelRow = {
   titles: string | null
 }
 
-export type SalaryBases = {levels: LevelRow[]; groupMaxima: Record<string, number>}
+export type SalaryBasesAndCeilings = {levels: LevelRow[]; groupMaxima: Record<string, number>}
 
 export const payGroups = ['services', 'technical', 'administration', 'professional', 'specialist', 'expert'] as const
 
 export const parseSalaryBases = ({
   levels,
   groupMaxima,
-}: Pick<SalaryTableTable, 'levels' | 'groupMaxima'>): SalaryBases => ({
+}: Pick<SalaryScaleTable, 'levels' | 'groupMaxima'>): SalaryBasesAndCeilings => ({
   levels: readJson<LevelRow[]>(levels),
   groupMaxima: readJson(groupMaxima),
 })
 
 /** The salary table supplied with Mukda. It only prefills the form: no round uses it until HR has confirmed it. */
-export const defaultSalaryBases: SalaryBases = {
+export const defaultSalaryBases: SalaryBasesAndCeilings = {
   levels: shipped.levels.map(({type, level, split, lowerBase, upperBase, ceiling, below}) => ({
     type,
     level,
@@ -62,7 +62,7 @@ const matchesAnyTitle = (title: string | null, titles: string | null): boolean =
  * Looks up the calculation base and the ceiling for a position and salary. Returns null if the table lacks the level.
  */
 export function findSalaryBase(
-  {levels}: SalaryBases,
+  {levels}: SalaryBasesAndCeilings,
   post: Post,
   salary: number,
 ): {base: number; ceiling: number} | null {

@@ -68,7 +68,7 @@ const caches = new WeakMap<Deps, Map<string, {stamp: string; caller: CachedCalle
  * expires when `accessVersion` rises, as it does on every change of access, or when the date changes, since roles begin
  * and end by date.
  */
-export async function cachedCaller(deps: Deps, account: Account, today: string): Promise<CachedCaller> {
+export async function getCachedActorAndAbility(deps: Deps, account: Account, today: string): Promise<CachedCaller> {
   const cache = caches.getOrInsertComputed(deps, () => new Map())
   const stamp = `${account.accessVersion} ${today}`
   const known = cache.get(account.id)

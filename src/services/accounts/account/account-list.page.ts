@@ -2,7 +2,7 @@ import {can, canSome, type Deps, roles, type Translate} from '#core'
 import {pluckIds} from '#lib'
 import {buildPager, type Ctx, formModel, pageHead, translatorFor, withQuery} from '#web'
 import {loadRolesByAccount} from '../role-grant/role-grant.store.ts'
-import {buildVacantRolesCallout, listRolesToFill} from '../role-grant/vacant-roles.ts'
+import {buildVacantRolesCallout, listVacantRolesForUser} from '../role-grant/vacant-roles.ts'
 import {accountStatusBadge} from './account.page.ts'
 import {countAccounts, listAccounts} from './account.store.ts'
 import {type AccountSearch, accountStates} from './account.ts'
@@ -20,7 +20,7 @@ export async function accountsPage(ctx: Ctx, deps: Deps, search: AccountSearch) 
   const found = await listAccounts(db, ability, search, day, pageSize)
   const accounts = found.slice(0, pageSize)
   const rolesByAccount = await loadRolesByAccount(db, pluckIds(accounts), day)
-  const lost = can(ability, 'create', 'Account', {}) ? await listRolesToFill(deps, ability) : []
+  const lost = can(ability, 'create', 'Account', {}) ? await listVacantRolesForUser(deps, ability) : []
   const items = accounts.map((account) => ({
     id: account.id,
     href: `/accounts/${account.id}`,

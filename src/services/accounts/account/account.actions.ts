@@ -156,7 +156,7 @@ export async function reopenAccount(tx: Tx, id: string): Promise<void> {
 }
 
 /** Sets the language the owner has chosen. */
-export async function chooseLanguage(tx: Tx, id: string, lang: Lang): Promise<void> {
+export async function setAccountLanguage(tx: Tx, id: string, lang: Lang): Promise<void> {
   const account = orNotFound(await accountById(tx.db, id))
   tx.require('settle', 'Account', account)
   if (account.lang === lang) return

@@ -3,7 +3,7 @@ import {langs, type Role} from '#core'
 import {type FormState, field} from '#web'
 import {optionalChoice, optionalText, requiredText} from '#web/fields'
 import {newPasswordSchema, rawPasswordSchema} from '../password/new-password.ts'
-import {protectedRoles} from '../role-grant/role-grant.ts'
+import {rolesRequiringOrderToRemove} from '../role-grant/role-grant.ts'
 import {accountNamePattern, normaliseUsername} from './account.ts'
 
 export const accountNameField = (extras: {autocomplete: string; width?: 'medium'}) =>
@@ -40,7 +40,8 @@ export const accessRemovalFields = {
  */
 export function buildRoleRemovalWidgets(roles: readonly Role[], {problems}: FormState) {
   const isNeeded =
-    roles.some((role) => protectedRoles.includes(role)) || problems.some((it) => it.field === 'orderNumber')
+    roles.some((role) => rolesRequiringOrderToRemove.includes(role)) ||
+    problems.some((it) => it.field === 'orderNumber')
   return {orderNumber: isNeeded ? {optional: false} : null}
 }
 

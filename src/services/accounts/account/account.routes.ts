@@ -6,7 +6,7 @@ import {type Ctx, type FormState, formGroup, formModel, idParam, pageHead, type 
 import {buildAccountFormView, buildRefusalNotice} from '../form-page.ts'
 import {type CreatedPasswordLink, createPasswordLink} from '../link/account-link.actions.ts'
 import {createdPasswordLinkPage} from '../link/account-link.page.ts'
-import {findPeople, personById} from '../official/person.store.ts'
+import {personById, searchLinkableOfficials} from '../official/person.store.ts'
 import {loadRolesByAccount} from '../role-grant/role-grant.store.ts'
 import {closeAccount, linkAccountToOfficial, renameAccount, reopenAccount} from './account.actions.ts'
 import {
@@ -144,7 +144,7 @@ async function personPage(ctx: Ctx, deps: Deps, account: Account, formState: For
   const t = translatorFor(ctx)
   const q = typeof ctx.query.q === 'string' ? cleanText(ctx.query.q).slice(0, 100) : ''
   const tied = account.officialId === null ? null : await personById(deps.db, account.officialId)
-  const found = q ? await findPeople(deps.db, q.split(' ').filter(Boolean).slice(0, 4)) : []
+  const found = q ? await searchLinkableOfficials(deps.db, q.split(' ').filter(Boolean).slice(0, 4)) : []
   const action = `/accounts/${account.id}/person`
   const button = (officialId: string) => ({
     action,

@@ -5,10 +5,10 @@ import {cleanText, nameWithoutTitle} from '#thai'
 import {field, formGroup, type Input, type Routes, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {buildAccountFormView, readSubmittedText} from '../form-page.ts'
-import {writePasswordLink} from '../link/account-link.actions.ts'
+import {insertPasswordLinkWithAuditEvent} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry} from '../link/account-link.ts'
 import {findOfficialsByName} from '../official/name-search.store.ts'
-import {findPeople, listOpenUnitNames, peopleByIds, personById} from '../official/person.store.ts'
+import {listOpenUnitNames, peopleByIds, personById, searchLinkableOfficials} from '../official/person.store.ts'
 import {
   buildRoleGrantFormWidgets,
   grantFields,
@@ -55,7 +55,8 @@ async function searchOfficial(db: Reader, {person: text, officialId}: NewAccount
   if (!text) return {found: [], person: officialId ? await personById(db, officialId) : null}
   const called = await peopleByIds(db, pluckIds((await findOfficialsByName(db, null, [text])).get(text) ?? []))
   if (called.length === 1 && !officialId) return {found: [], person: called[0] ?? null}
-  const found = called.length > 0 ? called : await findPeople(db, nameWithoutTitle(text).split(' ').slice(0, 4))
+  const found =
+    called.length > 0 ? called : await searchLinkableOfficials(db, nameWithoutTitle(text).split(' ').slice(0, 4))
   return {found, person: found.find(({id}) => id === officialId) ?? null}
 }
 
@@ -147,7 +148,7 @@ export function newAccountRoutes(router: Routes, deps: Deps): void {
       })
       // Create the password setup link before granting the role. A link for an account that already has a privileged
       // role needs a second person's approval, so in this order only the role has to be approved.
-      const made = await writePasswordLink(tx, id, passwordLinkExpiry(tx.now))
+      const made = await insertPasswordLinkWithAuditEvent(tx, id, passwordLinkExpiry(tx.now))
       const grant = toGrantInput(input)
       if (grant) await grantRoleFromForm(tx, id, grant)
       return {id, made}

@@ -24,7 +24,7 @@ import {buildGrantRows} from '../role-grant/role-grant.page.ts'
 import {listVisibleAccountGrants} from '../role-grant/role-grant.store.ts'
 import {readBrowserInfo, setKnownDeviceCookie} from '../session/session-cookie.ts'
 import {withRetryAfter} from '../sign-in/sign-in.routes.ts'
-import {chooseLanguage} from './account.actions.ts'
+import {setAccountLanguage} from './account.actions.ts'
 import {newAccountFields, passwordFields} from './account.fields.ts'
 import {accountById} from './account.store.ts'
 
@@ -42,7 +42,9 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
     postTo: '/account',
     fields: {lang: newAccountFields.lang},
     async handle({id}, {lang}, {ctx}) {
-      await transact(deps, getCallerWithSubmissionId(ctx), (tx) => chooseLanguage(tx, id, lang).then(() => '/account'))
+      await transact(deps, getCallerWithSubmissionId(ctx), (tx) =>
+        setAccountLanguage(tx, id, lang).then(() => '/account'),
+      )
       ctx.state.lang = lang
       setLangCookie(ctx, null)
     },

@@ -1,6 +1,6 @@
 import {type Deps, demoCommand, type Role, roles, type Translate, transact} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, chosenLang, formGroup, listTours, type Routes, setLangCookie, tourStepPath} from '#web'
+import {type Ctx, formGroup, getRequestedLanguage, listTours, type Routes, setLangCookie, tourStepPath} from '#web'
 import {findAccountWithPasswordHash} from '../account/account.store.ts'
 import {readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
 import {buildNewlyAuthenticatedCaller, startSession} from '../sign-in/sign-in.actions.ts'
@@ -75,8 +75,8 @@ export async function buildDemoStartPageModel(deps: Deps, t: Translate) {
  * Switches to English if the browser prefers it and the visitor has chosen no language. The choice is stored in the
  * language cookie, because the Thai demo's accounts would otherwise switch back to Thai.
  */
-export function followBrowserLanguage(ctx: Ctx): void {
-  if (chosenLang(ctx) || ctx.acceptsLanguages('th', 'en') !== 'en') return
+export function applyBrowserLanguagePreference(ctx: Ctx): void {
+  if (getRequestedLanguage(ctx) || ctx.acceptsLanguages('th', 'en') !== 'en') return
   ctx.state.lang = 'en'
   setLangCookie(ctx, 'en')
 }

@@ -2,7 +2,7 @@ import {type Deps, hasRole, type Role, type Tx, translator} from '#core'
 import {conflict, isMailAddress} from '#lib'
 import {buildAbsoluteMailUrl, queueMail} from '#services/mail'
 import {insertAccountWithAuditEvent} from '../account/account.actions.ts'
-import {type CreatedPasswordLink, writePasswordLink} from '../link/account-link.actions.ts'
+import {type CreatedPasswordLink, insertPasswordLinkWithAuditEvent} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry} from '../link/account-link.ts'
 import {grantRole} from '../role-grant/role-grant.actions.ts'
 import {lockUnrevokedGrants} from '../role-grant/role-grant.store.ts'
@@ -51,7 +51,7 @@ export async function inviteOfficials(
     const link =
       person.state === 'used'
         ? null
-        : await writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now, invitationValidityDays))
+        : await insertPasswordLinkWithAuditEvent(tx, accountId, passwordLinkExpiry(tx.now, invitationValidityDays))
     const waitingRoles = await grantMissingRoles(tx, accountId, {person, roles}, terms.reason)
     // Never email the password setup link of an account that has a role. HR staff can edit the email address in a
     // personnel file, and could otherwise have the link sent to themselves.

@@ -1,6 +1,14 @@
-import {type Deps, signOnProvider, translator} from '#core'
-import {qrPicture} from '#lib'
-import {buildCheckboxListPage, type Ctx, pageHead, readPageOffset, rowField, type ShownForm, translatorFor} from '#web'
+import {type Deps, getActiveIdentityProvider, translator} from '#core'
+import {buildQrCodeDataUrl} from '#lib'
+import {
+  buildCheckboxListPage,
+  type Ctx,
+  type FormViewContext,
+  pageHead,
+  readPageOffset,
+  rowField,
+  translatorFor,
+} from '#web'
 import {getPublicBaseUrl} from '../link/account-link.page.ts'
 import type {InvitationResult} from './invitation.actions.ts'
 import {type InvitationOffice, type Invitee, invitationsPath, type OfficeInviteeCounts} from './invitation.ts'
@@ -9,7 +17,12 @@ import {type InvitationOffice, type Invitee, invitationsPath, type OfficeInvitee
  * Builds `GET /accounts/from-register`, with one row per office. Users who may grant roles also get fields for each
  * office's head and contact.
  */
-export async function invitationOfficesPage(ctx: Ctx, deps: Deps, offices: OfficeInviteeCounts[], shown: ShownForm) {
+export async function invitationOfficesPage(
+  ctx: Ctx,
+  deps: Deps,
+  offices: OfficeInviteeCounts[],
+  shown: FormViewContext,
+) {
   const t = translatorFor(ctx)
   const page = await shown.page()
   const fieldOf = (part: string, {id}: InvitationOffice) => page.form.fields[rowField(part, id)] ?? null
@@ -21,7 +34,7 @@ export async function invitationOfficesPage(ctx: Ctx, deps: Deps, offices: Offic
     head: fieldOf('head', office),
     contact: fieldOf('contact', office),
   }))
-  const provider = signOnProvider(deps.config)
+  const provider = getActiveIdentityProvider(deps.config)
   return {
     ...page,
     items,
@@ -35,7 +48,12 @@ export async function invitationOfficesPage(ctx: Ctx, deps: Deps, offices: Offic
  * Builds `GET /accounts/from-register/:id`, a paged list of one office's officials. Those who have never signed in can
  * be selected for invitation.
  */
-export function inviteesPage(ctx: Ctx, {office, unused}: OfficeInviteeCounts, people: Invitee[], shown: ShownForm) {
+export function inviteesPage(
+  ctx: Ctx,
+  {office, unused}: OfficeInviteeCounts,
+  people: Invitee[],
+  shown: FormViewContext,
+) {
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)
   const rows = people.map(({id, name, post, accountName, state}) => ({
@@ -73,7 +91,9 @@ export function invitationSlipsPage(ctx: Ctx, deps: Deps, invited: readonly Invi
       thai('invitation.slip.how', {expiresAt: link.expiresAt}),
       ...(link.waits ? [thai('identity.link.waits')] : []),
     ]
-    return [{office: person.office.name, name: person.name, accountName, lines, link: url, qr: qrPicture(url, 2)}]
+    return [
+      {office: person.office.name, name: person.name, accountName, lines, link: url, qr: buildQrCodeDataUrl(url, 2)},
+    ]
   })
   const counts = {
     slips: slips.length,

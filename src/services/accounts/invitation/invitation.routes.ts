@@ -29,7 +29,7 @@ import {
   suggestOfficeHeads,
 } from './invitation.store.ts'
 import {
-  contactRoles,
+  agencyContactRoles,
   invitationDeliveryMethods,
   invitationsPath,
   needsInvitationLink,
@@ -81,7 +81,7 @@ const delivery = field.asRemovableField(field.radios(invitationDeliveryMethods, 
 const officeFields = {
   rows: officeRows([], false),
   all: field.checkbox(),
-  contactRoles: field.asRemovableField(field.checkboxes(contactRoles, 'role')),
+  contactRoles: field.asRemovableField(field.checkboxes(agencyContactRoles, 'role')),
   reason: field.text(2000, {label: 'identity.grant.reason', help: 'identity.grant.reasonHelp', optional: true}),
   delivery,
 }
@@ -193,7 +193,7 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
         rowField('head', head.unitId),
         formatNameWithPosition(head),
       ])
-      return {...Object.fromEntries(heads), contactRoles, delivery: 'slips'}
+      return {...Object.fromEntries(heads), contactRoles: agencyContactRoles, delivery: 'slips'}
     },
     page: (_, t, ctx) => (canGrantRoles(ctx) ? {above: [accountsCrumb(t)]} : {lead: t('invitation.leadForHr')}),
     view: 'accounts/invitation/offices',

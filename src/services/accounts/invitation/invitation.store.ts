@@ -1,7 +1,7 @@
 // Queries that find which officials have a user account. They read the tables of officials and units, which the
 // personnel module shares with other modules.
 import {sql} from 'kysely'
-import {type Caller, cachedRows, type Reader, visible} from '#core'
+import {type Caller, type Reader, runQueryWithCache, visible} from '#core'
 import {pluckIds} from '#lib'
 import {compareThaiText, fullName} from '#thai'
 import {type InvitationOffice, type Invitee, needsInvitationLink, type OfficeInviteeCounts} from './invitation.ts'
@@ -108,7 +108,7 @@ export async function countInviteesByOffice(
       sql<number>`sum(state in ('none', 'lapsed'))`.as('needingLink'),
     ])
     .groupBy('unitId')
-  const everybody = await cachedRows(db, counts)
+  const everybody = await runQueryWithCache(db, counts)
   const callerCounts = await counts.where('id', '=', caller.actor.officialId ?? '').execute()
   return offices.flatMap((office) => {
     type Count = Exclude<keyof OfficeInviteeCounts, 'office'>
@@ -154,7 +154,7 @@ export async function suggestOfficeHeads(inviter: InviterContext, offices: Invit
     )
     .groupBy('unitId')
     .having(sql<number>`count(*)`, '=', 1)
-  const heads = await cachedRows(inviter.db, soleHeads)
+  const heads = await runQueryWithCache(inviter.db, soleHeads)
   if (heads.length === 0) return []
   const rows = await selectInvitable(inviter, pluckIds(offices))
     .selectAll()

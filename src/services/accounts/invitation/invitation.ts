@@ -16,7 +16,7 @@ export const invitationValidityDays = 14
  */
 export const maxInvitees = 1000
 
-export const contactRoles = ['auditee-contact', 'centre-contact', 'control-contact'] as const satisfies Role[]
+export const agencyContactRoles = ['auditee-contact', 'centre-contact', 'control-contact'] as const satisfies Role[]
 
 export const invitationDeliveryMethods = ['slips', 'mail'] as const
 

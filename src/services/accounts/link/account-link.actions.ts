@@ -37,7 +37,7 @@ export async function createPasswordLink(
   if (accountId === tx.actor.accountId) throw forbidden('identity.link.notSelf')
   tx.require('link', 'Account', account)
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  return writePasswordLink(tx, accountId, passwordLinkExpiry(tx.now), {...override, alerts: true})
+  return insertPasswordLinkWithAuditEvent(tx, accountId, passwordLinkExpiry(tx.now), {...override, alerts: true})
 }
 
 /**
@@ -53,7 +53,7 @@ export async function buildAccountAccessAlert(tx: Tx, accountId: string, key: st
 }
 
 /** Stores a new password setup link with its audit event. The caller must check the permission. */
-export async function writePasswordLink(
+export async function insertPasswordLinkWithAuditEvent(
   tx: Tx,
   accountId: string,
   expiresAt: string,

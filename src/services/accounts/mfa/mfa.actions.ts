@@ -3,7 +3,7 @@ import {isDuplicateKeyError, type Tx} from '#core'
 import {conflict, invalidField, type Keys, newId, orNotFound} from '#lib'
 import {endAccountSessions} from '../session/session.store.ts'
 import {deriveTotpKey, encryptTotpKey, findTotpStep, hashRecoveryCode, newRecoveryCodes} from './codes.ts'
-import {changeSession, insertFactors, isSecondFactorRequired, type MfaSession, removeFactors} from './mfa.store.ts'
+import {insertFactors, isSecondFactorRequired, type MfaSession, removeFactors, updateSessionRow} from './mfa.store.ts'
 import {excludeRecoveryCodes, isWithinMinutes, maxPasskeys, recentAuthMinutes} from './mfa.ts'
 import {type PasskeyChallenge, verifyPasskeyRegistration} from './passkey.ts'
 import {lockSessionFactors, markSessionVerified, recordFactorEvent, type SessionVerification} from './proof.actions.ts'
@@ -58,7 +58,7 @@ export async function addAuthenticatorApp(
   await removeFactors(tx.db, accountId, {kind: 'app'})
   const secretSealed = encryptTotpKey(keys, accountId, key)
   await insertFactors(tx.db, [newFactor(tx, accountId, {kind: 'app', secretSealed, lastStep})])
-  await changeSession(tx.db, session.id, {appVersion: (session.appVersion ?? 0) + 1})
+  await updateSessionRow(tx.db, session.id, {appVersion: (session.appVersion ?? 0) + 1})
   const replaces = before.some(({kind}) => kind === 'app')
   if (replaces) await endAccountSessions(tx.db, accountId, session.id)
   recordFactorEvent(tx, accountId, replaces ? 'app-replaced' : 'app-added')

@@ -59,5 +59,5 @@ export const sessionById = (db: Reader, id: string) =>
 
 export type MfaSession = NonNullable<Awaited<ReturnType<typeof sessionById>>>
 
-export const changeSession = (db: Writer, id: string, changes: Partial<SessionTable>) =>
+export const updateSessionRow = (db: Writer, id: string, changes: Partial<SessionTable>) =>
   db.updateTable('session').set(changes).where('id', '=', id).execute()

@@ -5,16 +5,20 @@ import {conflict, hashToken, invalidField, type Message, newToken, toClientNetwo
 import {findPasswordHash} from '../account/account.store.ts'
 import {verifyPassword} from '../password/password.ts'
 import {buildRateLimitKey, tooManyAttemptsRefusal} from '../sign-in/sign-in.actions.ts'
-import {clearFailedAttempts, countAttempt, type RateLimitKey} from '../sign-in/sign-in-failure.store.ts'
+import {
+  clearFailedAttempts,
+  type RateLimitKey,
+  recordAttemptAndGetWaitSeconds,
+} from '../sign-in/sign-in-failure.store.ts'
 import {decryptTotpKey, findTotpStep, hashRecoveryCode, isAuthenticatorAppCode} from './codes.ts'
 import {
-  changeSession,
   isSecondFactorRequired,
   lockAccountFactors,
   type MfaSession,
   removeFactors,
   sessionById,
   updateSecondFactor,
+  updateSessionRow,
 } from './mfa.store.ts'
 import {type PasskeyChallenge, verifyPasskeySignature} from './passkey.ts'
 import {markFactorResetsSeen} from './reset.store.ts'
@@ -45,7 +49,7 @@ export async function lockSessionFactors(tx: Tx, session: MfaSession): Promise<A
 export async function markSessionVerified(tx: Tx, session: MfaSession): Promise<SessionVerification> {
   const token = session.awaitsSecond ? newToken() : null
   const passed = token && {awaitsSecond: 0, tokenHash: hashToken(token)}
-  await changeSession(tx.db, session.id, {provenAt: tx.now, lastSeenAt: tx.now, ...passed})
+  await updateSessionRow(tx.db, session.id, {provenAt: tx.now, lastSeenAt: tx.now, ...passed})
   if (token && (await markFactorResetsSeen(tx.db, session.accountId, tx.now)))
     recordFactorEvent(tx, session.accountId, 'reset-seen')
   return {token}
@@ -60,7 +64,7 @@ const recordSignInMethod = (tx: Tx, {accountId}: MfaSession, method: string) =>
  */
 const enforceRateLimit = (deps: Deps, caller: Caller, key: RateLimitKey) =>
   transact(deps, caller, async (tx) => {
-    const seconds = await countAttempt(tx.db, [key], tx.now)
+    const seconds = await recordAttemptAndGetWaitSeconds(tx.db, [key], tx.now)
     if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   })
 

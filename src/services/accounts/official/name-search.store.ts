@@ -1,7 +1,7 @@
 // Finds officials by a name that somebody typed or wrote in a table.
 
 import {type SqlBool, sql} from 'kysely'
-import {createBucketIndex, type Reader, withoutIndex} from '#core'
+import {createBucketIndex, preventIndexUse, type Reader} from '#core'
 import {buildNormalisedSearchText, createPersonNameMatcher, fullName, toIdentifierComparisonKey} from '#thai'
 
 export type OfficialNameMatch = {
@@ -68,7 +68,7 @@ export async function findOfficialsByName(
       'positionTitle',
     ])
     .$if(provinceId !== null, (query) =>
-      query.where((eb) => withoutIndex(eb('unit.provinceId', '=', provinceId ?? ''))),
+      query.where((eb) => preventIndexUse(eb('unit.provinceId', '=', provinceId ?? ''))),
     )
     .$if(buckets !== null, (query) =>
       query.where(sql<SqlBool>`official.shelf in (${sql.raw(buckets?.join() || 'null')})`),

@@ -44,7 +44,7 @@ const toPerson = ({
 })
 
 /** At most twenty officials whose first name or surname contains each of the words, in Thai order. */
-export async function findPeople(db: Reader, words: string[]): Promise<LinkableOfficial[]> {
+export async function searchLinkableOfficials(db: Reader, words: string[]): Promise<LinkableOfficial[]> {
   let query = people(db).orderBy('official.sortKey').orderBy('official.id').limit(sql.lit(maxSearchResults))
   for (const word of words)
     query = query.where((where) =>

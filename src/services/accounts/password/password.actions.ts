@@ -13,7 +13,7 @@ import {
   startSession,
   tooManyAttemptsRefusal,
 } from '../sign-in/sign-in.actions.ts'
-import {clearFailedAttempts, countAttempt} from '../sign-in/sign-in-failure.store.ts'
+import {clearFailedAttempts, recordAttemptAndGetWaitSeconds} from '../sign-in/sign-in-failure.store.ts'
 import {hashPassword, verifyPassword} from './password.ts'
 
 /**
@@ -66,7 +66,7 @@ export async function changePassword(deps: Deps, caller: Caller, change: Passwor
   const {accountId, sessionId, oldPassword, password} = change
   const key = buildRateLimitKey(deps, 'code', `old password ${accountId}`)
   await transact(deps, {...caller, submission: null}, async (tx) => {
-    const seconds = await countAttempt(tx.db, [key], tx.now)
+    const seconds = await recordAttemptAndGetWaitSeconds(tx.db, [key], tx.now)
     if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   })
   const right = await verifyPassword(await findPasswordHash(deps.db, accountId), oldPassword)

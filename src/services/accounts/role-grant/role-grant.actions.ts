@@ -14,19 +14,19 @@ import {
   buildRoleRemovalAlert,
   type ConfirmationOverride,
   type ConfirmationRequirement,
-  canRefuseGrant,
+  canRejectRoleGrant,
   checkSecondApproverEligibility,
   decideConfirmationRequirement,
   hasAvailableSecondApprover,
 } from '../second-person/second-person.ts'
 import type {RoleGrantTable} from '../tables.ts'
 import {
-  changeGrant,
   findVisibleGrant,
   type GrantConfirmationMethod,
   insertGrant,
   listRoleHolderIds,
   lockUnrevokedGrants,
+  updateGrantAtVersion,
 } from './role-grant.store.ts'
 import {
   findUncoveredPeriods,
@@ -37,7 +37,7 @@ import {
   isPrivilegedRole,
   isSingleRecordRole,
   type NewGrant,
-  protectedRoles,
+  rolesRequiringOrderToRemove,
   validateGrantEndDate,
 } from './role-grant.ts'
 
@@ -71,7 +71,7 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
   const key = second.waived ? 'identity.alert.waived' : 'identity.alert.granted'
   const isQuiet = second.awaitsSecond === 1 || (how.inBatch && !second.waived)
   const alert = isQuiet ? undefined : await buildAccessGainAlert(tx, accountId, key, roleMessageValues(grant))
-  const id = await writeGrant(tx, accountId, grant, second, alert)
+  const id = await insertGrantWithAuditEvent(tx, accountId, grant, second, alert)
   if ((isPrivilegedRole(grant.role) && account.hasPassword) || (await hasLinkFromHr(tx, accountId)))
     await revokePasswordLinks(tx.db, accountId, tx.now)
   return id
@@ -97,7 +97,7 @@ async function hasLinkFromHr({db, now, today}: Tx, accountId: string): Promise<b
 }
 
 /** Writes a grant with its event. Permission must have been checked before. */
-export async function writeGrant(
+export async function insertGrantWithAuditEvent(
   tx: Tx,
   accountId: string,
   grant: NewGrant,
@@ -137,7 +137,12 @@ export async function writeGrant(
  * @throws Refusal forbidden for the caller's own account; conflict if the account is closed or has the same role and
  * scope in an overlapping period
  */
-export async function grantRoleOverRecord(tx: Tx, accountId: string, grant: NewGrant, unitId: string): Promise<string> {
+export async function grantRecordScopedRole(
+  tx: Tx,
+  accountId: string,
+  grant: NewGrant,
+  unitId: string,
+): Promise<string> {
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId, unitId})
   const account = orNotFound(await accountById(tx.db, accountId))
@@ -145,7 +150,7 @@ export async function grantRoleOverRecord(tx: Tx, accountId: string, grant: NewG
   const unrevoked = await lockUnrevokedGrants(tx.db, accountId)
   if (unrevoked.some((other) => hasSameRoleAndScope(other, grant) && grantPeriodsOverlap(other, grant)))
     throw conflict('identity.grant.hasAlready')
-  return writeGrant(tx, accountId, grant, {awaitsSecond: 0, waived: null})
+  return insertGrantWithAuditEvent(tx, accountId, grant, {awaitsSecond: 0, waived: null})
 }
 
 type RoleAndScope = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
@@ -225,7 +230,7 @@ export async function rejectRoleGrant(
   {version, reason}: ExpectedVersion & {reason: string},
 ): Promise<void> {
   const grant = await loadGrant(tx, id)
-  if (!(await canRefuseGrant(tx.db, tx.ability, grant)))
+  if (!(await canRejectRoleGrant(tx.db, tx.ability, grant)))
     throw grantState(grant, tx.today) === 'waiting' ? forbidden() : conflict('identity.grant.notWaiting')
   const alert = grant.waived
     ? await buildAccountAlert(tx, grant.accountId, 'identity.alert.refused', roleMessageValues(grant))
@@ -313,7 +318,7 @@ export async function undoGrantHandover(tx: Tx, {id, to, day, reason}: Responsib
       await revokeGrant(tx, other.id, {version: other.version, reason, orderNumber: reason})
 }
 
-export type OfficialPostEnding = {
+export type OfficialPositionEndInput = {
   on: Day
   reason: string
   officialId: string
@@ -338,7 +343,7 @@ export type OfficialPostEnding = {
 export async function revokeGrantsForEndedDuty(
   tx: Tx,
   accountId: string,
-  {on, stays, reason, officialId, enteredBy}: OfficialPostEnding,
+  {on, stays, reason, officialId, enteredBy}: OfficialPositionEndInput,
 ): Promise<void> {
   const unrevoked = (await lockUnrevokedGrants(tx.db, accountId)).filter(
     (grant) =>
@@ -349,7 +354,7 @@ export async function revokeGrantsForEndedDuty(
   for (const grant of unrevoked) {
     if (grant.role === 'administrator' && !(await hasOtherRoleHolder(tx.db, ['administrator'], [accountId], tx.today)))
       continue
-    const isProtected = protectedRoles.includes(grant.role)
+    const isProtected = rolesRequiringOrderToRemove.includes(grant.role)
     const alert = isProtected
       ? {
           ...(await buildAccountAlert(tx, accountId, 'identity.alert.ended', roleMessageValues(grant))),
@@ -388,7 +393,7 @@ export async function restoreRevokedGrant(tx: Tx, grant: RoleGrantTable, revocat
 /** Updates a revoked role's end date after the date of the transfer or departure that ended it was corrected. */
 export async function correctGrantEndDate(tx: Tx, grant: RoleGrantTable, endedOn: Day): Promise<void> {
   if (endedOn === grant.endedOn) return
-  const alert = protectedRoles.includes(grant.role)
+  const alert = rolesRequiringOrderToRemove.includes(grant.role)
     ? await buildAccountAlert(tx, grant.accountId, 'identity.alert.redated', {
         ...roleMessageValues(grant),
         day: addDays(endedOn, -1),
@@ -402,11 +407,11 @@ const revocationColumns = (tx: Tx, endedOn = tx.today) => ({revokedBy: tx.actor.
 async function applyGrantChange(
   tx: Tx,
   grant: RoleGrantTable,
-  changes: Parameters<typeof changeGrant>[2],
+  changes: Parameters<typeof updateGrantAtVersion>[2],
   verb: string,
   more: Pick<NewEvent, 'reason' | 'alert' | 'after'> = {},
 ): Promise<void> {
-  if (!(await changeGrant(tx.db, grant, changes))) throw conflict('refusal.changed')
+  if (!(await updateGrantAtVersion(tx.db, grant, changes))) throw conflict('refusal.changed')
   await invalidateAbility(tx.db, grant.accountId)
   const event = await buildGrantEvent(tx, verb, grant)
   const names = (['toDay', 'endedOn'] as const).filter((name) => name in changes)

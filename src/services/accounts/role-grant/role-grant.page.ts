@@ -5,7 +5,7 @@ import {type Ctx, callout, fact, formModel, loadRecordPanels, translatorFor} fro
 import {accountById, accountNames} from '../account/account.store.ts'
 import {loadAccountTimeline} from '../history.ts'
 import {personById, unitNames} from '../official/person.store.ts'
-import {canRefuseGrant} from '../second-person/second-person.ts'
+import {canRejectRoleGrant} from '../second-person/second-person.ts'
 import type {RoleGrantTable} from '../tables.ts'
 import {loadRolesByAccount} from './role-grant.store.ts'
 import {type GrantState, getGrantEndDate, grantState} from './role-grant.ts'
@@ -127,7 +127,7 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
     isCorrectable:
       ['ended', 'revoked'].includes(grantState(grant, deps.clock.today())) &&
       can(ability, 'revoke', 'RoleGrant', grant),
-    isRefusable: grant.waived !== null && (await canRefuseGrant(deps.db, ability, grant)),
+    isRefusable: grant.waived !== null && (await canRejectRoleGrant(deps.db, ability, grant)),
     facts: [
       fact(t('identity.account.name'), account.name, {
         href: mayOpen ? `/accounts/${account.id}` : null,

@@ -1,6 +1,16 @@
 import {can, type Deps, type Translate, type Tx} from '#core'
 import {forbidden, invalid, orNotFound, pluckIds} from '#lib'
-import {type Ctx, field, formGroup, type Input, idParam, type Routes, type ShownForm, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  type FormViewContext,
+  field,
+  formGroup,
+  type Input,
+  idParam,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {optionalText} from '#web/fields'
 import {accessRemovalFields, buildRoleRemovalWidgets, reasonField} from '../account/account.fields.ts'
 import {accountCrumbs} from '../account/account.page.ts'
@@ -8,7 +18,7 @@ import {loadRequestedAccount} from '../account/account.routes.ts'
 import type {Account} from '../account/account.store.ts'
 import {buildAccountFormView} from '../form-page.ts'
 import {listOpenUnitNames, personById} from '../official/person.store.ts'
-import {canRefuseGrant} from '../second-person/second-person.ts'
+import {canRejectRoleGrant} from '../second-person/second-person.ts'
 import type {RoleGrantTable} from '../tables.ts'
 import {confirmGrant, grantRole, rejectRoleGrant, revokeGrant} from './role-grant.actions.ts'
 import {buildGrantRows, grantPage} from './role-grant.page.ts'
@@ -110,13 +120,15 @@ export function roleGrantRoutes(router: Routes, deps: Deps): void {
     requireVersion: true as const,
     version: ({version}: RoleGrantTable) => version,
     view: 'accounts/role-grant/reason',
-    async model(grant: RoleGrantTable, shown: ShownForm, ctx: Ctx) {
+    async model(grant: RoleGrantTable, shown: FormViewContext, ctx: Ctx) {
       // The permission is checked here and not in `load`, which also runs for POST. A user loses this permission once
       // someone has decided on the role assignment. A form submitted after that should get the error 'already decided'
       // instead of 'forbidden'.
       const {ability} = ctx.state.caller
       const may =
-        verb === 'refusal' ? await canRefuseGrant(deps.db, ability, grant) : can(ability, 'revoke', 'RoleGrant', grant)
+        verb === 'refusal'
+          ? await canRejectRoleGrant(deps.db, ability, grant)
+          : can(ability, 'revoke', 'RoleGrant', grant)
       if (!may) throw forbidden()
       return reasonPage(ctx, deps, grant, verb, shown)
     },
@@ -161,7 +173,7 @@ async function loadRequestedGrant(ctx: Ctx, deps: Deps) {
   return grant
 }
 
-async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, shown: ShownForm) {
+async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, shown: FormViewContext) {
   const {caller, lang} = ctx.state
   const t = translatorFor(ctx)
   const person = account.officialId === null ? null : await personById(deps.db, account.officialId)
@@ -177,7 +189,7 @@ async function newGrantPage(ctx: Ctx, deps: Deps, account: Account, shown: Shown
   }
 }
 
-async function reasonPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable, verb: string, shown: ShownForm) {
+async function reasonPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable, verb: string, shown: FormViewContext) {
   const t = translatorFor(ctx)
   const [row] = await buildGrantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
   const back = `/accounts/grants/${grant.id}`

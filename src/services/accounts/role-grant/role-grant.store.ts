@@ -218,7 +218,7 @@ export async function listRolesVacatedSince(db: Reader, since: string, day: stri
 export const insertGrant = (db: Writer, grant: RoleGrantTable) => db.insertInto('roleGrant').values(grant).execute()
 
 /** Changes a grant seen at `version`; false when somebody else changed it first. */
-export async function changeGrant(
+export async function updateGrantAtVersion(
   db: Writer,
   {id, version}: {id: string; version: number},
   changes: Partial<

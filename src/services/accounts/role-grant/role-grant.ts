@@ -38,7 +38,7 @@ export type PrivilegedRole = (typeof privilegedRoles)[number]
  * The roles whose holders normally approve the role assignments that an administrator makes. The other oversight
  * officers may approve them too.
  */
-export const confirmingRoles = ['governor', 'head-of-office'] as const satisfies Role[]
+export const usualGrantConfirmerRoles = ['governor', 'head-of-office'] as const satisfies Role[]
 
 /** The HR roles that maintain the office's orders and its personnel register. */
 export const provincialHrRoles = ['hr-head', 'hr-officer'] as const satisfies Role[]
@@ -47,7 +47,7 @@ export const provincialHrRoles = ['hr-head', 'hr-officer'] as const satisfies Ro
  * A new role can be confirmed by recording a signed paper order instead of approving it on screen. Users with these
  * roles are notified when that happens.
  */
-export const rolesNotifiedOfGrantByOrder = [...confirmingRoles, 'front-office'] as const satisfies Role[]
+export const rolesNotifiedOfGrantByOrder = [...usualGrantConfirmerRoles, 'front-office'] as const satisfies Role[]
 
 /**
  * The roles that can confirm role grants, on screen or from a signed order. The initial setup period ends when a holder
@@ -59,7 +59,7 @@ export const grantConfirmerRoles: readonly Role[] = [...overseerRoles, 'hr-offic
  * The roles whose removal requires an order and raises an alert. The deputy governor is included, because a deputy
  * decides on the governor's behalf.
  */
-export const protectedRoles: readonly Role[] = [...overseerRoles, 'deputy-governor']
+export const rolesRequiringOrderToRemove: readonly Role[] = [...overseerRoles, 'deputy-governor']
 
 export const toRoleMessages = (some: readonly Role[]) => [...new Set(some)].map((role) => ({key: `role.${role}`}))
 

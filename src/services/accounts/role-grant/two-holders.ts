@@ -2,7 +2,7 @@
 // would name the wrong head or none.
 import {type Reader, type Role, rowById} from '#core'
 import type {Message} from '#lib'
-import type {ReadTasks} from '#services/tasks'
+import type {TaskLoader} from '#services/tasks'
 import {listGrantsForRoles} from './role-grant.store.ts'
 import {getGrantEndDate, grantPeriodsOverlap, grantState} from './role-grant.ts'
 
@@ -38,7 +38,7 @@ export async function listDuplicateHolderWarnings(db: Reader, term: Term): Promi
  * Lists a task wherever two accounts hold the same head role for overlapping dates. The task links to the earlier
  * holder's role assignment, because the usual cause is that it has no end date.
  */
-export const duplicateHolderTasks: ReadTasks = async ({db, clock}) => {
+export const duplicateHolderTasks: TaskLoader = async ({db, clock}) => {
   const grants = (await listGrantsForRoles(db, {roles: headRoles})).filter(
     (grant) => grant.closedAt === null && ['in-force', 'coming'].includes(grantState(grant, clock.today())),
   )

@@ -16,7 +16,7 @@ export const listVacantRoles = (db: Reader, clock: Deps['clock']) =>
  * Lists the vacant roles that the user is responsible for filling: all of them for the administrator, and those of
  * their own office for a unit head.
  */
-export async function listRolesToFill({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
+export async function listVacantRolesForUser({db, clock}: Pick<Deps, 'db' | 'clock'>, ability: Ability) {
   const lost = await listVacantRoles(db, clock)
   return lost.filter((grant) => can(ability, 'replace', 'RoleGrant', grant))
 }
@@ -25,7 +25,7 @@ export async function listRolesToFill({db, clock}: Pick<Deps, 'db' | 'clock'>, a
 export async function buildVacantRolesCallout(
   deps: Deps,
   ability: Ability,
-  lost: Awaited<ReturnType<typeof listRolesToFill>>,
+  lost: Awaited<ReturnType<typeof listVacantRolesForUser>>,
   lang: Lang,
 ) {
   const t = translator(lang)
@@ -50,7 +50,7 @@ export async function buildVacantRolesCallout(
 /** Shows a unit's vacant roles on the unit's page, for its head. */
 export const vacantRolePanels: PanelLoader = async (deps, {ability}, {subject, id}, lang) => {
   if (subject !== 'Unit' || !canSome(ability, 'replace', 'RoleGrant')) return []
-  const lost = (await listRolesToFill(deps, ability)).filter(({scopeId}) => scopeId === id)
+  const lost = (await listVacantRolesForUser(deps, ability)).filter(({scopeId}) => scopeId === id)
   if (lost.length === 0) return []
   return [{view: 'partials/callout', model: await buildVacantRolesCallout(deps, ability, lost, lang)}]
 }
@@ -60,7 +60,7 @@ export const vacantRolePanels: PanelLoader = async (deps, {ability}, {subject, i
  * affected unit for a unit head.
  */
 export async function vacantRoleTasks(deps: Deps, {ability}: {ability: Ability}): Promise<Task[]> {
-  const lost = await listRolesToFill(deps, ability)
+  const lost = await listVacantRolesForUser(deps, ability)
   const [first] = lost
   if (!first) return []
   const unit = deps.modules.map(({records}) => records?.Unit).find((record) => record?.href)

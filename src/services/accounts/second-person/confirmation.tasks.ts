@@ -1,4 +1,4 @@
-import {buildSummaryTask, loadTaskItems, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, loadTaskItems, type TaskLoader} from '#services/tasks'
 import {accountNames} from '../account/account.store.ts'
 import {listPasswordLinksToConfirm} from '../link/account-link.store.ts'
 import {factorResetPath} from '../mfa/mfa.ts'
@@ -6,7 +6,7 @@ import {listFactorResetsToConfirm} from '../mfa/reset.store.ts'
 import {listRoleGrantsToConfirm} from '../role-grant/role-grant.store.ts'
 
 /** Lists the roles, password resets and second-factor resets that wait for the reader's confirmation. */
-export const confirmationTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const confirmationTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const [grants, links, resets] = await Promise.all([
     listRoleGrantsToConfirm(db, ability, clock.today()),
     listPasswordLinksToConfirm(db, ability, clock),

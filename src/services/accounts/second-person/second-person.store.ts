@@ -1,6 +1,6 @@
 import type {Reader, Role, Writer} from '#core'
 import {lockUnrevokedGrants, selectRoleHolders} from '../role-grant/role-grant.store.ts'
-import {grantConfirmerRoles, protectedRoles} from '../role-grant/role-grant.ts'
+import {grantConfirmerRoles, rolesRequiringOrderToRemove} from '../role-grant/role-grant.ts'
 
 /**
  * Whether the installation is in its initial setup period, in which no one who can confirm roles has signed in yet.
@@ -49,5 +49,5 @@ export const listOversightOfficerAccounts = (db: Reader, day: string) =>
   db
     .selectFrom('account')
     .select(['id as accountId', 'officialId', 'name'])
-    .where('id', 'in', selectRoleHolders(db, protectedRoles, day))
+    .where('id', 'in', selectRoleHolders(db, rolesRequiringOrderToRemove, day))
     .execute()

@@ -5,7 +5,7 @@ import {type Ability, type Alert, can, hasRole, type Reader, type Role, type Tx}
 import {conflict, forbidden, invalidField} from '#lib'
 import {hasUnverifiedRoleGrant, initialOverseerRoles} from '#services/alerts'
 import {accountById, hasOtherRoleHolder} from '../account/account.store.ts'
-import {protectedRoles, toRoleMessages} from '../role-grant/role-grant.ts'
+import {rolesRequiringOrderToRemove, toRoleMessages} from '../role-grant/role-grant.ts'
 import type {ConfirmationWaiver, RoleGrantTable} from '../tables.ts'
 import {isInitialSetupPeriod} from './second-person.store.ts'
 
@@ -68,7 +68,7 @@ export const buildAccessGainAlert: typeof buildAccountAlert = async (tx, id, key
  * @throws Refusal invalid if a protected role is removed without an order number
  */
 export async function buildRoleRemovalAlert(tx: Tx, id: string, roles: readonly Role[], order?: string | null) {
-  const lost = roles.filter((role) => protectedRoles.includes(role))
+  const lost = roles.filter((role) => rolesRequiringOrderToRemove.includes(role))
   if (lost.length === 0) return undefined
   if (!order || !/\p{N}/u.test(order)) throw invalidField('orderNumber', 'identity.removal.orderNeeded')
   return buildAccountAlert(tx, id, 'identity.alert.removed', {roles: toRoleMessages(lost), order})
@@ -86,7 +86,7 @@ export function assertHumanActor(tx: Tx): void {
  * Whether the user may reject a role grant. A pending grant can be rejected. So can one that took effect without a
  * second person's approval, because nobody has verified the account and it might be a test account.
  */
-export const canRefuseGrant = async (db: Reader, ability: Ability, grant: RoleGrantTable): Promise<boolean> =>
+export const canRejectRoleGrant = async (db: Reader, ability: Ability, grant: RoleGrantTable): Promise<boolean> =>
   can(ability, 'confirm', 'RoleGrant', grant) ||
   (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUnverifiedRoleGrant(db, grant.accountId)))
 

@@ -3,8 +3,8 @@
 
 import {awaitWriteOrContinueInBackground, buildAbility, type Deps, type Module, mandateAgencyKey} from '#core'
 import {Refusal} from '#lib'
-import {chosenLang, type Middleware, readCookie} from '#web'
-import {cachedCaller} from '../account/account-actor.ts'
+import {getRequestedLanguage, type Middleware, readCookie} from '#web'
+import {getCachedActorAndAbility} from '../account/account-actor.ts'
 import {isWithinMinutes, secondFactorTimeoutMinutes} from '../mfa/mfa.ts'
 import {createSessionActivityRecorder, createSessionFinder, wasSessionUsedRecently} from './session.store.ts'
 
@@ -24,16 +24,16 @@ export function authenticate(deps: Deps): Middleware {
     if (session.awaitsSecond) {
       if (isWithinMinutes(secondFactorTimeoutMinutes, session.createdAt, now))
         ctx.state.sessionAtGate = session.sessionId
-      ctx.state.lang = chosenLang(ctx) ?? session.lang
+      ctx.state.lang = getRequestedLanguage(ctx) ?? session.lang
       return next()
     }
     if (!wasSessionUsedRecently(session.lastSeenAt, now))
       await awaitWriteOrContinueInBackground(deps, touch(session, now))
     const {id, name, lang, officialId, sessionId} = session
-    const found = await cachedCaller(deps, session, today)
+    const found = await getCachedActorAndAbility(deps, session, today)
     ctx.state.account = {id, name, lang, officialId, sessionId}
     ctx.state.caller = {...ctx.state.caller, ...found}
-    ctx.state.lang = chosenLang(ctx) ?? lang
+    ctx.state.lang = getRequestedLanguage(ctx) ?? lang
     return next()
   }
 }

@@ -1,8 +1,8 @@
 // Removes expired sessions, ids of forms submitted long ago, and sign-in failures that no longer count.
 import {clearTableChanges, type Deps, systemActor, transact} from '#core'
 import {addMs, dayMs} from '#lib'
-import {removeOldFailures} from '../sign-in/sign-in-failure.store.ts'
-import {removeEndedSessions, removeOldSubmissions} from './session.store.ts'
+import {deleteExpiredSignInFailures} from '../sign-in/sign-in-failure.store.ts'
+import {deleteOldFormSubmissionIds, removeEndedSessions} from './session.store.ts'
 
 /** The number of days for which a form's submission id is stored to detect duplicate submissions. */
 const submissionDays = 30
@@ -21,8 +21,8 @@ export async function purgeExpiredSessionData(
     const before = addMs(now, -submissionDays * dayMs)
     return {
       sessions: await removeEndedSessions(db, {now, today}),
-      submissions: await removeOldSubmissions(db, before),
-      failures: await removeOldFailures(db, now),
+      submissions: await deleteOldFormSubmissionIds(db, before),
+      failures: await deleteExpiredSignInFailures(db, now),
     }
   })
 }

@@ -210,7 +210,7 @@ export async function removeEndedSessions(db: Writer, {now, today}: Instant): Pr
 }
 
 /** Removes the ids of forms submitted long ago and returns how many. */
-export async function removeOldSubmissions(db: Writer, before: string): Promise<number> {
+export async function deleteOldFormSubmissionIds(db: Writer, before: string): Promise<number> {
   const {numDeletedRows} = await db.deleteFrom('submission').where('at', '<', before).executeTakeFirst()
   return Number(numDeletedRows)
 }

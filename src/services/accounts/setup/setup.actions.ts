@@ -4,7 +4,7 @@ import {blindIndex, conflict, invalidField, type Keys, toClientNetwork} from '#l
 import type {Lang} from '#thai'
 import {hasAnyAccount, insertAccount} from '../account/account.store.ts'
 import {hashPassword} from '../password/password.ts'
-import {writeGrant} from '../role-grant/role-grant.actions.ts'
+import {insertGrantWithAuditEvent} from '../role-grant/role-grant.actions.ts'
 import {
   type BrowserInfo,
   buildRateLimitKey,
@@ -12,7 +12,11 @@ import {
   startSession,
   tooManyAttemptsRefusal,
 } from '../sign-in/sign-in.actions.ts'
-import {clearFailedAttempts, countAttempt, type RateLimitKey} from '../sign-in/sign-in-failure.store.ts'
+import {
+  clearFailedAttempts,
+  type RateLimitKey,
+  recordAttemptAndGetWaitSeconds,
+} from '../sign-in/sign-in-failure.store.ts'
 
 /** The characters used in the setup code. I, L, O and U are omitted, because they are easily misread from a screen. */
 const setupCodeAlphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
@@ -80,7 +84,7 @@ export async function setUpFirstAccount(
 export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<RateLimitKey> {
   const key = buildRateLimitKey(deps, 'code', `setup ${toClientNetwork(caller.address ?? '')}`)
   await transact(deps, {...caller, submission: null}, async (tx) => {
-    const seconds = await countAttempt(tx.db, [key], tx.now)
+    const seconds = await recordAttemptAndGetWaitSeconds(tx.db, [key], tx.now)
     if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   })
   if (!isSetupCode(deps.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
@@ -117,9 +121,9 @@ async function createFirstAdministrator(
     fromDay: tx.today,
     toDay: null,
   } as const
-  await writeGrant(tx, account.id, {...grant, reason: null}, {awaitsSecond: 0, waived: 'first-run'})
+  await insertGrantWithAuditEvent(tx, account.id, {...grant, reason: null}, {awaitsSecond: 0, waived: 'first-run'})
 }
 
 /** Returns the setup code to print on the server console, or null once an account exists. */
-export const firstRunCode = async (deps: Pick<Deps, 'db' | 'keys'>): Promise<string | null> =>
+export const getInitialSetupCode = async (deps: Pick<Deps, 'db' | 'keys'>): Promise<string | null> =>
   (await hasAnyAccount(deps.db)) ? null : setupCode(deps.keys)

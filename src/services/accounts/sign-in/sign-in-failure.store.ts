@@ -13,7 +13,7 @@ export type RateLimitKey = {keyHash: string; limit: BackoffPolicy}
  * Counts an attempt as failed until `clearFailedAttempts` is called. Returns the seconds left to wait, or 0 if the
  * attempt may proceed.
  */
-export async function countAttempt(db: Writer, keys: RateLimitKey[], now: string): Promise<number> {
+export async function recordAttemptAndGetWaitSeconds(db: Writer, keys: RateLimitKey[], now: string): Promise<number> {
   const rows = []
   for (const {keyHash, limit} of [...keys].sort((a, b) => (a.keyHash < b.keyHash ? -1 : 1)))
     rows.push({limit, ...(await lockCounter(db, keyHash, limit, now))})
@@ -80,7 +80,7 @@ export async function clearFailedAttempts(
 const retentionMs = 86_400_000
 
 /** Removes failures that no longer count and returns how many. */
-export async function removeOldFailures(db: Writer, now: string): Promise<number> {
+export async function deleteExpiredSignInFailures(db: Writer, now: string): Promise<number> {
   const before = addMs(now, -retentionMs)
   const {numDeletedRows} = await db.deleteFrom('signInFailure').where('lastAt', '<', before).executeTakeFirst()
   return Number(numDeletedRows)

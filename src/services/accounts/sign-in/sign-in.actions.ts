@@ -6,7 +6,12 @@ import {verifyPassword} from '../password/password.ts'
 import {endAccountSessions, endSession, endSessionByToken, openSession} from '../session/session.store.ts'
 import {addAccountToKnownDeviceCookie, findKnownDeviceId} from './known-device.ts'
 import {type BackoffPolicy, signInFailuresIndicatingAttack, signInRateLimits} from './sign-in.ts'
-import {clearFailedAttempts, countAttempt, countRecentFailures, type RateLimitKey} from './sign-in-failure.store.ts'
+import {
+  clearFailedAttempts,
+  countRecentFailures,
+  type RateLimitKey,
+  recordAttemptAndGetWaitSeconds,
+} from './sign-in-failure.store.ts'
 
 /** A request's user agent, session token and known-device cookie (`marks`). */
 export type BrowserInfo = {agent: string; sessionToken: string | undefined; marks: string | undefined}
@@ -81,7 +86,7 @@ async function countSignIn(deps: Deps, tx: Tx, accountName: string, device: stri
   const limit: BackoffPolicy = attacked ? signInRateLimits.pairUnderAttack : signInRateLimits.pair
   const own = device === null ? [{...pair, limit}] : [buildRateLimitKey(deps, 'device', device)]
   const shared = device === null ? [buildRateLimitKey(deps, 'address', network), account] : []
-  const seconds = await countAttempt(tx.db, [...own, ...shared], tx.now)
+  const seconds = await recordAttemptAndGetWaitSeconds(tx.db, [...own, ...shared], tx.now)
   if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   return {own, shared}
 }

@@ -13,7 +13,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {buildDemoStartPageModel, followBrowserLanguage} from '../demo/demo.routes.ts'
+import {applyBrowserLanguagePreference, buildDemoStartPageModel} from '../demo/demo.routes.ts'
 import {addLanguageToPath, buildRefusalNotice} from '../form-page.ts'
 import {appendReturnPath, mfaPaths} from '../mfa/mfa.ts'
 import {clearSessionCookie, readBrowserInfo, setSignInCookies} from '../session/session-cookie.ts'
@@ -32,7 +32,7 @@ export function signInRoutes(router: Routes, deps: Deps): void {
       if (ctx.state.account && formState.status === 200) return ctx.redirect(toSafeRedirectPath(ctx.query.to))
       if (ctx.state.sessionAtGate && formState.status === 200)
         return ctx.redirect(appendReturnPath(mfaPaths.proof, toSafeRedirectPath(ctx.query.to)))
-      if (deps.config.demo) followBrowserLanguage(ctx)
+      if (deps.config.demo) applyBrowserLanguagePreference(ctx)
       const view = deps.config.demo && formState.values === null ? 'accounts/sign-in/demo' : 'accounts/sign-in/form'
       show(ctx, deps, view, await signInPage(ctx, deps, formState), formState.status)
     },

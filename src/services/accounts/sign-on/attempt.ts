@@ -59,7 +59,7 @@ export const signOnRedirectUri = (ctx: Ctx, {config}: Deps): string =>
  */
 const maxReturnPathLength = 2000
 
-/** Sends the browser to the provider. @throws ProviderFault */
+/** Sends the browser to the provider. @throws IdentityProviderError */
 export async function redirectToProvider(
   ctx: Ctx,
   deps: Deps,

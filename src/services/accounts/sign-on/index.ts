@@ -1,5 +1,5 @@
 // Single sign-on through an OpenID Connect provider. The client library is loaded on first use.
-import {canSome, type Module, signOnProvider} from '#core'
+import {canSome, getActiveIdentityProvider, type Module} from '#core'
 import {formRoute} from '#web'
 import {unlinkIdentitiesOnOwnerChange, unlinkUnverifiedSignOnOfRoleHolders} from './sign-on.actions.ts'
 
@@ -40,7 +40,7 @@ export const signOn: Module = {
     },
   ],
   async panels(deps, {actor}, {subject, id}, lang) {
-    const provider = signOnProvider(deps.config)
+    const provider = getActiveIdentityProvider(deps.config)
     if (!provider || subject !== 'Account' || id !== actor.accountId) return []
     return [await (await ownLink()).linkedIdentityCard(deps, provider, id, lang)]
   },

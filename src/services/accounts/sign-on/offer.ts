@@ -1,6 +1,6 @@
 // Builds the identity provider's link on the sign-in page, and decides who may still sign in with a password. Nothing
 // here contacts the provider.
-import {type Deps, type Reader, signOnProvider} from '#core'
+import {type Deps, getActiveIdentityProvider, type Reader} from '#core'
 import {Refusal} from '#lib'
 import {readSetting} from '#services/settings'
 import {listRoleHolderIds} from '../role-grant/role-grant.store.ts'
@@ -16,7 +16,7 @@ export const signOnPath = (to: string): string => (to === '/' ? '/sign-on' : `/s
  * security policy forbids forms that lead to another host.
  */
 export async function buildSignOnButton({config, db, clock}: Deps, to: string) {
-  const provider = signOnProvider(config)
+  const provider = getActiveIdentityProvider(config)
   return (
     provider && {name: provider.name, href: signOnPath(to), only: await isPasswordSignInDisabled(db, clock.today())}
   )
@@ -32,7 +32,7 @@ export async function assertPasswordSignInAllowed(
   db: Reader,
   account: {id: string; officialId: string | null},
 ) {
-  const provider = signOnProvider(deps.config)
+  const provider = getActiveIdentityProvider(deps.config)
   const today = deps.clock.today()
   if (!provider || !(await isPasswordSignInDisabled(db, today))) return
   if ((await listRoleHolderIds(db, 'administrator', today)).includes(account.id)) return

@@ -1,7 +1,7 @@
 // Lets users connect their own account to the single sign-on provider and disconnect it: the card on the account page,
 // and its routes.
 
-import {type Deps, type IdentityProvider, signOnProvider, translator} from '#core'
+import {type Deps, getActiveIdentityProvider, type IdentityProvider, translator} from '#core'
 import {conflict} from '#lib'
 import type {Lang} from '#thai'
 import {confirmButton, formGroup, type Panel, type Routes, redirectAfterChange} from '#web'
@@ -25,7 +25,7 @@ export function linkedIdentityRoutes(router: Routes, deps: Deps): void {
   // is not allowed to lead to another host. Nothing is linked until the user enters the password.
   router.get(path, async (ctx) => {
     const {id} = requireSignedInAccount(ctx)
-    const provider = signOnProvider(deps.config)
+    const provider = getActiveIdentityProvider(deps.config)
     if (!provider || (await findSignOnLinkByAccount(deps.db, id, hashProviderIssuer(deps.keys, provider)))?.subjectHash)
       return redirectAfterChange(ctx, '/account')
     await redirectToProvider(ctx, deps, provider, {to: '/account', linkTo: id}).catch(

@@ -22,7 +22,7 @@ type FaultReason =
  * A failure in the exchange with the identity provider. `detail` is an error code for the administrator, and contains
  * no secret or national ID.
  */
-export class ProviderFault extends Error {
+export class IdentityProviderError extends Error {
   readonly step: SignOnStep
   readonly why: FaultReason
   readonly detail: string
@@ -80,7 +80,7 @@ function discover(provider: IdentityProvider): Promise<oidc.Configuration> {
 
 /**
  * Builds the URL of the provider's sign-in page, to which the browser is redirected.
- * @throws ProviderFault
+ * @throws IdentityProviderError
  */
 export async function buildOidcAuthorizationUrl(
   provider: IdentityProvider,
@@ -102,7 +102,7 @@ export async function buildOidcAuthorizationUrl(
   }
 }
 
-/** Verifies the callback URL `at` and returns the person who signed in. @throws ProviderFault */
+/** Verifies the callback URL `at` and returns the person who signed in. @throws IdentityProviderError */
 export async function verifyProviderCallback(
   provider: IdentityProvider,
   at: URL,
@@ -122,7 +122,7 @@ export async function verifyProviderCallback(
     })
     const token = tokens.claims() as oidc.IDToken
     const seconds = Math.round(Math.abs(token.iat - Date.now() / 1000))
-    if (seconds > clockToleranceSeconds) throw new ProviderFault('check', 'clock', `iat ${seconds} s`)
+    if (seconds > clockToleranceSeconds) throw new IdentityProviderError('check', 'clock', `iat ${seconds} s`)
     watch('check', {seconds})
     step = 'claims'
     const wantsMail = provider.scopes.split(' ').includes('email')
@@ -131,7 +131,7 @@ export async function verifyProviderCallback(
     watch('claims', {names: redactSecrets(provider, Object.keys({...token, ...more}).join(', '))})
     return readIdentityFromClaims(provider, token, more)
   } catch (error) {
-    throw error instanceof ProviderFault ? error : toProviderFault(provider, step, error)
+    throw error instanceof IdentityProviderError ? error : toProviderFault(provider, step, error)
   }
 }
 
@@ -184,12 +184,12 @@ const reasons: [FaultReason, RegExp][] = [
 
 const tokenFaultReasons: FaultReason[] = ['clock', 'nonce', 'audience', 'issuer', 'signature']
 
-function toProviderFault(provider: IdentityProvider, step: SignOnStep, error: unknown): ProviderFault {
+function toProviderFault(provider: IdentityProvider, step: SignOnStep, error: unknown): IdentityProviderError {
   const causes = listErrorCauses(error)
   const codes = causes.flatMap(({error, code, status}) => [error ?? code, status && `HTTP ${status}`])
   const distinctCodes = [...new Set(codes.filter((code) => typeof code === 'string'))]
   const all = [...causes.map(({message}) => message), ...distinctCodes].join(' ')
   const why = reasons.find(([, labels]) => labels.test(all))?.[0] ?? 'unreadable'
   const at = step === 'token' && tokenFaultReasons.includes(why) ? 'check' : step
-  return new ProviderFault(at, why, redactSecrets(provider, distinctCodes.join(', ')))
+  return new IdentityProviderError(at, why, redactSecrets(provider, distinctCodes.join(', ')))
 }

@@ -1,7 +1,7 @@
 // The handlers of single sign-on: the redirect to the provider, its callback, and the one-time password check that some
 // accounts require.
 
-import {type Deps, type IdentityProvider, signOnProvider, transact} from '#core'
+import {type Deps, getActiveIdentityProvider, type IdentityProvider, transact} from '#core'
 import {conflict, forbidden, orNotFound, Refusal, refusalHttpStatus} from '#lib'
 import {
   type Ctx,
@@ -20,7 +20,7 @@ import {withRetryAfter} from '../sign-in/sign-in.routes.ts'
 import {signInFields, signInWidgets, toSafeRedirectPath} from '../sign-in/sign-in.ts'
 import {readCallbackUrl, readSignOnAttempt, redirectToProvider, type SignOnAttempt, setSignOnCookie} from './attempt.ts'
 import {isPasswordSignInDisabled, signOnPath} from './offer.ts'
-import {ProviderFault, verifyProviderCallback} from './provider.ts'
+import {IdentityProviderError, verifyProviderCallback} from './provider.ts'
 import {
   linkIdentityWithPassword,
   matchIdentityToAccount,
@@ -31,13 +31,13 @@ import {
 import {finishSignOnConnectionTest} from './trial.routes.ts'
 
 function requireProvider({config}: Deps): IdentityProvider {
-  return orNotFound(signOnProvider(config))
+  return orNotFound(getActiveIdentityProvider(config))
 }
 
 const staleSignOnRefusal = () => conflict('signOn.fault.stale')
 
 export async function startSignOn(ctx: Ctx, deps: Deps): Promise<void> {
-  const provider = signOnProvider(deps.config)
+  const provider = getActiveIdentityProvider(deps.config)
   const to = toSafeRedirectPath(ctx.query.to)
   if (!provider || ctx.state.account) return ctx.redirect(ctx.state.account ? to : '/sign-in')
   await withFaultPage(ctx, deps, to, () => redirectToProvider(ctx, deps, provider, {to}))
@@ -50,7 +50,7 @@ export async function handleSignOnCallback(ctx: Ctx, deps: Deps): Promise<void> 
   if (attempt) setSignOnCookie(ctx, deps, null)
   if (attempt?.trialOf) return finishSignOnConnectionTest(ctx, deps, attempt)
   if (attempt?.linkTo) return handleLinkingCallback(ctx, deps, attempt).catch(createLinkingErrorHandler(ctx, deps))
-  if (!signOnProvider(deps.config) || (!attempt && ctx.state.account))
+  if (!getActiveIdentityProvider(deps.config) || (!attempt && ctx.state.account))
     return ctx.redirect(ctx.state.account ? '/' : '/sign-in')
   await withFaultPage(ctx, deps, stored?.to ?? '/', async () => {
     if (!attempt) throw staleSignOnRefusal()
@@ -103,7 +103,7 @@ const linkedMessage = ({name}: IdentityProvider) => ({key: 'signOn.linked', valu
  * The user-facing message for each provider fault. Users need to know only whether to retry; the exact reason appears
  * in the log and in the administrator's connection test.
  */
-const faultMessageKeys: Partial<Record<ProviderFault['why'], string>> = {
+const faultMessageKeys: Partial<Record<IdentityProviderError['why'], string>> = {
   down: 'down',
   denied: 'denied',
   code: 'stale',
@@ -116,7 +116,7 @@ const faultMessageKeys: Partial<Record<ProviderFault['why'], string>> = {
  */
 function toRefusal(ctx: Ctx, deps: Deps, error: unknown): Refusal {
   if (error instanceof Refusal) return error
-  if (!(error instanceof ProviderFault)) throw error
+  if (!(error instanceof IdentityProviderError)) throw error
   deps.log.warn({id: ctx.state.requestId}, error.message)
   const {name} = requireProvider(deps)
   return new Refusal('conflict', {key: `signOn.fault.${faultMessageKeys[error.why] ?? 'untrusted'}`, values: {name}})
@@ -145,7 +145,7 @@ async function withFaultPage(ctx: Ctx, deps: Deps, to: string, act: () => Promis
 }
 
 export async function showSignOnPasswordForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
-  const provider = signOnProvider(deps.config)
+  const provider = getActiveIdentityProvider(deps.config)
   if (!provider || !readSignOnAttempt(ctx, deps)?.match) {
     if (!provider || formState.values === null) return ctx.redirect('/sign-in')
     return withFaultPage(ctx, deps, '/', () => Promise.reject(staleSignOnRefusal()))

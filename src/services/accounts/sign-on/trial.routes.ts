@@ -7,7 +7,7 @@ import {type Ctx, fact, pageHead, type Routes, redirectAfterChange, show, transl
 import {readCallbackUrl, redirectToProvider, type SignOnAttempt, signOnRedirectUri} from './attempt.ts'
 import {isPasswordSignInDisabled} from './offer.ts'
 import {
-  ProviderFault,
+  IdentityProviderError,
   type ProviderIdentity,
   type SignOnStep,
   type SignOnStepListener,
@@ -84,7 +84,7 @@ const buildPassedRow = (step: SignOnStep, seen: StepResults, t: Translate) =>
   buildTrialRow(step, 'passed', [t(`signOn.passed.${step}`, seen.get(step))], t)
 
 function buildFailedTrialRows(fault: unknown, seen: StepResults, t: Translate): TrialRow[] {
-  if (!(fault instanceof ProviderFault)) throw fault
+  if (!(fault instanceof IdentityProviderError)) throw fault
   const {step, why, detail} = fault
   const at = signOnSteps.indexOf(step)
   return [

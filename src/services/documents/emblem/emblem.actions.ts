@@ -1,6 +1,6 @@
 import type {Tx} from '#core'
 import {invalid, invalidField} from '#lib'
-import {cleanUploads, setFileCategory, storeFile, validateUploads} from '#services/files'
+import {setFileCategory, storeFile, stripUploadMetadata, validateUploads} from '#services/files'
 import type {Upload} from '#web'
 import {activeEmblemCategory, emblemRecord, listActiveEmblemFiles} from './emblem.store.ts'
 import {measurePicture} from './picture.ts'
@@ -16,7 +16,7 @@ const maxAspectRatio = 2
 async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {
   const problems = await validateUploads([upload], Number.POSITIVE_INFINITY, emblemKinds)
   if (problems.length > 0) throw invalid(problems)
-  const [cleaned] = await cleanUploads([upload])
+  const [cleaned] = await stripUploadMetadata([upload])
   const picture = cleaned?.isClean ? measurePicture(cleaned.bytes) : null
   if (!cleaned || !picture?.width || !picture.height) throw invalidField('picture', 'emblem.problem.damaged')
   const {bytes} = cleaned

@@ -7,7 +7,7 @@ const frameMarkers = [0xc0, 0xc1, 0xc2]
 
 /**
  * Reads a PNG or JPEG image's type and dimensions, or returns null if its header has none. The image must have passed
- * `cleanUploads`.
+ * `stripUploadMetadata`.
  */
 export function measurePicture(bytes: Buffer): Picture | null {
   if (bytes.length >= 24 && bytes.toString('latin1', 12, 16) === 'IHDR')

@@ -17,13 +17,13 @@ const hasOwnMark = (node: DocumentElement): boolean =>
 export const hasSignatureLine = (main: DocumentElement): boolean => containsClass(main, 'sign-line')
 
 export const withDraftMark = (main: DocumentElement): DocumentElement =>
-  hasOwnMark(main) ? main : insertPageMark(main, newElement('p', 'draft-mark', '(ร่าง)'))
+  hasOwnMark(main) ? main : insertLabelAtTopOfDocument(main, newElement('p', 'draft-mark', '(ร่าง)'))
 
 /**
  * Inserts a label, such as 'draft', at the top of a document. If the document contains several letters, each one gets
  * the label.
  */
-export function insertPageMark(main: DocumentElement, mark: DocumentElement): DocumentElement {
+export function insertLabelAtTopOfDocument(main: DocumentElement, mark: DocumentElement): DocumentElement {
   const first = childElements(main).find((part) => part.tag !== 'h1' && !hasClass(part, 'secrecy'))
   const children = childElements(main).flatMap((part) => {
     if (part !== first && !hasClass(part, 'garuda-room')) return [part]

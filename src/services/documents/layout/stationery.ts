@@ -1,17 +1,17 @@
 // Applies the office's address, telephone, emblem and digits to its documents.
 import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
-import {type Day, printableText} from '#thai'
+import {type Day, replaceUnprintableCharacters} from '#thai'
 import type {DocumentBody} from '../body.ts'
 import {withThaiDigits} from '../digits.ts'
 import {childElements, type DocumentElement, hasClass, replaceElements} from '../elements.ts'
 import {currentEmblemId, loadEmblemDataUrl} from '../emblem/emblem.store.ts'
-import {parseSheet} from '../sheet-html.ts'
+import {parseDocumentHtml} from '../sheet-html.ts'
 import {completeDocumentHead} from './head.ts'
 import {formatLetterFooterAndDates} from './letter.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
-export const emptyLayout = {
+export const emptyLayoutModel = {
   layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null, nextTask: null},
   sheet: {word: '', digits: {label: '', href: ''}, notes: [], actions: [], imprint: null, address: '', phone: ''},
 }
@@ -48,10 +48,15 @@ export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, da
 }
 
 /** Renders a document in the form in which it is archived. A document is Thai, whatever its reader's language. */
-export function renderSheet({render}: Pick<Deps, 'render'>, view: string, model: object, stationery: Stationery) {
-  const page = render(view, {...model, ...emptyLayout, sheet: {...emptyLayout.sheet, ...stationery}}, 'th')
+export function renderDocumentForArchive(
+  {render}: Pick<Deps, 'render'>,
+  view: string,
+  model: object,
+  stationery: Stationery,
+) {
+  const page = render(view, {...model, ...emptyLayoutModel, sheet: {...emptyLayoutModel.sheet, ...stationery}}, 'th')
   const urgency = (model as {document?: Partial<DocumentBody> | null}).document?.urgency
-  return completeDocumentHead(formatLetterFooterAndDates(parseSheet(page)), {...stationery, urgency})
+  return completeDocumentHead(formatLetterFooterAndDates(parseDocumentHtml(page)), {...stationery, urgency})
 }
 
 const findEmblemId = (node: DocumentElement): string | undefined =>
@@ -71,7 +76,12 @@ export async function prepareDocumentForOutput(
     // Drop empty paragraphs. At a page break, the last lines of text should move to the new page with the signature. An
     // empty paragraph would be moved in their place.
     if (hasClass(node, 'paper-text') && node.children.length === 0) return []
-    return [{...node, children: node.children.map((each) => (typeof each === 'string' ? printableText(each) : each))}]
+    return [
+      {
+        ...node,
+        children: node.children.map((each) => (typeof each === 'string' ? replaceUnprintableCharacters(each) : each)),
+      },
+    ]
   })
   return thaiDigits ? withThaiDigits(printable) : printable
 }

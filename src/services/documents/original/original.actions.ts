@@ -3,11 +3,11 @@ import {conflict, notFound, orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Day} from '#thai'
 import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
-import {parseSheet} from '../sheet-html.ts'
+import {parseDocumentHtml} from '../sheet-html.ts'
 import type {ClosingBalance} from '../tables.ts'
 import {type DocumentAuthorAccess, loadDocumentTemplates} from '../template.ts'
-import {type SignedOriginalScanInput, scanKinds} from './original.fields.ts'
-import {findSignedOriginal, insertOriginal, replaceScan, updateOriginal} from './original.store.ts'
+import {type SignedOriginalScanInput, scanFileExtensions} from './original.fields.ts'
+import {findSignedOriginal, insertSignedOriginal, replaceScan, updateSignedOriginal} from './original.store.ts'
 import {canOpenEditionScan, hasBlankNumber} from './original.ts'
 
 type RegistryNumber = {letter: string | null; signedOn: Day | null}
@@ -32,11 +32,11 @@ export async function saveSignedOriginal(
   const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
   const before = await findSignedOriginal(tx.db, id)
   const place = {subject: 'IssuedPaper', subjectId: id, unitId: record.unitId}
-  const newFileId = scan && (await storeFile(tx, {...scan, ...place, kinds: scanKinds, sealWith: keys}))
+  const newFileId = scan && (await storeFile(tx, {...scan, ...place, kinds: scanFileExtensions, sealWith: keys}))
   const fileId = newFileId ?? (removeScan ? null : (before?.fileId ?? null))
   const {letter = null, signedOn = null} = numbered ?? before ?? {}
   const row = {id, letter, signedOn, signerChanges, fileId, ...balance, version: (before?.version ?? 0) + 1}
-  await (before ? updateOriginal(tx.db, row) : insertOriginal(tx.db, row))
+  await (before ? updateSignedOriginal(tx.db, row) : insertSignedOriginal(tx.db, row))
   // The note of the signer's handwritten changes may quote restricted values, so the audit event records only whether
   // such a note exists.
   const payload = ({letter, signedOn, fileId, signerChanges, closingOn, closingCount, closingAmount}: typeof row) => ({
@@ -57,7 +57,7 @@ export async function saveSignedOriginal(
 
 /**
  * Attaches the scan of the signed original, and any note of the signer's handwritten changes, to a document's latest
- * archived edition. Both come from `originalFields`, and an empty field keeps the stored value. Pass the registry
+ * archived edition. Both come from `signedOriginalFields`, and an empty field keeps the stored value. Pass the registry
  * number in `numbered` if the record does not store it. Call this after `archiveIssuedDocument` and after checking the
  * permission.
  */
@@ -95,7 +95,7 @@ export async function loadEditionForAuthor(deps: Deps, db: Reader, caller: Calle
   const row = await loadDocumentEdition(db, kind, subjectId, edition)
   if (!canOpenEditionScan(template, row, author)) throw notFound()
   const isLast = editions.at(-1)?.edition === edition
-  const isNumberOpen = template.hasReplaceableNumber || hasBlankNumber(parseSheet(row.sheet))
+  const isNumberOpen = template.hasReplaceableNumber || hasBlankNumber(parseDocumentHtml(row.sheet))
   const takesNumber = isNumberOpen && (isLast || !template.recordNumber)
   return {...address, ...author, template, row, takesNumber, original: await findSignedOriginal(db, row.id)}
 }

@@ -1,14 +1,14 @@
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Upload} from '#web'
 
-export const scanKinds = ['pdf', 'png', 'jpg'] as const
+export const scanFileExtensions = ['pdf', 'png', 'jpg'] as const
 
 /**
  * The fields for the scan and the signer's handwritten changes, shared by all forms that record a signed document's
  * number and date.
  */
-export const originalFields = {
-  scan: field.file({label: 'original.field.scan', accept: buildAcceptAttribute(scanKinds), optional: true}),
+export const signedOriginalFields = {
+  scan: field.file({label: 'original.field.scan', accept: buildAcceptAttribute(scanFileExtensions), optional: true}),
   signerChanges: field.textarea(2000, {
     label: 'original.field.signerChanges',
     help: 'original.help.signerChanges',

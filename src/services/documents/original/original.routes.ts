@@ -3,13 +3,13 @@ import type {Problem} from '#lib'
 import {field, formGroup, type Routes} from '#web'
 import {signedOriginalPath} from '../paths.ts'
 import {type ArchivedEdition, loadEditionForAuthor, recordSignedOriginal} from './original.actions.ts'
-import {originalFields} from './original.fields.ts'
+import {signedOriginalFields} from './original.fields.ts'
 import {listDuplicateRegistryNumberQuestions, listPrintedDateMismatchWarnings, readPrintedDate} from './original.ts'
 
 const problemIf = (condition: unknown, field: string, key: string): Problem[] =>
   condition ? [{field, message: {key}}] : []
 
-export function originalRoutes(router: Routes, deps: Deps): void {
+export function signedOriginalRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<ArchivedEdition>(router, deps, {
     messages: 'original',
     load: ({state, params: {kind = '', id = '', edition}}) =>
@@ -21,7 +21,7 @@ export function originalRoutes(router: Routes, deps: Deps): void {
     fields: {
       letter: field.text(120, {optional: true, help: true}),
       signedOn: field.date({optional: true, usualWithin: 330}),
-      ...originalFields,
+      ...signedOriginalFields,
       removeScan: field.checkbox(),
       reason: field.asRemovableField(field.text(500)),
     },

@@ -8,27 +8,28 @@ export const findSignedOriginal = (
   editionId: string,
 ): Promise<(SignedOriginalTable & ClosingBalance) | undefined> => rowById(db, 'signedOriginal', editionId)
 
-export const insertOriginal = (db: Writer, row: SignedOriginalTable) =>
+export const insertSignedOriginal = (db: Writer, row: SignedOriginalTable) =>
   db.insertInto('signedOriginal').values(row).execute()
 
-export const updateOriginal = (db: Writer, {id, ...row}: SignedOriginalTable) =>
+export const updateSignedOriginal = (db: Writer, {id, ...row}: SignedOriginalTable) =>
   db.updateTable('signedOriginal').set(row).where('id', '=', id).execute()
 
 /**
  * Copies the scan reference and the note of the signer's handwritten changes from an earlier edition of a document to a
  * new edition. The scan file itself is shared, not duplicated.
  */
-export async function copyOriginal(db: Writer, fromId: string, id: string): Promise<void> {
+export async function copySignedOriginal(db: Writer, fromId: string, id: string): Promise<void> {
   const {fileId = null, signerChanges = null} = (await findSignedOriginal(db, fromId)) ?? {}
   if (fileId || signerChanges)
-    await insertOriginal(db, {id, letter: null, signedOn: null, signerChanges, fileId, version: 1})
+    await insertSignedOriginal(db, {id, letter: null, signedOn: null, signerChanges, fileId, version: 1})
 }
 
 /** Replaces or removes a scan in all editions that share it. */
 export const replaceScan = (db: Writer, oldFileId: string, fileId: string | null) =>
   db.updateTable('signedOriginal').set({fileId}).where('fileId', '=', oldFileId).execute()
 
-export const deleteOriginal = (db: Writer, id: string) => db.deleteFrom('signedOriginal').where('id', '=', id).execute()
+export const deleteSignedOriginal = (db: Writer, id: string) =>
+  db.deleteFrom('signedOriginal').where('id', '=', id).execute()
 
 /**
  * A placeholder document type for the check for duplicate registry numbers. It is used for numbers that are stored with

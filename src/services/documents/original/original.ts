@@ -14,9 +14,9 @@ import {
 } from '../elements.ts'
 import {parseArchivedDocumentViewModel} from '../frozen-content.ts'
 import {issuedDocumentById} from '../issued.store.ts'
-import {insertPageMark} from '../layout/draft-mark.ts'
+import {insertLabelAtTopOfDocument} from '../layout/draft-mark.ts'
 import {removeEraFromDate} from '../layout/head.ts'
-import {parseSheet} from '../sheet-html.ts'
+import {parseDocumentHtml} from '../sheet-html.ts'
 import type {IssuedDocumentTable, SignedOriginalTable} from '../tables.ts'
 import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {listWithheldPassages} from '../withheld.ts'
@@ -75,7 +75,7 @@ export function addRegistryNumberAndSignerRemark(
 ): DocumentElement {
   const main = withRegistryNumber(sheet, original)
   const remark = newElement('p', 'sign-sample', '(ผู้ลงนามได้แก้ไขถ้อยคำในต้นฉบับ สำเนานี้ไม่มีการแก้ไขนั้น ให้ถือตามต้นฉบับ)')
-  return original?.signerChanges ? insertPageMark(main, remark) : main
+  return original?.signerChanges ? insertLabelAtTopOfDocument(main, remark) : main
 }
 
 /**
@@ -113,7 +113,7 @@ export async function canEditDocumentWording(
   const original = await findSignedOriginal(db, lastEdition.id)
   if (original?.letter || original?.fileId) return false
   const row = await issuedDocumentById(db, lastEdition.id)
-  return row !== undefined && extractRegistryNumbers(parseSheet(row.sheet)).length === 0
+  return row !== undefined && extractRegistryNumbers(parseDocumentHtml(row.sheet)).length === 0
 }
 
 const normaliseNumber = (number: string): string => arabicDigits(number).replace(/^ที่|\s/g, '')
@@ -147,6 +147,6 @@ export function canOpenEditionScan(
   author: DocumentAuthorAccess | null,
 ) {
   const passages = listWithheldPassages(sheet)
-  if (!author) return passages.length === 0 && !template.hasPrivateScan && !hasSecrecyMark(parseSheet(sheet))
+  if (!author) return passages.length === 0 && !template.hasPrivateScan && !hasSecrecyMark(parseDocumentHtml(sheet))
   return passages.every(({name}) => author.may?.(name) || author.fill?.[name] !== undefined)
 }

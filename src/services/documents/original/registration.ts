@@ -3,8 +3,8 @@
 import type {Deps, Reader, Tx} from '#core'
 import {childElements, hasClass} from '../elements.ts'
 import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
-import {emptyLayout} from '../layout/stationery.ts'
-import {parseSheet} from '../sheet-html.ts'
+import {emptyLayoutModel} from '../layout/stationery.ts'
+import {parseDocumentHtml} from '../sheet-html.ts'
 import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {saveSignedOriginal} from './original.actions.ts'
 import {findSignedOriginal} from './original.store.ts'
@@ -17,7 +17,8 @@ export async function canEnterRegistryNumber(deps: Deps, db: Reader, template: D
   if (template.hasReplaceableNumber) return true
   const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
   return (
-    drawn !== null && hasBlankNumber(parseSheet(deps.render(template.view, {...drawn.model, ...emptyLayout}, 'th')))
+    drawn !== null &&
+    hasBlankNumber(parseDocumentHtml(deps.render(template.view, {...drawn.model, ...emptyLayoutModel}, 'th')))
   )
 }
 
@@ -25,7 +26,7 @@ export async function canEnterRegistryNumber(deps: Deps, db: Reader, template: D
  * A signed document's registry number and the signer's changes. Null removes a stored value, and omitting
  * `signerChanges` keeps the stored changes.
  */
-export type OriginalRegistration = {letter: string | null; signerChanges?: string | null}
+export type RegistryNumberAndSignerChanges = {letter: string | null; signerChanges?: string | null}
 
 /**
  * Saves a document's registry number, and a note of the signer's handwritten changes, with its latest archived edition.
@@ -40,13 +41,13 @@ export async function saveRegistryNumberAndSignerChanges(
     subjectId,
     record,
   }: {template: DocumentTemplate; subjectId: string; record: DocumentAuthorAccess['record']},
-  registration: OriginalRegistration,
+  registration: RegistryNumberAndSignerChanges,
 ): Promise<void> {
   const last = (await listDocumentEditions(tx.db, template.name, subjectId)).at(-1)
   if (!last) return
   const {sheet} = await loadDocumentEdition(tx.db, template.name, subjectId, last.edition)
   const before = (await findSignedOriginal(tx.db, last.id)) ?? {letter: null, signedOn: null, signerChanges: null}
-  const letter = !template.recordNumber && hasBlankNumber(parseSheet(sheet)) ? registration.letter : null
+  const letter = !template.recordNumber && hasBlankNumber(parseDocumentHtml(sheet)) ? registration.letter : null
   const {signerChanges = before.signerChanges} = registration
   if (letter === before.letter && signerChanges === before.signerChanges) return
   await saveSignedOriginal(tx, deps, last.id, record, {
@@ -75,7 +76,7 @@ export async function findArchivedMemorandumId(
 ) {
   const last = (await listDocumentEditions(db, template.name, subjectId)).findLast(({id}) => !beforeId || id < beforeId)
   if (!last || template.recordNumber) return null
-  const main = parseSheet((await loadDocumentEdition(db, template.name, subjectId, last.edition)).sheet)
+  const main = parseDocumentHtml((await loadDocumentEdition(db, template.name, subjectId, last.edition)).sheet)
   return childElements(main).some((node) => hasClass(node, 'memo') && hasBlankNumber(node)) ? last.id : null
 }
 

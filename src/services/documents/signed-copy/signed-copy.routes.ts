@@ -3,7 +3,7 @@ import {orNotFound, type Problem} from '#lib'
 import {type Day, isDay} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
-import {originalFields} from '../original/original.fields.ts'
+import {signedOriginalFields} from '../original/original.fields.ts'
 import {sendScanFile} from '../original/original.page.ts'
 import {listDuplicateRegistryNumberQuestions} from '../original/original.ts'
 import {signedCopiesPath} from '../paths.ts'
@@ -14,7 +14,7 @@ import {signedCopyLabel} from './signed-copy.page.ts'
 const copyFields = {
   letter: field.text(120, {optional: true, help: true}),
   signedOn: field.date({usualWithin: 330}),
-  ...originalFields,
+  ...signedOriginalFields,
   closingOn: field.date({optional: true, help: true}),
   closingCount: field.integer(0, 1_000_000, {optional: true}),
   closingAmount: field.money({zero: true}, {optional: true}),

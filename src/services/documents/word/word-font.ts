@@ -1,6 +1,6 @@
 // The typeface of a Word file, which every run of its text names.
 import {AsyncLocalStorage} from 'node:async_hooks'
-import {escapeSheetText} from '../sheet-html.ts'
+import {escapeDocumentHtmlText} from '../sheet-html.ts'
 
 export const governmentTypeface = 'TH SarabunPSK'
 
@@ -22,6 +22,6 @@ export function currentWordFont() {
 export const buildWordFontTable = (name: string) => ({
   path: 'word/fontTable.xml',
   data: `<?xml version="1.0" encoding="UTF-8" standalone="yes"?>
-<w:fonts xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:font w:name="${escapeSheetText(name)}">\
+<w:fonts xmlns:w="http://schemas.openxmlformats.org/wordprocessingml/2006/main"><w:font w:name="${escapeDocumentHtmlText(name)}">\
 <w:altName w:val="${name === governmentTypeface ? 'TH Sarabun New' : governmentTypeface}"/></w:font></w:fonts>`,
 })

@@ -19,7 +19,7 @@ import {childElements, type DocumentElement, getNodeText, hasClass} from '../ele
 import type {DocumentVerificationMark} from '../imprint.ts'
 import {splitDocuments} from '../layout/page-numbers.ts'
 import {
-  a4,
+  a4SizeInTwips,
   cmToTwips,
   fontSizes,
   landscapeMargins,
@@ -46,7 +46,7 @@ const fromEdge = (length: number) => ({relative: 'page', offset: length * 635}) 
 function buildImprintParagraphs({lines, check}: DocumentVerificationMark, wide: boolean): Paragraph[] {
   const floating = {
     horizontalPosition: fromEdge(cmToTwips(0.7)),
-    verticalPosition: fromEdge((wide ? a4.width : a4.height) - cmToTwips(2.6)),
+    verticalPosition: fromEdge((wide ? a4SizeInTwips.width : a4SizeInTwips.height) - cmToTwips(2.6)),
     wrap: {type: TextWrappingType.NONE},
   }
   return toWordLines([lines.join('\n')], {size: fontSizes.imprint, white: 'lines'}).map(
@@ -179,7 +179,7 @@ function buildSection(
     properties: {
       titlePage: first,
       page: {
-        size: {...a4, orientation: wide ? PageOrientation.LANDSCAPE : PageOrientation.PORTRAIT},
+        size: {...a4SizeInTwips, orientation: wide ? PageOrientation.LANDSCAPE : PageOrientation.PORTRAIT},
         margin: wide
           ? {...landscapeMargins, ...(imprint && {bottom: cmToTwips(2.7)})}
           : {...portraitMargins, ...(secrecy && {header: cmToTwips(0.7), footer: cmToTwips(0.7)})},

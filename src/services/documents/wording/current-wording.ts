@@ -5,7 +5,7 @@ import type {DocumentBody} from '../body.ts'
 import type {WordingTable} from '../tables.ts'
 import {markRestrictedAmountsInWording} from './typed-facts.ts'
 import {listWordingVersions} from './wording.store.ts'
-import {fillWording, normaliseWording, validateWording, type Wording} from './wording.ts'
+import {fillWordingPlaceholders, normaliseWording, validateWording, type Wording} from './wording.ts'
 
 /**
  * The point in time after which edits to a document's wording are ignored, so that a submitted or archived document
@@ -24,7 +24,7 @@ export type WordingVersionCutoff = {
   firstEditionId?: string | undefined
 }
 
-export function chooseWording(
+export function selectApplicableWordingVersion(
   versions: WordingTable[],
   wording: Wording,
   {requestId, firstEditionId}: WordingVersionCutoff,
@@ -48,7 +48,11 @@ export async function loadBodyWithCustomWording(
   subjectId: string,
   moment: WordingVersionCutoff = {},
 ): Promise<DocumentBody | null> {
-  const {text, saved, urgency} = chooseWording(await listWordingVersions(db, wording, subjectId), wording, moment)
+  const {text, saved, urgency} = selectApplicableWordingVersion(
+    await listWordingVersions(db, wording, subjectId),
+    wording,
+    moment,
+  )
   if (saved === null && urgency === null) return null
-  return {...fillWording(markRestrictedAmountsInWording(text, wording), wording), ...(urgency && {urgency})}
+  return {...fillWordingPlaceholders(markRestrictedAmountsInWording(text, wording), wording), ...(urgency && {urgency})}
 }

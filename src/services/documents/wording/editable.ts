@@ -5,7 +5,7 @@ import {listDocumentEditions} from '../issued.store.ts'
 import {canEditDocumentWording} from '../original/original.ts'
 import type {DocumentPeriod} from '../period.ts'
 import {type DocumentAuthorGuard, type DocumentTemplate, loadDocumentTemplates} from '../template.ts'
-import {chooseWording} from './current-wording.ts'
+import {selectApplicableWordingVersion} from './current-wording.ts'
 import {listWordingVersions} from './wording.store.ts'
 import type {Wording} from './wording.ts'
 
@@ -94,7 +94,7 @@ export async function loadDocumentForEditing(
     wording,
     versions,
     lastEdition: editions.at(-1),
-    current: chooseWording(versions, wording, {firstEditionId: editions[0]?.id}),
+    current: selectApplicableWordingVersion(versions, wording, {firstEditionId: editions[0]?.id}),
     isOpen: await canEditDocumentWording(db, author.stage, editions.at(-1)),
   }
 }

@@ -2,7 +2,7 @@
 // using their placeholders.
 import {arabicDigits} from '#thai'
 import {blockToPlainLines} from '../body.ts'
-import {listWithheldPassages, markWithheld, type RestrictedPassageTexts, redactPassages} from '../withheld.ts'
+import {listWithheldPassages, markRestrictedPassage, type RestrictedPassageTexts, redactPassages} from '../withheld.ts'
 import {getPlaceholderValues, type Wording} from './wording.ts'
 
 type MayRead = (passage: string) => boolean
@@ -67,7 +67,7 @@ export function createRestrictedAmountMarker(sources: readonly string[]): (text:
   return (text) =>
     text.replace(/[\d๐-๙][\d๐-๙,]{2,}[\d๐-๙](\.[\d๐-๙]+)?/g, (amount) => {
       const name = names.get(normaliseForSearch(amount).replace(/\.0+$/, ''))
-      return name === undefined ? amount : markWithheld(name, amount)
+      return name === undefined ? amount : markRestrictedPassage(name, amount)
     })
 }
 

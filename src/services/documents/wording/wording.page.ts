@@ -6,7 +6,13 @@ import {editDocumentWordingPath} from '../paths.ts'
 import {periodQuery} from '../period.ts'
 import {fillRestrictedPassagesInModel, redactModelPassages} from '../withheld.ts'
 import type {EditedDocument} from './editable.ts'
-import {fillWording, getPlaceholderValues, maxWordingLength, normaliseWording, validateWording} from './wording.ts'
+import {
+  fillWordingPlaceholders,
+  getPlaceholderValues,
+  maxWordingLength,
+  normaliseWording,
+  validateWording,
+} from './wording.ts'
 
 const maxShownValue = 120
 const maxShownVersions = 30
@@ -39,7 +45,7 @@ export function buildWordingEditorModel(document: EditedDocument, text: string, 
   const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
   const restorable = document.versions.filter((version) => version.subjectId === null || version.wording !== null)
   return {
-    preview: isValid ? toDocumentView(fillWording(text, wording)) : null,
+    preview: isValid ? toDocumentView(fillWordingPlaceholders(text, wording)) : null,
     placeholders: [...getPlaceholderValues(wording)].map(([name, fact]) => {
       const value = typeof fact === 'string' ? fact : fact.flatMap(blockToPlainLines).join(' ')
       return {

@@ -32,7 +32,7 @@ export type Wording = {
   optional?: Readonly<Record<string, PlaceholderValue>>
   /**
    * Confidential amounts that authors must not type into custom wording. List here the ones that no placeholder prints,
-   * each wrapped with `markWithheld`.
+   * each wrapped with `markRestrictedPassage`.
    */
   privateAmounts?: readonly string[]
   /**
@@ -100,7 +100,7 @@ const fillLine = (line: string, facts: Map<string, PlaceholderValue>): string =>
  * Builds a document's body by filling in the placeholders of a validated wording. A line that consists only of
  * placeholders with empty values is omitted.
  */
-export function fillWording(text: string, wording: Wording): DocumentBody {
+export function fillWordingPlaceholders(text: string, wording: Wording): DocumentBody {
   const facts = getPlaceholderValues(wording)
   const parts = nonEmptyLines(text).flatMap((line): (string | DocumentBlock)[] => {
     const fact = facts.get(listPlaceholders(line)[0] ?? '')
@@ -123,5 +123,5 @@ export function fillWording(text: string, wording: Wording): DocumentBody {
 export function buildBodyFromStandardWording(wording: Wording): {document: DocumentBody; wording: Wording} {
   const [problem] = validateWording(wording.shipped, wording)
   if (problem) throw new Error(`The shipped wording of ${wording.kind} is invalid: ${JSON.stringify(problem)}`)
-  return {document: fillWording(wording.shipped, wording), wording}
+  return {document: fillWordingPlaceholders(wording.shipped, wording), wording}
 }

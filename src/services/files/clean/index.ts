@@ -6,10 +6,10 @@ import {detectFileKind, type FileKind} from '#lib/file-kinds'
 import type {Upload} from '#web'
 import {attachUploads} from '../attachments.ts'
 import type {CleanedFile, MetadataCleaner} from './cleaned.ts'
-import {cleanOfficeFile} from './office.ts'
-import {cleanPdf} from './pdf.ts'
-import {cleanJpeg, cleanPng, cleanWebp} from './pictures.ts'
-import {cleanMp3, cleanMp4, cleanWav} from './recordings.ts'
+import {stripOfficeFileMetadata} from './office.ts'
+import {stripPdfMetadata} from './pdf.ts'
+import {stripJpegMetadata, stripPngMetadata, stripWebpMetadata} from './pictures.ts'
+import {stripMp3Metadata, stripMp4Metadata, stripWavMetadata} from './recordings.ts'
 
 const leaveUnchanged: MetadataCleaner = (bytes) => ({bytes, isClean: true})
 
@@ -18,20 +18,20 @@ const forExtensions = (extensions: string, cleaner: MetadataCleaner) =>
 
 /** Cleaners by extension, which was already checked against the content. */
 const cleaners = new Map([
-  ...forExtensions('jpg jpeg', cleanJpeg),
-  ...forExtensions('png', cleanPng),
-  ...forExtensions('webp', cleanWebp),
-  ...forExtensions('pdf', cleanPdf),
-  ...forExtensions('docx xlsx pptx odt ods', cleanOfficeFile),
-  ...forExtensions('mp4 m4a mov 3gp', cleanMp4),
-  ...forExtensions('mp3 aac', cleanMp3),
-  ...forExtensions('wav', cleanWav),
+  ...forExtensions('jpg jpeg', stripJpegMetadata),
+  ...forExtensions('png', stripPngMetadata),
+  ...forExtensions('webp', stripWebpMetadata),
+  ...forExtensions('pdf', stripPdfMetadata),
+  ...forExtensions('docx xlsx pptx odt ods', stripOfficeFileMetadata),
+  ...forExtensions('mp4 m4a mov 3gp', stripMp4Metadata),
+  ...forExtensions('mp3 aac', stripMp3Metadata),
+  ...forExtensions('wav', stripWavMetadata),
   // These formats have no metadata.
   ...forExtensions('txt csv amr', leaveUnchanged),
 ])
 
 /** Removes a file's metadata. A damaged file or an unsupported format is returned with `isClean` false. */
-export async function cleanFile(extension: string, bytes: Buffer): Promise<CleanedFile> {
+export async function stripFileMetadata(extension: string, bytes: Buffer): Promise<CleanedFile> {
   try {
     return (await cleaners.get(extension)?.(bytes)) ?? {bytes, isClean: false}
   } catch {
@@ -61,25 +61,25 @@ export async function validateUploads(
  * Removes the metadata from uploads and gives them neutral names.
  * @throws Refusal invalid if a file type is not accepted
  */
-export async function cleanUploads(uploads: readonly Upload[]): Promise<CleanedUpload[]> {
+export async function stripUploadMetadata(uploads: readonly Upload[]): Promise<CleanedUpload[]> {
   const cleaned: CleanedUpload[] = []
   for (const [at, {field, name, bytes}] of uploads.entries()) {
     const known = await detectFileKind(name, bytes)
     if (!known.ok) throw invalid([{field, message: known.problem}])
     const extension = extname(known.name).slice(1).toLowerCase()
-    cleaned.push({field, name: `ไฟล์-${at + 1}.${extension}`, ...(await cleanFile(extension, bytes))})
+    cleaned.push({field, name: `ไฟล์-${at + 1}.${extension}`, ...(await stripFileMetadata(extension, bytes))})
   }
   return cleaned
 }
 
-/** Whether a file has one of the neutral names that `cleanUploads` assigns. */
+/** Whether a file has one of the neutral names that `stripUploadMetadata` assigns. */
 export const hasAnonymisedFileName = ({name}: Pick<Upload, 'name'>): boolean => /^ไฟล์-\d+\.\w+$/.test(name)
 
 /**
  * Quarantines the files that may still contain metadata, by attaching them to a record that no one may read.
  * @returns the clean files, which officers may see
  */
-export async function quarantineUncleanFiles(
+export async function quarantineFilesWithMetadata(
   tx: Tx,
   files: readonly CleanedUpload[],
   owner: Omit<Parameters<typeof attachUploads>[2], 'unitId'>,

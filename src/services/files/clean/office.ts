@@ -3,7 +3,7 @@ import {buffer} from 'node:stream/consumers'
 import {fromBufferPromise} from 'yauzl'
 import {ZipFile} from 'yazl'
 import {assertChunkInBounds, type CleanedFile} from './cleaned.ts'
-import {cleanJpeg, cleanPng} from './pictures.ts'
+import {stripJpegMetadata, stripPngMetadata} from './pictures.ts'
 
 const maxInflatedBytes = 64 * 1024 * 1024
 const maxXmlBytes = 8 * 1024 * 1024
@@ -34,8 +34,8 @@ const folder = /(<x15ac:absPath\s[^<>]{0,200}?url=)"[^"<]*"/g
 const personalLocation = /file:\/|\b[a-z]:\\|sharepoint\.com|docs\.live\.net/i
 
 function cleanPart(name: string, bytes: Buffer): CleanedFile {
-  if (/\.jpe?g$/i.test(name)) return cleanJpeg(bytes)
-  if (/\.png$/i.test(name)) return cleanPng(bytes)
+  if (/\.jpe?g$/i.test(name)) return stripJpegMetadata(bytes)
+  if (/\.png$/i.test(name)) return stripPngMetadata(bytes)
   if (/printerSettings\d*\.bin$/.test(name)) return {bytes: Buffer.alloc(0), isClean: true}
   if (name === 'mimetype' || bytes.length === 0) return {bytes, isClean: true}
   const isText = /\.(xml|rels|rdf|vml)$/.test(name) && bytes.length <= maxXmlBytes && !bytes.includes(0)
@@ -53,7 +53,7 @@ function cleanPart(name: string, bytes: Buffer): CleanedFile {
   return {bytes: Buffer.from(rest), isClean: !mayIdentify && !personalLocation.test(rest)}
 }
 
-export async function cleanOfficeFile(input: Buffer): Promise<CleanedFile> {
+export async function stripOfficeFileMetadata(input: Buffer): Promise<CleanedFile> {
   const zip = await fromBufferPromise(input, {lazyEntries: true})
   if (zip.entryCount > maxParts) return {bytes: input, isClean: false}
   const parts: (CleanedFile & {name: string})[] = []

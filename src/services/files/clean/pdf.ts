@@ -15,7 +15,7 @@ const maxInflatedBytes = 8 * 1024 * 1024
 
 type PdfObject = {number: string; begin: number; end: number; stream: Buffer | null}
 
-export function cleanPdf(bytes: Buffer): CleanedFile {
+export function stripPdfMetadata(bytes: Buffer): CleanedFile {
   const text = bytes.toString('latin1')
   const pieces = parsePdfObjects(bytes, text)
   const textOf = ({begin, end}: PdfObject) => bytes.toString('latin1', begin, end)

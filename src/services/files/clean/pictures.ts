@@ -11,7 +11,7 @@ const ending = 0xd9
  * Removes a JPEG's metadata, except its orientation. Data after the end marker is removed too, because phones append
  * further images and videos there.
  */
-export function cleanJpeg(bytes: Buffer): CleanedFile {
+export function stripJpegMetadata(bytes: Buffer): CleanedFile {
   const segments = [bytes.subarray(0, 2)]
   for (let at = 2, count = 0; bytes.readUInt8(at + 1) !== ending; count++) {
     const marker = bytes.readUInt8(at + 1)
@@ -52,7 +52,7 @@ function buildOrientationSegment(segment: Buffer): Buffer[] {
 
 const displayChunks = ['IHDR', 'PLTE', 'tRNS', 'gAMA', 'cHRM', 'sRGB', 'IDAT', 'IEND']
 
-export function cleanPng(bytes: Buffer): CleanedFile {
+export function stripPngMetadata(bytes: Buffer): CleanedFile {
   const chunks = [bytes.subarray(0, 8)]
   for (let at = 8, count = 0, name = ''; name !== 'IEND'; count++) {
     const end = at + 12 + bytes.readUInt32BE(at)
@@ -70,7 +70,7 @@ export function cleanPng(bytes: Buffer): CleanedFile {
  */
 const displayFlags = 0x12
 
-export function cleanWebp(input: Buffer): CleanedFile {
+export function stripWebpMetadata(input: Buffer): CleanedFile {
   const bytes = filterRiffChunks(input, ['VP8X', 'VP8 ', 'VP8L', 'ALPH', 'ANIM', 'ANMF'])
   if (bytes.toString('latin1', 12, 16) === 'VP8X') bytes.writeUInt8(bytes.readUInt8(20) & displayFlags, 20)
   return {bytes, isClean: true}

@@ -1,7 +1,7 @@
 // Strips the tags from audio and video files.
 import {assertChunkInBounds, type CleanedFile, filterRiffChunks} from './cleaned.ts'
 
-export const cleanWav = (bytes: Buffer): CleanedFile => ({
+export const stripWavMetadata = (bytes: Buffer): CleanedFile => ({
   bytes: filterRiffChunks(bytes, ['fmt ', 'fact', 'data']),
   isClean: true,
 })
@@ -9,7 +9,7 @@ export const cleanWav = (bytes: Buffer): CleanedFile => ({
 /**
  * Removes the ID3 tags before and after the audio. Rarer tag formats are not removed, but mark the file as not clean.
  */
-export function cleanMp3(input: Buffer): CleanedFile {
+export function stripMp3Metadata(input: Buffer): CleanedFile {
   let bytes = input
   for (let count = 0; bytes.toString('latin1', 0, 3) === 'ID3'; count++) {
     const size = bytes.subarray(6, 10).reduce((sum, byte) => sum * 128 + (byte & 0x7f), 0)
@@ -33,7 +33,7 @@ const playbackBoxes = new Set(
  * Removes an MP4 file's metadata. Boxes not needed for playback become free space of the same size, because the format
  * uses byte offsets. A track that is neither audio nor video may hold location data, so it marks the file as not clean.
  */
-export function cleanMp4(bytes: Buffer): CleanedFile {
+export function stripMp4Metadata(bytes: Buffer): CleanedFile {
   const tracks: string[] = []
   let count = 0
   function blank(name: string, at: number, body: Buffer, holder: string) {

@@ -1,6 +1,6 @@
 import {CatalogueError, type Subject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import {type RuleText, readCatalogue} from '#core/rules/engine/catalogue.ts'
+import {type RuleFileSource, readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {buildHolidayCalendar} from '#thai'
 
 const label = {th: 'ข้อมูล', en: 'fact'}
@@ -83,7 +83,7 @@ export function buildTestRuleFiles(
   rule: Json | string,
   cases: unknown = validRuleCases(),
   place = 'interior/answered',
-): RuleText[] {
+): RuleFileSource[] {
   const text = typeof rule === 'string' ? rule : JSON.stringify(rule)
   const own = {path: `${place}.json`, text}
   return cases === null ? [own] : [own, {path: `${place}.cases.json`, text: JSON.stringify(cases)}]
@@ -118,7 +118,7 @@ export const minimalOutcomeMessages = {
 /**
  * Loads rule files and returns their validation errors, one per line. Returns an empty array if the files are valid.
  */
-export function listCatalogueErrors(texts: RuleText[], subjects: Subject[] = [testRuleSubject]): string[] {
+export function listCatalogueErrors(texts: RuleFileSource[], subjects: Subject[] = [testRuleSubject]): string[] {
   try {
     readCatalogue(texts, subjects)
     return []

@@ -1,5 +1,5 @@
 import test from 'ava'
-import type {Catalogue, OfficeParameter} from '#core/rules/engine'
+import type {Catalogue, OfficeDefinedParameterValue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {
   buildTestCatalogue,
@@ -9,8 +9,12 @@ import {
   songkranCalendar,
 } from './matter.ts'
 
-const judged = (catalogue: Catalogue, facts: Json, asOf: string, officeParameters: OfficeParameter[] = []) =>
-  evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar, officeParameters})
+const judged = (
+  catalogue: Catalogue,
+  facts: Json,
+  asOf: string,
+  officeParameters: OfficeDefinedParameterValue[] = [],
+) => evaluateRule(catalogue, 'interior/answered', {asOf, facts, calendar: songkranCalendar, officeParameters})
 
 const old = {from: '2020-01-01', to: '2026-12-31', parameters: {days: 30}}
 const recent = {from: '2027-01-01', parameters: {days: 10}}
@@ -88,7 +92,7 @@ test('if the date that selects the rule version is unknown, the outcome is undec
   })
 })
 
-const own = (changes: Partial<OfficeParameter>): OfficeParameter => ({
+const own = (changes: Partial<OfficeDefinedParameterValue>): OfficeDefinedParameterValue => ({
   rule: 'interior/answered',
   name: 'days',
   value: 7,

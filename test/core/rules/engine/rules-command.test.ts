@@ -1,6 +1,12 @@
 import test from 'ava'
 import {translator} from '#core'
-import {evalRule, evalRules, listRules, loadCatalogue, testRules} from '#core/rules/engine'
+import {
+  listRules,
+  loadCatalogue,
+  runEvaluateRuleBatchCommand,
+  runEvaluateRuleCommand,
+  testRules,
+} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import type {Message} from '#lib'
 import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
@@ -64,7 +70,7 @@ test('`rules test` reports cases with an unexpected result and cases with invali
 })
 
 test('`rules eval` evaluates one rule for one set of facts, and exits with 1 for a breach', async (t) => {
-  const {output, status} = await evalRule(shipped, breached, say)
+  const {output, status} = await runEvaluateRuleCommand(shipped, breached, say)
   t.like(output, {
     rule: 'civil-service/absence-over-15-days',
     version: '2009-01-26',
@@ -79,11 +85,15 @@ test('`rules eval` evaluates one rule for one set of facts, and exits with 1 for
     holds: false,
   })
   t.is(status, 1)
-  t.is((await evalRule(shipped, met, say)).status, 0)
+  t.is((await runEvaluateRuleCommand(shipped, met, say)).status, 0)
 })
 
 test('`rules eval` rejects invalid facts with a readable message and exit status 2', async (t) => {
-  const {output, status} = await evalRule(shipped, {...met, facts: {nationalID: 'x', birthDate: '31/1/2531'}}, say)
+  const {output, status} = await runEvaluateRuleCommand(
+    shipped,
+    {...met, facts: {nationalID: 'x', birthDate: '31/1/2531'}},
+    say,
+  )
   t.deepEqual(output, {
     rule: 'interior/national-id-valid',
     error:
@@ -94,7 +104,7 @@ test('`rules eval` rejects invalid facts with a readable message and exit status
 
 test('`rules eval` returns one result per list element in order, with an error in place of each invalid element', async (t) => {
   const list = [met, {...met, rule: 'interior/nothing'}, breached, 'what', {asOf: met.asOf}, {...met, asOf: undefined}]
-  const {output, status} = await evalRules(shipped, list, say)
+  const {output, status} = await runEvaluateRuleBatchCommand(shipped, list, say)
   t.like(output, [
     {rule: met.rule, outcome: 'met'},
     {rule: 'interior/nothing', error: 'Unknown rule: interior/nothing.'},
@@ -107,7 +117,7 @@ test('`rules eval` returns one result per list element in order, with an error i
 })
 
 test('`rules eval` of a valid list exits with 1 if any rule is breached, and with 0 otherwise', async (t) => {
-  t.is((await evalRules(shipped, [met, breached], say)).status, 1)
-  t.is((await evalRules(shipped, [met], say)).status, 0)
-  t.deepEqual(await evalRules(shipped, [], say), {output: [], status: 0})
+  t.is((await runEvaluateRuleBatchCommand(shipped, [met, breached], say)).status, 1)
+  t.is((await runEvaluateRuleBatchCommand(shipped, [met], say)).status, 0)
+  t.deepEqual(await runEvaluateRuleBatchCommand(shipped, [], say), {output: [], status: 0})
 })

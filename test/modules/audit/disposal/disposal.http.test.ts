@@ -15,12 +15,12 @@ import {
   submitLinkedForm,
   today,
 } from '../../../support/audit/engagement-walk.ts'
-import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {insertTestLedger} from '../../../support/audit/ledgers.ts'
 import {createEngagementInState, workingPaperInput} from '../../../support/audit/working-papers.ts'
 import {submitTortStep} from '../../../support/external-findings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {privacyRootPath} from '../../../support/privacy/disposals.ts'
 import {dumpRowsByTable, findTablesContaining} from '../../../support/privacy/remains.ts'
 import {engagementSampleInput, setUpAssessmentWithAssessor} from '../../../support/quality/assessors.ts'
@@ -99,7 +99,7 @@ test('destroying an audit removes all of its text, including manually deleted re
     const {text} = await who.client.get(path)
     t.regex(text, gone)
     t.is(text.includes('หัวหน้าตรวจสอบ'), who === auditor, 'its history')
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   for (const who of [contact, peer, hr]) t.is((await who.client.get(engagement)).status, 404)
   t.is((await hr.client.get(notice)).status, 404)
@@ -167,7 +167,8 @@ test('a cancelled audit’s retention period starts when its last finding or tor
   const id = await issued({damage: '100'})
   const finding = `/audit/findings/${id}`
   await bring({state: 'cancelled', cancelledOn: '2027-01-15'})
-  const end = (changes: object) => writeFixture(deps, (db) => db.updateTable('finding').set(changes).execute())
+  const end = (changes: object) =>
+    writeFixtureInTransaction(deps, (db) => db.updateTable('finding').set(changes).execute())
   on('2047-01-01')
   t.deepEqual(await offered(), [], 'its finding is open')
   await submitTortStep(t, chief, finding, 'reported', {onDay: '15/1/2570', amount: '100', occurredOn: '1/3/2569'})
@@ -251,7 +252,7 @@ test('an audit cannot be destroyed while another audit uses one of its attachmen
   const files = async () => (await deps.db.selectFrom('file').select('id').execute()).map(({id}) => id)
   await postAndAssertAccepted(t, chief, `${paper}/evidence/sent`, {sent: await files()})
   await bring(closed)
-  await writeFixture(deps, (db) => db.updateTable('engagement').set(closed).execute())
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('engagement').set(closed).execute())
   on(auditRetentionExpiredOn)
   t.deepEqual([await offered(), await destroyed(), (await files()).length], [[later], ['destroyed'], 1])
   t.deepEqual([await offered(), await destroyed(), await files()], [[engagementId], ['destroyed'], []])
@@ -263,7 +264,9 @@ test('a consulting engagement cannot be destroyed while it affects the independe
   const {on, offered} = await setUpAuditDisposals(t, office)
   const audit = await createEngagementInState(deps, unit, agency, 'fieldwork')
   const begun = (startedOn: string) =>
-    writeFixture(deps, (db) => db.updateTable('engagement').set({startedOn}).where('id', '=', audit).execute())
+    writeFixtureInTransaction(deps, (db) =>
+      db.updateTable('engagement').set({startedOn}).where('id', '=', audit).execute(),
+    )
   on(auditRetentionExpiredOn)
   await begun('2028-01-15')
   t.deepEqual(await offered(), [])
@@ -281,7 +284,7 @@ test('the history of a deleted working paper that is not linked to an audit is p
   on(auditRetentionExpiredOn)
   await destroyed()
   t.deepEqual(await findTablesContaining(deps, word), ['event_payload'])
-  await writeFixture(deps, (db) => db.updateTable('engagement').set(closed).execute())
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('engagement').set(closed).execute())
   await destroyed()
   t.deepEqual(await findTablesContaining(deps, word), [])
 })
@@ -290,7 +293,7 @@ test('engagements sampled by an open quality assessment cannot be destroyed, and
   const office = await setUpAssessmentWithAssessor(t)
   const {deps, chief, assessment, sampled, others} = office
   const {on, offered, destroyed} = await setUpAuditDisposals(t, office)
-  await writeFixture(deps, async (db, tx) => {
+  await writeFixtureInTransaction(deps, async (db, tx) => {
     await db.updateTable('engagement').set(closed).execute()
     for (const subjectId of others) tx.record({type: 'audit.engagement.closed', subject: 'Engagement', subjectId})
   })
@@ -303,7 +306,7 @@ test('engagements sampled by an open quality assessment cannot be destroyed, and
     t.is((await chief.client.post(replace, {reason: 'ก'})).status, 409)
   await postAndAssertAccepted(t, chief, sample, engagementSampleInput({size: '7', reason: 'ก', version: '1'}))
   t.is((await readPageJson(chief, sample)).items.length, sampled.length)
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('qualityAssessment').set({completedOn: auditRetentionExpiredOn}).execute(),
   )
   t.deepEqual((await offered()).sort(), sampled.toSorted())

@@ -5,10 +5,10 @@ import {runComplianceCheck} from '#modules/compliance'
 import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
 import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../../support/audit/audit-paper.ts'
 import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
 import {
   type EngagementReadyForReport,
-  engagementReadyForReport,
+  setUpEngagementReadyForReport,
   writeAndSubmitReport,
 } from '../../../support/audit/reports.ts'
 import {enterExistingAuditWork, pastFieldworkStartInput} from '../../../support/moving-in/audit.ts'
@@ -38,7 +38,7 @@ async function movedIn(t: ExecutionContext) {
 
 test('last year’s annual report recorded from paper shows only its scan, and the entry can be corrected and withdrawn', async (t) => {
   const {deps, chief, auditor, post, row} = await movedIn(t)
-  await writeFixture(deps, (db) => db.updateTable('annualAuditPlan').set({fiscalYear: 2569}).execute())
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('annualAuditPlan').set({fiscalYear: 2569}).execute())
   const {provinceId} = await row()
   const published = () =>
     auditResultsLivePage({deps, db: deps.db, provinceId, fiscalYear: 2569, on: '2027-01-25', t: translator('th')})
@@ -121,7 +121,9 @@ test('a report cannot be recorded from paper for an audit that has findings in M
   const {deps, chief, engagement, form, post, row} = await movedIn(t)
   const {id} = await deps.db.selectFrom('finding').select('id').executeTakeFirstOrThrow()
   const tie = (engagementId: string | null) =>
-    writeFixture(deps, (db) => db.updateTable('finding').set({engagementId}).where('id', '=', id).execute())
+    writeFixtureInTransaction(deps, (db) =>
+      db.updateTable('finding').set({engagementId}).where('id', '=', id).execute(),
+    )
   const paper = {...reported, version: String((await row()).version)}
   await tie((await row()).id)
   t.false((await chief.client.get(engagement)).text.includes(form))
@@ -151,7 +153,7 @@ function pen(t: ExecutionContext, office: EngagementReadyForReport) {
 }
 
 test('the record that an audit report was signed on paper can be withdrawn until the report is amended or distributed', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {deps, report, engagement, rowOf, finding, address} = office
   const {post, sign, takeBack} = pen(t, office)
   const first = await writeAndSubmitReport(t, office)
@@ -179,7 +181,7 @@ test('the record that an audit report was signed on paper can be withdrawn until
 })
 
 test('the record that an annual report was signed on paper can be withdrawn, and doing so for an amendment keeps the original report’s date', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {post, sign, takeBack} = pen(t, office)
   const stored = () => office.deps.db.selectFrom('annualAuditReport').selectAll().executeTakeFirst()
   const report = await post(303, '/audit/annual-reports', {year: '2570'})

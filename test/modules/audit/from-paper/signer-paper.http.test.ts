@@ -17,10 +17,10 @@ import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../supp
 import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
 import {editWordingAndAssertAccess} from '../../../support/audit/rewording.ts'
 import {auditorRelativeInput, setUpUnscheduledEngagement} from '../../../support/audit/schedule.ts'
-import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
-import {recordAndEnforceOrder, setRetirementDate} from '../../../support/personnel/leaving.ts'
+import {setUpWorkingPaperOffice} from '../../../support/audit/working-papers.ts'
+import {recordOrderAndPutInForce, setRetirementDate} from '../../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {printedText} from '../../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const today = '15/1/2570'
 const draftMark = /\(ร่าง\)/
@@ -44,7 +44,7 @@ for (const kind of ['declared', 'kin'])
     await postAndAssertAccepted(t, chief, draft, await input())
     t.is((await chief.client.post(draft, await input())).status, 303, 'an unchanged draft can be saved again')
     const {print} = await links()
-    t.regex(await printedText(chief.client, print), /\(ร่าง\).*ให้ผู้ตรวจสอบอื่นทำส่วนนั้น/s)
+    t.regex(await fetchPrintedDocumentText(chief.client, print), /\(ร่าง\).*ให้ผู้ตรวจสอบอื่นทำส่วนนั้น/s)
     t.is((await governor.client.get(print)).status, 404)
     t.is((await assign()).status, 422, 'a draft lifts no bar')
     const assertArchived = await editWordingAndAssertAccess(t, chief, governor, {print, from: disclose})
@@ -52,8 +52,8 @@ for (const kind of ['declared', 'kin'])
     const signed = {...(await input()), disclosureLetter: 'มห 0017.6/40', disclosedOn: today}
     t.is((await chief.client.upload(disclose, signed, [scan])).status, 303)
     await assertArchived()
-    t.regex(await printedText(governor.client, print), /มห 0017\.6\/40/)
-    t.notRegex(await printedText(governor.client, print), draftMark)
+    t.regex(await fetchPrintedDocumentText(governor.client, print), /มห 0017\.6\/40/)
+    t.notRegex(await fetchPrintedDocumentText(governor.client, print), draftMark)
     t.is((await governor.client.get(`${print}?as=scan`)).status, 200)
     t.is((await auditor.client.get(`${print}?as=scan`)).status, 404)
     t.is((await chief.client.post(draft, await input())).status, 409)
@@ -64,19 +64,19 @@ test('a printed finding is marked as a draft until it is issued, and a report th
   const office = await setUpFindingResponses(t)
   const {chief, governor, report} = office
   const finding = await office.add({title: 'ไม่มีทะเบียนคุม'})
-  t.regex(await printedText(chief.client, `${finding}/print`), draftMark)
+  t.regex(await fetchPrintedDocumentText(chief.client, `${finding}/print`), draftMark)
   await office.issued()
-  t.notRegex(await printedText(chief.client, `${finding}/print`), draftMark)
+  t.notRegex(await fetchPrintedDocumentText(chief.client, `${finding}/print`), draftMark)
   await office.bring({responseDueOn: '2027-01-14'})
   await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, returnForRevisionInput)
-  t.regex(await printedText(chief.client, `${report}/print?edition=1`), draftMark)
+  t.regex(await fetchPrintedDocumentText(chief.client, `${report}/print?edition=1`), draftMark)
 })
 
 test('plan, programme and matrix are marked as drafts until they are approved', async (t) => {
   const office = await setUpEngagementWithUsers(t)
   const areMarked = () =>
     Array.fromAsync(['plan', 'programme', 'matrix'], async (name) =>
-      draftMark.test(await printedText(office.people.chief.client, `${office.engagement}/${name}/print`)),
+      draftMark.test(await fetchPrintedDocumentText(office.people.chief.client, `${office.engagement}/${name}/print`)),
     )
   t.deepEqual(await areMarked(), [true, true, true])
   for (const {state, come} of engagementLifecycleStages) {
@@ -87,13 +87,13 @@ test('plan, programme and matrix are marked as drafts until they are approved', 
 })
 
 test('a printed working paper is marked as a draft until it is reviewed, but can also be printed without the mark', async (t) => {
-  const {chief, auditor, paper, sign, review} = await workingPaperOffice(t)
+  const {chief, auditor, paper, sign, review} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
-  t.regex(await printedText(chief.client, `${path}/print`), draftMark)
-  t.notRegex(await printedText(chief.client, `${path}/print?copy=clean`), draftMark)
+  t.regex(await fetchPrintedDocumentText(chief.client, `${path}/print`), draftMark)
+  t.notRegex(await fetchPrintedDocumentText(chief.client, `${path}/print?copy=clean`), draftMark)
   await review(chief, path)
-  t.notRegex(await printedText(chief.client, `${path}/print`), draftMark)
+  t.notRegex(await fetchPrintedDocumentText(chief.client, `${path}/print`), draftMark)
 })
 
 for (const departure of ['retirement', 'transfer'])
@@ -104,7 +104,7 @@ for (const departure of ['retirement', 'transfer'])
     const move = {officialId: chief.caller.actor.officialId ?? '', toUnitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}
     if (departure === 'retirement') await setRetirementDate(deps, chief, '2026-10-01')
     else
-      await recordAndEnforceOrder(
+      await recordOrderAndPutInForce(
         t,
         deps,
         (await staff('hr-head', 'ฝ่ายบุคคล')).client,
@@ -122,7 +122,7 @@ test('the warnings about a plan are printed on its draft and its approval slip, 
   await postAndAssertAccepted(t, chief, `${plan}/items`, planItemInput(office))
   const objections: {text: string}[] = (await readPageJson(chief, `${plan}/proposal`)).against.items
   const arePrinted = async (path: string) => {
-    const printed = await printedText(chief.client, `${path}/print?lang=en`)
+    const printed = await fetchPrintedDocumentText(chief.client, `${path}/print?lang=en`)
     return objections.every(({text}) => printed.includes(text))
   }
   t.true(await arePrinted(plan))
@@ -135,7 +135,7 @@ test('the warnings about a plan are printed on its draft and its approval slip, 
     auditorRelativeInput(agency),
   )
   const [barred] = (await readPageJson(chief, plan)).capacity.warnings
-  t.true((await printedText(governor.client, `${request}/print`)).includes(barred))
+  t.true((await fetchPrintedDocumentText(governor.client, `${request}/print`)).includes(barred))
   await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
   t.false(await arePrinted(plan))
 })
@@ -145,15 +145,15 @@ test('an auditee’s response that arrives after the report was submitted for ap
   const id = await office.issued()
   await office.bring({responseDueOn: '2027-01-14'})
   const print = `${await office.sendsUp()}/print`
-  t.notRegex(await printedText(office.governor.client, print), /ไม่อยู่ในรายงานนี้/)
+  t.notRegex(await fetchPrintedDocumentText(office.governor.client, print), /ไม่อยู่ในรายงานนี้/)
   await office.answers(id, disagreeingResponse)
-  t.regex(await printedText(office.governor.client, print), /ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย.*ใบสำคัญมีครบ/)
+  t.regex(await fetchPrintedDocumentText(office.governor.client, print), /ไม่อยู่ในรายงานนี้: ไม่เห็นด้วย.*ใบสำคัญมีครบ/)
 })
 
 test('the printed notice warns if it has no audit dates, and the printed schedule warns of days after an auditor’s retirement', async (t) => {
   const {deps, chief, auditor, other, engagement, place} = await setUpUnscheduledEngagement(t)
-  const notice = () => printedText(chief.client, `${engagement}/notice/print`)
-  const schedule = () => printedText(chief.client, '/audit/schedule/print?year=2571')
+  const notice = () => fetchPrintedDocumentText(chief.client, `${engagement}/notice/print`)
+  const schedule = () => fetchPrintedDocumentText(chief.client, '/audit/schedule/print?year=2571')
   t.regex(await notice(), /ยังไม่ได้กำหนดวันเข้าตรวจ/)
   await place(other)
   t.notRegex(await notice(), /ยังไม่ได้กำหนดวันเข้าตรวจ/)
@@ -172,7 +172,10 @@ test('a report’s title does not repeat the word "audit" if the engagement’s 
   const id = await office.issued()
   await office.answers(id)
   const request = await office.sendsUp()
-  t.regex(await printedText(chief.client, `${request}/print`), /รายงานผลการตรวจสอบการเบิกจ่าย.*ได้ตรวจสอบการเบิกจ่าย/s)
+  t.regex(
+    await fetchPrintedDocumentText(chief.client, `${request}/print`),
+    /รายงานผลการตรวจสอบการเบิกจ่าย.*ได้ตรวจสอบการเบิกจ่าย/s,
+  )
   const title = 'รายงานผลการตรวจสอบ: ตรวจสอบการเบิกจ่าย'
   await db.updateTable('decision').set({title}).where('id', '=', idFromPath(request)).execute()
   t.is((await engagementReportApproval.draw(db, engagementId))?.title, title)

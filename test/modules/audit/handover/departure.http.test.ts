@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
 import {listTeamMembersFromDate} from '#modules/audit/planning/schedule/slot.store.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import type {Staff} from '../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
@@ -22,16 +22,16 @@ import {
   scheduleSlotInput,
   setUpUnscheduledEngagement,
 } from '../../../support/audit/schedule.ts'
-import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
+import {setUpWorkingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {
   loadModuleResponsibilities,
-  recordAndEnforceOrder,
+  recordOrderAndPutInForce,
   setRetirementDate,
 } from '../../../support/personnel/leaving.ts'
 import {postOfficialCorrection, prefilledValues} from '../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
-const textOf = async (who: Staff, path: string) => (await who.client.get(path)).text
+const textOf = async (who: TestPersonWithClient, path: string) => (await who.client.get(path)).text
 const reassign = /มอบหมายผู้รับงานแทนผู้ตรวจสอบที่พ้นจากหน่วย/
 
 /**
@@ -52,7 +52,7 @@ async function office(t: ExecutionContext) {
     procedureInput({officialId: other, dueOn: '26/11/2570'}),
   )
   const transfer = (effectiveOn: string) =>
-    recordAndEnforceOrder(t, deps, hr, {kind: 'relocate', effectiveOn}, {officialId: other, toUnitId: agency})
+    recordOrderAndPutInForce(t, deps, hr, {kind: 'relocate', effectiveOn}, {officialId: other, toUnitId: agency})
   const rowOf = async (id: string) =>
     (await readPageJson(chief, schedule2571Path)).items.find((row: {id: string}) => row.id === id)
   async function notify(more: Record<string, string> = {}) {
@@ -86,7 +86,7 @@ test('days after an auditor’s transfer date are excluded from scheduled and av
     chief.client.post(`${engagement}/programme/procedures`, procedureInput({officialId: other, dueOn}))
   t.is((await assign('15/11/2570')).status, 422)
   t.is((await assign('14/11/2570')).status, 303)
-  await recordAndEnforceOrder(t, deps, hr, {
+  await recordOrderAndPutInForce(t, deps, hr, {
     kind: 'cancel',
     number: '78',
     correctsOrderId: idFromPath(order),
@@ -191,7 +191,7 @@ async function passedInVain(t: ExecutionContext, wasMember: boolean) {
     fromDay: '15/11/2570',
     successor: 'สาม ใจดี',
   })
-  await recordAndEnforceOrder(t, deps, hr, {
+  await recordOrderAndPutInForce(t, deps, hr, {
     kind: 'cancel',
     number: '78',
     correctsOrderId: idFromPath(order),
@@ -286,7 +286,7 @@ for (const at of [0, 1])
     await staff('auditor', 'ผู้รับมอบ', {officialId: thirdId})
     const hr = (await staff('hr-head', 'ฝ่ายบุคคล')).client
     const effectiveOn = '1/3/2570'
-    const order = await recordAndEnforceOrder(
+    const order = await recordOrderAndPutInForce(
       t,
       deps,
       hr,
@@ -307,7 +307,7 @@ for (const at of [0, 1])
       ['member', member],
     ]
     t.deepEqual(await team(), led(auditors.with(at, thirdId)))
-    await recordAndEnforceOrder(t, deps, hr, {
+    await recordOrderAndPutInForce(t, deps, hr, {
       kind: 'cancel',
       number: '78',
       correctsOrderId: idFromPath(order),
@@ -324,7 +324,7 @@ for (const at of [0, 1])
   })
 
 test('a review note on a departed auditor’s working paper becomes a task for the rest of the team', async (t) => {
-  const {deps, unit, staff, chief, auditor, engagementId, paper} = await workingPaperOffice(t)
+  const {deps, unit, staff, chief, auditor, engagementId, paper} = await setUpWorkingPaperOffice(t)
   const officialId = await insertTestOfficial(deps, unit)
   const third = await staff('auditor', 'ผู้รับมอบ', {officialId})
   await postAndAssertAccepted(t, chief, `/audit/engagements/${engagementId}/team/members`, {

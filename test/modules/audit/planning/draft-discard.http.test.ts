@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import type {Staff} from '../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
 import {
   approveInput,
   idFromPath,
@@ -16,12 +16,17 @@ import {
 const reason = 'ตั้งปีงบประมาณผิด'
 
 /** Returns the HTML of the list page, including the flash message that a form's response set. */
-async function saidOn(who: Staff, list: string, headers: Headers, lang = 'th') {
+async function saidOn(who: TestPersonWithClient, list: string, headers: Headers, lang = 'th') {
   const text = headers.getSetCookie().find((each) => each.startsWith('mukda_said')) ?? ''
   return (await who.client.get(`${list}?lang=${lang}`, {cookie: `${who.cookie}; ${text.split(';')[0]}`})).text
 }
 
-const discarded = async (t: Parameters<typeof postAndAssertAccepted>[0], who: Staff, draft: string, list: string) => {
+const discarded = async (
+  t: Parameters<typeof postAndAssertAccepted>[0],
+  who: TestPersonWithClient,
+  draft: string,
+  list: string,
+) => {
   const {version} = (await readPageJson(who, `${draft}/removal`)).form
   const sent = await who.client.post(`${draft}/removal`, {reason, version: String(version)})
   t.is(sent.status, 303, sent.text)

@@ -6,9 +6,9 @@ import {annualReports} from '#modules/audit/follow-up/annual-report/annual-repor
 import {runComplianceCheck} from '#modules/compliance'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
-import {setUpAuditInFieldwork, writeFixture} from '../../../support/audit/findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
 import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 
 const noted = {kind: 'obstruction', particulars: 'ไม่ส่งเอกสาร', arisesOn: '1/12/2569'}
 
@@ -44,7 +44,7 @@ test('an outside expert’s terms must be approved by the expert’s start date,
   })
   await postAndAssertAccepted(t, chief, `${list}/new`, {...noted, kind: 'expert', settledOn: '2/12/2569'})
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-01-15'), ['breached', 'due'])
-  t.deepEqual(await htmlProblems((await chief.client.get(list)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await chief.client.get(list)).text), [])
   await postAndAssertAccepted(t, chief, (await readPageJson(chief, list)).items[0].mistake, {reason: 'ผิดงาน'})
   t.deepEqual(await evaluateRuleOnDays(deps, rule, '2027-02-01', '2027-02-02'), ['due', 'breached'])
 })
@@ -73,7 +73,7 @@ test('approving an annual plan creates the duties to carry it out and to submit 
   const reported = 'comptroller-general/annual-report-made'
   const {deps, chief, unit, engagement} = await setUpOpenedEngagement(t)
   const put = (changes: Partial<EngagementTable>) =>
-    writeFixture(deps, async (_, tx) =>
+    writeFixtureInTransaction(deps, async (_, tx) =>
       engagements.change(tx, await engagements.locked(tx, idFromPath(engagement), null), changes, 'corrected'),
     )
   t.like(await readStoredRuleResult(deps, chief.client, carriedOut), {
@@ -89,7 +89,7 @@ test('approving an annual plan creates the duties to carry it out and to submit 
   )
 
   const note = (fiscalYear: number) =>
-    writeFixture(deps, (_, tx) =>
+    writeFixtureInTransaction(deps, (_, tx) =>
       annualReports.insert(tx, {unitId: unit, fiscalYear, state: 'noted', notedOn: '2028-11-01'}),
     )
   t.like(await readStoredRuleResult(deps, chief.client, reported), {

@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {fixedDateClock} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {type Staff, setUpAuditOffice} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../support/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -21,7 +21,7 @@ type Panels = {panels: {model: {lines: Line[]}}[]}
 const linesOf = ({panels}: Panels): Line[] => panels.flatMap(({model}) => model.lines)
 
 /** Returns the one compliance result on a page whose sentence or rule title matches `word`. */
-async function told(who: Staff, page: string, word: RegExp): Promise<Line> {
+async function told(who: TestPersonWithClient, page: string, word: RegExp): Promise<Line> {
   const shown = await readPageJson(who, page)
   const lines = linesOf(page.startsWith('/audit/auditors') && shown.units ? shown.units[0] : shown)
   const found = lines.filter(({said, rule}) => word.test(said) || word.test(rule.title))
@@ -38,7 +38,7 @@ async function dawns(deps: Deps, day: string): Promise<void> {
 /** Asserts that the page shows a breach with the expected sentence, and that the link to fix the breach opens. */
 async function isBreached(
   t: ExecutionContext,
-  who: Staff,
+  who: TestPersonWithClient,
   page: string,
   word: RegExp,
   sentence: RegExp,
@@ -55,7 +55,7 @@ async function isBreached(
   if (anchor) t.regex(there.text, new RegExp(`id="${anchor}"`))
 }
 
-const isMet = async (t: ExecutionContext, who: Staff, page: string, word: RegExp): Promise<void> => {
+const isMet = async (t: ExecutionContext, who: TestPersonWithClient, page: string, word: RegExp): Promise<void> => {
   const {outcome, said} = await told(who, page, word)
   t.is(outcome, 'met', said)
 }

@@ -2,7 +2,7 @@ import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
 import {setUpAuditUnitWithDraftPlan} from '../../../support/audit/audit-paper.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {workingPaperOffice} from '../../../support/audit/working-papers.ts'
+import {setUpWorkingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {setUpEmptyInstallation} from '../../../support/new-office.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -43,7 +43,7 @@ test('in a new office, audit forms link to their missing prerequisites before an
 })
 
 test('another auditor in the personnel register is treated as available to review a working paper, even without an active account', async (t) => {
-  const {deps, unit, staff, chief, auditor, paper, sign, review} = await workingPaperOffice(t)
+  const {deps, unit, staff, chief, auditor, paper, sign, review} = await setUpWorkingPaperOffice(t)
   const page = await paper(chief)
   await sign(chief, page)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', auditor.accountId).execute()

@@ -4,9 +4,9 @@ import {todayPage} from '#app/today.page.ts'
 import {anonymousActor, translator} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
-import type {Staff} from '../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {insertTestWorkingPaper, writeFixture} from '../../../support/audit/findings.ts'
+import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {onceOf} from '../../../support/database.ts'
 import {externalFindingInput, readFormVersion, submitTortStep} from '../../../support/external-findings.ts'
@@ -16,7 +16,7 @@ import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 type Group = {id: string; items: {label: string; note: string | null}[]}
 
 /** Lists the user's home page tasks that match `what`, each as its date group, label and record name. */
-const listed = async (who: Staff, what: RegExp): Promise<string[]> =>
+const listed = async (who: TestPersonWithClient, what: RegExp): Promise<string[]> =>
   (await readPageJson(who, '/')).days.flatMap(({id, items}: Group) =>
     items.map(({label, note}) => `${id} ${label}: ${note?.split(' · ')[0]}`).filter((line) => what.test(line)),
   )
@@ -26,7 +26,7 @@ test('an auditor’s procedures are listed as tasks by due date, today’s first
   const procedure = async (subject: string, dueOn: string | null, more: object = {}) => {
     const row = {id: newId(), engagementId, position: 1, subject, purpose: 'ก', what: 'ก', dueOn, version: 1}
     const {officialId} = auditor.caller.actor
-    await writeFixture(deps, (db) =>
+    await writeFixtureInTransaction(deps, (db) =>
       db
         .insertInto('auditProcedure')
         .values({...row, officialId, ...more})
@@ -57,7 +57,7 @@ test('an auditor’s procedures are listed as tasks by due date, today’s first
 
 test('an engagement is a task for its lead until it is closed or cancelled', async (t) => {
   const {auditor, chief, bring} = await setUpAuditedAgency(t)
-  const led = (who: Staff) => listed(who, /ปฏิบัติหน้าที่หัวหน้าคณะ/)
+  const led = (who: TestPersonWithClient) => listed(who, /ปฏิบัติหน้าที่หัวหน้าคณะ/)
   t.deepEqual([await led(chief), await led(auditor)], [['undated ปฏิบัติหน้าที่หัวหน้าคณะผู้ตรวจสอบ: ตรวจสอบการเบิกจ่าย'], []])
   await bring({state: 'response', responseDueOn: '2027-01-20'})
   t.regex((await led(chief)).join(), /^on-2027-01-20/)
@@ -89,7 +89,7 @@ test('an auditee’s objection is a task for the team from the unit head’s con
     officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'}),
   })
   const id = await issued()
-  const came = (who: Staff) => listed(who, /ไม่มีใบสำคัญ/)
+  const came = (who: TestPersonWithClient) => listed(who, /ไม่มีใบสำคัญ/)
   await postAndAssertAccepted(
     t,
     contact,

@@ -5,7 +5,7 @@ import {
   treasuryOfficeName,
 } from '../../../support/committee/assignments.ts'
 import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const link = 'https://meet.example/j/123?pwd=secret'
@@ -44,7 +44,7 @@ test('a meeting can be moved online after the invitation; members see its link, 
 })
 
 test('an invitation can be recorded after the meeting with its actual date, and the Today page prompts for it until then', async (t) => {
-  const {deps, secretary, committeeId} = await committeeWithMembers(t)
+  const {deps, secretary, committeeId} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...called})
   await deps.db.updateTable('meeting').set({heldOn: '2027-01-08'}).execute()
   t.regex((await secretary.get('/')).text, new RegExp(`href="${meeting}/notice"`))

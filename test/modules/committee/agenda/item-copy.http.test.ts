@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Client} from '../../../support/app.ts'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 
 /** The on-screen notice that lists the members who have not returned their numbered copy of a secret document. */
 async function copiesOut(secretary: Client, meeting: string): Promise<{items: {text: string}[]}[]> {
@@ -47,7 +47,7 @@ test('copies of secret documents are numbered, issued to members and due for ret
   t.deepEqual((await vice.client.getJson(meeting)).json().notices, [])
   for (const path of [meeting, secret, `${copies}/returns`])
     for (const lang of ['th', 'en'])
-      t.deepEqual(await htmlProblems((await secretary.get(`${path}?lang=${lang}`)).text), [], path)
+      t.deepEqual(await listHtmlValidationErrors((await secretary.get(`${path}?lang=${lang}`)).text), [], path)
   const last = (await secretary.getJson(`${copies}/returns`)).json().form.list[0].options[0].value
   await postAcceptedForm(t, secretary, `${copies}/returns`, {copyIds: last, returnedOn: '15/1/2570'})
   t.deepEqual(await copiesOut(secretary, meeting), [])

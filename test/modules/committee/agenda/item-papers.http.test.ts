@@ -4,12 +4,12 @@ import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
-  committeeWithMembers,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {buildNamedPdfUpload, isStoredPlain, readRecordTrail} from '../../../support/services/stored-files.ts'
+import {buildNamedPdfUpload, isTextStoredUnencrypted, readRecordTrail} from '../../../support/services/stored-files.ts'
 
 type Paper = {id: string; href: string; name: string; sealed: string | null; by: string}
 
@@ -59,8 +59,8 @@ test('attachments are encrypted when their item becomes secret, and the history 
   t.regex(await wholeHistory(member, item), /สำนวนที่ถอน/)
 
   await postAcceptedForm(t, secretary, `${item}/edit`, agendaItemInput({secrecy: 'secret', version: '1'}))
-  t.false(await isStoredPlain(deps, 'สำนวน'))
-  t.true(await isStoredPlain(deps, 'แนวทาง'), 'the other item is open')
+  t.false(await isTextStoredUnencrypted(deps, 'สำนวน'))
+  t.true(await isTextStoredUnencrypted(deps, 'แนวทาง'), 'the other item is open')
   t.like(await papersOf(member, item), [{href: paper?.href, name: 'สำนวนสอบสวน.pdf', sealed: 'เข้ารหัสไว้'}])
   t.true((await member.get(paper?.href ?? '')).text === large.bytes.toString())
   for (const reader of [member, secretary]) t.notRegex(await wholeHistory(reader, item), /สำนวน/)
@@ -119,7 +119,7 @@ test('a deferred item carries its attachments to the next meeting, and secret on
   t.deepEqual(await namesOf(member, first.href), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'])
   t.like(second.papers, [{name: 'สำนวน.pdf', sealed: 'เข้ารหัสไว้'}])
   t.regex((await member.get(second.papers[0].href)).text, /% สำนวน\.pdf/)
-  t.false(await isStoredPlain(deps, 'สำนวน'))
+  t.false(await isTextStoredUnencrypted(deps, 'สำนวน'))
   t.is((await members[3]?.client.get(second.papers[0].href))?.status, 404, 'it concerns him')
   t.deepEqual(await namesOf(member, open), ['แนวทาง 1.pdf', 'แนวทาง 2.pdf'], 'the earlier meeting keeps its own')
 })
@@ -137,11 +137,11 @@ test('a file attached after its item was deferred is also copied to the next mee
   await postAcceptedForm(t, secretary, `${carried}/edit`, agendaItemInput({part: '3', secrecy: 'secret', version: '1'}))
   await attach(t, secretary, item, 'สำนวน.pdf')
   for (const each of [item, carried]) t.deepEqual(await namesOf(secretary, each), ['แนวทาง.pdf', 'สำนวน.pdf'])
-  t.false(await isStoredPlain(deps, 'สำนวน'))
+  t.false(await isTextStoredUnencrypted(deps, 'สำนวน'))
 })
 
 test('an attachment withdrawn from a carried-over item does not return, and making the item secret encrypts the earlier copies', async (t) => {
-  const {deps, unitId, committeeId, secretary} = await committeeWithMembers(t)
+  const {deps, unitId, committeeId, secretary} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   await attach(
     t,
@@ -160,11 +160,11 @@ test('an attachment withdrawn from a carried-over item does not return, and maki
     [['สำนวนใหม่.pdf', 'นางเลขา ถนัดจด']],
   )
   await postAcceptedForm(t, other, `${last}/edit`, agendaItemInput({part: '3', secrecy: 'secret', version: '1'}))
-  t.false(await isStoredPlain(deps, 'สำนวน'))
+  t.false(await isTextStoredUnencrypted(deps, 'สำนวน'))
 })
 
 test('a corrupt attachment blocks neither carry-over nor encryption, and is reported as not copied', async (t) => {
-  const {deps, committeeId, secretary} = await committeeWithMembers(t)
+  const {deps, committeeId, secretary} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan(committeeId, '20/1/2570'))
   const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
   await attach(t, secretary, item, 'เสีย.pdf', 'ดี.pdf')
@@ -182,7 +182,7 @@ test('a corrupt attachment blocks neither carry-over nor encryption, and is repo
 })
 
 async function offeredOrder(t: ExecutionContext, fields: Record<string, string>) {
-  const {deps, unitId, committeeId, secretary} = await committeeWithMembers(t)
+  const {deps, unitId, committeeId, secretary} = await setUpCommitteeWithMembers(t)
   const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'relocate', subject: 'ย้ายข้าราชการ', effectiveOn: '1/4/2570'}
   const order = await postAcceptedForm(t, hr, '/personnel/orders', head)
@@ -221,5 +221,5 @@ for (const when of ['before', 'after'])
     if (when === 'after') await makeSecret()
     t.regex((await secretary.getJson(item)).json().lead, /ชั้นความลับ ลับ/)
     t.deepEqual(await namesOf(secretary, item), ['บัญชีย้าย.pdf'])
-    t.false(await isStoredPlain(deps, 'บัญชีย้าย'))
+    t.false(await isTextStoredUnencrypted(deps, 'บัญชีย้าย'))
   })

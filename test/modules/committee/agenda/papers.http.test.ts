@@ -3,7 +3,7 @@ import {buildMeetingHeading} from '#modules/committee/meeting/agenda.paper.ts'
 import {wordMediaType} from '#services/documents'
 import type {Client} from '../../../support/app.ts'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
 
 test('the attendance sheet has a signature line for each invited member or their substitute', async (t) => {
@@ -26,7 +26,7 @@ test('the invitation letter is generated for the secretary, and shows its number
   const {secretary, members, meeting} = await setUpMeetingForToday(t, {there: 0, items: []})
   const letter = `${meeting}/invitation`
   const sheet = await secretary.get(letter)
-  t.deepEqual(await htmlProblems(sheet.text), [])
+  t.deepEqual(await listHtmlValidationErrors(sheet.text), [])
   t.regex(sheet.text, /ขอเชิญประชุม อ\.ก\.พ\.จังหวัดมุกดาหาร ครั้งที่ 1\/2570/)
   t.regex(sheet.text, /วันที่ 15 มกราคม พ\.ศ\. 2570 เวลา 09\.30 น\. ณ ห้องประชุมแก้วมุกดา/)
   t.regex(sheet.text, /มห 0017\/ว 12/)
@@ -63,7 +63,7 @@ test('a reader of an item can print its extract from the minutes, which states w
   await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
   t.true((await chair.get(addresses[0] ?? '')).text.includes(secret), 'linked where the resolution stands')
   const sheet = await chair.get(secret)
-  t.deepEqual(await htmlProblems(sheet.text), [])
+  t.deepEqual(await listHtmlValidationErrors(sheet.text), [])
   t.regex(sheet.text, /เห็นชอบตามที่เสนอ/)
   t.regex(sheet.text, /<strong>ลับ<\/strong>/)
   t.regex(sheet.text, /ยังไม่ได้รับรอง/)

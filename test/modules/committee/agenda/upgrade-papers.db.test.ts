@@ -14,7 +14,7 @@ import {
   slowProvinceWideJobNames,
   upgradeTestDatabase,
 } from '../../../support/released.ts'
-import {buildNamedPdfUpload, isStoredPlain} from '../../../support/services/stored-files.ts'
+import {buildNamedPdfUpload, isTextStoredUnencrypted} from '../../../support/services/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */
 async function oldFile(
@@ -91,8 +91,8 @@ test.serial(
     const deps = await upgradeTestDatabase(db, slowProvinceWideJobNames)
     const namesOf = async (id: string) =>
       (await filesOfRecord(db, 'AgendaItem', id)).map((file) => readFileName(deps, file)).sort()
-    t.false(await isStoredPlain(deps, 'ปกปิด'))
-    t.true(await isStoredPlain(deps, 'คำสั่งทั่วไป'))
+    t.false(await isTextStoredUnencrypted(deps, 'ปกปิด'))
+    t.true(await isTextStoredUnencrypted(deps, 'คำสั่งทั่วไป'))
     const offers = await db.selectFrom('agendaOffer').select('secrecy').where('id', '=', offer.id).execute()
     t.deepEqual(offers, [{secrecy: 'secret'}], 'its order became secret after it was offered')
     const ofTorts = await db.selectFrom('file').select('sealed').distinct().where('subject', '=', 'TortStep').execute()

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {
-  isLinkedFromToday,
+  isLinkedFromTodayPage,
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
@@ -24,7 +24,7 @@ test('a unit’s task appears on the Today page of its head and contact, who can
   const path = await give()
   const district = await deps.db.selectFrom('unit').select('id').where('kind', '=', 'district-office').execute()
   const other = await staff('unit-head', 'นายอื่น ไกล', district[0]?.id)
-  t.deepEqual([await isLinkedFromToday(head, path), await isLinkedFromToday(contact, path)], [true, true])
+  t.deepEqual([await isLinkedFromTodayPage(head, path), await isLinkedFromTodayPage(contact, path)], [true, true])
   t.is((await contact.getJson(path)).json().resolution.text, 'เห็นชอบแผนจำหน่ายพัสดุ')
   t.is((await contact.get(item)).status, 404)
   t.regex((await secretary.getJson(path)).json().reach.text, /นางคลัง มั่นคง, นายประสาน งานดี/)
@@ -37,7 +37,7 @@ test('a unit’s task appears on the Today page of its head and contact, who can
   t.is((await contact.upload(`${path}/answer`, done, {...pdf, bytes: sampleFileBytes.exe})).status, 422)
   t.is((await contact.upload(`${path}/answer`, done, pdf)).status, 303)
   t.is((await head.post(`${path}/answer`, done)).status, 409, 'he did not see that answer')
-  t.false(await isLinkedFromToday(head, path))
+  t.false(await isLinkedFromTodayPage(head, path))
   t.is((await head.getJson('/assignments')).json().items[0].href, path)
   const [file] = (await secretary.getJson(path)).json().files
   for (const reader of [head, secretary, members[0]?.client]) t.is((await reader?.get(file.href))?.status, 200)
@@ -49,7 +49,7 @@ test('a unit’s task appears on the Today page of its head and contact, who can
     wrongScans: file.id,
     version: '2',
   })
-  t.true(await isLinkedFromToday(contact, path))
+  t.true(await isLinkedFromTodayPage(contact, path))
   t.like((await secretary.getJson(path)).json(), {files: [], answer: {text: 'ยังเหลือ 5 รายการ'}})
   const letter = {doneOn: '15/1/2570', outcome: 'แจ้งผลเป็นหนังสือ', paperNumber: 'มห 0003/9', version: '3'}
   await postAcceptedForm(t, secretary, path.replace('/assignments', '/resolutions'), letter)
@@ -71,7 +71,7 @@ test('a task assigned to a name that matches no official or unit has no assignee
     reason: 'ระบุตัว',
     version: '1',
   })
-  t.true(await isLinkedFromToday(official, path))
+  t.true(await isLinkedFromTodayPage(official, path))
   t.is((await official.upload(`${path}/answer`, {...done, version: '2'}, pdf)).status, 303)
   await postAcceptedForm(t, secretary, toTaskCorrectionPath(path), {
     ...resolutionTaskInput,
@@ -100,8 +100,8 @@ test('a unit’s task from a secret agenda item is shown to the unit head but no
   const {head, contact, give} = await setUpMeetingWithResolution(t, {secrecy: 'secret', title: 'พัสดุสูญหาย'})
   const path = await give()
   t.is((await contact.get(path)).status, 404)
-  t.false(await isLinkedFromToday(contact, path))
-  t.true(await isLinkedFromToday(head, path))
+  t.false(await isLinkedFromTodayPage(contact, path))
+  t.true(await isLinkedFromTodayPage(head, path))
   t.false((await head.get('/')).text.includes(resolutionTaskInput.what))
   const {text} = await head.get(path)
   t.true(text.includes(resolutionTaskInput.what))
@@ -184,7 +184,7 @@ test('a project oversight letter becomes a task for its addressee and an item on
   await postAcceptedForm(t, secretary, `${project}/advice`, {...letter, dueOn: '12/1/2570'})
   const latest = async () => (await secretary.getJson(project)).json().letters[0]
   const {id, href: path} = await latest()
-  for (const reader of [head, contact, secretary]) t.true(await isLinkedFromToday(reader, path))
+  for (const reader of [head, contact, secretary]) t.true(await isLinkedFromTodayPage(reader, path))
   t.is((await governor.get(path)).status, 404)
   t.is((await head.get(project)).status, 404)
   const next = await plan()
@@ -201,7 +201,7 @@ test('a project oversight letter becomes a task for its addressee and an item on
   await postAcceptedForm(t, secretary, `${answer}/withdrawal`, {reason: 'ตอบผิดเรื่อง', version: '3'})
   t.is((await secretary.post(`${answer}/withdrawal`, {reason: 'อีกครั้ง', version: '4'})).status, 409)
   t.is((await head.get(file.href)).status, 404)
-  t.true(await isLinkedFromToday(head, path))
+  t.true(await isLinkedFromTodayPage(head, path))
   await postAcceptedForm(t, secretary, answer, {answeredOn: '14/1/2570', answer: 'ตอบเป็นหนังสือ', version: '4'})
   t.is((await head.post(`${path}/answer`, {answer: 'แก้เอง', version: '5'})).status, 409)
 

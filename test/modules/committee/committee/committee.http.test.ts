@@ -3,7 +3,7 @@ import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {insertTestCommittee, insertTestMember} from '../../../support/committee/committees.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {insertExampleUnits} from '../../../support/personnel/province.ts'
@@ -254,7 +254,7 @@ test('every committee page and form is valid HTML in both languages, for every t
     for (const lang of ['th', 'en']) {
       const {status, text} = await secretary.get(`${page}${page.includes('?') ? '&' : '?'}lang=${lang}`)
       t.is(status, 200, page)
-      t.deepEqual(await htmlProblems(text), [], `${page} ${lang}`)
+      t.deepEqual(await listHtmlValidationErrors(text), [], `${page} ${lang}`)
     }
 })
 

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
-import {isLinkedFromToday, setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
+import {isLinkedFromTodayPage, setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
 import {insertTestMember} from '../../../support/committee/committees.ts'
 import {clientForAccountId, createTestPerson} from '../../../support/people.ts'
 import {runJobsOrFail} from '../../../support/performance/appraisals.ts'
@@ -101,9 +101,9 @@ test('when the assignee of a secret task leaves the service, the task appears on
   const {from, to, keeper, secretary, give, leave, kind, opens} = await officeWithLeaver(t, {secrecy: 'secret'})
   const task = await give({who: from.name})
   const list = '/resolutions/tasks'
-  t.deepEqual([await opens(task), await isLinkedFromToday(secretary, list)], [200, false])
+  t.deepEqual([await opens(task), await isLinkedFromTodayPage(secretary, list)], [200, false])
   await leave(from.officialId, '15/1/2570')
-  t.deepEqual([await opens(task), await isLinkedFromToday(secretary, list)], [404, true])
+  t.deepEqual([await opens(task), await isLinkedFromTodayPage(secretary, list)], [404, true])
   t.false((await secretary.getJson('/')).text.includes(from.name), 'Today does not quote a secret task')
   t.like((await secretary.getJson(list)).json().items, [{hasOwner: false}])
   const {of, pass} = await kind('committee', 'resolutionTask', keeper)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {committeeWithMembers} from '../../../support/committee/meetings.ts'
+import {setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
@@ -8,7 +8,10 @@ import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'
 
 test('the member import matches names in the appointment order to officials, and needs a position number if two officials share a name', async (t) => {
-  const {deps, unitId, secretary, nobody, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
+  const {deps, unitId, secretary, nobody, committeeId} = await setUpCommitteeWithMembers(t, {
+    kind: 'screening',
+    members: 0,
+  })
   const chair = await insertTestOfficial(deps, unitId, {title: 'นางสาว', firstName: 'วราภรณ์', surname: 'ปากดี'})
   const married = await insertTestOfficial(deps, unitId, {title: 'นาง', firstName: 'มาลี'})
   await deps.db.updateTable('official').set({formerNames: 'มาลี รักไทย'}).where('id', '=', married).execute()
@@ -40,7 +43,7 @@ test('the member import matches names in the appointment order to officials, and
 })
 
 test('the import preview says that a secretary who is not a member has no vote', async (t) => {
-  const {secretary, committeeId} = await committeeWithMembers(t, {members: 0})
+  const {secretary, committeeId} = await setUpCommitteeWithMembers(t, {members: 0})
   const {html} = await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, [
     headings,
     'หัวหน้าสำนักงานจังหวัด,อนุกรรมการและเลขานุการ',
@@ -49,7 +52,7 @@ test('the import preview says that a secretary who is not a member has no vote',
 })
 
 test('an imported vice-chair becomes an ordinary member if the committee type has no vice-chair, and the preview says so', async (t) => {
-  const {secretary, committeeId} = await committeeWithMembers(t, {kind: 'screening', members: 0})
+  const {secretary, committeeId} = await setUpCommitteeWithMembers(t, {kind: 'screening', members: 0})
   const lines = [headings, 'หัวหน้าสำนักงานจังหวัด,รองประธานกรรมการ']
   t.like(await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, lines), {
     taken: 1,

@@ -1,15 +1,18 @@
 import test from 'ava'
 import {
   agendaItemInput,
-  committeeWithMembers,
   postAcceptedForm,
   seatTestMember,
+  setUpCommitteeWithMembers,
 } from '../../../support/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 test('in an ordinary committee the member-secretary signs and votes, and the vice-chair presides for a recused chair', async (t) => {
-  const {deps, unitId, committeeId, nobody, members} = await committeeWithMembers(t, {kind: 'ordinary', members: 2})
+  const {deps, unitId, committeeId, nobody, members} = await setUpCommitteeWithMembers(t, {
+    kind: 'ordinary',
+    members: 2,
+  })
   const name = 'นางสุดา จดไว'
   const account = await createTestPerson(deps, {roles: ['committee-secretary'], unitId, name})
   const own = await seatTestMember(deps, nobody, {committeeId, unitId, name, capacity: 'member-secretary'}, account)
@@ -41,7 +44,7 @@ test('in an ordinary committee the member-secretary signs and votes, and the vic
 })
 
 test('the chair, but not an ordinary member, can edit an agenda item that concerns the member who is also the committee’s secretary', async (t) => {
-  const {deps, unitId, committeeId, nobody, secretary, members} = await committeeWithMembers(t, {
+  const {deps, unitId, committeeId, nobody, secretary, members} = await setUpCommitteeWithMembers(t, {
     kind: 'ordinary',
     members: 2,
   })
@@ -59,7 +62,7 @@ test('the chair, but not an ordinary member, can edit an agenda item that concer
 })
 
 test('an ordinary committee’s seats are imported from the seat titles used in an appointment order', async (t) => {
-  const {deps, secretary, committeeId} = await committeeWithMembers(t, {kind: 'ordinary', members: 0})
+  const {deps, secretary, committeeId} = await setUpCommitteeWithMembers(t, {kind: 'ordinary', members: 0})
   const preview = await uploadAndPreview(secretary, `/committees/${committeeId}/members/import`, [
     'ชื่อ-สกุล,ตำแหน่งในคณะ',
     'นายหนึ่ง ใจดี,รองประธานกรรมการ',

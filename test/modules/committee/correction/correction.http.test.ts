@@ -7,7 +7,7 @@ import {
   postAcceptedForm,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
@@ -38,7 +38,7 @@ test('a meeting’s record can be corrected with a reason, even after the minute
     .executeTakeFirstOrThrow()
   const real = {opened: '๐๗:๓๐', ended: '08.15 น.', reason: 'บันทึกย้อนหลัง', version: String(seen)}
   const form = await secretary.get(record)
-  t.deepEqual(await htmlProblems(form.text), [])
+  t.deepEqual(await listHtmlValidationErrors(form.text), [])
   t.regex(
     extractErrorText((await secretary.post(record, {...real, came, ended: '07:00'})).text),
     /เวลาเลิกประชุมต้องอยู่หลังเวลาเริ่มประชุม/,
@@ -63,7 +63,7 @@ test('a meeting’s record can be corrected with a reason, even after the minute
     .where('part', '=', 4)
     .executeTakeFirstOrThrow()
   const counted = {way: 'show', for: '2', against: '3', text: 'เห็นชอบให้ย้าย', version: String(version)}
-  t.deepEqual(await htmlProblems((await secretary.get(correction)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await secretary.get(correction)).text), [])
   t.regex(
     extractErrorText((await secretary.post(correction, {...counted, for: '9', reason: 'นับผิด'})).text),
     /คะแนน|เสียง/,

@@ -2,8 +2,8 @@ import test from 'ava'
 import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
-  committeeWithMembers,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
@@ -46,7 +46,7 @@ test('withdrawing a mistaken appointment removes access and leaves no vacancy, a
 })
 
 test('a mistaken successor, end of seat and committee closure can each be undone', async (t) => {
-  const {secretary, members, committeeId} = await committeeWithMembers(t, {members: 1})
+  const {secretary, members, committeeId} = await setUpCommitteeWithMembers(t, {members: 1})
   const path = `/committees/${committeeId}`
   const chair = members[0]!
   const own = `${path}/members/${chair.id}`
@@ -136,7 +136,7 @@ test('a decided item and a comment on it can be corrected until the minutes are 
 })
 
 test('a site visit and a letter that were recorded on the wrong project can be removed, provided that the letter is removed first', async (t) => {
-  const {deps, secretary, members, committeeId} = await committeeWithMembers(t, {kind: 'good-governance'})
+  const {deps, secretary, members, committeeId} = await setUpCommitteeWithMembers(t, {kind: 'good-governance'})
   const choose = (name: string) =>
     postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, {fiscalYear: '2570', name, agency: 'แขวง'})
   const project = await choose('ถนน')

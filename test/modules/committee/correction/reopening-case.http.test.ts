@@ -1,10 +1,10 @@
 import test from 'ava'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
 
 test('a disciplinary case that was mistakenly recorded as deferred or merely acknowledged can be reopened and given a resolution', async (t) => {
-  const {reported, meeting, secretary} = await subcommitteeOffice(t)
+  const {reported, meeting, secretary} = await setUpSubcommitteeOffice(t)
   const {take, page} = await reported()
   await take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   const first = await meeting()

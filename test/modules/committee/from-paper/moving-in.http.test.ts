@@ -1,12 +1,12 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {committeeWithMembers} from '../../../support/committee/meetings.ts'
-import {enterExistingCommittee, membersTable} from '../../../support/moving-in/committee.ts'
+import {setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {committeeMembersCsv, enterExistingCommittee} from '../../../support/moving-in/committee.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 test('an existing committee can be entered with its members, last meeting and next meeting without causing a breach', async (t) => {
-  const {deps, unitId, secretary} = await committeeWithMembers(t, {members: 0, today: '2027-01-25'})
+  const {deps, unitId, secretary} = await setUpCommitteeWithMembers(t, {members: 0, today: '2027-01-25'})
   const officialId = await insertTestOfficial(deps, unitId, {firstName: 'สำรอง', surname: 'มั่นคง'})
   const {committee} = await enterExistingCommittee(t, secretary, unitId)
   t.is((await secretary.getJson(committee)).json().members.length, 8)
@@ -19,9 +19,9 @@ test('an existing committee can be entered with its members, last meeting and ne
 })
 
 test('a member import with invalid rows adds no one and reports each invalid row', async (t) => {
-  const {deps, unitId, secretary, members} = await committeeWithMembers(t, {members: 1})
+  const {deps, unitId, secretary, members} = await setUpCommitteeWithMembers(t, {members: 1})
   const path = `/committees/${await insertTestCommittee(deps, unitId)}`
-  const wrong = `${membersTable.replace('กฎหมาย', 'ดนตรี')}นายซ้ำ สองที่,ประธาน,,\n`
+  const wrong = `${committeeMembersCsv.replace('กฎหมาย', 'ดนตรี')}นายซ้ำ สองที่,ประธาน,,\n`
   const file = {field: 'file', name: 'กรรมการ.csv', bytes: Buffer.from(wrong)}
   const {text} = await secretary.upload(`${path}/members/import`, {}, file)
   t.regex(text, /แถว 4 ด้านที่เชี่ยวชาญ/)

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {verifyTrail} from '#services/seals'
-import {committeeWithMembers, extractErrorText, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {extractErrorText, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
@@ -20,7 +20,7 @@ const minutes = {
 const reason = 'พิมพ์ผิด'
 
 async function office(t: ExecutionContext) {
-  const made = await committeeWithMembers(t, {members: 3})
+  const made = await setUpCommitteeWithMembers(t, {members: 3})
   const {deps, secretary, committeeId} = made
   const scan = {field: 'scans', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf}
   const record = (fields = {}) => secretary.upload('/meetings/from-paper', {committeeId, ...minutes, ...fields}, scan)
@@ -49,7 +49,7 @@ test('a past meeting can be entered from its paper minutes, and is treated as th
   t.regex(text, /หลักเกณฑ์การย้าย/)
   t.notRegex(text, /withdrawal/)
   for (const path of [past, '/meetings/from-paper', (await page(past)).agenda[3].items[0].href])
-    t.deepEqual(await htmlProblems((await secretary.get(path)).text), [])
+    t.deepEqual(await listHtmlValidationErrors((await secretary.get(path)).text), [])
   t.like((await page('/resolutions?q=สำรวจ')).items, [{resolvedOn: '2027-01-08', meeting: '3/2570'}])
   t.like((await page('/resolutions/tasks')).items, [{who: 'สำนักงานจังหวัด', dueOn: '2027-02-28'}])
   const next = await plan()

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {printedText} from '../../../support/services/wording.ts'
+import {postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 test('a draft invitation warns its signer only if it is too late to give members the required advance notice', async (t) => {
-  const {secretary, committeeId} = await committeeWithMembers(t, {})
+  const {secretary, committeeId} = await setUpCommitteeWithMembers(t, {})
   async function invitationFor(heldOn: string) {
     const meeting = await postAcceptedForm(t, secretary, '/meetings', {
       committeeId,
@@ -11,7 +11,7 @@ test('a draft invitation warns its signer only if it is too late to give members
       startsAt: '09:30',
       place: 'ห้องประชุม',
     })
-    return printedText(secretary, `${meeting}/invitation`)
+    return fetchPrintedDocumentText(secretary, `${meeting}/invitation`)
   }
   t.regex(await invitationFor('15/1/2570'), /พ้นกำหนดส่งหนังสือเชิญแล้ว/)
   t.notRegex(await invitationFor('15/2/2570'), /พ้นกำหนดส่งหนังสือเชิญแล้ว/)

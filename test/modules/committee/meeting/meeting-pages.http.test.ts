@@ -1,7 +1,7 @@
 import test from 'ava'
 import {wordMediaType} from '#services/documents'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {countQueries} from '../../../support/queries.ts'
 
 test('every page and form of a meeting is valid HTML in both languages, before, during and after it', async (t) => {
@@ -25,7 +25,7 @@ test('every page and form of a meeting is valid HTML in both languages, before, 
       for (const lang of ['th', 'en']) {
         const {status, text} = await client.get(`${page}${page.includes('?') ? '&' : '?'}lang=${lang}`)
         t.is(status, 200, page)
-        t.deepEqual(await htmlProblems(text), [], `${page} ${lang}`)
+        t.deepEqual(await listHtmlValidationErrors(text), [], `${page} ${lang}`)
       }
   }
   await look(secretary, [

@@ -1,16 +1,16 @@
 import test from 'ava'
 import {
   agendaItemInput,
-  committeeWithMembers,
   extractErrorText,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
 const planned = {startsAt: '09.30', place: 'ห้องประชุมแก้วมุกดา', number: ''}
 
 test('a secretary plans a meeting, builds its agenda and invites the members, who reply', async (t) => {
-  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const {committeeId, secretary, members} = await setUpCommitteeWithMembers(t)
   const wrong = await secretary.post('/meetings', {committeeId, heldOn: '1/1/2570', startsAt: '25:00'})
   t.is(wrong.status, 422)
   t.regex(extractErrorText(wrong.text), /09:30/)
@@ -52,7 +52,7 @@ test('a secretary plans a meeting, builds its agenda and invites the members, wh
 })
 
 test('a notice sent less than three days before the meeting shows its due date and requires a reason for urgency', async (t) => {
-  const {committeeId, secretary} = await committeeWithMembers(t)
+  const {committeeId, secretary} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '17/1/2570'})
   const notice = {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'}
   const late = await secretary.post(`${meeting}/notice`, notice)
@@ -62,7 +62,7 @@ test('a notice sent less than three days before the meeting shows its due date a
 })
 
 test('members see agenda changes made after the notice, including an item’s former title', async (t) => {
-  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const {committeeId, secretary, members} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title: 'ชื่อเดิม'}))
   await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
@@ -77,7 +77,7 @@ test('members see agenda changes made after the notice, including an item’s fo
 })
 
 test('a member who is a party to an item cannot see the item or its attachments', async (t) => {
-  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const {committeeId, secretary, members} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   const item = await postAcceptedForm(
     t,
@@ -100,7 +100,7 @@ test('a member who is a party to an item cannot see the item or its attachments'
 })
 
 test('an item offers only the possible up and down moves, and none when it is alone in its agenda part', async (t) => {
-  const {committeeId, secretary} = await committeeWithMembers(t)
+  const {committeeId, secretary} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   for (const title of ['หนึ่ง', 'สอง', 'สาม'])
     await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title}))
@@ -113,7 +113,7 @@ test('an item offers only the possible up and down moves, and none when it is al
 })
 
 test('postponing a meeting after the invitation issues a new notice, keeps the agenda and clears the members’ replies', async (t) => {
-  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const {committeeId, secretary, members} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {...planned, committeeId, heldOn: '25/1/2570'})
   const item = await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
   t.is((await secretary.get(`${meeting}/postponement`)).status, 409, 'nobody was called yet')

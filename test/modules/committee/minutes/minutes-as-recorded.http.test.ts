@@ -1,6 +1,6 @@
 import test from 'ava'
 import {motionText, setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput, committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 
 const decision = 'ไม่อนุมัติให้ย้ายนายดำ และให้ทบทวน'
@@ -147,7 +147,7 @@ test('minutes that were sent with an earlier release’s wording are not reworde
 })
 
 test('a meeting is numbered within the year of its date', async (t) => {
-  const {secretary, committeeId} = await committeeWithMembers(t, {today: '2026-12-10'})
+  const {secretary, committeeId} = await setUpCommitteeWithMembers(t, {today: '2026-12-10'})
   const second = await postAcceptedForm(t, secretary, '/meetings', {
     committeeId,
     ...plan,

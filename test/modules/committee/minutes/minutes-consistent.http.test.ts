@@ -8,7 +8,7 @@ import {
 import {agendaItemInput} from '../../../support/committee/meetings.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {startTestMailServer} from '../../../support/services/smtp.ts'
-import {printedText} from '../../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const lost = {way: 'show', for: '2', against: '4', text: motionText}
 const plan = {heldOn: '15/1/2570', startsAt: '13:30', place: 'ห้อง 1'}
@@ -50,9 +50,9 @@ test('a vote that no longer matches the attendance is flagged, and must be corre
   await post(path, record)
   t.regex((await secretary.post(`${meeting}/minutes/sending`, {})).text, /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
   t.true((await html(`${meeting}/minutes`)).includes(`${meeting}/proceedings#item-${item?.slice(-26)}`))
-  t.regex(await printedText(secretary, `${meeting}/minutes/print`), /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
+  t.regex(await fetchPrintedDocumentText(secretary, `${meeting}/minutes/print`), /4\.1 ไม่ตรงกับรายชื่อผู้มาประชุม/)
   await edit(`${item}/vote`, vote)
-  t.notRegex(await printedText(secretary, `${meeting}/minutes/print`), /ไม่ตรงกับรายชื่อผู้มาประชุม/)
+  t.notRegex(await fetchPrintedDocumentText(secretary, `${meeting}/minutes/print`), /ไม่ตรงกับรายชื่อผู้มาประชุม/)
   await post(`${meeting}/minutes/sending`)
   t.like(await facts(), {present: 5, votesFor: 3, votesAgainst: 2})
 })

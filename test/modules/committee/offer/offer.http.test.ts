@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import {setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {committeeWithMembers, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {insertTestAgreement, insertTestIndicator} from '../../../support/performance/agreement-rows.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
@@ -40,7 +40,7 @@ test('an overdue finding can be proposed to a committee, which sees only what wa
   const make = panelIn((await auditor.client.getJson(page)).json())?.make ?? ''
   const form = await auditor.client.get(make)
   t.regex(form.text, /value="[0-9A-Z]{26}" checked/, 'the finding he came from is ticked')
-  t.deepEqual(await htmlProblems(form.text), [])
+  t.deepEqual(await listHtmlValidationErrors(form.text), [])
   await postAcceptedForm(t, auditor.client, '/meetings/offers', {
     subject: 'Finding',
     ids: finding,
@@ -62,7 +62,7 @@ test('an overdue finding can be proposed to a committee, which sees only what wa
     heldOn: '20/4/2570',
   })
   t.regex((await secretary.client.get(meeting)).text, /มี 1 เรื่องรอบรรจุในระเบียบวาระ/)
-  t.deepEqual(await htmlProblems((await secretary.client.get('/meetings/offers')).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await secretary.client.get('/meetings/offers')).text), [])
   const meetingId = meeting.split('/').at(-1) ?? ''
   const item = await postAcceptedForm(t, secretary.client, offer.place, {meetingId, part: '4', version: '1'})
   t.regex((await secretary.client.get(item)).text, /ค้างนาน/)
@@ -93,7 +93,7 @@ test('a rejected agenda proposal shows the secretary’s reason, and the propose
 })
 
 test('putting a draft order on an agenda recuses the members named in it, and the order’s page shows the resolution', async (t) => {
-  const {deps, unitId, committeeId, secretary, members} = await committeeWithMembers(t)
+  const {deps, unitId, committeeId, secretary, members} = await setUpCommitteeWithMembers(t)
   const officialId = await insertTestOfficial(deps, unitId, {title: 'นาย', firstName: 'ปิติ', surname: 'ยินดี'})
   const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const head = {kind: 'salary', subject: 'เลื่อนเงินเดือน', effectiveOn: '1/4/2570', cites: '', delegationCited: 'yes'}
@@ -127,7 +127,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   t.like(read?.items[0], {text: 'เห็นชอบให้ออกคำสั่ง', badge: {label: 'ผ่าน'}})
 
   const citation = await hr.get(read?.cite ?? '')
-  t.deepEqual(await htmlProblems(citation.text), [])
+  t.deepEqual(await listHtmlValidationErrors(citation.text), [])
   const {id: resolutionId} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const {version} = await deps.db.selectFrom('personnelOrder').select('version').executeTakeFirstOrThrow()
   const unknown = {resolutionId: committeeId, version: String(version)}
@@ -147,7 +147,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
 })
 
 test('HR can propose an office’s performance agreement to a committee, but never an individual’s', async (t) => {
-  const {deps, unitId, committeeId, secretary} = await committeeWithMembers(t)
+  const {deps, unitId, committeeId, secretary} = await setUpCommitteeWithMembers(t)
   const hr = secretary.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)
   const agreement = await insertTestAgreement(deps, unitId, {state: 'draft'})
   await insertTestIndicator(deps, agreement, {number: 1})
@@ -156,7 +156,7 @@ test('HR can propose an office’s performance agreement to a committee, but nev
   const page = `/agreements/${agreement}`
   const make = panelIn((await hr.getJson(page)).json())?.make ?? ''
   const form = await hr.get(make)
-  t.deepEqual(await htmlProblems(form.text), [])
+  t.deepEqual(await listHtmlValidationErrors(form.text), [])
   t.true(form.text.includes(agreement))
   t.false(form.text.includes(own))
   t.is((await hr.post('/meetings/offers', {subject: 'Agreement', ids: own, committeeId})).status, 422)

@@ -2,7 +2,7 @@ import test from 'ava'
 import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {isTextOnTodayPage, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
 const news = 'ดูผลของเรื่องที่ท่านเสนอ'
@@ -32,7 +32,7 @@ test('a member who proposes an item is notified that it was added to the agenda,
   await postAcceptedForm(t, secretary, second.refuse, {reason: 'ไม่มีงบประมาณ', version: '1'})
   t.is((await piti.client.get(item)).status, 404, 'it concerns him')
   t.like(await listed(mali.client, path), [{reason: 'ไม่มีงบประมาณ'}, {state: 'placed', item: {href: item}}])
-  t.deepEqual(await htmlProblems((await mali.client.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await mali.client.get(path)).text), [])
   t.is((await mali.client.post(`${path}/${first.id}/withdrawal`, {})).status, 409)
   t.is((await piti.client.post(`${path}/${first.id}/acknowledgement`, {})).status, 404)
   for (const {id} of [first, second]) {

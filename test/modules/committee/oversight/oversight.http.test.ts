@@ -2,12 +2,12 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {assignedLetterPath} from '#modules/committee/assignment/assignment.ts'
 import {verifyTrail} from '#services/seals'
-import {committeeWithMembers, extractErrorText, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {extractErrorText, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../../support/services/form-wording.ts'
-import {printedText} from '../../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const road = {
   fiscalYear: '2570',
@@ -20,7 +20,7 @@ const road = {
 
 /** Sets up a Good Governance Committee that has selected one project for oversight. */
 async function overseers(t: ExecutionContext) {
-  const office = await committeeWithMembers(t, {kind: 'good-governance'})
+  const office = await setUpCommitteeWithMembers(t, {kind: 'good-governance'})
   const plan = `/committees/${office.committeeId}/oversight`
   return {...office, plan, project: await postAcceptedForm(t, office.secretary, plan, road)}
 }
@@ -86,7 +86,7 @@ test('editing a project or visit requires its latest version, and the history ke
 })
 
 test('other committee types have no project oversight, and a closed committee’s oversight is read-only', async (t) => {
-  const other = await committeeWithMembers(t, {})
+  const other = await setUpCommitteeWithMembers(t, {})
   const path = `/committees/${other.committeeId}`
   t.is((await other.secretary.get(`${path}/oversight`)).status, 404)
   t.is((await other.secretary.post(`${path}/oversight`, road)).status, 404)
@@ -215,7 +215,7 @@ test('every page and form of the oversight is valid HTML in both languages', asy
     for (const address of [...ofPlan, ...ofProject, ...ofVisit, ...ofLetter]) {
       const page = await secretary.get(`${address}?lang=${lang}`)
       t.is(page.status, 200, address)
-      t.deepEqual(await htmlProblems(page.text), [], `${address} ${lang}`)
+      t.deepEqual(await listHtmlValidationErrors(page.text), [], `${address} ${lang}`)
     }
 })
 
@@ -254,10 +254,10 @@ test('a draft oversight letter can be reworded and printed, and is treated as se
     answerForm: (await secretary.get(`${edit}/answer`)).status,
   })
   t.deepEqual(await progress(), {duty: 'due', isTask: true, isReported: false, isAssigned: false, answerForm: 404})
-  t.deepEqual(await htmlProblems((await secretary.get(project)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await secretary.get(project)).text), [])
   const editor = await addSentenceViaWordingEditor(t, edit, secretary, members[2]?.client ?? secretary)
   t.regex(
-    await printedText(secretary, print),
+    await fetchPrintedDocumentText(secretary, print),
     /\(ร่าง\).*เรียน ผู้ว่าราชการ.*12 มกราคม.*พบการละเลย.*15 กุมภาพันธ์.*นายสมชาย ใจดี/s,
   )
   t.is((await governor.get(print)).status, 404)
@@ -269,15 +269,15 @@ test('a draft oversight letter can be reworded and printed, and is treated as se
     303,
   )
   t.deepEqual(await progress(), {duty: 'met', isTask: false, isReported: true, isAssigned: true, answerForm: 200})
-  const issued = await printedText(secretary, print)
+  const issued = await fetchPrintedDocumentText(secretary, print)
   t.regex(issued, /ที่ มห 0017\/47.*14 มกราคม 2570/s)
   t.regex(issued, addedWordingSentencePattern)
   t.is((await secretary.get(`${print}?as=scan`)).status, 200)
   t.is((await secretary.get(editor)).status, 409)
   t.is((await secretary.post(edit, {...notice, version: '2'})).status, 422)
   await postAcceptedForm(t, secretary, edit, {...signed, letter: 'มห 0017/48', version: '2'})
-  t.regex(await printedText(secretary, print), /มห 0017\/48/)
-  t.is(await printedText(secretary, `${print}?edition=1`), issued)
+  t.regex(await fetchPrintedDocumentText(secretary, print), /มห 0017\/48/)
+  t.is(await fetchPrintedDocumentText(secretary, `${print}?edition=1`), issued)
 })
 
 test('a recommendation letter entered after it was signed is archived with the `afterwards` flag, and a letter without an archived copy cannot be printed', async (t) => {
@@ -285,7 +285,7 @@ test('a recommendation letter entered after it was signed is archived with the `
   const advice = {addressee: 'agency', letter: 'มห 0017/45', sentOn: '13/1/2570', text: 'เร่งรัดงานไหล่ทาง'}
   await postAcceptedForm(t, secretary, `${project}/advice`, advice)
   const [{print}] = (await secretary.getJson(project)).json().letters
-  t.regex(await printedText(secretary, print), /ข้อเสนอแนะจากการสอดส่องโครงการปรับปรุงถนน.*เร่งรัดงานไหล่ทาง/s)
+  t.regex(await fetchPrintedDocumentText(secretary, print), /ข้อเสนอแนะจากการสอดส่องโครงการปรับปรุงถนน.*เร่งรัดงานไหล่ทาง/s)
   t.deepEqual(await deps.db.selectFrom('issuedPaper').select('afterwards').execute(), [{afterwards: 1}])
   const unarchivedId = newId()
   await deps.db.updateTable('oversightLetter').set({id: unarchivedId}).execute()

@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {signedOriginalPath} from '#services/documents'
 import {setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const agency = 'แขวงทางหลวงชนบทมุกดาหาร'
@@ -42,7 +42,7 @@ test('the signer’s changes are shown wherever a recommendation letter is quote
   t.deepEqual(await caveats(), [true, true, true, true])
   await postAcceptedForm(t, secretary, draft.edit, {...signed, letter: 'มห 0017/46', version: '2'})
   t.deepEqual(await caveats(), [true, true, true, true])
-  for (const page of (await quotations()).slice(0, 2)) t.deepEqual(await htmlProblems(page), [])
+  for (const page of (await quotations()).slice(0, 2)) t.deepEqual(await listHtmlValidationErrors(page), [])
 })
 
 test('users who can read a task from a recommendation letter can open the sent letter and its scan, but not a draft or a letter to someone else', async (t) => {

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {committeeWithMembers, type Member, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {type Member, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const photo = {field: 'pictures', name: 'ป้าย.png', bytes: sampleFileBytes.png}
 
 async function visited(t: ExecutionContext) {
-  const office = await committeeWithMembers(t, {kind: 'good-governance'})
+  const office = await setUpCommitteeWithMembers(t, {kind: 'good-governance'})
   const {secretary, committeeId} = office
   const road = {fiscalYear: '2570', name: 'ถนนเลียบโขง', agency: 'แขวงทางหลวง'}
   const project = await postAcceptedForm(t, secretary, `/committees/${committeeId}/oversight`, road)

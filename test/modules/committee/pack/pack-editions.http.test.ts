@@ -6,9 +6,9 @@ import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
-  committeeWithMembers,
   postAcceptedForm,
   seatTestMember,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {attachItemEnclosures, secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
@@ -84,7 +84,7 @@ test('postponing a meeting changes only the cover of its document pack, and repr
 })
 
 test('a draft pack is renumbered on every change, but page numbers are fixed as soon as the invitation is sent', async (t) => {
-  const {deps, secretary, committeeId} = await committeeWithMembers(t)
+  const {deps, secretary, committeeId} = await setUpCommitteeWithMembers(t)
   const meeting = await postAcceptedForm(t, secretary, '/meetings', {committeeId, ...plan})
   const labels = async () => (await read(secretary, `${meeting}/pack.pdf`)).labels
   await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput())
@@ -165,7 +165,7 @@ test('an upgrade assigns page numbers to the packs of meetings that were already
 
 for (const isSecret of [false, true])
   test(`the scan of paper minutes ${isSecret ? 'that contain secret matters is left out of' : 'without secret matters is included in'} the next meeting’s document pack`, async (t) => {
-    const {secretary, members, committeeId} = await committeeWithMembers(t)
+    const {secretary, members, committeeId} = await setUpCommitteeWithMembers(t)
     const paper = {
       committeeId,
       number: '3',

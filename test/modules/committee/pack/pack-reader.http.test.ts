@@ -5,8 +5,8 @@ import {parseEnteredPageNumber} from '../../../../src/modules/committee/agenda/p
 import type {Client} from '../../../support/app.ts'
 import {
   agendaItemInput,
-  committeeWithMembers,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 import {secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
@@ -175,7 +175,7 @@ test('the file name of a secret download contains only its number, classificatio
 })
 
 test('the pack viewer starts at the first agenda item with content, and says so if an item has no proposal to consider', async (t) => {
-  const {secretary, committeeId, members} = await committeeWithMembers(t, {members: 4})
+  const {secretary, committeeId, members} = await setUpCommitteeWithMembers(t, {members: 4})
   const {client} = members[1]!
   const plan = {committeeId, heldOn: '25/1/2570', startsAt: '09:30', place: 'ห้องประชุม'}
   const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)

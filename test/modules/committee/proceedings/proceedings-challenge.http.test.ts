@@ -4,16 +4,16 @@ import {agendaItemInput} from '../../../support/committee/meetings.ts'
 import {
   absentFromItemInput,
   createProceedingsFormActions,
+  extractIdFromPathEnd,
   proceedingsRowInput,
   readProceedingsDefaults,
   setUpUnrecordedPastMeeting,
-  trailingId,
 } from '../../../support/committee/proceedings.ts'
 
 const ballot = (item: string | undefined, member: {id: string} | undefined, votes: string, index = 0) => ({
-  [`challenged-${trailingId(item ?? '')}-${index}`]: member?.id ?? '',
-  [`challengeGround-${trailingId(item ?? '')}-${index}`]: member ? 'kin' : '',
-  [`keepVotesFor-${trailingId(item ?? '')}-${index}`]: votes,
+  [`challenged-${extractIdFromPathEnd(item ?? '')}-${index}`]: member?.id ?? '',
+  [`challengeGround-${extractIdFromPathEnd(item ?? '')}-${index}`]: member ? 'kin' : '',
+  [`keepVotesFor-${extractIdFromPathEnd(item ?? '')}-${index}`]: votes,
 })
 
 test('a secret ballot that let a member stay despite a challenge to their impartiality can be recorded, corrected and removed after the meeting', async (t) => {

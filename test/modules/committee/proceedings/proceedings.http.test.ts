@@ -4,12 +4,12 @@ import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meet
 import {
   absentFromItemInput,
   createProceedingsFormActions,
+  extractIdFromPathEnd,
   proceedingsRowInput,
   readProceedingsDefaults,
   setUpUnrecordedPastMeeting,
-  trailingId,
 } from '../../../support/committee/proceedings.ts'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 
 const nextMeeting = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
 const errorsIn = (html: string) => [...html.matchAll(/<li><a href="#f-([a-zA-Z]+)/g)].map(([, name]) => name)
@@ -192,7 +192,7 @@ test('a draft gets a conflict instead of overwriting a later change, and can be 
   const {secretary, meeting, items, plain, post, edit, submit, record} = await setUpUnrecordedPastMeeting(t)
   await record(plain)
   await post(`${meeting}/proceedings/draft`, {...(await readProceedingsDefaults(secretary, meeting)), ended: '12.00'})
-  await edit(`${meeting}/minutes/items/${trailingId(items[0] ?? '')}`, {discussion: 'ข้อความของเพื่อนร่วมงาน'})
+  await edit(`${meeting}/minutes/items/${extractIdFromPathEnd(items[0] ?? '')}`, {discussion: 'ข้อความของเพื่อนร่วมงาน'})
   const answer = await submit({})
   t.is(answer.status, 409)
   t.regex(answer.text, /ข้อความของเพื่อนร่วมงาน/)
@@ -206,7 +206,10 @@ test('a long text field omitted from the submission keeps its value, and a forgo
   await record({...plain, ...proceedingsRowInput(items[0], {discussion: 'คงไว้'})})
   t.is((await secretary.post(`${meeting}/items`, agendaItemInput({part: '5'}))).status, 409)
   await post(`${meeting}/items`, agendaItemInput({part: '5', from: 'proceedings'}))
-  const {[`discussion-${trailingId(items[0] ?? '')}`]: _, ...shown} = await readProceedingsDefaults(secretary, meeting)
+  const {[`discussion-${extractIdFromPathEnd(items[0] ?? '')}`]: _, ...shown} = await readProceedingsDefaults(
+    secretary,
+    meeting,
+  )
   await post(`${meeting}/proceedings`, {
     ...shown,
     ...proceedingsRowInput((await read(meeting)).agenda[4].items[0].href, {outcome: 'resolved'}),
@@ -251,7 +254,7 @@ test('an agenda item that concerns the secretary is hidden from the secretary, a
 })
 
 test('a resolution entered in the proceedings form after the meeting can be used to resolve the disciplinary case on that agenda item', async (t) => {
-  const {reported, meeting, secretary} = await subcommitteeOffice(t)
+  const {reported, meeting, secretary} = await setUpSubcommitteeOffice(t)
   const {take, page} = await reported()
   await take('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   const held = await meeting()
@@ -289,7 +292,7 @@ test('using the live meeting page after the meeting date does not put the order 
   await member('arrivals', 3)
   await post(`${items[0]}/closing`, {as: 'noted'})
   for (const step of ['ending', 'minutes']) await post(`${meeting}/${step}`)
-  await edit(`${meeting}/minutes/items/${trailingId(items[1] ?? '')}`, {discussion: 'หารือแล้ว'})
+  await edit(`${meeting}/minutes/items/${extractIdFromPathEnd(items[1] ?? '')}`, {discussion: 'หารือแล้ว'})
   const {course, present, parts} = await minutes()
   t.notRegex(course.join(), /ตามลำดับ/)
   t.notRegex(present.join(), /ห้องประชุม/)

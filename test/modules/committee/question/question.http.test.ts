@@ -3,7 +3,7 @@ import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {isTextOnTodayPage, readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 
 const toAnswer = 'ตอบข้อซักถามของกรรมการ'
 const toRead = 'อ่านคำตอบข้อซักถามของท่าน'
@@ -34,7 +34,7 @@ test('a question appears on the secretary’s Today page, and the answer stays o
     [await isTextOnTodayPage(mali.client, toRead), await isTextOnTodayPage(piti.client, toRead)],
     [true, false],
   )
-  t.deepEqual(await htmlProblems((await mali.client.get(item)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await mali.client.get(item)).text), [])
   t.is((await mali.client.post(`${question}/withdrawal`, {})).status, 409)
   t.is((await piti.client.post(`${question}/acknowledgement`, {version: '2'})).status, 403)
   await postAcceptedForm(t, mali.client, `${question}/acknowledgement`, {version: '2'})

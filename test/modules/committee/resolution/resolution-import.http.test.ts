@@ -1,9 +1,9 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {
-  committeeWithMembers,
   extractErrorText,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
@@ -66,7 +66,7 @@ test('an import with invalid rows records nothing and reports each invalid row',
 })
 
 test('the member and resolution import forms offer an example workbook to the secretary', async (t) => {
-  const {secretary, members, committeeId} = await committeeWithMembers(t, {members: 1})
+  const {secretary, members, committeeId} = await setUpCommitteeWithMembers(t, {members: 1})
   for (const what of ['members', 'resolutions']) {
     const path = `/committees/${committeeId}/${what}/import`
     t.true((await secretary.get(path)).text.includes(`${path}/example.xlsx`))

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {
   agendaItemInput,
-  committeeWithMembers,
   extractErrorText,
   postAcceptedForm,
+  setUpCommitteeWithMembers,
   setUpMeetingForToday,
 } from '../../../support/committee/meetings.ts'
 
@@ -179,7 +179,7 @@ test('a meeting without a quorum fails and is reconvened with a quorum of one th
 })
 
 test('attachments of a meeting cancelled before its invitation become readable once the next meeting’s invitation is sent, except to members whom the item concerns', async (t) => {
-  const {committeeId, secretary, members} = await committeeWithMembers(t)
+  const {committeeId, secretary, members} = await setUpCommitteeWithMembers(t)
   const plan = {committeeId, startsAt: '09:30', place: 'ที่เดิม'}
   const draft = await postAcceptedForm(t, secretary, '/meetings', {...plan, heldOn: '1/2/2570'})
   const item = await postAcceptedForm(t, secretary, `${draft}/items`, agendaItemInput({parties: 'ปิติ ยินดี'}))

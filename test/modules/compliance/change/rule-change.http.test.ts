@@ -4,28 +4,33 @@ import {fromBufferPromise} from 'yauzl'
 import {modules} from '#app/modules.ts'
 import {transact} from '#core'
 import {readOneRule, requireCatalogueRule, runRuleCases} from '#core/rules/engine'
-import {calculateBreachForecast, loadRuleDeadlines, refreshOfficeLaw, runComplianceCheck} from '#modules/compliance'
+import {
+  calculateBreachForecast,
+  loadRuleDeadlines,
+  refreshOfficeRuleChanges,
+  runComplianceCheck,
+} from '#modules/compliance'
 import {rolesResponsibleForRules} from '#modules/compliance/abilities.ts'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {applyRuleChanges} from '#modules/compliance/change/apply.ts'
 import {reopenRuleChange} from '#modules/compliance/change/change.actions.ts'
 import {allowedParameterRange, isInRange, latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
 import {
-  buildRuleFromPattern,
+  buildRuleFromTemplate,
   isDateBasedRuleTemplate,
   listDateFacts,
   listFactsForRuleTemplate,
   listRuleScopeOptions,
   ruleTemplateKinds,
-  subjectSupportsPattern,
+  subjectSupportsRuleTemplate,
 } from '#modules/compliance/change/patterns.ts'
 import {buildRulesZip} from '#modules/compliance/change/rule-files.ts'
-import {beginCheck} from '#modules/compliance/check.ts'
+import {prepareComplianceCheck} from '#modules/compliance/check.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
 import {extractErrorText} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
 import {absenceRuleId, absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertProvinceOrAgency} from '../support.ts'
@@ -60,9 +65,9 @@ quick(test)(
       versions: [{from: '2027-01-14'}, {to: '2027-01-13'}],
     })
     for (const path of [change, absenceRulePath, changes])
-      t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+      t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
     const another = {...deps, officeLaw: {changes: [], today: ''}}
-    await refreshOfficeLaw(another)
+    await refreshOfficeRuleChanges(another)
     const {number} = await loadRuleDeadlines(another, deps.db, {}, {days: {rule: absenceRuleId, name: 'days'}})
     t.deepEqual([number('days', '2027-01-13'), number('days', '2027-01-14')], [15, 7])
   },
@@ -110,7 +115,7 @@ test('invalid values, a second open change and an overlap are rejected; a draft 
   await approve(revocation)
   t.is(await outcome(), 'breached')
   t.is((await model(end)).badge.label, 'เพิกถอนแล้ว')
-  const {caller} = await beginCheck(deps, {})
+  const {caller} = await prepareComplianceCheck(deps, {})
   const reopen = (path: string) => transact(deps, caller, (tx) => reopenRuleChange(tx, path.slice(-26)))
   t.like(await t.throwsAsync(reopen(end)), {kind: 'conflict'})
   await reopen(revocation)
@@ -135,7 +140,7 @@ test('a rule confirmed against its legal source leaves the review list until its
   t.is(await why(), 'due')
   await approve(await save(`${path}/confirmation`, {clause: 'ข้อใหม่', fromDay: '1/3/2570'}, auditor), auditor)
   t.is((await model(path)).citation.clause, 'ข้อทดสอบ')
-  await refreshOfficeLaw(depsWithToday(deps, '2027-03-01'))
+  await refreshOfficeRuleChanges(depsWithToday(deps, '2027-03-01'))
   t.is((await model(path)).citation.clause, 'ข้อใหม่')
   deps.officeLaw.changes = deps.officeLaw.changes.map((change) => ({
     ...change,
@@ -252,7 +257,7 @@ test('another province can import exported rule files, and errors name their loc
 test('every rule template produces a valid rule for every record field that can be chosen in it', async (t) => {
   const {file} = requireCatalogueRule(shipped, absenceRuleId)
   for (const subject of shipped.subjects.values())
-    for (const pattern of ruleTemplateKinds.filter((each) => subjectSupportsPattern(subject, each)))
+    for (const pattern of ruleTemplateKinds.filter((each) => subjectSupportsRuleTemplate(subject, each)))
       for (const [at, [fact]] of listFactsForRuleTemplate(subject, pattern).entries()) {
         const since = pattern === 'every' ? null : (listDateFacts(subject).find(([name]) => name !== fact)?.[0] ?? null)
         const examples = ['met', 'breached'].map((key, fails) =>
@@ -261,7 +266,7 @@ test('every rule template produces a valid rule for every record field that can 
             : {key, value: (pattern === 'at-most') === Boolean(fails) ? 9 : 0},
         )
         const only = listRuleScopeOptions(subject)[at]?.key ?? null
-        const {cases, ...meaning} = buildRuleFromPattern(pattern, subject, {
+        const {cases, ...meaning} = buildRuleFromTemplate(pattern, subject, {
           fact,
           since,
           limit: 3,
@@ -359,7 +364,7 @@ test('an earlier result keeps the citation that was in force on its date', async
     .executeTakeFirstOrThrow()
   const page = async () => (await hr.get(`/compliance/results/${id}`)).text
   t.notRegex(await page(), /แหล่งอ้างอิงในขณะนั้น:|ข้อใหม่/)
-  await refreshOfficeLaw(depsWithToday(deps, '2027-02-01'))
+  await refreshOfficeRuleChanges(depsWithToday(deps, '2027-02-01'))
   const {instrument, clause} = requireCatalogueRule(shipped, absenceRuleId).citation
   t.true((await page()).includes(`แหล่งอ้างอิงในขณะนั้น: ${instrument} ${clause}`))
   t.regex(await page(), /ข้อใหม่/)

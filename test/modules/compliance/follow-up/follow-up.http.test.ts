@@ -9,8 +9,8 @@ import {setUpAuditInFieldwork} from '../../../support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {htmlProblems} from '../../../support/html.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
 import {callerForTestAccount, createTestPerson} from '../../../support/people.ts'
 import {confirmAsSecondPerson} from '../../../support/personnel/comparison.ts'
@@ -49,7 +49,7 @@ const fromPaper = (who: Client, path: string, more = {}) =>
   )
 
 async function office(t: ExecutionContext) {
-  const people = await docketOffice(t)
+  const people = await setUpComplaintCaseOffice(t)
   const {deps, accused: official} = people
   async function resultOf(subjectId: string, ruleId = retirement) {
     await runComplianceCheck(deps)
@@ -164,7 +164,7 @@ test('a breach with an approved exception is labelled as excepted until the exce
   t.like(await read(governor, path), {outcome: 'breached', exceptedUntil: grounds.untilOn})
   for (const page of [path, '/compliance/results', `/personnel/officials/${official.officialId}`])
     t.regex((await governor.get(page)).text, /ยกเว้นถึง 15 ก.พ. 2570/)
-  t.deepEqual(await htmlProblems((await head.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await head.get(path)).text), [])
   t.true((await governor.get('/')).text.includes(`href="${register}"`))
   t.false(await isOnToday(officer, path))
   t.is(await excepted((await serve(t, depsWithToday(deps, '2027-02-15'))).as(head.cookie)), 1)

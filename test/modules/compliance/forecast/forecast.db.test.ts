@@ -5,12 +5,12 @@ import type {RuleSubject} from '#core/rules'
 import {newId} from '#lib'
 import {calculateBreachForecast, runComplianceCheck} from '#modules/compliance'
 import {listRulesOfSubject} from '#modules/compliance/catalogue.ts'
-import {beginCheck} from '#modules/compliance/check.ts'
+import {prepareComplianceCheck} from '#modules/compliance/check.ts'
 import {loadFactsForCheck} from '#modules/compliance/check-steps.ts'
 import {evaluateRecords} from '#modules/compliance/evaluate-records.ts'
 import {listVisibleForecast} from '#modules/compliance/forecast/forecast.page.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
-import {loadFutureFactSpans, predictBreaches} from '#modules/compliance/forecast/predict-breaches.ts'
+import {predictBreaches, predictRecordFactsByPeriod} from '#modules/compliance/forecast/predict-breaches.ts'
 import {buildResultViewContext} from '#modules/compliance/result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '#modules/compliance/rule-subject.ts'
 import {leftServiceStatus} from '#modules/personnel/official/official-status.ts'
@@ -20,7 +20,7 @@ import {addDays} from '#thai'
 import {testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {absenceRuleId, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from '../support.ts'
 
@@ -31,7 +31,7 @@ const keyOf = (row: {subjectId: string; ruleId: string}) => `${row.subjectId} ${
 once(
   'for any rule and any change of facts, the forecast gives the first date on which a daily check finds a breach',
   async (t) => {
-    const open = await beginCheck(await testDeps(t), {})
+    const open = await prepareComplianceCheck(await testDeps(t), {})
     const horizon = 40
     const subjects = open.subjects.map((ruleSubject) => ({
       ruleSubject,
@@ -183,11 +183,11 @@ once(
     const {agencyId} = await deps.db.selectFrom('engagement').select('agencyId').executeTakeFirstOrThrow()
     await deps.db.updateTable('engagement').set({agencyId}).execute()
     await deps.db.updateTable('officialPosting').set({unitId: agencyId}).execute()
-    const check = await beginCheck(deps, {asOf: day(-10)})
+    const check = await prepareComplianceCheck(deps, {asOf: day(-10)})
     const which = {after: null, limit: 30}
     for (const ruleSubject of check.subjects) {
       const turns = (await ruleSubject.turningDays?.(deps.db, check.asOf, null)) ?? []
-      const {spans, through} = await loadFutureFactSpans(check, ruleSubject, which, day(10), turns)
+      const {spans, through} = await predictRecordFactsByPeriod(check, ruleSubject, which, day(10), turns)
       for (const on of [-7, -3, 2, 8, 9].map(day)) {
         const records = await loadFactsForCheck({deps, asOf: on, on}, deps, ruleSubject, which)
         const ahead = spans.flatMap((own) => own.findLast(({from}) => from <= on)?.record ?? [])
@@ -243,7 +243,7 @@ test('a forecast breach is shown with its remedy to permitted readers, and disap
     units: [{count: 1}],
   })
   t.regex(page.items[0].remedy, /ดำเนินการทางวินัย/)
-  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
   const totals = ['until=19/1/2570', 'until=2027-01-20', 'q=หายไป', 'q=อื่น', `unit=${province}`].map(
     (query) => `${path}?${query}`,
   )

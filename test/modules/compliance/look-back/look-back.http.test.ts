@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from '../support.ts'
 
@@ -35,7 +35,7 @@ test('the look-back page compares a past date’s results as stored at the time 
     [still, 'breached', 'breached'],
     [late, null, 'breached'],
   ])
-  t.deepEqual(await htmlProblems((await hr.get(`${path}?day=2027-01-10`)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(`${path}?day=2027-01-10`)).text), [])
   t.like(await model(`${path}?day=2027-01-09`), {hasThen: false, hasNow: false})
   const stranger = await as({roles: ['unit-head'], unitId: await insertProvinceOrAgency(deps, 'อื่น', province)})
   t.deepEqual(await shown('', stranger), [])

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Rule} from '#core/rules'
 import {deleteResultsOfRecords, runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
-import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
+import {loadOfficeWideStatementFigures} from '#modules/compliance/statement/figures.ts'
 import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
 import {runJobs} from '#services/jobs'
 import {documentToPlainText, extractDocumentHtml} from '../../../documents/text.ts'
@@ -16,8 +16,8 @@ import {
 } from '../../../support/committee/meetings.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {htmlProblems} from '../../../support/html.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {downloadWorkbookAsCsv} from '../../../support/traces.ts'
 import {changeOfficial, depsWithToday} from '../support.ts'
@@ -34,7 +34,7 @@ const wordText = async (who: Client, path: string) =>
 
 /** An office in which the probation of one official of the treasury was not evaluated in time. */
 async function office(t: ExecutionContext) {
-  const people = await docketOffice(t)
+  const people = await setUpComplaintCaseOffice(t)
   const {deps, accused, head, governor} = people
   await changeOfficial(deps, accused.officialId, {onProbationSince: '2026-06-01', probationEvaluations: 0})
   await runComplianceCheck(deps)
@@ -120,7 +120,7 @@ test('a signed compliance statement keeps its text and figures, lists difference
     `${second}?lang=en`,
   ]) {
     const page = await head.get(path)
-    t.deepEqual([page.status, await htmlProblems(page.text)], [200, []], path)
+    t.deepEqual([page.status, await listHtmlValidationErrors(page.text)], [200, []], path)
   }
   t.is(await decide(await propose(second)), 303)
   t.like(await read(head, `${year}/statement/print`), {editionName: 'ฉบับที่ 2', total: {breached: 2}})
@@ -281,7 +281,7 @@ test('a long absence and its disciplinary case count only in the secret annex', 
 
 test('the statement proposes the failing units as responsible for each breached rule, and an order to perform the duty only if it is still undone', async (t) => {
   const {deps} = await office(t)
-  const figures = await readOfficeFigures(deps, deps.db, 2570)
+  const figures = await loadOfficeWideStatementFigures(deps, deps.db, 2570)
   const tally = {ruleId: probation, isPractice: false, isExcepted: false, isPersonal: false, count: 1}
   figures.tallies = [
     {...tally, status: 'late', isOlder: false, unit: 'Treasury'},
@@ -299,7 +299,7 @@ test('the statement lists rules that the software enforces apart from other rule
     enforced: {th: 'ระบบคำนวณ', en: 'Computed'},
   })
   async function partsWithRule() {
-    const report = buildRuleReport(await readOfficeFigures({...deps, modules}, deps.db, 2570), {}, 'en')
+    const report = buildRuleReport(await loadOfficeWideStatementFigures({...deps, modules}, deps.db, 2570), {}, 'en')
     return Object.entries(report).flatMap(([part, lines]) => (lines.some(({id}) => id === retirement) ? part : []))
   }
   t.deepEqual(await partsWithRule(), ['enforced'])
@@ -309,7 +309,7 @@ test('the statement lists rules that the software enforces apart from other rule
 
 test('a personnel order’s compliance results are included in the statement only while the order is signed and not secret', async (t) => {
   const {deps, hr, official} = await setUpPersonnelOrderOffice(t)
-  const tallies = async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies
+  const tallies = async () => (await loadOfficeWideStatementFigures(deps, deps.db, 2570)).tallies
   await runComplianceCheck(deps)
   const before = await tallies()
   const promotion = {
@@ -338,7 +338,7 @@ async function figuresAfterMeeting(t: ExecutionContext, kind: string) {
   await postAcceptedForm(t, secretary, `${items[0]}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
   await postAcceptedForm(t, secretary, `${meeting}/ending`)
   await runComplianceCheck(deps)
-  return {deps, tallies: async () => (await readOfficeFigures(deps, deps.db, 2570)).tallies}
+  return {deps, tallies: async () => (await loadOfficeWideStatementFigures(deps, deps.db, 2570)).tallies}
 }
 
 test('the figures of the statement do not reveal that a meeting had secret matters', async (t) => {

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {isSecretResult} from '#modules/compliance/follow-up/record.store.ts'
-import {readOfficeFigures} from '#modules/compliance/statement/figures.ts'
+import {loadOfficeWideStatementFigures} from '#modules/compliance/statement/figures.ts'
 import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
 import {nonSecretResultCondition} from '#modules/compliance/statement/secrecy.store.ts'
 import {sumStatementTotals} from '#modules/compliance/statement/statement.ts'
@@ -26,10 +26,10 @@ async function example(t: ExecutionContext) {
 test('the statement for a year without any activity counts no results as met, even if no compliance check ran during that year', async (t) => {
   const later = depsWithToday((await example(t)).deps, '2028-10-05')
   await runComplianceCheck(later, {full: true})
-  const idle = sumStatementTotals(await readOfficeFigures(later, later.db, 2571), translator('th'))
+  const idle = sumStatementTotals(await loadOfficeWideStatementFigures(later, later.db, 2571), translator('th'))
   t.like(idle.total, {met: 0, due: 0})
   t.true(idle.total.breached > 0 && idle.olderOpen.breached > 0)
-  const busy = await readOfficeFigures(later, later.db, 2570)
+  const busy = await loadOfficeWideStatementFigures(later, later.db, 2570)
   t.true(sumStatementTotals(busy, translator('th')).total.met > 100)
   for (const {id, checked, met, late, open, past, excepted, undecided} of buildRuleReport(busy, {}, 'th').judged)
     t.is(met + late + open + past + excepted + undecided, checked, id)
@@ -106,7 +106,9 @@ test('a year that ends without a risk plan is a breach, and confirming a rule la
   const later = depsWithToday(deps, '2028-10-05')
   await runComplianceCheck(later)
   const lineOf = async (id: string) =>
-    buildRuleReport(await readOfficeFigures(later, later.db, 2571), {}, 'th').judged.find((line) => line.id === id)
+    buildRuleReport(await loadOfficeWideStatementFigures(later, later.db, 2571), {}, 'th').judged.find(
+      (line) => line.id === id,
+    )
   t.like(await lineOf('comptroller-general/risk-plan-yearly'), {breached: 1, missed: 0})
 
   const ruleId = 'anti-corruption/gift-policy-yearly'

@@ -7,12 +7,12 @@ import {insertTestCommittee, insertTestMember} from '../../../support/committee/
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {buildNamedPdfUpload, isStoredPlain} from '../../../support/services/stored-files.ts'
+import {buildNamedPdfUpload, isTextStoredUnencrypted} from '../../../support/services/stored-files.ts'
 
 const visit = {visitedOn: '12/1/2570', place: 'สะพานห้วยบังอี่', visitors: 'นายก้อง\nนางแก้ว', found: 'คอสะพานทรุด <b>'}
 const picture = {field: 'files', name: 'สะพาน.png', bytes: sampleFileBytes.png}
@@ -35,13 +35,13 @@ test('a site visit is recorded with pictures, corrected and printed, and a stale
   const {deps, officer, governor, contact, matter} = await setUpDamrongthamCentre(t)
   const {address: path, page, put} = await matter()
   const add = `${path}/visits/new`
-  t.deepEqual(await htmlProblems((await officer.get(add)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await officer.get(add)).text), [])
   const wrong = await officer.postJson(add, {...visit, visitedOn: '3/1/2570', coordinates: '104.7, 16.5', found: ''})
   t.deepEqual(Object.keys(wrong.json().error.fields).sort(), ['coordinates', 'found', 'visitedOn'])
   t.is((await governor.post(add, visit)).status, 403)
   t.is((await officer.upload(add, {...visit, coordinates: '16.5, 104.7'}, picture)).status, 303)
   const [{edit = '', print = '', pictures: [shown] = []} = {}] = visitsIn(await page())
-  t.deepEqual(await htmlProblems((await officer.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await officer.get(path)).text), [])
   t.deepEqual([(await governor.get(shown?.src ?? '')).status, (await contact.get(shown?.src ?? '')).status], [200, 404])
   const word = await fetch(`${officer.url}${print}?as=word`, {headers: {cookie: officer.cookie ?? ''}})
   t.regex(await readWordXml(new Uint8Array(await word.arrayBuffer())), /16\.500000[\s\S]*คอสะพานทรุด[\s\S]*png/)
@@ -154,10 +154,10 @@ for (const form of ['concern', 'handover'])
   test(`an agenda item and its attachments become secret when its matter’s ${form} form is submitted`, async (t) => {
     const {deps, officer, secretary, place, address: path} = await offered(t)
     await secretary.upload(`${await place()}/papers`, {}, buildNamedPdfUpload('สำนวน.pdf'))
-    t.true(await isStoredPlain(deps, 'สำนวน'))
+    t.true(await isTextStoredUnencrypted(deps, 'สำนวน'))
     const fields = {named: 'governor', category: 'corruption', against: 'ผู้ว่าฯ', version: '1'}
     await postAcceptedForm(t, officer, `${path}/${form}`, fields)
-    t.false(await isStoredPlain(deps, 'สำนวน'))
+    t.false(await isTextStoredUnencrypted(deps, 'สำนวน'))
     t.deepEqual(await deps.db.selectFrom('agendaItem').select('secrecy').execute(), [{secrecy: 'secret'}])
   })
 

@@ -9,7 +9,7 @@ import {addDays} from '#thai'
 import type {Client} from '../../../support/app.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
 import {complaintInput, namedComplainantInput} from '../../../support/integrity/complaints.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 
 const accusation = {
   ...namedPetitionerInput,
@@ -20,7 +20,7 @@ const handing = {category: 'corruption', against: 'ปลัดอำเภอ'}
 const toCentre = {kind: 'sent-on', details: {to: 'ศูนย์ดำรงธรรม', route: 'service'}} as const
 
 async function bothGroups(t: ExecutionContext) {
-  const hr = await docketOffice(t)
+  const hr = await setUpComplaintCaseOffice(t)
   const {deps, bySystem} = hr
   const clerk = await hr.colleague('ศูนย์ ใจดี', ['centre-officer'])
   const lastDocket = () => deps.db.selectFrom('docket').selectAll().orderBy('id', 'desc').executeTakeFirstOrThrow()

@@ -7,7 +7,7 @@ import {
   submitAndConfirm,
 } from '../../../support/damrongtham/centre-corrections.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
-import {jpeg, maker} from '../../../support/files-with-metadata.ts'
+import {buildJpegWithMetadata, metadataAuthorName} from '../../../support/files-with-metadata.ts'
 import {quick} from '../../../support/marks.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {startTestMailServer} from '../../../support/services/smtp.ts'
@@ -20,7 +20,7 @@ async function withPhoto(t: ExecutionContext, entry: Partial<NewMatter> = {}) {
     await office.officer.upload(`${to.address}/noting`, {words: name}, {field: 'files', name, bytes})
     return (await to.page()).notes[0].files[0].id
   }
-  const chosen = {fileIds: await attach('สะพานของบัวลา.jpg', jpeg()), filesChecked: 'yes'}
+  const chosen = {fileIds: await attach('สะพานของบัวลา.jpg', buildJpegWithMetadata()), filesChecked: 'yes'}
   const mail = async ({id}: {id: string}, addresses = 'saraban@example.go.th') =>
     t.is((await office.officer.post(`/dispatch/Link/${id}/letter`, {addresses})).status, 303)
   return {...office, smtp, matter, attach, chosen, mail}
@@ -38,7 +38,7 @@ quick(test)(
     await link.sign()
     t.true((await contact.get(link.address)).text.includes(file.href))
     const {status, text} = await contact.get(file.href)
-    t.deepEqual([status, text.includes(maker)], [200, false])
+    t.deepEqual([status, text.includes(metadataAuthorName)], [200, false])
     t.is((await contact.get(`/files/${chosen.fileIds}`)).status, 404)
     t.is((await (await as('centre-contact', land)).get(file.href)).status, 404)
     const print = (await officer.get(`${link.address}/print`)).text

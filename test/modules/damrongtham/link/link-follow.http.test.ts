@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {calculateReminderDueDate} from '#modules/damrongtham/link/rule-subject.ts'
 import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {runJobs} from '#services/jobs'
-import {dayOfReceipt} from '#services/portal/office-hours.ts'
+import {calculateOfficialReceiptDate} from '#services/portal/office-hours.ts'
 import {addDays, buildHolidayCalendar, daysBetween} from '#thai'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {quick} from '../../../support/marks.ts'
@@ -12,7 +12,7 @@ const labels = {words: 'เป็นที่สาธารณประโย�
 
 test('an agency’s answer is due 15 days after receipt, including holidays', async (t) => {
   const {contact, on, sorted} = await setUpReferralOffice(t)
-  const saturdayNight = dayOfReceipt('2027-01-09', '20:00', '16:30', buildHolidayCalendar([], [2027]))
+  const saturdayNight = calculateOfficialReceiptDate('2027-01-09', '20:00', '16:30', buildHolidayCalendar([], [2027]))
   for (const [receivedOn, dueOn] of [
     ['2026-12-22', '2027-01-06'],
     [saturdayNight, '2027-01-26'],

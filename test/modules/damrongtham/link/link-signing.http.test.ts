@@ -4,7 +4,7 @@ import {referralLetterInput, setUpReferralOffice} from '../../../support/damrong
 import {createLetterEditingActions} from '../../../support/damrongtham/rewording.ts'
 import {buildNamedPdfUpload} from '../../../support/services/stored-files.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
-import {printedText, submitEditedWording} from '../../../support/services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../../../support/services/wording.ts'
 
 const scan = buildNamedPdfUpload('signed.pdf', 'scan')
 
@@ -28,13 +28,13 @@ test('a referral’s printed memorandum has the draft’s code in its footer, an
   const matter = await sorted({mayShare: 1})
   const link = await matter.proposed()
   const print = `/decisions/${(await link.paper()).id}/print`
-  const [memorandum = '', rest = ''] = (await printedText(chief, print)).split('ใบสั่งการ')
+  const [memorandum = '', rest = ''] = (await fetchPrintedDocumentText(chief, print)).split('ใบสั่งการ')
   t.true(memorandum.includes(`ถึงนายอำเภอดอนตาล เรื่อง ${referralLetterInput.title}`))
   t.notRegex(memorandum, /รหัสร่าง/)
   t.regex(rest, /รหัสร่างหนังสือ (\w{12}).*น้ำเซาะถนนขาด.*รหัสร่าง \1/s)
   t.notRegex(rest, /บัวลา/)
   await link.sign()
-  t.regex(await printedText(chief, print), /ดอนตาล/)
+  t.regex(await fetchPrintedDocumentText(chief, print), /ดอนตาล/)
   await matter.put({state: 'handed-over'})
   t.notRegex((await chief.get(print)).text, /ดอนตาล|ถนนเข้าหมู่บ้าน/)
 })
@@ -67,7 +67,7 @@ test('a draft is shown as returned only after its signer has sent it back', asyn
 
 test('letters and reminders take the number from the correspondence registry, and a duplicate number requires confirmation', async (t) => {
   const {link, sorted, on, night, officer, governor, contact} = await signedByPen(t, {letter: 'มห 0017.1/1450'})
-  t.regex(await printedText(contact, `${link.address}/print`), /ที่ มห 0017.1\/1450/)
+  t.regex(await fetchPrintedDocumentText(contact, `${link.address}/print`), /ที่ มห 0017.1\/1450/)
   const onScreen = await (await sorted()).sent()
   const before = await onScreen.row()
   t.is(before.number, 1)
@@ -84,7 +84,7 @@ test('letters and reminders take the number from the correspondence registry, an
   t.regex((await record(print, '1450', '18/1/2570')).text, /1450.*หรือไม่/)
   t.is((await record(print, '1460', '14/1/2570')).status, 422)
   t.is((await record(print, '1460', '18/1/2570')).status, 303)
-  t.regex(await printedText(contact, print), /\/1460.*18 มกราคม 2570/s)
+  t.regex(await fetchPrintedDocumentText(contact, print), /\/1460.*18 มกราคม 2570/s)
   t.not((await onScreen.row()).countsFrom, before.countsFrom)
 
   await night('2027-02-26')
@@ -95,7 +95,7 @@ test('letters and reminders take the number from the correspondence registry, an
   t.is((await record(reminder, '1'.repeat(105), '1/3/2570')).status, 422)
   t.is((await record(reminder, '1700', '1/3/2570')).status, 303)
   t.regex(
-    await printedText(contact, reminder),
+    await fetchPrintedDocumentText(contact, reminder),
     /\/1700.*1 มีนาคม 2570.*หนังสือสำนักงานจังหวัดมุกดาหาร ที่ มห 0017.1\/1460 ลงวันที่ 18 มกราคม/s,
   )
 })
@@ -165,7 +165,7 @@ test('a signer’s comment recorded from paper is stored and displayed with the 
       /บัวลา/,
       name,
     )
-  t.regex(await printedText(officer, `${page}/print`), /ให้แจ้งนาง\[ปกปิด\] ด้วย/)
+  t.regex(await fetchPrintedDocumentText(officer, `${page}/print`), /ให้แจ้งนาง\[ปกปิด\] ด้วย/)
   // Simulate data from an earlier release, which stored a signer's comment without redacting the petitioner's name.
   await deps.db.updateTable('decisionStep').set({words: 'ให้แจ้งนางบัวลา ผาสุข ด้วย'}).execute()
   for (const who of [officer, chief])

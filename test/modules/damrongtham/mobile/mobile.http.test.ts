@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {serviceCountFieldName} from '#modules/damrongtham/mobile/outing.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const mobile = '/damrongtham/mobile'
@@ -53,7 +53,7 @@ test('the annual summary totals the people served on mobile service days, overal
   t.regex((await officer.get(`${first}/print`)).text, /40 คน[\s\S]*55[\s\S]*ศาลา\.png/)
   t.regex((await officer.get(`${mobile}/print?year=2560`)).text, /ไม่มีบันทึกแผน/, 'not zero outings')
   for (const page of [mobile, first, `${first}/result`, `${first}/edit`])
-    t.deepEqual(await htmlProblems((await officer.get(page)).text), [], page)
+    t.deepEqual(await listHtmlValidationErrors((await officer.get(page)).text), [], page)
   for (const page of [mobile, first]) t.is((await officer.get(`${page}/print?as=word`)).status, 200)
 })
 

@@ -4,7 +4,7 @@ import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
 import {submitAndConfirm} from '../../../support/damrongtham/centre-corrections.ts'
 import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
@@ -49,7 +49,7 @@ test('a sent monthly report stays unchanged, and later entries are shown beside 
   for (const path of [december(), december('/memo')]) {
     const {text} = await governor.get(path)
     t.regex(text, /รับใหม่: รายงานไว้ 2 ปัจจุบัน 3/)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   const file = await fetch(officer.url + december('/export.xlsx'), {headers: {cookie: officer.cookie ?? ''}})
   const rows =

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {changeSetting} from '#services/settings'
 import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 test('the structure, HR plan and HR report pages count the staff of their year and name no one', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   await office.colleague('มาใหม่ ปีนี้', [], {enteredOn: '2026-11-02', birthDate: '1967-03-01'})
   const treasury = async (year: number) =>
     (await readGeneratedReportLines(office, 'structure', year))?.find((line) => line.startsWith('สำนักงานคลังจังหวัด'))
@@ -28,7 +28,7 @@ test('the structure, HR plan and HR report pages count the staff of their year a
 })
 
 test('the complaint procedure page states the legal deadline, and the channel page links to the public form only while it is enabled', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   t.regex(String(await readGeneratedReportLines(office, 'complaint-procedure', 2570)), /แจ้งผู้ร้องภายใน 15 วัน/)
   t.notRegex(String(await readGeneratedReportLines(office, 'complaint-channel', 2570)), /\/report/)
   await office.bySystem((tx) =>

@@ -1,9 +1,9 @@
 import test from 'ava'
-import {collectLivePages} from '#services/live-pages'
+import {collectYearlyReportGenerators} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
 import {setUpYearlyDutiesOffice} from '../../../support/duties/duties.ts'
 import {publishReadyDisclosures} from '../../../support/duties/openness.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
@@ -15,7 +15,7 @@ async function readPublication(hr: Client, yearPath: string) {
 test('of all generated pages, an office without records can publish only those that need no records', async (t) => {
   const office = await setUpYearlyDutiesOffice(t)
   const {deps, hr, list, year} = office
-  const pages = [...collectLivePages(deps).keys()]
+  const pages = [...collectYearlyReportGenerators(deps).keys()]
   list(
     'openness',
     2570,
@@ -51,7 +51,7 @@ test('a disclosure item is published without an additional generated page that h
 })
 
 test('complaint statistics cannot be published with only two complaints, which could identify people, but four are published as annual totals', async (t) => {
-  const {officer, docket} = await docketOffice(t)
+  const {officer, docket} = await setUpComplaintCaseOffice(t)
   const {location} = await officer.post('/duties/years/new', {kind: 'openness', fiscalYear: '2570'})
   const address = location?.split('?')[0] ?? ''
   for (const receivedOn of ['2025-10-06', '2026-02-02']) await docket({receivedOn}, [])

@@ -11,7 +11,7 @@ import {addDays} from '#thai'
 import {
   listNextStepKinds,
   listOfferedStepKinds,
-  provincialPostInput,
+  provincialPositionInput,
   setUpComplaintScreeningOffice,
   stringifyDocketPanels,
 } from '../../../support/audit/triage.ts'
@@ -22,7 +22,7 @@ type Office = Awaited<ReturnType<typeof setUpComplaintScreeningOffice>>
 const text = 'ตามเอกสาร'
 const finding = {finder: 'nacc', offence: 'corruption', letter: 'ปช 0026/1', words: text}
 const serious = {grounds: 'serious', corruption: false} as const
-const away = {...provincialPostInput, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
+const away = {...provincialPositionInput, administration: 'elsewhere', commander: 'ผู้ว่าราชการจังหวัดนครพนม'}
 
 /**
  * Summarises the case of the first accused as a string for assertions: the legal basis, then the name of each check
@@ -149,7 +149,7 @@ test('when the accused transfers elsewhere, the existing inquiry committee compl
 test('a move under the same disciplinary authority does not change the status, and a mistaken move can be withdrawn', async (t) => {
   const {open, officer} = await setUpComplaintScreeningOffice(t)
   const {take, page} = await open()
-  await take('accused-moved', {...provincialPostInput, post: 'นักวิชาการคลัง'})
+  await take('accused-moved', {...provincialPositionInput, post: 'นักวิชาการคลัง'})
   await take('accused-moved', away)
   t.is((await page()).state, 'to-send-on')
   await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ผิดคน'})

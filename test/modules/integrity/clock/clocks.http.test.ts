@@ -8,7 +8,7 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {calculateDeemedServiceDate} from '#modules/integrity/step/serving.ts'
 import {buildDefaultHolidayCalendar} from '#thai'
 import type {Client} from '../../../support/app.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
 import {countQueries} from '../../../support/queries.ts'
 
@@ -40,7 +40,7 @@ const dismissal: DocketStepDetails['penalty-ordered'] = {
 }
 
 async function office(t: ExecutionContext) {
-  const made = await docketOffice(t)
+  const made = await setUpComplaintCaseOffice(t)
   const setDay = (day: string) => void Object.assign(made.deps.clock, {today: () => day})
 
   /** Creates a case whose complaint reached the disciplinary authority on 2 November 2026. */
@@ -263,7 +263,7 @@ test('My work lists the user’s own case deadlines, identified only by referenc
 })
 
 test('a time limit set by the office applies from its start date, and only limits that come from the law are labelled as legal', async (t) => {
-  const {head} = await docketOffice(t)
+  const {head} = await setUpComplaintCaseOffice(t)
   const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/parameters/days'
   t.is((await head.post(path, {value: '10', reason: 'นโยบายของจังหวัด', version: '0'})).status, 303)
   const letter = {title: 'ร้องเรียน', category: 'corruption', channel: 'letter', against: 'เจ้าหน้าที่'}

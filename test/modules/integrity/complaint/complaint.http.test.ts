@@ -1,7 +1,7 @@
 import test from 'ava'
 import {wordMediaType} from '#services/documents'
 import type {Client} from '../../../support/app.ts'
-import {jpeg, maker} from '../../../support/files-with-metadata.ts'
+import {buildJpegWithMetadata, metadataAuthorName} from '../../../support/files-with-metadata.ts'
 import {
   complaintInput,
   dumpDatabaseJson,
@@ -27,7 +27,7 @@ test('an officer enters a complaint letter and can work on it, and the complaina
   const {officer, deps} = await setUpComplaintPortal(t)
   const what = 'ข้าพเจ้า สมศรี  กล้าพูด โทร 0812345678 ถูกขอเงิน'
   const {location} = await officer.upload(entry, {...byPost, what, related: '2569-ABC'}, [
-    {field: 'files', name: 'สมศรี.jpg', bytes: jpeg()},
+    {field: 'files', name: 'สมศรี.jpg', bytes: buildJpegWithMetadata()},
     {field: 'sealedFiles', name: 'หนังสือของสมศรี.txt', bytes: Buffer.from('ลงชื่อ สมศรี')},
   ])
   const page = (await officer.getJson(location ?? '')).json()
@@ -36,7 +36,7 @@ test('an officer enters a complaint letter and can work on it, and the complaina
     page.files.map(({name}: {name: string}) => name),
     ['ไฟล์-1.jpg'],
   )
-  t.false((await officer.get(page.files[0].href)).text.includes(maker))
+  t.false((await officer.get(page.files[0].href)).text.includes(metadataAuthorName))
   t.notRegex(await dumpDatabaseJson(deps), /กล้าพูด|ของสมศรี|234-?5678/)
   for (const lang of ['th', 'en']) t.is((await officer.get(`${location}?lang=${lang}`)).status, 200)
   t.is((await officer.post(entry, {...byPost, what})).location, location, 'the same letter again')
@@ -51,7 +51,11 @@ test('all errors in a complaint form are shown at once, and nothing is stored', 
     'name',
     'sender',
   ])
-  const back = await officer.upload(entry, byPost, {field: 'sealedFiles', name: 'a.txt', bytes: jpeg()})
+  const back = await officer.upload(entry, byPost, {
+    field: 'sealedFiles',
+    name: 'a.txt',
+    bytes: buildJpegWithMetadata(),
+  })
   t.deepEqual([back.status, back.text.includes(namedComplainantInput.name)], [422, true])
   t.is((await accused.postJson(entry, byPost)).status, 404)
   t.deepEqual(await deps.db.selectFrom('docket').select('id').execute(), [])

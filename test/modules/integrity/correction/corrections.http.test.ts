@@ -2,14 +2,14 @@ import test, {type ExecutionContext} from 'ava'
 import {destroyDockets} from '#modules/integrity/disposal/disposable.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {
   docketCorrectionReason,
   postDocketCorrection,
   previewDocketCorrection,
   readPrefilledFields,
 } from '../../../support/integrity/docket-corrections.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {chargeInput, setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {signedScanUpload} from '../../../support/moving-in/case.ts'
 import {
@@ -35,7 +35,7 @@ async function underWay(t: ExecutionContext) {
 }
 
 test('correcting a receipt date from 2569 to 2570 first previews the changed deadlines', async (t) => {
-  const {docket, officer} = await docketOffice(t)
+  const {docket, officer} = await setUpComplaintCaseOffice(t)
   const {address, take, page} = await docket({receivedOn: '2026-01-11'})
   await take('told', {what: 'receipt', onDay: '13/1/2570'})
   const path = `${address}/correction`
@@ -49,7 +49,7 @@ test('correcting a receipt date from 2569 to 2570 first previews the changed dea
 })
 
 test('a grievance that was late because of a mistyped date is on time after the correction', async (t) => {
-  const {officer, accused} = await docketOffice(t)
+  const {officer, accused} = await setUpComplaintCaseOffice(t)
   const sides = {aggrieved: accused.name, cause: 'below', superior: 'นายอำเภอ', title: 'ก', what: 'ข'}
   const {location} = await officer.post('/integrity/grievances/new', {
     ...sides,
@@ -206,7 +206,7 @@ test('revoking the order that cancelled a penalty puts the penalty back in force
 })
 
 test('revoking a letter to the sub-commission withdraws its agenda proposal', async (t) => {
-  const {reported, deps} = await subcommitteeOffice(t)
+  const {reported, deps} = await setUpSubcommitteeOffice(t)
   const {take, page} = await reported()
   await take('sent-to-committee', {to: 'province', words: 'เห็นด้วย'})
   await take('revoked', {step: (await page()).steps[0].id, words: 'ส่งผิด'})
@@ -290,7 +290,7 @@ test('the date of serving a charge can be corrected in old data, unless the accu
 })
 
 test('staff cannot edit text that a complainant wrote, and only the user who revealed the complainant’s identity can correct their details', async (t) => {
-  const {docket, officer, head} = await docketOffice(t)
+  const {docket, officer, head} = await setUpComplaintCaseOffice(t)
   const {write, address} = await docket()
   const id = await write({kind: 'added', details: {}, words: 'มีพยานอีกคน'})
   const rewritten = {onDay: '15/1/2570', words: 'ขอถอนเรื่อง', reason: docketCorrectionReason, version: 1}
@@ -324,7 +324,7 @@ test('an inquiry’s chair cannot delete an evidence file through the correction
 })
 
 test('a referral to the Damrongtham centre can be neither withdrawn nor revoked', async (t) => {
-  const {docket, officer} = await docketOffice(t)
+  const {docket, officer} = await setUpComplaintCaseOffice(t)
   const {fromPaper, send, page} = await docket()
   await fromPaper('screened', {...dated, end: 'service', words: 'เรื่องบริการ'})
   await fromPaper('sent-on', {...dated, to: 'ศูนย์ดำรงธรรม'})

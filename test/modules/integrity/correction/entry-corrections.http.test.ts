@@ -6,7 +6,7 @@ import {
   postDocketCorrection,
   previewDocketCorrection,
 } from '../../../support/integrity/docket-corrections.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {
   salaryReductionInput,
   setUpDisciplinaryDecisionOffice,
@@ -52,7 +52,7 @@ test('a docket withdrawn as entered by mistake is excluded from statistics and c
 })
 
 test('a case cannot be withdrawn as a mistake if it came from the public page, has a submitted or signed document, or was referred elsewhere', async (t) => {
-  const {docket, head} = await docketOffice(t)
+  const {docket, head} = await setUpComplaintCaseOffice(t)
   const refuses = async ({address}: {address: string}, form = 'withdrawal') =>
     t.is((await head.post(`${address}/${form}`, {reason: docketCorrectionReason})).status, 409)
   await refuses(await docket({channel: 'web'}))
@@ -73,7 +73,7 @@ test('a case cannot be withdrawn as a mistake if it came from the public page, h
 })
 
 test('a grievance entered for the wrong person can be withdrawn', async (t) => {
-  const {docket, head} = await docketOffice(t)
+  const {docket, head} = await setUpComplaintCaseOffice(t)
   const {address, put, page} = await docket({kind: 'grievance'}, [])
   await put('grievance-filed', {causeKnownOn: '2026-09-20', cause: 'below'})
   t.is((await head.post(`${address}/withdrawal`, {reason: docketCorrectionReason})).status, 303)
@@ -81,7 +81,7 @@ test('a grievance entered for the wrong person can be withdrawn', async (t) => {
 })
 
 test('correcting a complaint keeps the old text, which can be redacted, and people named in the old text stay barred from the case', async (t) => {
-  const {deps, officer, chief, governor} = await docketOffice(t)
+  const {deps, officer, chief, governor} = await setUpComplaintCaseOffice(t)
   const letter = {channel: 'letter', receivedOn: '1/12/2569', title: 'ก', category: 'duty', signed: 'no'}
   const entered = await officer.post('/integrity/complaints/new', {...letter, what: chief.name, witnesses: 'แม่ค้าหน้าวัด'})
   const address = entered.location?.replace(/\?.*/, '') ?? ''

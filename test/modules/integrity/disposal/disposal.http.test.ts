@@ -11,14 +11,14 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {changeSetting} from '#services/settings'
 import {serve} from '../../../support/app.ts'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {listTablesWithColumns} from '../../../support/formats/tables.ts'
-import {htmlProblems} from '../../../support/html.ts'
-import {docketOffice, type TestOfficialClient} from '../../../support/integrity/dockets.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../../../support/integrity/dockets.ts'
 import {listBrokenPages} from '../../../support/page-faults.ts'
 import {signedInClient} from '../../../support/people.ts'
 import {createRecordDisposalActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
@@ -36,14 +36,14 @@ const file = (field: string) => ({
 })
 const bucketed = {kind: 'screened', details: {end: 'closed', proposedOn: '2027-01-15'}} as const
 
-type Office = Awaited<ReturnType<typeof docketOffice>>
+type Office = Awaited<ReturnType<typeof setUpComplaintCaseOffice>>
 
 /**
  * Sets up an office whose office hours last until midnight, so that the tests pass at any time of day. A complaint sent
  * after office hours would get a later receipt date, and therefore a later closing date.
  */
 async function openAllDay(t: ExecutionContext): Promise<Office> {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const late = {value: '24:00', from: null, to: null, reason: 'เปิดทั้งวัน', version: 0}
   await office.bySystem((tx) => changeSetting(tx, 'office.closesAt', late))
   return office
@@ -146,7 +146,7 @@ test('destroying a docket deletes its complainant, files, documents and merged d
   for (const who of [head, governor]) {
     const {text} = await who.get(path)
     t.regex(text, new RegExp(`${reference}[^]*ถูกทำลายตามบัญชีที่ได้รับอนุมัติเมื่อวันที่ 16 ม.ค. 2580`))
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
     for (const page of ['/', '/integrity/complaints?state=all', '/integrity/clocks', '/trail?subject=Docket']) {
       const {status, text} = await who.get(page)
       t.deepEqual([status, text.includes(id), text.includes(reference)], [200, false, false], page)
@@ -160,7 +160,7 @@ test('destroying a docket deletes its complainant, files, documents and merged d
 })
 
 test('destroying a case keeps its orders, personnel file entry and committee resolution, which stay hidden from the same people', async (t) => {
-  const office = await subcommitteeOffice(t)
+  const office = await setUpSubcommitteeOffice(t)
   const {deps, head, officer, accused, secretary, members, reported, meeting, colleague} = office
   const {id, address: path, take, put, page, accusedIds} = await reported({title: word, what: word})
   const member = members[1] as TestOfficialClient
@@ -411,7 +411,7 @@ test('destroying the example province’s dockets keeps their statistics and non
 })
 
 onceOf(test)('destruction accounts for every table and column that holds docket data', async (t) => {
-  const {db} = (await docketOffice(t)).deps
+  const {db} = (await setUpComplaintCaseOffice(t)).deps
   const tables = await listTablesWithColumns(db)
   const pointing = tables.filter(({columns}) =>
     columns.some(({name}) => /(docket|accused|complainant|docket_step)_id$/.test(name)),

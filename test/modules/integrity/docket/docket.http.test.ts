@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
 
 const grounds = {grounds: 'serious', words: 'มีหลักฐานการโอนเงิน'}
 
 async function takenUp(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const open = async (...args: Parameters<typeof office.docket>) => {
     const docket = await office.docket(...args)
     await docket.put('screened', {end: 'ours', proposedOn: '2026-10-02'}, '2026-10-02')
@@ -16,7 +16,7 @@ async function takenUp(t: ExecutionContext) {
 }
 
 test('the head of HR and the assigned officer can read a docket, and the governor can read it only once a step is submitted for decision', async (t) => {
-  const {head, officer, chief, governor, accused, colleague, docket} = await docketOffice(t)
+  const {head, officer, chief, governor, accused, colleague, docket} = await setUpComplaintCaseOffice(t)
   const {address: path, put} = await docket()
   const people = [head, officer, governor, chief, accused, await colleague('อื่น ไกลเรื่อง', ['hr-officer'])]
   const statuses = () => Promise.all(people.map(async (who) => (await who.get(path)).status))
@@ -28,7 +28,7 @@ test('the head of HR and the assigned officer can read a docket, and the governo
 quick(test)(
   'a case is assigned to another manager if the usual case manager is accused, named or identified by position in it',
   async (t) => {
-    const {head, chief, governor, docket} = await docketOffice(t)
+    const {head, chief, governor, docket} = await setUpComplaintCaseOffice(t)
     const against = [
       await docket({}, [head]),
       await docket({what: 'นาย หาญ  ดูแลคน รู้เห็นด้วย'}),
@@ -100,7 +100,7 @@ test('a submitted step cannot be signed once a later step has made it obsolete',
 })
 
 test('a step recorded by mistake is withdrawn and stays in the docket', async (t) => {
-  const {docket, officer} = await docketOffice(t)
+  const {docket, officer} = await setUpComplaintCaseOffice(t)
   const {send, page} = await docket()
   t.deepEqual(listInvalidFields(await send('note', {onDay: '1/1/2580'})), ['words', 'onDay'])
   await send('note', {words: 'โทรนัดพยาน'})
@@ -109,7 +109,7 @@ test('a step recorded by mistake is withdrawn and stays in the docket', async (t
 })
 
 test('a file whose content does not match its extension is reported together with the form’s other errors', async (t) => {
-  const {docket, officer} = await docketOffice(t)
+  const {docket, officer} = await setUpComplaintCaseOffice(t)
   const file = {field: 'files', name: 'ไม่ใช่.pdf', bytes: new TextEncoder().encode('only words')}
   const {status, text} = await officer.upload(`${(await docket()).address}/steps/new/note`, {onDay: '31/2/2570'}, file)
   t.is(status, 422)

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {docketPageSize} from '#modules/integrity/docket/list/list.ts'
 import type {Client} from '../../../support/app.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 
 const references = async (who: Client, path: string): Promise<string[]> =>
   (await who.getJson(path)).json().items.map(({reference}: {reference: string}) => reference)
 
 test('complaints and cases have separate lists, which show open dockets by default and can be searched and filtered', async (t) => {
-  const {docket, officer, colleague} = await docketOffice(t)
+  const {docket, officer, colleague} = await setUpComplaintCaseOffice(t)
   const other = await colleague('สมศรี มาสาย')
   const old = await docket({receivedOn: '2026-09-30', title: 'ใช้รถหลวง 100%'})
   const open = await docket({title: 'มาทำงานสาย'}, [other])
@@ -39,7 +39,7 @@ test('complaints and cases have separate lists, which show open dockets by defau
 })
 
 test('paging neither skips nor repeats a docket, even among dockets with the same date', async (t) => {
-  const {docket, head} = await docketOffice(t)
+  const {docket, head} = await setUpComplaintCaseOffice(t)
   const all = []
   for (let count = 0; count < docketPageSize + 2; count++)
     all.push((await docket({receivedOn: count % 2 ? '2026-10-01' : '2026-10-02'}, [])).reference)
@@ -50,7 +50,7 @@ test('paging neither skips nor repeats a docket, even among dockets with the sam
 })
 
 test('an HR officer with no assigned docket sees empty lists, and other users cannot open the lists', async (t) => {
-  const {docket, colleague, accused} = await docketOffice(t)
+  const {docket, colleague, accused} = await setUpComplaintCaseOffice(t)
   const other = await colleague('อื่น ไกลเรื่อง', ['hr-officer'])
   const before = (await other.get('/integrity/complaints')).text
   await docket()

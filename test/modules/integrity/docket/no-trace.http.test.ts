@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {type Role, roles} from '#core'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {changeSetting} from '#services/settings'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {onceOf} from '../../../support/database.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {chargeInput, inquiryReportInput} from '../../../support/integrity/inquiries.ts'
 import {disablePermissionReplay} from '../../../support/replay.ts'
 import {readOpenAlerts} from '../../../support/services/alerts.ts'
@@ -30,7 +30,7 @@ const file = (field: string) => ({
 
 const members = {chair: 'ประธาน เที่ยงธรรม', members: 'นิติ รู้กฎ', secretary: 'จด ครบถ้วน'}
 
-type Office = Awaited<ReturnType<typeof docketOffice>>
+type Office = Awaited<ReturnType<typeof setUpComplaintCaseOffice>>
 
 const linksIn = (pages: object): string[] =>
   JSON.stringify(pages).match(/\/(integrity|decisions|files)\/[\w/-]+/g) ?? []
@@ -145,7 +145,7 @@ async function secretDockets(
 }
 
 once('users who are involved in a case or not assigned to it see no trace of it at any URL', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   disablePermissionReplay(office.deps)
   const {deps, bySystem, officer, accused, head, chief} = office
   await bySystem((tx) =>
@@ -204,7 +204,7 @@ once('users who are involved in a case or not assigned to it see no trace of it 
 })
 
 once('the governor sees no trace of a docket about the governor, nor of its approval request', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   disablePermissionReplay(office.deps)
   const {deps, governor, chief} = office
   await night(office)
@@ -225,7 +225,7 @@ once('the governor sees no trace of a docket about the governor, nor of its appr
 once(
   'a docket’s agenda item and order do not reveal the docket to users without access to it, including a recused committee member',
   async (t) => {
-    const office = await subcommitteeOffice(t)
+    const office = await setUpSubcommitteeOffice(t)
     disablePermissionReplay(office.deps)
     const {deps, colleague, seat, head, accused, members, reported} = office
     const kin = await seat(await colleague('ญาติ สนิท'))
@@ -269,7 +269,7 @@ once(
 )
 
 once('open or acknowledged alerts about a docket change no page for the users whom the docket concerns', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   disablePermissionReplay(office.deps)
   const {deps, colleague, head, chief, governor} = office
   const auditor = await colleague('ตรง ตรวจดี', ['chief-auditor'])

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {
   type DocketPage,
   findDocketFormUrl,
@@ -14,7 +14,7 @@ const reason = {reason: 'ตามบันทึกของกลุ่มง�
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status
 
 test('an accused can be added to a case whether or not they are in the personnel register, but cannot be added twice', async (t) => {
-  const {docket, officer, accused} = await docketOffice(t)
+  const {docket, officer, accused} = await setUpComplaintCaseOffice(t)
   const {address: pagePath, page} = await docket({}, [])
   const add = (path: string, fields: object) => officer.postJson(`${pagePath}/accused/${path}`, fields)
   t.deepEqual(listInvalidFields(await add('new', {official: 'ไม่มี คนนี้'})), ['official'])
@@ -27,7 +27,7 @@ test('an accused can be added to a case whether or not they are in the personnel
 })
 
 test('every form of the docket’s people panel opens in both languages, and only for permitted users', async (t) => {
-  const {docket, head, officer, colleague} = await docketOffice(t)
+  const {docket, head, officer, colleague} = await setUpComplaintCaseOffice(t)
   await colleague('สอง รับเรื่อง', ['hr-officer'])
   const {address, page} = await docket({what: 'นายชาติ สำนักดี รู้เห็น'})
   const links = async (who: Client) =>
@@ -45,7 +45,7 @@ test('every form of the docket’s people panel opens in both languages, and onl
 })
 
 test('a person accused by mistake can be removed, and stays excluded until the case manager lifts the exclusion', async (t) => {
-  const {docket, head, chief, officer, accused} = await docketOffice(t)
+  const {docket, head, chief, officer, accused} = await setUpComplaintCaseOffice(t)
   const {address: path, page, write, accusedIds} = await docket({}, [head, accused])
   await write({kind: 'manifest', details: {ground: 'confession'}, isProposed: true}, accusedIds[1])
   const remove = (at: number) => officer.postJson(`${path}/accused/${accusedIds[at]}/removal`, reason)
@@ -55,14 +55,14 @@ test('a person accused by mistake can be removed, and stays excluded until the c
 })
 
 test('an accused person’s ban on reading their own case cannot be lifted', async (t) => {
-  const {docket, head, deps} = await docketOffice(t)
+  const {docket, head, deps} = await setUpComplaintCaseOffice(t)
   const {address: path} = await docket()
   const {id} = await deps.db.selectFrom('docketBar').select('id').executeTakeFirstOrThrow()
   t.is((await head.postJson(`${path}/bars/${id}/lifting`, reason)).status, 409)
 })
 
 test('an officer can be assigned unless the docket concerns them, and loses access when the assignment ends', async (t) => {
-  const {docket, head, officer, colleague, accused} = await docketOffice(t)
+  const {docket, head, officer, colleague, accused} = await setUpComplaintCaseOffice(t)
   const second = await colleague('สอง รับเรื่อง', ['hr-officer'])
   const named = await colleague('สาม รู้เห็น', ['hr-officer'])
   const {address: path, page} = await docket({witnesses: 'สาม รู้เห็น'})
@@ -76,7 +76,7 @@ test('an officer can be assigned unless the docket concerns them, and loses acce
 })
 
 test('an authorised reader has read-only access until their end date', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {docket, head, colleague, deps} = office
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const {address: path, send, page} = await docket()
@@ -99,7 +99,7 @@ test('an authorised reader has read-only access until their end date', async (t)
 })
 
 test('a user who recuses or excludes themselves is redirected and loses access', async (t) => {
-  const {docket, head, chief, officer} = await docketOffice(t)
+  const {docket, head, chief, officer} = await setUpComplaintCaseOffice(t)
   const one = await docket()
   const other = await docket()
   t.is((await officer.post(`${one.address}/recusal`, reason)).location, '/')
@@ -112,7 +112,7 @@ test('a user who recuses or excludes themselves is redirected and loses access',
 })
 
 test('the last possible case manager cannot recuse themselves', async (t) => {
-  const {docket, head, chief, governor, officer} = await docketOffice(t)
+  const {docket, head, chief, governor, officer} = await setUpComplaintCaseOffice(t)
   const {address: path} = await docket({}, [head, chief])
   await governor.postJson(`${path}/bars/new`, {account: officer.accountId, why: 'named', ...reason})
   t.is(await statusOf(officer, path), 404)
@@ -120,7 +120,7 @@ test('the last possible case manager cannot recuse themselves', async (t) => {
 })
 
 test('the case manager can recall a document whose submitter has recused themselves', async (t) => {
-  const {docket, head, officer} = await docketOffice(t)
+  const {docket, head, officer} = await setUpComplaintCaseOffice(t)
   const {address: path, put, send, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await send('grounds-decided', {grounds: 'none', words: 'ไม่พบหลักฐาน'})
@@ -130,7 +130,7 @@ test('the case manager can recall a document whose submitter has recused themsel
 })
 
 test('correcting the subject and category requires a reason, and a stale correction gets a conflict', async (t) => {
-  const {docket, officer, head} = await docketOffice(t)
+  const {docket, officer, head} = await setUpComplaintCaseOffice(t)
   const {address: path, page} = await docket()
   const {version} = (await officer.getJson(`${path}/correction`)).json().form
   const correct = (who: Client, fields: object) => who.postJson(`${path}/correction`, {version, ...fields})
@@ -144,7 +144,7 @@ test('correcting the subject and category requires a reason, and a stale correct
 })
 
 test('a person whom the complainant names later loses access to the case, but a person whom a witness names only causes a warning', async (t) => {
-  const {docket, head, chief, governor} = await docketOffice(t)
+  const {docket, head, chief, governor} = await setUpComplaintCaseOffice(t)
   const {address, page, write} = await docket()
   await write({kind: 'statement', details: {of: 'witness'}, words: `เห็น${governor.name}อยู่ด้วย`})
   t.regex(findDocketPeoplePanel((await page()) as DocketPage).mentioned ?? '', /เกรียง เมืองมั่น/)
@@ -153,7 +153,7 @@ test('a person whom the complainant names later loses access to the case, but a 
 })
 
 test('an authorised reader cannot open the forms that withdraw or number a step', async (t) => {
-  const {docket, head, colleague, deps} = await docketOffice(t)
+  const {docket, head, colleague, deps} = await setUpComplaintCaseOffice(t)
   const auditor = await colleague('ตรวจ ภายใน', ['auditor'])
   const {id, address: path, send} = await docket()
   await send('note', {words: 'บันทึก'})

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {integrity} from '#modules/integrity'
-import {writeGrant} from '#services/accounts/role-grant/role-grant.actions.ts'
+import {insertGrantWithAuditEvent} from '#services/accounts/role-grant/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {consoleCaller} from '../../../support/console.ts'
@@ -89,7 +89,7 @@ test('appointing another backup case manager, or granting a role that takes a ca
   const scope = {scopeKind: 'unit', scopeId: province, fromDay: '2027-01-01', toDay: null, reason: null} as const
   const grant = async ({accountId}: TestOfficialClient, role: 'chief-auditor' | 'deputy-governor') =>
     transact(deps, await consoleCaller(deps), (tx) =>
-      writeGrant(tx, accountId, {role, ...scope}, {awaitsSecond: 0, waived: null}),
+      insertGrantWithAuditEvent(tx, accountId, {role, ...scope}, {awaitsSecond: 0, waived: null}),
     )
   const auditor = await colleague('ตรง ตรวจดี')
   await grant(auditor, 'chief-auditor')

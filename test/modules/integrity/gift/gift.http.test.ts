@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {anonymousActor, buildAbility, can, grantProvinceKey, type Mandate, mandateAgencyKey, translator} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
-import {giftPolicyDeclaredOn} from '#modules/integrity'
+import {findGiftPolicyDeclarationDate} from '#modules/integrity'
 import {giftAbilities} from '#modules/integrity/gift/gift.ts'
 import {wordMediaType} from '#services/documents'
 import {runJobs} from '#services/jobs'
-import {collectLivePages} from '#services/live-pages'
+import {collectYearlyReportGenerators} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
 import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {submitWithReason} from '../../../support/retype.ts'
-import {attachment, listStoredFileIds} from '../../../support/services/attachments.ts'
+import {listStoredFileIds, samplePngUpload} from '../../../support/services/attachments.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {findTodayTaskLinkingTo} from '../../../support/tasks.ts'
 import {depsWithToday} from '../../compliance/support.ts'
@@ -27,7 +27,7 @@ const silk = {
 }
 
 async function giftOffice(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, province: provinceId} = office
   const official = await office.colleague('ซื่อ ตรงดี')
   async function report(who: Client = official, more: Record<string, string> = {}) {
@@ -40,7 +40,7 @@ async function giftOffice(t: ExecutionContext) {
     return {address: path, page, send}
   }
   const live = async (name: string, fiscalYear = 2570) =>
-    collectLivePages(deps).get(name)?.({
+    collectYearlyReportGenerators(deps).get(name)?.({
       deps,
       db: deps.db,
       provinceId,
@@ -246,9 +246,9 @@ test('a year’s No Gift Policy is declared by the governor’s signature, and e
   t.is((await propose('ซ้ำ')).status, 409)
   t.deepEqual((await official.getJson(list)).json().items, [])
   await governor.postJson(`${first.location}/signature`, {outcome: 'return', returnTo: '0', words: 'แก้', version: 1})
-  t.deepEqual([await giftPolicyDeclaredOn(deps.db, province, 2570), await live('gift-policy')], [null, null])
+  t.deepEqual([await findGiftPolicyDeclarationDate(deps.db, province, 2570), await live('gift-policy')], [null, null])
   await governor.postJson(`${(await propose('งดรับ งดให้')).location}/signature`, {outcome: 'approve', version: 1})
-  t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), '2027-01-15')
+  t.is(await findGiftPolicyDeclarationDate(deps.db, province, 2570), '2027-01-15')
   t.regex(JSON.stringify(await live('gift-policy')), /งดรับ งดให้.*นายเกรียง.*มาตรา 128/)
   t.is(await live('gift-policy', 2569), null)
   const {items} = (await officer.getJson(list)).json()
@@ -319,10 +319,10 @@ test('a No Gift Policy signed on paper is recorded with its date, and can be cor
   const mark = await readLastActionSignedOnPaper(officer, href)
   t.is(await submitWithReason(official, mark.correct), 404)
   t.is(await submitWithReason(officer, mark.correct, {doneOn: '15/10/2569', signer: 'นายวิชิต ปกครองดี'}), 303)
-  t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), '2026-10-15')
+  t.is(await findGiftPolicyDeclarationDate(deps.db, province, 2570), '2026-10-15')
   t.regex((await official.get(`${href}/print`)).text, /15 ตุลาคม.*วิชิต/s)
   t.is(await submitWithReason(officer, mark.withdraw), 303)
-  t.is(await giftPolicyDeclaredOn(deps.db, province, 2570), null)
+  t.is(await findGiftPolicyDeclarationDate(deps.db, province, 2570), null)
   t.notRegex((await officer.get(`${href}/print`)).text, /วิชิต/)
 })
 
@@ -354,7 +354,7 @@ test('the correction form can remove a gift’s wrong attachment, but not the sc
   const {deps, officer, official} = await giftOffice(t)
   const form = `/integrity/gifts/officials/${official.officialId}/from-paper`
   const path = (await sendWithScan(officer, form, {...silk, doneOn: '4/1/2570'})).location
-  await sendWithScan(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '5/1/2570'}, [attachment])
+  await sendWithScan(officer, `${path}/settlement`, {outcome: 'returned', settledOn: '5/1/2570'}, [samplePngUpload])
   const [scan = '', wrong = ''] = await listStoredFileIds(deps)
   t.regex((await officer.get(`${path}/correction`)).text, /wrong\.png/)
   t.is(await submitWithReason(officer, `${path}/correction`, {wrongScans: scan}), 422)

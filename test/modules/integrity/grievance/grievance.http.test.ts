@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {newGrievancePath} from '#modules/integrity/grievance/grievance.ts'
 import type {Client} from '../../../support/app.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 
 const letter = {
   aggrieved: 'จำเลย สมมุติ',
@@ -15,7 +15,7 @@ const letter = {
 }
 
 async function grieving(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   async function file(more: object = {}, by: Client = office.officer) {
     const answer = await by.postJson(newGrievancePath, {...letter, ...more})
     t.is(answer.status, 201, answer.text)

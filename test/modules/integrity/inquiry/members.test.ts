@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {InquiryMember} from '#modules/integrity/docket/details.ts'
 import type {DocketStep} from '#modules/integrity/docket/dossier.ts'
-import {isChairRankedBelow} from '#modules/integrity/inquiry/appointing.ts'
+import {isChairRankedBelowAccused} from '#modules/integrity/inquiry/appointing.ts'
 import {calculateInquiryQuorum} from '#modules/integrity/inquiry/meeting.ts'
 import {listInquiryMembers, listSuspendedMembers} from '#modules/integrity/inquiry/members.ts'
 import {addDays} from '#thai'
@@ -21,7 +21,7 @@ test('the ranks of an inquiry’s chair and the accused are compared only if bot
   const post = (name: string) => ({positionType: name.split(' ')[0] ?? null, positionLevel: name.split(' ')[1] ?? null})
   const chairs = ['วิชาการ ปฏิบัติการ', 'วิชาการ ชำนาญการ', 'วิชาการ เชี่ยวชาญ', 'ทั่วไป อาวุโส', 'วิชาการ']
   t.deepEqual(
-    chairs.map((chair) => isChairRankedBelow(post(chair), post('วิชาการ ชำนาญการ'))),
+    chairs.map((chair) => isChairRankedBelowAccused(post(chair), post('วิชาการ ชำนาญการ'))),
     [true, false, false, null, null],
   )
 })

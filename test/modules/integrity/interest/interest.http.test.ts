@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {isNaccDesignatedPosition} from '#modules/integrity/interest/interest.ts'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
@@ -9,13 +9,13 @@ import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
 import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {quick} from '../../../support/marks.ts'
 import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
 import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
 import {submitWithReason} from '../../../support/retype.ts'
-import {attachment, listStoredFileIds} from '../../../support/services/attachments.ts'
+import {listStoredFileIds, samplePngUpload} from '../../../support/services/attachments.ts'
 import {findTodayTaskLinkingTo} from '../../../support/tasks.ts'
 
 const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
@@ -26,11 +26,11 @@ const declare = (who: Client, officialId: string | null, more: object = {}) =>
   who.postJson(`/integrity/interests/officials/${officialId}/new`, {...shares, ...more})
 
 async function orderOffice(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {deps, province, bySystem} = office
   const order = (head: Parameters<typeof orderHeadingInput>[0], ...lines: ReturnType<typeof orderLineInput>[]) =>
     bySystem(async (tx) => {
-      const id = await recordOrder(tx, deps, province, orderHeadingInput(head))
+      const id = await draftOrderFromExternalOriginal(tx, deps, province, orderHeadingInput(head))
       for (const line of lines) await addOrderLine(tx, id, line)
       await putRecordedOrderInForce(tx, deps, id, {version: 1})
       await applyOrder(tx, id)
@@ -147,7 +147,7 @@ test('the deadline to notify the anti-corruption commission runs from the order�
 })
 
 test('the person running a meeting is warned of members with a possible conflict of interest, without details', async (t) => {
-  const {secretary, members, meeting} = await subcommitteeOffice(t)
+  const {secretary, members, meeting} = await setUpSubcommitteeOffice(t)
   const [, holder, input, longAgo, free] = members
   if (!holder || !input || !longAgo || !free) throw new Error('five members')
   await declare(holder, holder.officialId)
@@ -204,7 +204,7 @@ test('the page says that a position’s disclosure duties come from the office�
 })
 
 test('an official’s personnel file links to their private interests for HR, but not for an agency clerk', async (t) => {
-  const {colleague, officer} = await docketOffice(t)
+  const {colleague, officer} = await setUpComplaintCaseOffice(t)
   const {officialId} = await colleague('ก้าว หน้าดี')
   const clerk = await colleague('ธุร การดี', ['agency-hr-clerk'])
   const leads = async (who: Client) =>
@@ -213,7 +213,7 @@ test('an official’s personnel file links to their private interests for HR, bu
 })
 
 test("the governor reads an official's interests, but cannot open the form that declares them", async (t) => {
-  const {governor, officer} = await docketOffice(t)
+  const {governor, officer} = await setUpComplaintCaseOffice(t)
   const path = `/integrity/interests/officials/${officer.officialId}`
   t.deepEqual([(await governor.get(path)).status, (await governor.get(`${path}/new`)).status], [200, 403])
 })
@@ -236,7 +236,7 @@ test('HR staff can backdate and correct declarations of interest, except their o
   const {id, declaredOn} = await deps.db.selectFrom('interest').selectAll().executeTakeFirstOrThrow()
   t.is(declaredOn, '2027-01-11')
   t.is(await submitWithReason(officer, `${href}/declaration`, {affirmed: 'yes', declaredOn: '11/1/2570'}), 303)
-  await sendWithScan(officer, `${href}/notice`, {naccLetter: 'มห 1', naccToldOn: '15/1/2570'}, [attachment])
+  await sendWithScan(officer, `${href}/notice`, {naccLetter: 'มห 1', naccToldOn: '15/1/2570'}, [samplePngUpload])
   const [wrongScans = 'none'] = await listStoredFileIds(deps)
   t.is(await submitWithReason(who, `${href}/correction`), 403)
   t.is(await submitWithReason(officer, `${href}/correction`, {naccToldOn: '', wrongScans}), 303)

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {DocketStepDetails, DocketStepName} from '#modules/integrity/docket/details.ts'
 import type {Client} from '../../../support/app.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {findDocketFormUrl, takeOverAccount} from '../../../support/secrecy.ts'
 
 const own = '/integrity/own'
@@ -9,7 +9,7 @@ const byHand = {way: 'hand', knownOn: '2027-01-15'} as const
 
 /** Sets up an inquiry with two accused. Each document contains its own name, so that tests can identify it. */
 async function inquiry(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const other = await office.colleague('ร่วม ถูกกล่าวหา')
   const docket = await office.docket({}, [office.accused, other])
   const [his = '', hers = ''] = docket.accusedIds

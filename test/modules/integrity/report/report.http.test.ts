@@ -3,23 +3,27 @@ import {pino} from 'pino'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {serve} from '../../../support/app.ts'
-import {m4a, maker} from '../../../support/files-with-metadata.ts'
+import {buildM4aWithMetadata, metadataAuthorName} from '../../../support/files-with-metadata.ts'
 import {
-  beginUpload,
   complaintInput,
   dumpDatabaseJson,
   namedComplainantInput,
   setUpComplaintPortal,
+  startIncompleteUpload,
 } from '../../../support/integrity/complaints.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 
 const follow = '/report/follow'
 const wording = '/report/follow/words'
 const files = '/report/follow/files'
-const recording = (...tracks: string[]) => ({field: 'files', name: `${maker}.m4a`, bytes: m4a(...tracks)})
+const recording = (...tracks: string[]) => ({
+  field: 'files',
+  name: `${metadataAuthorName}.m4a`,
+  bytes: buildM4aWithMetadata(...tracks),
+})
 
 test('the public complaint page exists only once the office has enabled it', async (t) => {
-  const {nobody, colleague} = await docketOffice(t)
+  const {nobody, colleague} = await setUpComplaintCaseOffice(t)
   const seen = async () => [
     (await nobody.get('/report')).status,
     (await nobody.get('/sign-in')).text.includes('"/report"'),
@@ -62,7 +66,7 @@ test('a public complaint stores no account, IP address, request ID or receipt co
   const {steps} = (await head.getJson(address)).json()
   t.like(steps, [{kind: 'added', facts: [{value: '1'}], files: [{name: 'ไฟล์-1.m4a'}]}])
   t.deepEqual([steps.length, steps[0].files.length], [1, 1])
-  t.false((await head.get(steps[0].files[0].href)).text.includes(maker))
+  t.false((await head.get(steps[0].files[0].href)).text.includes(metadataAuthorName))
 })
 
 test('a rejected complaint form keeps its input and shows all its errors', async (t) => {
@@ -180,18 +184,18 @@ test('an interrupted upload stores nothing, and the recording can be uploaded ag
   const {deps, report} = await setUpComplaintPortal(t)
   const {visitor, reference} = await report()
   const kept = () => deps.db.selectFrom('file').select('size').execute()
-  const broken = beginUpload(visitor, files, 25)
+  const broken = startIncompleteUpload(visitor, files, 25)
   await broken.begun
   await visitor.get(follow)
   broken.cut()
-  const silent = beginUpload(visitor, files, 25)
+  const silent = startIncompleteUpload(visitor, files, 25)
   await silent.begun
   await visitor.get(follow)
   t.deepEqual(await kept(), [])
   const bytes = Buffer.concat([Buffer.from('fffb9064', 'hex')], 25 * 1024 * 1024)
   t.is((await visitor.upload(files, {reference}, {field: 'files', name: 'a.mp3', bytes})).status, 303)
   t.deepEqual([await kept(), await silent.status], [[{size: bytes.length}], null])
-  t.is(await beginUpload(visitor, files, 90).status, 422, 'too much is refused before it travels')
+  t.is(await startIncompleteUpload(visitor, files, 90).status, 422, 'too much is refused before it travels')
   const cutShort = await fetch(visitor.url + files, {
     method: 'POST',
     headers: {origin: visitor.url, cookie: visitor.cookie ?? '', 'content-type': 'multipart/form-data; boundary=b'},
@@ -205,7 +209,7 @@ test('the number of concurrent public uploads is limited', async (t) => {
   const travelling = []
   for (let time = 0; time < 4; time++) {
     const {visitor} = await report()
-    travelling.push(beginUpload(visitor, files, 40))
+    travelling.push(startIncompleteUpload(visitor, files, 40))
     await travelling[time]?.begun
     await visitor.get(follow)
   }

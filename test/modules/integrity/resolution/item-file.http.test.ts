@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {awaitPendingAccessLogWrites} from '#core'
-import {addDocketBar} from '#modules/integrity/docket/guard.ts'
+import {addDocketAccessBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
 import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {unescapeTemplateHtml} from '../../../support/html.ts'
 import type {TestOfficialClient} from '../../../support/integrity/dockets.ts'
 import {createTestPerson} from '../../../support/people.ts'
@@ -18,9 +18,9 @@ const statuses = (people: Client[], path: string) =>
   Promise.all(people.map(async (who) => (await who.get(path)).status))
 
 async function office(t: ExecutionContext) {
-  const made = await subcommitteeOffice(t)
+  const made = await setUpSubcommitteeOffice(t)
   const bar = (id: string, who: TestOfficialClient) =>
-    made.bySystem(async (tx) => addDocketBar(tx, (await lockDocket(tx, id)).docket, who, 'named'))
+    made.bySystem(async (tx) => addDocketAccessBar(tx, (await lockDocket(tx, id)).docket, who, 'named'))
   return {...made, bar, members: made.members as [Seated, Seated, Seated, Seated, Seated]}
 }
 type Seated = TestOfficialClient & {memberId: string}

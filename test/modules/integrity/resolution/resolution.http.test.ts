@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {subcommitteeOffice} from '../../../support/committee/subcommittee.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
@@ -15,7 +15,7 @@ const standing = (page: Page) => page.sections.main.find(({view}) => view.includ
 
 /** Sets up a disciplinary case, puts it on a committee meeting's agenda, and opens that meeting. */
 async function inRoom(t: ExecutionContext) {
-  const office = await subcommitteeOffice(t)
+  const office = await setUpSubcommitteeOffice(t)
   const docket = await office.reported()
   await docket.take('sent-to-committee', covering)
   const meeting = await office.meeting()
@@ -39,7 +39,7 @@ async function inRoom(t: ExecutionContext) {
 }
 
 test('a serious case goes to the committee as a secret agenda item without names, and cannot be marked as resolved until the committee decides', async (t) => {
-  const {reported, meeting, secretary, members, officer, accused, deps} = await subcommitteeOffice(t)
+  const {reported, meeting, secretary, members, officer, accused, deps} = await setUpSubcommitteeOffice(t)
   const {send: step, take, page, reference} = await reported()
   t.deepEqual(ours(await page()), ['sent-to-committee'])
   t.deepEqual(listInvalidFields(await step('sent-to-committee', {to: 'ministry'})), ['words', 'to'])
@@ -130,7 +130,7 @@ test('recording the death of the accused withdraws the case’s item from the co
 })
 
 test('a resolution of a central department’s committee is recorded with the number, date and scan of the department’s letter', async (t) => {
-  const {docket, officer, deps} = await docketOffice(t)
+  const {docket, officer, deps} = await setUpComplaintCaseOffice(t)
   const {id, put, send: step, page, accusedIds} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await put('sent-to-committee', {to: 'department'}, '2026-12-01', accusedIds[0])
@@ -149,7 +149,7 @@ test('a resolution of a central department’s committee is recorded with the nu
 })
 
 test('an anti-corruption commission finding can be sent to the civil service sub-commission once one is set up, but a finding of unusual wealth cannot', async (t) => {
-  const {docket, deps, province} = await docketOffice(t)
+  const {docket, deps, province} = await setUpComplaintCaseOffice(t)
   const found = async (finder: 'nacc' | 'nacc-unusual-wealth') => {
     const made = await docket()
     await made.put(
@@ -168,7 +168,7 @@ test('an anti-corruption commission finding can be sent to the civil service sub
 })
 
 test('the secretary sees a docket’s agenda proposal, but not through an API token', async (t) => {
-  const {reported, secretary} = await subcommitteeOffice(t)
+  const {reported, secretary} = await setUpSubcommitteeOffice(t)
   await (await reported()).take('sent-to-committee', covering)
   t.is((await secretary.getJson('/meetings/offers')).json().total, 1)
   t.is((await (await createApiClient(secretary)).get('/meetings/offers')).json().total, 0)

@@ -2,14 +2,14 @@ import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 
 type Line = {href: string; outcome: string; rule: {id: string}; record: {label: string; href: string}}
 
 const ruleName = ({rule, outcome}: Line) => `${rule.id.split('/')[1]} ${outcome}`
 
 test('the compliance results of a docket and of each accused are updated as steps are recorded, and appear on the docket’s page', async (t) => {
-  const {deps, docket, accused, colleague, officer, chief} = await docketOffice(t)
+  const {deps, docket, accused, colleague, officer, chief} = await setUpComplaintCaseOffice(t)
   const {put, page, accusedIds, reference, address} = await docket({}, [accused, await colleague('ร่วม กระทำ')])
   const [him = '', other = ''] = accusedIds
   async function lines(): Promise<Line[]> {
@@ -50,7 +50,7 @@ test('the compliance results of a docket and of each accused are updated as step
 })
 
 test('compliance totals, audit trail events and job lists do not reveal a docket to a user who may not read it', async (t) => {
-  const {deps, docket, colleague, head, governor, chief} = await docketOffice(t)
+  const {deps, docket, colleague, head, governor, chief} = await setUpComplaintCaseOffice(t)
   const administrator = await colleague('ดูแล ระบบ', ['administrator'])
   const auditor = await colleague('ตรวจ สอบ', ['chief-auditor'])
   await runJobs(deps)

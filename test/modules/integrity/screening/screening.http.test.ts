@@ -1,12 +1,12 @@
 import test from 'ava'
 import {addAccused} from '#modules/integrity/docket/docket.actions.ts'
-import {addDocketBar} from '#modules/integrity/docket/guard.ts'
+import {addDocketAccessBar} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {
   acceptedScreeningInput,
   listNextStepKinds,
   listOfferedStepKinds,
-  provincialPostInput,
+  provincialPositionInput,
   setUpComplaintScreeningOffice,
   stringifyDocketPanels,
 } from '../../../support/audit/triage.ts'
@@ -63,14 +63,19 @@ test('the officer must enter position details that the personnel register lacks'
   t.true(listNextStepKinds(await page()).includes('post-stated'))
   t.deepEqual(listInvalidFields(await send('screened', acceptedScreeningInput)), ['end'])
   t.deepEqual(
-    listInvalidFields(await send('post-stated', {...provincialPostInput, administration: '', source: text})),
+    listInvalidFields(await send('post-stated', {...provincialPositionInput, administration: '', source: text})),
     ['administration'],
   )
-  await take('post-stated', {...provincialPostInput, administration: 'central', department: 'กรมศุลกากร', source: text})
+  await take('post-stated', {
+    ...provincialPositionInput,
+    administration: 'central',
+    department: 'กรมศุลกากร',
+    source: text,
+  })
   t.regex(stringifyDocketPanels(await page(), 'aside'), /อธิบดีกรมศุลกากร.*อ\.ก\.พ\.กรม/)
   await officer.post((await page(officer)).steps[0].withdraw, {reason: 'ดูผิดคน'})
   t.regex(stringifyDocketPanels(await page(), 'aside'), /ยังไม่ทราบ/)
-  await take('post-stated', {...provincialPostInput, source: text})
+  await take('post-stated', {...provincialPositionInput, source: text})
   await take('screened', acceptedScreeningInput)
 })
 
@@ -177,7 +182,7 @@ test('a complaint cannot be merged into a docket that is readable by someone exc
   const earlier = await docket()
   const later = await docket({receivedOn: '2026-10-05'})
   const bar = (id: string) =>
-    bySystem(async (tx) => addDocketBar(tx, (await lockDocket(tx, id)).docket, chief, 'named'))
+    bySystem(async (tx) => addDocketAccessBar(tx, (await lockDocket(tx, id)).docket, chief, 'named'))
   await bar(later.id)
   t.deepEqual(listInvalidFields(await later.send('joined', {reference: earlier.reference})), ['reference'])
   await bar(earlier.id)

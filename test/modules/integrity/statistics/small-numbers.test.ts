@@ -6,8 +6,8 @@ import {complaintChannels} from '#modules/integrity/docket/docket.ts'
 import {maskSmallComplaintCounts} from '#modules/integrity/statistics/small-numbers.ts'
 import {
   type CountBreakdown,
-  type CountedDocket,
   calculateComplaintFigures,
+  type DocketStatisticsInput,
 } from '#modules/integrity/statistics/statistics.ts'
 
 test('suppressing a small count also suppresses the next smallest count and any zeros', (t) => {
@@ -33,7 +33,7 @@ test('apart from the yearly totals, no small number is shown or can be found by 
   const complaints = fc.oneof(...[12, 70].map((maxLength) => fc.array(complaint, {maxLength, size: 'max'})))
   const holds = fc.property(complaints, fc.integer({min: 3, max: 7}), (read, least) => {
     const shown = maskSmallComplaintCounts(
-      calculateComplaintFigures(read as unknown as CountedDocket[], 2569, '2026-09-30'),
+      calculateComplaintFigures(read as unknown as DocketStatisticsInput[], 2569, '2026-09-30'),
       least,
     )
     const {months, ...year} = shown.corruption

@@ -4,7 +4,7 @@ import type {NewDocket} from '#modules/integrity/docket/docket.actions.ts'
 import {wordMediaType} from '#services/documents'
 import {type Client, serve} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {countQueries} from '../../../support/queries.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
@@ -37,7 +37,7 @@ const sheetFor = async ({url, cookie}: Client, address: string) =>
 
 /** Sets up dockets in and around fiscal year 2569, which has ended. */
 async function year(t: ExecutionContext) {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   const {docket, accused, colleague} = office
   const other = await colleague('ร่วม กระทำ')
   const came = async (
@@ -189,7 +189,7 @@ test('the query count does not grow with the number of dockets', async (t) => {
 })
 
 test('the public complaint statistics count only corruption and abuse of duty, and name the categories that are excluded', async (t) => {
-  const office = await docketOffice(t)
+  const office = await setUpComplaintCaseOffice(t)
   await setRecordsBeginDate(office.deps, 'records.complaints', '2019-10-01')
   const totals: Record<string, string | undefined> = {}
   for (const [index, category] of complaintCategories.entries()) {

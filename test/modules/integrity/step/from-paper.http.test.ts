@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {enterExistingCase, signedScanUpload, testSignerName} from '../../../support/moving-in/case.ts'
 import {setUpEmptyInstallation} from '../../../support/new-office.ts'
@@ -149,7 +149,7 @@ test('an official who was already suspended when registered can be dismissed on 
 })
 
 test('a receipt or step dated a year ago requires confirmation', async (t) => {
-  const {docket, officer} = await docketOffice(t)
+  const {docket, officer} = await setUpComplaintCaseOffice(t)
   const {address} = await docket({receivedOn: '2025-12-01'})
   const forms: Record<string, Record<string, string>> = {
     '/integrity/complaints/new': {

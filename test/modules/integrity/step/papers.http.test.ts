@@ -3,11 +3,11 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import type {StepDocument} from '#modules/integrity/step/step.ts'
 import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {linesToBlocks} from '#services/approvals'
-import {parseSheet} from '#services/documents'
+import {parseDocumentHtml} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {onceOf} from '../../../support/database.ts'
 import {renderWordPages, testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 
 const once = onceOf(test)
@@ -18,7 +18,7 @@ testIfLibreOfficeInstalled(test)(
   'every page of each document type is marked secret at the top and bottom in Word',
   async (t) => {
     t.timeout(240_000)
-    const {docket, bySystem, deps, officer} = await docketOffice(t)
+    const {docket, bySystem, deps, officer} = await setUpComplaintCaseOffice(t)
     const {id, address: path} = await docket()
     const files: Uint8Array[] = []
     for (const form of ['order', 'letter', 'memo', 'record'] as const) {
@@ -28,7 +28,9 @@ testIfLibreOfficeInstalled(test)(
       const step = await bySystem(async (tx) =>
         writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
       )
-      files.push(await buildWordFile(parseSheet((await officer.get(`${path}/steps/${step.id}/paper`)).text), form))
+      files.push(
+        await buildWordFile(parseDocumentHtml((await officer.get(`${path}/steps/${step.id}/paper`)).text), form),
+      )
     }
     for (const pages of renderWordPages(files)) {
       t.true(pages.length > 1)
@@ -38,7 +40,7 @@ testIfLibreOfficeInstalled(test)(
 )
 
 once('a document is an undated draft until it is signed, and its approval request is also marked secret', async (t) => {
-  const {docket, officer, governor} = await docketOffice(t)
+  const {docket, officer, governor} = await setUpComplaintCaseOffice(t)
   const {put, send, sign, page} = await docket()
   await put('screened', {end: 'ours', proposedOn: '2026-10-02'})
   await send('grounds-decided', {grounds: 'serious', words: 'มีหลักฐาน'})
@@ -73,7 +75,7 @@ once(
 )
 
 once('the cover sheet shows the intake details and an index of steps, only to the docket’s readers', async (t) => {
-  const {docket, officer, accused} = await docketOffice(t)
+  const {docket, officer, accused} = await setUpComplaintCaseOffice(t)
   const {address: path, take, reference} = await docket({anonymous: 1})
   await take('note', {words: 'โทรนัดพยาน'})
   const {text} = await officer.get(`${path}/cover`)

@@ -4,7 +4,7 @@ import {editDocumentWordingPath, signedOriginalPath} from '#services/documents'
 import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {onceOf} from '../../../support/database.ts'
 import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
-import {docketOffice, listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
 import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/integrity/step-stories.ts'
 import {signedScanUpload} from '../../../support/moving-in/case.ts'
@@ -12,7 +12,7 @@ import {
   salaryDeductionInput,
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
-import {printedText, readEditorWording, submitEditedWording} from '../../../support/services/wording.ts'
+import {fetchPrintedDocumentText, readEditorWording, submitEditedWording} from '../../../support/services/wording.ts'
 
 const once = onceOf(test)
 
@@ -77,7 +77,7 @@ for (const [name, story] of Object.entries(caseStepScenarios))
         t.is((await outsider.get(editor)).status, 404, kind)
         t.is((await submitEditedWording(officer, editor, withSentence, {asDefault: 'on'})).status, 303, kind)
         if (state === 'proposed') t.is((await sign()).status, 200, kind)
-        const printed = await printedText(officer, `${address}/steps/${id}/paper`)
+        const printed = await fetchPrintedDocumentText(officer, `${address}/steps/${id}/paper`)
         t.true(printed.includes(sentence), kind)
         t.notRegex(printed, /[{}]|undefined|null|\.{5} ลงวันที่/, kind)
       }
@@ -100,7 +100,10 @@ test('only the submitter can reword a document, which replaces its approval requ
   t.is((await head.get(editors.paper)).status, 409)
   t.is((await submitEditedWording(officer, editors.paper, withSentence)).status, 303)
   t.is((await submitEditedWording(officer, editors.memo, (text) => text.replace('เห็นควรมีคำสั่ง', opinion))).status, 303)
-  t.regex(await printedText(officer, `${(await waiting()).decision}/print`), new RegExp(`${opinion}.*${sentence}`, 's'))
+  t.regex(
+    await fetchPrintedDocumentText(officer, `${(await waiting()).decision}/print`),
+    new RegExp(`${opinion}.*${sentence}`, 's'),
+  )
   t.true((await chief.postJson(`${first}/signature`, {outcome: 'agree', version: 1})).status >= 400)
   t.is((await sign([chief], {outcome: 'agree'})).status, 200)
   t.deepEqual([(await officer.get(editors.paper)).status, (await waiting()).reword], [409, null])
@@ -151,7 +154,7 @@ test('a printed letter’s number, date and scan are entered in one form, which 
       .status,
     303,
   )
-  t.regex(await printedText(officer, paper), new RegExp(`มห 7.*14 มกราคม.*${governor.name}`, 's'))
+  t.regex(await fetchPrintedDocumentText(officer, paper), new RegExp(`มห 7.*14 มกราคม.*${governor.name}`, 's'))
   t.is((await officer.get(`${paper}?as=scan`)).status, 200)
   t.deepEqual([(await governor.get(paper)).status, (await governor.get(`${paper}?as=scan`)).status], [200, 404])
   t.is((await officer.get(editDocumentWordingPath('docket-paper', id))).status, 409)
@@ -164,21 +167,21 @@ test('a printed letter’s number, date and scan are entered in one form, which 
 })
 
 once('a draft of the No Gift Policy is printed, and its memorandum reworded, before it is proposed', async (t) => {
-  const {officer, governor} = await docketOffice(t)
+  const {officer, governor} = await setUpComplaintCaseOffice(t)
   const policy = {fiscalYear: '2570', words: 'งดรับ งดให้\nจึงประกาศมาเพื่อทราบ', route: 'governor'}
   const draft = await officer.post('/integrity/gift-policies/new', {...policy, asDraft: 'on'})
   t.is((await officer.get(draft.location ?? '')).status, 200)
   const [editor, print, proposal] = (await officer.getJson(draft.location ?? '')).json().callout.items
-  t.is((await printedText(officer, print.href)).match(/จึงประกาศ/g)?.length, 1)
+  t.is((await fetchPrintedDocumentText(officer, print.href)).match(/จึงประกาศ/g)?.length, 1)
   t.is((await governor.get(editor.href)).status, 403)
   t.is((await submitEditedWording(officer, editor.href, withSentence)).status, 303)
   const {location} = await officer.post(proposal.href, policy)
   t.is((await governor.postJson(`${location}/signature`, {outcome: 'approve', version: 1})).status, 200)
-  t.true((await printedText(officer, `${location}/print`)).includes(sentence))
+  t.true((await fetchPrintedDocumentText(officer, `${location}/print`)).includes(sentence))
 })
 
 once('only the reporter can reword a gift report, and a default saved by HR changes no earlier report', async (t) => {
-  const {officer, accused: official} = await docketOffice(t)
+  const {officer, accused: official} = await setUpComplaintCaseOffice(t)
   const gift = {
     what1: 'ผ้าไหม',
     value1: '500',
@@ -189,7 +192,7 @@ once('only the reporter can reword a gift report, and a default saved by HR chan
   }
   async function report(by = official) {
     const path = (await by.post('/integrity/gifts/new', gift)).location ?? ''
-    const hasSentence = async () => (await printedText(by, `${path}/print`)).includes(sentence)
+    const hasSentence = async () => (await fetchPrintedDocumentText(by, `${path}/print`)).includes(sentence)
     return {editor: editDocumentWordingPath('gift-report', path.split('/').at(-1) ?? ''), hasSentence}
   }
   const first = await report()

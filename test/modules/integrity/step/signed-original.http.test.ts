@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {signedOriginalPath} from '#services/documents'
 import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {signedScanUpload} from '../../../support/moving-in/case.ts'
 import {submitWithReason} from '../../../support/retype.ts'
 import {
   salaryDeductionInput,
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
-import {printedText} from '../../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const original = {...signedScanUpload, field: 'scan'}
 const signerChanges = 'แก้ 15 วัน เป็น 7 วัน'
@@ -28,7 +28,7 @@ test('an issued letter keeps its scan and the signer’s text changes when its d
   const {officer, governor, paper, number} = await changedLetter(t)
   t.like(await readPrefilledFields(officer, number), {signerChanges})
   t.is((await officer.post(number, {letter: 'มห 7', signedOn: '14/1/2570'})).status, 303)
-  t.regex(await printedText(officer, paper), warning)
+  t.regex(await fetchPrintedDocumentText(officer, paper), warning)
   const download = `${paper}?as=scan`
   t.deepEqual([(await officer.get(download)).status, (await governor.get(download)).status], [200, 404])
 })
@@ -37,13 +37,13 @@ test('a wrong scan is removed from all versions of the document', async (t) => {
   const {officer, paper, formOf} = await changedLetter(t)
   const correction = {reason: 'บันทึกผิด', version: '1'}
   t.is((await officer.post(formOf(1), {...correction, letter: 'มห 7', signedOn: '15/1/2570'})).status, 303)
-  t.regex(await printedText(officer, paper), warning)
+  t.regex(await fetchPrintedDocumentText(officer, paper), warning)
   t.is((await officer.post(formOf(2), {...correction, removeScan: 'on'})).status, 303)
   for (const edition of [1, 2]) t.is((await officer.get(`${paper}?edition=${edition}&as=scan`)).status, 404)
 })
 
 test('the note of a signer’s changes to a gift report is kept when the gift is returned or handed over, but cleared when the ruling is signed again', async (t) => {
-  const {head, officer, governor} = await docketOffice(t)
+  const {head, officer, governor} = await setUpComplaintCaseOffice(t)
   const gift = {what1: 'ผ้าไหม', value1: '4,000', giver: 'ร้านโขงทอง', giverIs: 'other', occasion: 'ปีใหม่'}
   const path = (await head.post('/integrity/gifts/new', {...gift, receivedOn: '1/1/2570'})).location ?? ''
   const ruling = {ruling: 'returned', decidedByName: governor.name, decidedOn: '15/1/2570', version: '1'}
@@ -52,10 +52,10 @@ test('the note of a signer’s changes to a gift report is kept when the gift is
     303,
   )
   t.is(await submitWithReason(head, `${path}/settlement`, {outcome: 'returned'}), 303)
-  t.regex(await printedText(officer, `${path}/print`), warning)
+  t.regex(await fetchPrintedDocumentText(officer, `${path}/print`), warning)
   for (const step of ['settlement', 'ruling']) t.is(await submitWithReason(officer, `${path}/mistake`, {step}), 303)
   t.is(await submitWithReason(governor, `${path}/decision`, {ruling: 'returned'}), 303)
-  t.notRegex(await printedText(officer, `${path}/print`), warning)
+  t.notRegex(await fetchPrintedDocumentText(officer, `${path}/print`), warning)
 })
 
 test('the covering memorandum for an outgoing letter quotes the draft letter and asks the approver to sign it', async (t) => {
@@ -64,5 +64,8 @@ test('the covering memorandum for an outgoing letter quotes the draft letter and
   await take('penalty-ordered', salaryDeductionInput)
   await send('reported-up', {to: 'ministry-subcommittee'})
   const [{decision}] = (await page(officer)).waiting
-  t.regex(await printedText(officer, `${decision}/print`), /ขอเสนอร่างหนังสือ.*จบข้อความของร่างหนังสือ.*หากเห็นชอบโปรดลงนาม/s)
+  t.regex(
+    await fetchPrintedDocumentText(officer, `${decision}/print`),
+    /ขอเสนอร่างหนังสือ.*จบข้อความของร่างหนังสือ.*หากเห็นชอบโปรดลงนาม/s,
+  )
 })

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {noPenalty, parsePenalties} from '#modules/committee'
 import {insertPenaltyInText, penaltyChoices, validatePenaltyChoice} from '#modules/committee/resolution/penalty.ts'
 import {parseCitedSections} from '#modules/integrity/penalty/offence.ts'
-import {parseHighestCutRate} from '#modules/integrity/resolution/resolved.ts'
+import {parseMaxSalaryCutTerms} from '#modules/integrity/resolution/resolved.ts'
 
 const runs = {seed: 2570, numRuns: 300}
 
@@ -34,13 +34,13 @@ test('any penalty that the secretary may choose is parsed back from the stored t
 })
 
 test('if a resolution’s text has several rates or durations after the words "salary deduction", the parser returns the highest of each', (t) => {
-  t.deepEqual(parseHighestCutRate('ขาดราชการ 1 เดือน ให้ตัดเงินเดือนสามเดือน'), {cutPercent: 0, cutMonths: 0})
+  t.deepEqual(parseMaxSalaryCutTerms('ขาดราชการ 1 เดือน ให้ตัดเงินเดือนสามเดือน'), {cutPercent: 0, cutMonths: 0})
   const rates = fc.array(fc.tuple(fc.integer({min: 1, max: 20}), fc.integer({min: 1, max: 12})), {minLength: 1})
   const property = fc.property(rates, fc.constantFrom('', ' '), fc.boolean(), (named, gap, isSign) => {
     const terms = named.map(
       ([percent, months]) => `${isSign ? `${percent}${gap}%` : `ร้อยละ${gap}${percent}`} ${months}${gap}เดือน`,
     )
-    const {cutPercent, cutMonths} = parseHighestCutRate(`ตัดเงินเดือน${terms.join(' หรือ')}`)
+    const {cutPercent, cutMonths} = parseMaxSalaryCutTerms(`ตัดเงินเดือน${terms.join(' หรือ')}`)
     return (
       cutPercent === Math.max(...named.map(([percent]) => percent)) &&
       cutMonths === Math.max(...named.map(([, months]) => months))

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {agreementFrameworks, type FrameworkVersion} from '#modules/performance/framework/framework.ts'
 import {verifyTrail} from '#services/seals'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -107,7 +107,7 @@ test('a mid-period change to the scoring framework is shown on the agreement, an
   t.is(report.items[0].score, '3.40')
   t.regex((await governor.client.get(`${pagePath}/reports/6/print`)).text, /3\.83 จาก 5 คะแนน/)
   for (const path of [pagePath, `${pagePath}/reports/6`])
-    t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
+    t.deepEqual(await listHtmlValidationErrors((await hr.client.get(path)).text), [], path)
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 

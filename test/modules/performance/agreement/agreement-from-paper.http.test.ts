@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -38,7 +38,7 @@ test('an agreement signed on paper takes effect on its signing date, and shows w
   t.regex(text, /คำรับรอง\.pdf/)
   const [{id}] = (await readAgreementPage(hr, path)).files
   t.is(text.split(`href="/files/${id}"`).length - 1, 1, 'the scan is shown once')
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   t.is((await record()).status, 409)
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -39,7 +39,7 @@ test('an indicator import previews each row and reports errors by column', async
   )
   t.regex(preview.items[0].problems[0], /เป้าหมาย 2 คะแนน: ต้องมากกว่าเป้าหมายระดับก่อนหน้า \(70\)/)
   t.is((await readAgreementPage(hr, path)).total, '30', 'nothing has taken effect yet')
-  t.deepEqual(await htmlProblems((await hr.client.get(read.location ?? '')).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.client.get(read.location ?? '')).text), [])
   await postExpectingRedirect(t, head.client, preview.apply.action)
   const after = await readAgreementPage(hr, path)
   t.is(after.total, '100')

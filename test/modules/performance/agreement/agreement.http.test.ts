@@ -1,6 +1,6 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -37,7 +37,7 @@ test('an agency’s performance agreement drafted by HR comes into force after t
     'what is signed is not changed by hand',
   )
   for (const path of [pagePath, '/agreements', '/agreements/new', paper])
-    t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [], path)
+    t.deepEqual(await listHtmlValidationErrors((await hr.client.get(path)).text), [], path)
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 
@@ -162,7 +162,7 @@ test('submitting an indicator or weights after signing gets a conflict that keep
   const late = await hr.client.post(`${path}/indicators`, {...agreementIndicatorInputs[0], name: 'ตัวชี้วัดที่มาช้า'})
   t.is(late.status, 409)
   t.regex(late.text, /<textarea[^>]*>[^<]*ตัวชี้วัดที่มาช้า/)
-  t.deepEqual(await htmlProblems(late.text), [])
+  t.deepEqual(await listHtmlValidationErrors(late.text), [])
   const weights = await hr.client.post(`${path}/weights`, {'weight-a': '61.5', 'weight-b': '38.5'})
   t.regex(weights.text, /<textarea[^>]*>61\.5\s+38\.5</)
 })

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -45,7 +45,7 @@ test('if an agency lowers a target that the province assigned, HR and the signer
     await postExpectingRedirect(t, head.client, `${path}/indicators`, each)
   t.like(await deviations(), [{asked: '70 / 75 / 80 / 85 / 90', offered: '50 / 55 / 60 / 65 / 70', isEasier: true}])
   t.is((await deviations()).length, 1)
-  t.deepEqual(await htmlProblems((await hr.client.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.client.get(path)).text), [])
   const line = /ที่ถ่ายทอดมา 70 \/ 75 \/ 80 \/ 85 \/ 90 ที่เสนอ 50 \/ 55/
   for (const form of ['proposal', 'from-paper']) t.regex((await hr.client.getJson(`${path}/${form}`)).text, line)
   t.regex((await governor.client.getJson(`${await proposed(path)}/print`)).text, line)

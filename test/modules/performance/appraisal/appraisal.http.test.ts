@@ -1,7 +1,7 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import {extractErrorText, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {quick} from '../../../support/marks.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {
@@ -404,7 +404,7 @@ test('each user’s Today page shows their appraisal tasks, and every page is va
     for (const lang of ['th', 'en']) {
       const {status, text} = await client.get(`${path}${path.includes('?') ? '&' : '?'}lang=${lang}`)
       t.is(status, 200, path)
-      t.deepEqual(await htmlProblems(text), [], path)
+      t.deepEqual(await listHtmlValidationErrors(text), [], path)
     }
 })
 
@@ -431,7 +431,7 @@ test('an official covered by two rounds for the same period gets only one apprai
   t.deepEqual(forms, [{roundId: round.split('/').at(-1) ?? ''}])
 
   const path = `/appraisal/rounds/${unused?.id}`
-  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
   t.is((await hr.post(`${round}/removal`, {version: '0'})).status, 409, 'it is used')
   await postAcceptedForm(t, hr, `${path}/removal`, {version: String(unused?.version)})
   t.is((await hr.get(path)).status, 404)

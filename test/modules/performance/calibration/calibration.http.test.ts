@@ -4,7 +4,7 @@ import {readSheets} from '#lib/sheets'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../../support/integrity/screening.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {
@@ -183,7 +183,7 @@ test('a round’s overview pages enforce permissions, are valid HTML and run a c
   t.deepEqual(await costs(), before)
   for (const page of pages)
     for (const lang of ['th', 'en'])
-      t.deepEqual(await htmlProblems((await hr.get(`${page}&lang=${lang}`)).text), [], page)
+      t.deepEqual(await listHtmlValidationErrors((await hr.get(`${page}&lang=${lang}`)).text), [], page)
   const may = async (client: typeof hr) => {
     const found = []
     for (const page of pages) found.push((await client.get(page)).status === 200)

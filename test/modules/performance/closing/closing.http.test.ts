@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {setToday} from '../../../duties/scenarios.ts'
-import type {Staff} from '../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
 import {readWordPart} from '../../../support/formats/word.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -32,7 +32,7 @@ async function reportedYear(t: ExecutionContext) {
   for (const [at, link] of links.entries())
     await postExpectingRedirect(t, head.client, link, {value: ['90', '1', 'yes'][at] ?? '', version: '0'})
   const report = `${path}/reports/12`
-  const assess = async (value: string, by: Staff = hr, at = 0) =>
+  const assess = async (value: string, by: TestPersonWithClient = hr, at = 0) =>
     (await sendWithScan(by.client, `${links[at]}/assessment`, {value, reason}, [])).status
   t.is(await assess('80'), 409, 'a draft is not assessed')
   await office.send(head, report)
@@ -68,7 +68,7 @@ test('a result that HR assesses differently is shown beside the agency’s repor
   t.like(page, {score: '5.00', revisedScore: '4.20'})
   t.like(page.items[0], {value: '90 (ร้อยละ)', assess: null, assessed: {value: '80 (ร้อยละ)', score: '3.00', reason}})
   t.true((await fetchPageHtml(head, report)).includes(reason))
-  t.deepEqual(await htmlProblems(await fetchPageHtml(hr, report)), [])
+  t.deepEqual(await listHtmlValidationErrors(await fetchPageHtml(hr, report)), [])
   t.is(await downloadWordText(head, report), printed)
   t.deepEqual(await scores(), ['4.20'])
   t.deepEqual([await assess(''), await assess('no', hr, 2)], [303, 303])
@@ -124,7 +124,7 @@ test('the signed year-end score sheet freezes the score and the result notice un
   t.deepEqual(await scores(), ['4.20'])
   t.regex((await readAgreementPage(head, path)).standing.text, /ข้อมูลปัจจุบันได้ 4\.60/)
   t.regex(JSON.stringify((await readAgreementPage(hr, closing)).callouts), /4\.60/)
-  t.deepEqual(await htmlProblems(await fetchPageHtml(hr, closing)), [])
+  t.deepEqual(await listHtmlValidationErrors(await fetchPageHtml(hr, closing)), [])
   t.is((await propose()).status, 422, 'an amendment needs a reason')
   t.is(await approve({note: 'หน่วยงานส่งหลักฐานเพิ่ม'}), 303)
   t.deepEqual(await scores(), ['4.60'])
@@ -232,7 +232,8 @@ test('the Today page prompts HR to close the year, and later to amend a score sh
 test('after approval, the agency’s Today page links to its result notice, and the governor’s agreement list links to the score sheet', async (t) => {
   const {deps, hr, head, governor, path, approve} = await reportedYear(t)
   const isNotified = async (reader = head) => (await fetchPageHtml(reader, '/')).includes(`${path}/notice/print`)
-  const link = async (reader: Staff) => (await readAgreementPage(reader, '/agreements?year=2570')).closing
+  const link = async (reader: TestPersonWithClient) =>
+    (await readAgreementPage(reader, '/agreements?year=2570')).closing
   t.deepEqual([await isNotified(), await link(governor)], [false, null])
   await approve()
   t.deepEqual([await isNotified(), await isNotified(hr), await isNotified(governor)], [true, false, false])

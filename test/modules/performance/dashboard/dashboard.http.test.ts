@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {wordMediaType} from '#services/documents'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {
   insertTestAgreement,
@@ -83,7 +83,7 @@ test('the governor sees each indicator’s status, the largest risks to the scor
   for (const path of ['/agreements/dashboard', '/agreements/dashboard?lang=en']) {
     const {status, text} = await governor.get(path)
     t.is(status, 200)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   t.is((await governor.get('/agreements/dashboard?year=2565')).status, 200, 'a year without agreements says so')
 })
@@ -149,7 +149,7 @@ test('the dashboard is available in print, in Word and as a workbook, whose expo
   const paper = await governor.get(print)
   t.is(paper.status, 200)
   t.regex(paper.text, /ตัวชี้วัดที่กระทบคะแนนมากที่สุด/)
-  t.deepEqual(await htmlProblems(paper.text), [])
+  t.deepEqual(await listHtmlValidationErrors(paper.text), [])
   t.is((await governor.get(`${print}&as=word`)).headers.get('content-type'), wordMediaType)
   const rows = await rowsAt(governor, workbook.href)
   t.is(rows.length, 7, 'the headings and six indicators')
@@ -167,7 +167,7 @@ test('the province’s unassigned indicators are listed with their weight, on th
   t.is(page.items[0].carriers[0].href, `/agreements/${treasury}`)
   const {status, text} = await hr.get('/agreements/coverage')
   t.is(status, 200)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   const rows = await rowsAt(hr, page.export.href)
   t.deepEqual(
     rows.slice(1).map(({cells}) => cells[4] ?? null),
@@ -201,7 +201,7 @@ test('an agreement is compared with earlier years’ agreements even if their sc
   )
   const {status, text} = await governor.get(`/agreements/${top}/years`)
   t.is(status, 200)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   const other = await as({roles: ['unit-head'], unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')})
   t.is((await other.get(`/agreements/${id('จังหวัดมุกดาหาร')}/years`)).status, 404)
 })

@@ -4,8 +4,8 @@ import {tryDecryptNationalId} from '#modules/personnel'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
-import {createTestPerson, endRoles} from '../../../support/people.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {createTestPerson, replaceAccountRoles} from '../../../support/people.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -50,7 +50,7 @@ test('imported appraisal scores are recorded as announced to the officials on th
   const file = await deps.db.selectFrom('official').selectAll().where('id', '=', colleague.id).execute()
   const nationalId = file.map((each) => tryDecryptNationalId(deps.keys, each))
   const {at, apply} = await preview(['วีระ ขยันยิ่ง,91.5,ดีเด่น,', `,๗๕,,${nationalId}`])
-  t.deepEqual(await htmlProblems((await hr.get(at)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(at)).text), [])
   t.is((await hr.get(`${path}/paper-scores/example.xlsx`)).status, 200)
   t.is((await official.client.get(`${path}/paper-scores/example.xlsx`)).status, 403)
   t.is((await apply({doneOn: '20/3/2570'})).status, 422, 'the round was not over')
@@ -62,7 +62,7 @@ test('imported appraisal scores are recorded as announced to the officials on th
   t.regex(await filed(), /75\.00/)
   const own = (await official.client.get(address)).text
   t.regex(own, /ประเมินบนกระดาษ/)
-  t.deepEqual(await htmlProblems(own), [])
+  t.deepEqual(await listHtmlValidationErrors(own), [])
   const query = `?round=${form.roundId}`
   t.regex((await hr.get(`/appraisal/scores${query}`)).text, /91\.50/)
   t.notRegex((await hr.get(`/appraisal/waiting${query}`)).text, /วีระ/)
@@ -160,7 +160,7 @@ test('the uploader of a score workbook and its scan loses access to both after l
   const files = await deps.db.selectFrom('file').select('id').where('storedBy', '=', sender.accountId).execute()
   const statuses = () => Promise.all(files.map(async (file) => (await client.get(`/files/${file.id}`)).status))
   t.deepEqual(await statuses(), [200, 200])
-  await endRoles(deps, sender.accountId)
+  await replaceAccountRoles(deps, sender.accountId)
   t.deepEqual(await statuses(), [404, 404])
   const auditor = await createTestPerson(deps, {roles: ['chief-auditor'], unitId: id(provinceName)})
   for (const who of [sender, auditor])

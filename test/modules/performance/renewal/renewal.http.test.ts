@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {countAgreementRenewals} from '#modules/performance'
-import type {Staff} from '../../../support/audit/audit-office.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -45,7 +45,7 @@ async function august(t: ExecutionContext) {
     rollUp: 'sum',
   })
   on('2027-08-16')
-  const renew = async (by: Staff = hr) =>
+  const renew = async (by: TestPersonWithClient = hr) =>
     postExpectingRedirect(t, by.client, renewal, {
       all: 'yes',
       total: String((await readAgreementPage(by, renewal)).act.total),
@@ -71,7 +71,7 @@ async function august(t: ExecutionContext) {
 test('renewal drafts all of next year’s agreements with their indicators’ formulas and links to parent indicators, and creates no duplicates', async (t) => {
   const {hr, governor, province, renew, drafts, draftOf, rowsOf, post} = await august(t)
   t.like(await readAgreementPage(hr, '/agreements/renewal'), {address: renewal, act: {total: 2}})
-  t.deepEqual(await htmlProblems(await fetchPageHtml(hr, renewal)), [])
+  t.deepEqual(await listHtmlValidationErrors(await fetchPageHtml(hr, renewal)), [])
   t.is((await governor.client.get(renewal)).status, 403)
   t.is((await hr.client.get('/agreements/renewal?year=2572')).status, 404)
   t.is((await hr.client.post(renewal, {})).status, 422)
@@ -264,7 +264,7 @@ test('when an agency’s head retires, its draft leaves the responsible party bl
 
 type August = Awaited<ReturnType<typeof august>>
 
-const setTerm = ({deps}: August, {accountId}: Staff, days: {fromDay?: string; toDay?: string}) =>
+const setTerm = ({deps}: August, {accountId}: TestPersonWithClient, days: {fromDay?: string; toDay?: string}) =>
   deps.db.updateTable('roleGrant').set(days).where('accountId', '=', accountId).execute()
 
 const partiesOf = ({deps}: August, path: string) =>

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
@@ -48,7 +48,7 @@ test('results are reported with evidence, scored by interpolating between target
   await postExpectingRedirect(t, hr.client, `${report}/reopening`, {reason: 'ตัวเลขคลาดเคลื่อน', version: '3'})
   await postExpectingRedirect(t, clerk.client, `${first}/results/6`, {value: '90', version: '1'})
   for (const path of [report, `${report}/edit`, first, `${first}/results/6`, `${third}/results/6`])
-    t.deepEqual(await htmlProblems((await head.client.get(path)).text), [], path)
+    t.deepEqual(await listHtmlValidationErrors((await head.client.get(path)).text), [], path)
   t.like((await verifyTrail(deps)) as object, {problems: []})
 })
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {readAgreementPage} from '../../../support/performance/agreements.ts'
 import {postResultsGrid, setUpAgreementResultsOffice} from '../../../support/performance/period-results.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
@@ -62,7 +62,7 @@ test('a report goes from draft to submitted, and is then verified or returned by
   t.deepEqual([await step(hr, report, 'verification'), await step(hr, report, 'verification')], [303, 409])
   t.deepEqual([await state(), await source(), await waits()], ['verified', 'รอบ 6 เดือน ตรวจแล้ว', false])
   t.regex((await governor.client.get(`${report}/print`)).text, /ตรวจโดย ฝ่ายบุคคล/)
-  t.deepEqual(await htmlProblems((await hr.client.get(report)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.client.get(report)).text), [])
   t.is(await step(head, report, 'verification/withdrawal'), 403)
   await step(hr, report, 'verification/withdrawal')
   t.is(await state(), 'sent')

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {runJobsOrFail} from '../../../support/performance/appraisals.ts'
 import {
   paperAnnouncementInput,
@@ -20,7 +20,7 @@ test('a round that was announced on paper in time is never shown as late', async
   t.regex((await official.client.get(`${path}/print`)).text, /25 กันยายน/)
   const {text} = await hr.get(path)
   t.regex(text, /บันทึกจากเอกสารกระดาษเมื่อ 20 พ\.ค\. 2570/)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   t.is((await announce({version: String((await row()).version)})).status, 409)
 })
 

@@ -3,7 +3,7 @@ import {transact} from '#core'
 import {provinceOfUnit} from '#modules/personnel/unit/unit.store.ts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
@@ -40,14 +40,14 @@ test('a waiting request shows its purpose and date, and the reason field appears
 
 test('an official requests a salary certificate, HR issues it with a number, and its content is then frozen', async (t) => {
   const {deps, official, owner, hr, auditor, base} = await house(t)
-  t.deepEqual(await htmlProblems((await owner.get(`${base}/certificates/new`)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await owner.get(`${base}/certificates/new`)).text), [])
   t.is((await auditor.get(`${base}/certificates/new`)).status, 403)
   const params = await owner.post(`${base}/certificates`, {purpose: 'ประกอบการขอสินเชื่อ', withSalary: 'yes'})
   t.is(params.location, `${base}/owner`)
   t.true((await hr.get('/')).text.includes(list))
   const [{href, id}] = await waiting(hr)
   const issuing = await hr.get(href)
-  t.deepEqual(await htmlProblems(issuing.text), [])
+  t.deepEqual(await listHtmlValidationErrors(issuing.text), [])
   t.true(issuing.text.includes('25,470 บาท (สองหมื่นห้าพันสี่ร้อยเจ็ดสิบบาทถ้วน)'))
   t.true(issuing.text.includes('นายวิชัย ปกครองดี'))
   t.is((await owner.get(href)).status, 403)
@@ -60,7 +60,7 @@ test('an official requests a salary certificate, HR issues it with a number, and
   t.is((await hr.post(href, form)).status, 409)
 
   const sheet = (await owner.get(`${list}/${id}/print`)).text
-  t.deepEqual(await htmlProblems(sheet), [])
+  t.deepEqual(await listHtmlValidationErrors(sheet), [])
   t.regex(sheet, /<div class="garuda-room"><\/div>\s*<header class="letter">/, 'room for the garuda on the paper')
   t.regex(sheet, /<p>(<br>){2}<\/p><p>\(นายวิชัย ปกครองดี\)/, 'room to sign')
   t.is((await owner.get(`${list}/${id}/print?as=word`)).status, 200)
@@ -79,9 +79,10 @@ test('an official requests a salary certificate, HR issues it with a number, and
   t.deepEqual((await owner.getJson(`${list}/${id}/print`)).json().text, paper.text)
   t.is((await auditor.get(`${list}/${id}/print`)).status, 404)
   t.true((await owner.get(`${base}/owner`)).text.includes('หนังสือรับรอง ที่ 1/2570'))
-  for (const page of [`${base}/owner`, base, '/']) t.deepEqual(await htmlProblems((await owner.get(page)).text), [])
+  for (const page of [`${base}/owner`, base, '/'])
+    t.deepEqual(await listHtmlValidationErrors((await owner.get(page)).text), [])
   for (const state of ['waiting', 'issued', 'refused'])
-    t.deepEqual(await htmlProblems((await hr.get(`${list}?state=${state}`)).text), [])
+    t.deepEqual(await listHtmlValidationErrors((await hr.get(`${list}?state=${state}`)).text), [])
 })
 
 test('after HR issues a certificate, the print page offers the next request and leads back to Today', async (t) => {

@@ -3,10 +3,10 @@ import fc from 'fast-check'
 import {newId} from '#lib'
 import {
   atWorkStatus,
-  firstMoveDateSql,
+  firstOfficeTransferDateSql,
   isOutOfServiceOn,
   leftServiceStatus,
-  listMoveDates,
+  listOfficeTransferDates,
   loadLastServiceDayLookup,
   loadServiceTimeline,
   outOfServiceCondition,
@@ -70,13 +70,13 @@ test('SQL queries and in-memory functions agree on who is out of service and who
         .selectFrom('official')
         .select([
           outOfServiceCondition(officialId, since).as('out'),
-          firstMoveDateSql(officialId, since).as('moved'),
-          firstMoveDateSql(officialId, since, awayFrom.id).as('away'),
+          firstOfficeTransferDateSql(officialId, since).as('moved'),
+          firstOfficeTransferDateSql(officialId, since, awayFrom.id).as('away'),
         ])
         .executeTakeFirstOrThrow()
       if (Boolean(Number(out)) !== isOutOfServiceOn(timeline, since)) return false
-      if (moved !== (listMoveDates(timeline, {since})[0] ?? null)) return false
-      if (away !== (listMoveDates(timeline, {since, awayFrom})[0] ?? null)) return false
+      if (moved !== (listOfficeTransferDates(timeline, {since})[0] ?? null)) return false
+      if (away !== (listOfficeTransferDates(timeline, {since, awayFrom})[0] ?? null)) return false
     }
     return true
   })
@@ -89,8 +89,11 @@ test('a future secondment yields two upcoming moves, out and back, and does not 
     {kind: 'second', effectiveOn: '1/3/2570'},
     {toUnitId: named('สำนักงานจังหวัดมุกดาหาร').id, untilOn: '31/3/2570'},
   )
-  t.deepEqual(listMoveDates(await loadServiceTimeline(deps.db, official.id, 'expected')), ['2027-03-01', '2027-04-01'])
-  t.deepEqual(listMoveDates(await loadServiceTimeline(deps.db, official.id, 'recorded')), [])
+  t.deepEqual(listOfficeTransferDates(await loadServiceTimeline(deps.db, official.id, 'expected')), [
+    '2027-03-01',
+    '2027-04-01',
+  ])
+  t.deepEqual(listOfficeTransferDates(await loadServiceTimeline(deps.db, official.id, 'recorded')), [])
   const lastDayOf = await loadLastServiceDayLookup(deps.db, [official.id])
   t.is(lastDayOf(official.id, treasury), lastDayOf(official.id, null))
 })

@@ -9,8 +9,8 @@ import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
-import {htmlProblems} from '../../../support/html.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {createTestPerson, signedInClient} from '../../../support/people.ts'
 import {
   loadOfficialAppraisal,
@@ -62,7 +62,7 @@ test('merging two personnel files moves history, orders, documents and the accou
     preview.values.find(({label}: {label: string}) => label === 'เงินเดือน'),
     {kept: '25,470', other: '26,000', next: '26,000'},
   )
-  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
   t.is((await hr.post(path, {version: preview.form.version})).status, 422)
   const trail = () => deps.db.selectFrom('event').selectAll().orderBy('id').execute()
   const before = await trail()
@@ -207,7 +207,7 @@ test('a merger drops an unscored appraisal in favour of the other file’s, and 
 })
 
 test('merging an accused’s personnel file into the case officer’s updates the case without revealing it, and removes the officer’s access', async (t) => {
-  const {deps, treasury, head, officer, docket} = await docketOffice(t)
+  const {deps, treasury, head, officer, docket} = await setUpComplaintCaseOffice(t)
   const other = await insertTestOfficial(deps, treasury, {firstName: 'อุทัย', surname: 'รับเรื่อง'})
   const path = merger(officer.officialId, other)
   const seen = () =>
@@ -231,7 +231,7 @@ test('merging an accused’s personnel file into the case officer’s updates th
 })
 
 test('a case officer loses access to a docket immediately when a merger shows the accused to be their relative', async (t) => {
-  const {deps, treasury, head, officer, docket} = await docketOffice(t)
+  const {deps, treasury, head, officer, docket} = await setUpComplaintCaseOffice(t)
   const kept = await insertTestOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
   const other = await insertTestOfficial(deps, treasury, {firstName: 'น้อง', surname: 'ต่างสกุล'})
   const kin = {kinship: 'sibling', relative: officer.name, neededFor: 'investigator', basis: 'แจ้งเอง'}
@@ -247,7 +247,7 @@ test('voiding a file deletes it with its documents, frees its national ID, and r
   await hr.upload(`${officials}/${official.id}/documents`, {}, scan)
   const licence = await hr.upload(`${officials}/${official.id}/entries/licence`, {licence: 'ใบขับขี่'}, scan)
   t.is(licence.status, 303)
-  t.deepEqual(await htmlProblems((await hr.get(voiding(official.id))).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(voiding(official.id))).text), [])
   const former = `${officials}/former/${official.id}`
   t.is((await confirm(hr, voiding(official.id))).location, former)
   t.is(await file(), undefined)
@@ -271,7 +271,7 @@ test('a file that an order or an account references cannot be voided', async (t)
 })
 
 test('a docket does not prevent voiding the accused’s file, and keeps the accused’s name', async (t) => {
-  const {deps, treasury, head, officer, docket} = await docketOffice(t)
+  const {deps, treasury, head, officer, docket} = await setUpComplaintCaseOffice(t)
   const id = await insertTestOfficial(deps, treasury, {firstName: 'ไม่มี', surname: 'ตัวตน'})
   const {address} = await docket({}, [{officialId: id}])
   t.is((await confirm(head, voiding(id))).status, 303)

@@ -2,11 +2,11 @@ import test from 'ava'
 import {newId} from '#lib'
 import {importOfficials} from '#modules/personnel'
 import {externalEntryPath, orderExternalEntryPath} from '#modules/personnel/liaison/liaison.ts'
-import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
+import {orderApprovalKind} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
@@ -33,7 +33,7 @@ test('an existing name and birth date under another national ID needs one confir
   t.regex(asked.text, /ชื่อ นามสกุล และวันเกิดตรงกันอยู่แล้ว/)
   t.true(asked.text.includes(`href="${officials}/${official.id}"`))
   t.false(asked.text.includes('บรรจุกลับ'))
-  t.deepEqual(await htmlProblems(asked.text), [])
+  t.deepEqual(await listHtmlValidationErrors(asked.text), [])
   t.is((await hr.post(officials, fromPage(2, treasury, {unusualConfirmed: 'yes'}))).status, 303)
   t.is(
     (await postOfficialCorrection(hr, official.id, {phone: '042-111-111', submission: newId()})).status,
@@ -114,7 +114,8 @@ test('an order’s memorandum says reinstatement (บรรจุกลับ) f
   const {deps, hr, treasury, official, draft} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
   const order = await draft({kind: 'instate'}, {officialId: id, toUnitId: treasury})
-  const memo = (frozen?: Record<string, string>) => orderApproval.draw(deps.db, order.split('/').at(-1) ?? '', frozen)
+  const memo = (frozen?: Record<string, string>) =>
+    orderApprovalKind.draw(deps.db, order.split('/').at(-1) ?? '', frozen)
   const kindsIn = (paper: {document: object} | null) => JSON.stringify(paper?.document).match(/บรรจุ(กลับ|และแต่งตั้ง)/g)
   const first = await memo()
   t.deepEqual(kindsIn(first), ['บรรจุกลับ', 'บรรจุกลับ'])

@@ -5,7 +5,7 @@ import {fixedDateClock, invalid, Refusal} from '#lib'
 import {correctEntry, endEntry, recordEntry, removeEntry} from '#modules/personnel/entry/entry.actions.ts'
 import {buildEntryKindFields} from '#modules/personnel/entry/entry.fields.ts'
 import {listOfficialEntries} from '#modules/personnel/entry/entry.store.ts'
-import {endOfDay, listEntriesAsOf} from '#modules/personnel/entry/entry.ts'
+import {listEntriesAsOf, thaiEndOfDayTimestamp} from '#modules/personnel/entry/entry.ts'
 import {toEntryInput, validateFileEntry} from '#modules/personnel/entry/entry-input.ts'
 import {type EntryKind, findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
 import {addDays, type Day} from '#thai'
@@ -176,6 +176,6 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
 quick(test)(
   '`endOfDay` returns midnight in Thai time, so that entries recorded in the evening belong to that day',
   (t) => {
-    t.is(endOfDay('2027-01-15'), '2027-01-15T17:00:00.000Z')
+    t.is(thaiEndOfDayTimestamp('2027-01-15'), '2027-01-15T17:00:00.000Z')
   },
 )

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {entryKinds} from '#modules/personnel/entry/entry-kind.ts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
@@ -69,13 +69,13 @@ test('an entry can be corrected with a reason, ended and removed, and its earlie
   const page = await one()
   t.like(page.items[0], {from: '2022-01-01', to: '2025-12-31'})
   t.is(page.items[0].earlier.length, 2)
-  t.deepEqual(await htmlProblems((await hr.get(path)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
   await hr.post(`${path}/${id}/removal`, {reason: 'เป็นของผู้อื่น', version: '3'})
   const gone = await one()
   t.is(gone.total, 0)
   t.is(gone.removed[0].reason, 'เป็นของผู้อื่น')
   const file = await hr.get(base)
-  t.deepEqual(await htmlProblems(file.text), [])
+  t.deepEqual(await listHtmlValidationErrors(file.text), [])
   t.true(file.text.includes('ใบอนุญาตผู้สอบบัญชี'))
 })
 
@@ -180,7 +180,7 @@ test('the officials list as of a date filters by that date, keeps the date in it
   t.is((await list('asOf=1/11/2566&level=ปฏิบัติการ')).items.length, 0)
   t.is((await list('knownOn=1/1/2560')).items.length, 0, 'the register did not know them')
   const page = await hr.get('/personnel/officials?asOf=1/11/2566')
-  t.deepEqual(await htmlProblems(page.text), [])
+  t.deepEqual(await listHtmlValidationErrors(page.text), [])
   t.true(page.text.includes('กลับไปดูข้อมูลปัจจุบัน'))
   t.is((await list('asOf=31/4/2566')).moment.form.open, true)
   t.true((await list('asOf=1/11/2566')).items.every(({href}: {href: string}) => href.endsWith('?asOf=2023-11-01')))

@@ -3,14 +3,18 @@ import {loadRecordEvents, translator} from '#core'
 import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
 import {listGrantsHeldOn} from '#services/accounts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {type Staff, setUpAuditOffice} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../support/audit/audit-office.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
 import {setUpWorkHandoverOffice} from '../../../support/personnel/handover.ts'
-import {recordAndEnforceOrder} from '../../../support/personnel/leaving.ts'
+import {recordOrderAndPutInForce} from '../../../support/personnel/leaving.ts'
 import {prefilledValues} from '../../../support/personnel/official-form.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
-async function choices(who: Pick<Staff, 'client'>, path: string, outcome: string): Promise<Record<string, string>> {
+async function choices(
+  who: Pick<TestPersonWithClient, 'client'>,
+  path: string,
+  outcome: string,
+): Promise<Record<string, string>> {
   const names = Object.keys((await readPageJson(who, `${path}/return`)).form.fields)
   return Object.fromEntries(names.filter((name) => name.startsWith('outcome')).map((name) => [name, outcome]))
 }
@@ -41,7 +45,7 @@ async function cancelled(t: ExecutionContext) {
     officialId,
     fromDay,
   })
-  const order = await recordAndEnforceOrder(
+  const order = await recordOrderAndPutInForce(
     t,
     deps,
     hr.client,
@@ -60,7 +64,7 @@ async function cancelled(t: ExecutionContext) {
     await postAndAssertAccepted(t, governor, `/accounts/grants/${grant.id}/confirmation`, {version: '1'})
   }
   await confirm()
-  await recordAndEnforceOrder(t, deps, hr.client, {kind: 'cancel', number: '78', correctsOrderId: idFromPath(order)})
+  await recordOrderAndPutInForce(t, deps, hr.client, {kind: 'cancel', number: '78', correctsOrderId: idFromPath(order)})
   return {deps, secretary, admin, hr, officialId, committee, path, confirm}
 }
 
@@ -70,7 +74,7 @@ for (const today of ['2027-01-15', '2027-03-01', '2027-06-01'])
     deps.clock.today = () => today
     await scheduleJob(deps.db, {kind: 'personnel.hand-over'})
     await runJobs(deps)
-    const hasTask = async ({client}: Staff) =>
+    const hasTask = async ({client}: TestPersonWithClient) =>
       (await client.get('/')).text.includes(translator('th')('succession.task.undone'))
     const holders = async () =>
       (await listGrantsHeldOn(deps.db, 'committee-secretary', '2027-06-01')).map(({name, toDay}) => `${name} ${toDay}`)

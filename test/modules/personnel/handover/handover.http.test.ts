@@ -3,7 +3,7 @@ import {loadRecordEvents, translator} from '#core'
 import {conflict} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
 import {rowField} from '#web'
-import {endRoles} from '../../../support/people.ts'
+import {replaceAccountRoles} from '../../../support/people.ts'
 import {setUpWorkHandoverOffice} from '../../../support/personnel/handover.ts'
 import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 
@@ -39,7 +39,7 @@ test('HR proposes a handover, the chief auditor confirms it, and work that canno
   t.notRegex((await hr.get(path)).text + (await paper(hr)), /thing-/)
   t.is((await chief.get(`${path}/print?as=word`)).status, 200)
   t.regex((await hr.get((await o.page(hr)).history)).text, /เสนอการส่งมอบงาน/)
-  await endRoles(o.deps, chief.accountId)
+  await replaceAccountRoles(o.deps, chief.accountId)
   t.is((await chief.get(path)).status, 404)
 })
 
@@ -118,7 +118,7 @@ for (const problem of ['improvement.problem.over', 'succession.problem.powerless
     const o = await setUpWorkHandoverOffice(t)
     await o.send(o.chief, {successor, fromDay: '1/3/2570'})
     if (problem.endsWith('over')) o.barred.add('task')
-    else await endRoles(o.deps, o.chief.accountId)
+    else await replaceAccountRoles(o.deps, o.chief.accountId)
     const next = await o.as('chief-auditor')
     await o.night('2027-03-01')
     t.deepEqual([await o.step(next), await o.step(o.hr), await o.heldBy(o.heir.id)], ['failed', 'failed', []])
@@ -285,7 +285,7 @@ test('a user who has lost their role gets an empty handover page until the night
   const o = await setUpWorkHandoverOffice(t)
   await o.order(resigns)
   t.regex((await o.chief.get(o.path)).text, /thing-task/)
-  await endRoles(o.deps, o.chief.accountId)
+  await replaceAccountRoles(o.deps, o.chief.accountId)
   t.like(await o.page(o.chief), {groups: [], done: [], print: null})
   await o.night('2027-01-16')
   t.is((await o.chief.get(o.path)).status, 404)

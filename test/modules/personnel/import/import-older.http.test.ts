@@ -3,7 +3,7 @@ import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {
@@ -127,7 +127,7 @@ test('the preview lists serving officials who are missing from the workbook, but
   t.like(missing.items, {length: 1, 0: {text: name}})
   const {text} = await hr.get(href)
   t.true(text.includes(name))
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   t.deepEqual((await command(rows)).missing, [name])
   t.is((await send(...rows, personnelWorkbookRow(3))).missing, null)
 })

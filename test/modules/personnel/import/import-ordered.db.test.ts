@@ -3,7 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {importOfficials} from '#modules/personnel'
 import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -37,7 +37,7 @@ async function house(t: ExecutionContext) {
   const official = await row()
   const order = async (head: Partial<RecordedOrder>, line: Partial<NewOrderLine> = {}) => {
     const made = await transact(deps, hr.caller, async (tx) => {
-      const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput(head))
+      const orderId = await draftOrderFromExternalOriginal(tx, deps, provinceId, orderHeadingInput(head))
       if (head.kind !== 'cancel') await addOrderLine(tx, orderId, orderLineInput(official.id, line))
       await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
       return orderId

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import {
   calculateLeaveBalance,
   calculateVacationEntitlement,
-  countUnbrokenLeaveDays,
+  countConsecutiveLeaveDays,
   findFirstUnpaidDate,
 } from '#modules/personnel/leave/balance.ts'
 import type {LeaveLaw} from '#modules/personnel/leave/law.ts'
@@ -118,12 +118,12 @@ test('an official gets fewer paid days of personal leave in the fiscal year in w
 
 test('leave of one type on both sides of a weekend counts as consecutive days', (t) => {
   const person = since('2020-01-01', {leaves: [buildTestLeaveRow('sick', '2027-03-04', '2027-03-05')]})
-  t.is(countUnbrokenLeaveDays(person, buildTestLeaveRow('sick', '2027-03-08', '2027-03-08'), law), 5)
+  t.is(countConsecutiveLeaveDays(person, buildTestLeaveRow('sick', '2027-03-08', '2027-03-08'), law), 5)
   t.is(
-    countUnbrokenLeaveDays(person, buildTestLeaveRow('sick', '2027-03-08', '2027-03-08', {startsAtNoon: 1}), law),
+    countConsecutiveLeaveDays(person, buildTestLeaveRow('sick', '2027-03-08', '2027-03-08', {startsAtNoon: 1}), law),
     0.5,
   )
-  t.is(countUnbrokenLeaveDays(person, buildTestLeaveRow('personal', '2027-03-08', '2027-03-08'), law), 1)
+  t.is(countConsecutiveLeaveDays(person, buildTestLeaveRow('personal', '2027-03-08', '2027-03-08'), law), 1)
 })
 
 test('a government employee gets 45 paid days of maternity leave per birth, however many leave forms cover it', (t) => {

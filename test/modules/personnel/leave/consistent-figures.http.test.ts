@@ -12,7 +12,7 @@ import {
 } from '#modules/personnel/leave/leave.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
 import {testRecordedByColumns} from '../../../support/compliance/rule-subjects.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {moveOfficialToUnit, runJobsOrFail} from '../../../support/performance/appraisals.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
@@ -56,7 +56,7 @@ test('an official’s pay rise is blocked while their recorded leave exceeds the
   for (const path of [href, officialLeavePath(id), total]) {
     const {text} = await hr.get(path)
     t.regex(text, /วันลาที่นับ 1 ต.ค.[^<]*ส่งยอด 5 แต่ใบลารวมได้ 21/)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   t.like((await readPageModel(hr, leaveTotalsPath(winter))).notice.items, [{href: total}])
   await submitWithOverrides(hr, `${href}/answers`, {leaveDays: '5'})

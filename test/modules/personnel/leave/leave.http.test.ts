@@ -5,7 +5,7 @@ import {parseSheet} from '../../../support/formats/sheet.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
 import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {printedText} from '../../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const base = '/personnel/leave'
 const songkran = {kind: 'vacation', from: '9/4/2570', to: '19/4/2570'}
@@ -377,7 +377,7 @@ test('the printed form of a pending request includes the warnings from its page 
   const request = await ask(t, self, flu)
   const {notices, law} = (await self.getJson(request)).json()
   const warnings = [...notices, ...law].filter(({isMet}) => !isMet).map(({text, sentence}) => text ?? sentence)
-  const printed = await printedText(self, `${request}/print`)
+  const printed = await fetchPrintedDocumentText(self, `${request}/print`)
   t.not(warnings.length, 0)
   for (const warning of warnings) t.true(printed.includes(warning), warning)
   t.regex(printed, /ไม่อนุญาต.*\)\s*ผู้ว่าราชการจังหวัด\s*วันที่/s)

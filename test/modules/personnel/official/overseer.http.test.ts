@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {importOfficials} from '#modules/personnel'
-import {mergerPath} from '#modules/personnel/duplicate/former-file.ts'
+import {personnelFileMergePath} from '#modules/personnel/duplicate/former-file.ts'
 import {listRoleHolderIds} from '#services/accounts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {docketOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
 import {createTestPerson, signedInClient} from '../../../support/people.ts'
 import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
 import {
@@ -114,7 +114,7 @@ test('a merger of personnel files is rejected if it would remove an oversight of
   const {deps, hr, official, treasury, chiefs, send} = await office(t)
   const twin = await insertOfficialFromForm(deps, 2, treasury, {positionNumber: '1001'})
   await postOfficialCorrection(hr, twin.id, left)
-  const merge = () => send(mergerPath(twin.id, official.id), {reason: 'แฟ้มซ้ำ'})
+  const merge = () => send(personnelFileMergePath(twin.id, official.id), {reason: 'แฟ้มซ้ำ'})
   t.regex((await merge()).text, /จะทำให้ผู้กำกับดูแลพ้นหน้าที่/)
   await withdrawLatest(deps, hr, 'officialStatus')
   t.deepEqual([(await merge()).status, await chiefs()], [303, 1])
@@ -147,7 +147,7 @@ test('the first import raises no alert, while a later import cannot remove a gov
 })
 
 test('a case against the head of HR returns to the Chief of the Provincial Office once the Chief’s recorded departure is withdrawn', async (t) => {
-  const {deps, docket, head, chief, nobody} = await docketOffice(t)
+  const {deps, docket, head, chief, nobody} = await setUpComplaintCaseOffice(t)
   const {address} = await docket({}, [head])
   const desk = async () => (await deps.db.selectFrom('docket').select('desk').executeTakeFirstOrThrow()).desk
   await postOfficialCorrection(head, chief.officialId, left)

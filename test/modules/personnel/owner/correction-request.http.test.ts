@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
@@ -36,7 +36,7 @@ test('an official’s request to correct an entry pre-fills HR’s form, and sav
   const {owner, stranger, hr, base} = await house(t)
   await hr.post(`${base}/entries/education`, degree)
   const parts = await owner.get(`${base}/correction-requests/new`)
-  t.deepEqual(await htmlProblems(parts.text), [])
+  t.deepEqual(await listHtmlValidationErrors(parts.text), [])
   t.is((await stranger.get(`${base}/correction-requests/new`)).status, 404)
   t.is((await hr.get(`${base}/correction-requests/new`)).status, 403)
   const path = /[^"]*correction-requests\/education\/\w{26}/.exec(parts.text)?.[0] ?? ''
@@ -52,10 +52,10 @@ test('an official’s request to correct an entry pre-fills HR’s form, and sav
   t.true((await hr.get('/')).text.includes(inbox))
   const [request] = await requestsOf(hr)
   t.deepEqual(request.asked, [{label: 'สาขาวิชา', was: null, wanted: 'กฎหมายมหาชน'}])
-  t.deepEqual(await htmlProblems((await hr.get(inbox)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(inbox)).text), [])
 
   const form = await hr.get(request.ways.correction)
-  t.deepEqual(await htmlProblems(form.text), [])
+  t.deepEqual(await listHtmlValidationErrors(form.text), [])
   t.true(form.text.includes('สาขาตามปริญญาบัตร'))
   const filled = await formAt(hr, request.ways.correction)
   t.is(filled.major, 'กฎหมายมหาชน')
@@ -68,7 +68,7 @@ test('an official’s request to correct an entry pre-fills HR’s form, and sav
   const mine = (await owner.getJson(`${base}/owner`)).json().requests[0]
   t.is(mine.state.label, 'แก้ไขแล้ว')
   t.is(mine.answer, 'แก้ไขตามคำขอของเจ้าของแฟ้ม')
-  t.deepEqual(await htmlProblems((await owner.get(base)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await owner.get(base)).text), [])
 })
 
 test('a correction request can add a missing entry or change personal details in the file', async (t) => {
@@ -109,5 +109,5 @@ test('a correction request is rejected only with a reason, only once, and never 
   t.is((await hr.post(ways.answer, refusal)).status, 409)
   const page = await owner.get(`${base}/owner`)
   t.true(page.text.includes('หลักฐานไม่ชัด'))
-  t.deepEqual(await htmlProblems(page.text), [])
+  t.deepEqual(await listHtmlValidationErrors(page.text), [])
 })

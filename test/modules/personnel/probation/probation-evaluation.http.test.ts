@@ -4,7 +4,7 @@ import {probationEvaluationPath, probationRuleId} from '#modules/personnel/proba
 import {createFormSubmitterForLink} from '../../../duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../../duties/scenarios.ts'
 import {serve} from '../../../support/app.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {setUpOfficeWithPersonnelFile} from '../../../support/personnel/probation.ts'
 
@@ -60,7 +60,7 @@ test('whether an undated evaluation entered after the deadline was on time stays
   const {deps, owner} = await setUpOfficeWithPersonnelFile(t, {...overdue, probationEvaluations: '2'})
   const result = (await checkAndListRuleResults({deps}, probationRuleId)).find(({state}) => state === 'undecided')
   const {mend} = (await owner.getJson(`/compliance/results/${result?.id}`)).json()
-  t.deepEqual(await htmlProblems((await owner.get(mend.href)).text), [])
+  t.deepEqual(await listHtmlValidationErrors((await owner.get(mend.href)).text), [])
   await createFormSubmitterForLink(t, owner, mend.href).send({evaluatedOn: '2026-12-01'})
   t.deepEqual(await states(deps), ['met', 'due'])
 })

@@ -4,7 +4,7 @@ import {runJobs} from '#services/jobs'
 import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {htmlProblems} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {type Fields, insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
@@ -67,7 +67,7 @@ test('probation evaluations are due after 3 and 6 months, and after 9 if probati
   t.deepEqual(names((await hr.getJson(`${path}?tab=overdue`)).json()), ['เกินวัน'])
   const {text} = await hr.get(path)
   t.regex(text, /ยังไม่ได้ตรวจสอบกับตัวบทกฎหมาย/)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
 })
 
 test('the Today page names officials with overdue evaluations, or shows a total if there are many, only to users who can draft orders', async (t) => {

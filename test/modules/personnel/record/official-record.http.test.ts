@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
@@ -9,7 +9,7 @@ import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {recordAndEnforceOrder} from '../../../support/personnel/leaving.ts'
+import {recordOrderAndPutInForce} from '../../../support/personnel/leaving.ts'
 import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
 import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
 import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
@@ -28,7 +28,12 @@ async function house(t: ExecutionContext) {
   const keeper = await createTestPerson(deps, {roles: ['hr-head'], unitId: provinceId})
   const pay = async (effectiveOn: string, toSalary: number, more = {}) => {
     await transact(deps, keeper.caller, async (tx) => {
-      const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput({effectiveOn, ...more}))
+      const orderId = await draftOrderFromExternalOriginal(
+        tx,
+        deps,
+        provinceId,
+        orderHeadingInput({effectiveOn, ...more}),
+      )
       await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary}))
       await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
     })
@@ -116,7 +121,7 @@ test('earlier postings and orders show the name that their unit had at the time'
   const {deps, hr, official, address, unitId} = await house(t)
   const file = `/personnel/officials/${official.id}`
   const line = {officialId: official.id, otherOffice: 'นครพนม'}
-  const order = await recordAndEnforceOrder(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, line)
+  const order = await recordOrderAndPutInForce(t, deps, hr, {kind: 'move-out', effectiveOn: '1/2/2570'}, line)
   await deps.db.updateTable('officialPosting').set({validFrom: '2023-10-01'}).execute()
   const naming = {manner: 'change', since: '12/1/2570', version: '1', name: 'สำนักงานชื่อใหม่', ministry: 'กระทรวงการคลัง'}
   t.is((await hr.post(`/personnel/units/${unitId}/naming`, naming)).status, 303)

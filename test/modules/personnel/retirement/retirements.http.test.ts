@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {Role} from '#core'
-import {retirementAge, retirementDay} from '#modules/personnel/retirement/retirement.ts'
+import {calculateRetirementDate, retirementAge} from '#modules/personnel/retirement/retirement.ts'
 import {
   listUpcomingRetirementYears,
   retirementDateRange,
@@ -41,10 +41,10 @@ const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => na
 quick(test)('a retirement belongs to the fiscal year that contains the last day of service', (t) => {
   const {from, until} = retirementDateRange(2570)
   const within = (day: string) => day >= from && day < until
-  t.true(within(retirementDay('1967-10-01', retirementAge)))
-  t.true(within(retirementDay('1966-10-02', retirementAge)))
-  t.false(within(retirementDay('1967-10-02', retirementAge)))
-  t.false(within(retirementDay('1966-10-01', retirementAge)))
+  t.true(within(calculateRetirementDate('1967-10-01', retirementAge)))
+  t.true(within(calculateRetirementDate('1966-10-02', retirementAge)))
+  t.false(within(calculateRetirementDate('1967-10-02', retirementAge)))
+  t.false(within(calculateRetirementDate('1966-10-01', retirementAge)))
   t.deepEqual(listUpcomingRetirementYears('2027-01-15'), [2570, 2571, 2572, 2573, 2574, 2575, 2576, 2577, 2578, 2579])
 })
 
@@ -143,11 +143,13 @@ quick(test)(
         const early = month < 10 || (month === 10 && day === 1)
         // Calculated independently: service ends on 30 September of the fiscal year in which the official completes 60
         // years.
-        return retirementFiscalYear(retirementDay(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
+        return (
+          retirementFiscalYear(calculateRetirementDate(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
+        )
       }),
     )
-    t.is(retirementDay('1967-10-01', retirementAge), '2027-10-01')
-    t.is(retirementDay('1967-10-02', retirementAge), '2028-10-01')
+    t.is(calculateRetirementDate('1967-10-01', retirementAge), '2027-10-01')
+    t.is(calculateRetirementDate('1967-10-02', retirementAge), '2028-10-01')
   },
 )
 

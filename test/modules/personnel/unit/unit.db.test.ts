@@ -5,7 +5,7 @@ import {Refusal} from '#lib'
 import {closeUnit, createUnit, mergeUnit, moveUnit, renameUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {newUnitFields} from '#modules/personnel/unit/unit.fields.ts'
 import {findVisibleUnit, listUnitStates, listUnitsOnDate} from '#modules/personnel/unit/unit.store.ts'
-import {collectUnitSubtree, type Unit, unitTrees} from '#modules/personnel/unit/unit.ts'
+import {collectUnitSubtree, type Unit, unitHierarchies} from '#modules/personnel/unit/unit.ts'
 import {parseFields} from '#web'
 import {testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
@@ -260,7 +260,7 @@ test('after any sequence of moves, every unit still descends from the province, 
         })
         const all = await deps.db.selectFrom('unit').selectAll().execute()
         const root = all.find(({kind}) => kind === 'province')?.id ?? ''
-        for (const tree of unitTrees) t.is(collectUnitSubtree(all, root, tree).size, all.length)
+        for (const tree of unitHierarchies) t.is(collectUnitSubtree(all, root, tree).size, all.length)
       },
     ),
     {numRuns: 25},

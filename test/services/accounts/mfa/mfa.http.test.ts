@@ -12,7 +12,7 @@ import {
   createUserWithPassword,
   generateTotpCode,
   hasValidSession,
-  password,
+  mfaTestPassword,
   setUpTwoFactorAuthOffice,
   withSessionFromResponse,
 } from '../../../support/services/mfa.ts'
@@ -76,7 +76,14 @@ once(
       t.is((await atGate.get(`/sign-in/factor/${step}`)).location, '/sign-in/factor')
       t.is((await atGate.post(`/sign-in/factor/${step}`, {code: '123456'})).location, '/sign-in/factor')
     }
-    for (const fields of [{}, {password}, {answer: '{'}, {answer: 'null'}, {code: ['1', '2']}, {code: '๑'.repeat(99)}])
+    for (const fields of [
+      {},
+      {password: mfaTestPassword},
+      {answer: '{'},
+      {answer: 'null'},
+      {code: ['1', '2']},
+      {code: '๑'.repeat(99)},
+    ])
       t.is((await atGate.postJson('/sign-in/factor', fields)).status, 422)
     await atGate.post('/sign-out')
     t.is((await atGate.getJson('/sign-in/factor')).status, 401)
@@ -122,13 +129,13 @@ test('changing second factors needs recent reauthentication: by password for the
   t.is((await client.get('/account/factor')).location, proof)
   for (const step of ['app', 'passkey']) t.is((await client.get(`/sign-in/factor/${step}`)).location, proof)
   t.is((await client.post(proof, {password: 'another one'})).status, 422)
-  t.is((await client.post(proof, {password})).location, '/account/factor')
+  t.is((await client.post(proof, {password: mfaTestPassword})).location, '/account/factor')
   const first = await addApp(client)
   const [{id}] = (await client.getJson('/account/factor')).json().items
   wait(600)
   for (const action of [`${id}/removal`, 'codes'])
     t.is((await client.post(`/account/factor/${action}`)).location, proof)
-  t.is((await client.post(proof, {password})).status, 422)
+  t.is((await client.post(proof, {password: mfaTestPassword})).status, 422)
   await client.post(proof, {code: generateTotpCode(first.key, deps.clock.now())})
 
   const second = await addApp(client)
@@ -173,7 +180,10 @@ test('signing in by password link still requires the second factor, but demo sig
   const {nobody, asAdmin, owner} = await setUpTwoFactorAuthOffice(t, {demo: true})
   const who = await owner()
   const {pathname} = new URL((await asAdmin.postJson(`/accounts/${who.accountId}/links`)).json().link)
-  const linked = withSessionFromResponse(nobody, await nobody.post(pathname, {password, passwordAgain: password}))
+  const linked = withSessionFromResponse(
+    nobody,
+    await nobody.post(pathname, {password: mfaTestPassword, passwordAgain: mfaTestPassword}),
+  )
   t.is((await linked.get('/sign-in')).location, '/sign-in/factor')
   t.true(
     await hasValidSession(

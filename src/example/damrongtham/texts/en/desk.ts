@@ -1,4 +1,4 @@
-import {termsInEnglish} from '#core'
+import {translateGlossaryTermsToEnglish} from '#core'
 
 export const desk = {
   mill: {
@@ -13,7 +13,7 @@ export const desk = {
   },
   village: (number: number) => `Village ${number}`,
   address: (house: number, spot: string, subdistrict: string, district: string) =>
-    `${house} ${spot}, ${termsInEnglish(subdistrict)} Subdistrict, ${termsInEnglish(district)} District`,
+    `${house} ${spot}, ${translateGlossaryTermsToEnglish(subdistrict)} Subdistrict, ${translateGlossaryTermsToEnglish(district)} District`,
   advised: 'Advice was given.',
   openingReason: 'To accept cases from the public through the website',
   firstNames: [

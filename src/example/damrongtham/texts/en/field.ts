@@ -1,4 +1,4 @@
-import {termsInEnglish} from '#core'
+import {translateGlossaryTermsToEnglish} from '#core'
 
 export const field = {
   villages: {
@@ -8,7 +8,7 @@ export const field = {
     paRai: 'Ban Pa Rai, Villages 1 and 4',
     phuWong: 'Ban Phu Wong, Village 2',
     naUdom: 'Ban Na Udom, Village 5',
-    named: (subdistrict: string, spot: string) => `${termsInEnglish(subdistrict)}, ${spot}`,
+    named: (subdistrict: string, spot: string) => `${translateGlossaryTermsToEnglish(subdistrict)}, ${spot}`,
   },
   outing: {
     officers: (leader: string) =>

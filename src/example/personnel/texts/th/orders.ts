@@ -1,4 +1,4 @@
-import {buddhistOffset} from '#thai'
+import {buddhistEraYearOffset} from '#thai'
 
 export const orders = {
   subjectByKind: {
@@ -35,6 +35,6 @@ export const orders = {
     actInTreasurer: 'แต่งตั้งผู้รักษาการในตำแหน่งคลังจังหวัด',
     actForTreasurer: 'ให้ข้าราชการรักษาราชการแทนคลังจังหวัด',
     salaryRound: (isApril: boolean, year: number) =>
-      `เลื่อนเงินเดือน รอบ 1 ${isApril ? 'เมษายน' : 'ตุลาคม'} ${year + buddhistOffset}`,
+      `เลื่อนเงินเดือน รอบ 1 ${isApril ? 'เมษายน' : 'ตุลาคม'} ${year + buddhistEraYearOffset}`,
   },
 }

@@ -14,7 +14,7 @@ const amountsWhere = (book: NumericLedger, is: (amount: number) => boolean) => (
   hits: flagRowsWhere(book, (line) => is(book.amount[line]!)),
 })
 
-export const roundSumsTest: LedgerTest = {
+export const roundAmountsTest: LedgerTest = {
   kinds: transactionLedgerKinds,
   reads: ['amount'],
   defaults: () => ({unit: 10_000_00}),

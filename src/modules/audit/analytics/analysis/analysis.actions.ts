@@ -10,14 +10,14 @@ import {getLedgerUntestableReason} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   type AnalysisQuery,
-  isSample,
+  isSampleKind,
+  type LedgerTestKind,
+  ledgerTestJobName,
   ledgerTestsPath,
   resultPath,
   type SampleKind,
-  type TestKind,
-  testLedgerJob,
 } from './analysis.ts'
-import {getLedgerShape} from './book.store.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import {ledgerTests, listAvailableLedgerTests} from './ledger-tests.ts'
 import {type AnalysisOutcome, runLedgerAnalyses} from './outcome.ts'
 import {
@@ -63,13 +63,13 @@ const buildResultRow = ({id, unitId}: LedgerTable, {kind, parameters}: AnalysisQ
 export async function queueLedgerTests(
   tx: Tx,
   ledger: LedgerTable,
-  queries: readonly AnalysisQuery<TestKind>[],
+  queries: readonly AnalysisQuery<LedgerTestKind>[],
 ): Promise<string[]> {
   await lockEngagementForLedgerTests(tx, ledger)
   const runs = queries.map((each) => ({...each, id: newId()}))
   const ids = pluckIds(runs)
   const payload = {ledgerId: ledger.id, ids}
-  const jobId = await scheduleJob(tx.db, {kind: testLedgerJob, payload, accountId: tx.actor.accountId})
+  const jobId = await scheduleJob(tx.db, {kind: ledgerTestJobName, payload, accountId: tx.actor.accountId})
   for (const run of runs) await ledgerResultRows.insert(tx, {...buildResultRow(ledger, run), jobId}, run.id)
   const analysis = queries.map((each) =>
     queries.length > 1 ? formatAnalysisName(each.kind, th) : describeAnalysis(ledger, each, th),
@@ -88,7 +88,7 @@ export async function queueAllLedgerTests(tx: Tx, ledger: LedgerTable): Promise<
   const progress = await loadResultProgress(tx.db, waiting)
   if (progress && progress.state !== 'failed') throw conflict('analysis.problem.running')
   const usual = await loadLedgerTestDefaults(tx.db, ledger, tx.today)
-  const all = listAvailableLedgerTests(getLedgerShape(ledger)).map((kind) => ({
+  const all = listAvailableLedgerTests(getLedgerKindAndFields(ledger)).map((kind) => ({
     kind,
     parameters: ledgerTests[kind].defaults?.(usual) ?? {},
   }))
@@ -127,7 +127,7 @@ export const runQueuedLedgerTests: JobRunner = async (deps, {payload, caller, pr
  * @returns the path of the result page
  * @throws Refusal as `lockEngagementForLedgerTests` does; invalid if the ledger does not allow such a sample
  */
-export async function sampleLedger(
+export async function drawAndSaveLedgerSample(
   deps: Deps,
   caller: Caller,
   ledger: LedgerTable,
@@ -154,5 +154,5 @@ export async function saveLedgerResult(
     analysis: describeAnalysis(ledger, params, th),
     analysisFound: describeAnalysisOutcome(ledger, row, th),
   }
-  return ledgerResultRows.add(tx, row, isSample(params.kind) ? 'sampled' : 'ended', {after})
+  return ledgerResultRows.add(tx, row, isSampleKind(params.kind) ? 'sampled' : 'ended', {after})
 }

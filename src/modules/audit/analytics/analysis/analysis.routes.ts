@@ -1,13 +1,13 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {scheduleJob} from '#services/jobs'
-import {listRoutes, sendSheet} from '#services/lists'
+import {listRoutes, sendSpreadsheetExport} from '#services/lists'
 import {formatBaht} from '#thai'
 import {
   type Ctx,
   field,
   getCallerWithSubmissionId,
-  getPageReader,
+  getPageViewerContext,
   parseQueryParams,
   type Routes,
   show,
@@ -16,10 +16,10 @@ import {
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {maxLedgerRows} from '../ledger/ledger.ts'
 import {defaultSamplingPlan} from '../sampling/plan.fields.ts'
-import {queueAllLedgerTests, queueLedgerTests, sampleLedger} from './analysis.actions.ts'
+import {drawAndSaveLedgerSample, queueAllLedgerTests, queueLedgerTests} from './analysis.actions.ts'
 import {sampleFields, testParameterFields, validateLedgerSample, validateTestParameters} from './analysis.fields.ts'
-import {exportRankingJob, isSample, ledgerTestsPath, resultPath, samplesPath} from './analysis.ts'
-import {getLedgerShape} from './book.store.ts'
+import {exportRankingJob, isSampleKind, ledgerTestsPath, resultPath, samplesPath} from './analysis.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import {applyExplanationsToResults} from './explanation.ts'
 import {ledgerTests, listAvailableLedgerTests} from './ledger-tests.ts'
 import {maxStoredAnalysisRows} from './outcome.ts'
@@ -29,11 +29,11 @@ import {rankingSheet} from './ranking.sheet.ts'
 import {
   assertLedgerTestable,
   createLedgerAnalysisFormGroup,
-  crumbsToLedger,
   type LedgerContext,
+  ledgerCrumbs,
   ledgerRoute,
   loadLedgerContext,
-  loadLedgerForTester,
+  loadLedgerForTeamAuditor,
 } from './read-ledger.ts'
 import {explanationRoutes, resultRoutes} from './result.routes.ts'
 import {listLedgerResults, loadLedgerTestDefaults, loadResultProgress} from './result.store.ts'
@@ -71,7 +71,7 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
       title: formatAnalysisName(kind, t),
       lead: `${describeAnalysis(data.ledger, first, t)} ${t(`analysis.kind.${kind}.means`)}`,
       verb: t('analysis.tests.run'),
-      above: [...crumbsToLedger(data, t), {label: t('analysis.tests.title'), href: ledgerTestsPath(data.ledger)}],
+      above: [...ledgerCrumbs(data, t), {label: t('analysis.tests.title'), href: ledgerTestsPath(data.ledger)}],
       back: ledgerTestsPath(data.ledger),
     }),
     check: validateTestParameters,
@@ -97,12 +97,12 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
       // Earlier releases sampled positive and negative amounts together (`side: 'all'`). Offer that option only when
       // the user repeats a sample that was drawn that way.
       const like = await findPrefillQuery(ctx, deps, data)
-      if (values ? values.side === 'all' : like && isSample(like.kind) && !like.parameters.side) return {}
+      if (values ? values.side === 'all' : like && isSampleKind(like.kind) && !like.parameters.side) return {}
       return {side: {options: ['positive', 'negative'].map((value) => ({value, label: t(`sampling.side.${value}`)}))}}
     },
     async values(data, ctx) {
       const like = await findPrefillQuery(ctx, deps, data)
-      const sample = like && isSample(like.kind) ? like : null
+      const sample = like && isSampleKind(like.kind) ? like : null
       const {bounds = defaultBounds, side = sample && 'all', ...terms} = sample?.parameters ?? {}
       return {
         kind: sample?.kind ?? 'random',
@@ -116,14 +116,14 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
       title: t('paper.sample.draw'),
       lead: t('analysis.samples.lead', {title: data.ledger.title, rows: data.ledger.rowCount ?? 0}),
       verb: t('paper.sample.draw'),
-      above: [...crumbsToLedger(data, t), {label: t('analysis.samples.title'), href: samplesPath(data.ledger)}],
+      above: [...ledgerCrumbs(data, t), {label: t('analysis.samples.title'), href: samplesPath(data.ledger)}],
       back: samplesPath(data.ledger),
     }),
     check: (input, {ledger}) => validateLedgerSample(input, ledger.rowCount ?? 0),
     async handle(data, input, {ctx}) {
       assertLedgerTestable(data)
       const query = await buildSampleQuery(deps.db, data.ledger, input, 'side' in ctx.state.body)
-      return sampleLedger(deps, getCallerWithSubmissionId(ctx), data.ledger, query)
+      return drawAndSaveLedgerSample(deps, getCallerWithSubmissionId(ctx), data.ledger, query)
     },
     redirect: (location) => location,
     flash: 'paper.said.sampled',
@@ -136,8 +136,8 @@ export function analysisRoutes(router: Routes, deps: Deps): void {
 
 /** Loads the ledger test named in the URL, with its defaults. `first` holds the form's initial parameters. */
 async function loadTest(ctx: Ctx, deps: Deps) {
-  const data = await loadLedgerForTester(ctx, deps)
-  const kind = listAvailableLedgerTests(getLedgerShape(data.ledger)).find((each) => each === ctx.params.kind)
+  const data = await loadLedgerForTeamAuditor(ctx, deps)
+  const kind = listAvailableLedgerTests(getLedgerKindAndFields(data.ledger)).find((each) => each === ctx.params.kind)
   if (!kind) {
     // A ledger that is still being imported offers no tests yet, so report that instead of 'not found'.
     assertLedgerTestable(data)
@@ -152,7 +152,7 @@ async function loadTest(ctx: Ctx, deps: Deps) {
 async function showTests(ctx: Ctx, deps: Deps): Promise<void> {
   const data = await loadLedgerContext(ctx, deps)
   const results = await listLedgerResults(deps.db, data.ledger.id)
-  const latest = results.find(({kind}) => !isSample(kind))
+  const latest = results.find(({kind}) => !isSampleKind(kind))
   const usual = await loadLedgerTestDefaults(deps.db, data.ledger, deps.clock.today())
   const progress = await loadResultProgress(deps.db, latest)
   const ended = await applyExplanationsToResults(deps.db, data.ledger, latestTestResults(results))
@@ -179,12 +179,16 @@ function rankingRoutes(router: Routes, deps: Deps): void {
     path: rankingRoute,
     view: 'audit/analysis/ranking',
     page: async (ctx) =>
-      rankingPage(deps.db, await loadLedgerContext(ctx, deps), parseQueryParams(ctx), getPageReader(ctx, deps)),
+      rankingPage(deps.db, await loadLedgerContext(ctx, deps), parseQueryParams(ctx), getPageViewerContext(ctx, deps)),
   })
   router.get(`${rankingRoute}/rows.xlsx`, async (ctx) => {
-    const sheet = await rankingSheet(deps.db, (await loadLedgerContext(ctx, deps)).ledger, getPageReader(ctx, deps))
+    const sheet = await rankingSheet(
+      deps.db,
+      (await loadLedgerContext(ctx, deps)).ledger,
+      getPageViewerContext(ctx, deps),
+    )
     if ((sheet.count ?? 0) > maxStoredAnalysisRows) throw conflict('hit.problem.tooLong')
-    await sendSheet(ctx, deps, sheet)
+    await sendSpreadsheetExport(ctx, deps, sheet)
   })
   const button = createLedgerAnalysisFormGroup(router, deps)
   button('exportRanking', {

@@ -18,14 +18,14 @@ export const ledgerTestGroups = {
 } as const
 
 export const ledgerTestKinds = Object.values(ledgerTestGroups).flat()
-export type TestKind = (typeof ledgerTestKinds)[number]
+export type LedgerTestKind = (typeof ledgerTestKinds)[number]
 
 export const sampleKinds = ['random', 'strata', 'monetary'] as const
 export type SampleKind = (typeof sampleKinds)[number]
 
-export type ResultKind = TestKind | SampleKind
+export type LedgerAnalysisKind = LedgerTestKind | SampleKind
 
-export const isSample = (kind: ResultKind): kind is SampleKind => sampleKinds.some((each) => each === kind)
+export const isSampleKind = (kind: LedgerAnalysisKind): kind is SampleKind => sampleKinds.some((each) => each === kind)
 
 /** All parameters of ledger tests and samples; each test or sample uses only some of them. Money is in satang. */
 export type AnalysisParameters = {
@@ -59,7 +59,7 @@ export type AnalysisParameters = {
  * Those releases did not recognise line-item suffixes in document numbers (as in `60084053 - 1`), and did not use a
  * test's optional columns (`consults`).
  */
-export type AnalysisQuery<Kind = ResultKind> = {
+export type AnalysisQuery<Kind = LedgerAnalysisKind> = {
   kind: Kind
   parameters: Partial<AnalysisParameters>
   isEarlier?: boolean
@@ -119,7 +119,7 @@ export type LedgerTestOutput = AnalysisSummary & {hits: Iterable<LedgerHit>}
  * A row or group of rows that a ledger test flagged, as stored with the result. `lines` may list only some of the row
  * numbers, but `count` and `amount` cover all rows.
  */
-export type StoredHit = Pick<LedgerHit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
+export type StoredLedgerHit = Pick<LedgerHit, 'note' | 'grade'> & {lines: number[]; count: number; amount: number}
 
 type LedgerRef = {engagementId: string; id: string}
 export const ledgerTestsPath = (ledger: LedgerRef): string => `${ledgerPath(ledger)}/tests`
@@ -130,6 +130,6 @@ export const resultPath = (ledger: LedgerRef, id: string): string => `${ledgerPa
 
 export const attachToWorkingPaperPath = (ledger: LedgerRef): string => resultPath(ledger, 'paper')
 
-export const testLedgerJob = 'audit.test-ledger'
+export const ledgerTestJobName = 'audit.test-ledger'
 export const exportRankingJob = 'audit.export-ranking'
 export const exportHitsJob = 'audit.export-hits'

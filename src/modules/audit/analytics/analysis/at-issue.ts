@@ -1,6 +1,6 @@
 // Calculates how much of a flagged amount is in question. For a contract above its reference price, for example, only
 // the excess is.
-import type {ResultKind, StoredHit} from './analysis.ts'
+import type {LedgerAnalysisKind, StoredLedgerHit} from './analysis.ts'
 
 /**
  * How each ledger test decides what part of a flagged amount is questionable. For example, 'budget' means only the
@@ -8,7 +8,7 @@ import type {ResultKind, StoredHit} from './analysis.ts'
  * `analysis.atIssue.<measure>`.
  */
 export const questionedAmountBasisByTest: Partial<
-  Record<ResultKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>
+  Record<LedgerAnalysisKind, 'reference' | 'budget' | 'limit' | 'repeated' | 'difference'>
 > = {
   aboveReference: 'reference',
   aboveBudget: 'budget',
@@ -27,7 +27,10 @@ export const questionedAmountBasisByTest: Partial<
  * unexplained difference. For duplicate payments it is the total minus one payment, because one payment was really
  * owed.
  */
-export const calculateQuestionedAmount = (kind: ResultKind, {note, amount, count}: Omit<StoredHit, 'lines'>): number =>
+export const calculateQuestionedAmount = (
+  kind: LedgerAnalysisKind,
+  {note, amount, count}: Omit<StoredLedgerHit, 'lines'>,
+): number =>
   questionedAmountBasisByTest[kind] === 'repeated'
     ? amount - amount / count
     : Math.abs(Number(note?.over ?? note?.difference ?? 0))

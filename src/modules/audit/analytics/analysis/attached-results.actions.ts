@@ -22,7 +22,7 @@ import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {findTickSheet} from '../sampling/tick-sheet.ts'
 import {lockEngagementForLedgerTests} from './analysis.actions.ts'
-import {isSample} from './analysis.ts'
+import {isSampleKind} from './analysis.ts'
 import {lastExplanationRevision} from './explanation.store.ts'
 import {applyAuditorExplanations, applyExplanationsToResults} from './explanation.ts'
 import {draftLedgerFindingTexts} from './finding-text.ts'
@@ -131,12 +131,12 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
   const each = (describe: (result: LedgerResultTable) => string) =>
     chosen
       .map((result) =>
-        isSample(result.kind) ? describe(result) : `${formatAnalysisName(result.kind, t)}: ${describe(result)}`,
+        isSampleKind(result.kind) ? describe(result) : `${formatAnalysisName(result.kind, t)}: ${describe(result)}`,
       )
       .join('\n')
       .slice(0, 40_000)
   const {title, fileName: file, rowCount} = ledger
-  const purpose = chosen.every(({kind}) => isSample(kind)) ? 'samplePurpose' : 'purpose'
+  const purpose = chosen.every(({kind}) => isSampleKind(kind)) ? 'samplePurpose' : 'purpose'
   const texts = {
     reference,
     title: `${name}: ${title}`.slice(0, 240),
@@ -188,7 +188,7 @@ export async function draftFindingFromHit(tx: Tx, read: LedgerWithResult, hit: n
   const {ledger, result} = read
   const engagement = await lockEngagementForLedgerTests(tx, ledger)
   const hits = listNumberedHitsWithExplanations(result).filter(({number}) => hit === null || number === hit)
-  if (hits.length === 0 || (hit === null && isSample(result.kind))) throw notFound()
+  if (hits.length === 0 || (hit === null && isSampleKind(result.kind))) throw notFound()
   const existing = (await listFindingsDraftedFromResult(tx.db, result.id)).find((finding) => finding.hit === hit)
   if (existing) throw conflict('analysis.problem.findingAlready')
   const open = hits.filter(({explanation}) => !explanation)

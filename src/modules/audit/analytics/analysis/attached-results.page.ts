@@ -7,16 +7,16 @@ import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {parseAttachedLedgerResults, workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import {findTickSheet} from '../sampling/tick-sheet.ts'
-import {attachToWorkingPaperPath, isSample, resultPath} from './analysis.ts'
+import {attachToWorkingPaperPath, isSampleKind, resultPath} from './analysis.ts'
 import {applyAuditorExplanations} from './explanation.ts'
 import {
   buildBreakdownTable,
-  hitTable,
   type LedgerWithResult,
   type Locale,
+  limitHitsToRowCount,
   listNumberedHitsWithExplanations,
   listResultProvenance,
-  takeFirstHits,
+  loadLedgerHitTable,
   toHitViewModel,
 } from './hits.page.ts'
 import {ledgerResultsByIds} from './result.store.ts'
@@ -52,17 +52,17 @@ async function attachedResults(
     const present = await applyAuditorExplanations(db, ledger, stored)
     const isStale = hashOfResult(ledger, present) !== hashOfResult(ledger, result)
     const read = {ledger, result}
-    const table = await hitTable(
+    const table = await loadLedgerHitTable(
       db,
       read,
-      takeFirstHits(listNumberedHitsWithExplanations(result), rowsOf(read), 10),
+      limitHitsToRowCount(listNumberedHitsWithExplanations(result), rowsOf(read), 10),
       locale,
     )
     const isCut = table.hits.length < (result.hitCount ?? 0) || table.hits.some(({more}) => more > 0)
     attached.push({
       id: result.id,
       href: resultPath(ledger, result.id),
-      isSample: isSample(result.kind),
+      isSample: isSampleKind(result.kind),
       name: formatAnalysisName(result.kind, locale.t),
       does: describeAnalysis(ledger, parseAnalysisQuery(result), locale.t),
       counts: [describeAnalysisOutcome(ledger, result, locale.t), ...formatResultRemarks(result, locale.t)].join(' '),
@@ -120,7 +120,7 @@ export async function buildAttachedResultBlocks(
   paper: WorkingPaperTable,
 ): Promise<DocumentBlock[]> {
   const t = translator('th')
-  const rowsOf = ({result}: LedgerWithResult) => (isSample(result.kind) ? (result.rowCount ?? 0) : maxPrintedRows)
+  const rowsOf = ({result}: LedgerWithResult) => (isSampleKind(result.kind) ? (result.rowCount ?? 0) : maxPrintedRows)
   const all = await attachedResults(db, ability, paper, rowsOf, {lang: 'th', t})
   return all.flatMap((result, at): DocumentBlock[] => {
     const blank = result.isSample ? [documentCell('')] : []

@@ -1,7 +1,7 @@
 // Loads a ledger into numeric column arrays, in one batched pass that keeps no row objects.
 import {type Reader, rawQuery, yieldToEventLoop} from '#core'
-import {dayNumber} from '#thai'
-import {parseLedgerFields, priceFields} from '../ledger/ledger.ts'
+import {toEpochDayNumber} from '#thai'
+import {benchmarkPriceFields, parseLedgerFields} from '../ledger/ledger.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {getNormalBalanceSide} from './balances.ts'
 import {
@@ -9,7 +9,7 @@ import {
   allocateNumericLedger,
   getLedgerAmountField,
   groupAdjacentLines,
-  type LedgerShape,
+  type LedgerKindAndFields,
   type NumericLedger,
   type NumericLedgerColumn,
   procurementColumns,
@@ -20,7 +20,7 @@ import {createDocumentNumberParser, hashNumberTokens, tokeniseDocumentNumber} fr
 
 const rowBatchSize = 2000
 
-export const getLedgerShape = (ledger: Pick<LedgerTable, 'kind' | 'fields'>): LedgerShape => ({
+export const getLedgerKindAndFields = (ledger: Pick<LedgerTable, 'kind' | 'fields'>): LedgerKindAndFields => ({
   kind: ledger.kind,
   fields: parseLedgerFields(ledger),
 })
@@ -30,7 +30,7 @@ const isRead = (field: string) => `coalesce(unread, '') not like '%"${field}":%'
 const isEmpty = (field: string) => `(${field} is null and ${isRead(field)})`
 
 /** Returns the SQL select expression for each column. */
-const selections = (shape: LedgerShape): Record<NumericLedgerColumn, string> => ({
+const selections = (shape: LedgerKindAndFields): Record<NumericLedgerColumn, string> => ({
   amount: `${getLedgerAmountField(shape)} as amount`,
   day: 'day',
   dueOn: 'due_on as dueOn',
@@ -56,7 +56,7 @@ const selections = (shape: LedgerShape): Record<NumericLedgerColumn, string> => 
   projectPrice: 'project_price as projectPrice',
 })
 
-const hasColumn = ({kind, fields}: LedgerShape, column: NumericLedgerColumn): boolean =>
+const hasColumn = ({kind, fields}: LedgerKindAndFields, column: NumericLedgerColumn): boolean =>
   column === 'office'
     ? fields.includes(column)
     : kind === 'contracts' || !procurementColumns.some((it) => it === column)
@@ -74,10 +74,10 @@ export async function loadNumericLedger(
   onProgress: (share: number) => void = () => {},
   knowsLines = true,
 ): Promise<NumericLedger> {
-  const reads = wanted.filter((column) => hasColumn(getLedgerShape(ledger), column))
+  const reads = wanted.filter((column) => hasColumn(getLedgerKindAndFields(ledger), column))
   const book = allocateNumericLedger(ledger.rowCount ?? 0, reads)
   if (reads.length === 0) return book
-  const all = selections(getLedgerShape(ledger))
+  const all = selections(getLedgerKindAndFields(ledger))
   const selected = [...new Set(reads.map((column) => all[column]))].sort().join(', ')
   const text = `select ${selected} from ledger_row where ledger_id = ? and line >= ? and line < ? order by line`
   const addRows = createRowEncoder(book, reads, knowsLines)
@@ -102,10 +102,10 @@ function createRowEncoder(book: NumericLedger, reads: readonly NumericLedgerColu
       if (reads.includes(column)) numbers.set(rows.map(read), first)
     }
     const hashed = (words: readonly string[] = []) => (words.length > 0 ? hashNumberTokens(words) : Number.NaN)
-    for (const column of ['amount', 'party', 'difference', 'net', 'empty', 'unread', ...priceFields] as const)
+    for (const column of ['amount', 'party', 'difference', 'net', 'empty', 'unread', ...benchmarkPriceFields] as const)
       fill(column, (row) => Number(row[column] ?? Number.NaN))
     for (const column of ['day', 'dueOn', 'since'] as const)
-      fill(column, (row) => (row[column] === null ? Number.NaN : dayNumber(String(row[column]))))
+      fill(column, (row) => (row[column] === null ? Number.NaN : toEpochDayNumber(String(row[column]))))
     for (const column of ['office', 'project', 'subject', 'method', 'status'] as const) fill(column, readers[column])
     fill('side', ({account, description}) => getNormalBalanceSide(String(account ?? ''), String(description ?? '')))
     fill('reference', ({reference}) => hashed(tokeniseDocumentNumber(String(reference ?? ''))))

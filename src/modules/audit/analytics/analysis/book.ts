@@ -2,7 +2,7 @@
 
 import type {Message} from '#lib'
 import {releaseBuffer} from '#lib'
-import {type LedgerField, type LedgerKind, priceFields} from '../ledger/ledger.ts'
+import {benchmarkPriceFields, type LedgerField, type LedgerKind} from '../ledger/ledger.ts'
 import type {AnalysisParameters, LedgerHit, LedgerTestOutput, RowSkipReason} from './analysis.ts'
 import {createLineSorter, type LedgerLineSorter, type NumericColumnValues} from './sorter.ts'
 
@@ -11,7 +11,7 @@ import {createLineSorter, type LedgerLineSorter, type NumericColumnValues} from 
  * subject; a row without a project is its own project. `method` and `status` use the codes in the ledger's
  * `procurement.ts`.
  */
-export const procurementColumns = ['project', 'subject', 'method', 'status', ...priceFields] as const
+export const procurementColumns = ['project', 'subject', 'method', 'status', ...benchmarkPriceFields] as const
 
 /**
  * The names of the numeric columns into which a ledger is encoded for testing.
@@ -47,7 +47,7 @@ export type NumericLedgerColumn = (typeof columns)[number]
 /** A ledger as numeric arrays indexed by line number. Columns that were not requested are empty. */
 export type NumericLedger = Record<NumericLedgerColumn, NumericColumnValues> & {count: number; sorted: LedgerLineSorter}
 
-export type LedgerShape = {kind: LedgerKind; fields: readonly LedgerField[]}
+export type LedgerKindAndFields = {kind: LedgerKind; fields: readonly LedgerField[]}
 
 /**
  * The values from which default test parameters are taken: the office's procurement limit and holidays, and the
@@ -87,17 +87,17 @@ export const transactionLedgerKinds = [...purchaseLedgerKinds, 'fuel', 'advances
  * Returns the field that tests and samples use as a row's amount. Vouchers use the debit only, so that money on both
  * sides is counted once.
  */
-export const getLedgerAmountField = ({kind, fields}: LedgerShape): 'amount' | 'debit' =>
+export const getLedgerAmountField = ({kind, fields}: LedgerKindAndFields): 'amount' | 'debit' =>
   kind === 'vouchers' && fields.includes('debit') ? 'debit' : 'amount'
 
-export const ageingStartField = ({kind, fields}: LedgerShape): 'day' | 'dueOn' =>
+export const ageingStartField = ({kind, fields}: LedgerKindAndFields): 'day' | 'dueOn' =>
   kind === 'advances' && !fields.includes('dueOn') ? 'day' : 'dueOn'
 
 /**
  * Lists the imported ledger fields from which an analysis column is calculated. For example, `net` comes from `debit`
  * and `credit`.
  */
-export function listColumnSourceFields(column: NumericLedgerColumn, shape: LedgerShape): LedgerField[] {
+export function listColumnSourceFields(column: NumericLedgerColumn, shape: LedgerKindAndFields): LedgerField[] {
   if (column === 'amount') return [getLedgerAmountField(shape)]
   if (column === 'since') return [ageingStartField(shape)]
   if (column === 'series' || column === 'serial') return ['number']
@@ -120,7 +120,7 @@ const float64Columns: readonly NumericLedgerColumn[] = [
   'net',
   'project',
   'subject',
-  ...priceFields,
+  ...benchmarkPriceFields,
 ]
 
 export function allocateNumericLedger(count: number, reads: readonly NumericLedgerColumn[]): NumericLedger {

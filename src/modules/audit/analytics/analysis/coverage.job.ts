@@ -1,7 +1,7 @@
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
 import {ledgers} from '../ledger/ledger.store.ts'
-import {getLedgerShape} from './book.store.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import {calculateAnalysisCoverage} from './coverage.ts'
 import {loadColumnsForAnalyses} from './outcome.ts'
 import {ledgerResultRows, ledgerResultsByIds, listResultsWithoutCoverage} from './result.store.ts'
@@ -25,7 +25,7 @@ export const backfillAnalysisCoverage: JobRunner = async (deps, {caller, signal}
     const counted = new Map(
       own.map((row) => [
         row.id,
-        JSON.stringify(calculateAnalysisCoverage(book, getLedgerShape(ledger), parseAnalysisQuery(row))),
+        JSON.stringify(calculateAnalysisCoverage(book, getLedgerKindAndFields(ledger), parseAnalysisQuery(row))),
       ]),
     )
     await transact(deps, caller, async (tx) => {

@@ -3,11 +3,11 @@ import {
   type AnalysisCoverage,
   type AnalysisParameters,
   type AnalysisQuery,
-  isSample,
+  isSampleKind,
   type RowSkipReason,
 } from './analysis.ts'
 import {
-  type LedgerShape,
+  type LedgerKindAndFields,
   listColumnSourceFields,
   type NumericLedger,
   type NumericLedgerColumn,
@@ -19,7 +19,7 @@ import {isRowExcludedBySign} from './samples.ts'
 /** Counts the tested and skipped rows. A skipped row is counted under the first reason that applies. */
 export function calculateAnalysisCoverage(
   book: NumericLedger,
-  shape: LedgerShape,
+  shape: LedgerKindAndFields,
   params: AnalysisQuery,
 ): AnalysisCoverage {
   const skips = listSkipRules(book, shape, params)
@@ -33,7 +33,11 @@ export function calculateAnalysisCoverage(
   return {tested, untested: [...counts].flatMap(([reason, rows]) => (rows > 0 ? {reason, rows} : []))}
 }
 
-function listSkipRules(book: NumericLedger, shape: LedgerShape, {kind, parameters}: AnalysisQuery): RowSkipRule[] {
+function listSkipRules(
+  book: NumericLedger,
+  shape: LedgerKindAndFields,
+  {kind, parameters}: AnalysisQuery,
+): RowSkipRule[] {
   const lacking = (column: NumericLedgerColumn): RowSkipRule => ({
     reason: getMissingValueReason(column, shape),
     applies: (line) => Number.isNaN(book[column][line]),
@@ -45,7 +49,7 @@ function listSkipRules(book: NumericLedger, shape: LedgerShape, {kind, parameter
   }
   if (kind === 'monetary')
     return [lacking('amount'), {reason: 'zero', applies: (line) => book.amount[line] === 0}, apart]
-  if (isSample(kind)) return [apart]
+  if (isSampleKind(kind)) return [apart]
   const {reads, skips} = ledgerTests[kind]
   // A ledger test skips rows that lack a value in a column that it reads. `empty` and `unread` are exceptions, because
   // they only flag problem cells. A row without these flags still counts as tested.
@@ -53,7 +57,7 @@ function listSkipRules(book: NumericLedger, shape: LedgerShape, {kind, parameter
   return [...needed.map(lacking), ...(skips?.(book, parameters as AnalysisParameters) ?? [])]
 }
 
-function getMissingValueReason(column: NumericLedgerColumn, shape: LedgerShape): RowSkipReason {
+function getMissingValueReason(column: NumericLedgerColumn, shape: LedgerKindAndFields): RowSkipReason {
   if (column === 'side') return 'noClass'
   return column === 'difference' || column === 'net' ? 'unread' : listColumnSourceFields(column, shape)[0]!
 }

@@ -1,5 +1,5 @@
 // Ledger tests that examine the dates of rows.
-import {dayFromParts, dayNumber, weekdayFromDayNumber} from '#thai'
+import {dayFromParts, toEpochDayNumber, weekdayFromDayNumber} from '#thai'
 import {contractStatusCodes} from '../ledger/procurement.ts'
 import {
   buildLedgerBreakdown,
@@ -16,8 +16,8 @@ export const outsidePeriodTest: LedgerTest = {
   reads: ['day'],
   defaults: ({from, to}) => ({from, to}),
   find(book, {from, to}) {
-    const first = dayNumber(from)
-    const last = dayNumber(to)
+    const first = toEpochDayNumber(from)
+    const last = toEpochDayNumber(to)
     return {hits: flagRowsWhere(book, (line) => book.day[line]! < first || book.day[line]! > last)}
   },
 }
@@ -39,8 +39,8 @@ export const weekendDatesTest: LedgerTest = {
 
 function isOutsideYears({day}: NumericLedger, years: readonly number[]) {
   const spans = years.map((year) => ({
-    first: dayNumber(dayFromParts(year, 1, 1)),
-    last: dayNumber(dayFromParts(year, 12, 31)),
+    first: toEpochDayNumber(dayFromParts(year, 1, 1)),
+    last: toEpochDayNumber(dayFromParts(year, 12, 31)),
   }))
   return (line: number) =>
     !Number.isNaN(day[line]) && spans.every(({first, last}) => day[line]! < first || day[line]! > last)
@@ -52,7 +52,7 @@ export const holidayDatesTest: LedgerTest = {
   defaults: ({holidays, years}) => ({holidays, years}),
   skips: (book, {years}) => [{reason: 'noHolidays', applies: isOutsideYears(book, years)}],
   find(book, terms) {
-    const names = new Map(Object.entries(terms.holidays).map(([day, name]) => [dayNumber(day), name]))
+    const names = new Map(Object.entries(terms.holidays).map(([day, name]) => [toEpochDayNumber(day), name]))
     const rows = countLedgerRowsWhere(book, isOutsideYears(book, terms.years))
     return {
       hits: flagRowsWhere(
@@ -90,7 +90,7 @@ export const ageingTest: LedgerTest = {
   consults: ['status'],
   defaults: ({asOf}) => ({asOf, days: 30}),
   find(book, {asOf, days}) {
-    const last = dayNumber(asOf)
+    const last = toEpochDayNumber(asOf)
     const isOver = (line: number) =>
       book.status[line] === contractStatusCodes.ended || book.status[line] === contractStatusCodes.cancelled
     const ageOf = (line: number) => (book.amount[line]! > 0 && !isOver(line) ? last - book.since[line]! : Number.NaN)

@@ -2,7 +2,7 @@ import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {lockEngagementForLedgerTests} from './analysis.actions.ts'
-import {isSample} from './analysis.ts'
+import {isSampleKind} from './analysis.ts'
 import {buildLedgerHitId, describeExplainedHits, type ExplainedHit} from './explanation.page.ts'
 import {hitExplanations, lastExplanationRevision, listExplanationBatch} from './explanation.store.ts'
 import {applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
@@ -26,10 +26,15 @@ async function recordExplanationEvent(
  * returned by `buildFlaggedItemId`.
  * @throws Refusal as `lockEngagementForLedgerTests` does; conflict if an id is not an unexplained flagged item of this ledger
  */
-export async function explainHits(tx: Tx, ledger: LedgerTable, ids: readonly string[], reason: string): Promise<void> {
+export async function recordLedgerHitExplanation(
+  tx: Tx,
+  ledger: LedgerTable,
+  ids: readonly string[],
+  reason: string,
+): Promise<void> {
   await lockEngagementForLedgerTests(tx, ledger)
   const named = (await listLedgerResults(tx.db, ledger.id)).flatMap(({id, kind}) =>
-    !isSample(kind) && ids.some((each) => each.startsWith(id)) ? id : [],
+    !isSampleKind(kind) && ids.some((each) => each.startsWith(id)) ? id : [],
   )
   const wanted = new Set(ids)
   const hits = (await applyExplanationsToResults(tx.db, ledger, await ledgerResultsByIds(tx.db, named))).flatMap(

@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {readJson} from '#lib'
 import type {LedgerTable} from '../ledger/tables.ts'
-import type {LedgerHit, ResultKind} from './analysis.ts'
+import type {LedgerAnalysisKind, LedgerHit} from './analysis.ts'
 import {
   formatHitExplanation,
   type LedgerWithResult,
@@ -15,7 +15,7 @@ import {formatAnalysisName, hitKey} from './result.ts'
 import type {HitExplanationTable} from './tables.ts'
 
 export type ExplainedHit = Pick<HitExplanationTable, 'kind' | 'hitLines'>
-type FoundHit = {kind: ResultKind; lines: number[]; count?: number}
+type FoundHit = {kind: LedgerAnalysisKind; lines: number[]; count?: number}
 
 export const buildLedgerHitId = ({id}: {id: string}, hit: LedgerHit): string => `${id}-${hitKey(hit)}`
 

@@ -1,6 +1,6 @@
 // Stores auditors' explanations of flagged items (hits). Anyone who may read the ledger may read them.
 import {type Reader, withEvents} from '#core'
-import type {ResultKind} from './analysis.ts'
+import type {LedgerAnalysisKind} from './analysis.ts'
 
 export const hitExplanations = withEvents('hitExplanation', {
   subject: 'Ledger',
@@ -18,7 +18,7 @@ const ofLedger = (db: Reader, ledgerId: string) => db.selectFrom('hitExplanation
 export async function listHitExplanations(
   db: Reader,
   ledgerId: string,
-  kind: ResultKind,
+  kind: LedgerAnalysisKind,
   at = Number.POSITIVE_INFINITY,
 ) {
   const all = await ofLedger(db, ledgerId)

@@ -4,15 +4,15 @@ import {type Reader, translator} from '#core'
 import {truncateAndMaskIds} from '#lib/tables'
 import {formatBahtWithSatang, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
-import {isSample, ledgerTestGroups, type ResultKind} from './analysis.ts'
+import {isSampleKind, type LedgerAnalysisKind, ledgerTestGroups} from './analysis.ts'
 import {calculateQuestionedAmount, questionedAmountBasisByTest} from './at-issue.ts'
 import {
   type LedgerWithResult,
+  limitHitsToRowCount,
   listHitColumns,
   listNumberedHitsWithExplanations,
   loadLedgerRowsByLine,
-  type NumberedHit,
-  takeFirstHits,
+  type NumberedLedgerHit,
 } from './hits.page.ts'
 import {
   describeAnalysis,
@@ -41,7 +41,7 @@ export const toTabSeparatedText = (rows: readonly string[][]): string =>
  * Chooses the columns of a finding's table so that it fits A4: the row's identifier, its other values combined in one
  * cell, and its amount.
  */
-export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly ResultKind[]) {
+export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly LedgerAnalysisKind[]) {
   const [place, ...columns] = listHitColumns(ledger, kinds, {lang: 'th', t})
   const project =
     ledger.kind === 'contracts' && ledgerDisplayColumns(ledger, 'th', t).find(({field}) => field === 'reference')
@@ -68,7 +68,7 @@ export function ledgerFindingColumns(ledger: LedgerTable, kinds: readonly Result
   }
 }
 
-const sumAtIssue = (kind: ResultKind, hits: readonly NumberedHit[]): number =>
+const sumAtIssue = (kind: LedgerAnalysisKind, hits: readonly NumberedLedgerHit[]): number =>
   hits.reduce((sum, hit) => sum + calculateQuestionedAmount(kind, hit), 0)
 
 /**
@@ -90,7 +90,7 @@ function openAtIssue(result: ResultWithExplanations): number | null {
 export async function draftLedgerFindingTexts(
   db: Reader,
   read: LedgerWithResult,
-  hits: readonly NumberedHit[],
+  hits: readonly NumberedLedgerHit[],
   isAll: boolean,
 ) {
   const {ledger, result} = read
@@ -119,7 +119,7 @@ export async function draftLedgerFindingTexts(
     what &&
       t(`analysis.atIssue.${total === null ? 'atLeast' : 'total'}`, {what, amount: total ?? sumAtIssue(kind, hits)}),
   ]
-  const name = isSample(kind) ? t('analysis.finding.sampled') : formatAnalysisName(kind, t)
+  const name = isSampleKind(kind) ? t('analysis.finding.sampled') : formatAnalysisName(kind, t)
   return {
     title: `${name} (${(!isAll && table[1]?.[1]) || ledger.title})`.slice(0, 240),
     conditionFound: `${opening.filter(Boolean).join(' ')}\n${toTabSeparatedText(table)}`,
@@ -133,7 +133,7 @@ export async function draftLedgerFindingTexts(
 async function buildHitTable(
   db: Reader,
   {ledger, result: {kind, amount}}: LedgerWithResult,
-  hits: readonly NumberedHit[],
+  hits: readonly NumberedLedgerHit[],
 ) {
   const columns = ledgerFindingColumns(ledger, hits.some(({note}) => note?.likeness) ? [kind, 'sameReference'] : [kind])
   const ceiling = kind === 'aboveReference' ? 'referencePrice' : kind === 'aboveBudget' && 'budget'
@@ -144,13 +144,13 @@ async function buildHitTable(
     (a, b) =>
       (a.grade ?? 0) - (b.grade ?? 0) || calculateQuestionedAmount(kind, b) - calculateQuestionedAmount(kind, a),
   )
-  const first = takeFirstHits(sorted, maxRows, ceiling ? 1 : maxRowsPerHit)
+  const first = limitHitsToRowCount(sorted, maxRows, ceiling ? 1 : maxRowsPerHit)
   const byLine = await loadLedgerRowsByLine(
     db,
     ledger.id,
     first.flatMap(({lines}) => lines),
   )
-  function rowsOf(hit: NumberedHit, number: string): string[][] {
+  function rowsOf(hit: NumberedLedgerHit, number: string): string[][] {
     const {lines, count, note} = hit
     const rows = lines.map((line, at) => [at === 0 ? number : '', ...columns.cellsOf(byLine.get(line)!)])
     const price = Number(note?.price ?? hit.amount)

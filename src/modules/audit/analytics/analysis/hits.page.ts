@@ -8,8 +8,8 @@ import {describeLedgerWithdrawal, type LedgerDisplayColumn, ledgerDisplayColumns
 import {selectLedgerRows} from '../ledger/ledger.store.ts'
 import {isLedgerReconciled, type LedgerField, ledgerPath} from '../ledger/ledger.ts'
 import type {LedgerRowTable, LedgerTable} from '../ledger/tables.ts'
-import {type BreakdownRow, isSample, type ResultKind, type StoredHit} from './analysis.ts'
-import {getLedgerShape} from './book.store.ts'
+import {type BreakdownRow, isSampleKind, type LedgerAnalysisKind, type StoredLedgerHit} from './analysis.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import {getLedgerAmountField} from './book.ts'
 import {ageingBandLimits} from './days.ts'
 import {benfordExpectedShare, calculateFirstDigitProportions} from './first-digits.ts'
@@ -26,13 +26,13 @@ import type {HitExplanationTable, LedgerResultTable} from './tables.ts'
 
 export type LedgerWithResult = {ledger: LedgerTable; result: ResultWithExplanations}
 export type Locale = {lang: Lang; t: Translate}
-export type NumberedHit = StoredHit & {number: number; explanation?: HitExplanationTable | undefined}
+export type NumberedLedgerHit = StoredLedgerHit & {number: number; explanation?: HitExplanationTable | undefined}
 
 /**
  * Numbers the items that a ledger test flagged, and attaches the auditors' explanations. Explained items keep their
  * numbers but are listed last.
  */
-export const listNumberedHitsWithExplanations = (result: ResultWithExplanations): NumberedHit[] =>
+export const listNumberedHitsWithExplanations = (result: ResultWithExplanations): NumberedLedgerHit[] =>
   parseStoredHits(result)
     .map((hit, at) => ({...hit, number: at + 1, explanation: result.review?.explained.get(hitKey(hit))}))
     .sort((a, b) => Number(!b.explanation) - Number(!a.explanation))
@@ -44,7 +44,11 @@ export const formatHitExplanation = (
 ): string => t(`hit.${state}`, {reason: explanation.reason, by: explanation.recordedByName, at: explanation.recordedAt})
 
 /** Returns the first hits until they total `maxRows` rows, truncating each hit to `maxRowsPerHit` rows. */
-export function takeFirstHits(hits: readonly NumberedHit[], maxRows: number, maxRowsPerHit: number): NumberedHit[] {
+export function limitHitsToRowCount(
+  hits: readonly NumberedLedgerHit[],
+  maxRows: number,
+  maxRowsPerHit: number,
+): NumberedLedgerHit[] {
   let rows = 0
   return hits
     .map((hit) => ({...hit, lines: hit.lines.slice(0, maxRowsPerHit)}))
@@ -65,11 +69,11 @@ export async function loadLedgerRowsByLine(db: Reader, ledgerId: string, lines: 
 }
 
 /** Returns the ledger fields to display: those that identify a row, and those that the tests examined. */
-function fieldsShown(ledger: LedgerTable, kinds: readonly ResultKind[]): readonly LedgerField[] {
-  const shape = getLedgerShape(ledger)
+function fieldsShown(ledger: LedgerTable, kinds: readonly LedgerAnalysisKind[]): readonly LedgerField[] {
+  const shape = getLedgerKindAndFields(ledger)
   if (kinds.includes('unreadCells') || shape.kind === 'trialBalance') return shape.fields
   const named = shape.fields.includes('party') && shape.kind !== 'vouchers'
-  const tested = kinds.flatMap((kind) => (isSample(kind) ? [] : listTestDisplayFields(kind, shape)))
+  const tested = kinds.flatMap((kind) => (isSampleKind(kind) ? [] : listTestDisplayFields(kind, shape)))
   return [
     'number',
     'day',
@@ -82,7 +86,7 @@ function fieldsShown(ledger: LedgerTable, kinds: readonly ResultKind[]): readonl
 /** Returns the table columns for the hits of these tests. The first column is the row's position in the file. */
 export function listHitColumns(
   ledger: LedgerTable,
-  kinds: readonly ResultKind[],
+  kinds: readonly LedgerAnalysisKind[],
   {lang, t}: Locale,
 ): LedgerDisplayColumn[] {
   const shown = fieldsShown(ledger, kinds)
@@ -104,10 +108,10 @@ export const buildHitRowCells = (columns: readonly LedgerDisplayColumn[], row: L
  * Builds the table of items flagged by a ledger test, each with its ledger rows. `more` is the number of an item's rows
  * that are not shown.
  */
-export async function hitTable(
+export async function loadLedgerHitTable(
   db: Reader,
   {ledger, result}: LedgerWithResult,
-  hits: readonly NumberedHit[],
+  hits: readonly NumberedLedgerHit[],
   {lang, t}: Locale,
 ) {
   // Suspected duplicate payments are rated partly by whether their invoice references match. If they have such a
@@ -137,7 +141,7 @@ export async function hitTable(
   }
 }
 
-export type HitTable = Awaited<ReturnType<typeof hitTable>>
+export type HitTable = Awaited<ReturnType<typeof loadLedgerHitTable>>
 
 /**
  * Converts a hit (ledger rows that a test flagged together) to the view model of `_hits.hbs`. In that table, the cells

@@ -2,12 +2,12 @@
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {notFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import type {SheetLoader, SpreadsheetExport} from '#services/lists'
+import type {SpreadsheetExport, SpreadsheetExportLoader} from '#services/lists'
 import {formatInstant} from '#thai'
 import {type LedgerDisplayColumn, ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {LedgerRowTable} from '../ledger/tables.ts'
-import {isSample, type LedgerHit} from './analysis.ts'
+import {isSampleKind, type LedgerHit} from './analysis.ts'
 import {applyAuditorExplanations} from './explanation.ts'
 import {
   type LedgerWithResult,
@@ -29,7 +29,7 @@ import {
 } from './result.ts'
 
 /** Loads the sheet of a result's hits for the background export job. */
-export const loadHitsSheet: SheetLoader = async ({db}, {ability}, {query, lang}) => {
+export const loadHitsSheet: SpreadsheetExportLoader = async ({db}, {ability}, {query, lang}) => {
   const [result] = await ledgerResultsByIds(db, [query.resultId ?? ''])
   const ledger = result && (await ledgers.one(db, ability, result.ledgerId))
   if (!result || !ledger) throw notFound()
@@ -50,7 +50,7 @@ export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): S
     ...(result.review ? [formatHitCounts(result, t)] : []),
     ...listResultProvenance(read, locale).map(({label, value}) => `${label}${t('layout.colon')}${value}`),
   ]
-  const blank = isSample(result.kind) ? [t('paper.sample.heading.outcome')] : []
+  const blank = isSampleKind(result.kind) ? [t('paper.sample.heading.outcome')] : []
   const explained = result.review?.explained
   const reviewHeadings = explained?.size ? ['state', 'reason', 'by', 'at'].map((name) => t(`hit.sheet.${name}`)) : []
   const reviewCells = (hit: LedgerHit) => {

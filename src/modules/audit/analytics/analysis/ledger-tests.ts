@@ -4,12 +4,12 @@ import {
   justUnderProcurementLimitTest,
   nonPositiveAmountTest,
   oneTimePayeeTest,
-  roundSumsTest,
+  roundAmountsTest,
   unusualAmountTest,
 } from './amounts.ts'
-import {ledgerTestGroups, ledgerTestKinds, type TestKind} from './analysis.ts'
+import {type LedgerTestKind, ledgerTestGroups, ledgerTestKinds} from './analysis.ts'
 import {abnormalBalancesTest, balanceFootingTest, unbalancedVouchersTest} from './balances.ts'
-import {type LedgerShape, type LedgerTest, listColumnSourceFields} from './book.ts'
+import {type LedgerKindAndFields, type LedgerTest, listColumnSourceFields} from './book.ts'
 import {emptyCellsTest, unreadableCellsTest} from './cells.ts'
 import {ageingTest, holidayDatesTest, latePaymentTest, outsidePeriodTest, weekendDatesTest} from './days.ts'
 import {
@@ -20,23 +20,23 @@ import {
   similarAmountsTest,
 } from './duplicate-payments.ts'
 import {benfordTest} from './first-digits.ts'
-import {numberGapsTest, outOfOrderTest, repeatedNumbersTest, reusedNumbersTest} from './numbers.ts'
+import {numberGapsTest, outOfOrderNumbersTest, repeatedNumbersTest, reusedNumbersTest} from './numbers.ts'
 import {
   aboveBudgetTest,
   aboveReferencePriceTest,
   directPurchaseLimitTest,
-  sellerShareTest,
   splitPurchasesByPayeeTest,
   splitPurchasesBySubjectTest,
+  supplierConcentrationTest,
 } from './procurement.ts'
 
-export const ledgerTests: Record<TestKind, LedgerTest> = {
+export const ledgerTests: Record<LedgerTestKind, LedgerTest> = {
   ...{
     aboveReference: aboveReferencePriceTest,
     aboveBudget: aboveBudgetTest,
     methodLimit: directPurchaseLimitTest,
     splitSubject: splitPurchasesBySubjectTest,
-    sellerShare: sellerShareTest,
+    sellerShare: supplierConcentrationTest,
   },
   ...{
     doubles: duplicatePaymentsTest,
@@ -49,7 +49,7 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
     gaps: numberGapsTest,
     repeatedNumbers: repeatedNumbersTest,
     reusedNumbers: reusedNumbersTest,
-    outOfOrder: outOfOrderTest,
+    outOfOrder: outOfOrderNumbersTest,
   },
   ...{
     outsidePeriod: outsidePeriodTest,
@@ -60,7 +60,7 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
   },
   notPositive: nonPositiveAmountTest,
   oneTime: oneTimePayeeTest,
-  roundSums: roundSumsTest,
+  roundSums: roundAmountsTest,
   splitting: splitPurchasesByPayeeTest,
   underLimit: justUnderProcurementLimitTest,
   unusual: unusualAmountTest,
@@ -70,7 +70,7 @@ export const ledgerTests: Record<TestKind, LedgerTest> = {
 }
 
 /** Lists the ledger fields that an analytical test of this kind examines. */
-const fieldsOfTest = (kind: TestKind, shape: LedgerShape): LedgerField[] => [
+const fieldsOfTest = (kind: LedgerTestKind, shape: LedgerKindAndFields): LedgerField[] => [
   ...new Set(ledgerTests[kind].reads.flatMap((column) => listColumnSourceFields(column, shape))),
 ]
 
@@ -78,17 +78,19 @@ const fieldsOfTest = (kind: TestKind, shape: LedgerShape): LedgerField[] => [
  * Returns the fields to display for a test's hits: those that the test examines, plus the buying office and contract
  * description where relevant.
  */
-export const listTestDisplayFields = (kind: TestKind, shape: LedgerShape): LedgerField[] => [
+export const listTestDisplayFields = (kind: LedgerTestKind, shape: LedgerKindAndFields): LedgerField[] => [
   ...fieldsOfTest(kind, shape),
   ...(ledgerTestGroups.procurement.some((each) => each === kind) ? (['description'] as const) : []),
   ...(ledgerTests[kind].consults?.includes('office') ? (['office'] as const) : []),
 ]
 
 /** The tests for this kind of ledger, each with the fields that it needs and the file lacks. */
-export const listTestsWithMissingFields = (shape: LedgerShape): {kind: TestKind; lacks: LedgerField[]}[] =>
+export const listTestsWithMissingFields = (
+  shape: LedgerKindAndFields,
+): {kind: LedgerTestKind; lacks: LedgerField[]}[] =>
   ledgerTestKinds
     .filter((kind) => ledgerTests[kind].kinds.includes(shape.kind))
     .map((kind) => ({kind, lacks: fieldsOfTest(kind, shape).filter((field) => !shape.fields.includes(field))}))
 
-export const listAvailableLedgerTests = (shape: LedgerShape): TestKind[] =>
+export const listAvailableLedgerTests = (shape: LedgerKindAndFields): LedgerTestKind[] =>
   listTestsWithMissingFields(shape).flatMap(({kind, lacks}) => (lacks.length === 0 ? kind : []))

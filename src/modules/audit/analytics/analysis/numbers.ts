@@ -93,7 +93,7 @@ export const reusedNumbersTest: LedgerTest = {
     flagRowGroups((await groupRepeatedNumbers(book)).filter((lines) => haveDifferentValues(lines, book.day))),
 }
 
-export const outOfOrderTest: LedgerTest = {
+export const outOfOrderNumbersTest: LedgerTest = {
   kinds: transactionLedgerKinds,
   reads: ['series', 'serial', 'day'],
   consults: ['office'],

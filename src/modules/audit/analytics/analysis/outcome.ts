@@ -8,14 +8,14 @@ import {
   type AnalysisParameters,
   type AnalysisQuery,
   type AnalysisSummary,
-  isSample,
+  isSampleKind,
+  type LedgerAnalysisKind,
   type LedgerTestOutput,
   ledgerTestGroups,
-  type ResultKind,
-  type StoredHit,
+  type StoredLedgerHit,
 } from './analysis.ts'
 import {calculateQuestionedAmount, questionedAmountBasisByTest} from './at-issue.ts'
-import {getLedgerShape, loadNumericLedger} from './book.store.ts'
+import {getLedgerKindAndFields, loadNumericLedger} from './book.store.ts'
 import {
   absoluteRowAmount,
   getLedgerAmountField,
@@ -37,7 +37,7 @@ export type AnalysisOutcome = {
   rowCount: number
   amount: number | null
   summary: AnalysisSummary
-  hits: StoredHit[]
+  hits: StoredLedgerHit[]
   packedHits: string | null
   coverage: AnalysisCoverage
 }
@@ -49,10 +49,10 @@ export function loadColumnsForAnalyses(
   queries: readonly AnalysisQuery[],
   onProgress?: (share: number) => void,
 ) {
-  const shape = getLedgerShape(ledger)
+  const shape = getLedgerKindAndFields(ledger)
   const amount: NumericLedgerColumn[] = shape.fields.includes(getLedgerAmountField(shape)) ? ['amount'] : []
   const isEarlier = queries.some((query) => query.isEarlier)
-  const tests = queries.flatMap(({kind}) => (isSample(kind) ? [] : ledgerTests[kind]))
+  const tests = queries.flatMap(({kind}) => (isSampleKind(kind) ? [] : ledgerTests[kind]))
   const reads = tests.flatMap(({reads, consults = []}) => (isEarlier ? reads : [...reads, ...consults]))
   return loadNumericLedger(db, ledger, [...new Set([...amount, ...reads])], onProgress, !isEarlier)
 }
@@ -61,7 +61,7 @@ export const runAnalysisQuery = async (
   book: NumericLedger,
   {kind, parameters}: AnalysisQuery,
 ): Promise<LedgerTestOutput> =>
-  isSample(kind)
+  isSampleKind(kind)
     ? drawLedgerSample(book, kind, parameters as AnalysisParameters)
     : ledgerTests[kind].find(book, parameters as AnalysisParameters)
 
@@ -92,7 +92,7 @@ export async function runLedgerAnalyses(
       const found = await summariseHits(book, each.kind, await runAnalysisQuery(book, each))
       outcomes[queries.indexOf(each)] = {
         ...found,
-        coverage: calculateAnalysisCoverage(book, getLedgerShape(ledger), each),
+        coverage: calculateAnalysisCoverage(book, getLedgerKindAndFields(ledger), each),
       }
       done += 1 - loadingTimeShare
       onProgress(Math.min(1, done / queries.length))
@@ -104,21 +104,21 @@ export async function runLedgerAnalyses(
 }
 
 /** Returns whether the stored result is complete: it holds every item that the test flagged, each with all its rows. */
-export const areAllHitsStored = ({hitCount}: {hitCount: number | null}, hits: readonly StoredHit[]): boolean =>
+export const areAllHitsStored = ({hitCount}: {hitCount: number | null}, hits: readonly StoredLedgerHit[]): boolean =>
   hits.length === hitCount && hits.every(({lines, count}) => lines.length === count)
 
 export async function summariseHits(
   book: NumericLedger,
-  kind: ResultKind,
+  kind: LedgerAnalysisKind,
   {hits, ...summary}: LedgerTestOutput,
 ): Promise<Omit<AnalysisOutcome, 'coverage'>> {
-  const isSummed = book.amount.length > 0 && (isSample(kind) || !ledgerTests[kind].unsummed)
+  const isSummed = book.amount.length > 0 && (isSampleKind(kind) || !ledgerTests[kind].unsummed)
   const seen = new Uint8Array(book.count + 1)
   const all = {hitCount: 0, rowCount: 0, amount: 0}
   const packer = createHitPacker()
-  let topHits: StoredHit[] = []
+  let topHits: StoredLedgerHit[] = []
   /** Only the most significant flagged items are stored. Any item that ranks below this one cannot be among them. */
-  let cutOff: StoredHit | undefined
+  let cutOff: StoredLedgerHit | undefined
   for (const {lines, note, grade = 0} of hits) {
     packer.add(lines)
     let amount = 0
@@ -144,7 +144,7 @@ export async function summariseHits(
     await yieldToEventLoop()
   }
   const amount = isSummed && Number.isSafeInteger(all.amount) ? all.amount : null
-  const stored = isSample(kind) ? topHits : selectTopHits(topHits)
+  const stored = isSampleKind(kind) ? topHits : selectTopHits(topHits)
   return {
     ...all,
     amount,
@@ -154,11 +154,11 @@ export async function summariseHits(
   }
 }
 
-type Weight = Pick<StoredHit, 'grade' | 'amount'>
+type Weight = Pick<StoredLedgerHit, 'grade' | 'amount'>
 const byWeight = (a: Weight, b: Weight): number => (a.grade ?? 0) - (b.grade ?? 0) || b.amount - a.amount
 
 /** Sorts hits by significance in place, and returns as many as fit within `maxStoredAnalysisRows`. */
-function selectTopHits(hits: StoredHit[]): StoredHit[] {
+function selectTopHits(hits: StoredLedgerHit[]): StoredLedgerHit[] {
   hits.sort((a, b) => byWeight(a, b) || (a.lines[0] ?? 0) - (b.lines[0] ?? 0))
   let rows = 0
   return hits.filter(({lines}) => {

@@ -161,7 +161,7 @@ const minPurchasesForShare = 5
 
 const isSale = (book: NumericLedger) => (line: number) => isBought(book, line) && book.party[line]! > 0
 
-export const sellerShareTest: LedgerTest = {
+export const supplierConcentrationTest: LedgerTest = {
   kinds: ['contracts'],
   reads: ['party', 'amount'],
   consults: ['office', 'status'],

@@ -7,7 +7,7 @@ import {draftFindingFromResults} from './attached-results.actions.ts'
 import {describeLedgerHits} from './explanation.page.ts'
 import {ledgerFindingColumns, toTabSeparatedText} from './finding-text.ts'
 import {rankLedgerRows} from './ranking.ts'
-import {findingsOfLedger} from './result.store.ts'
+import {listFindingsDraftedFromLedger} from './result.store.ts'
 import {
   describeAnalysis,
   describeResultCoverage,
@@ -30,7 +30,7 @@ export async function draftFindingFromRow(tx: Tx, ledger: LedgerTable, line: num
   const failures = (await rankLedgerRows(tx.db, ledger)).failuresOf(line)
   const [row] = await selectLedgerRows(tx.db, ledger.id, [line])
   if (!row || failures.length === 0) throw conflict('hit.problem.notOpen')
-  if ((await findingsOfLedger(tx.db, ledger.id)).some((finding) => finding.line === line))
+  if ((await listFindingsDraftedFromLedger(tx.db, ledger.id)).some((finding) => finding.line === line))
     throw conflict('hit.problem.findingAlready')
   const kinds = failures.map(({result}) => result.kind)
   const columns = ledgerFindingColumns(ledger, kinds)

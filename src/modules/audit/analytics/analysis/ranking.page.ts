@@ -7,13 +7,13 @@ import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding
 import {describeLedgerWithdrawal} from '../ledger/ledger.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {explanationPath, ledgerRowRankingPath, ledgerTestsPath, resultPath} from './analysis.ts'
-import {getLedgerShape} from './book.store.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import {buildHitRowCells, buildHitTableHead, type Locale, listHitColumns, loadLedgerRowsByLine} from './hits.page.ts'
 import {listAvailableLedgerTests} from './ledger-tests.ts'
 import {maxStoredAnalysisRows} from './outcome.ts'
 import {isTestUsedInRowRanking, type LedgerRowRanking, rankLedgerRows} from './ranking.ts'
 import type {LedgerContext} from './read-ledger.ts'
-import {findingsOfLedger} from './result.store.ts'
+import {listFindingsDraftedFromLedger} from './result.store.ts'
 import {describeResultCoverage, formatAnalysisName, formatHitNote, iterateHitLineNumbers} from './result.ts'
 import {buildAnalysisPageHead} from './tests.page.ts'
 
@@ -27,7 +27,7 @@ export function describeRankingBasis(ledger: LedgerTable, {results}: LedgerRowRa
   const earlier = results.filter((result) => !iterateHitLineNumbers(result))
   const counts = {
     tests: results.length - earlier.length,
-    notRun: listAvailableLedgerTests(getLedgerShape(ledger)).filter(
+    notRun: listAvailableLedgerTests(getLedgerKindAndFields(ledger)).filter(
       (kind) => isTestUsedInRowRanking({kind}) && !results.some((it) => it.kind === kind),
     ).length,
     partial: results.filter((result) => describeResultCoverage(ledger, result, t).tested !== ledger.rowCount).length,
@@ -49,7 +49,7 @@ export async function rankingPage(db: Reader, read: LedgerContext, query: Record
   const lines = [...ranking.lines.subarray(after, after + rowsOnPage)]
   const rows = await loadLedgerRowsByLine(db, ledger.id, lines)
   const columns = listHitColumns(ledger, [], locale)
-  const findings = await findingsOfLedger(db, ledger.id)
+  const findings = await listFindingsDraftedFromLedger(db, ledger.id)
   const drafts = writes && acceptsDraftFindings(engagement) && !isConsulting(engagement)
   const explain = writes ? explanationPath(ledger, 'new') : null
   const findingLink = (finding?: {id: string; number: number}) =>

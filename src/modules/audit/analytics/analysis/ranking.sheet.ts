@@ -1,7 +1,7 @@
 // The whole ranking as a workbook, with a column for each test to filter by.
 import {type Reader, translator, yieldToEventLoop} from '#core'
 import {orNotFound} from '#lib'
-import type {SheetLoader, SpreadsheetExport} from '#services/lists'
+import type {SpreadsheetExport, SpreadsheetExportLoader} from '#services/lists'
 import {ledgerDisplayColumns} from '../ledger/ledger.page.ts'
 import {ledgers} from '../ledger/ledger.store.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
@@ -14,7 +14,7 @@ import {describeAnalysis, formatAnalysisName, parseAnalysisQuery} from './result
 const rowBatchSize = 500
 
 /** Loads the ranking sheet for the background export job. */
-export const loadRankingSheet: SheetLoader = async ({db}, {ability}, {query, lang}) => {
+export const loadRankingSheet: SpreadsheetExportLoader = async ({db}, {ability}, {query, lang}) => {
   const ledger = orNotFound(await ledgers.one(db, ability, query.ledgerId ?? ''))
   return rankingSheet(db, ledger, {lang, t: translator(lang)})
 }

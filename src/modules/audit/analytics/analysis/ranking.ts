@@ -3,7 +3,7 @@
 import {type Reader, yieldToEventLoop} from '#core'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
-import {listNumberedHitsWithExplanations, type NumberedHit} from './hits.page.ts'
+import {listNumberedHitsWithExplanations, type NumberedLedgerHit} from './hits.page.ts'
 import {ledgerResultsByIds, listLedgerResults} from './result.store.ts'
 import {latestTestResults, type ResultWithExplanations} from './result.ts'
 import {loadRowAmounts} from './row-amounts.ts'
@@ -59,7 +59,7 @@ function addResultScores(result: ResultWithExplanations, scores: Uint8Array) {
       if (!fails(line)) scores[line]! += 1
       bits[line >> 3]! |= 1 << (line & 7)
     }
-  let stored: Map<number, NumberedHit> | undefined
+  let stored: Map<number, NumberedLedgerHit> | undefined
   const hitOf = (line: number) => {
     stored ??= new Map(
       listNumberedHitsWithExplanations(result).flatMap((hit) =>

@@ -42,7 +42,7 @@ export async function loadLedgerContext(ctx: Ctx, deps: Deps) {
  * Loads the ledger for a form, and requires that the user is an auditor on the team without an impairment.
  * @throws Refusal forbidden
  */
-export async function loadLedgerForTester(ctx: Ctx, deps: Deps): Promise<LedgerContext> {
+export async function loadLedgerForTeamAuditor(ctx: Ctx, deps: Deps): Promise<LedgerContext> {
   const data = await loadLedgerContext(ctx, deps)
   const {writes, why} = data
   if (!writes && (why?.key.startsWith('team.') ?? true))
@@ -51,7 +51,7 @@ export async function loadLedgerForTester(ctx: Ctx, deps: Deps): Promise<LedgerC
 }
 
 /**
- * Asserts that the ledger can be tested now. Call `loadLedgerForTester` first.
+ * Asserts that the ledger can be tested now. Call `loadLedgerForTeamAuditor` first.
  * @throws Refusal conflict if it is too early or too late to test
  */
 export function assertLedgerTestable({why}: LedgerContext): void {
@@ -60,7 +60,7 @@ export function assertLedgerTestable({why}: LedgerContext): void {
 
 /** The forms that test a ledger or use its results. */
 export const createLedgerAnalysisFormGroup = (router: Routes, deps: Deps) =>
-  formGroup<LedgerContext>(router, deps, {messages: 'analysis', load: (ctx) => loadLedgerForTester(ctx, deps)})
+  formGroup<LedgerContext>(router, deps, {messages: 'analysis', load: (ctx) => loadLedgerForTeamAuditor(ctx, deps)})
 
 /**
  * Loads the result named in the URL, with its explanations.
@@ -73,7 +73,7 @@ export async function loadRequestedResult(ctx: Ctx, deps: Deps, {ledger}: Ledger
   return applyAuditorExplanations(deps.db, ledger, result)
 }
 
-export const crumbsToLedger = ({engagement, ledger}: LedgerContext, t: Translate) => [
+export const ledgerCrumbs = ({engagement, ledger}: LedgerContext, t: Translate) => [
   {label: t('paper.engagements'), href: engagementsPath},
   {label: engagement.title, href: engagementPath(engagement.id)},
   {label: t('ledger.many'), href: ledgersPath(engagement.id)},

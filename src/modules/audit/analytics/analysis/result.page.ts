@@ -11,7 +11,7 @@ import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding
 import {
   attachToWorkingPaperPath,
   explanationPath,
-  isSample,
+  isSampleKind,
   ledgerTestsPath,
   resultPath,
   samplesPath,
@@ -21,15 +21,19 @@ import {
   buildBreakdownTable,
   type HitTable,
   type Locale,
+  limitHitsToRowCount,
   listNumberedHitsWithExplanations,
   listResultProvenance,
-  type NumberedHit,
-  takeFirstHits,
+  type NumberedLedgerHit,
   toHitViewModel,
 } from './hits.page.ts'
 import {areAllHitsStored} from './outcome.ts'
-import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
-import type {findingsOfLedger, LedgerResultOverview, listWorkingPapersCitingResult} from './result.store.ts'
+import {type LedgerContext, ledgerCrumbs} from './read-ledger.ts'
+import type {
+  LedgerResultOverview,
+  listFindingsDraftedFromLedger,
+  listWorkingPapersCitingResult,
+} from './result.store.ts'
 import {
   describeAnalysis,
   describeAnalysisOutcome,
@@ -128,12 +132,15 @@ const maxRowsPerHit = 10
  * Selects the flagged items to display: the page that starts at `query.after`, or the single item numbered `query.hit`
  * with all its rows.
  */
-export function requestedHits(hits: readonly NumberedHit[], query: Record<string, string>): NumberedHit[] {
+export function selectHitsToDisplay(
+  hits: readonly NumberedLedgerHit[],
+  query: Record<string, string>,
+): NumberedLedgerHit[] {
   const one = hits.filter(({number}) => String(number) === query.hit)
   const after = /^\d{1,6}$/.test(query.after ?? '') && Number(query.after) < hits.length ? Number(query.after) : 0
   return one.length > 0
     ? one
-    : takeFirstHits(hits.slice(after, after + hitsOnPage), hitsOnPage * maxRowsPerHit, maxRowsPerHit)
+    : limitHitsToRowCount(hits.slice(after, after + hitsOnPage), hitsOnPage * maxRowsPerHit, maxRowsPerHit)
 }
 
 type ResultPageData = LedgerContext & {
@@ -143,7 +150,7 @@ type ResultPageData = LedgerContext & {
   progress: JobProgress | null
   others: readonly LedgerResultOverview[]
   papers: Awaited<ReturnType<typeof listWorkingPapersCitingResult>>
-  findings: Awaited<ReturnType<typeof findingsOfLedger>>
+  findings: Awaited<ReturnType<typeof listFindingsDraftedFromLedger>>
 }
 
 export function resultPage(read: ResultPageData, locale: Locale) {
@@ -151,8 +158,8 @@ export function resultPage(read: ResultPageData, locale: Locale) {
   const {t} = locale
   const {kind} = result
   const path = resultPath(ledger, result.id)
-  const list = isSample(kind) ? 'samples' : 'tests'
-  const above = isSample(kind) ? samplesPath(ledger) : ledgerTestsPath(ledger)
+  const list = isSampleKind(kind) ? 'samples' : 'tests'
+  const above = isSampleKind(kind) ? samplesPath(ledger) : ledgerTestsPath(ledger)
   const hits = listNumberedHitsWithExplanations(result)
   const isEnded = result.hitCount !== null
   const isStored = areAllHitsStored(result, hits)
@@ -160,7 +167,7 @@ export function resultPage(read: ResultPageData, locale: Locale) {
   const last = Math.max(first - 1, 0) + read.table.hits.length
   const open = hits.filter(({explanation}) => !explanation).length
   const isEarlier = isEnded && !iterateHitLineNumbers(result)
-  const explain = writes && !isSample(kind) && !isEarlier ? explanationPath(ledger, 'new') : null
+  const explain = writes && !isSampleKind(kind) && !isEarlier ? explanationPath(ledger, 'new') : null
   const coverage = describeResultCoverage(ledger, result, t)
   const counts =
     coverage.tested === 0 && !result.hitCount
@@ -171,11 +178,11 @@ export function resultPage(read: ResultPageData, locale: Locale) {
     writes && id ? withQuery(`${explanationPath(ledger, id)}/revocation`, origin) : null
   const findingOf = findingButtons(read, t)
   return {
-    ...pageHead(formatAnalysisName(kind, t), ...crumbsToLedger(read, t), {
+    ...pageHead(formatAnalysisName(kind, t), ...ledgerCrumbs(read, t), {
       label: t(`analysis.${list}.title`),
       href: above,
     }),
-    badge: isEnded && !isSample(kind) ? buildTestStatusBadge(ledger, result, t) : null,
+    badge: isEnded && !isSampleKind(kind) ? buildTestStatusBadge(ledger, result, t) : null,
     lead: describeAnalysis(ledger, parseAnalysisQuery(result), t),
     means: t(`analysis.kind.${kind}.means`),
     ...buildAnalysisJobView(read.progress, path, t),
@@ -184,7 +191,7 @@ export function resultPage(read: ResultPageData, locale: Locale) {
     coverage: isEnded ? coverage : null,
     remarks: [
       ...formatResultRemarks(result, t),
-      ...(isSample(kind) && writes ? [t('sampling.nextStep')] : []),
+      ...(isSampleKind(kind) && writes ? [t('sampling.nextStep')] : []),
       ...(isEnded && hits.length < (result.hitCount ?? 0) ? [t('analysis.remark.largest', {kept: hits.length})] : []),
       ...(isEarlier && writes ? [t('hit.earlier')] : []),
     ],
@@ -209,10 +216,10 @@ export function resultPage(read: ResultPageData, locale: Locale) {
     beyond: read.beyond.map(({id, text}) => ({text, revoke: revocationOf(id)})),
     pager: buildPager(first > 1 ? path : null, last < hits.length ? withQuery(path, {after: last}) : null),
     workbook: hits.length > 0 ? {href: `${path}/hits.xlsx`, byJob: !isStored, submission: newId()} : null,
-    findingOfAll: hits.length > 1 && !isSample(kind) ? findingOf(null, open > 0) : null,
+    findingOfAll: hits.length > 1 && !isSampleKind(kind) ? findingOf(null, open > 0) : null,
     toPaper: writes && isEnded ? `${attachToWorkingPaperPath(ledger)}?result=${result.id}` : null,
     again: writes
-      ? {href: `${above}/${isSample(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
+      ? {href: `${above}/${isSampleKind(kind) ? 'new' : kind}?like=${result.id}`, label: t(`analysis.${list}.again`)}
       : null,
     facts: listResultProvenance(read, locale),
     papers: read.papers.map((paper) => ({href: workingPaperPath(paper), label: `${paper.reference} ${paper.title}`})),

@@ -1,20 +1,20 @@
 import type {Deps, Translate} from '#core'
 import {conflict, idPattern, notFound, orNotFound, pluckIds} from '#lib'
 import {scheduleJob} from '#services/jobs'
-import {listRoutes, sendSheet} from '#services/lists'
-import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
+import {listRoutes, sendSpreadsheetExport} from '#services/lists'
+import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import {workingPaperRoute} from '../../fieldwork/paper/paper-route.ts'
 import {loadEngagementForWorkingPapers, loadWorkingPaper} from '../../fieldwork/paper/read-paper.ts'
 import {workingPaperPath} from '../../fieldwork/paper/working-paper.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {exportHitsJob, isSample, ledgerRowRankingPath, ledgerTestsPath, resultPath} from './analysis.ts'
+import {exportHitsJob, isSampleKind, ledgerRowRankingPath, ledgerTestsPath, resultPath} from './analysis.ts'
 import {
   attachResultsToWorkingPaper,
   detachResultFromWorkingPaper,
   draftFindingFromHit,
 } from './attached-results.actions.ts'
-import {explainHits, revokeExplanation} from './explanation.actions.ts'
+import {recordLedgerHitExplanation, revokeExplanation} from './explanation.actions.ts'
 import {
   buildLedgerHitId,
   describeExplainedHits,
@@ -23,23 +23,23 @@ import {
 } from './explanation.page.ts'
 import {listExplanationBatch} from './explanation.store.ts'
 import {applyAuditorExplanations, applyExplanationsToResults, iterateUnexplainedRowGroups} from './explanation.ts'
-import {formatHitExplanation, hitTable, listNumberedHitsWithExplanations} from './hits.page.ts'
+import {formatHitExplanation, listNumberedHitsWithExplanations, loadLedgerHitTable} from './hits.page.ts'
 import {hitsSheet} from './hits.sheet.ts'
 import {areAllHitsStored, maxStoredAnalysisRows} from './outcome.ts'
 import {loadResultsForRowRanking} from './ranking.ts'
 import {
   assertLedgerTestable,
   createLedgerAnalysisFormGroup,
-  crumbsToLedger,
+  ledgerCrumbs,
   ledgerRoute,
   loadLedgerContext,
-  loadLedgerForTester,
+  loadLedgerForTeamAuditor,
   loadRequestedResult,
 } from './read-ledger.ts'
-import {requestedHits, resultPage} from './result.page.ts'
+import {resultPage, selectHitsToDisplay} from './result.page.ts'
 import {
-  findingsOfLedger,
   ledgerResultsByIds,
+  listFindingsDraftedFromLedger,
   listLedgerResults,
   listWorkingPaperOptions,
   listWorkingPapersCitingResult,
@@ -83,7 +83,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
         title: t('analysis.paper.put'),
         lead: t('analysis.paper.lead'),
         verb: t('analysis.paper.put'),
-        above: [...crumbsToLedger(data, t), {label, href: back}],
+        above: [...ledgerCrumbs(data, t), {label, href: back}],
         back,
         hidden: named ? [{name: 'result', value: named.id}] : [],
       }
@@ -132,7 +132,7 @@ export function resultRoutes(router: Routes, deps: Deps): void {
  * of each test.
  */
 async function loadAttachableResults(ctx: Ctx, deps: Deps) {
-  const data = await loadLedgerForTester(ctx, deps)
+  const data = await loadLedgerForTeamAuditor(ctx, deps)
   const ended = (await listLedgerResults(deps.db, data.ledger.id)).filter(({hitCount}) => hitCount !== null)
   const {result} = ctx.method === 'POST' ? ctx.state.body : parseQueryParams(ctx)
   const named = ended.find(({id}) => id === result)
@@ -145,17 +145,17 @@ async function loadAttachableResults(ctx: Ctx, deps: Deps) {
 
 async function loadResult(ctx: Ctx, deps: Deps) {
   const {db} = deps
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const data = await loadLedgerContext(ctx, deps)
   const {ledger} = data
   const result = await loadRequestedResult(ctx, deps, data)
-  const all = isSample(result.kind) ? [] : await listLedgerResults(db, ledger.id)
+  const all = isSampleKind(result.kind) ? [] : await listLedgerResults(db, ledger.id)
   const more = {
     result,
-    table: await hitTable(
+    table: await loadLedgerHitTable(
       db,
       {ledger, result},
-      requestedHits(listNumberedHitsWithExplanations(result), parseQueryParams(ctx)),
+      selectHitsToDisplay(listNumberedHitsWithExplanations(result), parseQueryParams(ctx)),
       reader,
     ),
     beyond: await listExplanationsOfUnlistedHits(db, {ledger, result}, reader),
@@ -166,7 +166,7 @@ async function loadResult(ctx: Ctx, deps: Deps) {
       all.filter(({id, kind, hitCount}) => kind === result.kind && id !== result.id && hitCount !== null),
     ),
     papers: await listWorkingPapersCitingResult(db, ledger.engagementId, result.id),
-    findings: await findingsOfLedger(db, ledger.id),
+    findings: await listFindingsDraftedFromLedger(db, ledger.id),
   }
   return resultPage({...data, ...more}, reader)
 }
@@ -185,8 +185,8 @@ async function loadCompletedResult(ctx: Ctx, deps: Deps) {
 async function sendHits(ctx: Ctx, deps: Deps): Promise<void> {
   const data = await loadCompletedResult(ctx, deps)
   if (!areAllHitsStored(data.result, parseStoredHits(data.result))) throw conflict('analysis.problem.tooLong')
-  const sheet = hitsSheet(deps.db, data, getPageReader(ctx, deps))
-  await sendSheet(ctx, deps, sheet)
+  const sheet = hitsSheet(deps.db, data, getPageViewerContext(ctx, deps))
+  await sendSpreadsheetExport(ctx, deps, sheet)
 }
 
 const maxHitsPerExplanation = 500
@@ -205,7 +205,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<Origin>(router, deps, {
     messages: 'hit',
     above: (data, t) => [
-      ...crumbsToLedger(data, t),
+      ...ledgerCrumbs(data, t),
       {
         label: data.result ? formatAnalysisName(data.result.kind, t) : t('analysis.ranking.title'),
         href: originPath(data),
@@ -223,7 +223,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
       hits: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema()),
     },
     async widgets({ledger, hits, isCut}, _, ctx) {
-      const described = await describeLedgerHits(deps.db, ledger, hits, getPageReader(ctx, deps))
+      const described = await describeLedgerHits(deps.db, ledger, hits, getPageViewerContext(ctx, deps))
       const options = hits.map(({id}, at) => ({value: id, ...described[at]!}))
       return {
         hits: {options, help: isCut ? 'hit.help.firstHits' : 'hit.help.hits', values: {most: maxHitsPerExplanation}},
@@ -231,7 +231,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     },
     values: ({hits}) => ({hits: pluckIds(hits)}),
     page,
-    run: (tx, {ledger}, {hits, reason}) => explainHits(tx, ledger, hits, reason),
+    run: (tx, {ledger}, {hits, reason}) => recordLedgerHitExplanation(tx, ledger, hits, reason),
     created: true,
   })
   form('revoke', {
@@ -244,7 +244,7 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
     fields: {reason: field.textarea(1000, {label: 'hit.field.revocation', rows: 2}), together: field.checkbox()},
     widgets: ({others}) => ({together: others > 0 ? {values: {others}} : null}),
     async lead({ledger, explanation}, t, ctx) {
-      const [described] = await describeExplainedHits(deps.db, ledger, [explanation], getPageReader(ctx, deps))
+      const [described] = await describeExplainedHits(deps.db, ledger, [explanation], getPageViewerContext(ctx, deps))
       return {hit: described?.label ?? '', explanation: formatHitExplanation('explained', explanation, t)}
     },
     page,
@@ -257,10 +257,10 @@ export function explanationRoutes(router: Routes, deps: Deps): void {
  * came from the page that ranks the ledger's rows.
  */
 async function loadOrigin(ctx: Ctx, deps: Deps) {
-  const data = await loadLedgerForTester(ctx, deps)
+  const data = await loadLedgerForTeamAuditor(ctx, deps)
   const id = parseQueryParams(ctx).result ?? ''
   const [result] = await ledgerResultsByIds(deps.db, idPattern.test(id) ? [id] : [])
-  return {...data, result: result?.ledgerId === data.ledger.id && !isSample(result.kind) ? result : null}
+  return {...data, result: result?.ledgerId === data.ledger.id && !isSampleKind(result.kind) ? result : null}
 }
 
 /**

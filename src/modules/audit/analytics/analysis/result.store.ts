@@ -82,7 +82,7 @@ export const listFindingsDraftedFromResult = (db: Reader, resultId: string) =>
   selectActiveFindings(db).where('resultId', '=', resultId).where('ledgerFinding.line', 'is', null).execute()
 
 /** Lists the findings drafted from any of a ledger's results or from its ranking, except withdrawn findings. */
-export const findingsOfLedger = (db: Reader, ledgerId: string) =>
+export const listFindingsDraftedFromLedger = (db: Reader, ledgerId: string) =>
   selectActiveFindings(db)
     .innerJoin('ledgerResult', 'ledgerResult.id', 'ledgerFinding.resultId')
     .where('ledgerResult.ledgerId', '=', ledgerId)

@@ -11,15 +11,15 @@ import {
   type AnalysisParameters,
   type AnalysisQuery,
   type AnalysisSummary,
-  isSample,
+  isSampleKind,
+  type LedgerAnalysisKind,
   type LedgerHit,
   ledgerTestKinds,
-  type ResultKind,
   type RowSkipReason,
-  type StoredHit,
+  type StoredLedgerHit,
 } from './analysis.ts'
 import {questionedAmountBasisByTest} from './at-issue.ts'
-import {getLedgerShape} from './book.store.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import {ageingStartField} from './book.ts'
 import {listExpectedLedgerFields} from './cells.ts'
 import {ledgerTests} from './ledger-tests.ts'
@@ -35,7 +35,7 @@ export const parseAnalysisQuery = ({
   parameters: readJson<Partial<AnalysisParameters>>(parameters),
 })
 
-export const parseStoredHits = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredHit[] => readJson(hits ?? '[]')
+export const parseStoredHits = ({hits}: Pick<LedgerResultTable, 'hits'>): StoredLedgerHit[] => readJson(hits ?? '[]')
 export const parseResultSummary = ({summary}: Pick<LedgerResultTable, 'summary'>): AnalysisSummary =>
   readJson(summary ?? '{}')
 
@@ -100,14 +100,14 @@ export function hashOfResult({fileHash, rowsHash}: LedgerTable, result: ResultWi
   return createHash('sha256').update(JSON.stringify(all)).digest('hex')
 }
 
-export const formatAnalysisName = (kind: ResultKind, t: Translate): string => t(`analysis.kind.${kind}.name`)
+export const formatAnalysisName = (kind: LedgerAnalysisKind, t: Translate): string => t(`analysis.kind.${kind}.name`)
 
 /**
  * Describes what a test looks for or how a sample is drawn, with all parameters and this ledger type's field labels.
  */
 export function describeAnalysis(ledger: LedgerTable, {kind, parameters}: AnalysisQuery, t: Translate): string {
   const {holidays: _, years: __, bounds = [], ...plain} = parameters
-  const shape = getLedgerShape(ledger)
+  const shape = getLedgerKindAndFields(ledger)
   return t(plain.perPair ? 'hit.digits.does' : `analysis.kind.${kind}.does`, {
     ...plain,
     bounds: bounds.map(formatBaht).join(' / '),
@@ -140,7 +140,7 @@ export function formatHitCounts({kind, hitCount, rowCount, amount, review}: Resu
   }
   if (!hitCount) return t('analysis.found.none')
   const values = {hits: hitCount, rows: rowCount ?? 0}
-  const variant = isSample(kind)
+  const variant = isSampleKind(kind)
     ? 'drawn'
     : ledgerTests[kind].unsummed
       ? 'places'
@@ -171,7 +171,7 @@ export function describeResultCoverage(ledger: LedgerTable, {kind, coverage}: Re
   const reasons = untested
     .map((each) => t('analysis.coverage.rows', {why: why(each.reason), rows: each.rows}))
     .join(', ')
-  const key = `analysis.coverage.${isSample(kind) ? 'sample' : 'test'}.${tested === rows ? 'all' : 'some'}`
+  const key = `analysis.coverage.${isSampleKind(kind) ? 'sample' : 'test'}.${tested === rows ? 'all' : 'some'}`
   const text = t(key, {tested, rows, others: rows - tested, reasons})
   // The ledger's withdrawal is noted in this text, because the text is shown wherever the result appears.
   return {tested, rows, untested, text: ledger.withdrawnOn ? `${text} · ${t('ledger.resultWithdrawn')}` : text}
@@ -187,8 +187,11 @@ export function describeAnalysisOutcome(
   return `${tested === 0 && !result.hitCount ? t('analysis.state.noRows') : formatHitCounts(result, t)} · ${text}`
 }
 
-export const formatHitNote = (kind: ResultKind, {note}: Pick<StoredHit, 'note'>, t: Translate): string | null =>
-  note ? t(note.pair ? 'hit.digits.note' : `analysis.kind.${kind}.note`, note) : null
+export const formatHitNote = (
+  kind: LedgerAnalysisKind,
+  {note}: Pick<StoredLedgerHit, 'note'>,
+  t: Translate,
+): string | null => (note ? t(note.pair ? 'hit.digits.note' : `analysis.kind.${kind}.note`, note) : null)
 
 const repeatsCoverage = /\.(?:noSeries|noHolidays|noClass)$/
 

@@ -7,7 +7,7 @@ import type {LedgerTable} from '../ledger/tables.ts'
 import {calculatePlannedSampleSize, toSamplingPlan} from '../sampling/plan.fields.ts'
 import {parseStratumBounds, type SampleInput} from './analysis.fields.ts'
 import type {AnalysisParameters, AnalysisQuery, SampleKind} from './analysis.ts'
-import {getLedgerShape} from './book.store.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import {getLedgerAmountField} from './book.ts'
 import {listLedgerResults} from './result.store.ts'
 import {parseAnalysisQuery} from './result.ts'
@@ -57,7 +57,7 @@ async function countRows(
   side: AnalysisParameters['side'],
 ): Promise<number> {
   if (!side) return ledger.rowCount ?? 0
-  const amount = sql<number>`coalesce(${sql.ref(getLedgerAmountField(getLedgerShape(ledger)))}, 0)`
+  const amount = sql<number>`coalesce(${sql.ref(getLedgerAmountField(getLedgerKindAndFields(ledger)))}, 0)`
   const {count} = await db
     .selectFrom('ledgerRow')
     .select(({fn}) => fn.countAll().as('count'))

@@ -1,6 +1,6 @@
-// Draws reproducible samples from a ledger (docs/developing/internals/sampling.md). Do not change the algorithm, or stored samples
-// could no longer be reproduced. `side` limits a sample to positive or negative amounts; a stored sample without it
-// must still be drawn from all rows.
+// Draws reproducible samples from a ledger (docs/developing/internals/sampling.md). Do not change the algorithm, or
+// stored samples could no longer be reproduced. `side` limits a sample to positive or negative amounts; a stored sample
+// without it must still be drawn from all rows.
 import {invalidField} from '#lib'
 import {drawSample} from '../../fieldwork/paper/sample.ts'
 import type {AnalysisParameters, BreakdownRow, LedgerHit, LedgerTestOutput, SampleKind} from './analysis.ts'

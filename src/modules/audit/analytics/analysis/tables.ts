@@ -1,8 +1,8 @@
 // The database tables for ledger test results, their explanations and the findings drafted from them.
 
 import type {Json} from '#lib'
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
-import type {AnalysisCoverage, AnalysisSummary, ResultKind, StoredHit} from './analysis.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
+import type {AnalysisCoverage, AnalysisSummary, LedgerAnalysisKind, StoredLedgerHit} from './analysis.ts'
 
 declare module '#core' {
   interface Database {
@@ -18,18 +18,18 @@ declare module '#core' {
  * only the largest items. `parameters`, `summary`, `hits` and `coverage` are JSON. For results from earlier releases, a
  * job fills in `coverage` after the upgrade.
  */
-export type LedgerResultTable = AuditRecordedColumns & {
+export type LedgerResultTable = AuditRecordMetadataColumns & {
   id: string
   ledgerId: string
   unitId: string
-  kind: ResultKind
+  kind: LedgerAnalysisKind
   parameters: string
   jobId: string | null
   hitCount: number | null
   rowCount: number | null
   amount: number | null
   summary: Json<AnalysisSummary> | null
-  hits: Json<StoredHit[]> | null
+  hits: Json<StoredLedgerHit[]> | null
   /**
    * The compressed row numbers of all flagged items. Set only if there were too many items to store in `hits`. Earlier
    * releases did not store this.
@@ -50,11 +50,11 @@ export type LedgerFindingTable = {findingId: string; resultId: string; hit: numb
  * explanation or revocation increments the ledger's `revision`, so that a working paper can show the explanations valid
  * at an earlier time.
  */
-export type HitExplanationTable = AuditRecordedColumns & {
+export type HitExplanationTable = AuditRecordMetadataColumns & {
   id: string
   ledgerId: string
   unitId: string
-  kind: ResultKind
+  kind: LedgerAnalysisKind
   revision: number
   revokedIn: number | null
   reason: string

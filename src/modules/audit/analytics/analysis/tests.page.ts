@@ -7,19 +7,19 @@ import {ledgerFieldLabel} from '../ledger/ledger.page.ts'
 import type {LedgerTable} from '../ledger/tables.ts'
 import {
   attachToWorkingPaperPath,
-  isSample,
+  isSampleKind,
+  type LedgerTestKind,
   ledgerRowRankingPath,
   ledgerTestGroups,
   ledgerTestsPath,
   resultPath,
   samplesPath,
-  type TestKind,
 } from './analysis.ts'
 import {questionedAmountBasisByTest} from './at-issue.ts'
-import {getLedgerShape} from './book.store.ts'
+import {getLedgerKindAndFields} from './book.store.ts'
 import type {LedgerTestDefaults} from './book.ts'
 import {ledgerTests, listTestsWithMissingFields} from './ledger-tests.ts'
-import {crumbsToLedger, type LedgerContext} from './read-ledger.ts'
+import {type LedgerContext, ledgerCrumbs} from './read-ledger.ts'
 import type {LedgerResultOverview} from './result.store.ts'
 import {
   describeAnalysis,
@@ -38,7 +38,7 @@ const listPaths = {tests: ledgerTestsPath, samples: samplesPath, ranking: ledger
 export function buildAnalysisPageHead(read: LedgerContext, which: keyof typeof listPaths, t: Translate) {
   const {ledger, why} = read
   return {
-    ...pageHead(t(`analysis.${which}.title`), ...crumbsToLedger(read, t)),
+    ...pageHead(t(`analysis.${which}.title`), ...ledgerCrumbs(read, t)),
     lead: t(`analysis.${which}.lead`, {title: ledger.title, rows: ledger.rowCount ?? 0}),
     why: why && t(why.key),
     tabs: (['tests', 'ranking', 'samples'] as const).map((each) => ({
@@ -71,8 +71,8 @@ type TestsPageData = {
 export function testsPage(read: LedgerContext, {ended, usual, progress}: TestsPageData, t: Translate) {
   const {ledger, writes} = read
   const path = ledgerTestsPath(ledger)
-  const tests = ledger.confirmedOn ? listTestsWithMissingFields(getLedgerShape(ledger)) : []
-  const rowOf = (kind: TestKind) => {
+  const tests = ledger.confirmedOn ? listTestsWithMissingFields(getLedgerKindAndFields(ledger)) : []
+  const rowOf = (kind: LedgerTestKind) => {
     const last = ended.find((result) => result.kind === kind)
     const open = last?.review?.open ?? last
     const params = last ? parseAnalysisQuery(last) : {kind, parameters: ledgerTests[kind].defaults?.(usual) ?? {}}
@@ -90,7 +90,7 @@ export function testsPage(read: LedgerContext, {ended, usual, progress}: TestsPa
       counts: last?.hitCount ? foundText(last, t) : null,
     }
   }
-  const offered = (kind: TestKind) => tests.some((test) => test.kind === kind && test.lacks.length === 0)
+  const offered = (kind: LedgerTestKind) => tests.some((test) => test.kind === kind && test.lacks.length === 0)
   const job = buildAnalysisJobView(progress, path, t)
   return {
     ...buildAnalysisPageHead(read, 'tests', t),
@@ -145,7 +145,7 @@ export function samplesPage(read: LedgerContext, results: readonly LedgerResultO
     ...buildAnalysisPageHead(read, 'samples', t),
     draw: writes ? `${samplesPath(ledger)}/new` : null,
     items: results
-      .filter(({kind}) => isSample(kind))
+      .filter(({kind}) => isSampleKind(kind))
       .map((result) => ({
         href: resultPath(ledger, result.id),
         name: formatAnalysisName(result.kind, t),

@@ -47,7 +47,7 @@ type Award = {party: string | null; amount: number | null}
  * Parses a cell into one award per winning bidder. If the prices are ambiguous, returns a single award without an
  * amount.
  */
-export function parseAwardCell(cell: string, budget: number | null): Award[] {
+export function parseContractAwardCell(cell: string, budget: number | null): Award[] {
   if (cell.length > maxCellLength) return [{party: null, amount: null}]
   const text = cleanLines(cell).replace(brokenThousands, ',')
   const marked = splitAtMatches(text, price)

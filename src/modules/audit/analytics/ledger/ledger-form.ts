@@ -1,6 +1,6 @@
 // The import columns of each ledger type, with the headings used by New GFMIS Thai (government accounting), e-GP
 // (government procurement) and manual registers.
-import type {Column, ImportTableDefinition, KnownLayout} from '#lib/tables'
+import type {Column, ImportTableDefinition, KnownTableLayout} from '#lib/tables'
 import {type LedgerField, type LedgerKind, maxLedgerRows} from './ledger.ts'
 
 /**
@@ -136,7 +136,7 @@ const contracts: readonly Column<LedgerImportField>[] = [
   ),
 ]
 
-const layout = (name: string, marks: RegExp[], more: Partial<KnownLayout<LedgerImportField>> = {}) => ({
+const layout = (name: string, marks: RegExp[], more: Partial<KnownTableLayout<LedgerImportField>> = {}) => ({
   name,
   remark: {key: `ledger.layout.${name}`},
   marks,
@@ -211,7 +211,7 @@ const columns: Record<LedgerKind, readonly Column<LedgerImportField>[]> = {
   ],
 }
 
-export const ledgerImportForm = (kind: LedgerKind): ImportTableDefinition<LedgerImportField> => ({
+export const buildLedgerImportDefinition = (kind: LedgerKind): ImportTableDefinition<LedgerImportField> => ({
   name: `ledger:${kind}`,
   maxRows: maxLedgerRows,
   entries: true,

@@ -8,7 +8,7 @@ import {requireTeamMember} from '../../fieldwork/team/team.ts'
 import {assertAuditorIndependent} from '../../fieldwork/team/unimpaired.ts'
 import type {LedgerReconciliation} from './ledger.fields.ts'
 import {deleteLedgerRowBatch, ledgers} from './ledger.store.ts'
-import {type LedgerKind, ledgerPath, ledgersPath, readLedgerJob} from './ledger.ts'
+import {type LedgerKind, ledgerImportJobName, ledgerPath, ledgersPath} from './ledger.ts'
 import type {LedgerTable} from './tables.ts'
 
 /**
@@ -31,7 +31,7 @@ export async function ledgerImportHandler(
     isEvidence: true,
     async later(tx, {id, name: fileName, again}) {
       const plan = () =>
-        scheduleJob(tx.db, {kind: readLedgerJob, payload: {ledgerId: id}, accountId: tx.actor.accountId})
+        scheduleJob(tx.db, {kind: ledgerImportJobName, payload: {ledgerId: id}, accountId: tx.actor.accountId})
       if (again) {
         const ledger = await lockUnconfirmedLedger(tx, engagementId, id, null)
         await ledgers.change(tx, ledger, {...pendingImportColumns, jobId: await plan()}, 'reading-requested')

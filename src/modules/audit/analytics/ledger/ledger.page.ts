@@ -14,6 +14,7 @@ import {getWorkingPaperReadOnlyReason, workingPaperPath} from '../../fieldwork/p
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {listLedgerDependants} from './ledger.store.ts'
 import {
+  benchmarkPriceFields,
   getLedgerReconciliationField,
   isLedgerReconciled,
   type LedgerField,
@@ -21,7 +22,6 @@ import {
   ledgersPath,
   moneyFields,
   parseLedgerFields,
-  priceFields,
 } from './ledger.ts'
 import type {LedgerRowTable, LedgerTable} from './tables.ts'
 
@@ -58,7 +58,7 @@ export function ledgerPage(read: LedgerPageData, reader: PageViewerContext) {
   const failed = job?.state === 'failed' && job.error
   const removal = {action: `${href}/removal`, label: t('ledger.remove'), what: t('ledger.removeWhat')}
   return {
-    ...pageHead(ledger.title, ...crumbsToLedgers(engagement, t)),
+    ...pageHead(ledger.title, ...ledgerListCrumbs(engagement, t)),
     href,
     state: ledger.state,
     badge: buildLedgerBadge(ledger, t),
@@ -158,7 +158,7 @@ function buildLedgerFacts(ledger: LedgerTable, {lang, t}: PageViewerContext) {
 
 type Engagement = Pick<EngagementTable, 'id' | 'title' | 'kind' | 'state'>
 
-export const crumbsToLedgers = ({id, title}: Pick<Engagement, 'id' | 'title'>, t: Translate) => [
+export const ledgerListCrumbs = ({id, title}: Pick<Engagement, 'id' | 'title'>, t: Translate) => [
   {label: t('paper.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
   {label: t('ledger.many'), href: ledgersPath(id)},
@@ -189,7 +189,7 @@ export function ledgersPage(
 ) {
   const why = getWorkingPaperReadOnlyReason(engagement)
   const place = {
-    ...pageHead(t('ledger.many'), ...crumbsToLedgers(engagement, t).slice(0, -1)),
+    ...pageHead(t('ledger.many'), ...ledgerListCrumbs(engagement, t).slice(0, -1)),
     lead: t('ledger.lead'),
     add: writes ? `${ledgersPath(engagement.id)}/new` : null,
     addLabel: t('ledger.add'),
@@ -270,7 +270,7 @@ export function ledgerDisplayColumns(ledger: LedgerLayout, lang: Lang, t: Transl
     ...parseLedgerFields(ledger).map((field) => ({
       field,
       label: ledgerFieldLabel(ledger, field, t),
-      isNumber: [...moneyFields, ...priceFields].some((each) => each === field),
+      isNumber: [...moneyFields, ...benchmarkPriceFields].some((each) => each === field),
       of: (row: LedgerRowTable) => cellOf(field, row),
     })),
   ]

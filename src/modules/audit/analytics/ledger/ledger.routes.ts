@@ -8,7 +8,7 @@ import {listRoutes} from '#services/lists'
 import {
   type Ctx,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type Input,
   type Routes,
   translatorFor,
@@ -29,8 +29,8 @@ import {
 import {ledgerReconciliationFields, ledgerUploadFields, validateLedgerReconciliation} from './ledger.fields.ts'
 import {
   buildLedgerDependantLinks,
-  crumbsToLedgers,
   formatLedgerTotals,
+  ledgerListCrumbs,
   ledgerPage,
   ledgerRowsPerPage,
   ledgersPage,
@@ -55,7 +55,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
     return engagement
   }
   const withLedger = async (ctx: Ctx) => ({...(await load(ctx)), entry: await loadRequestedLedger(ctx, deps)})
-  const form = formGroup<EngagementRow>(router, deps, {messages: 'ledger', load, above: crumbsToLedgers})
+  const form = formGroup<EngagementRow>(router, deps, {messages: 'ledger', load, above: ledgerListCrumbs})
   router.get('/audit/ledgers/:ledgerId', async (ctx) => {
     ctx.status = 303
     ctx.redirect(ledgerPath(await loadRequestedLedger(ctx, deps)))
@@ -95,7 +95,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       title: t('ledger.tie'),
       lead: `${formatLedgerTotals(ledger, t)} ${t('ledger.tieLead')}`,
       verb: t('ledger.confirm'),
-      above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
+      above: [...ledgerListCrumbs(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
       back: ledgerPath(ledger),
     }),
     check: (input, {entry: ledger}) => validateLedgerReconciliation(input, ledger),
@@ -121,7 +121,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       return {title: ledger.title, resting: names.length > 0 ? `${t('ledger.resting')} ${names.join(', ')}` : ''}
     },
     page: ({entry: ledger, ...engagement}, t) => ({
-      above: [...crumbsToLedgers(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
+      above: [...ledgerListCrumbs(engagement, t), {label: ledger.title, href: ledgerPath(ledger)}],
       back: ledgerPath(ledger),
     }),
     redirect: (_, {entry: ledger}) => ledgerPath(ledger),
@@ -152,7 +152,7 @@ async function loadLedger(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {engagement, writes} = await loadEngagementHeaderWithAccess(ctx, deps)
   const ledger = await loadRequestedLedger(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const job = ledger.state === 'reading' ? await loadJobProgress(db, ledger.jobId ?? '') : null
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
   const params = {after, unread: ctx.query.unread === 'yes'}

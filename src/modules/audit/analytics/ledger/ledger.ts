@@ -8,7 +8,7 @@ export const ledgerKinds = ['payments', 'contracts', 'vouchers', 'fuel', 'advanc
 export type LedgerKind = (typeof ledgerKinds)[number]
 
 /** The prices with which a contract's amount is compared. They are not included in any total. */
-export const priceFields = ['budget', 'referencePrice', 'projectPrice'] as const
+export const benchmarkPriceFields = ['budget', 'referencePrice', 'projectPrice'] as const
 
 /** All fields that a ledger row can have, in display order. */
 export const ledgerFields = [
@@ -22,7 +22,7 @@ export const ledgerFields = [
   'office',
   'method',
   'status',
-  ...priceFields,
+  ...benchmarkPriceFields,
   'opening',
   'debit',
   'credit',
@@ -33,7 +33,7 @@ export type LedgerField = (typeof ledgerFields)[number]
 export const moneyFields = ['opening', 'debit', 'credit', 'amount'] as const satisfies readonly LedgerField[]
 
 export const maxLedgerRows = 500_000
-export const readLedgerJob = 'audit.read-ledger'
+export const ledgerImportJobName = 'audit.read-ledger'
 
 export const ledgersPath = (engagementId: string): string => `${engagementPath(engagementId)}/ledgers`
 export const ledgerPath = ({engagementId, id}: {engagementId: string; id: string}): string =>

@@ -15,9 +15,9 @@ import {
   type TableRow,
 } from '#lib/tables'
 import {type Day, readLedgerAmount} from '#thai'
-import {parseAwardCell, parseContractCell} from './joint-cells.ts'
+import {parseContractAwardCell, parseContractCell} from './joint-cells.ts'
 import {type LedgerField, type LedgerKind, ledgerFields, maxLedgerRows} from './ledger.ts'
-import {type LedgerImportField, ledgerImportForm} from './ledger-form.ts'
+import {buildLedgerImportDefinition, type LedgerImportField} from './ledger-form.ts'
 import {pickProcurementMethodText} from './procurement.ts'
 import type {NewLedgerRow} from './tables.ts'
 
@@ -47,8 +47,9 @@ export function parseLedgerRows(
 ): ParsedLedger {
   // `payments` is the upload form's default, so the user may not have chosen it deliberately. If the file has a known
   // procurement layout, import it as `contracts` instead.
-  const kind = chosen === 'payments' && hasKnownLayout(sheets, ledgerImportForm('contracts')) ? 'contracts' : chosen
-  const form = {...ledgerImportForm(kind), target}
+  const kind =
+    chosen === 'payments' && hasKnownLayout(sheets, buildLedgerImportDefinition('contracts')) ? 'contracts' : chosen
+  const form = {...buildLedgerImportDefinition(kind), target}
   const rowOf = rowMaker(kind, new Map(form.columns.map(({heading, field}) => [heading, field])))
   const pieces: Uint8Array[] = []
   const stow = sharedBuffer()
@@ -225,7 +226,7 @@ const formatBuyerName = (subOffice: string, office = ''): string =>
  */
 function splitRowByWinner(row: ParsedLedgerRow, {values, written}: TableRow<LedgerImportField>): ParsedLedgerRow[] {
   const awards = values.award
-    ? parseAwardCell(formatCellAsText(written.award), row.referencePrice || row.budget || null)
+    ? parseContractAwardCell(formatCellAsText(written.award), row.referencePrice || row.budget || null)
     : [undefined]
   const contracts = values.contract ? parseContractCell(formatCellAsText(written.contract)) : []
   return (row.amount === null ? awards : awards.slice(0, 1)).map((award, at) => {

@@ -1,8 +1,8 @@
 // The tables of ledgers: whole books of an agency, read from a workbook to be tested.
 
 import type {Json} from '#lib'
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
-import type {LedgerField, LedgerKind, priceFields} from './ledger.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
+import type {benchmarkPriceFields, LedgerField, LedgerKind} from './ledger.ts'
 
 declare module '#core' {
   interface Database {
@@ -17,7 +17,7 @@ declare module '#core' {
  * and testable, and `withdrawn` (read-only) if it was confirmed by mistake. `fields` (those in the file) and `sheets`
  * are JSON lists. `total` is the sum of `getLedgerReconciliationField`. Money is in satang.
  */
-export type LedgerTable = AuditRecordedColumns & {
+export type LedgerTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -81,7 +81,7 @@ export type LedgerRowTable = {
   unread: Json<Record<string, string>> | null
 }
 
-type ProcurementField = 'method' | 'status' | (typeof priceFields)[number]
+type ProcurementField = 'method' | 'status' | (typeof benchmarkPriceFields)[number]
 
 /**
  * A ledger row to insert. The procurement fields are set only for contracts, because they would slow down inserts for

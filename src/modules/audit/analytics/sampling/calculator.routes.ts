@@ -7,7 +7,7 @@ import {
   type Fields,
   field,
   formModel,
-  getPageReader,
+  getPageViewerContext,
   type Input,
   parseFields,
   parseQueryParams,
@@ -171,7 +171,7 @@ function showCalculator<F extends Fields>(
   name: string,
   {fields, check, calculate}: Calculator<F>,
 ) {
-  const {ability, t} = getPageReader(ctx, deps)
+  const {ability, t} = getPageViewerContext(ctx, deps)
   if (!canSome(ability, 'read', 'AuditUnit')) throw forbidden()
   const query = parseQueryParams(ctx)
   const isSent = Object.keys(fields).some((field) => field in query)

@@ -1,6 +1,6 @@
 // Describes the results of a sample test sheet, in texts shared by its page, the working paper and findings.
 import type {Translate} from '#core'
-import {projectItemFailures, type SampleEvaluation} from './evaluation.ts'
+import {extrapolateSampleFailures, type SampleEvaluation} from './evaluation.ts'
 import {formatUpperBound} from './statistics.ts'
 import {
   calculateItemError,
@@ -48,7 +48,7 @@ export function describeSampleChecks(examination: SampleExamination, t: Translat
       sample.items.filter((item) => getSampleItemResult(sheet, item).marks[at] === mark).length
     const n = count('pass') + count('fail')
     const bound =
-      sample.kind === 'random' && n > 0 && count(null) === 0 && projectItemFailures(examination, n, count('fail'))
+      sample.kind === 'random' && n > 0 && count(null) === 0 && extrapolateSampleFailures(examination, n, count('fail'))
     const counts = ['pass', 'fail', 'na', null]
       .filter((mark) => count(mark) > 0)
       .map((mark) => `${t(`sampling.mark.${mark ?? 'open'}`)} ${count(mark)}`)

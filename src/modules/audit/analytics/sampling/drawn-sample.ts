@@ -4,8 +4,8 @@ import {formatSampleSummary} from '../../fieldwork/paper/paper-signature.page.ts
 import {parseStoredSample, type Sample} from '../../fieldwork/paper/sample.ts'
 import type {WorkingPaperTable} from '../../fieldwork/paper/tables.ts'
 import {parseAttachedLedgerResults} from '../../fieldwork/paper/working-paper.ts'
-import {isSample, type SampleKind} from '../analysis/analysis.ts'
-import {getLedgerShape} from '../analysis/book.store.ts'
+import {isSampleKind, type SampleKind} from '../analysis/analysis.ts'
+import {getLedgerKindAndFields} from '../analysis/book.store.ts'
 import {getLedgerAmountField} from '../analysis/book.ts'
 import {type LedgerWithResult, type Locale, loadLedgerRowsByLine} from '../analysis/hits.page.ts'
 import {ledgerResultsByIds} from '../analysis/result.store.ts'
@@ -29,7 +29,7 @@ export async function loadWorkingPaperSamples(db: Reader, ability: Ability, pape
   const results = await ledgerResultsByIds(db, ids)
   for (const result of results.sort((a, b) => ids.indexOf(a.id) - ids.indexOf(b.id))) {
     const {kind} = result
-    if (!isSample(kind)) continue
+    if (!isSampleKind(kind)) continue
     const ledger = await ledgers.one(db, ability, result.ledgerId)
     if (ledger) samples.push(await fromLedger(db, {ledger, result}, kind, locale))
   }
@@ -75,7 +75,7 @@ async function fromLedger(
     hits.flatMap(({lines}) => lines),
   )
   const columns = ledgerDisplayColumns(ledger, lang, t)
-  const amountName = getLedgerAmountField(getLedgerShape(ledger))
+  const amountName = getLedgerAmountField(getLedgerKindAndFields(ledger))
   const {parts, population, fullFrom, said: remarks} = parseResultSummary(result)
   const coverage = describeResultCoverage(ledger, result, t)
   // Samples stored by earlier releases have no `population`. For their monetary unit samples, the population's total

@@ -48,7 +48,7 @@ const bookValueOf = ({sample, sheet}: SampleExamination) =>
   sumCounts(sample.strata.map(({amount}) => amount ?? sheet.bookValue ?? 0))
 
 /** Returns why the sample cannot be evaluated yet, or null. The labels are the messages `sampling.obstacle.<name>`. */
-export function findEvaluationObstacle(examination: SampleExamination) {
+export function findSampleEvaluationBlocker(examination: SampleExamination) {
   const {sample, sheet} = examination
   if (!sample.items.every((item) => isItemExamined(sheet, item))) return 'unexamined'
   if (sheet.measure === 'attribute' && !sample.items.some((item) => applies(examination, item))) return 'noneApplies'
@@ -57,13 +57,17 @@ export function findEvaluationObstacle(examination: SampleExamination) {
   return bookValueOf(examination) < Math.max(typed, 1) ? 'bookValue' : null
 }
 
-/** Evaluates an examined sample. Returns null while `findEvaluationObstacle` reports an obstacle. */
+/** Evaluates an examined sample. Returns null while `findSampleEvaluationBlocker` reports an obstacle. */
 export function evaluateSample(examination: SampleExamination): SampleEvaluation | null {
-  if (findEvaluationObstacle(examination)) return null
+  if (findSampleEvaluationBlocker(examination)) return null
   const {sample, sheet} = examination
   const relevant = sample.items.filter((item) => applies(examination, item))
   const figures = countsItems(examination)
-    ? projectItemFailures(examination, relevant.length, relevant.filter((item) => hasFailedCheck(sheet, item)).length)
+    ? extrapolateSampleFailures(
+        examination,
+        relevant.length,
+        relevant.filter((item) => hasFailedCheck(sheet, item)).length,
+      )
     : projectMonetaryError(examination)
   return {...figures, verdict: determineVerdict(figures, sheet.tolerable)}
 }
@@ -83,7 +87,7 @@ function determineVerdict(
  * Calculates the projected and upper number of failing items, from `found` failures among the `n` applicable items of a
  * random sample.
  */
-export function projectItemFailures(
+export function extrapolateSampleFailures(
   {sample: {items, strata}, sheet: {confidence}}: SampleExamination,
   n: number,
   found: number,

@@ -21,7 +21,7 @@ import {
   formatSampleItem,
 } from './conclusion.ts'
 import {loadWorkingPaperSamples} from './drawn-sample.ts'
-import {evaluateSample, findEvaluationObstacle} from './evaluation.ts'
+import {evaluateSample, findSampleEvaluationBlocker} from './evaluation.ts'
 import {mergeSampleItemInput, type TickSheetSetupInput} from './tick-sheet.fields.ts'
 import {
   type DrawnSample,
@@ -216,7 +216,7 @@ export async function concludeTickSheet(tx: Tx, ref: SheetRef, version: number) 
   const {paper, sheet} = locked
   await assertLedgerNotWithdrawn(tx, locked.sample)
   const evaluation = evaluateSample(locked)
-  if (!evaluation) throw conflict(`sampling.obstacle.${findEvaluationObstacle(locked)}`)
+  if (!evaluation) throw conflict(`sampling.obstacle.${findSampleEvaluationBlocker(locked)}`)
   if (isTickSheetConcluded(sheet)) throw conflict('sampling.problem.concluded')
   const name = locked.samples.length > 1 ? [sheet.title] : []
   // When the sample is concluded again, these generated texts must be found in the working paper and replaced.

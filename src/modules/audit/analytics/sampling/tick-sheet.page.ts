@@ -19,7 +19,7 @@ import {
   listSampleItemDetails,
 } from './conclusion.ts'
 import {loadWorkingPaperSamples} from './drawn-sample.ts'
-import {evaluateSample, findEvaluationObstacle, type SampleEvaluation} from './evaluation.ts'
+import {evaluateSample, findSampleEvaluationBlocker, type SampleEvaluation} from './evaluation.ts'
 import {buildSampleItemFields} from './tick-sheet.fields.ts'
 import {
   findTickSheet,
@@ -121,7 +121,7 @@ export function tickSheetPage(
     tiles: evaluation ? buildEvaluationTiles(read, evaluation, t) : [],
     conclusion: evaluation
       ? describeSampleConclusion(read, evaluation, t)
-      : [t(`sampling.obstacle.${findEvaluationObstacle(read)}`)],
+      : [t(`sampling.obstacle.${findSampleEvaluationBlocker(read)}`)],
     advice:
       writes && evaluation?.verdict === 'inconclusive'
         ? t(`sampling.extend.${sample.ledgerId ? 'ledger' : 'own'}`)

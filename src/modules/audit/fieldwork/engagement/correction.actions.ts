@@ -25,7 +25,7 @@ import {engagementCorrectionFields} from './engagement.fields.ts'
 import {engagements} from './engagement.store.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
-import {compareNotifiedDates} from './reschedule-letter.paper.ts'
+import {compareScheduledAndNotifiedDates} from './reschedule-letter.paper.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -136,7 +136,7 @@ export const engagementCorrection = engagements.correction({
     // only if the rest of that data is unchanged since the letter was sent; otherwise the copy would differ from what
     // the agency received.
     const isDraftCurrent = row.state === 'response' && (await listIssuedFindingEditions(tx.db, row.id)).length === 0
-    const isNoticeCurrent = row.startedOn === null && !(await compareNotifiedDates(tx.db, row))?.isMoved
+    const isNoticeCurrent = row.startedOn === null && !(await compareScheduledAndNotifiedDates(tx.db, row))?.isMoved
     for (const [paper, letter, sentOn, template] of [
       ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && auditNoticeLetter],
       ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],

@@ -66,7 +66,7 @@ export const findEarlierAuditOfSubject = (db: Reader, engagement: EngagementTabl
     .executeTakeFirst()
 
 /** The reported audits of the same subject that the reader may read, the latest first. */
-export const auditsOfSameSubject = (db: Reader, ability: Ability, engagement: EngagementTable) =>
+export const listEarlierAuditsOfSubject = (db: Reader, ability: Ability, engagement: EngagementTable) =>
   earlierThan(db, engagement)
     .selectAll('engagement')
     .where(buildSameAuditSubjectCondition(db, engagement))

@@ -8,7 +8,7 @@ import {isAfterLastServiceDay} from '#modules/personnel'
 import {addDays, type Day} from '#thai'
 import {listEngagementReferrals} from '../../follow-up/referral/referral.store.ts'
 import type {Referral} from '../../follow-up/referral/referral.ts'
-import {loadAuditorsLastDays} from '../team/departure.store.ts'
+import {loadAuditorServiceEndLookup} from '../team/departure.store.ts'
 import {listImpairments} from '../team/impairment.store.ts'
 import {buildReportComplianceSnapshot, getReportSnapshotAsOf, type ReportComplianceSnapshot} from './at-report.ts'
 import type {SeriousFinding} from './serious-finding.ts'
@@ -201,7 +201,7 @@ async function membersOn(db: Reader, ids: readonly string[], day: Day) {
     .where('fromDay', '<=', day)
     .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', day)]))
     .execute()
-  const lastDayOf = await loadAuditorsLastDays(db, rows)
+  const lastDayOf = await loadAuditorServiceEndLookup(db, rows)
   return rows.filter(({officialId, unitId}) => !isAfterLastServiceDay(lastDayOf(officialId, unitId), day))
 }
 

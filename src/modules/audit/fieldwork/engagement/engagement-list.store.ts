@@ -14,10 +14,10 @@ import {
   visible,
 } from '#core'
 import {createObjectCache} from '#lib'
-import {maxOpenItems} from '#web'
+import {maxUnfinishedWorkItems} from '#web'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import type {PlanItemTable} from '../../tables.ts'
-import {assuranceStates} from './engagement.ts'
+import {assuranceEngagementStates} from './engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
 /** The date columns of an engagement's steps with their SQL names, last step first. */
@@ -233,7 +233,7 @@ export const listCarriedOverEngagements = (db: Reader, ability: Ability, filter:
  * Lists the unfinished engagements of earlier years that were not carried over into the filter's year, oldest first.
  */
 export async function listEarlierOpenEngagements(db: Reader, ability: Ability, filter: EngagementFilter) {
-  const states = assuranceStates.filter((each) => each !== 'closed')
+  const states = assuranceEngagementStates.filter((each) => each !== 'closed')
   const rows = await engagementsBefore(db, ability, filter, false)
     .innerJoin('unit as agency', 'agency.id', 'engagement.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
@@ -242,7 +242,7 @@ export async function listEarlierOpenEngagements(db: Reader, ability: Ability, f
     .where('engagement.state', 'in', states)
     .orderBy('engagement.fiscalYear')
     .orderBy('engagement.number')
-    .limit(maxOpenItems)
+    .limit(maxUnfinishedWorkItems)
     .execute()
   return rows.map(withAgencyName)
 }
@@ -250,7 +250,11 @@ export async function listEarlierOpenEngagements(db: Reader, ability: Ability, f
 const latestFirst = (years: number[]) => years.sort((a, b) => b - a)
 
 /** The fiscal years that have engagements the reader may read, the latest first. */
-export async function engagementYears(db: Reader, ability: Ability, units: readonly string[]): Promise<number[]> {
+export async function listEngagementFiscalYears(
+  db: Reader,
+  ability: Ability,
+  units: readonly string[],
+): Promise<number[]> {
   const [text, ...values] = buildYearsQuery(db, getAccessCondition(db, ability, units))
   return latestFirst((await rawQuery<{year: number}>(db, text, values)).map(({year}) => year))
 }

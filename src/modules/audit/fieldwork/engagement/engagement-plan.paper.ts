@@ -11,7 +11,7 @@ import {
   toBlockViews,
 } from '#services/approvals'
 import {type Day, formatDay} from '#thai'
-import {withAgencyNameOn} from '../../agency.store.ts'
+import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
 import {buildMatrixPrintBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
@@ -20,7 +20,11 @@ import {findProgrammeApproval} from '../programme/programme.ts'
 import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {findProgrammeSubmission, programmeSignOffs} from '../programme/programme-review.ts'
 import {engagementPath} from './engagement.ts'
-import {compareLeadFirst, type EngagementWithRelatedRecords, listMembershipsBegunBy} from './read-engagement.ts'
+import {
+  compareLeadFirst,
+  type EngagementWithRelatedRecords,
+  listTeamMembershipsStartedByDate,
+} from './read-engagement.ts'
 import type {AuditProcedureTable, SignOffTable} from './tables.ts'
 
 const t = translator('th')
@@ -141,7 +145,7 @@ async function withNamesAtApproval(deps: Deps, {engagement, file}: EngagementWit
   const names = day && ids.length > 0 ? await loadAuditorNames(deps.db, ids, day) : null
   const member = file.small.member.map((each) => ({...each, whoName: names?.get(each.who ?? '') ?? each.whoName}))
   return {
-    engagement: await withAgencyNameOn(deps.db, engagement, day),
+    engagement: await withAgencyNameAsOf(deps.db, engagement, day),
     file: {...file, small: {...file.small, member}},
     office: [...new Set([unit, office])].filter(Boolean).join(' '),
   }
@@ -168,7 +172,7 @@ function teamBlocks({
   engagement: {startedOn, reportSubmittedOn},
   small,
 }: EngagementWithRelatedRecords): DocumentBlock[] {
-  const places = listMembershipsBegunBy(small, reportSubmittedOn)
+  const places = listTeamMembershipsStartedByDate(small, reportSubmittedOn)
   const people = [...new Map(places.map((place) => [place.who, place])).values()]
     .filter(
       ({who, toDay}) =>

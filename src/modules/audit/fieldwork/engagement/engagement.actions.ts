@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, can, type NewRow, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, can, type NewRow, type Tx} from '#core'
 import {conflict, invalid, notFound, type Problem} from '#lib'
 import {type Day, fiscalYearOf} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
@@ -14,7 +14,7 @@ import {
   listEngagementObjectives,
   nextEngagementNumber,
 } from './engagement.store.ts'
-import {isEngagementOver} from './engagement.ts'
+import {isEngagementClosedOrCancelled} from './engagement.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -29,8 +29,8 @@ export async function lockOpenEngagement(
   version: number | null,
 ): Promise<EngagementTable> {
   const row = await engagements.lockForUpdate(tx, id, action, null)
-  if (isEngagementOver(row)) throw conflict('engagement.problem.over')
-  if (version !== null) assertUnchanged(row, version)
+  if (isEngagementClosedOrCancelled(row)) throw conflict('engagement.problem.over')
+  if (version !== null) assertVersionUnchanged(row, version)
   return row
 }
 

@@ -2,7 +2,7 @@ import {type Action, can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, type Lang} from '#thai'
-import {callout, confirmButton, fact, type PageReaderWithActor, type Panel} from '#web'
+import {callout, confirmButton, fact, type PageViewerContextWithActor, type Panel} from '#web'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import {suggestNextEngagementStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
@@ -13,7 +13,7 @@ import {
   engagementStateSequence,
   engagementsPath,
   isConsulting,
-  isEngagementOver,
+  isEngagementClosedOrCancelled,
   nextEngagementState,
 } from './engagement.ts'
 import {buildEngagementSectionLinks} from './engagement-sections.page.ts'
@@ -83,12 +83,12 @@ type EngagementPageData = {
   history: RecordTimeline
 }
 
-export function engagementPage(read: EngagementPageData, reader: PageReaderWithActor) {
+export function engagementPage(read: EngagementPageData, reader: PageViewerContextWithActor) {
   const {engagement, file, panels, papers, history} = read
   const {ability, lang, today, t} = reader
   const path = engagementPath(engagement.id)
   const may = (action: Action<'Engagement'>) =>
-    !isEngagementOver(engagement) && can(ability, action, 'Engagement', engagement)
+    !isEngagementClosedOrCancelled(engagement) && can(ability, action, 'Engagement', engagement)
   const works = may('work')
   const prints = [
     ...(nextEngagementState(engagement) === 'notified'

@@ -7,7 +7,7 @@ import {
   type Ctx,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   loadRecordPanels,
   parseQueryParams,
@@ -39,8 +39,8 @@ import {type EngagementRow, findEngagementIncludingDestroyed, listEngagementObje
 import {engagementPath, engagementsPath} from './engagement.ts'
 import {buildEngagementListSource} from './engagement-list.source.ts'
 import {
-  engagementYears,
   listCarriedOverEngagements,
+  listEngagementFiscalYears,
   listEngagements,
   listUnopenedPlanItems,
   parseEngagementYears,
@@ -64,7 +64,7 @@ async function readListRequest(ctx: Ctx, deps: Deps) {
   const unitIds = (await auditUnitIds(db)).filter((unitId) => can(ability, 'read', 'Engagement', {unitId}))
   const {filter, before} = readEngagementFilter(parseQueryParams(ctx), deps.clock.today())
   if (!unit && ctx.query.year === undefined)
-    filter.year = (await engagementYears(db, ability, unitIds))[0] ?? filter.year
+    filter.year = (await listEngagementFiscalYears(db, ability, unitIds))[0] ?? filter.year
   return {unit, unitIds, filter, before}
 }
 
@@ -75,7 +75,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const planning = unit?.id ?? null
   const rows = await listEngagements(db, ability, unitIds, filter, {before, limit: engagementsPageSize + 1, planning})
   const [first] = rows
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const list = await applyListSortAndGrouping(ctx, await buildEngagementListSource(db, reader, unitIds, filter), {
     pageSize: engagementsPageSize,
   })
@@ -85,7 +85,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     rows: list.rows ?? rows,
     carried: before === null && !list.rows ? await listCarriedOverEngagements(db, ability, filter) : [],
     agencies: await agenciesById(db),
-    years: first ? parseEngagementYears(first) : await engagementYears(db, ability, unitIds),
+    years: first ? parseEngagementYears(first) : await listEngagementFiscalYears(db, ability, unitIds),
     outside: !unit,
     unopened: unit && first?.unopened !== 0 ? await listUnopenedPlanItems(db, unit.id, filter.year) : [],
     leads: unit !== undefined && can(ability, 'lead', 'Engagement', unit),
@@ -246,7 +246,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const id = idParam(ctx)
   const engagement = orNotFound(await findEngagementIncludingDestroyed(deps.db, caller.ability, id))
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (engagement.destroyedOn) {
     const above = {label: reader.t('engagement.nav'), href: `${engagementsPath}?year=${engagement.fiscalYear}`}
     return showDestroyedEngagement(ctx, deps, engagement, engagement.destroyedOn, above)

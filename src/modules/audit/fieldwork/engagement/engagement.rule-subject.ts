@@ -5,9 +5,9 @@ import {buildGovernorReferralRuleData} from '../../follow-up/referral/referral.t
 import {isConsulting} from './engagement.ts'
 import {listAffectedEngagementIds, loadEngagementFacts} from './engagement-facts.store.ts'
 import {engagementComplianceSchema} from './engagement-facts.ts'
-import {buildEngagementRuleOccurrences, reportDeadlineRule} from './occurrences.ts'
+import {buildEngagementRuleOccurrences, reportDeadlineRuleId} from './occurrences.ts'
 import {findFormToFixEngagementBreach} from './resolving-forms.ts'
-import {findMostDelayedFinding} from './serious-finding.ts'
+import {findSlowestReportedSeriousFinding} from './serious-finding.ts'
 
 /** Supplies the facts about engagements to the compliance rules. */
 export const engagementRuleSubject: RuleSubject = {
@@ -21,10 +21,10 @@ export const engagementRuleSubject: RuleSubject = {
     const rows = await loadEngagementFacts(db, which, {day, past: on !== null})
     if (rows.length === 0) return []
     const calendar = await holidayCalendar(db)
-    const {dueOn} = await loadRuleDeadlines(deps, db, {report: reportDeadlineRule})
+    const {dueOn} = await loadRuleDeadlines(deps, db, {report: reportDeadlineRuleId})
     return rows.map((row) => {
       const {engagement, inApprovedPlan, referrals, atReport} = row
-      const serious = findMostDelayedFinding(row.serious, calendar)
+      const serious = findSlowestReportedSeriousFinding(row.serious, calendar)
       return {
         id: engagement.id,
         unitId: engagement.unitId,

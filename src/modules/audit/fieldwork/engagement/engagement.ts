@@ -6,7 +6,7 @@ export const engagementsPath = '/audit/engagements'
 export const engagementPath = (id: string): string => `${engagementsPath}/${id}`
 
 /** The statuses of an assurance engagement, in order. Their labels have the message keys `engagement.state.<state>`. */
-export const assuranceStates = [
+export const assuranceEngagementStates = [
   'planned',
   'notified',
   'programme-approved',
@@ -40,7 +40,7 @@ export const engagementLineageId = ({id, planItemId}: Pick<EngagementTable, 'id'
   planItemId ?? id
 
 export const engagementStateSequence = (engagement: Pick<EngagementTable, 'kind'>): readonly EngagementState[] =>
-  isConsulting(engagement) ? consultingStates : assuranceStates
+  isConsulting(engagement) ? consultingStates : assuranceEngagementStates
 
 /** The next state, or null at the end. */
 export function nextEngagementState(engagement: Pick<EngagementTable, 'kind' | 'state'>): EngagementState | null {
@@ -61,7 +61,7 @@ export const stepDateColumns = [
 ] as const satisfies readonly (keyof EngagementTable)[]
 
 /** Whether the engagement is closed or cancelled. After that, only the follow-up of its open findings can change. */
-export const isEngagementOver = ({state}: Pick<EngagementTable, 'state'>): boolean =>
+export const isEngagementClosedOrCancelled = ({state}: Pick<EngagementTable, 'state'>): boolean =>
   state === 'closed' || state === 'cancelled'
 
 /** Whether the engagement is in the given status or a later status. */

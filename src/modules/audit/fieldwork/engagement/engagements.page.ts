@@ -8,7 +8,7 @@ import {auditKinds} from '../../audit-kind.ts'
 import type {AuditorRow} from '../../planning/auditor/auditor.store.ts'
 import {buildFiscalYearTabs} from '../../planning/universe/universe.page.ts'
 import {engagementBadge, formatEngagementNumber} from './engagement.page.ts'
-import {assuranceStates, engagementPath, engagementsPath} from './engagement.ts'
+import {assuranceEngagementStates, engagementPath, engagementsPath} from './engagement.ts'
 import {
   type EngagementFilter,
   engagementStepColumns,
@@ -21,7 +21,7 @@ export const engagementsPageSize = 50
 
 const filtersPath = `${engagementsPath}/filters`
 
-export const engagementStates = [...assuranceStates, 'cancelled'] as const
+export const engagementStates = [...assuranceEngagementStates, 'cancelled'] as const
 
 export function readEngagementFilter(
   query: Record<string, string>,

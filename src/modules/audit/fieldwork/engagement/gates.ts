@@ -63,14 +63,14 @@ const gates: Partial<Record<EngagementState, Gate>> = {
       ...blockIfAny(file.papers.filter(({state}) => state === 'draft').length, file, 'papersUnsigned', '/papers'),
       ...blockIfAny(file.papers.filter(({state}) => state === 'prepared').length, file, 'papersUnreviewed', '/papers'),
       ...blockIfAny(notes, file, 'notesOpen', '/papers'),
-      ...blockUnless(hasMeeting(file, 'opening'), file, 'noOpeningMeeting', '/meetings'),
+      ...blockUnless(hasAuditMeetingOfKind(file, 'opening'), file, 'noOpeningMeeting', '/meetings'),
     ]
   },
   response: (file) => [
     // The matrix must be approved, because its control gaps appear in the draft and final reports.
     ...blockUnless(isMatrixApproved(file), file, 'matrixNotReviewed', '/programme'),
     ...blockIfAny(file.findings.filter(isFindingIncomplete).length, file, 'findingsIncomplete', '/findings'),
-    ...blockUnless(hasMeeting(file, 'closing'), file, 'noClosingMeeting', '/meetings'),
+    ...blockUnless(hasAuditMeetingOfKind(file, 'closing'), file, 'noClosingMeeting', '/meetings'),
   ],
   'final-report': (file, today) => {
     if (isConsulting(file.engagement)) return blockUnless(file.engagement.answer !== null, file, 'noAnswer', '#advice')
@@ -118,7 +118,7 @@ const gates: Partial<Record<EngagementState, Gate>> = {
         ],
 }
 
-export const hasMeeting = ({small}: EngagementWithRelatedRecords, kind: 'opening' | 'closing'): boolean =>
+export const hasAuditMeetingOfKind = ({small}: EngagementWithRelatedRecords, kind: 'opening' | 'closing'): boolean =>
   small.meeting.some(({more}) => more === kind)
 
 export const isReportSent = ({engagement, small}: EngagementWithRelatedRecords): boolean =>

@@ -6,8 +6,8 @@ import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.t
 import {programmePath} from '../programme/procedure.ts'
 import {engagementReportPath} from '../report/report.ts'
 import {isReportedOnPaper} from './at-report.ts'
-import {auditsOfSameSubject} from './earlier.store.ts'
-import {engagementPath, isEngagementOver} from './engagement.ts'
+import {listEarlierAuditsOfSubject} from './earlier.store.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from './engagement.ts'
 import type {EngagementWithRelatedRecords} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
 
@@ -21,8 +21,8 @@ export async function lastAuditPanels(
   {ability, t}: PageViewerContext,
 ): Promise<Panel[]> {
   const {engagement, procedures} = file
-  if (engagement.reportSubmittedOn !== null || isEngagementOver(engagement)) return []
-  const earlier = await auditsOfSameSubject(db, ability, engagement)
+  if (engagement.reportSubmittedOn !== null || isEngagementClosedOrCancelled(engagement)) return []
+  const earlier = await listEarlierAuditsOfSubject(db, ability, engagement)
   const [last] = earlier
   if (!last) return []
   const findings = await Promise.all(earlier.map(({id}) => listInspectableFindings(db, ability, id)))
@@ -52,6 +52,6 @@ export async function lastAuditPanels(
  */
 export async function suggestScopeFromLastAudit(db: Reader, ability: Ability, engagement: EngagementTable) {
   if (engagement.scope ?? engagement.criteria ?? engagement.risks) return null
-  const [last] = await auditsOfSameSubject(db, ability, engagement)
+  const [last] = await listEarlierAuditsOfSubject(db, ability, engagement)
   return last ? {scope: last.scope, criteria: last.criteria, risks: last.risks} : null
 }

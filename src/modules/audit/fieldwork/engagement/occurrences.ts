@@ -5,8 +5,8 @@ import {buildNumberedOccurrenceLabel} from '#modules/compliance'
 import type {Day} from '#thai'
 import type {EngagementFacts} from './engagement-facts.store.ts'
 
-export const reportDeadlineRule = 'comptroller-general/audit-report-within-two-months'
-export const seriousFindingRule = 'comptroller-general/serious-finding-reported-at-once'
+export const reportDeadlineRuleId = 'comptroller-general/audit-report-within-two-months'
+export const seriousFindingRuleId = 'comptroller-general/serious-finding-reported-at-once'
 
 /**
  * For each type of matter that auditors must refer to the governor: the compliance rule, the name of the date on which
@@ -39,7 +39,7 @@ export function buildEngagementRuleOccurrences(
   const {closedOn, fieldworkEndedOn} = engagement
   const hasLapsed = cancelledOn !== null || (closedOn !== null && closedOn <= today)
   const occurrences: Record<string, Occurrence[]> = {
-    [seriousFindingRule]: withNames(
+    [seriousFindingRuleId]: withNames(
       serious.map(({id, notedOn, reportedOn}) => ({
         key: id,
         facts: {seriousFindingNotedOn: notedOn, seriousFindingReportedOn: reportedOn},
@@ -60,7 +60,7 @@ export function buildEngagementRuleOccurrences(
   // missed deadline remains a breach.
   if (cancelledOn && fieldworkEndedOn) {
     const wasOverdue = (reportDeadline(fieldworkEndedOn) ?? cancelledOn) < cancelledOn
-    occurrences[reportDeadlineRule] = [
+    occurrences[reportDeadlineRuleId] = [
       {key: '', name: '', facts: wasOverdue ? {} : {fieldworkEndedOn: null}, hasLapsed},
     ]
   }

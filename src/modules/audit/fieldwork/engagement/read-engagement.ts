@@ -11,7 +11,7 @@ import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
 import type {MatrixRow} from '../matrix/matrix.ts'
 import {trimSlotsAtDeparture} from '../team/departure.store.ts'
 import {type Impairment, listImpairments} from '../team/impairment.store.ts'
-import {isActiveOnOrAfter} from '../team/team.ts'
+import {isMembershipActiveOnOrAfter} from '../team/team.ts'
 import type {EngagementRow} from './engagement.store.ts'
 import {
   type EngagementDetailKind,
@@ -71,7 +71,9 @@ export async function readEngagementWithRelatedRecords(
   >
   const storedSlots = small.slot
   Object.assign(small, await truncateAtDeparture(db, engagement, small, today))
-  const team = [...new Set(small.member.filter((each) => isActiveOnOrAfter(each, today)).map(({who}) => who ?? ''))]
+  const team = [
+    ...new Set(small.member.filter((each) => isMembershipActiveOnOrAfter(each, today)).map(({who}) => who ?? '')),
+  ]
   const [procedures, matrix] = await Promise.all([selectEngagementProcedures(db, id), loadEngagementMatrix(db, id)])
   return {
     engagement,
@@ -173,7 +175,7 @@ export function listAuditorsNamedInNotice(
  * Lists the team memberships that had begun by `day`. Returns all memberships if the team was entered only later, as
  * for a report recorded from paper.
  */
-export function listMembershipsBegunBy(
+export function listTeamMembershipsStartedByDate(
   {member}: EngagementWithRelatedRecords['small'],
   day: Day | null,
 ): EngagementDetailRow[] {

@@ -6,7 +6,7 @@ import {formatDay} from '#thai'
 import {listDistributions} from '../report/report.store.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {engagementById} from './engagement.store.ts'
-import {engagementPath, isEngagementOver} from './engagement.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from './engagement.ts'
 import {auditNoticeLetter, formatAuditPeriod, loadAuditeeAddressee, loadAuditLetterParties} from './notice.page.ts'
 import type {DistributionTable, EngagementTable} from './tables.ts'
 
@@ -18,7 +18,7 @@ export const rescheduleLetterKind = 'audit-new-days'
  * notice was issued. `periods` holds the dates announced by each rescheduling letter, keyed by the letter's entry in
  * the distribution list. A letter whose entry was withdrawn is ignored.
  */
-export async function compareNotifiedDates(db: Reader, engagement: EngagementTable) {
+export async function compareScheduledAndNotifiedDates(db: Reader, engagement: EngagementTable) {
   const {id, notifiedOn} = engagement
   const notice =
     notifiedOn &&
@@ -46,7 +46,9 @@ export async function compareNotifiedDates(db: Reader, engagement: EngagementTab
  * dates are then agreed on site.
  */
 export const isRescheduleLetterDue = async (db: Reader, row: EngagementTable): Promise<boolean> =>
-  row.startedOn === null && !isEngagementOver(row) && (await compareNotifiedDates(db, row))?.differs === true
+  row.startedOn === null &&
+  !isEngagementClosedOrCancelled(row) &&
+  (await compareScheduledAndNotifiedDates(db, row))?.differs === true
 
 const defaultWording = `
   ตามหนังสือที่ {เลขที่หนังสือเดิม} ลงวันที่ {วันที่ของหนังสือเดิม} แจ้งกำหนดการเข้าปฏิบัติงาน “{เรื่องที่ตรวจสอบ}” นั้น
@@ -62,7 +64,7 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
   view: 'audit/letter',
   async draw(deps, db, id) {
     const row = await engagementById(db, id)
-    const days = row && (await compareNotifiedDates(db, row))
+    const days = row && (await compareScheduledAndNotifiedDates(db, row))
     if (!row?.notifiedOn || !days?.differs) return null
     const names = await loadOfficeNames(deps, db, row.unitId)
     const {letter, sentOn} = days.last ?? {letter: row.noticeLetter, sentOn: row.notifiedOn}
@@ -91,7 +93,7 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
-    const isDraft = (await compareNotifiedDates(db, engagement))?.differs
+    const isDraft = (await compareScheduledAndNotifiedDates(db, engagement))?.differs
     return {
       record: buildEngagementEventSubject(engagement),
       href: `${rescheduleLetterPath(id)}/print`,

@@ -13,9 +13,9 @@ import {listTeamMemberships} from '../team/team.store.ts'
 import {isMembershipActiveOn, teamPath} from '../team/team.ts'
 import {isSelfReviewed} from './at-report.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
-import {engagementPath, isEngagementOver} from './engagement.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from './engagement.ts'
 import {listWorkingPaperStates} from './engagement-facts.store.ts'
-import {governorReferralRules, reportDeadlineRule, seriousFindingRule} from './occurrences.ts'
+import {governorReferralRules, reportDeadlineRuleId, seriousFindingRuleId} from './occurrences.ts'
 
 /**
  * Maps a value that compliance rules check, such as `hasScope`, to the section of the engagement's page where users
@@ -36,7 +36,7 @@ export async function findFormToFixEngagementBreach(
   const isAllowed = can(caller.ability, 'lead', 'Engagement', {id, unitId})
   const engagement = await engagementById(deps.db, id)
   if (!engagement) return null
-  const isFrozen = engagement.reportSubmittedOn !== null || isEngagementOver(engagement)
+  const isFrozen = engagement.reportSubmittedOn !== null || isEngagementClosedOrCancelled(engagement)
   const href =
     (await formPath(engagement, context)) ?? (isFrozen ? null : await findFactForm(engagement, fact, context))
   return href ? {href, isAllowed, role: 'chief-auditor'} : null
@@ -80,15 +80,17 @@ async function formPath(engagement: EngagementRow, context: FormToFixBreachConte
   const referralDuty = governorReferralRules.find(({rule}) => rule === ruleId)
   if (referralDuty) return findReferralForm(id, referralDuty.kind, context)
   switch (ruleId) {
-    case seriousFindingRule:
-      return occurrence && !isEngagementOver(engagement) ? `${findingPath(occurrence)}/urgent-report` : null
-    case reportDeadlineRule:
+    case seriousFindingRuleId:
+      return occurrence && !isEngagementClosedOrCancelled(engagement)
+        ? `${findingPath(occurrence)}/urgent-report`
+        : null
+    case reportDeadlineRuleId:
       if (state === 'draft-report') return `${path}/draft-report`
       return state === 'response' ? `${path}/reporting` : correction
     case 'internal-auditors/work-programme-approved-first':
       return correction
     case 'comptroller-general/engagement-in-approved-plan':
-      if (startedOn === null) return isEngagementOver(engagement) ? null : `${path}/cancellation`
+      if (startedOn === null) return isEngagementClosedOrCancelled(engagement) ? null : `${path}/cancellation`
       return (await findPaperEntryFormPath(deps.db, {subject: 'Engagement', id}, 'fieldwork-begun')) ?? correction
     default:
       return null

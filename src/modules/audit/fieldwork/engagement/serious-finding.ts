@@ -9,7 +9,7 @@ export type SeriousFinding = {id: string; notedOn: Day; reportedOn: Day | null}
  * Picks the serious finding that has waited longest to be reported or, if all are reported, the finding whose report
  * took the most working days.
  */
-export function findMostDelayedFinding(
+export function findSlowestReportedSeriousFinding(
   findings: readonly SeriousFinding[],
   calendar: Calendar,
 ): SeriousFinding | undefined {

@@ -7,7 +7,7 @@ import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInpu
 import {withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
-import {issueFindings, unissueFindings} from '../../follow-up/finding/draft/draft.actions.ts'
+import {issueFindings, revertFindingsToDraft} from '../../follow-up/finding/draft/draft.actions.ts'
 import {dropPendingFindingEditions} from '../../follow-up/finding/edition/edition.actions.ts'
 import {listDroppedAudits, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
@@ -27,7 +27,7 @@ import {
 import {listEngagementBlockers} from './gates.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
-import {compareNotifiedDates, rescheduleLetter, rescheduleLetterKind} from './reschedule-letter.paper.ts'
+import {compareScheduledAndNotifiedDates, rescheduleLetter, rescheduleLetterKind} from './reschedule-letter.paper.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -163,7 +163,7 @@ export const engagementStageWithdrawal = engagements.withdrawal({
     }
     const changes = {...cleared, state: deriveStateFromDates({...row, ...cleared})}
     if ('draftIssuedOn' in cleared) {
-      await unissueFindings(tx, id, reason)
+      await revertFindingsToDraft(tx, id, reason)
       for (const entry of await listDistributions(tx.db, id))
         if (entry.paper === 'draft-report')
           await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
@@ -176,7 +176,7 @@ export const engagementStageWithdrawal = engagements.withdrawal({
 type Step = {onDay: Day; version: number}
 
 /** Records the letter that notifies the agency, and adds it to the distribution list. */
-export async function issueNotice(
+export async function issueAuditNotice(
   tx: Tx,
   deps: Deps,
   id: string,
@@ -205,7 +205,7 @@ export async function notifyRescheduledDates(
   {onDay, letter, ...original}: SignedOriginalScanInput & {onDay: Day; letter: string},
 ) {
   const row = await lockOpenEngagement(tx, id, 'lead', null)
-  const days = await compareNotifiedDates(tx.db, row)
+  const days = await compareScheduledAndNotifiedDates(tx.db, row)
   if (!days?.differs) throw conflict('engagement.newDays.same')
   const day = days.last?.sentOn ?? row.notifiedOn ?? onDay
   if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')

@@ -6,8 +6,8 @@ import {loadRuleDeadlines} from '#modules/compliance'
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showIssuedDocument,
+  signedOriginalFields,
   signerNote,
 } from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
@@ -36,7 +36,7 @@ import {engagementsPath, isConsulting} from './engagement.ts'
 import {auditNoticeLetter, buildAuditNoticeDateWarnings} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
 import {
-  compareNotifiedDates,
+  compareScheduledAndNotifiedDates,
   rescheduleLetter,
   rescheduleLetterKind,
   rescheduleLetterPath,
@@ -46,8 +46,8 @@ import {
   closeEngagement,
   endFieldwork,
   engagementStageWithdrawal,
+  issueAuditNotice,
   issueDraftReport,
-  issueNotice,
   notifyRescheduledDates,
   startFieldwork,
 } from './step.actions.ts'
@@ -76,7 +76,7 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
   form('notice', {
     path: `${engagementRoute}/notice`,
     ...step,
-    fields: {onDay: stepDateField('notice'), letter, ...originalFields},
+    fields: {onDay: stepDateField('notice'), letter, ...signedOriginalFields},
     page: ({id, state}, t) => ({
       callout:
         state === 'planned'
@@ -94,7 +94,7 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
       })),
     ],
     async run(tx, {id}, input, {version}) {
-      await issueNotice(tx, deps, id, {...input, version})
+      await issueAuditNotice(tx, deps, id, {...input, version})
       // A work programme cannot take effect before the agency is notified of the audit. If the programme is already
       // signed, activate it now.
       await activateProgrammeIfReady(tx, {id})
@@ -104,10 +104,10 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
   form('newDays', {
     path: rescheduleLetterPath(':id'),
     async requireOpen(row) {
-      if (!(await compareNotifiedDates(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
+      if (!(await compareScheduledAndNotifiedDates(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
     },
     values: step.values,
-    fields: {onDay: stepDateField('notice'), letter, ...originalFields},
+    fields: {onDay: stepDateField('notice'), letter, ...signedOriginalFields},
     async model({id, unitId}, {page}, ctx) {
       const t = translatorFor(ctx)
       const shown = await page()
@@ -148,7 +148,7 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
         label: 'engagement.form.draftReport.due',
         help: 'engagement.form.draftReport.dueHelp',
       }),
-      ...originalFields,
+      ...signedOriginalFields,
     },
     page: (row, t) => ({
       callout: canPrepareDraftReportLetter(row)
@@ -177,7 +177,7 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadRequestedEngagement(ctx, deps)
-  const {last, edition} = (await compareNotifiedDates(deps.db, row)) ?? {}
+  const {last, edition} = (await compareScheduledAndNotifiedDates(deps.db, row)) ?? {}
   const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
   const since = text ? [{text, href: `${rescheduleLetterPath(row.id)}/print?edition=${edition}`}] : []
   const drafting = row.state === 'planned' && !row.notifiedOn
@@ -192,7 +192,7 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showRescheduleLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadRequestedEngagement(ctx, deps)
-  const days = await compareNotifiedDates(deps.db, row)
+  const days = await compareScheduledAndNotifiedDates(deps.db, row)
   const drafting = !days?.last || days.differs
   const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'Engagement', row.id) : []
   await showIssuedDocument(ctx, deps, rescheduleLetter(), row.id, {drafting, since})

@@ -1,7 +1,7 @@
 // The tables of engagements: who audits what and when, the progress, and what impairs an auditor's objectivity.
 
 import type {Json} from '#lib'
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -9,7 +9,7 @@ declare module '#core' {
     engagementStep: EngagementStepTable
     engagementObjective: EngagementObjectiveTable
     engagementMember: EngagementMemberTable
-    engagementPeer: EngagementPeerTable
+    engagementPeer: EngagementPeerReviewerTable
     engagementSlot: EngagementSlotTable
     impairment: ImpairmentTable
     auditorLeave: AuditorLeaveTable
@@ -38,7 +38,7 @@ export type EngagementState =
  * holds the compliance facts as JSON, frozen when the report was submitted. `askedBy`, `askedOn` and `answer` are for
  * consulting.
  */
-export type EngagementTable = AuditRecordedColumns & {
+export type EngagementTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   provinceId: string
@@ -87,7 +87,7 @@ export type EngagementTable = AuditRecordedColumns & {
 }
 
 /** Each state an engagement has entered. Rows are only added. */
-type EngagementStepTable = AuditRecordedColumns & {
+type EngagementStepTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   state: EngagementState
@@ -107,7 +107,7 @@ export type EngagementObjectiveTable = {
 }
 
 /** An auditor's membership of an engagement team, both dates inclusive. `reason` is why the auditor left the team. */
-export type EngagementMemberTable = AuditRecordedColumns & {
+export type EngagementMemberTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   officialId: string
@@ -124,7 +124,7 @@ export type EngagementMemberTable = AuditRecordedColumns & {
  * A peer reviewer: an auditor of another province or of the ministry who reviews only this engagement. `reason` is why
  * the assignment was ended.
  */
-export type EngagementPeerTable = AuditRecordedColumns & {
+export type EngagementPeerReviewerTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   accountId: string
@@ -140,7 +140,7 @@ export type EngagementPeerTable = AuditRecordedColumns & {
  * A period in which an auditor is scheduled for the engagement, both dates inclusive. `reason` explains why it was
  * scheduled despite a warning.
  */
-export type EngagementSlotTable = AuditRecordedColumns & {
+export type EngagementSlotTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   officialId: string
@@ -161,7 +161,7 @@ export type ImpairmentKind = 'declared' | 'look-back' | 'duty' | 'kin' | 'consul
  * An impairment of an auditor's objectivity in one engagement. Either the auditor declared it, or Mukda detected it in
  * the record named by `reference`. The row also holds the disclosure to the governor and the safeguard.
  */
-export type ImpairmentTable = AuditRecordedColumns & {
+export type ImpairmentTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   officialId: string
@@ -183,7 +183,7 @@ export type ImpairmentTable = AuditRecordedColumns & {
 }
 
 /** Days on which an auditor is absent (leave, training, other work), both inclusive. */
-export type AuditorLeaveTable = AuditRecordedColumns & {
+export type AuditorLeaveTable = AuditRecordMetadataColumns & {
   id: string
   officialId: string
   kind: string
@@ -194,7 +194,7 @@ export type AuditorLeaveTable = AuditRecordedColumns & {
 }
 
 /** An auditor's relative who works at an agency. Kept only for auditors, because their independence depends on it. */
-export type AuditorRelativeTable = AuditRecordedColumns & {
+export type AuditorRelativeTable = AuditRecordMetadataColumns & {
   id: string
   officialId: string
   relation: string
@@ -232,7 +232,7 @@ export type AuditProcedureTable = {
 }
 
 /** A procedure in the library, to be used in later programmes. */
-export type ProcedureTemplateTable = AuditRecordedColumns & {
+export type ProcedureTemplateTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   sortKey: string
@@ -246,7 +246,7 @@ export type ProcedureTemplateTable = AuditRecordedColumns & {
 }
 
 /** An entry of the distribution list: who received an issued document, by which letter, when and how. */
-export type DistributionTable = AuditRecordedColumns & {
+export type DistributionTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   paper: string

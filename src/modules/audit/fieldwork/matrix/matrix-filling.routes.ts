@@ -13,7 +13,7 @@ import {loadMatrixLibrary} from './library/library.store.ts'
 import type {MatrixLibraryEntry} from './library/library.ts'
 import {copyEarlierMatrixRows, copyMatrixRowsFromLibrary, createProceduresFromMatrix} from './matrix.actions.ts'
 import {type EarlierMatrix, listEngagementsWithMatrix, loadMatricesToCopy} from './matrix.store.ts'
-import {isSameRisk, lacksProcedure, matrixPath, withSubjectQuery} from './matrix.ts'
+import {isControlTestWithoutProcedure, isSameRisk, matrixPath, withSubjectQuery} from './matrix.ts'
 import {assertMatrixEditable, createMatrixFormGroup, loadMatrixForEditing} from './matrix-loaders.ts'
 import {controlStatusBadge, matrixRowLink} from './matrix-text.ts'
 import type {MatrixRowContent} from './tables.ts'
@@ -148,13 +148,13 @@ export function matrixCopyAndProcedureRoutes(router: Routes, deps: Deps): void {
     widgets: ({file}, t) => ({
       ids: {
         options: file.matrix
-          .filter(lacksProcedure)
+          .filter(isControlTestWithoutProcedure)
           .map((row) => ({value: row.id, label: matrixRowLink(row, t).label, help: row.test ?? ''})),
       },
       officialId: {options: teamMemberOptions(listTeamOnDate(file.small, deps.clock.today()))},
     }),
     values: ({file}, ctx) => ({
-      ids: file.matrix.filter(lacksProcedure).map(({id}) => id),
+      ids: file.matrix.filter(isControlTestWithoutProcedure).map(({id}) => id),
       officialId: ctx.state.caller.actor.officialId,
     }),
     page: async (read, t) => ({lead: `${t('matrix.form.tests.lead')} ${await daysLeft(read, t)}`}),

@@ -8,9 +8,9 @@ import type {EngagementTable} from '../engagement/tables.ts'
 import {
   assertEngagementOpen,
   assertOnTeam,
-  crumbsToEngagement,
   type EngagementWithDetails,
   loadEngagementWithDetails,
+  programmeEngagementCrumbs,
 } from '../programme/programme-loaders.ts'
 import {type MatrixRow, matrixPath} from './matrix.ts'
 
@@ -29,7 +29,7 @@ export function requireMatrixRow(ctx: Ctx, {file}: EngagementWithDetails): Matri
 }
 
 export const matrixCrumbs = (engagement: Pick<EngagementTable, 'id' | 'title'>, t: Translate): Crumb[] => [
-  ...crumbsToEngagement(engagement, t),
+  ...programmeEngagementCrumbs(engagement, t),
   {label: t('matrix.title'), href: matrixPath(engagement.id)},
 ]
 

@@ -4,9 +4,9 @@ import type {Lang} from '#thai'
 import type {PanelLoader} from '#web'
 import {findInspectableFinding} from '../../follow-up/finding/finding.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {hasReachedState, isEngagementOver} from '../engagement/engagement.ts'
+import {hasReachedState, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
-import {countRisks, formatMatrixSummary, reportedControlStatus} from './matrix.paper.ts'
+import {controlStatusForReport, countDistinctMatrixRisks, formatMatrixSummary} from './matrix.paper.ts'
 import {loadEngagementMatrix} from './matrix.store.ts'
 import {listControlGaps, matrixPath} from './matrix.ts'
 import {
@@ -29,7 +29,9 @@ export const loadFindingMatrixPanels: PanelLoader = async ({db}, {ability}, {sub
   if (!finding || !engagement || !can(ability, 'read', 'Engagement', engagement)) return []
   const own = matrix.filter(({findingIds}) => findingIds.includes(id))
   const open =
-    !isEngagementOver(engagement) && !hasReachedState(engagement, 'final-report') && finding.state !== 'withdrawn'
+    !isEngagementClosedOrCancelled(engagement) &&
+    !hasReachedState(engagement, 'final-report') &&
+    finding.state !== 'withdrawn'
   const links = open && own.length < matrix.length && can(ability, 'work', 'Engagement', engagement)
   const model = {
     rows: own.map((row) => ({...matrixRowLink(row, translator(lang)), control: row.control})),
@@ -55,7 +57,7 @@ export const buildControlGapsView = (
         counts: lang === 'en' ? describeCounts(matrix, t) : null,
         rows: listControlGaps(matrix).map((row) => ({
           ...matrixRowLink(row, t),
-          standing: {label: t(`matrix.standing.${reportedControlStatus(row)}`), tone: 'attention'},
+          standing: {label: t(`matrix.standing.${controlStatusForReport(row)}`), tone: 'attention'},
           level: matrixRiskBadge(row, t).label,
           control: row.control,
           note: getControlTestNote(row),
@@ -69,12 +71,12 @@ export const buildControlGapsView = (
  * translated labels, for users of the English interface.
  */
 function describeCounts(matrix: EngagementWithRelatedRecords['matrix'], t: Translate): string {
-  const byResult = Map.groupBy(matrix, reportedControlStatus)
+  const byResult = Map.groupBy(matrix, controlStatusForReport)
   const counts = (['no-control', 'effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const).flatMap(
     (result) => {
       const rows = byResult.get(result)
       return rows ? `${t(`matrix.standing.${result}`)}: ${rows.length}` : []
     },
   )
-  return [t('matrix.risksAssessed', {number: countRisks(matrix)}), ...counts].join(' · ')
+  return [t('matrix.risksAssessed', {number: countDistinctMatrixRisks(matrix)}), ...counts].join(' · ')
 }

@@ -21,16 +21,16 @@ import {
 } from './matrix.store.ts'
 import {
   areMatrixRowsInConflict,
+  isControlTestWithoutProcedure,
   isFindingRetracted,
   isSameRisk,
-  lacksProcedure,
   type MatrixRow,
   type MatrixRowInput,
   matrixRowAuthorIds,
   maxMatrixRows,
   pickMatrixRowContent,
 } from './matrix.ts'
-import type {MatrixRowContent, MatrixRowTable, TestResult} from './tables.ts'
+import type {ControlTestResult, MatrixRowContent, MatrixRowTable} from './tables.ts'
 
 /**
  * Locks an engagement so that a team member can change its matrix.
@@ -183,7 +183,7 @@ export const matrixRowWithdrawal = matrixRows.withdrawal({
   },
 })
 
-type Result = {result: TestResult; resultNote: string; version: number}
+type Result = {result: ControlTestResult; resultNote: string; version: number}
 
 /**
  * Records the result of testing a control, or why it was not tested. The result goes into the report without a further
@@ -350,7 +350,10 @@ export async function createProceduresFromMatrix(
   {ids, officialId}: {ids: readonly string[]; officialId: string | null},
 ): Promise<void> {
   const engagement = await lockMatrixEngagement(tx, engagementId)
-  const some = requireSelected((await loadEngagementMatrix(tx.db, engagementId)).filter(lacksProcedure), ids)
+  const some = requireSelected(
+    (await loadEngagementMatrix(tx.db, engagementId)).filter(isControlTestWithoutProcedure),
+    ids,
+  )
   const wanted = some.map(({id, subject, objective, test}) => ({
     procedure: {subject, purpose: objective, what: test ?? '', population: null, sample: null},
     rowIds: [id],

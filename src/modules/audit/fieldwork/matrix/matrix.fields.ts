@@ -2,8 +2,8 @@
 
 import {z} from 'zod'
 import {field} from '#web'
-import {buildFieldError, choice, optionalCheckboxValuesSchema} from '#web/fields'
-import {controlFrequencies, controlKinds, matrixScores} from './matrix.ts'
+import {buildFieldError, optionalCheckboxValuesSchema, requiredChoice} from '#web/fields'
+import {controlFrequencies, controlKinds, likelihoodAndImpactScores} from './matrix.ts'
 import type {MatrixRowContent} from './tables.ts'
 
 /**
@@ -11,9 +11,9 @@ import type {MatrixRowContent} from './tables.ts'
  * numbers.
  */
 const scoreSchema = z
-  .preprocess((it) => (typeof it === 'number' ? String(it) : it), choice(matrixScores))
+  .preprocess((it) => (typeof it === 'number' ? String(it) : it), requiredChoice(likelihoodAndImpactScores))
   .transform(Number)
-const score = (name: string) => field.withSchema(field.radios(matrixScores, `matrix.${name}`), scoreSchema)
+const score = (name: string) => field.withSchema(field.radios(likelihoodAndImpactScores, `matrix.${name}`), scoreSchema)
 const controlSelectOptions = {optional: true, blank: 'matrix.notStated'} as const
 
 export const matrixTemplateFields = {

@@ -1,21 +1,25 @@
 // View models for the page of a risk and control matrix and the page of a single row.
 
 import {can} from '#core'
-import {confirmButton, type PageReaderWithActor, pageHead} from '#web'
+import {confirmButton, type PageViewerContextWithActor, pageHead} from '#web'
 import {acceptsDraftFindings, findingStateBadge} from '../../follow-up/finding/finding.ts'
 import {engagementPath, hasReachedState} from '../engagement/engagement.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {programmePath} from '../programme/procedure.ts'
 import {programmeStateBadge} from '../programme/programme.page.ts'
-import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithDetails} from '../programme/programme-loaders.ts'
+import {
+  canWorkOnEngagement,
+  type EngagementWithDetails,
+  programmeEngagementCrumbs,
+} from '../programme/programme-loaders.ts'
 import {programmeState} from '../programme/programme-review.ts'
 import {canInspectFindings} from '../team/finding-access.ts'
 import {matrixLibraryPath} from './library/library.ts'
 import type {EarlierMatrix} from './matrix.store.ts'
 import {
+  isControlTestWithoutProcedure,
   isControlWeak,
   isSameRisk,
-  lacksProcedure,
   type MatrixRow,
   matrixPath,
   matrixRiskThresholds,
@@ -37,14 +41,14 @@ import {
  */
 export type MatrixPageInput = EngagementWithDetails & {earlier: EarlierMatrix[]; barred: boolean}
 
-function matrixPermissions({engagement, file, barred}: MatrixPageInput, reader: PageReaderWithActor) {
+function matrixPermissions({engagement, file, barred}: MatrixPageInput, reader: PageViewerContextWithActor) {
   const edits = canWorkOnEngagement(file, reader) && !hasReachedState(engagement, 'final-report')
   const judges = edits && !barred && hasReachedState(engagement, 'fieldwork')
   return {edits, judges, sees: canInspectFindings(reader.ability, engagement)}
 }
 
 /** Builds the matrix page. `copies` is true if there is an earlier matrix to copy from. */
-export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: PageReaderWithActor) {
+export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: PageViewerContextWithActor) {
   const {engagement, file, copies} = read
   const {ability, t} = reader
   const {matrix} = file
@@ -53,7 +57,7 @@ export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: Pa
   const state = programmeState(file)
   const item = (key: string, href: string, icon: string) => ({label: t(key), href, icon})
   return {
-    ...pageHead(t('matrix.title'), ...crumbsToEngagement(engagement, t)),
+    ...pageHead(t('matrix.title'), ...programmeEngagementCrumbs(engagement, t)),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     state: matrix.length > 0 && state !== 'empty' ? programmeStateBadge(state, t) : null,
     add: edits ? `${base}/rows/new` : null,
@@ -80,9 +84,9 @@ export function matrixPage(read: MatrixPageInput & {copies: boolean}, reader: Pa
 }
 
 /** Builds the notices about remaining work on the matrix. Only a missing sign-off blocks the engagement. */
-function buildNotices(file: EngagementWithRelatedRecords, sees: boolean, {t}: PageReaderWithActor) {
+function buildNotices(file: EngagementWithRelatedRecords, sees: boolean, {t}: PageViewerContextWithActor) {
   const {engagement, matrix, findings} = file
-  const lacking = matrix.filter(lacksProcedure).length
+  const lacking = matrix.filter(isControlTestWithoutProcedure).length
   const silent =
     sees && hasReachedState(engagement, 'fieldwork') ? matrix.filter((row) => isWeakWithoutFinding(row, findings)) : []
   const notice = (tone: string, key: string, items: {text: string; href: string}[], count = items.length) => ({
@@ -104,7 +108,7 @@ function buildNotices(file: EngagementWithRelatedRecords, sees: boolean, {t}: Pa
 const isWeakWithoutFinding = (row: MatrixRow, findings: EngagementWithRelatedRecords['findings']): boolean =>
   isControlWeak(row) && listMatrixRowFindings(row, findings).length === 0
 
-function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PageReaderWithActor) {
+function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PageViewerContextWithActor) {
   const {engagement, file, earlier} = read
   const {t} = reader
   const {judges, sees} = matrixPermissions(read, reader)
@@ -134,7 +138,7 @@ function buildRowView(row: MatrixRow, read: MatrixPageInput, reader: PageReaderW
   }
 }
 
-export function matrixRowPage(row: MatrixRow, read: MatrixPageInput, reader: PageReaderWithActor) {
+export function matrixRowPage(row: MatrixRow, read: MatrixPageInput, reader: PageViewerContextWithActor) {
   const {engagement, file} = read
   const {ability, t} = reader
   const {edits, sees} = matrixPermissions(read, reader)

@@ -70,13 +70,13 @@ export function buildMatrixPrintBlocks(
  * than 'open' (awaiting a test). No result can be added after the report, and Mukda cannot tell whether the control was
  * tested.
  */
-export function reportedControlStatus(row: MatrixRow) {
+export function controlStatusForReport(row: MatrixRow) {
   const status = matrixControlStatus(row)
   return status === 'open' ? 'unrecorded' : status
 }
 
 /** Counts the risks. A risk with several controls has several rows, and counts once. */
-export const countRisks = (matrix: readonly MatrixRow[]): number =>
+export const countDistinctMatrixRisks = (matrix: readonly MatrixRow[]): number =>
   new Set(matrix.map(({subject, risk}) => JSON.stringify([subject, risk]))).size
 
 /**
@@ -86,8 +86,8 @@ export const countRisks = (matrix: readonly MatrixRow[]): number =>
  */
 export function formatMatrixSummary(matrix: readonly MatrixRow[]): string {
   const count = (status: MatrixControlStatus | 'unrecorded') =>
-    matrix.filter((row) => reportedControlStatus(row) === status).length
-  const risks = countRisks(matrix)
+    matrix.filter((row) => controlStatusForReport(row) === status).length
+  const risks = countDistinctMatrixRisks(matrix)
   const bare = count('no-control')
   const controls = matrix.length - count('no-control')
   const fared = (['effective', 'in-part', 'failed', 'not-tested', 'unrecorded'] as const)
@@ -114,7 +114,7 @@ export function buildControlGapReportSection({matrix, findings}: MatrixPageData)
   const rows = listControlGaps(matrix).map((row) => [
     multilineCell(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${calculateMatrixRiskLevel(row).level}`)})`),
     multilineCell(row.control),
-    resultCell(row, reportedControlStatus(row), findings),
+    resultCell(row, controlStatusForReport(row), findings),
   ])
   const table: DocumentBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(documentCell), rows}
   return [

@@ -1,7 +1,16 @@
 import {can, type Deps, type Translate} from '#core'
 import {conflict, pluckIds} from '#lib'
 import {showDocument} from '#services/documents'
-import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show, withdrawalButton} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageViewerContext,
+  parseQueryParams,
+  type Routes,
+  show,
+  withdrawalButton,
+} from '#web'
 import {buildOfficeDefinedOptions, findingTitleField, severityField} from '../../follow-up/finding/finding.fields.ts'
 import {acceptsDraftFindings, findingPath} from '../../follow-up/finding/finding.ts'
 import {loadSeverityLevels} from '../../follow-up/finding/severity.ts'
@@ -207,12 +216,12 @@ async function readMatrix(ctx: Ctx, deps: Deps): Promise<MatrixPageInput> {
 async function showMatrix(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
   const copies = (await listEngagementsWithMatrix(deps.db, read.engagement)).length > 0
-  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/matrix/show', matrixPage({...read, copies}, getPageViewerContext(ctx, deps)))
 }
 
 async function showRow(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readMatrix(ctx, deps)
-  show(ctx, deps, 'audit/matrix/row', matrixRowPage(requireMatrixRow(ctx, read), read, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/matrix/row', matrixRowPage(requireMatrixRow(ctx, read), read, getPageViewerContext(ctx, deps)))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

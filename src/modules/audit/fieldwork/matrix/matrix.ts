@@ -4,7 +4,7 @@
 import {readJson} from '#lib'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {engagementPath} from '../engagement/engagement.ts'
-import type {MatrixRowContent, MatrixRowTable, TestResult} from './tables.ts'
+import type {ControlTestResult, MatrixRowContent, MatrixRowTable} from './tables.ts'
 
 export const matrixPath = (engagementId: string): string => `${engagementPath(engagementId)}/matrix`
 export const matrixRowPath = ({engagementId, id}: Pick<MatrixRowTable, 'engagementId' | 'id'>): string =>
@@ -19,7 +19,7 @@ export const maxMatrixRows = 200
  * The scores for likelihood and impact. These and the following choices have the message keys
  * `matrix.<column>.<value>`.
  */
-export const matrixScores = ['1', '2', '3', '4', '5'] as const
+export const likelihoodAndImpactScores = ['1', '2', '3', '4', '5'] as const
 export const controlFrequencies = [
   'each-time',
   'daily',
@@ -35,7 +35,7 @@ export const controlTestResults = [
   'in-part',
   'failed',
   'not-tested',
-] as const satisfies readonly TestResult[]
+] as const satisfies readonly ControlTestResult[]
 
 export type MatrixRowInput = MatrixRowContent & {procedures: string[]; version: number}
 
@@ -81,7 +81,7 @@ export function calculateMatrixRiskLevel({likelihood, impact}: Pick<MatrixRowCon
  * The status of a row's control, labelled by the message `matrix.standing.<status>`. 'open' means that the control has
  * no test result yet.
  */
-export type MatrixControlStatus = TestResult | 'no-control' | 'open'
+export type MatrixControlStatus = ControlTestResult | 'no-control' | 'open'
 
 export const matrixControlStatus = ({
   control,
@@ -115,7 +115,8 @@ export const reliesOnRetractedFinding = (row: MatrixRow, findings: readonly Find
   (row.result === 'failed' || row.result === 'in-part') && listRetractedRowFindings(row, findings).length > 0
 
 /** Whether a row describes a test but is linked to no procedure of the work programme. */
-export const lacksProcedure = ({test, procedureIds}: MatrixRow): boolean => test !== null && procedureIds.length === 0
+export const isControlTestWithoutProcedure = ({test, procedureIds}: MatrixRow): boolean =>
+  test !== null && procedureIds.length === 0
 
 /**
  * Returns the matrix content that the work programme's sign-offs cover. Test results and findings are added later, and

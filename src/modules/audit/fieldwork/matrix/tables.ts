@@ -1,7 +1,7 @@
 // The tables of the risk and control matrix.
 
 import type {Json} from '#lib'
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -28,7 +28,7 @@ export type MatrixRowContent = {
   test: string | null
 }
 
-export type TestResult = 'effective' | 'in-part' | 'failed' | 'not-tested'
+export type ControlTestResult = 'effective' | 'in-part' | 'failed' | 'not-tested'
 
 /**
  * A row of an engagement's risk and control matrix. `hands` lists its authors' account ids as JSON. When the test
@@ -39,7 +39,7 @@ export type MatrixRowTable = MatrixRowContent & {
   engagementId: string
   position: number
   hands: Json<string[]>
-  result: TestResult | null
+  result: ControlTestResult | null
   resultNote: string | null
   resultOn: string | null
   resultByName: string | null
@@ -58,5 +58,5 @@ export type MatrixLinkTable = {
 }
 
 /** A reusable row for risk and control matrices, which the audit unit has saved in its template library. */
-export type MatrixTemplateTable = AuditRecordedColumns &
+export type MatrixTemplateTable = AuditRecordMetadataColumns &
   MatrixRowContent & {id: string; unitId: string; withdrawn: number; version: number}

@@ -9,13 +9,13 @@ import {
   type Ctx,
   confirmButton,
   formGroup,
-  getPageReader,
-  type PageReaderWithActor,
+  getPageViewerContext,
+  type PageViewerContextWithActor,
   pageHead,
   type Routes,
   withdrawalButton,
 } from '#web'
-import {withAgencyNameOn} from '../../agency.store.ts'
+import {withAgencyNameAsOf} from '../../agency.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {AuditPrintSheet} from '../engagement/engagement-plan.paper.ts'
@@ -24,10 +24,10 @@ import type {AuditMeetingTable} from '../engagement/tables.ts'
 import {
   assertCanWorkOnEngagement,
   canWorkOnEngagement,
-  crumbsToEngagement,
   type EngagementWithDetails,
   loadEngagementWithDetails,
   loadRequestedEngagement,
+  programmeEngagementCrumbs,
 } from '../programme/programme-loaders.ts'
 import {auditMeetingWithdrawal, changeAuditMeeting, recordAuditMeeting} from './audit-meeting.actions.ts'
 import {meetingFields} from './audit-meeting.fields.ts'
@@ -44,7 +44,7 @@ const titles = {opening: 'รายงานการประชุมเปิ
  */
 async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMeetingTable): Promise<AuditPrintSheet> {
   const {unit, office} = await loadOfficeNames(deps, deps.db, engagement.unitId, row.heldOn)
-  const {agencyName} = await withAgencyNameOn(deps.db, engagement, row.heldOn)
+  const {agencyName} = await withAgencyNameAsOf(deps.db, engagement, row.heldOn)
   const place = row.place === null ? '' : ` ณ ${row.place}`
   return {
     title: titles[row.kind],
@@ -66,13 +66,13 @@ const blank = '                                              '
 function meetingsPage(
   {engagement, file}: EngagementWithDetails,
   rows: readonly AuditMeetingTable[],
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {t} = reader
   const works = canWorkOnEngagement(file, reader)
   const base = meetingsPath(engagement.id)
   return {
-    ...pageHead(t('programme.meeting.many'), ...crumbsToEngagement(engagement, t)),
+    ...pageHead(t('programme.meeting.many'), ...programmeEngagementCrumbs(engagement, t)),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     add: works ? `${base}/new` : null,
     items: rows.map((row) => ({
@@ -119,7 +119,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   /** Loads the engagement file, and checks that the user is on the team and the engagement is still open. */
   async function fileOfTeam(engagement: EngagementRow, ctx: Ctx) {
     const file = await readEngagementWithRelatedRecords(deps.db, engagement, deps.clock.today())
-    assertCanWorkOnEngagement({engagement, file}, getPageReader(ctx, deps))
+    assertCanWorkOnEngagement({engagement, file}, getPageViewerContext(ctx, deps))
     return file
   }
   const form = formGroup<EngagementRow>(router, deps, {
@@ -127,7 +127,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     keyOf: (name) => `programme.meeting.${name}`,
     load,
     above: (row, t) => [
-      ...crumbsToEngagement(row, t),
+      ...programmeEngagementCrumbs(row, t),
       {label: t('programme.meeting.many'), href: meetingsPath(row.id)},
     ],
   })
@@ -175,7 +175,7 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
 async function loadMeetings(ctx: Ctx, deps: Deps) {
   const data = await loadEngagementWithDetails(ctx, deps)
   const rows = await listAuditMeetings(deps.db, data.engagement.id)
-  return meetingsPage(data, rows, getPageReader(ctx, deps))
+  return meetingsPage(data, rows, getPageViewerContext(ctx, deps))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -4,7 +4,7 @@ import type {Lang} from '#thai'
 import type {AgencySentFile} from './evidence.store.ts'
 
 /** The maximum number of agency files that the evidence form offers, and accepts in one submission. */
-export const maxAgencyFiles = 300
+export const maxAgencyEvidenceFiles = 300
 
 /**
  * Describes the origin of an agency's file: who sent it, when, and with which response, delivery or progress report.

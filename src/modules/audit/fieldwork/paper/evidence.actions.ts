@@ -7,7 +7,7 @@ import type {Upload} from '#web'
 import type {EvidenceTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {deleteReferencesTo} from './cross-reference.store.ts'
 import {evidence, findEvidenceByHash, listAgencySentFiles, setEvidenceReplacedBy} from './evidence.store.ts'
-import {formatEvidenceOrigin, maxAgencyFiles} from './evidence-sent.ts'
+import {formatEvidenceOrigin, maxAgencyEvidenceFiles} from './evidence-sent.ts'
 import {lockWorkingPaperForEditing, updateWorkingPaperAsDraft} from './working-paper.actions.ts'
 import {listWorkingPaperSignOffs} from './working-paper.store.ts'
 import {signatureCoversEvidence} from './working-paper.ts'
@@ -75,7 +75,7 @@ export async function attachAgencyFilesAsEvidence(
 ): Promise<void> {
   const {engagement, paper} = await lockWorkingPaperForEditing(tx, engagementId, paperId, null)
   if (ids.length === 0) throw invalidField('sent', 'form.choiceRequired')
-  const known = ids.length <= maxAgencyFiles && ids.every((id) => idPattern.test(id))
+  const known = ids.length <= maxAgencyEvidenceFiles && ids.every((id) => idPattern.test(id))
   const files = known ? await listAgencySentFiles(tx.db, engagement, {ids}) : []
   if (files.length !== ids.length) throw invalidField('sent', 'form.choiceUnknown')
   const distinct = new Map(files.map((file) => [file.sha256, file]))

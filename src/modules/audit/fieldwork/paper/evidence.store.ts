@@ -34,7 +34,7 @@ export const findEvidenceByHash = (db: Reader, engagementId: string, sha256: str
  * refer to the original file and keep no copy.
  * @throws Refusal invalid at `wrongScans`
  */
-export async function assertNotEvidence(db: Reader, fileIds: readonly string[]): Promise<void> {
+export async function assertFilesNotUsedAsEvidence(db: Reader, fileIds: readonly string[]): Promise<void> {
   const used = await db.selectFrom('evidence').select('id').where('fileId', 'in', fileIds).executeTakeFirst()
   if (used) throw invalidField('wrongScans', 'auditCorrection.problem.isEvidence')
 }

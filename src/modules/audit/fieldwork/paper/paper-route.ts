@@ -3,7 +3,7 @@
 import type {Deps, Translate} from '#core'
 import {loadOfficeNames} from '#services/approvals'
 import {formGroup, type Routes} from '#web'
-import {withAgencyNameOn} from '../../agency.store.ts'
+import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {engagementsPath} from '../engagement/engagement.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
 import {loadWorkingPaperWithEngagement, type WorkingPaperDetails} from './read-paper.ts'
@@ -16,10 +16,10 @@ export const workingPaperRoute = `${workingPapersRoute}/:paperId`
  * Replaces the current names of the audit unit and the audited agency with the names they had when the preparer signed
  * the working paper.
  */
-export async function withNamesAtSigning(deps: Deps, read: WorkingPaperDetails) {
+export async function withUnitNamesAsOfSignOff(deps: Deps, read: WorkingPaperDetails) {
   const day = read.paper.state === 'draft' ? null : read.paper.preparedOn
   const {unit: unitName} = await loadOfficeNames(deps, deps.db, read.engagement.unitId, day)
-  return {read: {...read, engagement: await withAgencyNameOn(deps.db, read.engagement, day)}, unitName}
+  return {read: {...read, engagement: await withAgencyNameAsOf(deps.db, read.engagement, day)}, unitName}
 }
 
 export const buildWorkingPaperCrumbs = (
@@ -33,7 +33,7 @@ export const buildWorkingPaperCrumbs = (
 /**
  * Creates the form group for a working paper's forms. A form's name selects its success message, `paper.said.<name>`.
  */
-export const workingPaperForms = (router: Routes, deps: Deps) =>
+export const createWorkingPaperFormGroup = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'paper',
     flashOf: (name) => `paper.said.${name}`,

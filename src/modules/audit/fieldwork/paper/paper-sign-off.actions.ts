@@ -1,5 +1,5 @@
 // Signing and reviewing a working paper, and the reviewers' notes on it.
-import {assertUnchanged, type Tx} from '#core'
+import {assertVersionUnchanged, type Tx} from '#core'
 import {conflict, forbidden, invalidField, Refusal} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {field, type Input} from '#web'
@@ -7,7 +7,7 @@ import {isSheetConclusionOutdated, parseTickSheets} from '../../analytics/sampli
 import type {SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {findAvailableReviewMethod, isReviewer} from '../programme/review-method.ts'
 import {runActionsCollectingErrors} from '../stage/compose.ts'
-import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
+import {assertNotApiToken, buildSignOnSaveCheckbox} from '../stage/sign-checkbox.ts'
 import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {addEvidence} from './evidence.actions.ts'
 import {loadWorkingPaperReviewParams} from './paper-review.ts'
@@ -122,7 +122,7 @@ async function assertSignatureCurrent(tx: Tx, paper: WorkingPaperTable): Promise
  */
 export const attachAndSignFields = {
   files: field.files({label: 'stage.field.evidence', accept: buildAcceptAttribute()}),
-  sign: signCheckbox('paper'),
+  sign: buildSignOnSaveCheckbox('paper'),
 }
 
 export async function attachEvidenceAndSign(
@@ -171,7 +171,7 @@ export async function addReviewNote(tx: Tx, engagementId: string, paperId: strin
 async function lockOpenNote(tx: Tx, paper: WorkingPaperTable, noteId: string, version: number) {
   const row = await reviewNotes.locked(tx, noteId, null, {paperId: paper.id})
   if (row.clearedAt !== null) throw conflict('paper.problem.clearedAlready')
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   return row
 }
 

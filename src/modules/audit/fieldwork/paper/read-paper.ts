@@ -14,10 +14,10 @@ import {isBarredByImpairment} from '../team/unimpaired.ts'
 import {listCrossReferences, listReferenceableRecords} from './cross-reference.store.ts'
 import {loadWorkingPaperReviewParams} from './paper-review.ts'
 import {
+  listProcedureOptions,
   listReviewNotes,
   listWorkingPaperEvidence,
   listWorkingPaperSignOffs,
-  procedureChoices,
   visibleWorkingPaper,
   type WorkingPaperRow,
 } from './working-paper.store.ts'
@@ -85,7 +85,7 @@ export async function loadWorkingPaperDetails(ctx: Ctx, deps: Deps) {
   const evidence = await listWorkingPaperEvidence(db, paper.id)
   const references = await listCrossReferences(db, engagement.id, [paper.id, ...pluckIds(evidence)])
   const ends = [...new Set(references.flatMap(({fromId, toId}) => [fromId, toId]))]
-  const procedures = await procedureChoices(db, engagement.id)
+  const procedures = await listProcedureOptions(db, engagement.id)
   return {
     engagement,
     writes,

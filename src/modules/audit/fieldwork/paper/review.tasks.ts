@@ -1,11 +1,11 @@
 import {literalMessage} from '#services/briefing'
-import type {ReadTasks, Task} from '#services/tasks'
+import type {Task, TaskLoader} from '#services/tasks'
 import {programmePath} from '../programme/procedure.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
 import {listProgrammesWithSignOffs, listWorkingPapersToReview} from './to-review.store.ts'
 import {workingPaperAuthorIds, workingPaperPath, workingPapersPath} from './working-paper.ts'
 
-export const reviewTasks: ReadTasks = async ({db}, {actor, ability}) => {
+export const reviewTasks: TaskLoader = async ({db}, {actor, ability}) => {
   const {accountId} = actor
   const [signed, prepared] = await Promise.all([
     listProgrammesWithSignOffs(db, ability),

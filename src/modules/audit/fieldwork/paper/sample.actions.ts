@@ -7,7 +7,7 @@ import {calculatePlannedSampleSize} from '../../analytics/sampling/plan.fields.t
 import {findTickSheet, replaceTickSheet, workingPaperSampleKey} from '../../analytics/sampling/tick-sheet.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatSampleSummary} from './paper-signature.page.ts'
-import {drawSample, hashOfLines, parseStoredSample, type Sample} from './sample.ts'
+import {drawSample, hashPopulationLines, parseStoredSample, type Sample} from './sample.ts'
 import {buildPopulationImportForm, populationFromTable, type SamplePopulation} from './sample-params.ts'
 import type {WorkingPaperTable} from './tables.ts'
 import {lockWorkingPaperForEditing, updateWorkingPaperAsDraft} from './working-paper.actions.ts'
@@ -64,7 +64,7 @@ export async function drawWorkingPaperSample(
   const sample: Sample = {
     ...params,
     size,
-    populationHash: lines && hashOfLines(lines),
+    populationHash: lines && hashPopulationLines(lines),
     drawn: drawSample({...params, size}).map((number) => ({number, text: lines?.[number - 1] ?? null})),
     drawnOn: tx.today,
     drawnByName: tx.actor.name,

@@ -46,7 +46,7 @@ export const sampleFields = {
 export type SampleInput = Input<typeof sampleFields>
 
 /** Checks that the field required by the chosen type of population (count, list or workbook) is filled in. */
-export function checkPopulation({population, count, lines, file}: Partial<SampleInput>): Problem[] {
+export function validateSamplePopulation({population, count, lines, file}: Partial<SampleInput>): Problem[] {
   if (population === 'numbers' && !count) return [buildFieldError('count', 'form.required')]
   if (population === 'list' && !lines?.length) return [buildFieldError('lines', 'form.required')]
   return population === 'workbook' && !file ? [buildFieldError('file', 'form.required')] : []

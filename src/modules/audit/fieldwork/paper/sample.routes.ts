@@ -6,10 +6,10 @@ import {importPreviewOptions, receiveUploadedTable} from '#services/imports'
 import {type Ctx, type FormResult, getCallerWithSubmissionId, type Routes, sendWorkbook, translatorFor} from '#web'
 import {defaultSamplingPlan, toSamplingPlan, validateSamplingPlan} from '../../analytics/sampling/plan.fields.ts'
 import {buildSamplePrint} from './paper-print.page.ts'
-import {withNamesAtSigning, workingPaperForms, workingPaperRoute} from './paper-route.ts'
+import {createWorkingPaperFormGroup, withUnitNamesAsOfSignOff, workingPaperRoute} from './paper-route.ts'
 import {assertCanEditWorkingPapers, loadWorkingPaperDetails, loadWorkingPaperWithEngagement} from './read-paper.ts'
 import {drawWorkingPaperSample} from './sample.actions.ts'
-import {checkPopulation, type SampleInput, sampleFields} from './sample.fields.ts'
+import {type SampleInput, sampleFields, validateSamplePopulation} from './sample.fields.ts'
 import {generateSampleSeed, parseStoredSample} from './sample.ts'
 import {readSamplePopulationFromForm} from './sample-params.ts'
 import {type WorkingPaperRow, workingPapers} from './working-paper.store.ts'
@@ -17,7 +17,7 @@ import {workingPaperPath} from './working-paper.ts'
 
 /** The sample of a working paper: drawing, printing and exporting it. */
 export function sampleRoutes(router: Routes, deps: Deps): void {
-  workingPaperForms(router, deps)('sampled', {
+  createWorkingPaperFormGroup(router, deps)('sampled', {
     path: `${workingPaperRoute}/sample`,
     requireOpen: assertCanEditWorkingPapers,
     fields: sampleFields,
@@ -33,7 +33,7 @@ export function sampleRoutes(router: Routes, deps: Deps): void {
       // Check the edit permission now. If the import has questions for the user, the uploaded workbook is stored before
       // the sampling action runs its own permission check.
       assertCanEditWorkingPapers(file, ctx)
-      return [...checkPopulation(input), ...validateSamplingPlan(input)]
+      return [...validateSamplePopulation(input), ...validateSamplingPlan(input)]
     },
     handle: ({paper}, input, {version, ctx}) => draw(ctx, deps, paper, {...input, version}),
     ...importPreviewOptions,
@@ -68,7 +68,7 @@ async function draw(
 }
 
 async function printSample(ctx: Ctx, deps: Deps): Promise<void> {
-  const {read, unitName} = await withNamesAtSigning(deps, await loadWorkingPaperDetails(ctx, deps))
+  const {read, unitName} = await withUnitNamesAsOfSignOff(deps, await loadWorkingPaperDetails(ctx, deps))
   const sample = parseStoredSample(read.paper.sample)
   if (!sample) throw notFound()
   await showDocument(ctx, deps, 'audit/paper/print', buildSamplePrint(read, sample, unitName))

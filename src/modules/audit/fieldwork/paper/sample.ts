@@ -89,7 +89,7 @@ function createSeededGenerator(seed: string): (limit: number) => number {
   }
 }
 
-export const hashOfLines = (lines: readonly string[]): string =>
+export const hashPopulationLines = (lines: readonly string[]): string =>
   createHash('sha256').update(lines.join('\n')).digest('hex')
 
 export const parseStoredSample = (json: string | null): Sample | null => (json === null ? null : readJson<Sample>(json))

@@ -1,7 +1,7 @@
 // The tables of fieldwork: working papers with evidence, notes and signatures, hours, requests to the agency, meetings.
 
 import type {Json} from '#lib'
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
 import type {Sample} from './sample.ts'
 
 declare module '#core' {
@@ -23,7 +23,7 @@ declare module '#core' {
  * account ids, and `hands` lists all authors' account ids as JSON. `preparedOn` is the date of the preparer's valid
  * signature. A change after signing returns the paper to draft, and the signature is kept with the signed text.
  */
-export type WorkingPaperTable = AuditRecordedColumns & {
+export type WorkingPaperTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -60,7 +60,7 @@ export type WorkingPaperTable = AuditRecordedColumns & {
  * agency sent the file, which stays attached to the agency's record, and `originWords` describes who sent it, when and
  * in what context.
  */
-export type EvidenceTable = AuditRecordedColumns & {
+export type EvidenceTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -126,7 +126,7 @@ export type SignOffTable = {
  * A cross-reference from a working paper or finding to a working paper, finding or piece of evidence of the same
  * engagement.
  */
-export type CrossReferenceTable = AuditRecordedColumns & {
+export type CrossReferenceTable = AuditRecordMetadataColumns & {
   engagementId: string
   unitId: string
   fromKind: 'paper' | 'finding'
@@ -135,7 +135,7 @@ export type CrossReferenceTable = AuditRecordedColumns & {
   toId: string
 }
 
-type WorkHoursTable = AuditRecordedColumns & {
+type WorkHoursTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -146,7 +146,7 @@ type WorkHoursTable = AuditRecordedColumns & {
 }
 
 /** A document requested from the agency. It is late from `dueOn` until `deliveredOn`. */
-export type DocumentRequestTable = AuditRecordedColumns & {
+export type DocumentRequestTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -163,7 +163,7 @@ export type DocumentRequestTable = AuditRecordedColumns & {
   version: number
 }
 
-export type AuditMeetingTable = AuditRecordedColumns & {
+export type AuditMeetingTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string

@@ -18,10 +18,10 @@ import {buildFieldError, optionalCheckboxValuesSchema} from '#web/fields'
 import {findAvailableReviewMethod} from '../programme/review-method.ts'
 import {addEvidence, attachAgencyFilesAsEvidence, removeEvidence, replaceEvidence} from './evidence.actions.ts'
 import {listAgencySentFiles} from './evidence.store.ts'
-import {formatEvidenceOrigin, maxAgencyFiles} from './evidence-sent.ts'
+import {formatEvidenceOrigin, maxAgencyEvidenceFiles} from './evidence-sent.ts'
 import {workingPaperListCrumbs} from './paper-index.page.ts'
 import {loadWorkingPaperReviewParams} from './paper-review.ts'
-import {workingPaperForms, workingPaperRoute, workingPapersRoute} from './paper-route.ts'
+import {createWorkingPaperFormGroup, workingPaperRoute, workingPapersRoute} from './paper-route.ts'
 import {
   attachAndSignFields,
   attachEvidenceAndSign,
@@ -40,8 +40,8 @@ import {addAddendum, createWorkingPaper, editWorkingPaper, workingPaperWithdrawa
 import {workingPaperFields} from './working-paper.fields.ts'
 import {
   lastWorkingPaperReference,
+  listProcedureOptions,
   listWorkingPaperEvidence,
-  procedureChoices,
   type WorkingPaperRow,
 } from './working-paper.store.ts'
 import {
@@ -63,7 +63,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
         .filter((part) => input.sign && input[part] === null)
         .map((part) => buildFieldError(part, 'form.required')),
     async widgets({engagement}: WorkingPaperEditAccess) {
-      const procedures = await procedureChoices(deps.db, engagement.id)
+      const procedures = await listProcedureOptions(deps.db, engagement.id)
       return {
         procedureId: {options: procedures.map(({id, position, what}) => ({value: id, label: `${position}. ${what}`}))},
       }
@@ -82,7 +82,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     postTo: workingPapersRoute,
     ...paperForm,
     async values({engagement}, ctx) {
-      const from = (await procedureChoices(deps.db, engagement.id)).find(({id}) => id === ctx.query.procedure)
+      const from = (await listProcedureOptions(deps.db, engagement.id)).find(({id}) => id === ctx.query.procedure)
       const reference = nextWorkingPaperReference(await lastWorkingPaperReference(deps.db, engagement.id))
       return {reference, procedureId: from?.id, title: from?.subject, purpose: from?.purpose}
     },
@@ -107,7 +107,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     ...withdrawalButton(deps, workingPaperWithdrawal, 'paperId'),
   })
 
-  const form = workingPaperForms(router, deps)
+  const form = createWorkingPaperFormGroup(router, deps)
   form('saved', {
     path: `${workingPaperRoute}/edit`,
     ...paperForm,
@@ -207,7 +207,7 @@ const file = field.file({label: 'paper.evidence.file', help: 'paper.evidence.fil
 
 /** Routes that attach, replace, remove and download a working paper's evidence. */
 export function evidenceRoutes(router: Routes, deps: Deps): void {
-  const form = workingPaperForms(router, deps)
+  const form = createWorkingPaperFormGroup(router, deps)
   form('attached', {
     path: `${workingPaperRoute}/evidence/new`,
     postTo: `${workingPaperRoute}/evidence`,
@@ -225,7 +225,7 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertCanEditWorkingPapers,
     fields: {sent: field.custom({kind: 'checkboxes', label: 'answer.evidence.choose'}, optionalCheckboxValuesSchema())},
     async widgets({engagement}, _, ctx) {
-      const options = (await listAgencySentFiles(deps.db, engagement, {most: maxAgencyFiles})).map((each) => ({
+      const options = (await listAgencySentFiles(deps.db, engagement, {most: maxAgencyEvidenceFiles})).map((each) => ({
         value: each.id,
         label: each.name,
         help: formatEvidenceOrigin(each, engagement.id, ctx.state.lang),
@@ -241,7 +241,9 @@ export function evidenceRoutes(router: Routes, deps: Deps): void {
       const action = {label: t('answer.evidence.back'), href: page.back}
       return {
         ...page,
-        lead: t(count < maxAgencyFiles ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {count: maxAgencyFiles}),
+        lead: t(count < maxAgencyEvidenceFiles ? 'answer.evidence.lead' : 'answer.evidence.leadMost', {
+          count: maxAgencyEvidenceFiles,
+        }),
         empty: count === 0 && shown.state.values === null ? {why: t('answer.evidence.none'), todo: null, action} : null,
       }
     },

@@ -1,4 +1,4 @@
-import {type Action, assertUnchanged, can, type EventExtras, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, can, type ExtraEventFields, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {engagements} from '../engagement/engagement.store.ts'
 import type {CrossReferenceTable, EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
@@ -12,10 +12,10 @@ import {
 } from './cross-reference.store.ts'
 import type {WorkingPaperInput} from './working-paper.fields.ts'
 import {
+  listProcedureOptions,
   listReviewNotes,
   listWorkingPaperEvidence,
   listWorkingPaperSignOffs,
-  procedureChoices,
   rejectDuplicateReference,
   workingPapers,
 } from './working-paper.store.ts'
@@ -55,7 +55,7 @@ export async function lockWorkingPaper(
 ): Promise<WorkingPaperTable> {
   const paper = await workingPapers.locked(tx, paperId, null, {engagementId: engagement.id})
   if (!can(tx.ability, 'read', 'WorkingPaper', paper)) throw notFound()
-  if (version !== null) assertUnchanged(paper, version)
+  if (version !== null) assertVersionUnchanged(paper, version)
   return paper
 }
 
@@ -84,7 +84,7 @@ export async function updateWorkingPaperAsDraft(
   tx: Tx,
   paper: WorkingPaperTable,
   changes: Partial<WorkingPaperTable> = {},
-): Promise<EventExtras> {
+): Promise<ExtraEventFields> {
   const me = tx.actor.accountId
   const authorIds = [...new Set([...workingPaperAuthorIds(paper), ...(me === null ? [] : [me])])]
   const drafted = {state: 'draft', reviewerId: null, preparedOn: null, editedById: me} as const
@@ -99,7 +99,7 @@ export async function updateWorkingPaperAsDraft(
  */
 async function procedureEventPayload(tx: Tx, engagementId: string, procedureId: string | null) {
   if (procedureId === null) return {procedure: null}
-  const found = (await procedureChoices(tx.db, engagementId)).find(({id}) => id === procedureId)
+  const found = (await listProcedureOptions(tx.db, engagementId)).find(({id}) => id === procedureId)
   if (!found) throw invalidField('procedureId', 'form.choiceUnknown')
   return {procedure: found.subject}
 }

@@ -5,7 +5,7 @@ import {loadOfficeNames} from '#services/approvals'
 import {showDocument, showDraftDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, formGroup, getPageReader, idParam, type Routes, show} from '#web'
+import {type Ctx, correctionReason, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {buildAttachedResultBlocks, buildAttachedResultViews} from '../../analytics/analysis/attached-results.page.ts'
 import {buildTickSheetPrintBlocks, loadTickSheetSummaries} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
@@ -22,7 +22,12 @@ import {
   workingPapersPageSize,
 } from './paper-list.store.ts'
 import {buildWorkingPaperIndexPrint, buildWorkingPaperPrint} from './paper-print.page.ts'
-import {withNamesAtSigning, workingPaperForms, workingPaperRoute, workingPapersRoute} from './paper-route.ts'
+import {
+  createWorkingPaperFormGroup,
+  withUnitNamesAsOfSignOff,
+  workingPaperRoute,
+  workingPapersRoute,
+} from './paper-route.ts'
 import {addReviewNote, answerReviewNote, clearReviewNote, withdrawReviewNote} from './paper-sign-off.actions.ts'
 import {
   assertCanEditWorkingPapers,
@@ -42,7 +47,7 @@ const noteRoute = `${workingPaperRoute}/notes/:noteId`
 
 /** The notes that reviewers write on a working paper. */
 function reviewNoteRoutes(router: Routes, deps: Deps): void {
-  const form = workingPaperForms(router, deps)
+  const form = createWorkingPaperFormGroup(router, deps)
   form('noted', {
     path: `${workingPaperRoute}/notes/new`,
     postTo: `${workingPaperRoute}/notes`,
@@ -143,7 +148,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const hasAll = after === undefined && rows.length <= workingPapersPageSize && Object.keys(filter).length === 0
   const counts = hasAll ? countWorkingPapersByState(rows) : await selectWorkingPaperCounts(deps.db, engagement.id)
   const read = {engagement, writes, rows, counts, filter, onFirst: after === undefined}
-  return workingPapersPage(read, getPageReader(ctx, deps))
+  return workingPapersPage(read, getPageViewerContext(ctx, deps))
 }
 
 async function printIndex(ctx: Ctx, deps: Deps): Promise<void> {
@@ -158,14 +163,14 @@ async function showPaper(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
   const read = await loadWorkingPaperDetails(ctx, deps)
   const history = await loadTimeline(deps, caller, 'WorkingPaper', read.paper.id, lang)
-  const reader = {...getPageReader(ctx, deps), accountId: caller.actor.accountId}
+  const reader = {...getPageViewerContext(ctx, deps), accountId: caller.actor.accountId}
   const results = await buildAttachedResultViews(deps.db, read, reader)
   const tickSheets = await loadTickSheetSummaries(deps.db, read, reader)
   show(ctx, deps, 'audit/paper/show', {...workingPaperPage(read, history, reader), results, tickSheets})
 }
 
 async function printPaper(ctx: Ctx, deps: Deps): Promise<void> {
-  const {read, unitName} = await withNamesAtSigning(deps, await loadWorkingPaperDetails(ctx, deps))
+  const {read, unitName} = await withUnitNamesAsOfSignOff(deps, await loadWorkingPaperDetails(ctx, deps))
   const annex = await buildAttachedResultBlocks(deps.db, ctx.state.caller.ability, read.paper)
   annex.push(...(await buildTickSheetPrintBlocks(deps.db, ctx.state.caller.ability, read.paper)))
   const model = buildWorkingPaperPrint(read, unitName, annex)

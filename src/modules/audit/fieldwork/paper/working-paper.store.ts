@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, buildNameLookup, entity, insertOrRefuse, type Reader, visible} from '#core'
+import {type Ability, buildNameLookup, entity, insertOrRejectDuplicate, type Reader, visible} from '#core'
 import {invalidField} from '#lib'
 import type {EvidenceTable, ReviewNoteTable, SignOffTable, WorkingPaperTable} from '../engagement/tables.ts'
 
@@ -57,7 +57,7 @@ export const visibleWorkingPaper = (
  * @throws Refusal invalid at `reference`
  */
 export const rejectDuplicateReference = <R>(execute: () => Promise<R>): Promise<R> =>
-  insertOrRefuse({execute}, () => invalidField('reference', 'paper.problem.referenceTaken'))
+  insertOrRejectDuplicate({execute}, () => invalidField('reference', 'paper.problem.referenceTaken'))
 
 /** Returns the highest working paper reference in an engagement, or null if it has no working papers. */
 export async function lastWorkingPaperReference(db: Reader, engagementId: string): Promise<string | null> {
@@ -89,7 +89,7 @@ export const listReviewNotes = (db: Reader, paperId: string): Promise<ReviewNote
   db.selectFrom('reviewNote').selectAll().where('paperId', '=', paperId).orderBy('id').execute()
 
 /** Lists the procedures of an engagement's work programme, as options for the working paper form. */
-export const procedureChoices = (db: Reader, engagementId: string) =>
+export const listProcedureOptions = (db: Reader, engagementId: string) =>
   db
     .selectFrom('auditProcedure')
     .select(['id', 'position', 'subject', 'purpose', 'what'])

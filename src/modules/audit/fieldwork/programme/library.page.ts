@@ -5,10 +5,10 @@ import {
   buildPager,
   callout,
   confirmButton,
+  type FormViewContext,
   formModel,
   type PageViewerContext,
   pageHead,
-  type ShownForm,
   withQuery,
 } from '#web'
 import {encodeUniverseCursor} from '../../planning/universe/auditable.ts'
@@ -176,7 +176,7 @@ type CopyPageData = LibrarySearchResult & {
   procedures: readonly ProcedureTexts[]
 }
 
-export function copyProceduresPage(found: CopyPageData, {form, state}: ShownForm, t: Translate) {
+export function copyProceduresPage(found: CopyPageData, {form, state}: FormViewContext, t: Translate) {
   const {engagement, rows, procedures, total} = found
   const back = programmePath(engagement.id)
   const action = `${back}/library`

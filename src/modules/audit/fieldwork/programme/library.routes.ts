@@ -1,7 +1,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
-import {type Ctx, formGroup, getPageReader, loadById, type Routes} from '#web'
+import {type Ctx, createRecordByIdLoader, formGroup, getPageViewerContext, type Routes} from '#web'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {parseUniverseCursor} from '../../planning/universe/auditable.ts'
@@ -34,7 +34,7 @@ export function procedureLibraryRoutes(router: Routes, deps: Deps): void {
     messages: 'programme',
     above: (_, t) => [{label: t('programme.library.title'), href: procedureLibraryPath}],
   })
-  const load = loadById(deps, procedureTemplates, 'edit')
+  const load = createRecordByIdLoader(deps, procedureTemplates, 'edit')
   form('newTemplate', {
     path: `${procedureLibraryPath}/new`,
     postTo: procedureLibraryPath,
@@ -84,6 +84,6 @@ async function loadLibrary(ctx: Ctx, deps: Deps) {
       subjects: await listProcedureTemplateSubjects(deps.db, ability, filter.withdrawn),
       total: await countProcedureTemplates(deps.db, ability, filter),
     },
-    getPageReader(ctx, deps),
+    getPageViewerContext(ctx, deps),
   )
 }

@@ -132,7 +132,7 @@ export const procedureWithdrawal = auditProcedures.withdrawal({
 })
 
 /** Marks a procedure as not performed, with the reason. A null reason reinstates the procedure. */
-export async function setProcedureNotDone(
+export async function setProcedureNotPerformed(
   tx: Tx,
   engagementId: string,
   id: string,

@@ -1,4 +1,4 @@
-import {type EventExtras, type Reader, type Tx, type Writer, withEvents} from '#core'
+import {type ExtraEventFields, type Reader, type Tx, type Writer, withEvents} from '#core'
 import {readJson} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
@@ -10,7 +10,7 @@ import {
   earlierEngagementQuery,
 } from '../engagement/earlier.store.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {isActiveOnOrAfter} from '../team/team.ts'
+import {isMembershipActiveOnOrAfter} from '../team/team.ts'
 import {calculateRemainingWorkPeriod, type RemainingWorkPeriod} from './due-days.ts'
 
 export const auditProcedures = withEvents('auditProcedure', {
@@ -26,7 +26,7 @@ export const auditProcedures = withEvents('auditProcedure', {
 })
 
 /** Records an audit trail event about the work programme as a whole. */
-export const recordProgrammeEvent = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: EventExtras) =>
+export const recordProgrammeEvent = (tx: Tx, {id, unitId}: EngagementTable, verb: string, more: ExtraEventFields) =>
   auditProcedures.tell(tx, {engagementId: id, unitId}, verb, more)
 
 /**
@@ -79,6 +79,6 @@ export async function loadRemainingWorkPeriod(
   const months = listFiscalYearMonths(planned?.plan.fiscalYear ?? fiscalYear).filter(({month}) =>
     chosen.includes(month),
   )
-  const auditors = members.filter((each) => isActiveOnOrAfter(each, today)).length
+  const auditors = members.filter((each) => isMembershipActiveOnOrAfter(each, today)).length
   return calculateRemainingWorkPeriod({slots, months, personDays, auditors}, today, await holidayCalendar(db))
 }

@@ -2,9 +2,9 @@
 
 import {can, type Deps, type Translate} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {type Crumb, type Ctx, getPageReader, idParam, type PageReaderWithActor} from '#web'
+import {type Crumb, type Ctx, getPageViewerContext, idParam, type PageViewerContextWithActor} from '#web'
 import {type EngagementRow, findVisibleEngagement} from '../engagement/engagement.store.ts'
-import {engagementPath, engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {
   type EngagementWithRelatedRecords,
   listTeamOnDate,
@@ -30,9 +30,9 @@ export async function loadEngagementWithDetails(ctx: Ctx, deps: Deps): Promise<E
  */
 export function canWorkOnEngagement(
   {engagement, small}: EngagementWithRelatedRecords,
-  {ability, actor, today}: PageReaderWithActor,
+  {ability, actor, today}: PageViewerContextWithActor,
 ): boolean {
-  if (isEngagementOver(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
+  if (isEngagementClosedOrCancelled(engagement) || !can(ability, 'work', 'Engagement', engagement)) return false
   if (can(ability, 'lead', 'Engagement', engagement)) return true
   return actor.officialId !== null && listTeamOnDate(small, today).some(({who}) => who === actor.officialId)
 }
@@ -43,7 +43,7 @@ export function canWorkOnEngagement(
  */
 export function assertCanWorkOnEngagement(
   {engagement, file}: EngagementWithDetails,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ): void {
   if (!can(reader.ability, 'work', 'Engagement', engagement)) throw forbidden()
   assertEngagementOpen(engagement)
@@ -51,7 +51,7 @@ export function assertCanWorkOnEngagement(
 }
 
 export function assertEngagementOpen(engagement: EngagementRow): void {
-  if (isEngagementOver(engagement)) throw forbidden('engagement.problem.over')
+  if (isEngagementClosedOrCancelled(engagement)) throw forbidden('engagement.problem.over')
 }
 
 /**
@@ -59,21 +59,21 @@ export function assertEngagementOpen(engagement: EngagementRow): void {
  * cancelled engagement. The form's action rejects that later, with a conflict error instead of 'forbidden'.
  */
 export function assertOnTeam(ctx: Ctx, deps: Deps, read: EngagementWithDetails): EngagementWithDetails {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!can(reader.ability, 'work', 'Engagement', read.engagement)) throw forbidden()
-  if (!isEngagementOver(read.engagement)) assertCanWorkOnEngagement(read, reader)
+  if (!isEngagementClosedOrCancelled(read.engagement)) assertCanWorkOnEngagement(read, reader)
   return read
 }
 
 export const teamMemberOptions = (members: ReturnType<typeof listTeamOnDate>) =>
   members.map(({who, whoName}) => ({value: who ?? '', label: whoName ?? ''}))
 
-export const crumbsToEngagement = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate): Crumb[] => [
+export const programmeEngagementCrumbs = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate): Crumb[] => [
   {label: t('programme.engagements'), href: engagementsPath},
   {label: title, href: engagementPath(id)},
 ]
 
 export const programmeCrumbs = (engagement: EngagementRow, t: Translate): Crumb[] => [
-  ...crumbsToEngagement(engagement, t),
+  ...programmeEngagementCrumbs(engagement, t),
   {label: t('programme.title'), href: programmePath(engagement.id)},
 ]

@@ -13,7 +13,7 @@ import type {EngagementTable, SignOffMethod, SignOffTable} from '../engagement/t
 import {insertSignOff} from '../paper/sign-off.store.ts'
 import {assertAuditorIndependent} from '../team/unimpaired.ts'
 import {recordProgrammeEvent} from './procedure.store.ts'
-import {currentProgrammeContent} from './programme.ts'
+import {serialiseCurrentProgramme} from './programme.ts'
 import {
   programmeFingerprint,
   programmeSelfCheckItems,
@@ -32,7 +32,7 @@ const sign = (tx: Tx, file: EngagementWithRelatedRecords, signature: Signature) 
     subject: 'programme',
     subjectId: file.engagement.id,
     signedVersion: programmeVersionNumber(file),
-    content: currentProgrammeContent(file),
+    content: serialiseCurrentProgramme(file),
     ...signature,
   })
 

@@ -5,7 +5,7 @@ import {conflict, forbidden, Refusal} from '#lib'
 import type {SignOffTable} from '../engagement/tables.ts'
 import {matrixRowAuthorIds} from '../matrix/matrix.ts'
 import {procedureAuthorIds} from './procedure.ts'
-import {currentProgrammeContent, findProgrammeApproval, type SignableProgramme} from './programme.ts'
+import {findProgrammeApproval, type SignableProgramme, serialiseCurrentProgramme} from './programme.ts'
 import {
   findAvailableReviewMethod,
   listReviewMethodStatuses,
@@ -27,7 +27,7 @@ export const programmeSignOffs = ({signOffs}: SignableProgramme): SignOffTable[]
  * been returned.
  */
 export function findProgrammeSubmission(signed: SignableProgramme): SignOffTable | undefined {
-  const content = currentProgrammeContent(signed)
+  const content = serialiseCurrentProgramme(signed)
   const last = programmeSignOffs(signed).findLast((each) => each.role !== 'reviewer' && each.content === content)
   return last?.role === 'preparer' ? last : undefined
 }
@@ -61,7 +61,7 @@ export function programmeState(signed: SignableProgramme): ProgrammeState {
   if (signed.procedures.length === 0) return 'empty'
   if (findProgrammeApproval(signed)) return 'approved'
   if (findProgrammeSubmission(signed)) return 'submitted'
-  if (findProgrammeReturnForRevision(signed)?.content === currentProgrammeContent(signed)) return 'returned'
+  if (findProgrammeReturnForRevision(signed)?.content === serialiseCurrentProgramme(signed)) return 'returned'
   return programmeSignOffs(signed).length > 0 ? 'changed' : 'draft'
 }
 
@@ -70,12 +70,12 @@ export function programmeState(signed: SignableProgramme): ProgrammeState {
  */
 export function programmeVersionNumber(signed: SignableProgramme): number {
   const contents = programmeSignOffs(signed).map(({content}) => content)
-  return new Set([...contents, currentProgrammeContent(signed)]).size
+  return new Set([...contents, serialiseCurrentProgramme(signed)]).size
 }
 
 /** Hashes the work programme's content, to detect changes made after a form was shown. */
 export const programmeFingerprint = (signed: Omit<SignableProgramme, 'signOffs'>): string =>
-  createHash('sha256').update(currentProgrammeContent(signed)).digest('hex')
+  createHash('sha256').update(serialiseCurrentProgramme(signed)).digest('hex')
 
 /**
  * Returns the review method by which this account may approve the work programme.

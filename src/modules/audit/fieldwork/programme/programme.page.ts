@@ -1,13 +1,13 @@
 // The page of the work programme: its procedures and their progress, its signatures, and what prevents its approval.
 import {can, canSome, type Translate} from '#core'
 import {newId, readJson} from '#lib'
-import {callout, confirmButton, formModel, type PageReaderWithActor, pageHead} from '#web'
+import {callout, confirmButton, formModel, type PageViewerContextWithActor, pageHead} from '#web'
 import type {EarlierEngagement} from '../engagement/earlier.store.ts'
 import {
   engagementPath,
   hasReachedState,
   isConsulting,
-  isEngagementOver,
+  isEngagementClosedOrCancelled,
   nextEngagementState,
 } from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
@@ -27,8 +27,8 @@ import {
   programmePath,
 } from './procedure.ts'
 import {procedureLibraryPath} from './procedure-template.ts'
-import {currentProgrammeContent} from './programme.ts'
-import {canWorkOnEngagement, crumbsToEngagement, type EngagementWithDetails} from './programme-loaders.ts'
+import {serialiseCurrentProgramme} from './programme.ts'
+import {canWorkOnEngagement, type EngagementWithDetails, programmeEngagementCrumbs} from './programme-loaders.ts'
 import {
   findProgrammeReturnForRevision,
   type ProgrammeState,
@@ -40,7 +40,7 @@ import {findAvailableReviewMethod, listReviewMethodStatuses, type ReviewerEligib
 
 /** Lists the work programme's signatures, latest first, each marked with whether it is valid for the current text. */
 function buildSignatureRows(file: EngagementWithRelatedRecords, t: Translate) {
-  const content = currentProgrammeContent(file)
+  const content = serialiseCurrentProgramme(file)
   return programmeSignOffs(file)
     .map((each) => ({
       role: t(`programme.signature.${each.role}`),
@@ -84,7 +84,7 @@ type ProgrammePageData = EngagementWithDetails & {
 
 export function programmePage(
   {engagement, file, asked: params, earlier}: ProgrammePageData,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {ability, actor, t} = reader
   const {id} = engagement
@@ -97,13 +97,13 @@ export function programmePage(
     confirmButton({action, label: t(`programme.${key}.label`), what: t(`programme.${key}.what`, values)}, t)
   const reviews =
     state === 'submitted' &&
-    !isEngagementOver(engagement) &&
+    !isEngagementClosedOrCancelled(engagement) &&
     can(ability, 'review', 'Engagement', engagement) &&
     findAvailableReviewMethod(params, actor.accountId) !== null
   const writes = works && getWorkingPaperReadOnlyReason(engagement) === null
   const canEditTemplates = edits && can(ability, 'edit', 'ProcedureTemplate', engagement)
   return {
-    ...pageHead(t('programme.title'), ...crumbsToEngagement(engagement, t)),
+    ...pageHead(t('programme.title'), ...programmeEngagementCrumbs(engagement, t)),
     tabs: engagementTabs(engagement, reader, 'programme'),
     lead: t('programme.lead', {title: engagement.title, agency: engagement.agencyName}),
     state: programmeStateBadge(state, t),
@@ -151,7 +151,7 @@ const methodRow = ({way, open, reason}: ReturnType<typeof listReviewMethodStatus
  * Whether an approved work programme can now be put into effect. The last unmet precondition may have been resolved on
  * another page.
  */
-const canTakeEffect = (file: EngagementWithRelatedRecords, {today}: PageReaderWithActor): boolean =>
+const canTakeEffect = (file: EngagementWithRelatedRecords, {today}: PageViewerContextWithActor): boolean =>
   nextEngagementState(file.engagement) === 'programme-approved' &&
   listEngagementBlockers('programme-approved', file, today).length === 0
 
@@ -161,7 +161,7 @@ const canTakeEffect = (file: EngagementWithRelatedRecords, {today}: PageReaderWi
  */
 export function buildProgrammeApprovalNotice(
   file: EngagementWithRelatedRecords,
-  {today, t}: Pick<PageReaderWithActor, 'today' | 't'>,
+  {today, t}: Pick<PageViewerContextWithActor, 'today' | 't'>,
 ) {
   const state = programmeState(file)
   const sentBack = state === 'approved' ? undefined : findProgrammeReturnForRevision(file)
@@ -187,7 +187,7 @@ function buildProcedureRow(
   row: AuditProcedureTable,
   at: number,
   {file, edits, keeps, writes}: ProcedureRowContext,
-  {today, t}: PageReaderWithActor,
+  {today, t}: PageViewerContextWithActor,
 ) {
   const {engagement, small, papers, procedures} = file
   const path = procedurePath(engagement.id, row.id)

@@ -5,8 +5,17 @@ import {toBlockViews} from '#services/approvals'
 import {showDocument, showDraftDocument} from '#services/documents'
 import {loadSignerNotes} from '#services/from-paper'
 import {cleanText} from '#thai'
-import {type Ctx, field, formGroup, getPageReader, type Routes, show, translatorFor, withdrawalButton} from '#web'
-import {buildFieldError, choice} from '#web/fields'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageViewerContext,
+  type Routes,
+  show,
+  translatorFor,
+  withdrawalButton,
+} from '#web'
+import {buildFieldError, requiredChoice} from '#web/fields'
 import {buildNotesForSigner, calloutToTextLines, loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, hasReachedState} from '../engagement/engagement.ts'
@@ -17,7 +26,7 @@ import {
   isEngagementPlanDraft,
 } from '../engagement/engagement-plan.paper.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
-import {assertNotApiToken, signCheckbox} from '../stage/sign-checkbox.ts'
+import {assertNotApiToken, buildSignOnSaveCheckbox} from '../stage/sign-checkbox.ts'
 import {affirmIndependence, findPendingIndependenceAffirmation, independenceCheckbox} from '../team/team.actions.ts'
 import {copyProceduresPage, libraryProcedureOptions, maxLibraryProceduresShown} from './library.page.ts'
 import * as act from './procedure.actions.ts'
@@ -109,7 +118,7 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     path: `${base}/procedures/new`,
     postTo: `${base}/procedures`,
     requireOpen,
-    fields: {...procedureFields, affirm: independenceCheckbox, sign: signCheckbox('programme')},
+    fields: {...procedureFields, affirm: independenceCheckbox, sign: buildSignOnSaveCheckbox('programme')},
     widgets: async (read, _, ctx) => ({...assignees(read), ...(await affirmation(read, ctx))}),
     suggest: ({file}, {state}) => ({...firstProcedureDefaults(file), officialId: state.caller.actor.officialId}),
     version: () => 0,
@@ -147,7 +156,7 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     version: ({row}) => row.version,
     lead: ({row}) => ({subject: row.subject}),
     run: (tx, {engagement, row}, {reason}, {version}) =>
-      act.setProcedureNotDone(tx, engagement.id, row.id, {reason, version}),
+      act.setProcedureNotPerformed(tx, engagement.id, row.id, {reason, version}),
     flash: 'programme.said.leftUndone',
   })
   form('library', {
@@ -218,11 +227,11 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   button('resumed', {
     postTo: `${procedureRoute}/not-done/removal`,
     run: (tx, {id}, _, {param, version}) =>
-      act.setProcedureNotDone(tx, id, param('procedure'), {reason: null, version}),
+      act.setProcedureNotPerformed(tx, id, param('procedure'), {reason: null, version}),
   })
   button('moved', {
     postTo: `${procedureRoute}/position`,
-    fields: {to: field.hidden(choice(['up', 'down']))},
+    fields: {to: field.hidden(requiredChoice(['up', 'down']))},
     run: (tx, {id}, input, {param}) => act.moveProcedure(tx, id, param('procedure'), input),
   })
   button('removed', {
@@ -282,7 +291,7 @@ async function showProgramme(ctx: Ctx, deps: Deps): Promise<void> {
           }
         : null,
     },
-    getPageReader(ctx, deps),
+    getPageViewerContext(ctx, deps),
   )
   const noteOf = await loadSignerNotes(db, page.signatures.length > 0 ? [read.engagement.id] : [], translatorFor(ctx))
   const signatures = page.signatures.map((each) => ({...each, signerNote: noteOf(each.name, each.signedOn)}))

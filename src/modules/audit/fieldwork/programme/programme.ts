@@ -38,7 +38,7 @@ export const readSignedProgramme = createImmutableJsonReader(
 export type SignableProgramme = Pick<EngagementWithRelatedRecords, 'procedures' | 'signOffs'> &
   Partial<Pick<EngagementWithRelatedRecords, 'matrix'>>
 
-export const currentProgrammeContent = ({procedures, matrix}: Omit<SignableProgramme, 'signOffs'>): string =>
+export const serialiseCurrentProgramme = ({procedures, matrix}: Omit<SignableProgramme, 'signOffs'>): string =>
   serialiseProgrammeForSignature(procedures, matrix)
 
 const listApprovals = ({signOffs}: SignableProgramme): SignOffTable[] =>
@@ -49,7 +49,7 @@ const listApprovals = ({signOffs}: SignableProgramme): SignOffTable[] =>
  * never approved or has changed since.
  */
 export function findProgrammeApproval(signed: SignableProgramme): SignOffTable | undefined {
-  const now = currentProgrammeContent(signed)
+  const now = serialiseCurrentProgramme(signed)
   return listApprovals(signed).findLast(({content}) => content === now)
 }
 

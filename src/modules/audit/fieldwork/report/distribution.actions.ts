@@ -3,14 +3,14 @@ import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {engagements} from '../engagement/engagement.store.ts'
-import {isEngagementOver} from '../engagement/engagement.ts'
+import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {
-  allRecipients,
   documentIssueDate,
   findAutomaticDistributionEntry,
   type IssuedDocumentKind,
+  listDistinctRecipients,
 } from './distribution.ts'
 import type {ReportDistributionInput} from './report.fields.ts'
 import {auditDocumentDistributions, listDistributions} from './report.store.ts'
@@ -35,12 +35,12 @@ export async function recordDistribution(
   if (
     engagement.state === 'cancelled' ||
     engagement.destroyedOn ||
-    (isEngagementOver(engagement) && documentKind !== 'follow-up-report')
+    (isEngagementClosedOrCancelled(engagement) && documentKind !== 'follow-up-report')
   )
     throw conflict('distribution.problem.over')
   const since = documentIssueDate(engagement, documentKind)
   if (since === null) throw conflict('distribution.problem.notIssued')
-  const recipients = allRecipients(input)
+  const recipients = listDistinctRecipients(input)
   const problems: Problem[] = []
   if (recipients.length === 0) problems.push({field: 'others', message: {key: 'distribution.problem.nobody'}})
   const long = recipients.find((name) => name.length > maxRecipientLength)

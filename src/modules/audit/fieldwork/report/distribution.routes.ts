@@ -4,8 +4,8 @@ import {type DocumentBody, documentCell, toDocumentView} from '#services/approva
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
@@ -14,7 +14,7 @@ import {
   type Ctx,
   createChildEntryLoader,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type PageViewerContext,
   pageHead,
   type Routes,
@@ -23,7 +23,7 @@ import {
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {isReportedOnPaper} from '../engagement/at-report.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
+import {engagementsPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {coveringLetter, coveringLetterPath, findReportSentToAgency} from './covering-letter.paper.ts'
@@ -74,7 +74,7 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
     requireOpen({engagement, paper}) {
       if (documentIssueDate(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
     },
-    fields: {...distributionFields, ...originalFields},
+    fields: {...distributionFields, ...signedOriginalFields},
     adapt: ({numbersLetter}) => (numbersLetter ? {} : {scan: null, signerChanges: null}),
     questions: async ({id, numbersLetter}, {letter, sentOn}) =>
       numbersLetter
@@ -122,7 +122,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   for (const documentKind of issuedDocumentKinds)
     usual.set(documentKind, await readSetting(deps.db, usualRecipientsSettingKey(documentKind), today))
   const rows = await listDistributions(deps.db, engagement.id)
-  return distributionPage({engagement, rows, usual}, getPageReader(ctx, deps))
+  return distributionPage({engagement, rows, usual}, getPageViewerContext(ctx, deps))
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -165,7 +165,8 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
   const documents = issuedDocumentKinds.map((documentKind) => {
     const since = documentIssueDate(engagement, documentKind)
     const sent = rows.filter((row) => row.paper === documentKind)
-    const open = since !== null && works && (!isEngagementOver(engagement) || documentKind === 'follow-up-report')
+    const open =
+      since !== null && works && (!isEngagementClosedOrCancelled(engagement) || documentKind === 'follow-up-report')
     const waiting = notYetReceived(
       resolveUsualRecipients(usual.get(documentKind) ?? [], engagement),
       sent.map(({recipient}) => recipient),

@@ -33,9 +33,13 @@ export const documentIssueDate = (engagement: EngagementTable, documentKind: Iss
   })[documentKind]
 
 /** All recipients, without duplicates. */
-export const allRecipients = ({recipients, others}: {recipients: string[]; others: string | null}): string[] => [
-  ...new Set([...recipients, ...(others ?? '').split('\n')].map((name) => name.trim()).filter(Boolean)),
-]
+export const listDistinctRecipients = ({
+  recipients,
+  others,
+}: {
+  recipients: string[]
+  others: string | null
+}): string[] => [...new Set([...recipients, ...(others ?? '').split('\n')].map((name) => name.trim()).filter(Boolean))]
 
 /**
  * Finds the distribution entry that was created automatically when the audit notice or the draft report was issued.

@@ -19,7 +19,7 @@ import {isOrderAboutFinding, isReportDecided} from './report.ts'
  * Applies the governor's orders on an audit report to the engagement's open findings. `onDay` is the date of the
  * governor's decision. Pass `only` to update just those findings.
  */
-export async function applyOrdersToFindings(
+export async function applyGovernorOrdersToFindings(
   tx: Tx,
   engagementId: string,
   onDay: Day,
@@ -43,7 +43,7 @@ export async function applyOrdersToFindings(
  * Undoes the changes that a wrongly recorded decision of the governor made to findings. Ids are ordered by time, so the
  * follow-up entries that the decision created have ids greater than `decisionId`.
  */
-export async function revertOrdersOnFindings(tx: Tx, rows: FindingTable[], decisionId: string): Promise<void> {
+export async function revertGovernorOrdersOnFindings(tx: Tx, rows: FindingTable[], decisionId: string): Promise<void> {
   for (const {id} of rows) {
     const finding = await findings.locked(tx, id, null)
     const steps = await listEffectiveFollowUps(tx.db, id)
@@ -79,6 +79,6 @@ export async function recordGovernorDueDate(
   const open = (await listEngagementFindings(tx.db, id)).filter(
     (finding) => isFindingInFollowUp(finding) && isOrderAboutFinding(order, finding),
   )
-  await revertOrdersOnFindings(tx, open, decision.id)
-  await applyOrdersToFindings(tx, id, decision.closedOn, open)
+  await revertGovernorOrdersOnFindings(tx, open, decision.id)
+  await applyGovernorOrdersToFindings(tx, id, decision.closedOn, open)
 }

@@ -28,7 +28,7 @@ import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.
 import type {EngagementReportTable} from '../../tables.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
-import {type EngagementWithRelatedRecords, listMembershipsBegunBy} from '../engagement/read-engagement.ts'
+import {type EngagementWithRelatedRecords, listTeamMembershipsStartedByDate} from '../engagement/read-engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
 import {parseStoredSample} from '../paper/sample.ts'
@@ -213,7 +213,7 @@ function teamNames(
   on: Day | null,
 ): string {
   const day = engagement.reportSubmittedOn ?? on
-  const members = listMembershipsBegunBy(small, day).filter(
+  const members = listTeamMembershipsStartedByDate(small, day).filter(
     ({fromDay, toDay}) => toDay === null || (toDay >= (fromDay ?? '') && toDay >= (engagement.startedOn ?? '')),
   )
   const lead = members.findLast(

@@ -6,7 +6,7 @@ import {findOpenDecision, findVisibleDecision} from '#services/approvals'
 import {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
-import {editionNote} from '../../follow-up/finding/edition/edition.text.ts'
+import {buildFindingChangedSinceNote} from '../../follow-up/finding/edition/edition.text.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import type {EngagementTable} from '../../tables.ts'
@@ -36,7 +36,7 @@ const lateAnswerText = (
 export const listAmendmentsAfterReport = async (db: Reader, engagementId: string, t: Translate) =>
   (await listIssuedFindingEditions(db, engagementId))
     .filter(({way}) => way === 'governor')
-    .map((each) => ({...editionNote(each, t), findingId: each.findingId}))
+    .map((each) => ({...buildFindingChangedSinceNote(each, t), findingId: each.findingId}))
 
 /**
  * Lists notes on changes since the decision on the report: amended findings, and orders whose due date differs from the

@@ -1,19 +1,24 @@
-import {assertUnchanged, type Deps, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound, pluckIds} from '#lib'
-import {type ApprovalResult, type ApprovalRouting, listRecordDecisions, submitForApproval} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalSubmissionInput,
+  listRecordDecisions,
+  submitForApproval,
+} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
-import {markResponsesReported} from '../../follow-up/finding/answer/answer.actions.ts'
+import {markResponsesIncludedInReport} from '../../follow-up/finding/answer/answer.actions.ts'
 import {listFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
 import {findings, listEngagementFindings, lockEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {startCorrectiveActions} from '../../follow-up/finding/follow-up/follow-up.actions.ts'
-import {applyOfficeWording} from '../../memorandum.ts'
+import {applyOfficeTemplateEdits} from '../../memorandum.ts'
 import type {EngagementReportTable} from '../../tables.ts'
 import {buildReportComplianceSnapshot, isReportedOnPaper} from '../engagement/at-report.ts'
 import {lockOpenEngagement, recordEngagementStep} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
-import {isConsulting, isEngagementOver} from '../engagement/engagement.ts'
+import {isConsulting, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {
@@ -24,8 +29,8 @@ import {
 } from '../engagement/step.actions.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeamMember} from '../team/team.ts'
-import {applyOrdersToFindings, revertOrdersOnFindings} from './order.actions.ts'
-import type {OrderOnReportInput, ReportText} from './report.fields.ts'
+import {applyGovernorOrdersToFindings, revertGovernorOrdersOnFindings} from './order.actions.ts'
+import type {EngagementReportInput, OrderOnReportInput} from './report.fields.ts'
 import {
   engagementReports,
   listEngagementReports,
@@ -33,7 +38,12 @@ import {
   listReportOrders,
   ordersOnAuditReports,
 } from './report.store.ts'
-import {buildReviewDisclosure, engagementReportApprovalKey, isOrderAboutFinding, isReportDecided} from './report.ts'
+import {
+  buildReviewMethodDisclosure,
+  engagementReportApprovalKey,
+  isOrderAboutFinding,
+  isReportDecided,
+} from './report.ts'
 import {buildEngagementReportBody} from './report-document.ts'
 
 const undecided = {state: 'draft', governorWords: null, decisionId: null} as const
@@ -51,14 +61,14 @@ async function lockDraftReport(tx: Tx, engagementId: string, action: 'work' | 'p
 }
 
 /** Saves the text of the report. The first time, this creates its first edition. */
-export async function saveEngagementReport(tx: Tx, engagementId: string, input: ReportText): Promise<void> {
+export async function saveEngagementReport(tx: Tx, engagementId: string, input: EngagementReportInput): Promise<void> {
   const {engagement, report} = await lockDraftReport(tx, engagementId, 'work')
   const {summary, rating, version} = input
   const ratings = await readSetting(tx.db, 'audit.ratings', tx.today)
   if (rating !== null && !ratings.includes(rating) && rating !== report?.rating)
     throw invalidField('rating', 'form.choiceUnknown')
   if (report) {
-    assertUnchanged(report, version)
+    assertVersionUnchanged(report, version)
     return engagementReports.change(tx, report, {summary, rating}, 'report-written')
   }
   const first = {engagementId, unitId: engagement.unitId, edition: 1, summary, rating, state: 'draft'} as const
@@ -120,7 +130,7 @@ export async function proposeEngagementReport(
   tx: Tx,
   deps: Deps,
   engagementId: string,
-  {submittedOn, ...input}: ApprovalRouting & {submittedOn?: Day | null},
+  {submittedOn, ...input}: ApprovalSubmissionInput & {submittedOn?: Day | null},
 ): Promise<string> {
   const {engagement, report} = await lockDraftReport(tx, engagementId, 'propose')
   if (!report) throw conflict('report.problem.notWritten')
@@ -129,10 +139,10 @@ export async function proposeEngagementReport(
   const day = submittedOn ?? tx.today
   if (day > tx.today) throw invalidField('submittedOn', 'audit.problem.notYet')
   const file = await readEngagementWithRelatedRecords(tx.db, engagement, tx.today)
-  const disclosure = buildReviewDisclosure(file)
-  await markResponsesReported(tx, engagement)
+  const disclosure = buildReviewMethodDisclosure(file)
+  await markResponsesIncludedInReport(tx, engagement)
   const body = await buildEngagementReportBody(tx.db, file, {...report, disclosure, state: 'proposed'}, day)
-  const document = await applyOfficeWording(tx.db, body, engagementId)
+  const document = await applyOfficeTemplateEdits(tx.db, body, engagementId)
   await engagementReports.update(tx, report, {state: 'proposed', disclosure, document: JSON.stringify(document)})
   // An amended report must pass the same checks as the first one. The engagement's submission date and compliance
   // snapshot are not updated, so compliance rules continue to judge the first submission.
@@ -179,7 +189,7 @@ export async function applyEngagementReportOutcome(tx: Tx, engagementId: string,
     await engagementReports.update(tx, report, {state, governorWords: ended.words, decisionId})
     if (amended) await engagementReports.update(tx, amended, {state: 'superseded'})
     else await recordDecision(tx, engagement, ended)
-    await applyOrdersToFindings(tx, engagementId, ended.on)
+    await applyGovernorOrdersToFindings(tx, engagementId, ended.on)
   } else {
     if (!amended) await revertReportSubmission(tx, engagement, ended.on, ended.words)
     if (state === 'recalled')
@@ -277,10 +287,10 @@ export async function reopenEngagementReport(tx: Tx, id: string): Promise<void> 
   const [decision, ...decisions] = await listRecordDecisions(tx.db, 'Engagement', id)
   if (!latest || !isReportDecided(latest) || latest.decisionId !== decision?.id)
     throw conflict('decision.problem.tookEffect')
-  if (isEngagementOver(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
+  if (isEngagementClosedOrCancelled(engagement) || (await isUsedSince(tx, id, decision.closedAt ?? '')))
     throw conflict('auditPaper.problem.notLast')
   await engagementReports.update(tx, latest, {state: 'proposed', governorWords: null, decisionId: null})
-  await revertOrdersOnFindings(tx, await listEngagementFindings(tx.db, id), decision.id)
+  await revertGovernorOrdersOnFindings(tx, await listEngagementFindings(tx.db, id), decision.id)
   for (const order of (await listReportOrders(tx.db, latest.id)).filter(({writtenDay}) => writtenDay))
     await ordersOnAuditReports.change(tx, order, {writtenDay: null}, 'order-changed', {
       subjectId: id,

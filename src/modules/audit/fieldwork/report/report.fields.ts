@@ -8,7 +8,7 @@ export const engagementReportFields = {
   summary: field.prose(12_000, {label: 'report.summary', help: 'report.summaryHelp', rows: 12}),
   rating: field.custom({kind: 'select', label: 'report.rating', optional: true}, optionalText(60)),
 }
-export type ReportText = VersionedInput<typeof engagementReportFields>
+export type EngagementReportInput = VersionedInput<typeof engagementReportFields>
 
 export const reportOrderFields = {
   agencyId: field.reference({label: 'audit.agency'}),

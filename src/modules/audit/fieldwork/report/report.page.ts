@@ -1,5 +1,5 @@
 import {type Action, can, type Translate} from '#core'
-import {decisionPath, decisionStateBadge, isIssuedState} from '#services/approvals'
+import {decisionPath, decisionStateBadge, isSuccessfulDecisionState} from '#services/approvals'
 import {formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {reportTones} from '../../approval.ts'
@@ -13,14 +13,14 @@ import {
   engagementPath,
   engagementsPath,
   isConsulting,
-  isEngagementOver,
+  isEngagementClosedOrCancelled,
 } from '../engagement/engagement.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {buildControlGapsView} from '../matrix/matrix-panels.page.ts'
 import {effectiveOrderDueDate} from './order.ts'
 import type {ReportOrderRow} from './report.store.ts'
-import {buildReviewDisclosure, engagementReportPath, isReportDecided} from './report.ts'
+import {buildReviewMethodDisclosure, engagementReportPath, isReportDecided} from './report.ts'
 
 export type EngagementReportPageData = {
   engagement: EngagementRow
@@ -46,9 +46,9 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
   const [report] = reports
   const path = engagementReportPath(engagement.id)
   const may = (action: Action<'Engagement'>) =>
-    can(ability, action, 'Engagement', engagement) && !isEngagementOver(engagement)
+    can(ability, action, 'Engagement', engagement) && !isEngagementClosedOrCancelled(engagement)
   const draft = report === undefined || report.state === 'draft'
-  const edits = draft && may('work') && !isEngagementOver(engagement)
+  const edits = draft && may('work') && !isEngagementClosedOrCancelled(engagement)
   const day = (of: string | null) => (of === null ? null : formatDay(of, lang, 'long'))
   const proposes = report?.state === 'draft' && may('propose') && read.blocks.length === 0
   return {
@@ -63,7 +63,7 @@ export function engagementReportPage(read: EngagementReportPageData, reader: Pag
     objectives: [...file.small.objective]
       .sort((a, b) => (a.amount ?? 0) - (b.amount ?? 0))
       .map(({words: text, more}) => ({objective: text ?? '', conclusion: more})),
-    disclosure: report?.disclosure ?? (draft ? buildReviewDisclosure(file) : null),
+    disclosure: report?.disclosure ?? (draft ? buildReviewMethodDisclosure(file) : null),
     facts: [
       fact(t('report.rating'), report?.rating ?? null),
       fact(t('report.edition'), report ? String(report.edition) : null),
@@ -158,4 +158,4 @@ const ordersStatus = (report: EngagementReportTable | undefined) =>
 
 const isAmended = ({state, decisionId}: EngagementReportTable, papers: ApprovalRequestSummary[]): boolean =>
   state === 'superseded' &&
-  papers.some((each) => each.href === decisionPath(decisionId ?? '') && isIssuedState(each.state))
+  papers.some((each) => each.href === decisionPath(decisionId ?? '') && isSuccessfulDecisionState(each.state))

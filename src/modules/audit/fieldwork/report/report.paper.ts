@@ -25,7 +25,12 @@ import {
   reopenEngagementReport,
 } from './report.actions.ts'
 import {listEngagementReports, listReportOrders} from './report.store.ts'
-import {buildReviewDisclosure, engagementReportApprovalKey, engagementReportPath, isReportDecided} from './report.ts'
+import {
+  buildReviewMethodDisclosure,
+  engagementReportApprovalKey,
+  engagementReportPath,
+  isReportDecided,
+} from './report.ts'
 import {buildAuditOriginParagraph, buildEditableReportSections, buildEngagementReportBody} from './report-document.ts'
 import {listChangesSinceDecision} from './report-since.page.ts'
 import {summariseReport} from './report-summary.page.ts'
@@ -118,5 +123,5 @@ async function liveBody(
     engagement,
     engagement.startedOn ?? bangkokDay(engagement.recordedAt),
   )
-  return buildEngagementReportBody(db, file, {...report, disclosure: buildReviewDisclosure(file)}, null)
+  return buildEngagementReportBody(db, file, {...report, disclosure: buildReviewMethodDisclosure(file)}, null)
 }

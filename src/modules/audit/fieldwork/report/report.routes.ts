@@ -1,7 +1,7 @@
 // Routes for an engagement's report: its page and printouts, and the forms that edit its text and orders and submit it.
 import {type Action, can, type Deps, type Translate, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
-import {isIssuedState, listRecordDecisions, parseDecisionContent} from '#services/approvals'
+import {isSuccessfulDecisionState, listRecordDecisions, parseDecisionContent} from '#services/approvals'
 import {
   type DocumentNote,
   findLastEditionNumber,
@@ -15,7 +15,7 @@ import {
   type Ctx,
   correctionReason,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -25,7 +25,7 @@ import {
 import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies.ts'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
-import {editionNote} from '../../follow-up/finding/edition/edition.text.ts'
+import {buildFindingChangedSinceNote} from '../../follow-up/finding/edition/edition.text.ts'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingName} from '../../follow-up/finding/finding.page.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
@@ -232,7 +232,12 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
       {subject: 'Engagement', id: engagement.id},
       ctx.state.lang,
     )
-    return show(ctx, deps, 'audit/report/on-paper', scannedReportPage(engagement, panels, getPageReader(ctx, deps)))
+    return show(
+      ctx,
+      deps,
+      'audit/report/on-paper',
+      scannedReportPage(engagement, panels, getPageViewerContext(ctx, deps)),
+    )
   }
   const today = deps.clock.today()
   const file = await readEngagementWithRelatedRecords(db, engagement, today)
@@ -248,7 +253,7 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
     papers: await listApprovalRequestSummaries(db, 'Engagement', engagement.id),
     since: await listChangesSinceReport(db, engagement, translatorFor(ctx)),
   }
-  show(ctx, deps, 'audit/report/show', engagementReportPage(read, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/report/show', engagementReportPage(read, getPageViewerContext(ctx, deps)))
 }
 
 /** Shows the printable report: the current version, or an earlier version as it was submitted. */
@@ -278,7 +283,7 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const back = engagementReportPath(engagement.id)
   const {proposedOn: day, proposedByName: signerName} = approvalRequest
   const {model} = await buildMemoToGovernor(deps, deps.db, content, {day, back, signerName})
-  if (!isIssuedState(approvalRequest.state)) return showDraftDocument(ctx, deps, 'audit/print', model)
+  if (!isSuccessfulDecisionState(approvalRequest.state)) return showDraftDocument(ctx, deps, 'audit/print', model)
   await showDocument(ctx, deps, 'audit/print', model)
 }
 
@@ -286,7 +291,7 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await loadInspectableEngagement(ctx, deps)
   const {id} = engagement
   const since: DocumentNote[] = (await listIssuedFindingEditions(deps.db, id)).map((each) =>
-    editionNote(each, translatorFor(ctx)),
+    buildFindingChangedSinceNote(each, translatorFor(ctx)),
   )
   const drafting = canPrepareDraftReportLetter(engagement)
   if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', id)))

@@ -46,7 +46,7 @@ const latestReviews = (signOffs: readonly SignOffTable[]): SignOffTable[] => {
  * Builds the report's Thai disclosure of work that was reviewed by an outside peer or by the preparer's self-check.
  * Returns null if other auditors of the unit reviewed everything.
  */
-export function buildReviewDisclosure({signOffs}: Pick<EngagementWithRelatedRecords, 'signOffs'>): string | null {
+export function buildReviewMethodDisclosure({signOffs}: Pick<EngagementWithRelatedRecords, 'signOffs'>): string | null {
   const reviews = latestReviews(signOffs)
   const sentences = (['peer', 'second-look'] as const).flatMap((method) => {
     const some = reviews.filter((each) => each.way === method)

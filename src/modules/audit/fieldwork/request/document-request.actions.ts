@@ -1,4 +1,4 @@
-import {assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {type AttachResult, attachUploads} from '#services/files'
 import {removeScans} from '#services/from-paper'
@@ -6,9 +6,9 @@ import type {Upload} from '#web'
 import type {MistakenFileRemovalInput} from '../../wrong-files-form.ts'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
-import {isEngagementOver} from '../engagement/engagement.ts'
+import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {EngagementTable} from '../engagement/tables.ts'
-import {assertNotEvidence} from '../paper/evidence.store.ts'
+import {assertFilesNotUsedAsEvidence} from '../paper/evidence.store.ts'
 import {requireTeamMember} from '../team/team.ts'
 import type {DocumentRequestsInput, HandDeliveryInput} from './document-request.fields.ts'
 import {documentRequests, visibleDocumentRequest} from './document-request.store.ts'
@@ -57,7 +57,7 @@ async function lockPendingRequest(tx: Tx, engagementId: string, id: string, vers
   const row = await documentRequests.locked(tx, id, null, {engagementId})
   if (row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
   if (row.deliveredOn !== null) throw conflict('auditee.problem.delivered')
-  if (version !== null) assertUnchanged(row, version)
+  if (version !== null) assertVersionUnchanged(row, version)
   return row
 }
 
@@ -92,7 +92,7 @@ export async function deliverRequestedDocuments(
   tx.require('deliver', documentRequestSubject, seen)
   const engagement = await engagements.locked(tx, seen.engagementId, null)
   const row = await documentRequests.locked(tx, id, null)
-  if (isEngagementOver(engagement)) throw conflict('engagement.problem.over')
+  if (isEngagementClosedOrCancelled(engagement)) throw conflict('engagement.problem.over')
   if (row.withdrawnReason !== null) throw conflict('auditee.problem.withdrawn')
   if (uploads.length === 0 && note === null) throw invalidField('files', 'auditee.problem.nothingSent')
   const attached = await attachUploads(tx, uploads, {
@@ -131,6 +131,6 @@ export const deliveryWithdrawal = documentRequests.withdrawal({
 export async function removeDeliveredFiles(tx: Tx, engagementId: string, id: string, input: MistakenFileRemovalInput) {
   await lockEngagementForRequests(tx, engagementId)
   await documentRequests.locked(tx, id, null, {engagementId})
-  await assertNotEvidence(tx.db, input.wrongScans)
+  await assertFilesNotUsedAsEvidence(tx.db, input.wrongScans)
   await removeScans(tx, documentRequestSubject, id, input)
 }

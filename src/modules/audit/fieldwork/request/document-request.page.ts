@@ -1,19 +1,19 @@
 import type {Translate} from '#core'
 import type {FileView} from '#services/files'
-import {lineMessagePath} from '#services/notifications'
+import {lineChatMessagePath} from '#services/notifications'
 import {type Day, formatDay} from '#thai'
 import {type PageViewerContext, pageHead} from '#web'
 import {agencyRequestPath} from '../../follow-up/auditee/notice.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
-import {documentRequestStatus, documentRequestsPath, requestTones} from './document-request.ts'
+import {documentRequestStatus, documentRequestStatusTones, documentRequestsPath} from './document-request.ts'
 
 /** Builds the status badge of a document request. */
 export function documentRequestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
   const {state, days} = documentRequestStatus(row, today)
   const key = days === 0 && state !== 'withdrawn' ? `${state}Now` : state
-  return {tone: requestTones[state], label: t(`auditee.request.standing.${key}`, {days})}
+  return {tone: documentRequestStatusTones[state], label: t(`auditee.request.standing.${key}`, {days})}
 }
 
 export const documentRequestCrumbs = ({id, title}: Pick<EngagementRow, 'id' | 'title'>, t: Translate) => [
@@ -54,7 +54,7 @@ export function documentRequestsPage({engagement, rows, files, may}: ListRead, {
       withdrawnReason: row.withdrawnReason,
       files: files.get(row.id) ?? [],
       delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
-      line: open && may.ask ? lineMessagePath('request', agencyRequestPath(row.id), row.dueOn) : null,
+      line: open && may.ask ? lineChatMessagePath('request', agencyRequestPath(row.id), row.dueOn) : null,
       withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
       wrongFiles: files.get(row.id)?.length && may.ask ? `${path}/${row.id}/files/removal` : null,
       mistake: row.deliveredOn && may.ask ? `${path}/${row.id}/delivery/mistake` : null,

@@ -2,10 +2,10 @@ import {can, type Deps} from '#core'
 import {conflict, forbidden, notFound, pluckIds} from '#lib'
 import {filesOfRecord, listFileViewsByRecord} from '#services/files'
 import {listRoutes} from '#services/lists'
-import {type Ctx, field, formGroup, getPageReader, type Routes, withdrawalForm} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, type Routes, withdrawalForm} from '#web'
 import {buildMistakenFileRemovalForm} from '../../wrong-files-form.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {engagementPath, isEngagementOver} from '../engagement/engagement.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {
@@ -27,7 +27,7 @@ type WithRequest = EngagementRow & {entry: DocumentRequestTable}
 
 /** Throws forbidden if the engagement has ended, so that no form is shown, not even to display errors. */
 function requireRunning(engagement: EngagementRow): void {
-  if (isEngagementOver(engagement)) throw forbidden()
+  if (isEngagementClosedOrCancelled(engagement)) throw forbidden()
 }
 
 /** The document requests of an engagement, on the audit unit's side. */
@@ -127,12 +127,12 @@ const mayAsk = (ctx: Ctx, {unitId}: EngagementRow) =>
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const engagement = await loadRequestedEngagement(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   // A peer reviewer may see the working papers, but not the document requests.
   if (!can(reader.ability, 'read', 'DocumentRequest', engagement)) throw notFound()
   const rows = await listDocumentRequests(deps.db, reader.ability, engagement.id)
   const files = await listFileViewsByRecord(deps, documentRequestSubject, pluckIds(rows), reader.t)
-  const ask = mayAsk(ctx, engagement) && !isEngagementOver(engagement)
+  const ask = mayAsk(ctx, engagement) && !isEngagementClosedOrCancelled(engagement)
   const notNotified = engagement.notifiedOn === null
   const may = {ask: ask && !notNotified, notNotified}
   return documentRequestsPage({engagement, rows, files, may}, reader)

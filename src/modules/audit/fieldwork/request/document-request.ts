@@ -31,4 +31,9 @@ export function documentRequestStatus(
   return left < 0 ? {state: 'late', days: -left} : {state: 'due', days: left}
 }
 
-export const requestTones = {due: 'info', late: 'attention', delivered: 'good', withdrawn: 'neutral'} as const
+export const documentRequestStatusTones = {
+  due: 'info',
+  late: 'attention',
+  delivered: 'good',
+  withdrawn: 'neutral',
+} as const

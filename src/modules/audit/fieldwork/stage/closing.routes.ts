@@ -2,7 +2,7 @@
 // closes the engagement.
 import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
-import {listDuplicateRegistryNumberQuestions, originalFields} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, signedOriginalFields} from '#services/documents'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
@@ -63,7 +63,7 @@ const fields = {
   letter: field.asRemovableField(distributionFields.letter),
   sentOn: field.asRemovableField(distributionFields.sentOn),
   way: field.asRemovableField(distributionFields.way),
-  ...originalFields,
+  ...signedOriginalFields,
   verdicts: repeatFieldsPerRecord(verdictFields),
   onDay: field.asRemovableField(field.actDay({label: 'stage.field.verifiedOn'})),
   close: field.checkbox({help: true}),
@@ -199,7 +199,7 @@ async function buildSections(deps: Deps, {engagement, findings, leads}: Loaded, 
   return [
     {
       title: t('stage.section.sending'),
-      fields: Object.keys({...distributionFields, ...originalFields}),
+      fields: Object.keys({...distributionFields, ...signedOriginalFields}),
       links: [
         {label: t('stage.link.report'), href: engagementReportPath(engagement.id)},
         {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},

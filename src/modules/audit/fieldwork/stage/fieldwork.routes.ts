@@ -1,12 +1,12 @@
 // The combined forms that start fieldwork (with the opening meeting) and end it (with the closing meeting and the draft
 // report).
 import type {Deps, Translate} from '#core'
-import {listDuplicateRegistryNumberQuestions, originalFields} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, signedOriginalFields} from '#services/documents'
 import {type Ctx, field, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
 import {engagementFindingsPath, findingPath} from '../../follow-up/finding/finding.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
-import {hasMeeting, listEngagementBlockers} from '../engagement/gates.ts'
+import {hasAuditMeetingOfKind, listEngagementBlockers} from '../engagement/gates.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
 import {
   buildEngagementBlockedRefusal,
@@ -47,7 +47,7 @@ const wrapUpFields = {
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forDraft}),
   onDay: field.actDay({label: 'engagement.form.draftReport.day', ...forDraft}),
   responseDueOn: field.plannedDay({label: 'engagement.form.draftReport.due', ...forDraft}),
-  ...originalFields,
+  ...signedOriginalFields,
 }
 
 export function fieldworkRoutes(router: Routes, deps: Deps): void {
@@ -72,7 +72,8 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
   form('opening', {
     path: `${engagementPath(':id')}/opening`,
     ...common,
-    elsewhere: ({engagement, file}) => (hasMeeting(file, 'opening') ? `${engagementPath(engagement.id)}/start` : null),
+    elsewhere: ({engagement, file}) =>
+      hasAuditMeetingOfKind(file, 'opening') ? `${engagementPath(engagement.id)}/start` : null,
     requireOpen(read) {
       requireEngagementState(read, 'programme-approved')
       assertNotBlocked(read, 'fieldwork')
@@ -100,7 +101,8 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       assertNotBlocked(read, 'draft-report')
     },
     fields: wrapUpFields,
-    adapt: ({file}) => (hasMeeting(file, 'closing') ? {heldOn: null, place: null, attendees: null, minutes: null} : {}),
+    adapt: ({file}) =>
+      hasAuditMeetingOfKind(file, 'closing') ? {heldOn: null, place: null, attendees: null, minutes: null} : {},
     async suggest({engagement}) {
       const opening = (await listAuditMeetings(deps.db, engagement.id)).find(({kind}) => kind === 'opening')
       const days = {
@@ -115,9 +117,12 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     check: ({heldOn, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original}, {file}) => [
       ...validateSignedOriginal(original, issue),
       ...validateNoFutureDates({heldOn, endedOn, onDay}, today()),
-      ...Object.entries({...(!hasMeeting(file, 'closing') && {minutes}), letter, onDay, responseDueOn}).flatMap(
-        ([name, value]) => (issue && value === null ? buildFieldError(name, 'form.required') : []),
-      ),
+      ...Object.entries({
+        ...(!hasAuditMeetingOfKind(file, 'closing') && {minutes}),
+        letter,
+        onDay,
+        responseDueOn,
+      }).flatMap(([name, value]) => (issue && value === null ? buildFieldError(name, 'form.required') : [])),
     ],
     questions: ({engagement: {id}}, {issue, letter, onDay}) =>
       listDuplicateRegistryNumberQuestions(deps.db, issue ? letter : null, onDay, {
@@ -168,7 +173,7 @@ function wrapUpSections({engagement, file}: EngagementWithDetails, t: Translate)
     {title: t('engagement.form.fieldworkEnd.title'), fields: ['endedOn']},
     {
       title: t('engagement.form.draftReport.title'),
-      fields: ['issue', 'letter', 'onDay', 'responseDueOn', ...Object.keys(originalFields)],
+      fields: ['issue', 'letter', 'onDay', 'responseDueOn', ...Object.keys(signedOriginalFields)],
       links: buildDraftDocumentLinks(t, draftReportLetter.name, engagement.id, draftLetterPath(engagement.id)),
     },
   ]

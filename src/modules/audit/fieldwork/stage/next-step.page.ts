@@ -1,12 +1,12 @@
 // Chooses the main button on an engagement's page, which leads to the most useful next step for this user.
 import {can} from '#core'
 import type {Day} from '#thai'
-import type {PageReaderWithActor} from '#web'
+import type {PageViewerContextWithActor} from '#web'
 import {findingPath} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {type EngagementBlocker, engagementPath, isConsulting, nextEngagementState} from '../engagement/engagement.ts'
 import {
-  hasMeeting,
+  hasAuditMeetingOfKind,
   isFindingIncomplete,
   isFindingOpenOrDraft,
   isReportSent,
@@ -50,7 +50,7 @@ export function listRemainingBlockers(
  * it begins with a slash.
  */
 type Step = {name: string; path: string}
-type StepContext = PageReaderWithActor & {leads: boolean; isFree: boolean}
+type StepContext = PageViewerContextWithActor & {leads: boolean; isFree: boolean}
 
 const stepIf = (condition: unknown, name: string, path: string): Step[] => (condition ? [{name, path}] : [])
 
@@ -105,7 +105,7 @@ const stepsByState: Partial<
   notified: programmeSteps,
   'programme-approved': (file, context) => [
     ...programmeSteps(file, context),
-    ...stepIf(context.leads && context.isFree && !hasMeeting(file, 'opening'), 'opening', 'opening'),
+    ...stepIf(context.leads && context.isFree && !hasAuditMeetingOfKind(file, 'opening'), 'opening', 'opening'),
   ],
   fieldwork: fieldworkSteps,
   response: responseSteps,
@@ -121,7 +121,7 @@ const stepsByState: Partial<
 export function suggestNextEngagementStep(
   file: EngagementWithRelatedRecords,
   isFree: boolean,
-  reader: PageReaderWithActor,
+  reader: PageViewerContextWithActor,
 ) {
   const {engagement} = file
   const {ability, today, t} = reader

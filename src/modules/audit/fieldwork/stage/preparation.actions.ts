@@ -1,7 +1,7 @@
 import type {Deps, Tx} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
-import {originalFields} from '#services/documents'
+import {signedOriginalFields} from '#services/documents'
 import {holidayCalendar} from '#services/settings'
 import {field, type Input} from '#web'
 import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
@@ -11,11 +11,11 @@ import {countSpanWorkingDays} from '../../planning/schedule/working-time.ts'
 import {addObjective, planEngagement} from '../engagement/engagement.actions.ts'
 import {engagementPlanFields} from '../engagement/engagement.fields.ts'
 import type {EngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
-import {issueNotice} from '../engagement/step.actions.ts'
+import {issueAuditNotice} from '../engagement/step.actions.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {assignTeamMember, changeTeamLead} from '../team/team.actions.ts'
 import {listTeamMemberships} from '../team/team.store.ts'
-import {isActiveOnOrAfter} from '../team/team.ts'
+import {isMembershipActiveOnOrAfter} from '../team/team.ts'
 import {currentEngagementVersion, type ErrorCollectingActionRunner, runActionsCollectingErrors} from './compose.ts'
 
 const forNotice = {optional: true, neededWhen: 'stage.needed.notice'} as const
@@ -32,7 +32,7 @@ export const preparationFields = {
   notify: field.checkbox({help: true}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forNotice}),
   onDay: field.actDay({label: 'engagement.form.notice.day', ...forNotice}),
-  ...originalFields,
+  ...signedOriginalFields,
 }
 type Preparation = Input<typeof preparationFields>
 
@@ -40,7 +40,7 @@ type Preparation = Input<typeof preparationFields>
 export type TeamWarning = SlotWarning & {officialId: string; value: string}
 
 export const currentAndFutureMembers = ({small}: EngagementWithRelatedRecords, today: string) =>
-  small.member.filter((member) => isActiveOnOrAfter(member, today))
+  small.member.filter((member) => isMembershipActiveOnOrAfter(member, today))
 
 /**
  * Returns whether an auditor is scheduled for this audit on or after `day`. Earlier scheduled days are ignored: if they
@@ -89,7 +89,7 @@ export function prepareEngagement(
       }
       if (!notify || !letter || !onDay) return
       await attempt(async () =>
-        issueNotice(tx, deps, id, {
+        issueAuditNotice(tx, deps, id, {
           onDay,
           letter,
           scan,
@@ -122,7 +122,9 @@ async function formTeam(
       () => 'team',
     )
   }
-  const members = (await listTeamMemberships(tx.db, id)).filter((member) => isActiveOnOrAfter(member, tx.today))
+  const members = (await listTeamMemberships(tx.db, id)).filter((member) =>
+    isMembershipActiveOnOrAfter(member, tx.today),
+  )
   const lead = members.find(({officialId}) => officialId === leadId)
   if (lead?.role === 'member') await changeTeamLead(tx, id, lead.id, lead)
   return [...new Set(members.map(({officialId}) => officialId))].filter(

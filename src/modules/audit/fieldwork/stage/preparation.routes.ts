@@ -2,7 +2,7 @@
 
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
-import {listDuplicateRegistryNumberQuestions, originalFields} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, signedOriginalFields} from '#services/documents'
 import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {validateDateRangeOrder} from '../../planning/auditor/auditor.fields.ts'
@@ -166,7 +166,7 @@ function buildSections({engagement, file: {small}, members, plannedMonths, planY
     },
     {
       title: t('stage.section.notice'),
-      fields: ['notify', 'letter', 'onDay', ...Object.keys(originalFields)],
+      fields: ['notify', 'letter', 'onDay', ...Object.keys(signedOriginalFields)],
       links: buildDraftDocumentLinks(
         t,
         auditNoticeLetter.name,

@@ -1,7 +1,7 @@
 // The combined form for the conclusions, the replies to the agency's objections, the report with its orders, and its
 // submission.
 import type {Deps, Translate, Tx} from '#core'
-import {buildProposalForm} from '#services/approvals'
+import {buildSubmitForApprovalForm} from '#services/approvals'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
@@ -49,7 +49,7 @@ const draftFields = {
   what: field.prose(4000, {label: 'stage.field.order', help: 'stage.help.order', optional: true}),
   byWhen: reportOrderFields.byWhen,
 }
-const proposal = buildProposalForm(engagementReportApproval.routes, 'audit.propose', {
+const proposal = buildSubmitForApprovalForm(engagementReportApproval.routes, 'audit.propose', {
   help: 'audit.propose.noteHelp',
   rows: 2,
 })

@@ -6,9 +6,9 @@ import {commonPaperRecordFields, createSignerSuggestions, requiredScansField} fr
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {
+  findVisibleAuditNotice,
   hasAgencyHeadAccount,
   listAgencyEngagementFindings,
-  visibleNotice,
 } from '../../follow-up/auditee/notice.store.ts'
 import {
   agencyAuditsPath,
@@ -70,7 +70,7 @@ async function loadForAgency({params: {id = ''}, state}: Ctx, {db, clock}: Deps)
   const {ability} = state.caller
   if (!idPattern.test(id)) throw notFound()
   const own = await listAgencyEngagementFindings(db, ability, id)
-  if (own.length === 0 && !(await visibleNotice(db, ability, id))) throw notFound()
+  if (own.length === 0 && !(await findVisibleAuditNotice(db, ability, id))) throw notFound()
   const findings: FindingWithResponse[] = []
   for (const finding of await listEngagementFindings(db, id))
     if (own.some((each) => each.id === finding.id && needsAgencyResponse(each)))

@@ -4,21 +4,21 @@ import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, pluckIds} from '#lib'
 import {buildDraftLinksNotice, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
-import {type Ctx, type Fields, field, formGroup, type Routes, rowField, type ShownForm, translatorFor} from '#web'
+import {type Ctx, type Fields, type FormViewContext, field, formGroup, type Routes, rowField, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import type {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
 import type {EngagementState} from '../engagement/tables.ts'
 import {
   assertOnTeam,
-  crumbsToEngagement,
   type EngagementWithDetails,
   loadEngagementWithDetails,
+  programmeEngagementCrumbs,
 } from '../programme/programme-loaders.ts'
 
 export const createEngagementStageForms = (router: Routes, deps: Deps) =>
   formGroup<EngagementWithDetails>(router, deps, {
     messages: 'stage',
-    above: ({engagement}, t) => crumbsToEngagement(engagement, t),
+    above: ({engagement}, t) => programmeEngagementCrumbs(engagement, t),
   })
 
 export async function loadEngagementForStageForm(ctx: Ctx, deps: Deps, action: 'lead' | 'work') {
@@ -116,7 +116,7 @@ export const sectionedFormView = <R>(
   sectionsOf: (record: R, t: Translate) => StageFormSection[] | Promise<StageFormSection[]>,
 ) => ({
   view: 'audit/engagement/stage',
-  async model(record: R, shown: ShownForm, ctx: Ctx) {
+  async model(record: R, shown: FormViewContext, ctx: Ctx) {
     const page = await shown.page()
     const fieldsOf = (key: string) =>
       page.form.list.filter(({name}) => name === key || name.endsWith(rowField('', key)))

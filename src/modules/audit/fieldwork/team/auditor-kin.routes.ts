@@ -7,7 +7,7 @@ import {
   createChildEntryLoader,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   type PageViewerContext,
   pageHead,
@@ -125,5 +125,5 @@ async function loadKin(ctx: Ctx, deps: Deps) {
   const {caller} = ctx.state
   if (caller.actor.officialId !== row.id)
     await recordReadAccess(deps, caller, (tx) => logAuditorRelativesViewed(tx, row.id))
-  return kinPage(row, await listAuditorRelatives(deps.db, row.id), getPageReader(ctx, deps))
+  return kinPage(row, await listAuditorRelatives(deps.db, row.id), getPageViewerContext(ctx, deps))
 }

@@ -7,7 +7,7 @@ import {addDays} from '#thai'
 import {type SlotPlacement, splitSlotPeriod} from '../../planning/schedule/slot.ts'
 import type {DateSpan} from '../../planning/schedule/working-time.ts'
 
-export const loadAuditorsLastDays = (db: Reader, rows: readonly {officialId: string}[]) =>
+export const loadAuditorServiceEndLookup = (db: Reader, rows: readonly {officialId: string}[]) =>
   loadLastServiceDayLookup(
     db,
     rows.map(({officialId}) => officialId),
@@ -20,7 +20,7 @@ export async function trimSlotsAtDeparture<S extends SlotPlacement>(
   slots: readonly S[],
   known?: LastServiceDayLookup,
 ): Promise<S[]> {
-  const lastDayOf = known ?? (await loadAuditorsLastDays(db, slots))
+  const lastDayOf = known ?? (await loadAuditorServiceEndLookup(db, slots))
   const staffed: S[] = []
   for (const slot of slots) {
     const lastDay = lastDayOf(slot.officialId, unitId)

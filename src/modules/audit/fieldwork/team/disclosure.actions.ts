@@ -1,5 +1,5 @@
 // The chief auditor drafts the disclosure of an impairment, signs it, and then records the signed memorandum.
-import {assertUnchanged, type Deps, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
@@ -41,7 +41,7 @@ async function saveDisclosure(
   const {id: engagementId, unitId} = engagement
   const {officialId, kind, reference, what, row} = impairment
   if (row) {
-    assertUnchanged(row, version)
+    assertVersionUnchanged(row, version)
     await impairments.change(tx, row, input, event, {unitId})
     return row.id
   }

@@ -3,11 +3,11 @@ import {can, type Reader, rowById} from '#core'
 import {notFound} from '#lib'
 import {formatOfficePosition, linesToBlocks, loadOfficeNames} from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, findLastEditionNumber} from '#services/documents'
-import {withAgencyNameOn} from '../../agency.store.ts'
+import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {buildMemoToGovernor} from '../../memorandum.ts'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
-import {formatAuditWorkPhrase, isEngagementOver} from '../engagement/engagement.ts'
+import {formatAuditWorkPhrase, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {teamPath} from './team.ts'
 
 export const disclosurePrintPath = (engagementId: string, id: string): string =>
@@ -36,7 +36,7 @@ export const disclosureMemo: DocumentTemplate = {
     if (!read) return null
     const {row} = read
     const day = row.disclosedOn ?? deps.clock.today()
-    const engagement = await withAgencyNameOn(db, read.engagement, day)
+    const engagement = await withAgencyNameAsOf(db, read.engagement, day)
     const {unitId} = engagement
     const signerName = (await loadAuditorNames(db, [row.officialId], day)).get(row.officialId) ?? ''
     const body = buildBodyFromStandardWording({
@@ -67,7 +67,7 @@ export const disclosureMemo: DocumentTemplate = {
       record: {subject: 'Impairment', subjectId: id, unitId},
       href: disclosurePrintPath(engagement.id, id),
       stage:
-        isEngagementOver(engagement) || (await findLastEditionNumber(db, disclosureMemo.name, id)) > 0
+        isEngagementClosedOrCancelled(engagement) || (await findLastEditionNumber(db, disclosureMemo.name, id)) > 0
           ? 'frozen'
           : 'draft',
     }

@@ -4,14 +4,14 @@ import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
 import {listTeamMembersFromDate} from '../../planning/schedule/slot.store.ts'
 import type {DateSpan} from '../../planning/schedule/working-time.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
-import {loadAuditorsLastDays} from './departure.store.ts'
+import {loadAuditorServiceEndLookup} from './departure.store.ts'
 import {engagementMembers} from './team.store.ts'
 
 /**
  * Adds an auditor who works on an engagement to its team, from today or from an earlier date of work. The auditor
  * becomes the lead if the team has none.
  */
-export async function joinTeam(
+export async function addWorkingAuditorToTeam(
   tx: Tx,
   engagement: EngagementTable,
   officialId: string,
@@ -52,7 +52,7 @@ export async function endDepartedMemberships(
   memberships?: EngagementMemberTable[],
 ) {
   const team = memberships ?? (await listTeamMembersFromDate(tx.db, id, day)).filter(({role}) => role === 'lead')
-  const lastDayOf = await loadAuditorsLastDays(tx.db, team)
+  const lastDayOf = await loadAuditorServiceEndLookup(tx.db, team)
   const reason = translator('th')('auditHandover.leftUnit')
   for (const member of team) {
     const toDay = lastDayOf(member.officialId, unitId)

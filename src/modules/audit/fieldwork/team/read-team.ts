@@ -4,7 +4,7 @@ import {findConflictedPeople} from '#services/interests'
 import type {Day} from '#thai'
 import {type AuditorRow, visibleAuditors} from '../../planning/auditor/auditor.store.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
-import {isEngagementOver} from '../engagement/engagement.ts'
+import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {type EngagementWithRelatedRecords, readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {listImpairments} from './impairment.store.ts'
 import type {Impairment} from './impairment.ts'
@@ -54,7 +54,7 @@ export const findAuditorsWithPossibleConflict = async (
   engagement: EngagementRow,
   auditors: readonly AuditorRow[],
 ) =>
-  isEngagementOver(engagement)
+  isEngagementClosedOrCancelled(engagement)
     ? new Set<string>()
     : findConflictedPeople(
         deps,

@@ -1,10 +1,10 @@
 // Actions on an engagement's team: adding and removing members, changing the lead, appointing peer reviewers, and
 // declaring impairments.
 
-import {type Actor, assertUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
+import {type Actor, assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {assertOfficialRemainsInUnit} from '#modules/personnel'
-import {endRecordScopedGrants, findOpenAccountId, grantRoleOverRecord} from '#services/accounts'
+import {endRecordScopedGrants, findOpenAccountId, grantRecordScopedRole} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
 import {loadAuditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
@@ -18,14 +18,14 @@ import {endDepartedMemberships} from './join-team.ts'
 import type {NewPeerReviewerInput, NewTeamMember} from './team.fields.ts'
 import {
   engagementMembers,
-  engagementPeers,
+  engagementPeerReviewers,
   hasSignedOff,
-  listEngagementPeers,
+  listEngagementPeerReviewers,
   listTeamMemberships,
+  loadAccountWithOfficial,
   mapPreparersToOfficials,
-  officialOfAccount,
 } from './team.store.ts'
-import {isActiveOnOrAfter, isMembershipActiveOn, type memberRoles, membershipsOverlap} from './team.ts'
+import {isMembershipActiveOn, isMembershipActiveOnOrAfter, type memberRoles, membershipsOverlap} from './team.ts'
 
 type MemberRole = (typeof memberRoles)[number]
 
@@ -38,7 +38,9 @@ export async function assignTeamMember(tx: Tx, id: string, input: NewTeamMember)
   const row = await lockOpenEngagement(tx, id, 'lead', null)
   const {auditor, problems} = await loadCandidate(tx, row, input.officialId, input.fromDay)
   if (input.role === 'lead') await endDepartedMemberships(tx, row, input.fromDay)
-  const team = (await listTeamMemberships(tx.db, id)).filter((member) => isActiveOnOrAfter(member, input.fromDay))
+  const team = (await listTeamMemberships(tx.db, id)).filter((member) =>
+    isMembershipActiveOnOrAfter(member, input.fromDay),
+  )
   if (team.some(({officialId}) => officialId === auditor.id))
     problems.push({field: 'officialId', message: {key: 'team.problem.memberAlready'}})
   if (input.role === 'lead' && team.some(({role}) => role === 'lead'))
@@ -80,7 +82,7 @@ export async function ensureTeamMember(
   if (problems.length > 0) throw invalid(problems)
   const place = async () =>
     (await listTeamMemberships(tx.db, id)).findLast(
-      (it) => it.officialId === officialId && isActiveOnOrAfter(it, fromDay),
+      (it) => it.officialId === officialId && isMembershipActiveOnOrAfter(it, fromDay),
     )
   if (!(await place())) await assignTeamMember(tx, id, {officialId, role: 'member', fromDay})
   return orNotFound(await place())
@@ -100,7 +102,7 @@ export async function changeTeamLead(
   await loadCandidate(tx, row, chosen.officialId, day)
   await endDepartedMemberships(tx, row, day)
   const leads = (await listTeamMemberships(tx.db, id)).filter(
-    (member) => member.role === 'lead' && isActiveOnOrAfter(member, day),
+    (member) => member.role === 'lead' && isMembershipActiveOnOrAfter(member, day),
   )
   for (const lead of leads) await changeMemberRole(tx, lead, 'member', day)
   await changeMemberRole(tx, chosen, 'lead', day)
@@ -194,19 +196,19 @@ const role = 'peer-reviewer'
 export async function appointPeerReviewer(tx: Tx, id: string, input: NewPeerReviewerInput): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', null)
   const accountId = await findOpenAccountId(tx.db, input.accountName.toLowerCase())
-  const account = accountId === null ? undefined : await officialOfAccount(tx.db, accountId)
+  const account = accountId === null ? undefined : await loadAccountWithOfficial(tx.db, accountId)
   if (!accountId || !account) throw invalidField('accountName', 'team.problem.noAccount')
   const isOurs = account.unitId !== null && [row.unitId, row.agencyId].includes(account.unitId)
   if (isOurs || accountId === tx.actor.accountId) throw invalidField('accountName', 'team.problem.notOutside')
   if (input.toDay !== null && input.toDay < tx.today) throw invalidField('toDay', 'team.problem.overAlready')
-  const there = (await listEngagementPeers(tx.db, id)).filter((each) => each.accountId === accountId)
+  const there = (await listEngagementPeerReviewers(tx.db, id)).filter((each) => each.accountId === accountId)
   if (there.some((peer) => peer.reason === null && membershipsOverlap(peer, input)))
     throw invalidField('accountName', 'team.problem.peerAlready')
   const {office, fromDay, toDay} = input
   const grant = {role, scopeKind: 'engagement', scopeId: id, fromDay, toDay, reason: office} as const
-  await grantRoleOverRecord(tx, accountId, grant, row.unitId)
+  await grantRecordScopedRole(tx, accountId, grant, row.unitId)
   const peer = {engagementId: id, accountId, name: account.name, office, fromDay, toDay}
-  await engagementPeers.add(tx, peer, 'peer-named', {unitId: row.unitId})
+  await engagementPeerReviewers.add(tx, peer, 'peer-named', {unitId: row.unitId})
 }
 
 /**
@@ -221,8 +223,8 @@ export async function endPeerReview(
 ): Promise<void> {
   const row = orNotFound(await findVisibleEngagement(tx.db, tx.ability, id))
   tx.require('lead', 'Engagement', row)
-  const peer = await engagementPeers.locked(tx, peerId, version, {engagementId: id})
-  if (peer.reason !== null || !isActiveOnOrAfter(peer, tx.today)) throw conflict('refusal.changed')
+  const peer = await engagementPeerReviewers.locked(tx, peerId, version, {engagementId: id})
+  if (peer.reason !== null || !isMembershipActiveOnOrAfter(peer, tx.today)) throw conflict('refusal.changed')
   await endRecordScopedGrants(
     tx,
     peer.accountId,
@@ -230,21 +232,21 @@ export async function endPeerReview(
     {unitId: row.unitId, reason},
   )
   const toDay = peer.fromDay > tx.today ? peer.fromDay : tx.today
-  await engagementPeers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
+  await engagementPeerReviewers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
 }
 
 /**
  * Removes a peer reviewer who was appointed by mistake.
  * @throws Refusal conflict: the peer has already signed a review
  */
-export const peerReviewerWithdrawal = engagementPeers.withdrawal({
+export const peerReviewerWithdrawal = engagementPeerReviewers.withdrawal({
   parent: (tx, id) => engagements.lockForUpdate(tx, id, 'lead', null),
   async apply(tx, peer, {reason}: ReasonOnlyInput, {parent}) {
     const {id, unitId} = parent
     if (await hasSignedOff(tx.db, id, peer.accountId)) throw conflict('team.problem.peerSigned')
-    if (peer.reason === null && isActiveOnOrAfter(peer, tx.today))
+    if (peer.reason === null && isMembershipActiveOnOrAfter(peer, tx.today))
       await endRecordScopedGrants(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
-    await engagementPeers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
+    await engagementPeerReviewers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
   },
 })
 
@@ -265,7 +267,7 @@ export async function findPendingIndependenceAffirmation(
   today: Day,
 ): Promise<EngagementMemberTable | null> {
   const own = (await listTeamMemberships(db, engagement.id)).filter((each) => each.officialId === officialId)
-  const member = own.find((each) => isActiveOnOrAfter(each, today))
+  const member = own.find((each) => isMembershipActiveOnOrAfter(each, today))
   if (!member || own.some(({affirmedOn}) => affirmedOn !== null)) return null
   const impairments = await listImpairments(db, engagement, [member.officialId], today)
   return impairments.some(({bars, disclosed}) => bars || disclosed) ? null : member
@@ -313,7 +315,7 @@ export async function endImpairment(
   const row = await lockOpenEngagement(tx, id, 'work', null)
   const impairment = await impairments.locked(tx, impairmentId, null, {engagementId: id, kind: 'declared'})
   tx.require('declare', 'Impairment', {officialId: impairment.officialId, unitId: row.unitId})
-  assertUnchanged(impairment, version)
+  assertVersionUnchanged(impairment, version)
   if (impairment.endedOn !== null) throw conflict('refusal.changed')
   if (endedOn < impairment.declaredOn) throw invalidField('endedOn', 'team.problem.endsBeforeDeclared')
   const more = {unitId: row.unitId, reason: endReason}

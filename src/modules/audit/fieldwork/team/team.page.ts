@@ -3,13 +3,13 @@ import {formatDay, fullName} from '#thai'
 import {confirmButton, type PageViewerContext, pageHead} from '#web'
 import {auditorPath} from '../../planning/auditor/auditor.ts'
 import {engagementBadge, formatEngagementNumber} from '../engagement/engagement.page.ts'
-import {engagementPath, engagementsPath, isEngagementOver} from '../engagement/engagement.ts'
+import {engagementPath, engagementsPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {EngagementDetailRow} from '../engagement/engagement-file.store.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
 import {type ImpairmentRowContext, impairmentRows, possibleConflictRow} from './impairment.page.ts'
 import type {Impairment} from './impairment.ts'
 import {countMemberUnfinishedWork, type TeamPageData, type UnfinishedWorkCounts} from './read-team.ts'
-import {isActiveOnOrAfter, isMembershipActiveOn, teamPath} from './team.ts'
+import {isMembershipActiveOn, isMembershipActiveOnOrAfter, teamPath} from './team.ts'
 
 /**
  * Builds the page of an engagement's audit team. It shows the members, any threats to their independence (impairments),
@@ -24,7 +24,7 @@ export function teamPage(
   const {engagement, file, auditors, impairments} = read
   const {ability, t} = reader
   const path = teamPath(engagement.id)
-  const open = !isEngagementOver(engagement)
+  const open = !isEngagementClosedOrCancelled(engagement)
   const heads = can(ability, 'lead', 'Engagement', engagement)
   const leads = open && heads
   const declares = open && can(ability, 'declare', 'Impairment', {officialId: ownId, unitId: engagement.unitId})
@@ -92,9 +92,10 @@ function buildBarredNotices({file, impairments}: TeamPageData, {today, t}: PageV
 function buildMemberRows(read: TeamPageData, leads: boolean, {lang, today, t}: PageViewerContext) {
   const {member} = read.file.small
   const path = teamPath(read.engagement.id)
-  const rank = (each: EngagementDetailRow) => (isNow(each, today) ? 0 : isActiveOnOrAfter(each, today) ? 1 : 2)
+  const rank = (each: EngagementDetailRow) =>
+    isNow(each, today) ? 0 : isMembershipActiveOnOrAfter(each, today) ? 1 : 2
   const sorted = [...member].sort((a, b) => rank(a) - rank(b) || Number(b.more === 'lead') - Number(a.more === 'lead'))
-  const stays = new Set(member.filter((each) => isActiveOnOrAfter(each, today)).map(({who}) => who))
+  const stays = new Set(member.filter((each) => isMembershipActiveOnOrAfter(each, today)).map(({who}) => who))
   return sorted.map((each) => {
     const at = rank(each)
     const {id, who, whoName, more, words: text, fromDay, toDay, version} = each
@@ -140,7 +141,8 @@ export const describeUnfinishedWork = (left: UnfinishedWorkCounts, t: Translate)
 
 function peerRow(peer: EngagementDetailRow, path: string | null, {today, t}: PageViewerContext) {
   const {id, whoName, words: text, more: reason, fromDay, toDay} = peer
-  const at = reason !== null ? 'over' : isNow(peer, today) ? 'on' : isActiveOnOrAfter(peer, today) ? 'toCome' : 'over'
+  const at =
+    reason !== null ? 'over' : isNow(peer, today) ? 'on' : isMembershipActiveOnOrAfter(peer, today) ? 'toCome' : 'over'
   return {
     name: whoName ?? '',
     office: text ?? '',

@@ -4,8 +4,8 @@ import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personne
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showIssuedDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {fullName} from '#thai'
 import {
@@ -15,7 +15,7 @@ import {
   createChildEntryLoader,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type Routes,
   show,
   withdrawalForm,
@@ -35,7 +35,7 @@ import {countMemberUnfinishedWork, findAuditorsWithPossibleConflict, readTeam} f
 import * as act from './team.actions.ts'
 import {disclosureFields, peerReviewerFields, teamMemberFields} from './team.fields.ts'
 import {describeUnfinishedWork, teamPage} from './team.page.ts'
-import {listEngagementPeers, listTeamMemberships} from './team.store.ts'
+import {listEngagementPeerReviewers, listTeamMemberships} from './team.store.ts'
 import {teamPath} from './team.ts'
 
 const teamRoute = `${engagementsPath}/:id/team`
@@ -169,7 +169,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
   form('disclosure', {
     path: `${teamRoute}/impairments/:impairment/disclosure`,
     load: (ctx: Ctx) => loadOwnImpairment(ctx, deps),
-    fields: {...disclosureFields, ...originalFields},
+    fields: {...disclosureFields, ...signedOriginalFields},
     values: ({impairment}) => ({safeguard: impairment.row?.safeguard, disclosedOn: clock.today()}),
     version: ({impairment}) => impairment.row?.version ?? 0,
     page: ({id, impairment: {message, row, disclosed}}, t) => ({
@@ -199,7 +199,7 @@ export function teamRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input) => act.appointPeerReviewer(tx, id, input),
     flash: 'team.said.peerNamed',
   })
-  const loadPeer = createChildEntryLoader(deps, load, listEngagementPeers, 'peer')
+  const loadPeer = createChildEntryLoader(deps, load, listEngagementPeerReviewers, 'peer')
   form('peerEnd', {
     path: `${teamRoute}/peers/:peer/end`,
     load: loadPeer,
@@ -263,7 +263,7 @@ export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: Engagemen
 
 async function showTeam(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await loadRequestedEngagement(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const data = await readTeam(deps.db, reader.ability, engagement, reader.today)
   const ownId = ctx.state.caller.actor.officialId
   const leads = can(reader.ability, 'lead', 'Engagement', engagement)

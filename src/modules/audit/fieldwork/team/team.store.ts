@@ -1,7 +1,7 @@
 // The team of an engagement, and its reviewers from outside.
 import {type Reader, withEvents} from '#core'
 import type {Day} from '#thai'
-import type {EngagementMemberTable, EngagementPeerTable} from '../engagement/tables.ts'
+import type {EngagementMemberTable, EngagementPeerReviewerTable} from '../engagement/tables.ts'
 
 export const engagementMembers = withEvents('engagementMember', {
   subject: 'Engagement',
@@ -12,7 +12,7 @@ export const engagementMembers = withEvents('engagementMember', {
   unlogged: ['officialId', 'reason'],
 })
 
-export const engagementPeers = withEvents('engagementPeer', {
+export const engagementPeerReviewers = withEvents('engagementPeer', {
   subject: 'Engagement',
   of: 'engagementId',
   event: 'audit.engagement',
@@ -45,11 +45,11 @@ export async function isTeamMember(
 export const listTeamMemberships = (db: Reader, engagementId: string): Promise<EngagementMemberTable[]> =>
   db.selectFrom('engagementMember').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
-export const listEngagementPeers = (db: Reader, engagementId: string): Promise<EngagementPeerTable[]> =>
+export const listEngagementPeerReviewers = (db: Reader, engagementId: string): Promise<EngagementPeerReviewerTable[]> =>
   db.selectFrom('engagementPeer').selectAll().where('engagementId', '=', engagementId).orderBy('id').execute()
 
 /** Loads an account's name, its linked official and that official's unit. The ids are null if no official is linked. */
-export const officialOfAccount = (db: Reader, accountId: string) =>
+export const loadAccountWithOfficial = (db: Reader, accountId: string) =>
   db
     .selectFrom('account')
     .leftJoin('official', 'official.id', 'account.officialId')

@@ -26,10 +26,11 @@ export const isMembershipActiveOn = ({fromDay, toDay}: Dated, day: Day): boolean
   fromDay <= day && (toDay === null || day <= toDay)
 
 /** Whether a membership is still running on `day` or starts later. */
-export const isActiveOnOrAfter = ({toDay}: Pick<Dated, 'toDay'>, day: Day): boolean => toDay === null || day <= toDay
+export const isMembershipActiveOnOrAfter = ({toDay}: Pick<Dated, 'toDay'>, day: Day): boolean =>
+  toDay === null || day <= toDay
 
 /** Whether two periods overlap. */
 export const membershipsOverlap = (a: Dated, b: Dated): boolean =>
-  isActiveOnOrAfter(a, b.fromDay) && isActiveOnOrAfter(b, a.fromDay)
+  isMembershipActiveOnOrAfter(a, b.fromDay) && isMembershipActiveOnOrAfter(b, a.fromDay)
 
 export const memberRoles = ['lead', 'member'] as const

@@ -6,11 +6,11 @@ import {buildBodyFromStandardWording} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {buildTortTotalsSection, findingDebtBlocks} from '../finding/finding.paper.ts'
-import {describeBalances} from '../finding/opening-balance.ts'
+import {describeFindingPeriodBalances} from '../finding/opening-balance.ts'
 import {
   type AnnualAuditFigures,
   annualReportApprovalKey,
-  countReportsDue,
+  countSubmittedOrOverdueReports,
   formatAuditOutcomes,
   type LabelledCount,
   requiredAnnualReportParts,
@@ -59,7 +59,7 @@ export const annualReportBody = (row: AnnualAuditReportTable, figures: AnnualAud
 const resultBlocks = (figures: AnnualAuditFigures): DocumentBlock[] => [
   ...(figures.gap ? linesToBlocks(t('engagement.gap')) : []),
   {kind: 'facts', rows: workRows(figures)},
-  ...describeBalances(figures.balances, t).flatMap((sentence) => linesToBlocks(sentence)),
+  ...describeFindingPeriodBalances(figures.balances, t).flatMap((sentence) => linesToBlocks(sentence)),
   ...auditBlocks(figures),
   ...countTableBlocks('ข้อตรวจพบตามระดับความสำคัญ', figures.bySeverity),
   ...countTableBlocks('ข้อตรวจพบตามหน่วยรับตรวจ', figures.byAgency),
@@ -97,7 +97,10 @@ const workRows = (figures: AnnualAuditFigures) => [
   {label: 'รายงานแล้ว', value: `${figures.reported} เรื่อง`},
   {label: 'เสร็จสิ้นแล้ว', value: `${figures.closed} เรื่อง`},
   {label: 'เวลาที่ใช้', value: formatRecordedSum(figures.minutes, (minutes) => `${hours(minutes)} ชั่วโมง`)},
-  {label: 'รายงานภายในสองเดือนหลังปฏิบัติงานเสร็จ', value: `${figures.inTime} จาก ${countReportsDue(figures)} ฉบับ`},
+  {
+    label: 'รายงานภายในสองเดือนหลังปฏิบัติงานเสร็จ',
+    value: `${figures.inTime} จาก ${countSubmittedOrOverdueReports(figures)} ฉบับ`,
+  },
   ...(figures.ordered
     ? [{label: t('annualReport.fact.orderedInTime'), value: `${figures.orderedInTime} จาก ${figures.ordered} ฉบับ`}]
     : []),

@@ -1,16 +1,16 @@
-import {assertUnchanged, type Deps, insertOrRefuse, type Tx} from '#core'
+import {assertVersionUnchanged, type Deps, insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict, invalidField} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   listRecordDecisions,
-  resolveProposalDate,
+  resolveSubmissionDate,
   submitForApproval,
 } from '#services/approvals'
 import {fiscalYearOf} from '#thai'
-import {applyOfficeWording} from '../../memorandum.ts'
+import {applyOfficeTemplateEdits} from '../../memorandum.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import type {AnnualReportText} from './annual-report.fields.ts'
+import type {AnnualReportTextInput} from './annual-report.fields.ts'
 import {annualReports} from './annual-report.store.ts'
 import {annualReportApprovalKey, isAnnualReportFromPaper, missingAnnualReportParts} from './annual-report.ts'
 import {annualReportBody} from './annual-report-document.ts'
@@ -20,11 +20,11 @@ import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
  * Creates the draft annual report for a fiscal year.
  * @throws Refusal invalid at `year`: the year already has a report, or has not begun
  */
-export async function beginAnnualReport(tx: Tx, unitId: string, year: number): Promise<string> {
+export async function createDraftAnnualReport(tx: Tx, unitId: string, year: number): Promise<string> {
   tx.require('draft', 'AnnualAuditReport', {unitId})
   if (year > fiscalYearOf(tx.today)) throw invalidField('year', 'annualReport.problem.notBegun')
   const add = () => annualReports.add(tx, 'draft', {unitId, fiscalYear: year, state: 'draft'}, 'drafted')
-  return insertOrRefuse({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
+  return insertOrRejectDuplicate({execute: add}, () => invalidField('year', 'annualReport.problem.there', {year}))
 }
 
 /**
@@ -37,9 +37,13 @@ async function lockDraftReport(tx: Tx, id: string, action: 'draft' | 'propose'):
   return row
 }
 
-export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}: AnnualReportText): Promise<void> {
+export async function saveAnnualReportText(
+  tx: Tx,
+  id: string,
+  {version, ...input}: AnnualReportTextInput,
+): Promise<void> {
   const row = await lockDraftReport(tx, id, 'draft')
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   await annualReports.change(tx, row, input, 'edited')
 }
 
@@ -47,7 +51,12 @@ export async function writeAnnualReport(tx: Tx, id: string, {version, ...input}:
  * Sends the report to the governor, with its present figures.
  * @throws Refusal conflict: a part required by law is missing
  */
-export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+export async function proposeAnnualReport(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ApprovalSubmissionInput,
+): Promise<string> {
   const row = await lockDraftReport(tx, id, 'propose')
   if (missingAnnualReportParts(row).length > 0) throw conflict('annualReport.problem.incomplete')
   const figures = await calculateAnnualAuditFigures(
@@ -55,12 +64,12 @@ export async function proposeAnnualReport(tx: Tx, deps: Deps, id: string, input:
     tx.db,
     row.unitId,
     row.fiscalYear,
-    resolveProposalDate(tx, input),
+    resolveSubmissionDate(tx, input),
   )
   await annualReports.update(tx, row, {
     state: 'proposed',
     figures: JSON.stringify(figures),
-    document: JSON.stringify(await applyOfficeWording(tx.db, annualReportBody(row, figures), id)),
+    document: JSON.stringify(await applyOfficeTemplateEdits(tx.db, annualReportBody(row, figures), id)),
   })
   const decisionId = await submitForApproval(tx, deps, {matter: annualReportApprovalKey, subjectId: id, ...input})
   annualReports.tell(tx, row, 'proposed', {after: {decisionId}})

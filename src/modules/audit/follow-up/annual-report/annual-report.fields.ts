@@ -12,4 +12,4 @@ export const annualReportTextFields = {
   financialControl: part('financialControl'),
   lawsuits: part('lawsuits'),
 }
-export type AnnualReportText = VersionedInput<typeof annualReportTextFields>
+export type AnnualReportTextInput = VersionedInput<typeof annualReportTextFields>

@@ -9,14 +9,14 @@ import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import {describeDebtStatus, formatTortTotals} from '../finding/balance.ts'
-import {describeBalances} from '../finding/opening-balance.ts'
+import {describeFindingPeriodBalances} from '../finding/opening-balance.ts'
 import {visibleAnnualReports} from './annual-report.store.ts'
 import {
   type AnnualAuditFigures,
   annualReportPath,
   annualReportsPath,
   annualReportTextParts,
-  countReportsDue,
+  countSubmittedOrOverdueReports,
   formatAuditOutcomes,
   isFirstDraft,
   type LabelledCount,
@@ -124,7 +124,10 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
       fact(t('annualReport.fact.reported'), String(figures.reported)),
       fact(t('annualReport.fact.closed'), String(figures.closed)),
       fact(t('annualReport.fact.hours'), hours(figures.minutes)),
-      fact(t('annualReport.fact.inTime'), t('annualReport.of', {count: figures.inTime, of: countReportsDue(figures)})),
+      fact(
+        t('annualReport.fact.inTime'),
+        t('annualReport.of', {count: figures.inTime, of: countSubmittedOrOverdueReports(figures)}),
+      ),
       ...(figures.ordered
         ? [
             fact(
@@ -137,7 +140,7 @@ export function annualReportPage(read: AnnualReportPageData, figures: AnnualAudi
       ...(figures.unitStatus ?? []).map(({title, text}) => fact(title, text)),
       fact(t('annualReport.fact.open'), String(figures.open)),
     ],
-    balances: describeBalances(figures.balances, t),
+    balances: describeFindingPeriodBalances(figures.balances, t),
     audits: formatAuditOutcomes(figures, t),
     unreturned: (figures.unreturned ?? []).map((each) =>
       fact(`${each.title} (${each.label})`, `${formatBaht(each.amount)} ${t('form.moneyUnit')}`, {

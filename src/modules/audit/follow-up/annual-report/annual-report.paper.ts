@@ -14,7 +14,7 @@ import {annualReportApprovalKey, annualReportPath, isAnnualReportFromPaper, read
 import {annualReportBody} from './annual-report-document.ts'
 import {calculateAnnualAuditFigures} from './annual-report-figures.store.ts'
 
-export const annualReportSheet = defineAuditMemorandum({
+export const annualReportMemoTemplate = defineAuditMemorandum({
   matter: annualReportApprovalKey,
   subject: 'AnnualAuditReport',
   back: annualReportPath,
@@ -53,7 +53,7 @@ export const annualReportApproval: ApprovalKind = {
       if (!(added in frozen)) delete now[added]
     return diffDocumentLines(annualReportBody(row, frozen).document, annualReportBody(row, now).document)
   },
-  printed: annualReportSheet,
+  printed: annualReportMemoTemplate,
   async earliestDay(db, id) {
     const figures = (await annualReportById(db, id))?.figures
     return figures ? readAnnualFigures(figures).asOf : undefined

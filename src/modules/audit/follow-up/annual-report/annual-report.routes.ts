@@ -8,10 +8,10 @@ import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
   correctionReason,
+  createRecordByIdLoader,
   field,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   loadRecordPanels,
   parseQueryParams,
   type Routes,
@@ -19,13 +19,18 @@ import {
   translatorFor,
 } from '#web'
 import {recordAnnualReportFromPaper} from '../../from-paper/annual-report.actions.ts'
-import {notedOnPaperFields} from '../../from-paper/approval.fields.ts'
+import {reportAcknowledgedOnPaperFields} from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {buildAuditApprovalRequestForm, listApprovalRequestSummaries} from '../../paper-refs.ts'
 import {plannableYearSchema} from '../../planning/universe/auditable.ts'
 import {buildNotesForSigner, loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {AnnualAuditReportTable} from '../../tables.ts'
-import {beginAnnualReport, proposeAnnualReport, reviseAnnualReport, writeAnnualReport} from './annual-report.actions.ts'
+import {
+  createDraftAnnualReport,
+  proposeAnnualReport,
+  reviseAnnualReport,
+  saveAnnualReportText,
+} from './annual-report.actions.ts'
 import {annualReportTextFields} from './annual-report.fields.ts'
 import {
   annualReportCrumbs,
@@ -34,7 +39,7 @@ import {
   buildAnnualReportPageShell,
   formatAnnualReportName,
 } from './annual-report.page.ts'
-import {annualReportApproval, annualReportSheet} from './annual-report.paper.ts'
+import {annualReportApproval, annualReportMemoTemplate} from './annual-report.paper.ts'
 import {annualReports, visibleAnnualReports} from './annual-report.store.ts'
 import {
   annualReportPath,
@@ -67,7 +72,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
       const years = [now, now - 1, now - 2, now - 3].filter((year) => !reports.some((row) => row.fiscalYear === year))
       return {year: {options: years.map((year) => ({value: String(year), label: t('audit.year', {year})}))}}
     },
-    run: (tx, unitId, {year}) => beginAnnualReport(tx, unitId, year),
+    run: (tx, unitId, {year}) => createDraftAnnualReport(tx, unitId, year),
     redirect: annualReportPath,
     flash: 'annualReport.said.begun',
     created: true,
@@ -75,7 +80,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   fromPaperForm(router, deps)
   router.get(reportRoute, (ctx) => showReport(ctx, deps))
   router.get(`${reportRoute}/print`, async (ctx) => {
-    const row = await loadById(deps, annualReports, 'read')(ctx)
+    const row = await createRecordByIdLoader(deps, annualReports, 'read')(ctx)
     const {id, state} = row
     const drafting = state !== 'noted'
     const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'AnnualAuditReport', id) : []
@@ -85,7 +90,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
         missing.map((part) => `${t('finding.missing')}: ${t(`annualReport.part.${part}`)}`),
       )),
     )
-    await showIssuedDocument(ctx, deps, annualReportSheet, id, {drafting, since, withSeal: true})
+    await showIssuedDocument(ctx, deps, annualReportMemoTemplate, id, {drafting, since, withSeal: true})
   })
   const form = formGroup<AnnualAuditReportTable>(router, deps, {
     ...group,
@@ -96,7 +101,7 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
   })
   form('edit', {
     path: `${reportRoute}/edit`,
-    load: loadById(deps, annualReports, 'draft'),
+    load: createRecordByIdLoader(deps, annualReports, 'draft'),
     requireOpen({state}) {
       if (state !== 'draft') throw conflict('annualReport.problem.notADraft')
     },
@@ -112,21 +117,21 @@ export function annualReportRoutes(router: Routes, deps: Deps): void {
         theirs && annualReportTextParts.map((part) => ({label: t(`annualReport.part.${part}`), text: theirs[part]}))
       return {...(await page()), theirs: parts?.filter(({text}) => text !== null) ?? null}
     },
-    run: (tx, {id}, input, {version}) => writeAnnualReport(tx, id, {...input, version}),
+    run: (tx, {id}, input, {version}) => saveAnnualReportText(tx, id, {...input, version}),
     flash: 'audit.said.edited',
   })
   form('revision', {
     path: `${reportRoute}/revision`,
-    load: loadById(deps, annualReports, 'propose'),
+    load: createRecordByIdLoader(deps, annualReports, 'propose'),
     fields: {reason: correctionReason},
     run: (tx, {id}, {reason}) => reviseAnnualReport(tx, id, reason),
   })
   form('proposal', {
     path: `${reportRoute}/proposal`,
-    load: loadById(deps, annualReports, 'propose'),
+    load: createRecordByIdLoader(deps, annualReports, 'propose'),
     ...buildAuditApprovalRequestForm<AnnualAuditReportTable>(
       annualReportApproval,
-      annualReportSheet.name,
+      annualReportMemoTemplate.name,
       formatAnnualReportName,
       ({state}) => state === 'draft',
     ),
@@ -139,7 +144,7 @@ function fromPaperForm(router: Routes, deps: Deps): void {
   formGroup<string>(router, deps, {...group, above: (_, t) => annualReportCrumbs(t)})('fromPaper', {
     path: annualReportPath('from-paper'),
     load: loadOwnAuditUnitId(deps, 'propose', 'AnnualAuditReport'),
-    fields: {year: yearField, ...notedOnPaperFields},
+    fields: {year: yearField, ...reportAcknowledgedOnPaperFields},
     async widgets(unitId, t, ctx) {
       const now = fiscalYearOf(deps.clock.today())
       const taken = (await visibleAnnualReports(deps.db, ctx.state.caller.ability)).filter((row) => !isFirstDraft(row))
@@ -157,7 +162,7 @@ function fromPaperForm(router: Routes, deps: Deps): void {
 
 async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await loadById(deps, annualReports, 'read')(ctx)
+  const row = await createRecordByIdLoader(deps, annualReports, 'read')(ctx)
   const {id, unitId, fiscalYear} = row
   const data = {
     row,
@@ -170,5 +175,5 @@ async function showReport(ctx: Ctx, deps: Deps): Promise<void> {
   const figures = row.figures
     ? readAnnualFigures(row.figures)
     : await calculateAnnualAuditFigures(deps, deps.db, unitId, fiscalYear, deps.clock.today())
-  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/annual-report/show', annualReportPage(data, figures, getPageViewerContext(ctx, deps)))
 }

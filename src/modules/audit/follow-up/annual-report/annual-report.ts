@@ -79,8 +79,11 @@ export const formatAuditOutcomes = ({audits = []}: AnnualAuditFigures, t: Transl
  * Returns the denominator for the share of audit reports submitted within the legal time limit: submitted reports plus
  * reports that are overdue. Reports that have missed only a deadline set by a special order are excluded.
  */
-export const countReportsDue = ({submitted, reportsOverdue = 0, overdueByOrderOnly = 0}: AnnualAuditFigures): number =>
-  submitted + reportsOverdue - overdueByOrderOnly
+export const countSubmittedOrOverdueReports = ({
+  submitted,
+  reportsOverdue = 0,
+  overdueByOrderOnly = 0,
+}: AnnualAuditFigures): number => submitted + reportsOverdue - overdueByOrderOnly
 
 /**
  * The figures of one fiscal year as of `asOf`. Amounts are in satang, times in minutes. Reports submitted with earlier

@@ -1,5 +1,5 @@
 // A live page that summarises a year of internal audit. It shows only counts, and names no agency.
-import type {LivePage} from '#services/live-pages'
+import type {YearlyReportGenerator} from '#services/live-pages'
 import {formatNumber} from '#thai'
 import {listOpenAuditUnits} from '../../planning/auditor/auditor.store.ts'
 import {findAnnualReportByYear} from './annual-report.store.ts'
@@ -11,7 +11,7 @@ const tables = {
   findings: ['issued', 'implemented', 'open'],
 } as const
 
-export const auditResultsLivePage: LivePage = async ({deps, db, provinceId, fiscalYear, on, t}) => {
+export const auditResultsLivePage: YearlyReportGenerator = async ({deps, db, provinceId, fiscalYear, on, t}) => {
   const unit = (await listOpenAuditUnits(db)).find((each) => each.provinceId === provinceId)
   const report = unit && (await findAnnualReportByYear(db, unit.id, fiscalYear))
   // Show nothing if that year's annual report was written on paper and only its scan was entered. Mukda then has

@@ -10,7 +10,7 @@ import {displayedFindingParts} from '../finding/finding.ts'
 import type {FollowUpFindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isCorrectiveActionUnderWay, isFindingInFollowUp, isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
-import {formatAgencyMergerNote, hasDeadline} from './notice.page.ts'
+import {findingStateHasAgencyDeadline, formatAgencyMergerNote} from './notice.page.ts'
 import {
   agencyAuditsPath,
   agencyFindingPath,
@@ -127,7 +127,7 @@ export function agencyFindingPage(read: AgencyFindingPageData, reader: PageViewe
   const percent = agencyProgressPercent(finding)
   const answers = mayAnswer && canSubmitFindingResponse(finding, confirmed !== null)
   const dueOn = finding.state === 'issued' || waiting ? (finding.responseDueOn ?? finding.dueOn) : finding.dueOn
-  const daysLate = hasDeadline(state) && dueOn !== null ? daysBetween(dueOn, reader.today) : 0
+  const daysLate = findingStateHasAgencyDeadline(state) && dueOn !== null ? daysBetween(dueOn, reader.today) : 0
   return {
     title: finding.title,
     crumbs: [

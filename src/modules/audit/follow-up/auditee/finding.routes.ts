@@ -3,7 +3,7 @@ import {conflict, forbidden, orNotFound, pluckIds} from '#lib'
 import {findSuccessorUnit} from '#modules/personnel'
 import {buildUploadSuccessMessage, listFileViewsByRecord} from '#services/files'
 import {formatDay} from '#thai'
-import {type Ctx, field, formGroup, getPageReader, idParam, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {findingVersionNumber, responseFilesSubject} from '../finding/answer/answer.ts'
 import {listFindingEditions} from '../finding/edition/edition.store.ts'
 import {
@@ -21,7 +21,7 @@ import {agencyFindingPage} from './finding.page.ts'
 import {hasAgencyHeadAccount, listAgencyEngagementFindings} from './notice.store.ts'
 import {agencyAuditsPath, agencyFindingPath, needsAgencyResponse} from './notice.ts'
 import {
-  confirmCompletion,
+  confirmCorrectiveActionComplete,
   confirmResponse,
   rejectReportedCompletion,
   removeResponseFile,
@@ -137,7 +137,7 @@ export function agencyFindingRoutes(router: Routes, deps: Deps): void {
   })
   form('completion', {
     postTo: `${findingRoute}/completion`,
-    run: (tx, {id}, _, {version}) => confirmCompletion(tx, id, {version}),
+    run: (tx, {id}, _, {version}) => confirmCorrectiveActionComplete(tx, id, {version}),
     flash: 'auditee.said.completionConfirmed',
   })
   form('completionReturn', {
@@ -186,7 +186,7 @@ async function loadFinding(ctx: Ctx, deps: Deps): Promise<FollowUpFindingRow> {
 async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const finding = await loadFinding(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const followUps = await listFindingFollowUps(db, finding.id)
   const responses = await listFindingResponses(db, finding.id)
   const filesOf = (subject: string, rows: {id: string}[]) =>

@@ -4,7 +4,7 @@ import {buildPager, callout, fact, type PageViewerContext, pageHead, withQuery} 
 import type {DocumentRequestTable} from '../../fieldwork/engagement/tables.ts'
 import {documentRequestBadge} from '../../fieldwork/request/document-request.page.ts'
 import type {DocumentRequestRow} from '../../fieldwork/request/document-request.store.ts'
-import type {AgencyFindingRow, listOrdersToAgency, NoticeRow} from './notice.store.ts'
+import type {AgencyFindingRow, AuditNoticeRow, listOrdersToAgency} from './notice.store.ts'
 import {
   agencyAuditStatusTones,
   agencyAuditsPath,
@@ -23,7 +23,7 @@ export const noticePageSize = 50
 /** The maximum number of pending document requests, and of open findings, on the agency's start page. */
 export const maxPendingAgencyItems = 100
 
-const statusBadge = (row: Pick<NoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageViewerContext) => {
+const statusBadge = (row: Pick<AuditNoticeRow, 'state' | 'kind' | 'reportDecidedOn'>, {t}: PageViewerContext) => {
   const state = getAuditStatusForAgency(row)
   return {tone: agencyAuditStatusTones[state], label: t(`auditee.state.${state}`)}
 }
@@ -38,14 +38,14 @@ const requestItem = (row: DocumentRequestTable, {today, t}: PageViewerContext) =
 })
 
 /** Returns whether the agency still has a deadline to meet for a finding in this state. */
-export const hasDeadline = (state: ReturnType<typeof agencyFindingState>): boolean =>
+export const findingStateHasAgencyDeadline = (state: ReturnType<typeof agencyFindingState>): boolean =>
   !['closed', 'withdrawn', 'being-checked', 'verified'].includes(state)
 
 /** A finding in a list: what the agency has to do next, and how much time it has. */
 function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}: PageViewerContext) {
   const waiting = row.waitingId === null ? null : {returnedOn: row.waitingReturnedOn}
   const state = agencyFindingState(row, waiting)
-  const open = hasDeadline(state)
+  const open = findingStateHasAgencyDeadline(state)
   const percent = agencyProgressPercent(row)
   const isResponseDue = row.responseDueOn !== null && (row.state === 'issued' || waiting !== null)
   const left = open && row.nextDueOn !== null ? daysBetween(today, row.nextDueOn) : null
@@ -71,7 +71,7 @@ function findingItem(row: AgencyFindingRow & {owed?: number | null}, {today, t}:
 }
 
 type ListRead = {
-  notices: NoticeRow[]
+  notices: AuditNoticeRow[]
   requests: DocumentRequestRow[]
   findings: AgencyFindingRow[]
   owing: AgencyFindingRow[]
@@ -132,7 +132,7 @@ export const formatAgencyMergerNote = (
 }
 
 type NoticeRead = {
-  notice: NoticeRow
+  notice: AuditNoticeRow
   requests: DocumentRequestTable[]
   findings: AgencyFindingRow[]
   orders: Awaited<ReturnType<typeof listOrdersToAgency>>
@@ -140,7 +140,7 @@ type NoticeRead = {
   successor: SuccessorUnit | null
 }
 
-export function noticePage(
+export function auditNoticePage(
   {notice, requests, findings, orders, since, successor}: NoticeRead,
   reader: PageViewerContext,
 ) {

@@ -7,14 +7,14 @@ import {formatDay} from '#thai'
 import {
   type Ctx,
   callout,
+  type FormViewContext,
   fact,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   parseQueryParams,
   type Routes,
-  type ShownForm,
   show,
 } from '#web'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
@@ -31,18 +31,18 @@ import {documentRequestSubject} from '../../fieldwork/request/document-request.t
 import {agencyFindingRoutes} from './finding.routes.ts'
 import {
   agencyAuditsPage,
+  auditNoticePage,
   formatAgencyMergerNote,
   maxPendingAgencyItems,
-  noticePage,
   noticePageSize,
 } from './notice.page.ts'
 import {
+  findVisibleAuditNotice,
   listAgencyEngagementFindings,
   listAgencyOpenFindings,
   listAuditNotices,
   listClosedFindingsWithDebt,
   listOrdersToAgency,
-  visibleNotice,
 } from './notice.store.ts'
 import {agencyAuditsPath, agencyRequestPath, auditeeNoticePath} from './notice.ts'
 import {filesField} from './response.fields.ts'
@@ -70,8 +70,8 @@ async function loadRequest(ctx: Ctx, deps: Deps): Promise<DocumentRequestRow> {
   return orNotFound(await visibleDocumentRequest(deps.db, ability, idParam(ctx), 'deliver'))
 }
 
-async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form, state: {refused}}: ShownForm) {
-  const reader = getPageReader(ctx, deps)
+async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form, state: {refused}}: FormViewContext) {
+  const reader = getPageViewerContext(ctx, deps)
   const {t, lang, today} = reader
   const over = row.engagementState === 'closed' || row.engagementState === 'cancelled'
   const open = row.withdrawnReason === null && !over && can(reader.ability, 'deliver', documentRequestSubject, row)
@@ -121,7 +121,7 @@ export function auditeeRoutes(router: Routes, deps: Deps): void {
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {db} = deps
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', 'AuditNotice')) throw forbidden()
   const {before} = parseQueryParams(ctx)
   const from = before !== undefined && idPattern.test(before) ? before : null
@@ -137,9 +137,9 @@ async function loadList(ctx: Ctx, deps: Deps) {
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const id = idParam(ctx)
-  const notice = orNotFound(await visibleNotice(db, reader.ability, id))
+  const notice = orNotFound(await findVisibleAuditNotice(db, reader.ability, id))
   if (notice.destroyedOn) {
     const above = {label: reader.t('auditee.title'), href: agencyAuditsPath}
     return showDestroyedEngagement(ctx, deps, notice, notice.destroyedOn, above)
@@ -152,5 +152,5 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
     since: await listAmendmentsAfterReport(db, id, reader.t),
     successor: notice.agencyClosedOn === null ? null : await findSuccessorUnit(db, notice.agencyId),
   }
-  show(ctx, deps, 'audit/auditee/notice', noticePage(read, reader))
+  show(ctx, deps, 'audit/auditee/notice', auditNoticePage(read, reader))
 }

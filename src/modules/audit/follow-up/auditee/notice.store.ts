@@ -8,7 +8,7 @@ import {addFindingStatusToOrders} from '../../fieldwork/report/order.ts'
 import {listEngagementReports, listReportOrders} from '../../fieldwork/report/report.store.ts'
 import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
 import {calculateFindingBalance} from '../finding/balance.ts'
-import {balanceColumns, listEngagementFindings} from '../finding/finding.store.ts'
+import {buildFindingDebtColumns, listEngagementFindings} from '../finding/finding.store.ts'
 import {correctiveActionIncompleteSql, openFindingStates} from '../finding/follow-up/follow-up.ts'
 
 /**
@@ -42,7 +42,7 @@ const notices = (db: Reader, ability: Ability) =>
     .select(agencyColumns)
     .where(visible(ability, 'read', 'AuditNotice', 'engagement'))
 
-export type NoticeRow = Awaited<ReturnType<typeof listAuditNotices>>[number]
+export type AuditNoticeRow = Awaited<ReturnType<typeof listAuditNotices>>[number]
 
 /** Lists one page of the agency's audit notices, latest first, after the cursor `before`. */
 export async function listAuditNotices(
@@ -58,7 +58,11 @@ export async function listAuditNotices(
   return rows.map(withAgencyName)
 }
 
-export async function visibleNotice(db: Reader, ability: Ability, id: string): Promise<NoticeRow | undefined> {
+export async function findVisibleAuditNotice(
+  db: Reader,
+  ability: Ability,
+  id: string,
+): Promise<AuditNoticeRow | undefined> {
   const row = await notices(db, ability).where('engagement.id', '=', id).executeTakeFirst()
   return row && withAgencyName(row)
 }
@@ -141,7 +145,7 @@ export async function listAgencyEngagementFindings(
 /** Lists the agency's closed findings that still have money outstanding. */
 export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
   const rows = await findings(db, visible(ability, 'answer', 'Finding', 'finding'))
-    .select(['finding.toReturn', 'finding.returned', ...balanceColumns()])
+    .select(['finding.toReturn', 'finding.returned', ...buildFindingDebtColumns()])
     .where('finding.state', '=', 'closed')
     .where('finding.toReturn', '>', 0)
     .orderBy('finding.id')
@@ -155,7 +159,7 @@ export async function listClosedFindingsWithDebt(db: Reader, ability: Ability) {
  * Lists the orders that the governor gave an agency on an audit report. Each order has the same number as in the
  * report's covering letter.
  */
-export async function listOrdersToAgency(db: Reader, notice: Pick<NoticeRow, 'id' | 'agencyId'>, t?: Translate) {
+export async function listOrdersToAgency(db: Reader, notice: Pick<AuditNoticeRow, 'id' | 'agencyId'>, t?: Translate) {
   const report = (await listEngagementReports(db, notice.id)).find(({state}) => state === 'ordered')
   if (!report) return []
   const {governorWords} = report

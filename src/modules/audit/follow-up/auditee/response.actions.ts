@@ -162,7 +162,7 @@ async function lockCompletedFinding(tx: Tx, id: string, version: number): Promis
 /**
  * Confirms on the agency's behalf that the corrective action is complete, so that the auditors are asked to verify it.
  */
-export async function confirmCompletion(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
+export async function confirmCorrectiveActionComplete(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
   const finding = await lockCompletedFinding(tx, id, version)
   const confirmed = {percent: 100, doneReportedOn: tx.today, doneAwaitsHeadOn: null}
   await saveFollowUp(tx, finding, 'done-confirmed', {onDay: tx.today, words: ''}, confirmed)

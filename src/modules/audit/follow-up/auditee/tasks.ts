@@ -1,13 +1,13 @@
 // The audited agency's tasks: its pending document requests and open findings, each with its due date.
 import {canSome} from '#core'
-import {buildSummaryTask, type ReadTasks, type Task} from '#services/tasks'
+import {buildSummaryTask, type Task, type TaskLoader} from '#services/tasks'
 import {countUndeliveredRequests, listUndeliveredRequests} from '../../fieldwork/request/document-request.store.ts'
 import {countAgencyPendingFindings, listAgencyOpenFindings} from './notice.store.ts'
 import {agencyAuditsPath, agencyFindingPath, agencyFindingState, agencyRequestPath} from './notice.ts'
 
 const maxTasks = 200
 
-export const agencyTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const agencyTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const [requests, rows, owed, counts] = await Promise.all([
     listUndeliveredRequests(db, ability, maxTasks),
     listAgencyOpenFindings(db, ability, maxTasks),

@@ -23,7 +23,7 @@ export function assertRepaymentWithinDebt({toReturn}: FindingTable, returned: nu
 }
 
 /** Whether a closed finding still has money outstanding. Its later repayments are still recorded as follow-ups. */
-export const owesAfterClosure = (row: FindingTable & FindingRepayment): boolean =>
+export const isClosedWithOutstandingDebt = (row: FindingTable & FindingRepayment): boolean =>
   row.state === 'closed' && Boolean(calculateFindingBalance(row).outstanding)
 
 /**

@@ -2,7 +2,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {forbidden} from '#lib'
 import {type Ctx, formGroup, type Routes} from '#web'
-import {crumbsToFinding, findingName} from './finding.page.ts'
+import {findingName, findingSubpageCrumbs} from './finding.page.ts'
 import {loadRequestedFinding} from './finding.routes.ts'
 import type {FindingRow} from './finding.store.ts'
 import {findingPath, findingsPath} from './finding.ts'
@@ -17,12 +17,12 @@ export const loadFinding = (deps: Deps, action: Action<'Finding'>) => async (ctx
 }
 
 /** Forms for those who draft findings. Their messages are `finding.<name>.*`. */
-export const findingForms = (router: Routes, deps: Deps) =>
+export const createFindingFormGroup = (router: Routes, deps: Deps) =>
   formGroup(router, deps, {
     messages: 'finding',
     keyOf: (name) => `finding.${name}`,
     load: loadFinding(deps, 'draft'),
-    above: crumbsToFinding,
+    above: findingSubpageCrumbs,
   })
 
 /** Form options that carry the finding's version and show its name as the page's introduction. */

@@ -1,7 +1,12 @@
 import {can, type Translate} from '#core'
 import {formatDay} from '#thai'
 import {type PageViewerContext, pageHead} from '#web'
-import {engagementPath, engagementsPath, isConsulting, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
+import {
+  engagementPath,
+  engagementsPath,
+  isConsulting,
+  isEngagementClosedOrCancelled,
+} from '../../fieldwork/engagement/engagement.ts'
 import {engagementTabs} from '../../fieldwork/engagement/engagement-tabs.page.ts'
 import type {EngagementTable, FindingTable} from '../../tables.ts'
 import {awaitsAuditorReply, type FindingResponseSummary, findingVersionNumber} from './answer/answer.ts'
@@ -69,7 +74,7 @@ export function engagementFindingsPage({engagement, rows, severities}: FindingLi
     can(ability, 'draft', 'Finding', {unitId: engagement.unitId}) &&
     acceptsDraftFindings(engagement) &&
     !isConsulting(engagement) &&
-    !isEngagementOver(engagement)
+    !isEngagementClosedOrCancelled(engagement)
   const incomplete = items.filter(({missing}) => missing !== null).length
   return {
     ...pageHead(

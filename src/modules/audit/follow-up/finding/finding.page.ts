@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
 import {type Crumb, confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
-import {engagementPath, engagementsPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
+import {engagementPath, engagementsPath, isEngagementClosedOrCancelled} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable, FindingEditionTable} from '../../tables.ts'
 import {formatFindingAmounts} from './balance.ts'
 import {findingProgressBadge} from './board/board.page.ts'
@@ -53,7 +53,7 @@ export const findingName = ({number, title, engagementId}: FindingRow, t: Transl
   engagementId === null ? title : t('finding.numbered', {number, title})
 
 /** The breadcrumbs of a page below a finding. */
-export const crumbsToFinding = (row: FindingRow, t: Translate): Crumb[] => [
+export const findingSubpageCrumbs = (row: FindingRow, t: Translate): Crumb[] => [
   ...crumbsAbove(row, t),
   {label: findingName(row, t), href: findingPath(row.id)},
 ]
@@ -63,7 +63,7 @@ export function findingPage(read: FindingPageData, reader: PageViewerContext) {
   const {ability, lang, t} = reader
   const {row, engagement, urgent} = read
   const path = findingPath(row.id)
-  const goesOn = engagement !== undefined && !isEngagementOver(engagement)
+  const goesOn = engagement !== undefined && !isEngagementClosedOrCancelled(engagement)
   const drafts = can(ability, 'draft', 'Finding', row) && goesOn
   const edits = drafts && row.state === 'draft' && acceptsDraftFindings(engagement)
   const corrects = row.engagementId === null && isFindingInFollowUp(row) && can(ability, 'draft', 'Finding', row)

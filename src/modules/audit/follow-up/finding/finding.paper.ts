@@ -74,7 +74,7 @@ export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): Docu
 ]
 
 /** Builds the printout of a single finding, for the audit's paper file. */
-export const findingSheet = (
+export const buildFindingPrintout = (
   row: FindingRow,
   papers: readonly WorkingPaperCitation[],
   historyBlocks: DocumentBlock[],

@@ -4,12 +4,12 @@ import {toDocumentView} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {listFileViews, listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {type Ctx, getPageReader, idParam, loadRecordPanels, type Routes, show, translatorFor} from '#web'
+import {type Ctx, getPageViewerContext, idParam, loadRecordPanels, type Routes, show, translatorFor} from '#web'
 import {engagementById} from '../../fieldwork/engagement/engagement.store.ts'
 import {loadFindingHistoryBlocks} from './answer/answer.paper.ts'
 import {listFindingEditions} from './edition/edition.store.ts'
 import {findingName, findingPage} from './finding.page.ts'
-import {findingSheet} from './finding.paper.ts'
+import {buildFindingPrintout} from './finding.paper.ts'
 import {type FindingRow, findInspectableFinding} from './finding.store.ts'
 import {findingPath, findingsPath} from './finding.ts'
 import {listFindingWorkingPapers} from './finding-reference.store.ts'
@@ -58,7 +58,7 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await loadRecordPanels(deps, caller, {subject: 'Finding', id}, lang),
     history: await loadTimeline(deps, caller, 'Finding', id, lang),
   }
-  show(ctx, deps, 'audit/finding/show', findingPage(read, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/finding/show', findingPage(read, getPageViewerContext(ctx, deps)))
 }
 
 async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
@@ -68,7 +68,7 @@ async function showSheet(ctx: Ctx, deps: Deps): Promise<void> {
   const document = toDocumentView(
     row.engagementId === null
       ? externalFindingSheet(row, await listRepliesToExternalAuditor(deps.db, [row.id]), historyBlocks)
-      : findingSheet(row, await listFindingWorkingPapers(deps.db, row.engagementId, row.id), historyBlocks),
+      : buildFindingPrintout(row, await listFindingWorkingPapers(deps.db, row.engagementId, row.id), historyBlocks),
   )
   const isDraft = row.engagementId !== null && row.issuedOn === null
   await showDocument(ctx, deps, 'audit/finding/sheet', {

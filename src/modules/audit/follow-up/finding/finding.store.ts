@@ -38,7 +38,7 @@ const withNames = (db: Reader) =>
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .selectAll('finding')
     .select(selectAgencyColumnsAsOf(sql.ref('finding.closedOn')))
-    .select(balanceColumns())
+    .select(buildFindingDebtColumns())
     .select('engagement.title as engagementTitle')
 
 /** Loads a draft or issued finding in full, if the user may inspect it, as the audit unit and the governor may. */
@@ -154,7 +154,7 @@ export async function nextFindingNumber(db: Writer, engagementId: string): Promi
  * Builds two columns for a query of findings, as of `day`: the amount paid in the tort case (`recovered`), and the
  * `reason` for closing with money outstanding.
  */
-export const balanceColumns = (day: Day = '9999-12-31') =>
+export const buildFindingDebtColumns = (day: Day = '9999-12-31') =>
   [
     sumTortPaymentsSql(day).as('recovered'),
     // The second subquery handles a finding that was closed as fully repaid, so that no reason was recorded. If a

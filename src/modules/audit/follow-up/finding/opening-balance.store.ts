@@ -4,7 +4,7 @@ import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import {calculateFindingBalance} from './balance.ts'
-import {balanceColumns, initialRepaidAmountSql} from './finding.store.ts'
+import {buildFindingDebtColumns, initialRepaidAmountSql} from './finding.store.ts'
 import type {FindingsBalance, PeriodBalances, PreviouslyReportedBalance} from './opening-balance.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from './rule-subject/rule-subject.store.ts'
 
@@ -23,7 +23,7 @@ export async function loadFindingsAsOfDate(db: Reader, unitId: string, asOf: Day
     .select(['finding.severity', 'finding.issuedOn', 'finding.closedOn', 'finding.closureVerified'])
     .select(['finding.damage', 'finding.wronglyPaid', 'finding.toReturn', 'finding.returned'])
     .select(['finding.id', 'finding.title', 'finding.source', 'finding.dueOn', 'finding.lastFollowedUpOn'])
-    .select([...balanceColumns(asOf), initialRepaidAmountSql.as('atIssue')])
+    .select([...buildFindingDebtColumns(asOf), initialRepaidAmountSql.as('atIssue')])
     .select(selectAgencyColumnsAsOf(asOf))
     .where('finding.unitId', '=', unitId)
     .where('finding.state', '<>', 'withdrawn')

@@ -28,7 +28,7 @@ export type PeriodBalances = Record<'opening' | 'added' | 'closing', FindingsBal
  * Describes a period's balances in sentences: how the number of open findings changed, how the money owed changed (if
  * any), and each difference from the figures in the previous report.
  */
-export function describeBalances(balances: PeriodBalances | undefined, t: Translate): string[] {
+export function describeFindingPeriodBalances(balances: PeriodBalances | undefined, t: Translate): string[] {
   if (!balances) return []
   const {opening, added, reopened, closed, closing} = balances
   const owed = opening.amount + added.amount

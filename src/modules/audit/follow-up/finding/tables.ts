@@ -1,7 +1,7 @@
 // The tables of findings, of their follow-up, and of the reports about them.
 
 import type {Json} from '#lib'
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -33,7 +33,7 @@ export type FindingState = 'draft' | 'issued' | 'responded' | 'in-progress' | 'c
  * - `answerDueOn`: the due date of the agency's response to that version.
  * - `reissuedOn`: the date of the last amendment before the agency's first response.
  */
-export type FindingTable = AuditRecordedColumns & {
+export type FindingTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   provinceId: string
@@ -89,7 +89,7 @@ export type FindingTable = AuditRecordedColumns & {
  * An amendment or withdrawal of an issued finding. Its status is `proposed` until a second person issues or drops it,
  * or `with-governor` if that person is the governor. `content` is JSON with the previous finding and the changes.
  */
-export type FindingEditionTable = AuditRecordedColumns & {
+export type FindingEditionTable = AuditRecordMetadataColumns & {
   id: string
   findingId: string
   edition: number
@@ -163,7 +163,7 @@ export type FollowUpKind =
  * that names it in `withdrawsId`. `wasDueOn` and `wasReturned` hold the values that the step replaced, and are null in
  * rows written by older versions of Mukda.
  */
-export type FollowUpTable = AuditRecordedColumns & {
+export type FollowUpTable = AuditRecordMetadataColumns & {
   id: string
   findingId: string
   kind: FollowUpKind
@@ -186,7 +186,7 @@ export type FollowUpTable = AuditRecordedColumns & {
 }
 
 /** A reply letter to the body that reported a finding. A reply recorded by mistake has a `withdrawnReason`. */
-export type ExternalAuditorReplyTable = AuditRecordedColumns & {
+export type ExternalAuditorReplyTable = AuditRecordMetadataColumns & {
   id: string
   findingId: string
   letter: string
@@ -210,7 +210,7 @@ export type ReportState = 'draft' | 'proposed' | 'noted' | 'ordered' | 'supersed
 /**
  * The final report of an engagement to the governor. `document` is the report's content as JSON, frozen at submission.
  */
-export type EngagementReportTable = AuditRecordedColumns & {
+export type EngagementReportTable = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string
@@ -245,7 +245,7 @@ export type ProposedAgencyOrderTable = {
  * The audit unit's annual report, with the four parts required by law. Its figures are calculated from the records
  * until the report is submitted.
  */
-export type AnnualAuditReportTable = AuditRecordedColumns & {
+export type AnnualAuditReportTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   fiscalYear: number

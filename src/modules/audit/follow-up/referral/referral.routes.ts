@@ -9,7 +9,7 @@ import {
   fact,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type Input,
   pageHead,
   type Routes,
@@ -17,7 +17,7 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
-import {crumbsToEngagement, loadRequestedEngagement} from '../../fieldwork/programme/programme-loaders.ts'
+import {loadRequestedEngagement, programmeEngagementCrumbs} from '../../fieldwork/programme/programme-loaders.ts'
 import {addReferral, referralCorrection, referralWithdrawal} from './referral.actions.ts'
 import {listEngagementReferrals} from './referral.store.ts'
 import {referralKinds, referralsPath} from './referral.ts'
@@ -55,7 +55,10 @@ export function referralRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<EngagementRow>(router, deps, {
     messages: 'auditReferral',
     load,
-    above: (row, t) => [...crumbsToEngagement(row, t), {label: t('auditReferral.many'), href: referralsPath(row.id)}],
+    above: (row, t) => [
+      ...programmeEngagementCrumbs(row, t),
+      {label: t('auditReferral.many'), href: referralsPath(row.id)},
+    ],
   })
   const loadReferral = createChildEntryLoader(deps, load, (db, id) => listEngagementReferrals(db, [id]), 'referral')
   listRoutes(router, deps, {path: base, view: 'audit/referral/index', page: (ctx) => referralsPage(ctx, deps)})
@@ -82,14 +85,14 @@ export function referralRoutes(router: Routes, deps: Deps): void {
 }
 
 async function referralsPage(ctx: Ctx, deps: Deps) {
-  const {ability, lang, t} = getPageReader(ctx, deps)
+  const {ability, lang, t} = getPageViewerContext(ctx, deps)
   const engagement = await loadRequestedEngagement(ctx, deps)
   const link = (end: string) =>
     can(ability, 'lead', 'Engagement', engagement) ? `${referralsPath(engagement.id)}/${end}` : null
   const dayFact = (name: string, day: Day | null, note: string | null) =>
     fact(t(`auditReferral.day.${name}`), day ? formatDay(day, lang, 'short') : t('auditReferral.notYet'), {note})
   return {
-    ...pageHead(t('auditReferral.many'), ...crumbsToEngagement(engagement, t)),
+    ...pageHead(t('auditReferral.many'), ...programmeEngagementCrumbs(engagement, t)),
     add: link('new'),
     empty: {why: t('auditReferral.none'), todo: null, action: null},
     items: (await listEngagementReferrals(deps.db, [engagement.id])).map(

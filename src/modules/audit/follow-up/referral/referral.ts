@@ -2,7 +2,7 @@
 // the use of an expert.
 import type {Day} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -12,7 +12,7 @@ declare module '#core' {
 
 export const referralKinds = ['obstruction', 'accepted-risk', 'expert'] as const
 
-export type Referral = AuditRecordedColumns & {
+export type Referral = AuditRecordMetadataColumns & {
   id: string
   engagementId: string
   unitId: string

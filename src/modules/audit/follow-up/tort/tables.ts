@@ -1,5 +1,5 @@
 // The tables of the follow-up of tort liability.
-import type {AuditRecordedColumns} from '../../paper-columns.ts'
+import type {AuditRecordMetadataColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -9,7 +9,7 @@ declare module '#core' {
 }
 
 /** A tort case, which tracks the liability for one finding's damage. `auditorId` is the auditor in charge. */
-export type TortCaseTable = AuditRecordedColumns & {
+export type TortCaseTable = AuditRecordMetadataColumns & {
   id: string
   unitId: string
   findingId: string
@@ -36,7 +36,7 @@ export type TortStepKind =
  * liable) and `words` are confidential. `nextDueOn` is the due date that the step's letter sets for the next step. A
  * step recorded by mistake is kept with a `withdrawnReason` and no longer counts.
  */
-export type TortStepTable = AuditRecordedColumns & {
+export type TortStepTable = AuditRecordMetadataColumns & {
   id: string
   caseId: string
   kind: TortStepKind

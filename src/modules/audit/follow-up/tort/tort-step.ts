@@ -28,7 +28,7 @@ export const tortFieldsByStepKind: Record<TortStepKind, Partial<Record<TortStepF
 /** The active (not withdrawn) steps before and after the step being validated. */
 type SurroundingSteps = {before: readonly TortStepSummary[]; later: readonly TortStepSummary[]; today: Day}
 
-export function splitTortStepsAround(
+export function splitTortStepsBeforeAndAfter(
   taken: readonly TortStepSummary[],
   step: TortStepSummary,
   today: Day,

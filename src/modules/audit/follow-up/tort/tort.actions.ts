@@ -12,7 +12,7 @@ import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepKind, TortStepTable} from './tables.ts'
 import {findTortCaseByFinding, listTortSteps, tortCases, tortStepFileSubject, tortSteps} from './tort.store.ts'
 import {activeTortSteps, hasDamage, listAllowedTortSteps, nextTortStage} from './tort.ts'
-import {splitTortStepsAround, type TortStepInput, validateTortStep} from './tort-step.ts'
+import {splitTortStepsBeforeAndAfter, type TortStepInput, validateTortStep} from './tort-step.ts'
 
 type WithReason = {reason: string; version: number}
 type LockedTort = {finding: FindingTable; row: TortCaseTable | undefined; taken: TortStepTable[]}
@@ -118,7 +118,7 @@ export async function correctTortStep(
   const {row, taken} = await lockForUpdate(tx, findingId, 'edit', version)
   const step = taken.find(({id}) => id === stepId)
   if (!row || !step) throw notFound()
-  const problems = validateTortStep(step.kind, input, splitTortStepsAround(taken, step, tx.today))
+  const problems = validateTortStep(step.kind, input, splitTortStepsBeforeAndAfter(taken, step, tx.today))
   if (problems.length > 0) throw invalid(problems)
   if (row.closedOn !== null && step.kind !== 'closed' && input.amount !== step.amount)
     throw invalidField('amount', 'tort.problem.closedAmount')

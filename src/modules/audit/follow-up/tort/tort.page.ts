@@ -16,14 +16,14 @@ import {
   calculateTortStatus,
   hasDamage,
   listAllowedTortSteps,
-  type TortLimitName,
   type TortStage,
   type TortStatus,
+  type TortTimeLimitName,
   type TortTimeLimits,
-  tortLimitNames,
   tortPath,
   tortStages,
   tortsPath,
+  tortTimeLimitNames,
 } from './tort.ts'
 
 function daysText(day: Day, today: Day, t: Translate): string {
@@ -58,13 +58,13 @@ function moneyFacts({amount, basis, recovered, outstanding}: TortStatus, finding
   ]
 }
 
-export type TortList = {torts: readonly TortSummary[]; closed: boolean; agencies: ReadonlyMap<string, Agency>}
+export type TortListPageData = {torts: readonly TortSummary[]; closed: boolean; agencies: ReadonlyMap<string, Agency>}
 
 /** The day on which a case was closed, or else the day on which its next step is due. */
 export const getTortClosedOrDueDate = (tort: TortSummary): Day | null => tort.closedOn ?? tort.due?.on ?? null
 
 /** Sorts open cases by earliest due date, and closed cases by latest closing date. */
-export const sortTortsByDay = (torts: readonly TortSummary[], closed: boolean): TortSummary[] =>
+export const sortTortsByDueOrClosingDate = (torts: readonly TortSummary[], closed: boolean): TortSummary[] =>
   torts.toSorted(
     (one, other) =>
       (closed ? -1 : 1) *
@@ -74,7 +74,7 @@ export const sortTortsByDay = (torts: readonly TortSummary[], closed: boolean): 
 /**
  * Builds the page that lists either the open or the closed tort (liability for damage) cases, with their total amounts.
  */
-export function tortsPage({torts, closed, agencies}: TortList, {lang, today, t}: PageViewerContext) {
+export function tortsPage({torts, closed, agencies}: TortListPageData, {lang, today, t}: PageViewerContext) {
   const sum = (part: 'amount' | 'recovered' | 'outstanding') => torts.reduce((all, tort) => all + tort[part], 0)
   const late = torts.filter((tort) => isLate(tort, today)).length
   const sums = {
@@ -174,7 +174,7 @@ type TortPageExtras = {
 
 export const tortCrumb = (t: Translate) => ({label: t('tort.many'), href: tortsPath})
 
-const limitValue = (name: TortLimitName, limits: TortTimeLimits, t: Translate) =>
+const limitValue = (name: TortTimeLimitName, limits: TortTimeLimits, t: Translate) =>
   t(`setting.known.audit.tort.${name}.unit`, {count: limits[name]})
 
 /**
@@ -257,7 +257,7 @@ export function tortPage(read: LoadedTortCase, extras: TortPageExtras, reader: P
         {note: t('tort.limitationFrom', {limit: limitValue(limit, limits, t), day: from})},
       ),
     ),
-    limits: tortLimitNames.map((name) =>
+    limits: tortTimeLimitNames.map((name) =>
       fact(t(`setting.known.audit.tort.${name}.label`), limitValue(name, limits, t)),
     ),
     ...toHistoryViewModel(extras.history),

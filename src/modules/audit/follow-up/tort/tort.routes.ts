@@ -5,7 +5,7 @@ import {listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
-import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show} from '#web'
+import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {addDestroyedDataNotice} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
@@ -14,7 +14,7 @@ import {assertNotBarredFromFinding, listDisqualifyingAuditorImpairments} from '.
 import {loadRequestedFinding} from '../finding/finding.routes.ts'
 import type {TortStepKind} from './tables.ts'
 import {correctTortStep, handOverTortCase, recordTortStep, withdrawTortStep} from './tort.actions.ts'
-import {type LoadedTortCase, sortTortsByDay, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
+import {type LoadedTortCase, sortTortsByDueOrClosingDate, tortCrumb, tortPage, tortsPage} from './tort.page.ts'
 import {tortListSource} from './tort.source.ts'
 import {
   findTortCaseByFinding,
@@ -35,7 +35,7 @@ import {
   tortsPath,
 } from './tort.ts'
 import {
-  splitTortStepsAround,
+  splitTortStepsBeforeAndAfter,
   type TortStepField,
   tortFieldsByStepKind,
   tortOutcomes,
@@ -207,7 +207,7 @@ export function tortRoutes(router: Routes, deps: Deps): void {
         : validateTortStep(
             tort.step.kind,
             input,
-            splitTortStepsAround(activeTortSteps(tort.steps), tort.step, deps.clock.today()),
+            splitTortStepsBeforeAndAfter(activeTortSteps(tort.steps), tort.step, deps.clock.today()),
           ),
     run: (tx, {finding, step}, {files: uploads, ...input}, {version}) =>
       correctTortStep(tx, finding.id, step.id, {...input, version}, {uploads, keys: deps.keys}),
@@ -243,11 +243,14 @@ export function tortRoutes(router: Routes, deps: Deps): void {
 }
 
 async function loadList(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
   const closed = parseQueryParams(ctx).state === 'closed'
-  const torts = sortTortsByDay(await listTortSummaries(deps.db, ability, closed ? 'closed' : 'open', today), closed)
+  const torts = sortTortsByDueOrClosingDate(
+    await listTortSummaries(deps.db, ability, closed ? 'closed' : 'open', today),
+    closed,
+  )
   const read = {torts, closed, agencies: await agenciesById(deps.db)}
   const list = await applyListSortAndGrouping(ctx, tortListSource(read, reader))
   const page = list.complete(tortsPage({...read, torts: list.rows ?? torts}, reader))
@@ -264,7 +267,7 @@ async function redirectToCase(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showCase(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readTort(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {row, steps} = read
   const auditorId = row?.auditorId ?? ''
   await recordNamesViewed(ctx, deps, read)

@@ -1,11 +1,11 @@
 // The columns by which the list of tort cases can be sorted and counted.
 import type {ListColumn, ListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
-import {getTortClosedOrDueDate, type TortList, tortBadge} from './tort.page.ts'
+import {getTortClosedOrDueDate, type TortListPageData, tortBadge} from './tort.page.ts'
 import type {TortSummary} from './tort.store.ts'
 
 export function tortListSource(
-  {torts, closed, agencies}: TortList,
+  {torts, closed, agencies}: TortListPageData,
   {today, t}: PageViewerContext,
 ): ListSource<TortSummary> {
   const nextStep: ListColumn<TortSummary> = {

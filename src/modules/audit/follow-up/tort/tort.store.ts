@@ -15,7 +15,7 @@ import type {Day} from '#thai'
 import {openFindingStates} from '../finding/follow-up/follow-up.ts'
 import type {FindingTable} from '../finding/tables.ts'
 import type {TortCaseTable, TortStepTable} from './tables.ts'
-import {calculateTortStatus, type TortStatus, type TortTimeLimits, tortLimitNames, tortsPath} from './tort.ts'
+import {calculateTortStatus, type TortStatus, type TortTimeLimits, tortsPath, tortTimeLimitNames} from './tort.ts'
 
 declare module '#core' {
   interface ActorLinkedRecordIds {
@@ -37,10 +37,10 @@ async function caseNames(db: Reader, ids: string[]): Promise<Map<string, string>
 
 /**
  * The keys of two lists of finding IDs that permissions depend on. `inaccessibleTortCasesKey` lists the tort cases that an
- * auditor may not access, and `tortsToHandOverKey` the cases whose auditor in charge has impaired independence.
+ * auditor may not access, and `tortHandoverAccessListKey` the cases whose auditor in charge has impaired independence.
  */
 export const inaccessibleTortCasesKey = 'audit.barred-torts'
-export const tortsToHandOverKey = 'audit.torts-to-hand-over'
+export const tortHandoverAccessListKey = 'audit.torts-to-hand-over'
 
 /**
  * The tort case entity and its permissions. The audit unit and the governor can read each case's status and amounts.
@@ -67,7 +67,7 @@ export const tortCases = entity('tortCase', {
       if (has('auditor')) allow('read', 'TortCase', of('auditor'))
       if (has('auditor') && actor.officialId !== null)
         allow(['confide', 'edit'], 'TortCase', {...of('auditor'), auditorId: actor.officialId})
-      allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortsToHandOverKey)}})
+      allow('reassign', 'TortCase', {...of('chief-auditor'), findingId: {$in: tied(tortHandoverAccessListKey)}})
       if (tied(inaccessibleTortCasesKey).length > 0)
         forbid(['read', 'confide', 'edit'], 'TortCase', {findingId: {$in: tied(inaccessibleTortCasesKey)}})
     },
@@ -116,8 +116,8 @@ export const listTortSteps = (db: Reader, caseId: string): Promise<TortStepTable
 
 export async function loadTortTimeLimits(db: Reader, day: Day): Promise<TortTimeLimits> {
   const keyOf = (name: keyof TortTimeLimits) => `audit.tort.${name}` as const
-  const setting = await readSettings(db, tortLimitNames.map(keyOf), day)
-  return Object.fromEntries(tortLimitNames.map((name) => [name, setting(keyOf(name))])) as TortTimeLimits
+  const setting = await readSettings(db, tortTimeLimitNames.map(keyOf), day)
+  return Object.fromEntries(tortTimeLimitNames.map((name) => [name, setting(keyOf(name))])) as TortTimeLimits
 }
 
 const findingColumns = [
@@ -133,19 +133,19 @@ const findingColumns = [
 ] as const
 
 /** Selects the open tort cases, the closed cases, or the cases of the given finding IDs. */
-export type TortSelection = 'open' | 'closed' | readonly string[]
+export type TortCaseFilter = 'open' | 'closed' | readonly string[]
 
 type CaseFilter = {rows: SqlCondition; ids: readonly string[] | undefined}
 type PendingCaseFilter = CaseFilter & {findings: SqlCondition}
 
-function buildCaseFilter(ability: Ability, which: TortSelection): CaseFilter {
+function buildCaseFilter(ability: Ability, which: TortCaseFilter): CaseFilter {
   const rows = visible(ability, 'read', 'TortCase', 'tortCase')
   if (typeof which !== 'string') return {rows, ids: which}
   const closed = `tort_case.closed_on ${which === 'open' ? 'is' : 'is not'} null`
   return {rows: new SqlCondition(`(${rows.text} and ${closed})`, rows.values), ids: undefined}
 }
 
-const buildPendingCaseFilter = (ability: Ability, which: TortSelection): PendingCaseFilter => ({
+const buildPendingCaseFilter = (ability: Ability, which: TortCaseFilter): PendingCaseFilter => ({
   rows: visible(ability, 'read', 'TortCase', 'coming'),
   findings: visible(ability, 'inspect', 'Finding', 'finding'),
   ids: typeof which === 'string' ? undefined : which,
@@ -236,7 +236,7 @@ const waitingRows = cachedQuery((db: Reader, which: PendingCaseFilter) =>
 export async function listTortSummaries(
   db: Reader,
   ability: Ability,
-  which: TortSelection,
+  which: TortCaseFilter,
   today: Day,
 ): Promise<TortSummary[]> {
   if (which.length === 0) return []

@@ -3,7 +3,7 @@
 import {type ActorAccessListLoader, cachedQuery, hasRole, type Listener, type Reader, type RecordedEvent} from '#core'
 import {invalidateAbility, selectRoleHolders} from '#services/accounts'
 import {listBarringImpairmentsPerFinding} from '../finding/barring-impairments.ts'
-import {inaccessibleTortCasesKey, selectTortFindings, tortsToHandOverKey} from './tort.store.ts'
+import {inaccessibleTortCasesKey, selectTortFindings, tortHandoverAccessListKey} from './tort.store.ts'
 
 const listAllTortFindings = cachedQuery(selectTortFindings)
 
@@ -27,7 +27,7 @@ export const loadTortAccessLists: ActorAccessListLoader = async (db, actor, day)
     day,
   )
   const ids = cases.filter((each, at) => bars[at]?.some((bar) => bar.officialId === each.officialId)).map(({id}) => id)
-  return isHead ? {[tortsToHandOverKey]: ids} : {[inaccessibleTortCasesKey]: ids}
+  return isHead ? {[tortHandoverAccessListKey]: ids} : {[inaccessibleTortCasesKey]: ids}
 }
 
 /** Invalidates the auditors' cached permissions when a record that affects their access to tort cases changes. */

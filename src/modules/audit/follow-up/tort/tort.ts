@@ -13,7 +13,7 @@ export const tortPath = (findingId: string): string => `${findingPath(findingId)
  * The time limits of a tort case. Each is a setting, `audit.tort.<limit>`, because none has been verified against the
  * text of the law.
  */
-export const tortLimitNames = [
+export const tortTimeLimitNames = [
   'reportDays',
   'committeeDays',
   'inquiryDays',
@@ -27,8 +27,8 @@ export const tortLimitNames = [
   'occurredYears',
 ] as const
 
-export type TortLimitName = (typeof tortLimitNames)[number]
-export type TortTimeLimits = Record<TortLimitName, number>
+export type TortTimeLimitName = (typeof tortTimeLimitNames)[number]
+export type TortTimeLimits = Record<TortTimeLimitName, number>
 
 /** The non-confidential columns of a tort step that has not been withdrawn. */
 export type TortStepSummary = Pick<TortStepTable, 'kind' | 'onDay' | 'outcome' | 'amount' | 'occurredOn' | 'nextDueOn'>
@@ -138,7 +138,7 @@ export function listAllowedTortSteps(
   return [...new Set([...tortStages[next], ...besides.flatMap(([holds, kinds]) => (holds ? kinds : []))])]
 }
 
-export type TortLimitationPeriod = {limit: TortLimitName; from: Day; endsOn: Day}
+export type TortLimitationPeriod = {limit: TortTimeLimitName; from: Day; endsOn: Day}
 
 /** Lists the running limitation periods, earliest end date first. They stop running once an order to pay is made. */
 function listLimitationPeriods(steps: readonly TortStepSummary[], limits: TortTimeLimits): TortLimitationPeriod[] {
@@ -147,7 +147,7 @@ function listLimitationPeriods(steps: readonly TortStepSummary[], limits: TortTi
   const ruling = findLastStep(steps, 'ruling')
   const opinion = findLastStep(steps, 'opinion')
   const liable = ruling?.outcome === 'liable'
-  const starts: [TortLimitName, Day | null | undefined][] = [
+  const starts: [TortTimeLimitName, Day | null | undefined][] = [
     ['occurredYears', findLastStep(steps, 'reported')?.occurredOn],
     ['rulingYears', liable ? ruling.onDay : null],
     ['opinionYears', !liable && opinion?.outcome === 'liable' ? opinion.onDay : null],
@@ -161,7 +161,7 @@ function listLimitationPeriods(steps: readonly TortStepSummary[], limits: TortTi
  * A due date in a tort case. `by` names the time limit from which the date is calculated, or is null if a letter set
  * the date.
  */
-export type TortDueDate = {on: Day; by: TortLimitName | null}
+export type TortDueDate = {on: Day; by: TortTimeLimitName | null}
 
 function calculateStageDueDate(
   finding: FindingDamage,

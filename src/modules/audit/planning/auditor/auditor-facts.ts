@@ -8,7 +8,7 @@ const fiscalYearEndTerm: RuleFunctionDefinition = {
   compute: ({day}) => fiscalYearEnd(fiscalYearOf(day as Day)),
 }
 
-export const auditorSubject: Subject = {
+export const auditorFactDefinitions: Subject = {
   name: 'auditor',
   label: {th: 'ผู้ตรวจสอบภายใน', en: 'internal auditor'},
   facts: {

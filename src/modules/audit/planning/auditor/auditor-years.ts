@@ -5,9 +5,9 @@ import {
   buildYearOccurrenceLabel,
   calculateDutyReminderDays,
   createYearlyDutyDateLookup,
-  type Deadlines,
   groupCompletionsByFiscalYear,
-  mayPredateRecords,
+  mayDutyPredateRecordKeeping,
+  type RuleDeadlineCalculator,
   type YearlyDutyCompletion,
 } from '#modules/compliance'
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
@@ -21,7 +21,7 @@ export type AuditorTenure = {
   recordsBeginOn: Day | null
   /** Whether the official was an auditor on a date. A future date is treated as today. */
   isAuditorOn(day: Day): boolean
-  law: Deadlines<'ethics', 'hours'>
+  law: RuleDeadlineCalculator<'ethics', 'hours'>
 }
 
 const servedYears = ({years, isAuditorOn}: AuditorTenure) => years.filter((year) => isAuditorOn(fiscalYearEnd(year)))
@@ -69,7 +69,7 @@ export function listTrainingYearsToCheck(service: AuditorTenure, rows: readonly 
     .filter(({day}) => day <= today)
   const reachesGoal = (trainings: readonly {minutes: number}[], year: number) =>
     totalHours(trainings) >= law.number('hours', fiscalYearEnd(year))
-  const isRecorded = (year: number) => !mayPredateRecords({...service, acts}, year)
+  const isRecorded = (year: number) => !mayDutyPredateRecordKeeping({...service, acts}, year)
   const served = servedYears(service)
   const byYear = groupCompletionsByFiscalYear(acts, served.filter(isRecorded), reachesGoal)
   return withYearsOfActs(served, acts).flatMap((year) => {

@@ -18,7 +18,7 @@ import {
   listOpenAuditUnits,
   visibleAuditor,
 } from './auditor.store.ts'
-import {ethicsRule, hoursToMinutes, independenceRule, minutesToHours} from './auditor.ts'
+import {ethicsAcknowledgementRuleId, hoursToMinutes, independenceConfirmationRuleId, minutesToHours} from './auditor.ts'
 
 /**
  * Loads an auditor and checks the permission for `action`.
@@ -113,7 +113,7 @@ export async function acknowledgeEthics(
 ): Promise<void> {
   const {unitId} = await requireAuditor(tx, id, 'acknowledge')
   const act = {dateField: 'acknowledgedOn', day: input.acknowledgedOn ?? tx.today, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: ethicsRule, ownerId: id}, act)
+  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: ethicsAcknowledgementRuleId, ownerId: id}, act)
   await ethicsAcknowledgements.add(tx, {officialId: id, acknowledgedOn: act.day, fiscalYear}, 'ethics-acknowledged', {
     unitId,
   })
@@ -160,7 +160,7 @@ export async function confirmIndependence(
 ): Promise<void> {
   await requireConfirmableUnit(tx, unitId)
   const act = {dateField: 'confirmedOn', day: input.confirmedOn ?? tx.today, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: independenceRule, ownerId: unitId}, act)
+  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: independenceConfirmationRuleId, ownerId: unitId}, act)
   await independenceConfirmations.add(
     tx,
     {unitId, confirmedOn: act.day, fiscalYear, limits: input.limits},

@@ -11,7 +11,7 @@ import {
   createChildEntryLoader,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
   loadRecordPanels,
   parseQueryParams,
@@ -55,7 +55,13 @@ import {
   visibleAuditor,
   visibleAuditors,
 } from './auditor.store.ts'
-import {auditorPath, auditorsPath, ethicsRule, independenceConfirmationPath, independenceRule} from './auditor.ts'
+import {
+  auditorPath,
+  auditorsPath,
+  ethicsAcknowledgementRuleId,
+  independenceConfirmationPath,
+  independenceConfirmationRuleId,
+} from './auditor.ts'
 
 const auditorRoute = `${auditorsPath}/:id`
 
@@ -156,8 +162,11 @@ export function auditorRoutes(router: Routes, deps: Deps): void {
     path: `${auditorRoute}/acknowledgement`,
     load: auditorFor('acknowledge'),
     fields: ethicsAcknowledgementFields,
-    widgets: async () => ({acknowledgedOn: await nextDueHelp(deps, ethicsRule, 'audit.acknowledgement.dayHelp')}),
-    suggest: ({id}, ctx) => suggestDutyFiscalYear(deps, {rule: ethicsRule, ownerId: id}, parseQueryParams(ctx)),
+    widgets: async () => ({
+      acknowledgedOn: await nextDueHelp(deps, ethicsAcknowledgementRuleId, 'audit.acknowledgement.dayHelp'),
+    }),
+    suggest: ({id}, ctx) =>
+      suggestDutyFiscalYear(deps, {rule: ethicsAcknowledgementRuleId, ownerId: id}, parseQueryParams(ctx)),
     run: (tx, {id}, input) => acknowledgeEthics(tx, deps, id, input),
     flash: 'audit.said.acknowledged',
   })
@@ -198,8 +207,11 @@ function confirmationRoutes(router: Routes, deps: Deps): void {
   form('confirmation', {
     path,
     fields: independenceConfirmationFields,
-    widgets: async () => ({confirmedOn: await nextDueHelp(deps, independenceRule, 'audit.confirmation.dayHelp')}),
-    suggest: ({id}, ctx) => suggestDutyFiscalYear(deps, {rule: independenceRule, ownerId: id}, parseQueryParams(ctx)),
+    widgets: async () => ({
+      confirmedOn: await nextDueHelp(deps, independenceConfirmationRuleId, 'audit.confirmation.dayHelp'),
+    }),
+    suggest: ({id}, ctx) =>
+      suggestDutyFiscalYear(deps, {rule: independenceConfirmationRuleId, ownerId: id}, parseQueryParams(ctx)),
     run: (tx, {id}, input) => confirmIndependence(tx, deps, id, input),
     flash: 'audit.said.confirmed',
   })
@@ -239,7 +251,7 @@ async function loadAuditors(ctx: Ctx, deps: Deps) {
   const found = buildAuditorStatuses(ids, await loadAuditorRecords(deps.db, ids), deps.clock.today())
   const {actor} = caller
   const isUnlisted = hasRole(actor, 'chief-auditor', 'auditor') && !ids.includes(actor.officialId ?? '')
-  return auditorsPage({rows, standings: found, units, isUnlisted}, getPageReader(ctx, deps))
+  return auditorsPage({rows, standings: found, units, isUnlisted}, getPageViewerContext(ctx, deps))
 }
 
 /** Loads the auditor whose ID is in the URL, if the user may see that auditor. */
@@ -258,5 +270,5 @@ async function showAuditor(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await loadRecordPanels(deps, caller, {subject: 'Auditor', id: row.id}, lang),
     history: await loadTimeline(deps, caller, 'Auditor', row.id, lang),
   }
-  show(ctx, deps, 'audit/auditor/show', auditorPage(data, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/auditor/show', auditorPage(data, getPageViewerContext(ctx, deps)))
 }

@@ -13,8 +13,13 @@ import {
   loadAuditorBatchAsOf,
   loadAuditorRecords,
 } from './auditor.store.ts'
-import {auditorTrainingHoursRuleId, committeeDutyRule, ethicsRule, incompatibleDutyRule} from './auditor.ts'
-import {auditorSubject} from './auditor-facts.ts'
+import {
+  auditorTrainingHoursRuleId,
+  committeeDutyRuleId,
+  ethicsAcknowledgementRuleId,
+  incompatibleDutyRuleId,
+} from './auditor.ts'
+import {auditorFactDefinitions} from './auditor-facts.ts'
 import {listEthicsYearsToCheck, listTrainingYearsToCheck} from './auditor-years.ts'
 import {listNonAuditDutiesToCheck} from './other-duties.ts'
 import {findFormToFixAuditorBreach} from './resolving-forms.ts'
@@ -26,7 +31,7 @@ type Official = Awaited<ReturnType<typeof listCurrentAndFormerAuditors>>[number]
  * for the years spent in the unit.
  */
 export const auditorRuleSubject: RuleSubject = {
-  subject: auditorSubject,
+  subject: auditorFactDefinitions,
   record: 'Auditor',
   changesBack: true,
   keeper: 'chief-auditor',
@@ -60,14 +65,14 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
   const timelineOf = await loadServiceTimelines(db, ids, 'recorded')
   const records = await loadAuditorRecords(db, ids)
   const statusById = buildAuditorStatuses(ids, records, today)
-  const {named, firstOn} = await loadRecordStartDates(deps, auditorSubject.name, on)
+  const {named, firstOn} = await loadRecordStartDates(deps, auditorFactDefinitions.name, on)
   const years = await yearsInUse(deps, named ?? firstOn ?? today, today)
   const beginsOn = named ?? fiscalYearStart(fiscalYearOf(firstOn ?? today))
   const judgedFrom = beginsOn < today ? beginsOn : today
   const law = await loadRuleDeadlines(
     deps,
     db,
-    {ethics: ethicsRule},
+    {ethics: ethicsAcknowledgementRuleId},
     {hours: {rule: auditorTrainingHoursRuleId, name: 'hours'}},
   )
   return officials.flatMap((official): RuleRecord[] => {
@@ -95,10 +100,10 @@ async function readAuditors(deps: Deps, officials: Official[], on: Day | null): 
     const seats = duties.filter(({kind}) => kind === 'committee')
     const incompatible = duties.filter(({kind}) => kind !== 'committee')
     const occurrences = {
-      [ethicsRule]: ethics,
+      [ethicsAcknowledgementRuleId]: ethics,
       [auditorTrainingHoursRuleId]: training,
-      [committeeDutyRule]: listNonAuditDutiesToCheck(tenure, seats),
-      [incompatibleDutyRule]: listNonAuditDutiesToCheck(tenure, incompatible),
+      [committeeDutyRuleId]: listNonAuditDutiesToCheck(tenure, seats),
+      [incompatibleDutyRuleId]: listNonAuditDutiesToCheck(tenure, incompatible),
     }
     const isFormer = !presentUnits.has(id)
     if (isFormer && Object.values(occurrences).flat().length === 0) return []

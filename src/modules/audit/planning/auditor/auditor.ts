@@ -13,11 +13,11 @@ export const auditorsPath = '/audit/auditors'
 export const auditorPath = (id: string): string => `${auditorsPath}/${id}`
 export const independenceConfirmationPath = (unitId: string): string => `/audit/units/${unitId}/confirmation`
 
-export const incompatibleDutyRule = 'comptroller-general/auditor-no-incompatible-duty'
-export const committeeDutyRule = 'comptroller-general/auditor-committee-duty'
-export const ethicsRule = 'comptroller-general/code-of-ethics-acknowledged'
+export const incompatibleDutyRuleId = 'comptroller-general/auditor-no-incompatible-duty'
+export const committeeDutyRuleId = 'comptroller-general/auditor-committee-duty'
+export const ethicsAcknowledgementRuleId = 'comptroller-general/code-of-ethics-acknowledged'
 export const auditorTrainingHoursRuleId = 'internal-auditors/auditor-training-hours'
-export const independenceRule = 'internal-auditors/independence-confirmed-yearly'
+export const independenceConfirmationRuleId = 'internal-auditors/independence-confirmed-yearly'
 
 /** Whether the period of a duty includes the date. */
 export const isDutyActiveOn = ({fromDay, toDay}: Pick<AuditorDutyTable, 'fromDay' | 'toDay'>, day: string): boolean =>

@@ -14,7 +14,7 @@ import {
 import {
   auditorPath,
   auditorTrainingHoursRuleId,
-  ethicsRule,
+  ethicsAcknowledgementRuleId,
   independenceConfirmationPath,
   isDutyActiveOn,
 } from './auditor.ts'
@@ -29,7 +29,7 @@ export async function findFormToFixAuditorBreach(
   const path = auditorPath(id)
   const year = Number(occurrence) || fiscalYearOf(today)
   const may = (action: Action<'Auditor'>) => can(caller.ability, action, 'Auditor', {id, unitId})
-  if (ruleId === ethicsRule || fact === 'ethicsAcknowledgedOn') {
+  if (ruleId === ethicsAcknowledgementRuleId || fact === 'ethicsAcknowledgedOn') {
     const rows = await listAuditorAcknowledgements(deps.db, id)
     const late = isPast && findDutyCompletionForYear(rows, year)
     const href = late ? `${path}/acknowledgement/${late.id}/edit` : addFiscalYearToPath(`${path}/acknowledgement`, year)

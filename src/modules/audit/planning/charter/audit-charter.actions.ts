@@ -1,6 +1,6 @@
-import {can, type Deps, insertOrRefuse, type ReasonOnlyInput, type Tx} from '#core'
+import {can, type Deps, insertOrRejectDuplicate, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {type ApprovalResult, type ApprovalRouting, submitForApproval} from '#services/approvals'
+import {type ApprovalResult, type ApprovalSubmissionInput, submitForApproval} from '#services/approvals'
 import {buildApprovalOutcomeColumns} from '../../approval.ts'
 import {resolveDutyFiscalYear, validateYearlyDutyDate} from '../../yearly-act.ts'
 import {listOpenAuditUnits} from '../auditor/auditor.store.ts'
@@ -12,7 +12,7 @@ import {
   listUnitCharters,
   supersedeCharters,
 } from './audit-charter.store.ts'
-import {charterApprovalKindName, charterReviewRule} from './audit-charter.ts'
+import {charterApprovalKindName, charterReviewRuleId} from './audit-charter.ts'
 
 /**
  * Creates the next edition as a draft that starts with the given text.
@@ -31,7 +31,7 @@ export async function draftCharter(tx: Tx, unitId: string, {text}: {text: string
     text,
     state: 'draft',
   } as const
-  return insertOrRefuse({execute: () => charters.add(tx, 'draft', row, 'drafted')}, () =>
+  return insertOrRejectDuplicate({execute: () => charters.add(tx, 'draft', row, 'drafted')}, () =>
     conflict('audit.problem.draftThere'),
   )
 }
@@ -42,7 +42,7 @@ export async function editCharter(tx: Tx, id: string, {text, version}: {text: st
   await charters.change(tx, row, {text}, 'edited')
 }
 
-export async function proposeCharter(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+export async function proposeCharter(tx: Tx, deps: Deps, id: string, input: ApprovalSubmissionInput): Promise<string> {
   const row = await charters.lockForUpdate(tx, id, 'propose', null)
   if (row.state !== 'draft') throw conflict('audit.problem.notADraft')
   await charters.update(tx, row, {state: 'proposed'})
@@ -75,7 +75,7 @@ export async function reviewCharter(tx: Tx, deps: Deps, id: string, input: Chart
   if (row.state !== 'approved') throw conflict('audit.problem.notApproved')
   const {reviewedOn, result, note} = input
   const act = {dateField: 'reviewedOn', day: reviewedOn, fiscalYear: input.fiscalYear}
-  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: charterReviewRule, ownerId: row.unitId}, act)
+  const fiscalYear = await resolveDutyFiscalYear(tx, deps, {rule: charterReviewRuleId, ownerId: row.unitId}, act)
   if (row.approvedOn && reviewedOn < row.approvedOn) throw invalidField('reviewedOn', 'audit.problem.beforeApproval')
   const {payload} = await charterReviews.insert(tx, {charterId: id, reviewedOn, fiscalYear, result, note})
   const latest = row.reviewedOn && row.reviewedOn > reviewedOn ? row.reviewedOn : reviewedOn

@@ -11,11 +11,11 @@ import {
   correctionForm,
   correctionReason,
   createChildEntryLoader,
+  createRecordByIdLoader,
   fact,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   listPage,
-  loadById,
   loadRecordPanels,
   type PageViewerContext,
   type Panel,
@@ -31,8 +31,8 @@ import {auditTabs} from '../../audit-tabs.ts'
 import {recordCharterApproval} from '../../from-paper/approval.actions.ts'
 import {
   approvalAndPublicationFields,
-  checkPublication,
   paperApprovalPageText,
+  validatePublicationDetails,
 } from '../../from-paper/approval.fields.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {
@@ -56,7 +56,7 @@ import {
 import {charterReviewFields, charterTextFields, publicationFields} from './audit-charter.fields.ts'
 import {charterApproval, charterMemoTemplate} from './audit-charter.paper.ts'
 import {charterById, charters, listCharterReviews, visibleCharters} from './audit-charter.store.ts'
-import {charterApprovalKindName, charterPath, charterReviewRule, chartersPath} from './audit-charter.ts'
+import {charterApprovalKindName, charterPath, charterReviewRuleId, chartersPath} from './audit-charter.ts'
 
 const formatEditionName = ({edition}: AuditCharterTable, t: Translate) => t('audit.charter.edition', {edition})
 
@@ -172,20 +172,20 @@ export function charterRoutes(router: Routes, deps: Deps): void {
   })
   router.get(charterRoute, (ctx) => showCharter(ctx, deps))
   router.get(`${charterRoute}/print`, async (ctx) => {
-    const {id, approvedOn} = await loadById(deps, charters, 'read')(ctx)
+    const {id, approvedOn} = await createRecordByIdLoader(deps, charters, 'read')(ctx)
     const drafting = approvedOn === null
     const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'AuditCharter', id) : []
     await showIssuedDocument(ctx, deps, charterMemoTemplate, id, {drafting, since})
   })
   const form = formGroup<AuditCharterTable>(router, deps, {
     ...group,
-    load: loadById(deps, charters, 'propose'),
+    load: createRecordByIdLoader(deps, charters, 'propose'),
     above: (row, t) => [listCrumb(t), {label: formatEditionName(row, t), href: charterPath(row.id)}],
   })
   form('edit', {
     path: `${charterRoute}/edit`,
     postTo: charterRoute,
-    load: loadById(deps, charters, 'draft'),
+    load: createRecordByIdLoader(deps, charters, 'draft'),
     fields: charterTextFields,
     merges: true,
     values: (row) => row,
@@ -204,12 +204,12 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     path: `${charterRoute}/review`,
     fields: charterReviewFields,
     suggest: ({unitId}, ctx) =>
-      suggestDutyFiscalYear(deps, {rule: charterReviewRule, ownerId: unitId}, parseQueryParams(ctx)),
+      suggestDutyFiscalYear(deps, {rule: charterReviewRuleId, ownerId: unitId}, parseQueryParams(ctx)),
     version: (row) => row.version,
     run: (tx, {id}, input, {version}) => reviewCharter(tx, deps, id, {...input, version}),
     flash: 'audit.said.reviewed',
   })
-  const proposable = loadById(deps, charters, 'propose')
+  const proposable = createRecordByIdLoader(deps, charters, 'propose')
   const loadReview = createChildEntryLoader(deps, proposable, listCharterReviews, 'review')
   form('correctReview', {
     path: `${charterRoute}/reviews/:review/edit`,
@@ -238,7 +238,7 @@ export function charterRoutes(router: Routes, deps: Deps): void {
     widgets: createSignerSuggestions(deps, `${charterApprovalKindName}-approved`),
     version: (row) => row.version,
     page: paperApprovalPageText,
-    check: checkPublication,
+    check: validatePublicationDetails,
     run: (tx, {id}, input, {version}) => recordCharterApproval(tx, deps, id, {...input, version}),
     flash: 'auditPaper.approval.said',
   })
@@ -266,12 +266,12 @@ async function loadCharters(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditCharter')) throw notFound()
   const rows = await visibleCharters(deps.db, ability)
-  return chartersPage(rows, getPageReader(ctx, deps))
+  return chartersPage(rows, getPageViewerContext(ctx, deps))
 }
 
 async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await loadById(deps, charters, 'read')(ctx)
+  const row = await createRecordByIdLoader(deps, charters, 'read')(ctx)
   const inspects = can(caller.ability, 'inspect', 'AuditCharter', row)
   const data = {
     row,
@@ -280,5 +280,5 @@ async function showCharter(ctx: Ctx, deps: Deps): Promise<void> {
     panels: inspects ? await loadRecordPanels(deps, caller, {subject: 'AuditCharter', id: row.id}, lang) : [],
     history: await loadTimeline(deps, caller, 'AuditCharter', row.id, lang),
   }
-  show(ctx, deps, 'audit/charter/show', charterPage(data, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/charter/show', charterPage(data, getPageViewerContext(ctx, deps)))
 }

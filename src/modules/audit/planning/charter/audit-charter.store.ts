@@ -8,7 +8,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
-import {auditDecisionColumns} from '../../approval.ts'
+import {unloggedApprovalColumns} from '../../approval.ts'
 import type {AuditCharterReviewTable, AuditCharterTable} from '../../tables.ts'
 import {charterPath} from './audit-charter.ts'
 
@@ -23,7 +23,7 @@ export const charters = entity('auditCharter', {
   page: {label: 'audit.record.charter', table: 'audit_charter', href: charterPath},
   as: {text: 'length'},
   long: ['text'],
-  unlogged: auditDecisionColumns,
+  unlogged: unloggedApprovalColumns,
 })
 
 export const charterReviews = withEvents('auditCharterReview', {

@@ -2,7 +2,7 @@
 // reviewed every year.
 
 export const charterApprovalKindName = 'audit-charter'
-export const charterReviewRule = 'comptroller-general/charter-reviewed-yearly'
+export const charterReviewRuleId = 'comptroller-general/charter-reviewed-yearly'
 
 export const chartersPath = '/audit/charter'
 export const charterPath = (id: string): string => `${chartersPath}/${id}`

@@ -1,5 +1,5 @@
 import type {RuleSubject, Subject} from '#core/rules'
-import {approverKeys, approvers} from '../../approver.ts'
+import {approverMessageKeys, approvers} from '../../approver.ts'
 import {loadCharterBatch} from './audit-charter.store.ts'
 import {findFormToFixCharterBreach} from './resolving-forms.ts'
 
@@ -11,7 +11,7 @@ const auditCharter: Subject = {
     approvedBy: {
       type: 'text',
       values: approvers,
-      valueKeys: approverKeys,
+      valueKeys: approverMessageKeys,
       none: true,
       label: {th: 'ผู้อนุมัติกฎบัตร', en: 'who approved the charter'},
     },

@@ -1,6 +1,11 @@
-import {assertUnchanged, can, type Deps, type Tx} from '#core'
+import {assertVersionUnchanged, can, type Deps, type Tx} from '#core'
 import {conflict, invalid, invalidField, notFound, orNotFound, Refusal} from '#lib'
-import {type ApprovalResult, type ApprovalRouting, isBeingCorrected, submitForApproval} from '#services/approvals'
+import {
+  type ApprovalResult,
+  type ApprovalSubmissionInput,
+  isBeingCorrected,
+  submitForApproval,
+} from '#services/approvals'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {buildApprovalOutcomeColumns} from '../../approval.ts'
 import {buildFixPlanItemsHint} from '../../set-up.ts'
@@ -16,7 +21,7 @@ import {
   findLongTermSubmissionProblem,
   findOverlappingPlan,
   listLongTermPlanYears,
-  longTermPlanMatter,
+  longTermPlanApprovalKindName,
   longTermPlanPath,
   parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
@@ -70,7 +75,7 @@ export async function lockDraftLongTermPlan(
 ): Promise<LongTermAuditPlanTable> {
   const row = await longTermPlans.lockForUpdate(tx, id, action, null)
   if (row.state !== 'draft' && !isBeingCorrected(tx, id)) throw conflict('audit.problem.notADraft')
-  if (version !== null) assertUnchanged(row, version)
+  if (version !== null) assertVersionUnchanged(row, version)
   return row
 }
 
@@ -150,12 +155,17 @@ export async function draftNextLongTermEdition(tx: Tx, id: string): Promise<stri
  * Submits a long-term plan to the governor.
  * @throws Refusal conflict: the plan is not a draft, has no items, or has items of closed agencies
  */
-export async function proposeLongTermPlan(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+export async function proposeLongTermPlan(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ApprovalSubmissionInput,
+): Promise<string> {
   const row = await lockDraftLongTermPlan(tx, id, 'propose')
   const why = findLongTermSubmissionProblem(await listLongTermItems(tx.db, id))
   if (why) throw new Refusal('conflict', why, [], buildFixPlanItemsHint(longTermPlanPath(id)))
   await longTermPlans.update(tx, row, {state: 'proposed'})
-  const decisionId = await submitForApproval(tx, deps, {matter: longTermPlanMatter, subjectId: id, ...input})
+  const decisionId = await submitForApproval(tx, deps, {matter: longTermPlanApprovalKindName, subjectId: id, ...input})
   longTermPlans.tell(tx, row, 'proposed', {after: {edition: row.edition}})
   return decisionId
 }

@@ -8,10 +8,10 @@ import {approvalStateTones, buildDraftActionMenu} from '../../approval.ts'
 import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
-import {formatTrackRecord, type TrackRecord} from '../universe/track-record.ts'
+import {type AuditableAreaAuditHistory, formatAuditHistorySummary} from '../universe/track-record.ts'
 import {visibleLongTermPlans} from './long-term-audit-plan.store.ts'
 import {
-  filterClosedAgencyItems,
+  filterItemsOfClosedAgencies,
   findLongTermSubmissionProblem,
   isLongTermPlanActive,
   listLongTermPlanYears,
@@ -23,7 +23,7 @@ import {
 import type {LongTermItem} from './long-term-item.store.ts'
 
 /** A long-term plan item with the audit history (`track`) of its auditable area, if it has an area. */
-type TrackedItem = LongTermItem & {track: TrackRecord | null}
+type TrackedItem = LongTermItem & {track: AuditableAreaAuditHistory | null}
 
 /** Builds the table of a plan's items by fiscal year. `marks` and `totals` are in the order of `years`. */
 function buildYearMatrix(row: LongTermAuditPlanTable, items: readonly TrackedItem[], drafts: boolean, t: Translate) {
@@ -46,7 +46,7 @@ function buildMatrixRow(item: TrackedItem, years: readonly number[], drafts: boo
     closed: item.agencyClosedOn === null ? null : {tone: 'attention', label: t('audit.longTerm.closed')},
     kind: t(`audit.kind.${item.kind}`),
     why: item.why,
-    track: item.track && formatTrackRecord(item.track, t),
+    track: item.track && formatAuditHistorySummary(item.track, t),
     marks: years.map((year) => ({year, planned: planned.has(year)})),
     edit: drafts ? `${longTermItemPath(item.planId, item.id)}/edit` : null,
   }
@@ -161,7 +161,7 @@ function buildPlanFacts(row: LongTermAuditPlanTable, lang: PageViewerContext['la
 
 /** Builds a warning that lists a draft's items whose agencies have been closed. Such items prevent submission. */
 function closedAgenciesNotice(row: LongTermAuditPlanTable, items: LongTermItem[], drafts: boolean, t: Translate) {
-  const orphans = filterClosedAgencyItems(items)
+  const orphans = filterItemsOfClosedAgencies(items)
   if (row.state !== 'draft' || orphans.length === 0) return null
   return {
     tone: 'attention',

@@ -20,14 +20,14 @@ import {applyLongTermPlanDecision, proposeLongTermPlan} from './long-term-audit-
 import {listLongTermEditions, longTermPlanById, longTermPlans} from './long-term-audit-plan.store.ts'
 import {
   listLongTermPlanYears,
-  longTermPlanMatter,
+  longTermPlanApprovalKindName,
   longTermPlanPath,
   parseLongTermItemYears,
 } from './long-term-audit-plan.ts'
 import {type LongTermItem, listLongTermItems} from './long-term-item.store.ts'
 
 export const longTermPlanMemoTemplate = defineAuditMemorandum({
-  matter: longTermPlanMatter,
+  matter: longTermPlanApprovalKindName,
   subject: 'LongTermAuditPlan',
   back: longTermPlanPath,
   draw: (db, id) => buildLongTermPlanRequest(db, id),
@@ -37,7 +37,7 @@ export const longTermPlanMemoTemplate = defineAuditMemorandum({
   },
 })
 
-export const longTermApproval: ApprovalKind = {
+export const longTermPlanApprovalKind: ApprovalKind = {
   isFromUnitHead: true,
   label: 'audit.longTerm.one',
   subject: 'LongTermAuditPlan',
@@ -92,7 +92,7 @@ async function buildLongTermPlanRequest(
     title: `ขออนุมัติ${which}`,
     amount: null,
     ...buildBodyFromStandardWording({
-      kind: longTermPlanMatter,
+      kind: longTermPlanApprovalKindName,
       unitId: row.unitId,
       shipped,
       required: {

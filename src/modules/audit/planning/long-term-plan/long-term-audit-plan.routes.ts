@@ -11,13 +11,13 @@ import {
   type Ctx,
   callout,
   confirmButton,
+  createRecordByIdLoader,
+  type FormViewContext,
   field,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   loadRecordPanels,
   type Routes,
-  type ShownForm,
   show,
   translatorFor,
   withdrawalButton,
@@ -52,13 +52,13 @@ import {
   validateLongTermPlanDuration,
 } from './long-term-audit-plan.fields.ts'
 import {formatLongTermPlanName, longTermPlanList, longTermPlanPage} from './long-term-audit-plan.page.ts'
-import {longTermApproval, longTermPlanMemoTemplate} from './long-term-audit-plan.paper.ts'
+import {longTermPlanApprovalKind, longTermPlanMemoTemplate} from './long-term-audit-plan.paper.ts'
 import {listLongTermEditions, longTermPlans} from './long-term-audit-plan.store.ts'
 import {
   findLongTermSubmissionProblem,
   listLongTermPlanYears,
   longTermItemPath,
-  longTermPlanMatter,
+  longTermPlanApprovalKindName,
   longTermPlanPath,
   longTermPlansPath,
   parseLongTermItemYears,
@@ -79,7 +79,7 @@ const listCrumb = (t: Translate) => ({label: t('audit.longTerm.one'), href: long
 const longTermForms = (router: Routes, deps: Deps) =>
   formGroup<LongTermAuditPlanTable>(router, deps, {
     ...group,
-    load: loadById(deps, longTermPlans, 'draft'),
+    load: createRecordByIdLoader(deps, longTermPlans, 'draft'),
     above: (row, t) => [listCrumb(t), {label: formatLongTermPlanName(row, t), href: longTermPlanPath(row.id)}],
   })
 
@@ -109,7 +109,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   })
   router.get(planRoute, (ctx) => showPlan(ctx, deps))
   router.get(`${planRoute}/print`, async (ctx) => {
-    const {id, approvedOn} = await loadById(deps, longTermPlans, 'read')(ctx)
+    const {id, approvedOn} = await createRecordByIdLoader(deps, longTermPlans, 'read')(ctx)
     const drafting = approvedOn === null
     const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'LongTermAuditPlan', id) : []
     await showIssuedDocument(ctx, deps, longTermPlanMemoTemplate, id, {drafting, since})
@@ -119,7 +119,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   correctable<LongTermAuditPlanTable, typeof longTermPlanFields>('edit', {
     path: `${planRoute}/edit`,
     postTo: planRoute,
-    load: loadById(deps, longTermPlans, 'draft'),
+    load: createRecordByIdLoader(deps, longTermPlans, 'draft'),
     requireOpen: requireDraft,
     fields: longTermPlanFields,
     values: (row) => row,
@@ -130,10 +130,10 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   })
   form('fromPaper', {
     path: `${planRoute}/from-paper`,
-    load: loadById(deps, longTermPlans, 'propose'),
+    load: createRecordByIdLoader(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
     fields: paperApprovalFields,
-    widgets: createSignerSuggestions(deps, `${longTermPlanMatter}-approved`),
+    widgets: createSignerSuggestions(deps, `${longTermPlanApprovalKindName}-approved`),
     version: (row) => row.version,
     page: paperApprovalPageText,
     run: (tx, {id}, input, {version}) => recordLongTermApproval(tx, deps, id, {...input, version}),
@@ -141,10 +141,10 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
   })
   form('proposal', {
     path: `${planRoute}/proposal`,
-    load: loadById(deps, longTermPlans, 'propose'),
+    load: createRecordByIdLoader(deps, longTermPlans, 'propose'),
     requireOpen: requireDraft,
     ...buildAuditApprovalRequestForm<LongTermAuditPlanTable>(
-      longTermApproval,
+      longTermPlanApprovalKind,
       longTermPlanMemoTemplate.name,
       formatLongTermPlanName,
     ),
@@ -175,7 +175,7 @@ export function longTermPlanRoutes(router: Routes, deps: Deps): void {
 
 async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
   const {caller, lang} = ctx.state
-  const row = await loadById(deps, longTermPlans, 'read')(ctx)
+  const row = await createRecordByIdLoader(deps, longTermPlans, 'read')(ctx)
   const items = await listLongTermItems(deps.db, row.id)
   const areas = await listLongTermPlanAreas(deps.db, row, items)
   const trackOf = await loadAuditHistoryLookup(deps.db, row.unitId)
@@ -190,7 +190,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
     panels: await loadRecordPanels(deps, caller, {subject: 'LongTermAuditPlan', id: row.id}, lang),
     history: await loadTimeline(deps, caller, 'LongTermAuditPlan', row.id, lang),
   }
-  show(ctx, deps, 'audit/long-term-plan/show', longTermPlanPage(data, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/long-term-plan/show', longTermPlanPage(data, getPageViewerContext(ctx, deps)))
 }
 
 const items = `${planRoute}/items`
@@ -245,14 +245,14 @@ export function longTermItemRoutes(router: Routes, deps: Deps): void {
   })
   form('itemRemove', {
     postTo: `${items}/:item/removal`,
-    load: loadById(deps, longTermPlans, 'draft'),
+    load: createRecordByIdLoader(deps, longTermPlans, 'draft'),
     ...withdrawalButton(deps, longTermItemWithdrawal, 'item'),
     flash: 'audit.longTerm.said.itemRemoved',
   })
 }
 
 async function loadItem(ctx: Ctx, deps: Deps): Promise<PlanWithItem> {
-  const plan = await loadById(deps, longTermPlans, 'draft')(ctx)
+  const plan = await createRecordByIdLoader(deps, longTermPlans, 'draft')(ctx)
   const item = ctx.params.item
     ? (await listLongTermItems(deps.db, plan.id)).find(({id}) => id === ctx.params.item)
     : null
@@ -275,7 +275,7 @@ async function itemChoices({db}: Deps, {item, ...plan}: PlanWithItem, t: Transla
   return {auditableId: {...subject, help: 'audit.longTerm.item.subjectHelp'}, agencyId: {options}}
 }
 
-async function itemPage({id, item}: PlanWithItem, {page}: ShownForm, ctx: Ctx) {
+async function itemPage({id, item}: PlanWithItem, {page}: FormViewContext, ctx: Ctx) {
   const t = translatorFor(ctx)
   const button = item && {
     action: `${longTermItemPath(id, item.id)}/removal`,

@@ -1,5 +1,5 @@
 import {type Ability, buildNameLookup, entity, lockRow, type Reader, type Writer} from '#core'
-import {auditDecisionColumns} from '../../approval.ts'
+import {unloggedApprovalColumns} from '../../approval.ts'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 import {longTermPlanPath} from './long-term-audit-plan.ts'
 
@@ -15,7 +15,7 @@ export const longTermPlans = entity('longTermAuditPlan', {
   page: {label: 'audit.record.longTerm', table: 'long_term_audit_plan', href: longTermPlanPath},
   as: {strategy: 'length'},
   long: ['strategy'],
-  unlogged: auditDecisionColumns,
+  unlogged: unloggedApprovalColumns,
 })
 
 const plans = (db: Reader) => db.selectFrom('longTermAuditPlan').selectAll('longTermAuditPlan')

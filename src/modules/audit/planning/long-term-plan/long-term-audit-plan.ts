@@ -3,7 +3,7 @@
 import {type Message, readJson} from '#lib'
 import type {LongTermAuditPlanTable} from '../../tables.ts'
 
-export const longTermPlanMatter = 'long-term-audit-plan'
+export const longTermPlanApprovalKindName = 'long-term-audit-plan'
 
 export const longTermPlansPath = '/audit/long-term-plans'
 export const longTermPlanPath = (id: string): string => `${longTermPlansPath}/${id}`
@@ -49,13 +49,13 @@ export const findOverlappingPlan = <P extends StoredPlan>(
 type ItemWithAgency = {what: string; agencyName: string; agencyClosedOn: string | null}
 
 /** Returns the items whose agency has been closed or merged. */
-export const filterClosedAgencyItems = <I extends ItemWithAgency>(items: readonly I[]): I[] =>
+export const filterItemsOfClosedAgencies = <I extends ItemWithAgency>(items: readonly I[]): I[] =>
   items.filter(({agencyClosedOn}) => agencyClosedOn !== null)
 
 /** Returns the reason why a draft long-term plan cannot be submitted, or null if it can. */
 export function findLongTermSubmissionProblem(items: readonly ItemWithAgency[]): Message | null {
   if (items.length === 0) return {key: 'audit.longTerm.problem.noItems'}
-  const orphans = filterClosedAgencyItems(items)
+  const orphans = filterItemsOfClosedAgencies(items)
   if (orphans.length === 0) return null
   const names = orphans.map(({what, agencyName}) => `${what} (${agencyName})`).join(', ')
   return {key: 'audit.longTerm.problem.closedAgencies', values: {count: orphans.length, names}}

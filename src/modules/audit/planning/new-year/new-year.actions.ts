@@ -25,7 +25,11 @@ import {
   listOmittedHighRisks,
   listPlanEditionItems,
 } from '../plan/plan-item.store.ts'
-import {type PlannedAuditWithStaff, parsePlanItemLists, withBarredAuditors} from '../plan/plan-staff.store.ts'
+import {
+  type PlannedAuditWithStaff,
+  parsePlanItemMonthsAndAuditors,
+  withBarredAuditors,
+} from '../plan/plan-staff.store.ts'
 import {carryRiskScoresForward} from '../risk/risk-assessment.actions.ts'
 import {copyUniverseFromLastYear} from '../universe/auditable.actions.ts'
 import {
@@ -137,7 +141,7 @@ const requireUnfinishedAudit = ({unfinished}: NewYearPlanData, {key}: Decision) 
  * @returns the plan's ID, or null if nothing changed
  * @throws Refusal invalid; conflict: the plan awaits approval, or someone else has decided on an audit meanwhile
  */
-export async function decideUnfinishedAudits(
+export async function recordAuditCarryOverDecisions(
   tx: Tx,
   before: NewYearPlanData,
   decisions: Decision[],
@@ -203,7 +207,7 @@ async function carryOverAudit(tx: Tx, draft: Draft, audit: UnfinishedAudit, deci
     orderLetter: item?.orderLetter ?? null,
     orderedOn: item?.orderedOn ?? null,
   }
-  const auditors = JSON.stringify(await defaultAuditors(tx, draft, {...row, ...parsePlanItemLists(row)}))
+  const auditors = JSON.stringify(await defaultAuditors(tx, draft, {...row, ...parsePlanItemMonthsAndAuditors(row)}))
   await annualPlanItems.add(tx, {...row, auditors}, 'audit-carried', event)
   return []
 }

@@ -21,8 +21,8 @@ import {carryOverPath, fiscalYearBeingPlanned, planDraftPath, planPath, plansPat
 import {universeYearPath} from '../universe/auditable.ts'
 import {
   carryOverDecisionFields,
-  decideUnfinishedAudits,
   draftPlanFromSuggestions,
+  recordAuditCarryOverDecisions,
   validateCarryOverDecision,
 } from './new-year.actions.ts'
 import {
@@ -136,7 +136,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
       ),
     run(tx, read, {decisions, reason}, {version}) {
       assertCombinedVersionUnchanged(read, version)
-      return decideUnfinishedAudits(tx, read, withReason(decisions, reason))
+      return recordAuditCarryOverDecisions(tx, read, withReason(decisions, reason))
     },
     redirect: (id) => (id ? planPath(id) : plansPath),
     flash: (id) => (id ? 'carryOver.said' : 'carryOver.unchanged'),

@@ -6,7 +6,7 @@ import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personne
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {agenciesById} from '../../agencies.ts'
 import {listTeamMemberships} from '../../fieldwork/team/team.store.ts'
-import {isActiveOnOrAfter} from '../../fieldwork/team/team.ts'
+import {isMembershipActiveOnOrAfter} from '../../fieldwork/team/team.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
@@ -18,11 +18,11 @@ import {isSameAudit} from '../plan/plan-matching.ts'
 import {loadPlanningBasis} from '../plan/planning-basis.store.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import {isRiskAssessmentConcluded} from '../risk/risk-assessment.ts'
-import {loadLastScoreLookup} from '../risk/risk-grounds.store.ts'
+import {loadPreviousRiskScoreLookup} from '../risk/risk-grounds.store.ts'
 import {minutesToPersonDays} from '../schedule/quarters.ts'
 import {listYearAuditables} from '../universe/auditable.store.ts'
 import {auditableIdentityKey, auditableLineageId, removeWhitespace} from '../universe/auditable.ts'
-import {listUncopiedAuditables} from '../universe/universe-import.store.ts'
+import {listUncopiedLastYearAuditables} from '../universe/universe-import.store.ts'
 
 export type AuditUnitYear = {unitId: string; year: number}
 
@@ -37,13 +37,13 @@ export async function loadNewYearPlanData(db: Reader, ability: Ability, {unitId,
   const assessment = await findRiskAssessment(db, unitId, year)
   const takesScores = !assessment?.frozenAt && !isRiskAssessmentConcluded(assessment)
   const own = await listYearAuditables(db, unitId, year)
-  const toCopy = own.length === 0 && takesScores ? await listUncopiedAuditables(db, unitId, year) : []
+  const toCopy = own.length === 0 && takesScores ? await listUncopiedLastYearAuditables(db, unitId, year) : []
   const things: AuditableTable[] = [...own, ...toCopy.map((auditable) => ({...auditable, risk: null}))]
   const [longTerm] = await listLongTermPlansCoveringYear(db, unitId, year)
   const longTermItems = longTerm ? await listLongTermItems(db, longTerm.id) : []
   const lastItems = await listApprovedPlanItems(db, unitId, year - 1)
   const planned = edition ? await listPlanEditionItems(db, edition.id) : []
-  const lastScoreOf = await loadLastScoreLookup(db, unitId, year)
+  const lastScoreOf = await loadPreviousRiskScoreLookup(db, unitId, year)
   const auditors = (await visibleAuditors(db, ability)).filter((each) => each.unitId === unitId)
   const lastDayOf = await loadLastServiceDayLookup(db, pluckIds(auditors))
   const staying = pluckIds(auditors).filter((id) => !isAfterLastServiceDay(lastDayOf(id, unitId), fiscalYearEnd(year)))
@@ -103,7 +103,7 @@ export async function listUnfinishedAuditTeam(
   today: Day,
 ): Promise<string[]> {
   const members = engagement
-    ? (await listTeamMemberships(db, engagement.id)).filter((each) => isActiveOnOrAfter(each, today))
+    ? (await listTeamMemberships(db, engagement.id)).filter((each) => isMembershipActiveOnOrAfter(each, today))
     : []
   return members.length > 0 ? members.map(({officialId}) => officialId) : readJson(item?.auditors ?? '[]')
 }

@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {holidayCalendar} from '#services/settings'
 import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts'
-import {parsePlanItemLists, withBarredAuditors} from '../plan/plan-staff.store.ts'
+import {parsePlanItemMonthsAndAuditors, withBarredAuditors} from '../plan/plan-staff.store.ts'
 import {listAuditorFreeDays} from '../schedule/free-days.ts'
 import {listAuditorAbsences} from '../schedule/schedule.store.ts'
 import {fiscalYearSpan, intersectSpans, listMonthsInSpan} from '../schedule/working-time.ts'
@@ -65,7 +65,7 @@ export async function proposeAuditMonths(
   const suggested = await withBars(
     suggestions.map(({id, isTicked, values}) => ({...values, id: `suggestion.${id}`, isTicked, isUrgent: false})),
   )
-  const planned = await withBars(read.planned.map((item) => ({...item, ...parsePlanItemLists(item)})))
+  const planned = await withBars(read.planned.map((item) => ({...item, ...parsePlanItemMonthsAndAuditors(item)})))
   const chosen = assignAuditsToMonths({openMonths, capacity: await readCapacity(db, read), planned}, [
     await withBars(unfinished),
     suggested.filter(({isTicked}) => isTicked),

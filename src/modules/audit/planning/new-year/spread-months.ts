@@ -16,7 +16,7 @@ type AuditWorkload = {
  * An audit that still needs months. If `isUrgent`, it gets the earliest months with free capacity instead of the least
  * loaded months.
  */
-export type AuditNeedingMonths = AuditWorkload & {id: string; times: number; isUrgent: boolean}
+export type UnscheduledPlanAudit = AuditWorkload & {id: string; times: number; isUrgent: boolean}
 
 /**
  * The months chosen for an audit. `fits` is false if the rest of the year has too few working days for the audit, which
@@ -56,7 +56,7 @@ function bookPersonDays(cells: readonly AuditorMonth[], personDays: number): voi
 function findMonths(
   cells: readonly AuditorMonth[],
   openMonths: readonly number[],
-  audit: AuditNeedingMonths,
+  audit: UnscheduledPlanAudit,
   share: number,
 ) {
   const runs = openMonths.flatMap((_, last) =>
@@ -95,7 +95,7 @@ type Year = {
  */
 export function assignAuditsToMonths(
   {openMonths, capacity, planned}: Year,
-  batches: readonly (readonly AuditNeedingMonths[])[],
+  batches: readonly (readonly UnscheduledPlanAudit[])[],
 ): Map<string, ChosenMonths> {
   const cells = capacity.map((each) => ({...each, load: 0}))
   const openOf = ({months}: AuditWorkload) => openMonths.filter((month) => months.includes(month))
@@ -109,7 +109,7 @@ export function assignAuditsToMonths(
     )
   }
   const chosen = new Map<string, ChosenMonths>()
-  function choose(audit: AuditNeedingMonths, months: readonly number[] | undefined) {
+  function choose(audit: UnscheduledPlanAudit, months: readonly number[] | undefined) {
     const usable = usableAuditorMonths(cells, audit, months ?? openMonths)
     bookPersonDays(usable, audit.personDays)
     const staffed = months?.filter((month) => usable.some((cell) => cell.month === month))

@@ -1,10 +1,10 @@
-import {assertUnchanged, can, type Deps, insertOrRefuse, type Tx} from '#core'
+import {assertVersionUnchanged, can, type Deps, insertOrRejectDuplicate, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem, readJson} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   isBeingCorrected,
-  resolveProposalDate,
+  resolveSubmissionDate,
   submitForApproval,
 } from '#services/approvals'
 import {listAuditableAgencies} from '../../agencies.ts'
@@ -36,7 +36,7 @@ import {isSameAudit} from './plan-matching.ts'
 import {
   countAuditorsForYear,
   hasAuditorUntilYearEnd,
-  parsePlanItemLists,
+  parsePlanItemMonthsAndAuditors,
   validatePlanStaffing,
   withCurrentAuditorCount,
 } from './plan-staff.store.ts'
@@ -59,8 +59,9 @@ export async function createAnnualPlan(tx: Tx, unitId: string, year: number): Pr
   if (!unit || !can(tx.ability, 'read', 'AuditUnit', unit)) throw notFound()
   tx.require('draft', 'AnnualAuditPlan', {unitId})
   const plan = {unitId, provinceId: unit.provinceId, fiscalYear: year}
-  const planId = await insertOrRefuse({execute: () => annualAuditPlans.add(tx, 'draft', plan, 'drafted')}, () =>
-    invalidField('year', 'audit.problem.planThere', {year}),
+  const planId = await insertOrRejectDuplicate(
+    {execute: () => annualAuditPlans.add(tx, 'draft', plan, 'drafted')},
+    () => invalidField('year', 'audit.problem.planThere', {year}),
   )
   const [longTerm] = await listLongTermPlansCoveringYear(tx.db, unitId, year)
   await annualPlanEditions.insert(tx, {
@@ -104,7 +105,7 @@ export async function savePlanBasisAndCapacity(
   {version, ...input}: PlanBasisAndCapacityInput,
 ): Promise<void> {
   const {plan, edition} = await lockDraftAnnualPlan(tx, planId)
-  assertUnchanged(edition, version)
+  assertVersionUnchanged(edition, version)
   const known = await listLongTermPlansCoveringYear(tx.db, plan.unitId, plan.fiscalYear)
   if (input.longTermPlanId !== null && !known.some(({id}) => id === input.longTermPlanId))
     throw invalidField('longTermPlanId', 'form.choiceUnknown')
@@ -131,14 +132,14 @@ export async function submitAnnualPlanForApproval(
   tx: Tx,
   deps: Deps,
   planId: string,
-  input: ApprovalRouting,
+  input: ApprovalSubmissionInput,
 ): Promise<string> {
   const {plan, edition} = await lockDraftAnnualPlan(tx, planId, 'propose')
   const planned = await listPlanEditionItems(tx.db, edition.id)
   if (planned.length === 0) throw conflict('audit.problem.noItems', buildFixPlanItemsHint(planPath(planId)))
   if (planned.some(({agencyClosedOn}) => agencyClosedOn !== null)) throw conflict('audit.problem.closedAgencies')
   if (
-    (await listUnfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, resolveProposalDate(tx, input))).some(
+    (await listUnfinishedAudits(tx.db, plan.unitId, plan.fiscalYear, resolveSubmissionDate(tx, input))).some(
       ({outdatedOn}) => outdatedOn,
     )
   ) {
@@ -147,7 +148,8 @@ export async function submitAnnualPlanForApproval(
   }
   // A plan approved before the office used Mukda is recorded unchanged, even if it names auditors who have left.
   const namesLeaver =
-    !edition.earlierOn && (await validatePlanStaffing(tx.db, plan, planned.map(parsePlanItemLists))).length > 0
+    !edition.earlierOn &&
+    (await validatePlanStaffing(tx.db, plan, planned.map(parsePlanItemMonthsAndAuditors))).length > 0
   if (namesLeaver && (await hasAuditorUntilYearEnd(tx.db, plan))) throw conflict('auditHandover.items')
   await freezeRiskAssessment(tx, plan)
   const {auditors} = await withCurrentAuditorCount(tx.db, plan, edition)
@@ -197,7 +199,7 @@ export async function draftNextPlanEdition(tx: Tx, planId: string, {reason}: {re
   const {id: _, ...same} = from
   const number = (all[0]?.number ?? 0) + 1
   const next = {...same, number, ...undecided, changeReason: reason, ...noEarlierApproval}
-  const {id: editionId} = await insertOrRefuse({execute: () => annualPlanEditions.insert(tx, next)}, () =>
+  const {id: editionId} = await insertOrRejectDuplicate({execute: () => annualPlanEditions.insert(tx, next)}, () =>
     conflict('audit.problem.draftThere'),
   )
   const copies = (await listPlanEditionItems(tx.db, from.id)).map(

@@ -77,7 +77,7 @@ export type PlanItemValues = Input<typeof annualPlanItemFields>
 export type PlanItemInput = VersionedInput<typeof annualPlanItemFields>
 
 /** Validates that a specially ordered audit states both who ordered it and the order's letter number. */
-export function validateAuditOrder({orderedBy, orderLetter, orderedOn}: Partial<PlanItemValues>) {
+export function validateSpecialAuditOrder({orderedBy, orderLetter, orderedOn}: Partial<PlanItemValues>) {
   if (orderedBy && orderLetter === null) return [buildFieldError('orderLetter', 'audit.problem.letter')]
   return orderedBy === null && (orderLetter || orderedOn) ? [buildFieldError('orderedBy', 'audit.problem.orderer')] : []
 }

@@ -25,7 +25,7 @@ import {defineAuditMemorandum} from '../../memorandum.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
 import {loadAuditorNames, loadAuditUnitNames} from '../auditor/auditor.store.ts'
 import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
-import {formatRisk, formatUnscoredAreasWarning} from '../risk/risk-assessment.ts'
+import {formatRiskScore, formatUnscoredAreasWarning} from '../risk/risk-assessment.ts'
 import {applyAnnualPlanDecision, submitAnnualPlanForApproval} from './annual-audit-plan.actions.ts'
 import {annualAuditPlans, listAnnualPlanEditions, planById} from './annual-audit-plan.store.ts'
 import {annualPlanApprovalKindName, calculatePlanCapacity, planPath} from './annual-audit-plan.ts'
@@ -42,7 +42,7 @@ import {
   type OmittedHighRiskArea,
   type PlanItemRow,
 } from './plan-item.store.ts'
-import {listDepartingAuditors, parsePlanItemLists, withCurrentAuditorCount} from './plan-staff.store.ts'
+import {listDepartingAuditors, parsePlanItemMonthsAndAuditors, withCurrentAuditorCount} from './plan-staff.store.ts'
 import {loadPlanningBasis} from './planning-basis.store.ts'
 import {countFiscalYearWorkingDays} from './working-days.ts'
 
@@ -58,7 +58,7 @@ export const annualPlanMemoTemplate = defineAuditMemorandum({
   },
 })
 
-export const planApproval: ApprovalKind = {
+export const annualPlanApprovalKind: ApprovalKind = {
   isFromUnitHead: true,
   label: 'audit.plan.one',
   subject: 'AnnualAuditPlan',
@@ -228,7 +228,7 @@ async function buildPlanBlocks(
   const people = [...new Set(items.flatMap(({auditors}) => readJson(auditors)))]
   const called = people.length > 0 ? await loadAuditorNames(db, people) : new Map<string, string>()
   const leavers =
-    isCopy || edition.earlierOn ? [] : await listDepartingAuditors(db, plan, items.map(parsePlanItemLists))
+    isCopy || edition.earlierOn ? [] : await listDepartingAuditors(db, plan, items.map(parsePlanItemMonthsAndAuditors))
   for (const {id, name, lastDay} of leavers.filter((each) => each.items.length > 0))
     called.set(id, lastDay < fiscalYearStart(year) ? `ผู้มาดำรงตำแหน่งแทน${name}` : `${name} หรือผู้มาดำรงตำแหน่งแทน`)
   const names = new Map(people.map((id) => [id, say(id, called.get(id) ?? '')]))
@@ -335,7 +335,7 @@ function omissionBlocks(left: OmittedHighRiskArea[]): DocumentBlock[] {
       rows: left.map((each) => [
         documentCell(each.name),
         documentCell(each.agencyName),
-        numericCell(each.risk === null ? '' : formatRisk(each.risk)),
+        numericCell(each.risk === null ? '' : formatRiskScore(each.risk)),
         documentCell(each.reason ?? 'ไม่ได้ระบุเหตุผล'),
       ]),
     },

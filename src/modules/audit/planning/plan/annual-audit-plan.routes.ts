@@ -8,17 +8,21 @@ import {listRoutes} from '#services/lists'
 import {fiscalYearOf, fullName} from '#thai'
 import {
   type Ctx,
+  createRecordByIdLoader,
   field,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   parseQueryParams,
   type Routes,
   show,
   translatorFor,
 } from '#web'
 import {agencyOptions, listAuditableAgencies} from '../../agencies.ts'
-import {checkPublication, paperApprovalPageText, planApprovedOnPaperFields} from '../../from-paper/approval.fields.ts'
+import {
+  paperApprovalPageText,
+  planApprovedOnPaperFields,
+  validatePublicationDetails,
+} from '../../from-paper/approval.fields.ts'
 import {annualPlanTextCorrection, assertPlanHasItems, recordPlanApproval} from '../../from-paper/plan.actions.ts'
 import {recordAuditOrderSigner} from '../../from-paper/signer.actions.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
@@ -47,11 +51,11 @@ import {
   annualPlanItemFields,
   type PlanItemValues,
   planBasisAndCapacityFields,
-  validateAuditOrder,
   validateEarlierApproval,
+  validateSpecialAuditOrder,
 } from './annual-audit-plan.fields.ts'
 import {buildPlanWarningNotice, planList, planPage} from './annual-audit-plan.page.ts'
-import {annualPlanMemoTemplate, planApproval} from './annual-audit-plan.paper.ts'
+import {annualPlanApprovalKind, annualPlanMemoTemplate} from './annual-audit-plan.paper.ts'
 import {annualAuditPlans, listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
 import {annualPlanApprovalKindName, planPath, plansPath} from './annual-audit-plan.ts'
 import {planComparisonPage} from './plan-comparison.page.ts'
@@ -60,7 +64,7 @@ import {
   listBarredAuditorWarnings,
   listDepartingAuditors,
   listPlanStaffWarnings,
-  parsePlanItemLists,
+  parsePlanItemMonthsAndAuditors,
   validatePlanStaffing,
   withCurrentAuditorCount,
 } from './plan-staff.store.ts'
@@ -72,7 +76,7 @@ export type AnnualPlanWithEdition = AnnualAuditPlanTable & {edition: PlanEdition
 export const loadAnnualPlan =
   (deps: Deps, action: 'draft' | 'propose') =>
   async (ctx: Ctx): Promise<AnnualPlanWithEdition> => {
-    const plan = await loadById(deps, annualAuditPlans, action)(ctx)
+    const plan = await createRecordByIdLoader(deps, annualAuditPlans, action)(ctx)
     const [edition] = await listAnnualPlanEditions(deps.db, [plan.id])
     if (!edition) throw notFound()
     return {...plan, edition}
@@ -197,7 +201,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     }),
     version: ({edition}) => edition.version,
     page: paperApprovalPageText,
-    check: checkPublication,
+    check: validatePublicationDetails,
     questions: (plan) => listPlanStaffWarnings(deps.db, plan, plan.edition, deps.clock.today()),
     run: (tx, {id}, input, {version}) => recordPlanApproval(tx, deps, id, {...input, version}),
     flash: 'auditPaper.approval.said',
@@ -206,8 +210,10 @@ function planFormRoutes(router: Routes, deps: Deps): void {
     path: `${planRoute}/proposal`,
     load: loadAnnualPlan(deps, 'propose'),
     requireOpen: assertAnnualPlanDraft,
-    ...buildAuditApprovalRequestForm(planApproval, annualPlanMemoTemplate.name, (plan: AnnualPlanWithEdition, t) =>
-      t('audit.plan.ofYear', yearOfPlan(plan)),
+    ...buildAuditApprovalRequestForm(
+      annualPlanApprovalKind,
+      annualPlanMemoTemplate.name,
+      (plan: AnnualPlanWithEdition, t) => t('audit.plan.ofYear', yearOfPlan(plan)),
     ),
     view: 'audit/proposal',
     async model({edition, ...plan}, {page}, ctx) {
@@ -222,7 +228,7 @@ function planFormRoutes(router: Routes, deps: Deps): void {
           await listDepartingAuditors(
             deps.db,
             plan,
-            details.items.map((it) => ({...it, ...parsePlanItemLists(it)})),
+            details.items.map((it) => ({...it, ...parsePlanItemMonthsAndAuditors(it)})),
           ),
           t,
         ),
@@ -241,7 +247,7 @@ async function showPlan(ctx: Ctx, deps: Deps): Promise<void> {
     lang: ctx.state.lang,
     number: Number.isInteger(number) ? number : null,
   })
-  show(ctx, deps, 'audit/plan/show', planPage(details, getPageReader(ctx, deps)))
+  show(ctx, deps, 'audit/plan/show', planPage(details, getPageViewerContext(ctx, deps)))
 }
 
 async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
@@ -251,7 +257,7 @@ async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
     ctx,
     deps,
     'audit/plan/comparison',
-    planComparisonPage(await loadCurrentAndPreviousPlans(deps, plan), getPageReader(ctx, deps)),
+    planComparisonPage(await loadCurrentAndPreviousPlans(deps, plan), getPageViewerContext(ctx, deps)),
   )
 }
 
@@ -312,7 +318,7 @@ const itemForm = (deps: Deps) => ({
     )),
   ],
   check: async (input: Partial<PlanItemValues>, _: AnnualPlanWithEdition, ctx: Ctx) => [
-    ...validateAuditOrder(input),
+    ...validateSpecialAuditOrder(input),
     ...validateAuditableAgency(await findAuditable(ctx, deps, input.auditableId), input.agencyId),
   ],
 })

@@ -1,5 +1,5 @@
 import {type Ability, buildNameLookup, entity, type Reader, rowById, type Writer, withEvents} from '#core'
-import {auditDecisionColumns} from '../../approval.ts'
+import {unloggedApprovalColumns} from '../../approval.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, PlanItemTable} from '../../tables.ts'
 import {planPath} from './annual-audit-plan.ts'
 
@@ -22,7 +22,7 @@ export const annualPlanEditions = withEvents('planEdition', {
   as: {number: 'edition', longTermPlanId: 'longTermAuditPlanId'},
   // `changeReason` is left out of the changes logged in the audit trail, because the same text is logged as the event's
   // reason.
-  unlogged: [...auditDecisionColumns, 'changeReason'],
+  unlogged: [...unloggedApprovalColumns, 'changeReason'],
 })
 
 /** Lists the annual audit plans that the user may read, latest year first. */

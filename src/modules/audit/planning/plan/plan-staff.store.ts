@@ -17,7 +17,7 @@ import {listPlanEditionItems} from './plan-item.store.ts'
 type Plan = Pick<AnnualAuditPlanTable, 'unitId' | 'fiscalYear'>
 type Staffed = {months: readonly number[]; auditors: readonly string[]}
 
-export const parsePlanItemLists = ({months, auditors}: Pick<PlanItemTable, 'months' | 'auditors'>) => ({
+export const parsePlanItemMonthsAndAuditors = ({months, auditors}: Pick<PlanItemTable, 'months' | 'auditors'>) => ({
   months: readJson(months),
   auditors: readJson(auditors),
 })
@@ -129,7 +129,7 @@ export async function listBarredAuditorWarnings(
   )
 }
 
-const withLists = (item: PlanItemTable) => ({...item, ...parsePlanItemLists(item)})
+const withLists = (item: PlanItemTable) => ({...item, ...parsePlanItemMonthsAndAuditors(item)})
 
 /** Counts the unit's auditors at the start of the year or today, whichever is more. */
 export async function countAuditorsForYear(db: Reader, {unitId, fiscalYear}: Plan): Promise<number> {

@@ -1,9 +1,9 @@
 import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
-import {approverKeys, approvers} from '../../approver.ts'
+import {approverMessageKeys, approvers} from '../../approver.ts'
 import {planPath} from './annual-audit-plan.ts'
 import {listAllAnnualPlanIds, loadAnnualPlanFacts} from './annual-audit-plan-facts.store.ts'
-import {findFormToFixAnnualPlanBreach, planCarriedOutRule, riskAssessmentRule} from './resolving-forms.ts'
+import {findFormToFixAnnualPlanBreach, planCarriedOutRuleId, riskAssessmentRuleId} from './resolving-forms.ts'
 
 export const annualAuditPlanSubject: Subject = {
   name: 'annual-audit-plan',
@@ -31,7 +31,7 @@ export const annualAuditPlanSubject: Subject = {
     approvedBy: {
       type: 'text',
       values: approvers,
-      valueKeys: approverKeys,
+      valueKeys: approverMessageKeys,
       none: true,
       label: {th: 'ผู้อนุมัติแผน', en: 'who approved the plan'},
     },
@@ -70,7 +70,7 @@ export const planRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   yearsWork: {
     href: planPath,
-    rule: planCarriedOutRule,
+    rule: planCarriedOutRuleId,
     action: 'draft',
     task: 'calendarDuty.task.audits',
   },
@@ -96,8 +96,8 @@ export const planRuleSubject: RuleSubject = {
         subjectsNotScored: found.subjectsNotScored,
       },
       occurrences: {
-        [planCarriedOutRule]: singleAct(found.carriedOutOn),
-        [riskAssessmentRule]: singleAct(found.riskAssessedOn),
+        [planCarriedOutRuleId]: singleAct(found.carriedOutOn),
+        [riskAssessmentRuleId]: singleAct(found.riskAssessedOn),
       },
     }))
   },

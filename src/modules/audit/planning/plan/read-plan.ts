@@ -25,7 +25,7 @@ import type {MatchablePlanItem} from './plan-matching.ts'
 import {
   listDepartingAuditors,
   listPlanStaffWarnings,
-  parsePlanItemLists,
+  parsePlanItemMonthsAndAuditors,
   withCurrentAuditorCount,
 } from './plan-staff.store.ts'
 import {loadPlanningBasis} from './planning-basis.store.ts'
@@ -127,7 +127,7 @@ export async function listAnnualPlanWarnings(deps: Deps, plan: AnnualAuditPlanTa
     basis: await loadPlanningBasis(db, plan.unitId, plan.fiscalYear),
     lang,
   })
-  const staffed = items.map((item) => ({...item, ...parsePlanItemLists(item)}))
+  const staffed = items.map((item) => ({...item, ...parsePlanItemMonthsAndAuditors(item)}))
   const objections = buildPlanWarningNotice(
     {plan, edition: await withCurrentAuditorCount(db, plan, edition), items, workingDays, inner},
     await loadPlanItemAreas(db, edition.id),

@@ -18,8 +18,8 @@ import {
   planStateById,
 } from './resolving-forms.store.ts'
 
-export const planCarriedOutRule = 'comptroller-general/annual-plan-carried-out'
-export const riskAssessmentRule = 'comptroller-general/annual-plan-from-risk-assessment'
+export const planCarriedOutRuleId = 'comptroller-general/annual-plan-carried-out'
+export const riskAssessmentRuleId = 'comptroller-general/annual-plan-from-risk-assessment'
 
 const subject = 'AnnualAuditPlan'
 
@@ -42,11 +42,11 @@ export async function findFormToFixAnnualPlanBreach(
   const path = planPath(id)
   const plan = await planStateById(deps.db, id)
   if (!plan) return null
-  if (ruleId === planCarriedOutRule) {
+  if (ruleId === planCarriedOutRuleId) {
     const href = await auditForm(plan, context)
     return href ? forChiefAuditor(href, context) : null
   }
-  if (ruleId === riskAssessmentRule || fact === 'subjects' || fact === 'subjectsNotScored')
+  if (ruleId === riskAssessmentRuleId || fact === 'subjects' || fact === 'subjectsNotScored')
     return assessmentForm(plan, context)
   if (plan.state !== 'draft') return nextApprovalStep(plan, context)
   if (fact === 'longTermPlanCited') return `${path}/foundation`
@@ -89,7 +89,7 @@ async function assessmentForm(plan: PlanState, context: FormToFixBreachContext):
   const {id, fiscalYear, things, assessed} = plan
   const year = `?year=${fiscalYear}`
   const correction =
-    context.ruleId === riskAssessmentRule &&
+    context.ruleId === riskAssessmentRuleId &&
     (await findPaperEntryFormPath(context.deps.db, {subject, id}, riskAssessmentOnPaperKey))
   if (correction) return forChiefAuditor(correction, context)
   if (plan.frozenAt)

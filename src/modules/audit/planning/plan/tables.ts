@@ -2,7 +2,7 @@
 
 import type {Json} from '#lib'
 import type {Approver} from '../../approver.ts'
-import type {ApprovalColumns, AuditRecordedColumns, PublicationColumns} from '../../paper-columns.ts'
+import type {ApprovalColumns, AuditRecordMetadataColumns, PublicationColumns} from '../../paper-columns.ts'
 
 declare module '#core' {
   interface Database {
@@ -17,7 +17,7 @@ declare module '#core' {
 }
 
 export type LongTermAuditPlanTable = ApprovalColumns &
-  AuditRecordedColumns & {
+  AuditRecordMetadataColumns & {
     id: string
     unitId: string
     fromYear: number
@@ -45,7 +45,7 @@ export type LongTermItemTable = {
  * The plan of a fiscal year. `approvedOn` is the approval of its first edition, which the law requires by September.
  */
 export type AnnualAuditPlanTable = PublicationColumns &
-  AuditRecordedColumns & {
+  AuditRecordMetadataColumns & {
     id: string
     unitId: string
     provinceId: string
@@ -59,7 +59,7 @@ export type AnnualAuditPlanTable = PublicationColumns &
  * columns record an approval given before the office used Mukda.
  */
 export type PlanEditionTable = ApprovalColumns &
-  AuditRecordedColumns & {
+  AuditRecordMetadataColumns & {
     id: string
     planId: string
     unitId: string

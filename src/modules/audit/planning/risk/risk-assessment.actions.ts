@@ -1,7 +1,7 @@
 import {can, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, orNotFound, type Problem, pluckIds} from '#lib'
 import type {RequestState} from '#web'
-import {emptyAuditYear, listAuditYears, recountAuditYear} from '../../audit-year.store.ts'
+import {emptyAuditYear, listAuditYears, recountYearAuditableAreas} from '../../audit-year.store.ts'
 import {buildFixAuditUniverseHint} from '../../set-up.ts'
 import type {AuditableTable, RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 import {listOpenAuditUnits} from '../auditor/auditor.store.ts'
@@ -25,10 +25,10 @@ import {
   riskAssessments,
   upsertAuditorRiskScores,
 } from './risk-assessment.store.ts'
-import {isRiskAssessmentConcluded, meanRisk, parseRiskScores} from './risk-assessment.ts'
+import {isRiskAssessmentConcluded, meanRiskScore, parseRiskScores} from './risk-assessment.ts'
 import {findPaperAssessmentDate, freezeRiskAssessment} from './risk-freeze.ts'
 import {hashRiskOpinion, parseRiskGrid} from './risk-grid.ts'
-import {loadLastScoreLookup} from './risk-grounds.store.ts'
+import {loadPreviousRiskScoreLookup} from './risk-grounds.store.ts'
 
 /**
  * Recalculates the risk scores of these years with the new planning criteria. Scores carried forward from an earlier
@@ -52,7 +52,7 @@ async function reweighYears(
       const reweighed = opinions.map((each) => ({...each, risk: calculateRiskScore(parseRiskScores(each), basis)}))
       for (const opinion of reweighed) await upsertAuditorRiskScores(tx.db, opinion)
       const row = await auditables.locked(tx, id, null)
-      const risk = meanRisk(reweighed.map((each) => each.risk))
+      const risk = meanRiskScore(reweighed.map((each) => each.risk))
       if (risk === row.risk) continue
       const event = {before: {risk: Number(row.risk) / 100}, after: {risk: Number(risk) / 100}, reason: basis.reason}
       await auditables.change(tx, row, {risk}, 'risk-reweighed', event)
@@ -80,7 +80,7 @@ export async function scoreAuditableArea(tx: Tx, auditableId: string, input: Ris
   const seen = orNotFound(await auditables.one(tx.db, tx.ability, auditableId))
   const basis = await lockYearForScoring(tx, seen.unitId, seen.fiscalYear)
   await saveScores(tx, await auditables.lockForUpdate(tx, auditableId, 'draft', null), basis, input)
-  await recountAuditYear(tx.db, seen.unitId, seen.fiscalYear)
+  await recountYearAuditableAreas(tx.db, seen.unitId, seen.fiscalYear)
 }
 
 /**
@@ -106,7 +106,7 @@ async function saveScores(tx: Tx, row: AuditableTable, basis: PlanningBasis, inp
   const before = (await listAuditorRiskScores(tx.db, auditableId)).find((each) => each.accountId === accountId)
   await upsertAuditorRiskScores(tx.db, opinion)
   const all = await listAuditorRiskScores(tx.db, auditableId)
-  const risk = meanRisk(all.map((each) => each.risk))
+  const risk = meanRiskScore(all.map((each) => each.risk))
   await auditables.change(
     tx,
     row,
@@ -174,7 +174,11 @@ export async function reopenRiskAssessment(tx: Tx, unitId: string, {year}: {year
  * because it was archived on approval.
  * @throws Refusal forbidden; conflict: the assessment is not frozen, or the plan awaits the governor's decision
  */
-export async function beginRiskCorrection(tx: Tx, unitId: string, {year, reason}: {year: number; reason: string}) {
+export async function unlockRiskAssessmentForCorrection(
+  tx: Tx,
+  unitId: string,
+  {year, reason}: {year: number; reason: string},
+) {
   tx.require('conclude', 'RiskAssessment', {unitId})
   const row = await lockRiskAssessment(tx.db, unitId, year)
   const plan = await findAnnualPlanByYear(tx.db, unitId, year)
@@ -229,7 +233,7 @@ export async function carryRiskScoresForward(
   const areasById = new Map(
     (await listYearAuditables(tx.db, unitId, year)).map((auditable) => [auditable.id, auditable]),
   )
-  const lastOf = await loadLastScoreLookup(tx.db, unitId, year)
+  const lastOf = await loadPreviousRiskScoreLookup(tx.db, unitId, year)
   const problems: Problem[] = []
   const addProblem = (key: string, name = '') => problems.push({field: 'things', message: {key, values: {name}}})
   for (const id of input.things) {
@@ -245,7 +249,7 @@ export async function carryRiskScoresForward(
     }
   }
   if (problems.length > 0) throw invalid(problems)
-  await recountAuditYear(tx.db, unitId, year)
+  await recountYearAuditableAreas(tx.db, unitId, year)
 }
 
 /**
@@ -274,5 +278,5 @@ export async function saveRiskGrid(tx: Tx, unitId: string, year: number, body: R
     const input = {...payload, reason: payload.reason ?? '', evidence: ownOf(id)?.evidence ?? null}
     await saveScores(tx, await auditables.lockForUpdate(tx, id, 'draft', null), basis, input)
   }
-  if (fresh.length > 0) await recountAuditYear(tx.db, unitId, year)
+  if (fresh.length > 0) await recountYearAuditableAreas(tx.db, unitId, year)
 }

@@ -10,7 +10,7 @@ import {auditableKinds, auditablePath, universePath, universeYearPath} from '../
 import {type RankedAuditable, universePageSize} from '../universe/auditable-list.store.ts'
 import {buildFiscalYearTabs} from '../universe/universe.page.ts'
 import type {RiskHeatMapCell} from './risk-assessment.store.ts'
-import {formatRisk, formatUnscoredAreasWarning, riskCarryForwardPath, riskPath} from './risk-assessment.ts'
+import {formatRiskScore, formatUnscoredAreasWarning, riskCarryForwardPath, riskPath} from './risk-assessment.ts'
 import {filteredRiskGridPath} from './risk-grid.ts'
 
 export type RiskPageData = {
@@ -98,7 +98,7 @@ function formatAssessmentStatus(assessment: RiskAssessmentTable | undefined, t: 
 function basisFacts({scale, highFrom, factors, sources}: PlanningBasis, t: Translate) {
   return [
     fact(t('audit.basis.scale'), `1–${scale}`),
-    fact(t('audit.basis.highFrom'), formatRisk(highFrom)),
+    fact(t('audit.basis.highFrom'), formatRiskScore(highFrom)),
     ...factors.map(({key, weight}) => fact(t(`audit.factor.${key}`), `${weight} %`)),
     fact(t('audit.basis.sources'), sources.map((each) => t(`audit.source.${each}`)).join(', ')),
   ]
@@ -112,7 +112,7 @@ const buildRankingRow = (row: RankedAuditable, rank: number, {basis, agencies}: 
   agency: agencies.get(row.agencyId)?.name ?? '',
   kind: t(`audit.auditable.kind.${row.kind}`),
   risk: riskBadge(row.risk, basis, t),
-  lastRisk: row.lastRisk === null ? null : formatRisk(row.lastRisk),
+  lastRisk: row.lastRisk === null ? null : formatRiskScore(row.lastRisk),
   change: riskChangeBadge(row, t),
   assessors: row.assessors,
   carried: row.assessors === 0,
@@ -134,7 +134,7 @@ export function riskChangeBadge({risk, lastRisk}: Pick<RankedAuditable, 'risk' |
   const up = risk > lastRisk
   return {
     tone: up ? 'danger' : 'good',
-    label: t(up ? 'audit.risk.up' : 'audit.risk.down', {by: formatRisk(Math.abs(risk - lastRisk))}),
+    label: t(up ? 'audit.risk.up' : 'audit.risk.down', {by: formatRiskScore(Math.abs(risk - lastRisk))}),
   }
 }
 
@@ -163,7 +163,7 @@ function heatMap({heat, agencies, basis, year}: RiskPageData, t: Translate) {
           const level = cell.highest === null ? 'none' : classifyRiskScore(cell.highest, basis)
           return {
             level,
-            text: cell.highest === null ? '–' : formatRisk(cell.highest),
+            text: cell.highest === null ? '–' : formatRiskScore(cell.highest),
             label: t(`audit.auditable.kind.${kind}`),
           }
         }),

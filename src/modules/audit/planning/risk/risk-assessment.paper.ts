@@ -18,7 +18,7 @@ import {classifyRiskScore, type PlanningBasis} from '../plan/planning-basis.ts'
 import {type AuditableRow, listYearAuditablesByRisk} from '../universe/auditable.store.ts'
 import {findRiskAssessment, riskAssessments} from './risk-assessment.store.ts'
 import {
-  formatRisk,
+  formatRiskScore,
   formatUnscoredAreasWarning,
   isRiskAssessmentConcluded,
   riskPath,
@@ -89,9 +89,9 @@ export async function buildRiskMemo(deps: Deps, db: Reader, unitId: string, year
             numericCell(String(at + 1)),
             documentCell(row.name),
             documentCell(agencyNames?.get(row.agencyId) ?? row.agencyName),
-            numericCell(formatRisk(row.risk ?? 0)),
+            numericCell(formatRiskScore(row.risk ?? 0)),
             documentCell(t(`audit.level.${classifyRiskScore(row.risk ?? 0, basis)}`)),
-            numericCell(row.lastRisk === null ? '–' : formatRisk(row.lastRisk)),
+            numericCell(row.lastRisk === null ? '–' : formatRiskScore(row.lastRisk)),
           ]),
         },
         ...carriedBlocks(rows),
@@ -130,7 +130,7 @@ const basisFacts = ({scale, highFrom, factors}: PlanningBasis, completedOn: stri
   kind: 'facts',
   rows: [
     {label: 'สรุปผลเมื่อ', value: completedOn ? formatDay(completedOn, 'th', 'long') : 'ยังไม่ได้สรุปผล'},
-    {label: 'ระดับคะแนน', value: `1 ถึง ${scale} ความเสี่ยงสูงตั้งแต่ ${formatRisk(highFrom)}`},
+    {label: 'ระดับคะแนน', value: `1 ถึง ${scale} ความเสี่ยงสูงตั้งแต่ ${formatRiskScore(highFrom)}`},
     ...factors.map(({key, weight}) => ({label: t(`audit.factor.${key}`), value: `ร้อยละ ${weight}`})),
   ],
 })

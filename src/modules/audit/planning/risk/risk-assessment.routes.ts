@@ -2,7 +2,7 @@ import type {Deps, Translate} from '#core'
 import {notFound} from '#lib'
 import {showDocument, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, getPageReader, parseFields, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, getPageViewerContext, parseFields, type Routes, translatorFor} from '#web'
 import {agenciesById} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
@@ -13,21 +13,21 @@ import {type AuditableRow, listYearAuditables} from '../universe/auditable.store
 import {universePath} from '../universe/auditable.ts'
 import {buildAuditableListQuery, rankAuditables, universePageSize} from '../universe/auditable-list.store.ts'
 import {loadAuditHistoryLookup} from '../universe/track-record.store.ts'
-import {formatTrackRecord} from '../universe/track-record.ts'
+import {formatAuditHistorySummary} from '../universe/track-record.ts'
 import {assertUniverseNotFrozen, createAuditableAreaFormGroup} from '../universe/universe-forms.ts'
 import {
-  beginRiskCorrection,
   concludeRiskAssessment,
   reopenRiskAssessment,
   scoreAuditableArea,
   setPlanningBasis,
+  unlockRiskAssessmentForCorrection,
 } from './risk-assessment.actions.ts'
 import {mapRiskFactors, planningBasisFields, riskScoreFields, validatePlanningBasis} from './risk-assessment.fields.ts'
 import {riskPage} from './risk-assessment.page.ts'
 import {buildRiskMemo, riskAssessmentMemoTemplate} from './risk-assessment.paper.ts'
 import {findRiskAssessment, listAuditorRiskScores, loadRiskHeatMap} from './risk-assessment.store.ts'
 import {
-  formatRisk,
+  formatRiskScore,
   formatUnscoredAreasWarning,
   isRiskAssessmentConcluded,
   parseRiskScores,
@@ -64,7 +64,7 @@ function opinionRoutes(router: Routes, deps: Deps): void {
     },
     async page(row, t) {
       const lead = t('audit.risk.scoreLead', {name: row.name, agency: row.agencyName, year: row.fiscalYear})
-      const track = formatTrackRecord((await loadAuditHistoryLookup(db, row.unitId))(row), t)
+      const track = formatAuditHistorySummary((await loadAuditHistoryLookup(db, row.unitId))(row), t)
       return {title: t('audit.risk.scoreTitle'), lead: `${lead} · ${track}`, verb: t('audit.risk.scoreSubmit')}
     },
     view: 'audit/risk/opinion',
@@ -148,7 +148,7 @@ function conclusionRoutes(router: Routes, deps: Deps): void {
     fields: {...hiddenFiscalYearField, reason: correctionReason},
     lead: ({year}) => ({year}),
     page: ({year}) => ({hidden: buildHiddenYearInput(year)}),
-    run: (tx, {unit}, input) => beginRiskCorrection(tx, unit.id, input),
+    run: (tx, {unit}, input) => unlockRiskAssessmentForCorrection(tx, unit.id, input),
   })
   form('reopening', {
     postTo: `${riskPath}/reopening/:year`,
@@ -169,9 +169,9 @@ function basisRoutes(router: Routes, deps: Deps): void {
     fields: planningBasisFields,
     values: ({year, basis}) => ({
       ...basis,
-      ...Object.fromEntries(basis.factors.map(({key, weight}) => [key, formatRisk(weight)])),
+      ...Object.fromEntries(basis.factors.map(({key, weight}) => [key, formatRiskScore(weight)])),
       fromYear: year,
-      highFrom: formatRisk(basis.highFrom),
+      highFrom: formatRiskScore(basis.highFrom),
     }),
     page: async ({unit}, t) =>
       (await listPlanningBases(deps.db, unit.id)).length > 0 ? {} : {lead: t('audit.basis.leadShipped')},
@@ -210,7 +210,7 @@ async function loadRiskPage(ctx: Ctx, deps: Deps) {
       rows: await rankAuditables(deps.db, ability, where, {from, limit: universePageSize + 1}),
       before: from?.before ?? 0,
     },
-    getPageReader(ctx, deps),
+    getPageViewerContext(ctx, deps),
   )
   return {...model, panels: await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id)}
 }

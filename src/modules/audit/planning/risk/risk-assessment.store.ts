@@ -2,7 +2,7 @@ import {
   buildNameLookup,
   cached,
   entity,
-  insertOrRefuse,
+  insertOrRejectDuplicate,
   lockRow,
   type Reader,
   readInBatches,
@@ -52,7 +52,7 @@ export const lockRiskAssessment = (
  * @throws Refusal conflict: another request has just created it
  */
 export const insertRiskAssessment = (db: Writer, row: RiskAssessmentTable) =>
-  insertOrRefuse(db.insertInto('riskAssessment').values(row), () => conflict('refusal.changed'))
+  insertOrRejectDuplicate(db.insertInto('riskAssessment').values(row), () => conflict('refusal.changed'))
 
 export const listAuditorRiskScores = (db: Reader, auditableId: string): Promise<RiskOpinionTable[]> =>
   db.selectFrom('riskOpinion').selectAll().where('auditableId', '=', auditableId).orderBy('id').execute()

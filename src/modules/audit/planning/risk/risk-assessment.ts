@@ -26,11 +26,11 @@ export function formatUnscoredAreasWarning(
 }
 
 /** The mean of several auditors' assessments, rounded half up to hundredths. */
-export const meanRisk = (risks: readonly number[]): number | null =>
+export const meanRiskScore = (risks: readonly number[]): number | null =>
   risks.length === 0 ? null : Math.round(risks.reduce((sum, risk) => sum + risk, 0) / risks.length)
 
 /** Formats a score stored in hundredths, such as 230 as `2.30`. */
-export const formatRisk = (risk: number): string => (risk / 100).toFixed(2)
+export const formatRiskScore = (risk: number): string => (risk / 100).toFixed(2)
 
 /** Whether a risk assessment is finalised and not under correction, so that its scores cannot change. */
 export const isRiskAssessmentConcluded = (year: RiskAssessmentTable | undefined): boolean =>

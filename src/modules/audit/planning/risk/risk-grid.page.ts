@@ -6,14 +6,14 @@ import type {RiskAssessmentTable, RiskOpinionTable} from '../../tables.ts'
 import {type PlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath, universePath} from '../universe/auditable.ts'
-import {formatTrackRecord} from '../universe/track-record.ts'
+import {formatAuditHistorySummary} from '../universe/track-record.ts'
 import {buildFiscalYearTabs} from '../universe/universe.page.ts'
 import {riskChangeBadge} from './risk-assessment.page.ts'
-import {formatRisk, isRiskAssessmentConcluded, parseRiskScores, riskGridPath, riskPath} from './risk-assessment.ts'
+import {formatRiskScore, isRiskAssessmentConcluded, parseRiskScores, riskGridPath, riskPath} from './risk-assessment.ts'
 import {
   filteredRiskGridPath,
   hashRiskOpinion,
-  listDisputedFactors,
+  listDifferentlyScoredRiskFactors,
   type RiskGridFilter,
   riskGridViews,
 } from './risk-grid.ts'
@@ -107,14 +107,14 @@ function buildGridItem(row: RiskScoringContext, read: GridPageData, formState: F
   const {thing, track, last, suggested} = row
   const opinions = read.opinions.get(thing.id) ?? []
   const own = formState ? opinions.find(({accountId}) => accountId === read.scorer) : undefined
-  const differs = listDisputedFactors(opinions)
+  const differs = listDifferentlyScoredRiskFactors(opinions)
   const cells = (scores: Record<RiskFactorKey, number | null> | null, marked: readonly RiskFactorKey[] = []) =>
     riskFactorKeys.map((key) => ({text: formatScore(scores?.[key] ?? null), differs: marked.includes(key)}))
   const rowOf = (label: string, kind: string, risk: number | null, of: ReturnType<typeof cells>) => ({
     label,
     kind,
     cells: of,
-    risk: risk === null ? '' : formatRisk(risk),
+    risk: risk === null ? '' : formatRiskScore(risk),
   })
   const rows = [
     ...opinions
@@ -135,7 +135,7 @@ function buildGridItem(row: RiskScoringContext, read: GridPageData, formState: F
     agency: read.agencies.get(thing.agencyId)?.name ?? '',
     outside: thing.withinRemit === 1 ? null : t('audit.universe.outside'),
     budget: thing.budget === null ? null : t('audit.baht', {amount: formatBaht(thing.budget)}),
-    track: formatTrackRecord(track, t),
+    track: formatAuditHistorySummary(track, t),
     risk: riskBadge(thing.risk, read.basis, t),
     notes: [
       ...(thing.carriedFromYear ? [t('risk.carried', {year: thing.carriedFromYear})] : []),
@@ -175,7 +175,7 @@ function buildOwnScoreInputs(
     scores: riskFactorKeys.map((key) => ({...field(key), label: t(`audit.factor.${key}`), suggested: suggested[key]})),
     reason: field('reason'),
     was: field('was'),
-    risk: own ? formatRisk(own.risk) : '',
+    risk: own ? formatRiskScore(own.risk) : '',
     error: [...new Set(problems.map(({message}) => t(message.key, message.values)))].join(' '),
     unsaved:
       formState.values !== null &&

@@ -1,7 +1,7 @@
 import {can, type Deps} from '#core'
 import {conflict} from '#lib'
 import {buildNormalisedSearchText} from '#thai'
-import {type Ctx, type FormState, field, formGroup, getPageReader, parseQueryParams, type Routes} from '#web'
+import {type Ctx, type FormState, field, formGroup, getPageViewerContext, parseQueryParams, type Routes} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import {agenciesById} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
@@ -9,21 +9,21 @@ import type {AuditableTable} from '../../tables.ts'
 import {buildHiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
 import {listYearAuditables} from '../universe/auditable.store.ts'
 import {loadAuditHistoryLookup} from '../universe/track-record.store.ts'
-import {formatTrackRecord} from '../universe/track-record.ts'
+import {formatAuditHistorySummary} from '../universe/track-record.ts'
 import {carryRiskScoresForward, saveRiskGrid} from './risk-assessment.actions.ts'
 import {findRiskAssessment, loadYearRiskOpinions} from './risk-assessment.store.ts'
-import {formatRisk, isRiskAssessmentConcluded, riskCarryForwardPath, riskGridPath} from './risk-assessment.ts'
+import {formatRiskScore, isRiskAssessmentConcluded, riskCarryForwardPath, riskGridPath} from './risk-assessment.ts'
 import {createRiskFormGroup, type loadRequestedRiskYear, loadRiskFormYear, loadRiskPanels} from './risk-forms.ts'
 import {riskGridPage} from './risk-grid.page.ts'
 import {
   filteredRiskGridPath,
-  listDisputedFactors,
+  listDifferentlyScoredRiskFactors,
   listSubmittedAreaIds,
   parseRiskGridFilter,
   type RiskGridFilter,
   riskGridPageSize,
 } from './risk-grid.ts'
-import {loadLastScoreLookup, loadRiskScoringContexts} from './risk-grounds.store.ts'
+import {loadPreviousRiskScoreLookup, loadRiskScoringContexts} from './risk-grounds.store.ts'
 
 export function riskGridRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'risk'})('grid', {
@@ -58,7 +58,7 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: RequestedYea
     all: () => true,
     mine: ({id}) => !opinions.get(id)?.some(({accountId}) => accountId === actor.accountId),
     none: ({risk}) => risk === null,
-    differs: ({id}) => listDisputedFactors(opinions.get(id) ?? []).length > 0,
+    differs: ({id}) => listDifferentlyScoredRiskFactors(opinions.get(id) ?? []).length > 0,
   }
   const searchTerms = filter.q.split(/\s+/).map((word) => buildNormalisedSearchText(word))
   const matchesSearch = ({name, agencyId}: AuditableTable) =>
@@ -83,7 +83,7 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: RequestedYea
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
   const panels = await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id)
-  return {...riskGridPage(grid, formState, getPageReader(ctx, deps)), panels}
+  return {...riskGridPage(grid, formState, getPageViewerContext(ctx, deps)), panels}
 }
 
 /** The maximum number of areas in the carry-forward form. The remaining areas appear after these are saved. */
@@ -92,7 +92,7 @@ const maxOffered = 500
 /** Loads the unscored areas that have a score from an earlier year, and counts those that were never scored. */
 async function readUnscored({db}: Deps, unitId: string, year: number) {
   const unscored = (await listYearAuditables(db, unitId, year)).filter(({risk}) => risk === null)
-  const lastOf = await loadLastScoreLookup(db, unitId, year)
+  const lastOf = await loadPreviousRiskScoreLookup(db, unitId, year)
   const scoredOnce = unscored.flatMap((thing) => [lastOf(thing) ?? []].flat().map((last) => ({thing, last})))
   return {offered: scoredOnce.slice(0, maxOffered), never: unscored.length - scoredOnce.length}
 }
@@ -121,7 +121,7 @@ export function riskScoreCarryForwardRoutes(router: Routes, deps: Deps): void {
       const options = (await unscoredOf(record)).offered.map(({thing, last}) => ({
         value: thing.id,
         label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,
-        help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: formatRisk(last.risk)})} · ${formatTrackRecord(trackOf(thing), t)}`,
+        help: `${t('audit.risk.lastYear', {year: last.fiscalYear, risk: formatRiskScore(last.risk)})} · ${formatAuditHistorySummary(trackOf(thing), t)}`,
       }))
       return {things: {options}}
     },

@@ -59,7 +59,7 @@ export const hashRiskOpinion = (opinion: RiskOpinionTable | undefined): string =
   opinion ? hashScores({...parseRiskScores(opinion), reason: opinion.reason}) : ''
 
 /** Lists the risk factors that the auditors scored differently. */
-export function listDisputedFactors(opinions: readonly RiskOpinionTable[]): RiskFactorKey[] {
+export function listDifferentlyScoredRiskFactors(opinions: readonly RiskOpinionTable[]): RiskFactorKey[] {
   const all = opinions.length > 1 ? opinions.map(parseRiskScores) : []
   return riskFactorKeys.filter((key) => new Set(all.map((scores) => scores[key])).size > 1)
 }

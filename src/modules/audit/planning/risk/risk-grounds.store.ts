@@ -6,7 +6,7 @@ import {listPlanningBases} from '../plan/planning-basis.store.ts'
 import {pickPlanningBasis, type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
 import {auditableIdentityKey, auditableLineageId} from '../universe/auditable.ts'
 import {loadAuditHistoryLookup} from '../universe/track-record.store.ts'
-import type {AuditableIdentity, TrackRecord} from '../universe/track-record.ts'
+import type {AuditableAreaAuditHistory, AuditableIdentity} from '../universe/track-record.ts'
 import {loadRiskOpinionsByArea} from './risk-assessment.store.ts'
 import {parseRiskScores} from './risk-assessment.ts'
 import {buildBudgetRanker, type SuggestedRiskScores, suggestRiskScores} from './risk-suggestion.ts'
@@ -18,7 +18,7 @@ type LastScore = {id: string; fiscalYear: number; risk: number}
  * Returns a function that finds an auditable area's latest score before `year`. A score on a different scale is not
  * comparable and is ignored.
  */
-export async function loadLastScoreLookup(
+export async function loadPreviousRiskScoreLookup(
   db: Reader,
   unitId: string,
   year: number,
@@ -46,7 +46,7 @@ export async function loadLastScoreLookup(
 
 export type RiskScoringContext = {
   thing: AuditableTable
-  track: TrackRecord
+  track: AuditableAreaAuditHistory
   last: (LastScore & {opinions: RiskOpinionTable[]; means: Record<RiskFactorKey, number> | null}) | null
   suggested: SuggestedRiskScores
 }
@@ -61,7 +61,7 @@ export async function loadRiskScoringContexts(
 ): Promise<RiskScoringContext[]> {
   const {unitId, fiscalYear, scale, things} = year
   const trackOf = await loadAuditHistoryLookup(db, unitId)
-  const lastOf = await loadLastScoreLookup(db, unitId, fiscalYear)
+  const lastOf = await loadPreviousRiskScoreLookup(db, unitId, fiscalYear)
   const earlier = await loadRiskOpinionsByArea(
     db,
     some.flatMap((thing) => lastOf(thing)?.id ?? []),

@@ -2,7 +2,7 @@
 // auditor accepts them.
 import {fiscalYearOf} from '#thai'
 import type {RiskFactorKey} from '../plan/planning-basis.ts'
-import {sumExternalFindingAmounts, type TrackRecord} from '../universe/track-record.ts'
+import {type AuditableAreaAuditHistory, sumExternalFindingAmounts} from '../universe/track-record.ts'
 
 export type SuggestedRiskScores = Record<RiskFactorKey, number | null>
 
@@ -12,7 +12,7 @@ type Level = 0 | 1 | 2 | null
 type SuggestionInput = {
   fiscalYear: number
   scale: number
-  track: TrackRecord
+  track: AuditableAreaAuditHistory
   /** Whether the area's budget is in the bottom, middle or top third of the year's budgets. */
   size: Level
   /** The mean score of each factor when the area was last scored. */
@@ -37,12 +37,12 @@ function levelFromLastAudit({track: {lastAuditedOn}, fiscalYear}: SuggestionInpu
   return years >= 3 ? 2 : years === 2 ? 1 : 0
 }
 
-function levelFromFindings({openFindings, others, othersAtAgency}: TrackRecord): Level {
+function levelFromFindings({openFindings, others, othersAtAgency}: AuditableAreaAuditHistory): Level {
   if (others.length > 0 || openFindings >= 3) return 2
   return othersAtAgency.length > 0 || openFindings > 0 ? 1 : null
 }
 
-const levelFromFindingAmounts = ({others, othersAtAgency}: TrackRecord): Level =>
+const levelFromFindingAmounts = ({others, othersAtAgency}: AuditableAreaAuditHistory): Level =>
   sumExternalFindingAmounts(others) > 0 ? 2 : sumExternalFindingAmounts(othersAtAgency) > 0 ? 1 : null
 
 /**

@@ -4,7 +4,7 @@
 import type {Deps} from '#core'
 import {holidayCalendar} from '#services/settings'
 import {addYears} from '#thai'
-import {type Ctx, callout, getPageReader, parseQueryParams} from '#web'
+import {type Ctx, callout, getPageViewerContext, parseQueryParams} from '#web'
 import {optionalThaiDate, optionalWholeNumber} from '#web/fields'
 import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts'
 import {findFirstSharedFreePeriod} from './free-days.ts'
@@ -24,7 +24,7 @@ type Choices = {unitId: string; placeables: readonly SchedulableOption[]; audito
  */
 export async function loadTeamSlotFormValues(ctx: Ctx, deps: Deps, {unitId, placeables, auditors}: Choices) {
   const {db} = deps
-  const {ability, today, lang, t} = getPageReader(ctx, deps)
+  const {ability, today, lang, t} = getPageViewerContext(ctx, deps)
   const query = parseQueryParams(ctx)
   const work = placeables.find(({value}) =>
     [query.what, `engagement.${query.engagement}`, `item.${query.item}`].includes(value),

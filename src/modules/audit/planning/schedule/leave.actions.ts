@@ -1,4 +1,4 @@
-import {assertUnchanged, can, type Tx} from '#core'
+import {assertVersionUnchanged, can, type Tx} from '#core'
 import {conflict, forbidden, invalidField, newId, notFound, orNotFound} from '#lib'
 import {removeScheduledLeave, saveScheduledLeave} from '#modules/personnel'
 import type {Day} from '#thai'
@@ -73,7 +73,7 @@ async function lockAbsence(tx: Tx, id: string, version: number) {
   await lockAuditor(tx.db, auditor.id)
   const row = orNotFound(await findAuditorAbsence(tx.db, id))
   if (row.isFixed) throw conflict('leave.problem.onItsPage')
-  assertUnchanged({version: row.version}, version)
+  assertVersionUnchanged({version: row.version}, version)
   return {row, unitId: auditor.unitId}
 }
 

@@ -4,7 +4,7 @@ import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personne
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import type {Ctx} from '#web'
-import {engagementYears, listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {listEngagementFiscalYears, listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
@@ -40,7 +40,7 @@ export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleData &
     unitId: unit.id,
     unitName: unit.name,
     year,
-    years: await engagementYears(db, ability, [unit.id]),
+    years: await listEngagementFiscalYears(db, ability, [unit.id]),
     auditors,
     lastDayOf,
     storedSlots,

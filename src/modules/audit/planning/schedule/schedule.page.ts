@@ -4,7 +4,7 @@ import {isAfterLastServiceDay, type LastServiceDayLookup} from '#modules/personn
 import {type Calendar, fiscalYearOf, formatDay, fullName, type Lang} from '#thai'
 import {confirmButton, type PageViewerContext} from '#web'
 import {engagementBadge, formatEngagementNumber} from '../../fieldwork/engagement/engagement.page.ts'
-import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from '../../fieldwork/engagement/engagement.ts'
 import type {UnopenedPlanItem} from '../../fieldwork/engagement/engagement-list.store.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
 import {fieldworkTabs} from '../../fieldwork/engagement/work-tabs.ts'
@@ -94,7 +94,7 @@ function departureNotices({storedSlots, lastDayOf, unitId}: ScheduleData, {today
     .filter(
       (slot) =>
         slot.toDay >= today &&
-        !isEngagementOver(slot) &&
+        !isEngagementClosedOrCancelled(slot) &&
         isAfterLastServiceDay(lastDayOf(slot.officialId, unitId), slot.toDay),
     )
     .map((slot) => ({text: [slot.name, slot.title, formatDateSpan(slot, lang)].join(' · '), href: slotPath(slot.id)}))
@@ -191,7 +191,7 @@ const buildSlotChip = ({slot, span, days}: SlotInMonth, leads: boolean, lang: La
   tone: engagementBadge(slot, t).tone,
   despite: slot.reason === null ? null : t('schedule.despite'),
   edit: leads ? slotPath(slot.id) : null,
-  drag: leads && !isEngagementOver(slot) ? buildSlotDragData(slot) : null,
+  drag: leads && !isEngagementClosedOrCancelled(slot) ? buildSlotDragData(slot) : null,
   editLabel: t('schedule.editSlot', {title: slot.title}),
 })
 

@@ -2,12 +2,21 @@ import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {showDocument} from '#services/documents'
-import {sendSheet} from '#services/lists'
+import {sendSpreadsheetExport} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
-import {type Ctx, field, formGroup, getPageReader, parseQueryParams, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageViewerContext,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
 import {findChiefAuditorName} from '../../chief-auditor.store.ts'
 import {addDestroyedDataNotice, hasDestroyedEngagements} from '../../disposal/gap.store.ts'
-import {engagementYears} from '../../fieldwork/engagement/engagement-list.store.ts'
+import {listEngagementFiscalYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {listUnfinishedEarlierAudits} from '../../fieldwork/engagement/still-open.ts'
 import {createHasAuditorsCheck} from '../../set-up.ts'
 import {buildNotesForSigner} from '../../signer-notes.ts'
@@ -110,7 +119,7 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     const signerName = await findChiefAuditorName(deps.db, read.unitId, deps.clock.today())
     const gap = await hasDestroyedEngagements(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
     const notes = await buildNotesForSigner(ctx, (t, lang) =>
-      listScheduleWarnings(read, {...getPageReader(ctx, deps), lang, t}),
+      listScheduleWarnings(read, {...getPageViewerContext(ctx, deps), lang, t}),
     )
     await showDocument(
       ctx,
@@ -121,7 +130,7 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
     )
   })
   router.get(`${schedulePath}/export.xlsx`, async (ctx) =>
-    sendSheet(ctx, deps, buildScheduleWorkbook(await readSchedule(ctx, deps), translatorFor(ctx))),
+    sendSpreadsheetExport(ctx, deps, buildScheduleWorkbook(await readSchedule(ctx, deps), translatorFor(ctx))),
   )
   router.get(`${schedulePath}/comparison`, (ctx) => showComparison(ctx, deps))
   scheduleProposalRoutes(router, deps)
@@ -131,7 +140,7 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
 
 async function showSchedule(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readSchedule(ctx, deps)
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {t} = reader
   const query = parseQueryParams(ctx)
   const since = {unitId: read.unitId, from: fiscalYearStart(read.year)}
@@ -164,7 +173,7 @@ async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   const items = await listPlannedWorkload(db, unit.id, year)
   const read = {
     year,
-    years: await engagementYears(db, ability, [unit.id]),
+    years: await listEngagementFiscalYears(db, ability, [unit.id]),
     planId: items[0]?.planId ?? null,
     quarters: totalWorkByQuarter({
       items,
@@ -173,7 +182,7 @@ async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
       ...span,
     }),
   }
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const page = await addDestroyedDataNotice(
     quarterlyProgressPage(read, reader),
     db,

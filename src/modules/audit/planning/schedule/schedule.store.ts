@@ -39,7 +39,7 @@ export async function listSchedulableEngagements(
     .orderBy('fiscalYear', 'desc')
     .orderBy('number')
     .execute()
-  const items = await listPlannedAuditTimes(db, rows.map(engagementLineageId))
+  const items = await listPlannedMonthsAndPersonDays(db, rows.map(engagementLineageId))
   const slots = await trimSlotsAtDeparture(db, unitId, await listSlotsWithWorkedFlag(db, pluckIds(rows)))
   return rows.flatMap(({startedOn, state, ...row}) => {
     const item = items.find(({lineageId}) => lineageId === engagementLineageId(row))
@@ -77,7 +77,7 @@ const listSlotsWithWorkedFlag = (db: Reader, engagementIds: string[]) =>
     .execute()
 
 /** Lists the months (1 to 12) and person-days of these audits in the approved plans, latest year first. */
-export async function listPlannedAuditTimes(db: Reader, lineageIds: string[]) {
+export async function listPlannedMonthsAndPersonDays(db: Reader, lineageIds: string[]) {
   const rows = await db
     .selectFrom('planItem')
     .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')

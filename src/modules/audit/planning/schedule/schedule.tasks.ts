@@ -3,7 +3,7 @@ import {literalMessage} from '#services/briefing'
 import {buildSummaryTask, type Task} from '#services/tasks'
 import {addDays, fiscalYearOf} from '#thai'
 import {engagementPath} from '../../fieldwork/engagement/engagement.ts'
-import {listLedEngagements} from '../../tasks/tasks.store.ts'
+import {listEngagementsLedByAuditor} from '../../tasks/tasks.store.ts'
 import {listAuditorSlotsStartingBy} from './schedule.store.ts'
 import {scheduleYearPath} from './slot.ts'
 
@@ -23,7 +23,8 @@ export async function loadAuditScheduleTasks({db, clock}: Deps, {actor, ability}
   const begun = slots.filter(({fromDay, startedOn}) => fromDay <= today && startedOn === null)
   const late = [...new Set(begun.map((row) => row.engagementId))]
   // Engagements that the auditor leads already have their own task, so they need no second notification.
-  const led = late.length > 0 ? await listLedEngagements({db, ability, officialId: actor.officialId, today}) : []
+  const led =
+    late.length > 0 ? await listEngagementsLedByAuditor({db, ability, officialId: actor.officialId, today}) : []
   const isNamed = late.every((id) => led.some((engagement) => engagement.id === id && engagement.leads))
   const year = fiscalYearOf(today)
   const lateHref =

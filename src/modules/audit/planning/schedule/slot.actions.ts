@@ -1,17 +1,17 @@
 // Actions that change schedule slots, and the validation shared by all forms that schedule an auditor.
 
-import {assertUnchanged, type Reader, type Tx} from '#core'
+import {assertVersionUnchanged, type Reader, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
 import {assertOfficialRemainsInUnit, isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {addDays, type Day, fiscalYearOf, fullName} from '#thai'
 import {lockOpenEngagement, openPlannedEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
 import type {EngagementSlotTable, EngagementTable} from '../../fieldwork/engagement/tables.ts'
-import {loadAuditorsLastDays} from '../../fieldwork/team/departure.store.ts'
+import {loadAuditorServiceEndLookup} from '../../fieldwork/team/departure.store.ts'
 import {listImpairments} from '../../fieldwork/team/impairment.store.ts'
-import {joinTeam} from '../../fieldwork/team/join-team.ts'
+import {addWorkingAuditorToTeam} from '../../fieldwork/team/join-team.ts'
 import {loadAuditorNames, visibleAuditors} from '../auditor/auditor.store.ts'
-import {listAuditorAbsences, listPlannedAuditTimes} from './schedule.store.ts'
+import {listAuditorAbsences, listPlannedMonthsAndPersonDays} from './schedule.store.ts'
 import {
   engagementSlots,
   findCoolingOffEnd,
@@ -32,7 +32,7 @@ import {
   shiftTeamSlotDates,
   splitSlotPeriod,
   validateSlot,
-  withWorkingDays,
+  withWorkingDayCount,
 } from './slot.ts'
 import {apportionByWeight, monthContaining} from './working-time.ts'
 
@@ -81,7 +81,7 @@ export async function validateSlotPlacements(
     const alongside = own.map((each) => ({...each, engagementId: engagement.id, title: engagement.title}))
     const around = {...stored, slots: [...stored.slots, ...alongside]}
     checked.push({
-      slot: withWorkingDays(slot, around.calendar),
+      slot: withWorkingDayCount(slot, around.calendar),
       warnings: listSlotWarnings(slot, around),
       problems: validateSlot(slot, around),
     })
@@ -126,7 +126,7 @@ async function loadSlotContext(
   movedIds: readonly string[],
 ): Promise<SlotContext> {
   const months = {fromDay: monthContaining(slot.fromDay).fromDay, toDay: monthContaining(slot.toDay).toDay}
-  const times = await listPlannedAuditTimes(tx.db, [planItemId ?? id])
+  const times = await listPlannedMonthsAndPersonDays(tx.db, [planItemId ?? id])
   const planned =
     times.find((each) => each.fiscalYear <= fiscalYearOf(slot.fromDay)) ??
     times.find((each) => each.fiscalYear === fiscalYear)
@@ -223,7 +223,7 @@ export async function scheduleTeam(
       ...(slot.reason ? {reason: slot.reason} : {}),
     })
   await assertAuditorsNotBarred(tx, engagement, officialIds, fromDay)
-  for (const slot of team) await joinTeam(tx, engagement, slot.officialId, slot)
+  for (const slot of team) await addWorkingAuditorToTeam(tx, engagement, slot.officialId, slot)
   for (const slot of unmerged ? [] : team) await mergeAdjacentSlots(tx, engagement, slot)
   return scheduleYearPath(fiscalYearOf(fromDay))
 }
@@ -259,7 +259,7 @@ export async function moveSlot(
     })
   if (assigns) {
     await assertAuditorsNotBarred(tx, engagement, distinct(team.map((each) => each.officialId)), slot.fromDay)
-    await joinTeam(tx, engagement, slot.officialId, slot)
+    await addWorkingAuditorToTeam(tx, engagement, slot.officialId, slot)
   }
   // Merge with adjacent slots only if the auditor or the dates changed. Otherwise, editing the person-days of a slot
   // that was split would join its parts again.
@@ -322,7 +322,7 @@ async function mergeAdjacentSlots(
     const reason = distinct([first.reason, second.reason]).filter(Boolean).join('\n') || null
     const event = {unitId, after: await loadSlotAuditorName(tx, first), ...(reason && {reason})}
     await engagementSlots.remove(tx, second, 'slot-merged', event)
-    await engagementSlots.change(tx, first, {...withWorkingDays(whole, calendar), reason}, 'slot-merged', event)
+    await engagementSlots.change(tx, first, {...withWorkingDayCount(whole, calendar), reason}, 'slot-merged', event)
   }
 }
 
@@ -335,9 +335,9 @@ export async function splitSlot(tx: Tx, id: string, {onDay, version}: {onDay: Da
   const calendar = await holidayCalendar(tx.db)
   const [first, second] = splitSlotPeriod(row, onDay, calendar)
   const {engagementId, officialId, reason} = row
-  await engagementSlots.insert(tx, {engagementId, officialId, reason, ...withWorkingDays(second, calendar)})
+  await engagementSlots.insert(tx, {engagementId, officialId, reason, ...withWorkingDayCount(second, calendar)})
   const after = {...(await loadSlotAuditorName(tx, row)), day: onDay}
-  await engagementSlots.change(tx, row, withWorkingDays(first, calendar), 'slot-split', {
+  await engagementSlots.change(tx, row, withWorkingDayCount(first, calendar), 'slot-split', {
     unitId: engagement.unitId,
     after,
   })
@@ -365,7 +365,7 @@ export async function truncateSlot(tx: Tx, {id, version}: EngagementSlotTable, d
   }
   const calendar = await holidayCalendar(tx.db)
   const [first, rest] = splitSlotPeriod(row, day, calendar)
-  await engagementSlots.change(tx, row, withWorkingDays(first, calendar), 'slot-moved', {
+  await engagementSlots.change(tx, row, withWorkingDayCount(first, calendar), 'slot-moved', {
     unitId: engagement.unitId,
     after: await loadSlotAuditorName(tx, row),
   })
@@ -379,7 +379,7 @@ export async function truncateSlot(tx: Tx, {id, version}: EngagementSlotTable, d
  */
 export async function truncateDepartingAuditorsSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
   const all = await listEngagementSlots(tx.db, engagementId)
-  const lastDayOf = await loadAuditorsLastDays(tx.db, all)
+  const lastDayOf = await loadAuditorServiceEndLookup(tx.db, all)
   for (const slot of all) {
     const lastDay = lastDayOf(slot.officialId, unitId)
     if (lastDay && lastDay < slot.toDay) await truncateSlot(tx, slot, addDays(lastDay, 1))
@@ -389,6 +389,6 @@ export async function truncateDepartingAuditorsSlots(tx: Tx, engagementId: strin
 async function lockSlot(tx: Tx, id: string, version: number) {
   const row = await engagementSlots.locked(tx, id, null)
   const engagement = await lockOpenEngagement(tx, row.engagementId, 'lead', null)
-  assertUnchanged(row, version)
+  assertVersionUnchanged(row, version)
   return {row, engagement}
 }

@@ -2,7 +2,7 @@ import {can} from '#core'
 import {type Calendar, fiscalYearOf, formatDay} from '#thai'
 import {confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import {engagementBadge, formatEngagementNumber} from '../../fieldwork/engagement/engagement.page.ts'
-import {engagementPath, isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from '../../fieldwork/engagement/engagement.ts'
 import {auditorPath} from '../auditor/auditor.ts'
 import type {SlotRow} from './slot.store.ts'
 import {countDaysLostToHolidays, schedulePath, scheduleYearPath, slotPath} from './slot.ts'
@@ -15,7 +15,7 @@ import {countSpanWorkingDays} from './working-time.ts'
 export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageViewerContext) {
   const {ability, lang, t} = reader
   const {id, title, name, fromDay, toDay, personDays, reason, version, engagementId, officialId} = slot
-  const may = !isEngagementOver(slot) && can(ability, 'lead', 'Engagement', slot)
+  const may = !isEngagementClosedOrCancelled(slot) && can(ability, 'lead', 'Engagement', slot)
   return {
     ...pageHead(title, {label: t('schedule.title'), href: schedulePath}),
     badge: engagementBadge(slot, t),
@@ -56,7 +56,7 @@ export function slotPage(slot: SlotRow, calendar: Calendar, reader: PageViewerCo
 export function buildNewHolidayNotices(slots: readonly SlotRow[], calendar: Calendar, {today, t}: PageViewerContext) {
   const items = slots.flatMap((slot) => {
     const {id, name, title, fromDay, toDay} = slot
-    const days = toDay < today || isEngagementOver(slot) ? 0 : countDaysLostToHolidays(slot, calendar)
+    const days = toDay < today || isEngagementClosedOrCancelled(slot) ? 0 : countDaysLostToHolidays(slot, calendar)
     return days > 0
       ? {text: t('schedule.newHoliday.slot', {name, title, fromDay, toDay, days}), href: slotPath(id)}
       : []

@@ -8,7 +8,7 @@ import {
   type FormState,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type Input,
   idParam,
   parseQueryParams,
@@ -26,7 +26,7 @@ import {
   requiredText,
 } from '#web/fields'
 import {engagements} from '../../fieldwork/engagement/engagement.store.ts'
-import {isEngagementOver} from '../../fieldwork/engagement/engagement.ts'
+import {isEngagementClosedOrCancelled} from '../../fieldwork/engagement/engagement.ts'
 import {listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {isRescheduleLetterDue, rescheduleLetterPath} from '../../fieldwork/engagement/reschedule-letter.paper.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
@@ -253,7 +253,7 @@ function changeRoutes(router: Routes, deps: Deps): void {
   })
   const ofSlot = {
     requireOpen(slot: SlotRow) {
-      if (isEngagementOver(slot)) throw forbidden('engagement.problem.over')
+      if (isEngagementClosedOrCancelled(slot)) throw forbidden('engagement.problem.over')
     },
     version: (slot: SlotRow) => slot.version,
   }
@@ -349,7 +349,12 @@ async function listUnitAuditors(ctx: Ctx, {db}: Deps, ofUnit: string) {
 
 async function showSlot(ctx: Ctx, deps: Deps): Promise<void> {
   const slot = await loadRequestedSlot(ctx, deps)
-  show(ctx, deps, 'audit/schedule/slot', slotPage(slot, await holidayCalendar(deps.db), getPageReader(ctx, deps)))
+  show(
+    ctx,
+    deps,
+    'audit/schedule/slot',
+    slotPage(slot, await holidayCalendar(deps.db), getPageViewerContext(ctx, deps)),
+  )
 }
 
 /** Loads the unit's auditors and the work that can be scheduled in the current, next and requested fiscal years. */

@@ -208,7 +208,7 @@ export function mergeSlotPeriods(first: SlotPlacement, second: SlotPlacement, ca
   return months.every(([month, days]) => days === daysIn(first, month) + daysIn(second, month)) ? whole : null
 }
 
-export const withWorkingDays = <S extends DateSpan>(slot: S, calendar: Calendar) => ({
+export const withWorkingDayCount = <S extends DateSpan>(slot: S, calendar: Calendar) => ({
   ...slot,
   workingDays: countSpanWorkingDays(slot, calendar),
 })

@@ -2,7 +2,7 @@
 import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {lockOpenEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
-import {joinTeam} from '../../fieldwork/team/join-team.ts'
+import {addWorkingAuditorToTeam} from '../../fieldwork/team/join-team.ts'
 import {
   assertAuditorsInService,
   assertAuditorsNotBarred,
@@ -74,7 +74,7 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoDa
   }
   for (const {previous} of restored) {
     await assertAuditorsNotBarred(tx, engagement, [previous.officialId], previous.fromDay)
-    await joinTeam(tx, engagement, previous.officialId, previous)
+    await addWorkingAuditorToTeam(tx, engagement, previous.officialId, previous)
   }
 }
 

@@ -27,7 +27,7 @@ function parseQuarterHours(text: string): number | null {
   return minutes > 0 && minutes <= maxHours * 60 && minutes % 15 === 0 ? minutes : null
 }
 
-export const hoursFields = {
+export const workHoursFields = {
   officialId: field.custom({kind: 'select'}, optionalText(26)),
   workedOn: field.actDay(),
   hours: field.custom(
@@ -36,4 +36,4 @@ export const hoursFields = {
   ),
   what: field.text(240),
 }
-export type HoursInput = Input<typeof hoursFields>
+export type HoursInput = Input<typeof workHoursFields>

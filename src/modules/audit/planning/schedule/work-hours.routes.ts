@@ -1,19 +1,28 @@
 import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {type Ctx, field, formGroup, getPageReader, type PageReaderWithActor, pageHead, type Routes, show} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  getPageViewerContext,
+  type PageViewerContextWithActor,
+  pageHead,
+  type Routes,
+  show,
+} from '#web'
 import {
   assertCanWorkOnEngagement,
   canWorkOnEngagement,
-  crumbsToEngagement,
   type EngagementWithDetails,
   loadEngagementWithDetails,
   loadRequestedEngagement,
+  programmeEngagementCrumbs,
 } from '../../fieldwork/programme/programme-loaders.ts'
 import {recordHours, workHoursWithdrawal} from './work-hours.actions.ts'
-import {hoursFields} from './work-hours.fields.ts'
+import {workHoursFields} from './work-hours.fields.ts'
 import {formatHours, formatWorkDays, hoursPath, isHoursEntryRemovable, totalWorkByAuditor} from './work-hours.ts'
 
-function hoursPage({engagement, file}: EngagementWithDetails, reader: PageReaderWithActor) {
+function hoursPage({engagement, file}: EngagementWithDetails, reader: PageViewerContextWithActor) {
   const {ability, actor, today, t} = reader
   const works = canWorkOnEngagement(file, reader)
   const leads = can(ability, 'lead', 'Engagement', engagement)
@@ -21,7 +30,7 @@ function hoursPage({engagement, file}: EngagementWithDetails, reader: PageReader
   const rows = [...file.small.hours].sort((a, b) => ((a.fromDay ?? '') < (b.fromDay ?? '') ? 1 : -1))
   const minutes = rows.reduce((sum, {amount}) => sum + Number(amount ?? 0), 0)
   return {
-    ...pageHead(t('programme.hours.title'), ...crumbsToEngagement(engagement, t)),
+    ...pageHead(t('programme.hours.title'), ...programmeEngagementCrumbs(engagement, t)),
     lead: t('programme.hours.lead', {
       hours: formatHours(minutes),
       days: formatWorkDays(minutes),
@@ -65,14 +74,14 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
     keyOf: (name) => `programme.hours.${name}`,
     load: (ctx: Ctx) => loadRequestedEngagement(ctx, deps),
     above: (engagement, t) => [
-      ...crumbsToEngagement(engagement, t),
+      ...programmeEngagementCrumbs(engagement, t),
       {label: t('programme.hours.title'), href: hoursPath(engagement.id)},
     ],
   })
   form('new', {
     path: `${base}/new`,
     postTo: base,
-    fields: hoursFields,
+    fields: workHoursFields,
     async widgets(engagement, _, ctx) {
       const {member} = await recordsForTeam(ctx, deps)
       const {ability, actor} = ctx.state.caller
@@ -101,7 +110,12 @@ export function hoursRoutes(router: Routes, deps: Deps): void {
 }
 
 async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
-  show(ctx, deps, 'audit/hours/index', hoursPage(await loadEngagementWithDetails(ctx, deps), getPageReader(ctx, deps)))
+  show(
+    ctx,
+    deps,
+    'audit/hours/index',
+    hoursPage(await loadEngagementWithDetails(ctx, deps), getPageViewerContext(ctx, deps)),
+  )
 }
 
 /**
@@ -110,6 +124,6 @@ async function showHours(ctx: Ctx, deps: Deps): Promise<void> {
  */
 async function recordsForTeam(ctx: Ctx, deps: Deps) {
   const opened = await loadEngagementWithDetails(ctx, deps)
-  assertCanWorkOnEngagement(opened, getPageReader(ctx, deps))
+  assertCanWorkOnEngagement(opened, getPageViewerContext(ctx, deps))
   return opened.file.small
 }

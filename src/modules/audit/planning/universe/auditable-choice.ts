@@ -5,7 +5,7 @@ import {cleanLines} from '#thai'
 import type {RequestState} from '#web'
 import type {Agency} from '../../agencies.ts'
 import type {AuditableTable} from '../../tables.ts'
-import {formatRisk} from '../risk/risk-assessment.ts'
+import {formatRiskScore} from '../risk/risk-assessment.ts'
 import type {AuditableRow} from './auditable.store.ts'
 
 /** The maximum number of auditable areas in the field. Other areas can be added to the plan from their own pages. */
@@ -34,7 +34,7 @@ export function buildAuditableAreaSelect(
     optional: true,
     options: offered.map(({id, name, agencyId, risk}) => ({
       value: id,
-      label: `${risk === null ? '–' : formatRisk(risk)} · ${name} · ${byId.get(agencyId)?.name ?? ''}`,
+      label: `${risk === null ? '–' : formatRiskScore(risk)} · ${name} · ${byId.get(agencyId)?.name ?? ''}`,
     })),
     fills: Object.fromEntries(offered.map(({id, name, agencyId}) => [id, {what: name, agencyId}])),
   }

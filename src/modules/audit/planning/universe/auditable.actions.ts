@@ -2,7 +2,7 @@ import {can, type NewRow, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
 import {sortKey} from '#thai'
 import {type Agency, listAuditableAgencies} from '../../agencies.ts'
-import {recountAuditYear} from '../../audit-year.store.ts'
+import {recountYearAuditableAreas} from '../../audit-year.store.ts'
 import {buildFixAuditUniverseHint} from '../../set-up.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {listOpenAuditUnits} from '../auditor/auditor.store.ts'
@@ -18,7 +18,7 @@ import {
   listAuditAreaLinks,
   listAuditsAtAreaAgency,
 } from './track-record.store.ts'
-import {listUncopiedAuditables} from './universe-import.store.ts'
+import {listUncopiedLastYearAuditables} from './universe-import.store.ts'
 
 /**
  * Checks that the user may edit the unit's audit universe for this year, and returns the year's planning criteria.
@@ -78,7 +78,7 @@ export async function addAuditable(tx: Tx, unitId: string, year: number, input: 
     buildAuditableColumns(input, await requireOpenAgency(tx, input.agencyId), basis),
   )
   const id = await auditables.add(tx, 'draft', row)
-  await recountAuditYear(tx.db, unitId, year)
+  await recountYearAuditableAreas(tx.db, unitId, year)
   return id
 }
 
@@ -101,7 +101,7 @@ export async function changeAuditable(tx: Tx, id: string, {version, ...input}: A
   if (!agency) throw invalidField('agencyId', 'form.choiceUnknown')
   const columns = buildAuditableColumns(input, agency, await loadPlanningBasis(tx.db, row.unitId, row.fiscalYear))
   await auditables.change(tx, row, columns)
-  await recountAuditYear(tx.db, row.unitId, row.fiscalYear)
+  await recountYearAuditableAreas(tx.db, row.unitId, row.fiscalYear)
 }
 
 /**
@@ -116,7 +116,7 @@ export const auditableWithdrawal = auditables.withdrawal({
     if (await isAuditableReferenced(tx.db, row.id)) throw conflict('track.problem.onRecord')
     await deleteScoresAndOmissions(tx.db, row.id)
     await auditables.remove(tx, row)
-    await recountAuditYear(tx.db, row.unitId, row.fiscalYear)
+    await recountYearAuditableAreas(tx.db, row.unitId, row.fiscalYear)
   },
 })
 
@@ -127,7 +127,7 @@ export const auditableWithdrawal = auditables.withdrawal({
  */
 export async function copyUniverseFromLastYear(tx: Tx, unitId: string, year: number): Promise<number> {
   const basis = await requireEditableUniverseYear(tx, unitId, year)
-  const before = await listUncopiedAuditables(tx.db, unitId, year)
+  const before = await listUncopiedLastYearAuditables(tx.db, unitId, year)
   if (before.length === 0) throw conflict('audit.problem.nothingToCopy', buildFixAuditUniverseHint(year))
   const rows = before.map(({id: copiedFrom, ...row}) => ({
     ...row,
@@ -142,7 +142,7 @@ export async function copyUniverseFromLastYear(tx: Tx, unitId: string, year: num
     assessors: 0,
   }))
   await auditables.insertAll(tx, rows)
-  await recountAuditYear(tx.db, unitId, year)
+  await recountYearAuditableAreas(tx.db, unitId, year)
   tx.record({
     type: 'audit.universe.copied',
     subject: 'AuditUnit',
@@ -188,7 +188,7 @@ export async function addOfficeDutiesToUniverse(tx: Tx, unitId: string, year: nu
     )
   if (rows.length === 0) return 0
   await auditables.addAll(tx, rows)
-  await recountAuditYear(tx.db, unitId, year)
+  await recountYearAuditableAreas(tx.db, unitId, year)
   return rows.length
 }
 

@@ -6,11 +6,11 @@ import {confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import type {AuditableTable, RiskOpinionTable} from '../../tables.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
 import {classifyRiskScore, type PlanningBasis, riskFactorKeys} from '../plan/planning-basis.ts'
-import {formatRisk} from '../risk/risk-assessment.ts'
+import {formatRiskScore} from '../risk/risk-assessment.ts'
 import type {AuditableRow} from './auditable.store.ts'
 import {auditablePath, universePath} from './auditable.ts'
 import {buildAuditHistoryCards} from './track-record.page.ts'
-import type {TrackRecord} from './track-record.ts'
+import type {AuditableAreaAuditHistory} from './track-record.ts'
 
 const levelTones = {high: 'danger', medium: 'attention', low: 'good'} as const
 
@@ -20,7 +20,7 @@ export function riskBadge(risk: number | null, basis: PlanningBasis, t: Translat
   const known = badges[risk]
   if (known) return known
   const level = classifyRiskScore(risk, basis)
-  const badge = {tone: levelTones[level], label: `${formatRisk(risk)} ${t(`audit.level.${level}`)}`}
+  const badge = {tone: levelTones[level], label: `${formatRiskScore(risk)} ${t(`audit.level.${level}`)}`}
   badges[risk] = badge
   return badge
 }
@@ -33,7 +33,7 @@ const baht = (satang: number | null, t: Translate) =>
 
 type AuditablePageData = {
   row: AuditableRow
-  track: TrackRecord
+  track: AuditableAreaAuditHistory
   /** The ID of the year's annual audit plan if that plan is still a draft, and null otherwise. */
   drafted: string | null
   opinions: RiskOpinionTable[]
@@ -84,7 +84,7 @@ export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageV
         score: readJson<Record<string, number>>(scores)[key] ?? 0,
       })),
     })),
-    assessors: opinions.map(({accountName, risk}) => ({name: accountName, risk: formatRisk(risk)})),
+    assessors: opinions.map(({accountName, risk}) => ({name: accountName, risk: formatRiskScore(risk)})),
     opinions: opinions.map(({accountName, reason, evidence, givenAt}) => ({
       name: accountName,
       reason,
@@ -94,7 +94,7 @@ export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageV
     lastYear:
       row.lastRisk === null
         ? null
-        : t('audit.risk.lastYear', {year: row.fiscalYear - 1, risk: formatRisk(row.lastRisk)}),
+        : t('audit.risk.lastYear', {year: row.fiscalYear - 1, risk: formatRiskScore(row.lastRisk)}),
     score: draft && !concluded ? `${path}/risk` : null,
     edit: draft ? `${path}/edit` : null,
     removal: draft
@@ -111,7 +111,7 @@ export function auditablePage(read: AuditablePageData, {ability, lang, t}: PageV
     past: past.map((each) => ({
       year: t('audit.year', {year: each.fiscalYear}),
       href: auditablePath(each.id),
-      risk: each.risk === null ? null : formatRisk(each.risk),
+      risk: each.risk === null ? null : formatRiskScore(each.risk),
     })),
     plans: plans.map(({fiscalYear, href, what}) => ({year: t('audit.year', {year: fiscalYear}), href, what})),
     ...toHistoryViewModel(history),

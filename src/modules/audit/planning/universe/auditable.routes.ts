@@ -6,7 +6,7 @@ import {fiscalYearOf} from '#thai'
 import {
   type Ctx,
   field,
-  getPageReader,
+  getPageViewerContext,
   parseFields,
   parseQueryParams,
   type Routes,
@@ -57,7 +57,7 @@ import {
   universePageSize,
 } from './auditable-list.store.ts'
 import {listOfficeDutyGroups, type OfficeDutyGroup, officeDutyGroupKeys} from './office-duties.ts'
-import {formatAuditTiming} from './track-record.page.ts'
+import {formatAuditYearAndEndDate} from './track-record.page.ts'
 import {listAuditAreaLinks, listAuditsAtAreaAgency, loadAuditHistoryLookup} from './track-record.store.ts'
 import {buildAuditUniverseFilters, universePage} from './universe.page.ts'
 import {
@@ -67,7 +67,7 @@ import {
   loadRequestedAuditable,
   type UniverseYear,
 } from './universe-forms.ts'
-import {hasUncopiedAuditables} from './universe-import.store.ts'
+import {hasUncopiedLastYearAuditables} from './universe-import.store.ts'
 import {buildAuditUniverseSheet} from './universe-workbook.ts'
 
 const dutiesField = field.custom(
@@ -176,10 +176,10 @@ async function loadPage(ctx: Ctx, deps: Deps) {
           drafts &&
           (year?.frozenAt ?? null) === null &&
           (yearOf(filter.year - 1)?.things ?? 0) > 0 &&
-          (await hasUncopiedAuditables(deps.db, unit.id, filter.year)),
+          (await hasUncopiedLastYearAuditables(deps.db, unit.id, filter.year)),
       },
     },
-    getPageReader(ctx, deps),
+    getPageViewerContext(ctx, deps),
   )
 }
 
@@ -226,7 +226,7 @@ async function showAuditable(ctx: Ctx, deps: Deps): Promise<void> {
       concluded: isRiskAssessmentConcluded(assessment),
       history: await loadTimeline(deps, caller, 'Auditable', row.id, lang),
     },
-    getPageReader(ctx, deps),
+    getPageViewerContext(ctx, deps),
   )
   show(ctx, deps, 'audit/universe/show', model)
 }
@@ -310,7 +310,11 @@ function trackRecordRoutes(router: Routes, deps: Deps): void {
       const offered = await offeredFor(auditable)
       return {
         engagements: {
-          options: offered.map((audit) => ({value: audit.id, label: audit.title, help: formatAuditTiming(audit, t)})),
+          options: offered.map((audit) => ({
+            value: audit.id,
+            label: audit.title,
+            help: formatAuditYearAndEndDate(audit, t),
+          })),
         },
       }
     },

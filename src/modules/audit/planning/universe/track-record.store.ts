@@ -5,9 +5,9 @@ import type {AuditableTable} from '../../tables.ts'
 import {auditableLineageId} from './auditable.ts'
 import {
   type AuditableIdentity,
-  buildTrackRecordLookup,
-  type TrackRecordLookup,
-  type TrackRecordSources,
+  type AuditHistoryLookup,
+  type AuditHistorySources,
+  buildAuditHistoryLookup,
 } from './track-record.ts'
 
 /** Manual links between an auditable area and an engagement that audited it, where no plan item provides the link. */
@@ -59,7 +59,7 @@ const openByEngagement = (db: Reader, unitId: string) =>
     .groupBy('engagementId')
     .execute()
 
-async function listExternalFindings(db: Reader, unitId: string): Promise<TrackRecordSources['others']> {
+async function listExternalFindings(db: Reader, unitId: string): Promise<AuditHistorySources['others']> {
   const rows = await openFindings(db, unitId)
     .leftJoin('auditable', 'auditable.id', 'finding.auditableId')
     .select(['finding.id', 'title', 'source', 'finding.agencyId', 'damage', 'wronglyPaid', 'toReturn'])
@@ -88,7 +88,7 @@ async function listAreasInLineages(db: Reader, lineages: string[]): Promise<Audi
   return kin
 }
 
-export const loadAuditHistoryLookup = cached(async (db: Reader, unitId: string): Promise<TrackRecordLookup> => {
+export const loadAuditHistoryLookup = cached(async (db: Reader, unitId: string): Promise<AuditHistoryLookup> => {
   const {others, ...read} = await awaitAll({
     planned: listPlannedAudits(db, unitId),
     tied: listLinkedAudits(db, unitId),
@@ -101,7 +101,7 @@ export const loadAuditHistoryLookup = cached(async (db: Reader, unitId: string):
     open: open.get(audit.id) ?? 0,
   }))
   const lineages = new Set([...audits, ...others].flatMap(({line}) => line ?? []))
-  return buildTrackRecordLookup({audits, others, kin: await listAreasInLineages(db, [...lineages])})
+  return buildAuditHistoryLookup({audits, others, kin: await listAreasInLineages(db, [...lineages])})
 })
 
 /**

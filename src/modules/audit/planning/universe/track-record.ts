@@ -22,13 +22,13 @@ export type ExternalFindingSummary = {id: string; title: string; source: string;
  * The input for building each auditable area's audit history. An area has a separate row for each year, and `kin` holds
  * the rows of all years. Those rows share one ID, which an audit or finding refers to in `line`.
  */
-export type TrackRecordSources = {
+export type AuditHistorySources = {
   audits: (AuditHistoryEntry & {line: string})[]
   others: (ExternalFindingSummary & {line: string | null})[]
   kin: AuditableIdentity[]
 }
 
-export type TrackRecord = {
+export type AuditableAreaAuditHistory = {
   lastAuditedOn: Day | null
   /**
    * The total number of open findings in this auditable area. It adds the number entered by hand for earlier years to
@@ -45,9 +45,9 @@ export type TrackRecord = {
   othersAtAgency: ExternalFindingSummary[]
 }
 
-export type TrackRecordLookup = (auditable: TrackedArea) => TrackRecord
+export type AuditHistoryLookup = (auditable: TrackedArea) => AuditableAreaAuditHistory
 
-export function buildTrackRecordLookup({audits, others, kin}: TrackRecordSources): TrackRecordLookup {
+export function buildAuditHistoryLookup({audits, others, kin}: AuditHistorySources): AuditHistoryLookup {
   const named = Map.groupBy(kin, auditableIdentityKey)
   const auditsOf = Map.groupBy(audits, ({line}) => line)
   const othersOf = Map.groupBy(others, ({line}) => line)
@@ -83,8 +83,8 @@ const othersText = (key: string, found: readonly ExternalFindingSummary[], t: Tr
 }
 
 /** Summarises an area's audit history in one line for a table row. */
-export function formatTrackRecord(
-  {lastAuditedOn, openFindings, others, othersAtAgency}: TrackRecord,
+export function formatAuditHistorySummary(
+  {lastAuditedOn, openFindings, others, othersAtAgency}: AuditableAreaAuditHistory,
   t: Translate,
 ): string {
   const isMoreAtAgency = othersAtAgency.some(({id}) => !others.some((each) => each.id === id))

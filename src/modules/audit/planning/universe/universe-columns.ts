@@ -11,7 +11,7 @@ export type UniverseField = keyof AuditableInput | 'followed'
 export const maxUniverseImportRows = 20_000
 
 /**
- * The workbook's columns in order. `buildUniverseTableForm` adds the accepted values for agencies, types and budget
+ * The workbook's columns in order. `buildUniverseImportDefinition` adds the accepted values for agencies, types and budget
  * sources.
  */
 export const universeColumns: readonly Column<UniverseField>[] = [

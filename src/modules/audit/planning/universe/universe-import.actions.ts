@@ -4,7 +4,7 @@ import type {ParsedTable} from '#lib/tables'
 import {buildUnitColumnAllowedValues, toImportUnits, unitDirectory} from '#modules/personnel'
 import {deleteUploadedFile, type ImportHandler, type ImportParameters, type UploadReference} from '#services/imports'
 import {agenciesById} from '../../agencies.ts'
-import {recountAuditYear} from '../../audit-year.store.ts'
+import {recountYearAuditableAreas} from '../../audit-year.store.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import type {UniverseImportTable} from '../../tables.ts'
 import {buildAuditableColumns, buildNewAuditableRow, requireEditableUniverseYear} from './auditable.actions.ts'
@@ -18,7 +18,7 @@ import {
   updateUniverseImport,
   visibleUniverseImport,
 } from './universe-import.store.ts'
-import {buildUniverseTableForm, parseUniverseTable, type UniverseImportRow} from './universe-reading.ts'
+import {buildUniverseImportDefinition, parseUniverseTable, type UniverseImportRow} from './universe-reading.ts'
 
 /** Builds an import event. The event belongs to the audit unit, because the import record is temporary. */
 const buildImportEvent = (verb: string, {unitId}: UniverseImportTable) => ({
@@ -54,7 +54,10 @@ export async function buildUniverseImport(
   return {
     office: {area: 'audit', unitId},
     from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},
-    form: {...buildUniverseTableForm(buildUnitColumnAllowedValues(units).unit), target: {fiscalYear: Number(year)}},
+    form: {
+      ...buildUniverseImportDefinition(buildUnitColumnAllowedValues(units).unit),
+      target: {fiscalYear: Number(year)},
+    },
     async take(tx, taken, table) {
       await saveImport(tx, {...taken, unitId, year: Number(year)}, table)
       return {location: `${universePath}/imports/${taken.id}`}
@@ -118,7 +121,7 @@ export async function applyUniverseImport(tx: Tx, id: string, version: number | 
     return [buildNewAuditableRow(row.unitId, row.fiscalYear, buildAuditableColumns(each.input, agency, basis))]
   })
   await auditables.insertAll(tx, fresh)
-  await recountAuditYear(tx.db, row.unitId, row.fiscalYear)
+  await recountYearAuditableAreas(tx.db, row.unitId, row.fiscalYear)
   await updateUniverseImport(tx.db, row, {state: 'applied'})
   tx.record({...buildImportEvent('applied', row), after: {fiscalYear: row.fiscalYear, created: fresh.length}})
   return {count: fresh.length}

@@ -40,7 +40,11 @@ export const deleteUniverseImport = (db: Writer, id: string) =>
  * Lists the previous year's auditable areas that have not been copied to or entered in this year, except those of
  * closed agencies.
  */
-export async function listUncopiedAuditables(db: Reader, unitId: string, year: number): Promise<AuditableTable[]> {
+export async function listUncopiedLastYearAuditables(
+  db: Reader,
+  unitId: string,
+  year: number,
+): Promise<AuditableTable[]> {
   const known = await agenciesById(db)
   const here = await listYearAuditables(db, unitId, year)
   const taken = new Set(here.flatMap((row) => [auditableIdentityKey(row), ...(row.copiedFrom ? [row.copiedFrom] : [])]))
@@ -50,6 +54,6 @@ export async function listUncopiedAuditables(db: Reader, unitId: string, year: n
   )
 }
 
-export const hasUncopiedAuditables = cached(
-  async (db, unitId: string, year: number) => (await listUncopiedAuditables(db, unitId, year)).length > 0,
+export const hasUncopiedLastYearAuditables = cached(
+  async (db, unitId: string, year: number) => (await listUncopiedLastYearAuditables(db, unitId, year)).length > 0,
 )

@@ -2,7 +2,7 @@
 
 import {translator} from '#core'
 import {
-  buildVocabulary,
+  buildAllowedValuesMatcher,
   type ColumnAllowedValues,
   cleanCell,
   decodeRowPosition,
@@ -10,7 +10,12 @@ import {
   type ParsedTable,
   type TableRow,
 } from '#lib/tables'
-import {type ColumnProblem, collectColumnProblems, listDifferingFields, noteExistingRow} from '#services/imports'
+import {
+  addAlreadyExistsRowNote,
+  type ColumnProblem,
+  collectColumnProblems,
+  listDifferingFields,
+} from '#services/imports'
 import {rowSchema} from '#web'
 import {zodErrorToFieldErrors} from '#web/fields'
 import type {Agency} from '../../agencies.ts'
@@ -37,7 +42,7 @@ export type UniverseImportRow = {row: number; sheet?: string; name: string; agen
  * language.
  */
 export const buildBilingualAllowedValues = (key: string, values: readonly string[]): ColumnAllowedValues =>
-  buildVocabulary(
+  buildAllowedValuesMatcher(
     key,
     values.map((value) => ({
       value,
@@ -46,7 +51,7 @@ export const buildBilingualAllowedValues = (key: string, values: readonly string
     })),
   )
 
-export function buildUniverseTableForm(units: ColumnAllowedValues): ImportTableDefinition<UniverseField> {
+export function buildUniverseImportDefinition(units: ColumnAllowedValues): ImportTableDefinition<UniverseField> {
   /**
    * Finds the unit named in the sheet's agency column. Several offices may have a sub-unit (group) of the same name.
    * The cell must then name the office too, because the sheet has no separate column for groups.
@@ -111,7 +116,7 @@ export function parseUniverseTable(
     seen.add(auditableIdentityKey(input))
     const stored = known.get(auditableIdentityKey(input))
     if (stored)
-      noteExistingRow(
+      addAlreadyExistsRowNote(
         reading,
         {place: row.place, name: payload.name},
         columnsRead,

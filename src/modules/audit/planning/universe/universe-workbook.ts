@@ -7,14 +7,14 @@ import type {SpreadsheetExport} from '#services/lists'
 import type {Agency} from '../../agencies.ts'
 import type {UniverseCursor} from './auditable.ts'
 import type {ExportedAuditable} from './auditable-list.store.ts'
-import {sumExternalFindingAmounts, type TrackRecordLookup} from './track-record.ts'
+import {type AuditHistoryLookup, sumExternalFindingAmounts} from './track-record.ts'
 import {followedUpFindingsColumn, universeColumns} from './universe-columns.ts'
 
 const batchSize = 1000
 const externalFindingColumns = ['others', 'othersMoney', 'atAgency', 'atAgencyMoney']
 
 type Fetch = (from: UniverseCursor | null, limit: number) => Promise<ExportedAuditable[]>
-type Lookups = {agencies: ReadonlyMap<string, Agency>; trackOf: TrackRecordLookup}
+type Lookups = {agencies: ReadonlyMap<string, Agency>; trackOf: AuditHistoryLookup}
 
 /** The items of a year as a sheet, read in batches in the order of the list. */
 export function buildAuditUniverseSheet(

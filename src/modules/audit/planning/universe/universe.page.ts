@@ -20,11 +20,11 @@ import {
   universePath,
 } from './auditable.ts'
 import {type ListedAuditable, maxCountedAuditables, universePageSize} from './auditable-list.store.ts'
-import type {TrackRecordLookup} from './track-record.ts'
+import type {AuditHistoryLookup} from './track-record.ts'
 
 type UniversePageData = {
   rows: ListedAuditable[]
-  trackOf: TrackRecordLookup
+  trackOf: AuditHistoryLookup
   filter: UniverseFilter
   counted: number
   onFirst: boolean

@@ -1,6 +1,6 @@
 // Generates public disclosure pages from the current records, for the anti-corruption plan, the integrity plan and the
 // reports on both.
-import type {LivePage, LivePageBlock, LivePageRequest} from '#services/live-pages'
+import type {GeneratedReportBlock, GeneratedReportContext, YearlyReportGenerator} from '#services/live-pages'
 import {formatBaht, formatDay} from '#thai'
 import {
   findItaResult,
@@ -11,13 +11,16 @@ import {
   type MeasurePlanType,
 } from './measure.ts'
 
-const listPlanMeasures = async ({db, provinceId, fiscalYear}: LivePageRequest, plan: MeasurePlanType) =>
+const listPlanMeasures = async ({db, provinceId, fiscalYear}: GeneratedReportContext, plan: MeasurePlanType) =>
   (await listIntegrityMeasures(db, provinceId, fiscalYear)).filter((measure) => measure.plan === plan)
 
 const total = (rows: IntegrityMeasure[], of: 'budget' | 'spent') => rows.reduce((sum, row) => sum + (row[of] ?? 0), 0)
 const formatShortDate = (day: string) => formatDay(day, 'th', 'short')
 
-async function buildPlanBlocks(context: LivePageRequest, plan: MeasurePlanType): Promise<LivePageBlock[] | null> {
+async function buildPlanBlocks(
+  context: GeneratedReportContext,
+  plan: MeasurePlanType,
+): Promise<GeneratedReportBlock[] | null> {
   const rows = await listPlanMeasures(context, plan)
   const {t} = context
   if (rows.length === 0) return null
@@ -43,7 +46,7 @@ async function buildPlanBlocks(context: LivePageRequest, plan: MeasurePlanType):
  * measures.
  */
 const createReportPage =
-  (plan: MeasurePlanType): LivePage =>
+  (plan: MeasurePlanType): YearlyReportGenerator =>
   async (context) => {
     const rows = await listPlanMeasures(context, plan)
     const {t} = context
@@ -68,11 +71,11 @@ const createReportPage =
     ]
   }
 
-export const antiCorruptionPlanPage: LivePage = (context) => buildPlanBlocks(context, 'anti-corruption')
+export const antiCorruptionPlanPage: YearlyReportGenerator = (context) => buildPlanBlocks(context, 'anti-corruption')
 export const antiCorruptionReportPage = createReportPage('anti-corruption')
 export const integrityReportPage = createReportPage('integrity')
 
-export const integrityPlanPage: LivePage = async (context) => {
+export const integrityPlanPage: YearlyReportGenerator = async (context) => {
   const {db, provinceId, fiscalYear, t} = context
   const plan = await buildPlanBlocks(context, 'integrity')
   const result = await findItaResult(db, provinceId, fiscalYear - 1)

@@ -6,11 +6,11 @@ import {arabicDigits, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} fr
 import {
   type Ctx,
   confirmButton,
+  createRecordByIdLoader,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type Input,
-  loadById,
   loadPriorYearBacklogCard,
   parseQueryParams,
   type Routes,
@@ -19,7 +19,7 @@ import {
   withdrawalButton,
 } from '#web'
 import {buildFieldError, optionalBaht, requiredText} from '#web/fields'
-import {removalFields, validateRemovalReason} from '../../forms.ts'
+import {entryRemovalFields, validateRemovalReason} from '../../forms.ts'
 import {recordItaResult, removeItaResult} from './measure.actions.ts'
 import {integrityMeasureCrumbs, measuresPage} from './measure.page.ts'
 import {
@@ -106,7 +106,7 @@ export function measureRoutes(router: Routes, deps: Deps): void {
       verb: t('measure.save'),
       action: itaResultPath(year),
     }),
-    fields: {...resultFields, ...removalFields},
+    fields: {...resultFields, ...entryRemovalFields},
     widgets: ({row}) => (row ? {} : {remove: null, reason: null}),
     check: validateRemovalReason,
     values: ({row}) =>
@@ -128,7 +128,7 @@ function measureForms(router: Routes, deps: Deps): void {
     above: ({fiscalYear}, t) => integrityMeasureCrumbs(fiscalYear, t),
     back: ({fiscalYear}) => yearMeasuresPath(fiscalYear),
   })
-  const editable = loadById(deps, integrityMeasureEntity, 'edit')
+  const editable = createRecordByIdLoader(deps, integrityMeasureEntity, 'edit')
   const textsOf = (title: string, t: Translate) => ({
     title: t(title),
     lead: t('measure.formLead'),
@@ -201,7 +201,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   ])
   const canEdit = can(ctx.state.caller.ability, 'edit', integrityMeasureSubject, {unitId})
   const page = measuresPage({year, rows, result, mayKeep: canEdit, today: deps.clock.today()}, translatorFor(ctx))
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const earlier = await loadPriorYearBacklogCard(year, reader, async () =>
     (await listEarlierUnreportedMeasures(deps.db, reader.ability, year)).map(({id, title, fiscalYear, owner}) => ({
       label: title,

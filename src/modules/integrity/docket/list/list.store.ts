@@ -1,5 +1,5 @@
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, cachedQuery, likePattern, type Reader, withoutIndex} from '#core'
+import {type Ability, cachedQuery, likePattern, preventIndexUse, type Reader} from '#core'
 import {createObjectCache} from '#lib'
 import {fiscalYearEnd, fiscalYearStart, listSpellingVariants} from '#thai'
 import {docketAccessCondition} from '../access.store.ts'
@@ -32,7 +32,7 @@ function searchWordCondition(spellings: readonly unknown[]) {
 
 /**
  * Builds the query for one page of dockets, newest first. It fetches one extra row to detect a next page. Some filters
- * are wrapped in `withoutIndex`, so that the database picks the index that matches the sort order.
+ * are wrapped in `preventIndexUse`, so that the database picks the index that matches the sort order.
  */
 export function buildDocketListQuery(
   db: Reader,
@@ -43,10 +43,10 @@ export function buildDocketListQuery(
 ) {
   let query = db
     .selectFrom('docket')
-    .where(withoutIndex(docketAccessCondition(ability)))
-    .where(withoutIndex(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
+    .where(preventIndexUse(docketAccessCondition(ability)))
+    .where(preventIndexUse(list === 'cases' ? sql`case_on is not null` : sql`case_on is null`))
   if (state === 'open') query = query.where('closedOn', 'is', null)
-  if (state === 'ended') query = query.where(withoutIndex(sql`closed_on is not null`))
+  if (state === 'ended') query = query.where(preventIndexUse(sql`closed_on is not null`))
   if (from && to) query = query.where('receivedOn', '>=', from).where('receivedOn', '<=', to)
   if (day && id)
     query = query

@@ -4,16 +4,16 @@ import {conflict, pluckIds} from '#lib'
 import {administrationLevels, levelsByPositionType, personnelTypes} from '#modules/personnel'
 import {isSameFullName, nameWithoutTitle} from '#thai'
 import {toUntranslatedOptions} from '#web'
-import {withdrawSteps} from '../../correction/correction.actions.ts'
+import {withdrawMistakenDocketSteps} from '../../correction/correction.actions.ts'
 import * as ask from '../../step/ask.ts'
 import type {DocketStepContext} from '../../step/step.ts'
 import {addAccused} from '../docket.actions.ts'
-import {accusedRows} from '../docket.store.ts'
+import {accusedWriter} from '../docket.store.ts'
 import type {DocketStep, Dossier} from '../dossier.ts'
-import {accountOfOfficial} from '../guard.store.ts'
+import {findOpenAccountIdOfOfficial} from '../guard.store.ts'
 import {refreshDocketState} from '../lock.ts'
 import {listKnownMinistries} from './people.store.ts'
-import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
+import {buildDocketFieldError, defineDocketPeopleForm, requireRowInList} from './people.ts'
 import {assertDocketStillStaffed, officialLookupContext} from './person-choice.ts'
 
 export const canChangeAccused = ({docket}: Pick<Dossier, 'docket'>) =>
@@ -27,14 +27,14 @@ const ranks = Object.entries(levelsByPositionType).flatMap(([type, levels]) =>
   levels.map((level) => `${type} ${level}`),
 )
 
-export const addAccusedForm = definePeopleForm({
+export const addAccusedForm = defineDocketPeopleForm({
   name: 'accusation',
   path: 'accused/new',
   by: 'edit',
   asks: (at) => ({official: ask.officialPickerQuestion(officialLookupContext(at))}),
   problems: ({accused}, {official}) =>
     official && accused.some(({officialId}) => officialId === official.officialId)
-      ? [docketFormProblem('official', 'accusedAlready', {name: official.name})]
+      ? [buildDocketFieldError('official', 'accusedAlready', {name: official.name})]
       : [],
   async act(tx, at, {official}) {
     requireOpen(at)
@@ -42,7 +42,7 @@ export const addAccusedForm = definePeopleForm({
   },
 })
 
-export const addOutsideAccusedForm = definePeopleForm({
+export const addUnregisteredAccusedForm = defineDocketPeopleForm({
   name: 'outsider',
   path: 'accused/outside',
   by: 'edit',
@@ -62,9 +62,9 @@ export const addOutsideAccusedForm = definePeopleForm({
   }),
   problems({accused}, {name}) {
     if (name === undefined) return []
-    if (!nameWithoutTitle(name).includes(' ')) return [docketFormProblem('name', 'surname')]
+    if (!nameWithoutTitle(name).includes(' ')) return [buildDocketFieldError('name', 'surname')]
     const isThere = accused.some((each) => each.officialId === null && isSameFullName(each.name, name))
-    return isThere ? [docketFormProblem('name', 'accusedAlready', {name})] : []
+    return isThere ? [buildDocketFieldError('name', 'accusedAlready', {name})] : []
   },
   async act(tx, at, {rank, personnelType, ...typed}) {
     requireOpen(at)
@@ -78,7 +78,7 @@ const stepAccusedIds = ({accusedId, details}: DocketStep): unknown[] =>
   'accusedIds' in details ? (details.accusedIds ?? []) : [accusedId]
 
 /** The form that removes an accused who was entered by mistake, and withdraws the steps about that person alone. */
-export const removeAccusedForm = definePeopleForm({
+export const removeAccusedForm = defineDocketPeopleForm({
   name: 'removal',
   path: 'accused/:row/removal',
   by: 'edit',
@@ -91,15 +91,15 @@ export const removeAccusedForm = definePeopleForm({
     const own = [...at.steps, ...at.proposed].filter((step) => stepAccusedIds(step).includes(row))
     if (own.some((step) => step.state === 'proposed' || stepAccusedIds(step).length > 1))
       throw conflict('dockets.problem.proceeded')
-    await withdrawSteps(tx, at.deps, docket.id, pluckIds(own), reason)
+    await withdrawMistakenDocketSteps(tx, at.deps, docket.id, pluckIds(own), reason)
     const who = requireRowInList(accused, row)
     const alert = {key: 'dockets.alert.unaccused', values: {name: who.name}, concerns: who.accountId}
-    await accusedRows.change(tx, who, {removedReason: reason}, 'unaccused', {unitId: docket.unitId, alert})
+    await accusedWriter.change(tx, who, {removedReason: reason}, 'unaccused', {unitId: docket.unitId, alert})
     await refreshDocketState(tx, docket.id)
   },
 })
 
-export const confirmAccusedAccountForm = definePeopleForm({
+export const confirmAccusedAccountForm = defineDocketPeopleForm({
   name: 'ownAdmission',
   path: 'accused/:row/admission',
   by: 'edit',
@@ -107,8 +107,8 @@ export const confirmAccusedAccountForm = definePeopleForm({
   asks: () => ({reason: ask.text(240, {label: 'dockets.field.checked'})}),
   async act(tx, {accused, row, docket}, {reason}) {
     const who = requireRowInList(accused, row)
-    const accountId = who.officialId && (await accountOfOfficial(tx.db, who.officialId))
+    const accountId = who.officialId && (await findOpenAccountIdOfOfficial(tx.db, who.officialId))
     if (!accountId || accountId === who.accountId) throw conflict('dockets.problem.nothingToAdmit')
-    await accusedRows.change(tx, who, {accountId}, 'admitted', {unitId: docket.unitId, reason})
+    await accusedWriter.change(tx, who, {accountId}, 'admitted', {unitId: docket.unitId, reason})
   },
 })

@@ -5,12 +5,12 @@ import {conflict} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import * as ask from '../../step/ask.ts'
 import {isBarredFromDocket, isSameDocketPerson} from '../concern.ts'
-import {docketBarredPeople} from '../docket.store.ts'
+import {docketAccessBarWriter} from '../docket.store.ts'
 import type {Dossier} from '../dossier.ts'
-import {addDocketBar, refreshDocketAccess} from '../guard.ts'
+import {addDocketAccessBar, refreshDocketAccess} from '../guard.ts'
 import {raiseDocketAlert} from '../oversight.ts'
 import type {PersonReference} from '../tables.ts'
-import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
+import {buildDocketFieldError, defineDocketPeopleForm, requireRowInList} from './people.ts'
 import {
   buildPersonChoiceFields,
   listPotentialDocketReaders,
@@ -21,7 +21,7 @@ import {
 
 const reason = () => ask.multilineTextQuestion(1000, {label: 'dockets.field.reason'})
 
-export const barPersonFromDocketForm = definePeopleForm({
+export const barPersonFromDocketForm = defineDocketPeopleForm({
   name: 'barring',
   path: 'bars/new',
   by: 'assign',
@@ -37,21 +37,21 @@ export const barPersonFromDocketForm = definePeopleForm({
       at,
       input,
       (person, field) =>
-        isBarredFromDocket(at, person) && docketFormProblem(field, 'barredAlready', {name: person.name}),
+        isBarredFromDocket(at, person) && buildDocketFieldError(field, 'barredAlready', {name: person.name}),
     ),
   async act(tx, at, {why, reason, ...input}) {
-    await addDocketBar(tx, at.docket, (await resolveChosenPerson(at, input)) as PersonReference, why, reason)
+    await addDocketAccessBar(tx, at.docket, (await resolveChosenPerson(at, input)) as PersonReference, why, reason)
     await refreshAccessAndAssertStaffed(tx, at)
   },
 })
 
-export const docketRecusalForm = definePeopleForm({
+export const docketRecusalForm = defineDocketPeopleForm({
   name: 'recusal',
   path: 'recusal',
   by: 'read',
   asks: () => ({reason: reason()}),
   async act(tx, at, {reason}) {
-    await addDocketBar(tx, at.docket, tx.actor, 'recused', reason)
+    await addDocketAccessBar(tx, at.docket, tx.actor, 'recused', reason)
     await refreshAccessAndAssertStaffed(tx, at)
   },
 })
@@ -59,7 +59,7 @@ export const docketRecusalForm = definePeopleForm({
 export const isAccused = ({accused}: Pick<Dossier, 'accused'>, person: PersonReference): boolean =>
   accused.some((each) => isSameDocketPerson(each, person))
 
-export const liftBarForm = definePeopleForm({
+export const removeAccessBarForm = defineDocketPeopleForm({
   name: 'lifting',
   path: 'bars/:row/lifting',
   by: 'assign',
@@ -73,7 +73,7 @@ export const liftBarForm = definePeopleForm({
     for (const each of at.bars.filter(
       (other) => other.liftedReason === null && (other === bar || isSameDocketPerson(other, bar)),
     ))
-      await docketBarredPeople.change(tx, each, {liftedReason: reason}, 'unbarred', {unitId})
+      await docketAccessBarWriter.change(tx, each, {liftedReason: reason}, 'unbarred', {unitId})
     await raiseDocketAlert(tx, at, {key: 'dockets.alert.lifted', values: {name: bar.name}, concerns: bar.accountId})
     await refreshDocketAccess(tx, id)
     await invalidateAllAbilities(tx)

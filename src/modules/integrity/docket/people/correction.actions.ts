@@ -8,7 +8,7 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {checkFilingTimeliness, describeFilingTimeliness} from '../../appeal/appeal.ts'
-import {retractDocketSteps} from '../../correction/correction.actions.ts'
+import {markStepsWithdrawnOrRevoked} from '../../correction/correction.actions.ts'
 import {syncInquiryMembers} from '../../inquiry/member-sync.ts'
 import {filterStepsByKind} from '../../inquiry/members.ts'
 import {findDocketStepKind} from '../../kinds.ts'
@@ -27,7 +27,7 @@ import {refreshDocketAccess} from '../guard.ts'
 import {lockDocket, refreshDocketState} from '../lock.ts'
 import {raiseDocketAlert} from '../oversight.ts'
 import type {DocketStepTable, DocketTable} from '../tables.ts'
-import {definePeopleForm, docketFormProblem} from './people.ts'
+import {buildDocketFieldError, defineDocketPeopleForm} from './people.ts'
 import {refreshAccessAndAssertStaffed} from './person-choice.ts'
 
 /**
@@ -98,7 +98,7 @@ const stepsIgnoredForReceiptDate = [
  * The form that corrects a docket's title, category and receipt details. The previous values go into the case diary,
  * because the audit trail stores none of a complaint's text.
  */
-export const docketCorrectionForm = definePeopleForm({
+export const docketCorrectionForm = defineDocketPeopleForm({
   name: 'correction',
   path: 'correction',
   by: 'edit',
@@ -108,7 +108,7 @@ export const docketCorrectionForm = definePeopleForm({
   problems(at, input) {
     const changes = pickChanges(at, input)
     const isRead = Object.keys(buildCorrectionFields(at)).every((name) => name === 'reason' || name in input)
-    if (isRead && Object.keys(changes).length === 0) return [docketFormProblem('title', 'unchanged')]
+    if (isRead && Object.keys(changes).length === 0) return [buildDocketFieldError('title', 'unchanged')]
     if (!changes.receivedOn && !changes.originOn) return []
     const {receivedOn, originOn} = {...readStoredValues(at), ...changes}
     if (receivedOn > at.today) return [buildFieldError('receivedOn', 'docket.problem.notYet')]
@@ -117,7 +117,7 @@ export const docketCorrectionForm = definePeopleForm({
       ...(passed
         ? [buildFieldError('receivedOn', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})]
         : []),
-      ...(originOn && originOn > receivedOn ? [docketFormProblem('originOn', 'afterReceipt')] : []),
+      ...(originOn && originOn > receivedOn ? [buildDocketFieldError('originOn', 'afterReceipt')] : []),
     ]
   },
   async act(tx, at, input) {
@@ -178,7 +178,7 @@ export const canReinstateDocket = (ability: Ability, docket: DocketTable): boole
   docket.state === 'withdrawn' &&
   (can(ability, 'assign', docketSubject, docket) || can(ability, 'reinstate', docketSubject, docket))
 
-export const docketReinstatementForm = definePeopleForm({
+export const docketReinstatementForm = defineDocketPeopleForm({
   name: 'reinstatement',
   path: 'reinstatement',
   by: 'read',
@@ -193,7 +193,7 @@ export const docketReinstatementForm = definePeopleForm({
     const rows = (await listDocketStepRows(tx.db, at.docket.id))
       .filter((row) => wasWithdrawnWith(withdrawal, row))
       .sort((one, other) => (one.place ?? 0) - (other.place ?? 0))
-    await retractDocketSteps(tx, at.deps, at, [withdrawal], {state: 'withdrawn', reason})
+    await markStepsWithdrawnOrRevoked(tx, at.deps, at, [withdrawal], {state: 'withdrawn', reason})
     for (const row of rows) if (!(await restoreStep(tx, at, row, reason))) break
     const now = buildStepContext(tx, at.deps, await lockDocket(tx, at.docket.id))
     await syncInquiryMembers(tx, {...now, today: getLatestStepDate(now)})

@@ -7,14 +7,14 @@ import {addYears} from '#thai'
 import * as ask from '../../step/ask.ts'
 import type {DocketStepContext} from '../../step/step.ts'
 import {isBarredFromDocket, isSameDocketPerson, loadDocketExclusionReasons} from '../concern.ts'
-import {docketDuties} from '../docket.store.ts'
+import {docketAssignmentWriter} from '../docket.store.ts'
 import {fallbackCaseManagerRole} from '../docket.ts'
 import {listOfficeHolderAccounts} from '../guard.store.ts'
 import {assignPersonToDocket, endDocketAssignment, refreshDocketAccess} from '../guard.ts'
 import {lockDocket} from '../lock.ts'
-import type {DocketDutyTable, PersonReference} from '../tables.ts'
+import type {DocketAssignmentTable, PersonReference} from '../tables.ts'
 import {listAssignmentsWithUnconfirmedAccount} from './people.store.ts'
-import {definePeopleForm, docketFormProblem, requireRowInList} from './people.ts'
+import {buildDocketFieldError, defineDocketPeopleForm, requireRowInList} from './people.ts'
 import {
   buildPersonChoiceFields,
   type PersonChoice,
@@ -23,23 +23,23 @@ import {
   validateChosenPerson,
 } from './person-choice.ts'
 
-export const isDocketAssignmentExpired = ({untilOn}: DocketDutyTable, today: string): boolean =>
+export const isDocketAssignmentExpired = ({untilOn}: DocketAssignmentTable, today: string): boolean =>
   untilOn !== null && untilOn < today
 
-const validateAssignee = (at: DocketStepContext, input: PersonChoice, duty: DocketDutyTable['duty']) =>
+const validateAssignee = (at: DocketStepContext, input: PersonChoice, duty: DocketAssignmentTable['duty']) =>
   validateChosenPerson(at, input, async (person, field) => {
     const [why] = await loadDocketExclusionReasons(at, at, [person])
-    if (why) return docketFormProblem(field, 'concerned', {name: person.name, why})
+    if (why) return buildDocketFieldError(field, 'concerned', {name: person.name, why})
     const hasIt = at.duties.some(
       (existing) =>
         existing.duty === duty &&
         isSameDocketPerson(existing, person) &&
         !isDocketAssignmentExpired(existing, at.today),
     )
-    return hasIt && docketFormProblem(field, 'assignedAlready', {name: person.name})
+    return hasIt && buildDocketFieldError(field, 'assignedAlready', {name: person.name})
   })
 
-export const assignOfficerForm = definePeopleForm({
+export const assignOfficerForm = defineDocketPeopleForm({
   name: 'assignment',
   path: 'duties/new',
   by: 'assign',
@@ -59,7 +59,7 @@ const needsFallbackVerifier = async (at: DocketStepContext): Promise<boolean> =>
     (one) => one.holds.includes(fallbackCaseManagerRole) && isBarredFromDocket(at, one),
   )
 
-export const grantDocketReadAccessForm = definePeopleForm({
+export const grantDocketReadAccessForm = defineDocketPeopleForm({
   name: 'reader',
   path: 'readers/new',
   by: 'assign',
@@ -83,7 +83,7 @@ export const grantDocketReadAccessForm = definePeopleForm({
     const isWithin = untilOn >= at.today && untilOn <= last
     return [
       ...(await validateAssignee(at, input, 'reader')),
-      ...(isWithin ? [] : [docketFormProblem('untilOn', 'within', {last})]),
+      ...(isWithin ? [] : [buildDocketFieldError('untilOn', 'within', {last})]),
     ]
   },
   async act(tx, at, {letter, untilOn, ...input}) {
@@ -93,7 +93,7 @@ export const grantDocketReadAccessForm = definePeopleForm({
   },
 })
 
-export const endAssignmentForm = definePeopleForm({
+export const endAssignmentForm = defineDocketPeopleForm({
   name: 'ending',
   path: 'duties/:row/end',
   by: 'assign',
@@ -111,7 +111,7 @@ export const endAssignmentForm = definePeopleForm({
  * The form on which a case manager confirms that an account really belongs to a person assigned to the docket. One
  * confirmation covers all that person's dockets under this case manager, because an officer may have hundreds.
  */
-export const confirmAssigneeAccountForm = definePeopleForm({
+export const confirmAssigneeAccountForm = defineDocketPeopleForm({
   name: 'admission',
   path: 'duties/:row/admission',
   by: 'assign',
@@ -123,10 +123,16 @@ export const confirmAssigneeAccountForm = definePeopleForm({
     if (!accountId) throw conflict('dockets.problem.nothingToAdmit')
     for (const {id, docketId} of await listAssignmentsWithUnconfirmedAccount(tx.db, tx.ability, {accountId})) {
       const {unitId} = (await lockDocket(tx, docketId)).docket
-      await docketDuties.change(tx, await docketDuties.locked(tx, id, null), {accountId, restedOn: null}, 'admitted', {
-        unitId,
-        reason,
-      })
+      await docketAssignmentWriter.change(
+        tx,
+        await docketAssignmentWriter.locked(tx, id, null),
+        {accountId, restedOn: null},
+        'admitted',
+        {
+          unitId,
+          reason,
+        },
+      )
       await refreshDocketAccess(tx, docketId)
     }
     await invalidateAllAbilities(tx)

@@ -9,7 +9,7 @@ import {wasHandedOverByCentre} from '../../centre/centre.store.ts'
 import {listComplainants} from '../../complainant/complainant.store.ts'
 import {complaintChannelsFromAuthorities} from '../../complaint/complaint.ts'
 import {complaintContentFields} from '../../complaint/letter.ts'
-import {retractDocketSteps} from '../../correction/correction.actions.ts'
+import {markStepsWithdrawnOrRevoked} from '../../correction/correction.actions.ts'
 import {findDocketStepKind} from '../../kinds.ts'
 import {listMergedDocketIds} from '../../screening/joined.store.ts'
 import * as ask from '../../step/ask.ts'
@@ -21,7 +21,7 @@ import {type ComplaintChannel, complaintChannels, docketSubject} from '../docket
 import type {DocketStep, Dossier} from '../dossier.ts'
 import {lockDocket} from '../lock.ts'
 import {raiseDocketAlert, requireAlertReviewer} from '../oversight.ts'
-import {definePeopleForm, docketFormProblem} from './people.ts'
+import {buildDocketFieldError, defineDocketPeopleForm} from './people.ts'
 import {refreshAccessAndAssertStaffed} from './person-choice.ts'
 
 const staffChannels: ComplaintChannel[] = complaintChannels.filter(
@@ -53,7 +53,7 @@ export async function canWithdrawDocket(db: Reader, dossier: Dossier): Promise<b
 
 const reason = () => ask.multilineTextQuestion(1000, {label: 'dockets.field.reason'})
 
-export const docketWithdrawalForm = definePeopleForm({
+export const docketWithdrawalForm = defineDocketPeopleForm({
   name: 'withdrawal',
   path: 'withdrawal',
   by: 'assign',
@@ -66,7 +66,7 @@ export const docketWithdrawalForm = definePeopleForm({
     const {deps, docket} = at
     await requireAlertReviewer(tx, at, 'dockets.problem.noReviewer')
     const proceedings = at.steps.filter(({kind}) => kind !== 'grievance-filed' && !findDocketStepKind(kind)?.aside)
-    await retractDocketSteps(tx, deps, at, proceedings, {state: 'withdrawn', reason})
+    await markStepsWithdrawnOrRevoked(tx, deps, at, proceedings, {state: 'withdrawn', reason})
     await withdrawPaperEntries(tx, {subject: docketSubject, id: docket.id}, reason)
     const emptied = buildStepContext(tx, deps, await lockDocket(tx, docket.id))
     await writeStep(tx, emptied, {kind: 'entry-withdrawn', details: {stepIds: pluckIds(proceedings)}, words: reason})
@@ -118,7 +118,7 @@ async function deriveSenderColumns({db, docket}: DocketStepContext, channel: str
  * The form that corrects a docket's text and channel. The complainant's name is not redacted from the new text, because
  * an officer could otherwise test names until one disappeared.
  */
-export const docketRewordingForm = definePeopleForm({
+export const docketRewordingForm = defineDocketPeopleForm({
   name: 'rewording',
   path: 'rewording',
   by: 'edit',
@@ -128,7 +128,8 @@ export const docketRewordingForm = definePeopleForm({
     if (!(await canRewordDocket(at.db, at))) throw conflict('dockets.problem.notTyped')
     return {...buildRewordingFields(at), reason: reason()}
   },
-  problems: (at, input) => (listChangedFields(at, input).length === 0 ? [docketFormProblem('what', 'unchanged')] : []),
+  problems: (at, input) =>
+    listChangedFields(at, input).length === 0 ? [buildDocketFieldError('what', 'unchanged')] : [],
   async act(tx, at, input) {
     const {docket} = at
     const changed = listChangedFields(at, input)

@@ -7,12 +7,12 @@ import {listDocketOfficeHolders} from '../guard.store.ts'
 import type {DocketPageContext, DocketSection} from '../section.ts'
 import {
   addAccusedForm,
-  addOutsideAccusedForm,
+  addUnregisteredAccusedForm,
   canChangeAccused,
   confirmAccusedAccountForm,
   removeAccusedForm,
 } from './accused.actions.ts'
-import {barPersonFromDocketForm, docketRecusalForm, isAccused, liftBarForm} from './bar.actions.ts'
+import {barPersonFromDocketForm, docketRecusalForm, isAccused, removeAccessBarForm} from './bar.actions.ts'
 import {canReinstateDocket, docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
 import {
   assignOfficerForm,
@@ -52,7 +52,7 @@ export async function buildAccusedActionLinks(reading: DocketPageContext) {
   })
   return {
     of: new Map(of),
-    add: [addAccusedForm, addOutsideAccusedForm].flatMap((form) => link(form, canChangeAccused(opened))),
+    add: [addAccusedForm, addUnregisteredAccusedForm].flatMap((form) => link(form, canChangeAccused(opened))),
     correct: link(docketCorrectionForm, true)[0] ?? null,
     reword: link(docketRewordingForm, await canRewordDocket(deps.db, opened))[0] ?? null,
     reinstate: link(docketReinstatementForm, canReinstateDocket(reading.caller.ability, opened.docket))[0] ?? null,
@@ -112,7 +112,7 @@ export const docketPeopleSection: DocketSection = async (reading) => {
       name,
       why,
       what: t(why === 'accused' ? 'dockets.onceAccused' : `docket.why.${why}`),
-      ways: link(liftBarForm, true, id),
+      ways: link(removeAccessBarForm, true, id),
     })),
     mentioned: names.length > 0 ? t('dockets.mentioned', {names: names.join(', ')}) : null,
     assigning: [...link(assignOfficerForm, true), ...link(grantDocketReadAccessForm, true)],

@@ -1,14 +1,19 @@
-import {assertUnchanged, type Deps} from '#core'
+import {assertVersionUnchanged, type Deps} from '#core'
 import type {Ctx, Fields, Routes} from '#web'
 import {createDocketCorrectionPreview} from '../../correction/consequences.ts'
 import {memberAccountConfirmationForm} from '../../resolution/admission.ts'
 import {getInitialAnswers, parseStepAnswers, questionsToFields} from '../../step/step-form.ts'
 import {buildStepContext} from '../../step/step-write.ts'
-import {buildDocketRedirectOptions, canStillReadDocket, docketForms} from '../docket-form.ts'
+import {buildDocketRedirectOptions, canStillReadDocket, createDocketFormGroup} from '../docket-form.ts'
 import {lockDocketForAction, requireDocket} from '../lock.ts'
 import {raiseAlertsForNewAccessBars} from '../oversight.ts'
-import {addAccusedForm, addOutsideAccusedForm, confirmAccusedAccountForm, removeAccusedForm} from './accused.actions.ts'
-import {barPersonFromDocketForm, docketRecusalForm, liftBarForm} from './bar.actions.ts'
+import {
+  addAccusedForm,
+  addUnregisteredAccusedForm,
+  confirmAccusedAccountForm,
+  removeAccusedForm,
+} from './accused.actions.ts'
+import {barPersonFromDocketForm, docketRecusalForm, removeAccessBarForm} from './bar.actions.ts'
 import {docketCorrectionForm, docketReinstatementForm} from './correction.actions.ts'
 import {
   assignOfficerForm,
@@ -21,7 +26,7 @@ import {docketPeopleFormPath, throwIfProblems} from './people.ts'
 
 const accusedAndEntryForms = [
   addAccusedForm,
-  addOutsideAccusedForm,
+  addUnregisteredAccusedForm,
   removeAccusedForm,
   confirmAccusedAccountForm,
   docketCorrectionForm,
@@ -31,7 +36,7 @@ const accusedAndEntryForms = [
 ]
 
 export function docketPeopleRoutes(router: Routes, deps: Deps): void {
-  const form = docketForms(router, deps, 'dockets')
+  const form = createDocketFormGroup(router, deps, 'dockets')
   const fields: Fields = {}
   for (const each of [
     ...accusedAndEntryForms,
@@ -41,7 +46,7 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
     confirmAssigneeAccountForm,
     barPersonFromDocketForm,
     docketRecusalForm,
-    liftBarForm,
+    removeAccessBarForm,
     memberAccountConfirmationForm,
   ])
     form(each.name, {
@@ -61,7 +66,7 @@ export function docketPeopleRoutes(router: Routes, deps: Deps): void {
       async run(tx, {docket: {id}, row}, _, {version, ctx}) {
         const at = {...buildStepContext(tx, deps, await lockDocketForAction(tx, id, each.by)), row}
         each.about?.(at)
-        if (each.versioned) assertUnchanged(at.docket, version)
+        if (each.versioned) assertVersionUnchanged(at.docket, version)
         const {answers, problems} = await parseStepAnswers(await each.asks(at), ctx.state.body)
         throwIfProblems([...problems, ...((await each.problems?.(at, answers)) ?? [])])
         await each.act(tx, at, answers)

@@ -111,5 +111,5 @@ const withoutCustodian = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) 
  * Lists the case manager's open dockets that need a new custodian because the current one is no longer assigned. Only a
  * custodian can open the complainant's confidential files.
  */
-export const docketsWithoutCustodian = (db: Reader, ability: Ability) =>
+export const listDocketsNeedingCustodian = (db: Reader, ability: Ability) =>
   withoutCustodian(db, {rows: docketAccessCondition(ability, 'assign', {few: true})})

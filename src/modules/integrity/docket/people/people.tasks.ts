@@ -1,7 +1,7 @@
 import type {Caller, Deps} from '#core'
 import {buildSummaryTask, type Task} from '#services/tasks'
 import {docketPath} from '../docket.ts'
-import {docketsWithoutCustodian, listAssigneesAwaitingConfirmation} from './people.store.ts'
+import {listAssigneesAwaitingConfirmation, listDocketsNeedingCustodian} from './people.store.ts'
 
 /**
  * Returns a to-do task that counts the people assigned to dockets whose user accounts still need confirming. The task
@@ -14,6 +14,6 @@ export async function accountConfirmationTasks({db}: Deps, {ability}: Caller): P
 }
 
 export async function custodianTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  const dockets = await docketsWithoutCustodian(db, ability)
+  const dockets = await listDocketsNeedingCustodian(db, ability)
   return buildSummaryTask('complainant.custodian.title', dockets.length, docketPath(dockets[0]?.id ?? ''))
 }

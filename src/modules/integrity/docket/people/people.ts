@@ -10,7 +10,7 @@ import {docketPath} from '../docket.ts'
 /**
  * The context of a form on a docket's people. `row` is the ID, from the URL, of an accused, assignment or access bar.
  */
-export type PeopleFormContext = DocketStepContext & {row: string}
+export type DocketPeopleFormContext = DocketStepContext & {row: string}
 
 export type DocketPeopleFormDefinition<A extends StepQuestions = StepQuestions> = {
   /** The form's name. Its messages are under `dockets.<name>`: `title`, `lead`, `said` and the field labels. */
@@ -22,24 +22,24 @@ export type DocketPeopleFormDefinition<A extends StepQuestions = StepQuestions> 
    * Returns the name of the person whom the form is about.
    * @throws Refusal not-found
    */
-  about?(at: PeopleFormContext): string
+  about?(at: DocketPeopleFormContext): string
   /** The form checks the docket's version, because it shows values that another user may change in the meantime. */
   versioned?: true
   /** The form is a correction, so its consequences are previewed before saving. */
   isCorrection?: true
-  asks(at: PeopleFormContext): A | Promise<A>
+  asks(at: DocketPeopleFormContext): A | Promise<A>
   /** Runs the validation that involves several form fields. `input` omits any field whose value could not be parsed. */
-  problems?(at: PeopleFormContext, input: Partial<StepAnswers<A>>): Problem[] | Promise<Problem[]>
-  act(tx: Tx, at: PeopleFormContext, input: StepAnswers<A>): Promise<unknown>
+  problems?(at: DocketPeopleFormContext, input: Partial<StepAnswers<A>>): Problem[] | Promise<Problem[]>
+  act(tx: Tx, at: DocketPeopleFormContext, input: StepAnswers<A>): Promise<unknown>
 }
 
-export const definePeopleForm = <A extends StepQuestions>(form: DocketPeopleFormDefinition<A>) =>
+export const defineDocketPeopleForm = <A extends StepQuestions>(form: DocketPeopleFormDefinition<A>) =>
   form as unknown as DocketPeopleFormDefinition
 
 export const docketPeopleFormPath = ({path}: DocketPeopleFormDefinition, docketId: string, row = ':row'): string =>
   `${docketPath(docketId)}/${path.replace(':row', row)}`
 
-export const docketFormProblem = (field: string, name: string, values?: Message['values']): Problem => ({
+export const buildDocketFieldError = (field: string, name: string, values?: Message['values']): Problem => ({
   field,
   message: {key: `dockets.problem.${name}`, ...(values && {values})},
 })

@@ -5,11 +5,11 @@ import * as ask from '../../step/ask.ts'
 import type {DocketStepContext} from '../../step/step.ts'
 import {isSameDocketPerson} from '../concern.ts'
 import type {Dossier} from '../dossier.ts'
-import {accountOfOfficial, listDocketOfficeHolders} from '../guard.store.ts'
+import {findOpenAccountIdOfOfficial, listDocketOfficeHolders} from '../guard.store.ts'
 import {refreshDocketAccess} from '../guard.ts'
 import type {PersonReference} from '../tables.ts'
 import {listAccountsWithRoles} from './people.store.ts'
-import {docketFormProblem} from './people.ts'
+import {buildDocketFieldError} from './people.ts'
 
 export const officialLookupContext = ({db, docket, today}: DocketStepContext) => ({
   db,
@@ -52,7 +52,7 @@ export async function resolveChosenPerson(
   return {
     officialId: official.officialId,
     name: official.name,
-    accountId: await accountOfOfficial(db, official.officialId),
+    accountId: await findOpenAccountIdOfOfficial(db, official.officialId),
   }
 }
 
@@ -67,7 +67,7 @@ export async function validateChosenPerson(
 ): Promise<Problem[]> {
   if (input.account === undefined || input.official === undefined) return []
   const person = await resolveChosenPerson(at, input)
-  if (!person || (input.account && input.official)) return [docketFormProblem('account', 'onePerson')]
+  if (!person || (input.account && input.official)) return [buildDocketFieldError('account', 'onePerson')]
   return [(await against(person, input.account ? 'account' : 'official')) || []].flat()
 }
 

@@ -44,7 +44,7 @@ export const listRoleGrantsByIds = (db: Reader, ids: string[]) =>
  * Lists all assignments of the fallback case manager's role, including past and future ones, but not those awaiting
  * confirmation.
  */
-export const listFallbackManagerGrants = (db: Reader) =>
+export const listFallbackCaseManagerGrants = (db: Reader) =>
   db
     .selectFrom('roleGrant')
     .innerJoin('account', 'account.id', 'roleGrant.accountId')
@@ -57,7 +57,7 @@ export const listFallbackManagerGrants = (db: Reader) =>
  * Whether a change to these accounts or mandates could affect who handles dockets. That is so if an account has a case
  * manager's role, or if a mandate is for any position other than a unit head.
  */
-export async function affectsDocketHandlingPosition(
+export async function couldAffectDocketHandlers(
   db: Reader,
   mandateIds: string[],
   accountIds: string[],
@@ -116,7 +116,7 @@ export const listAccusedByAccounts = (db: Reader, accountIds: string[]) =>
  * Lists the docket access bars that earlier changes to these accounts or family records caused. A bar is attributed to
  * a change if both have the same timestamp and user.
  */
-export const listAccessBarsFromChanges = (db: Reader, subjectIds: string[]) =>
+export const listAccessBarsCausedByChanges = (db: Reader, subjectIds: string[]) =>
   db
     .selectFrom('event')
     .innerJoin('docketBar as bar', (on) =>

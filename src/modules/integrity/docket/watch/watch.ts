@@ -6,18 +6,18 @@ import {invalidateAllAbilities, selectRoleHolders} from '#services/accounts'
 import type {JobRunner} from '#services/jobs'
 import type {Day} from '#thai'
 import {collectOfficialIds, type DocketOfficeHolder, determineDocketExclusionReasons} from '../concern.ts'
-import {accusedRows, docketBarredPeople, docketDuties, loadDossiers} from '../docket.store.ts'
+import {accusedWriter, docketAccessBarWriter, docketAssignmentWriter, loadDossiers} from '../docket.store.ts'
 import {caseManagerRoles} from '../docket.ts'
 import {hrStaffRoles} from '../duty-over.store.ts'
 import {listDocketOfficeHolders, listRegisteredOfficeHolders} from '../guard.store.ts'
-import {chooseCaseManagerRole, isBlockedByDocketBar, refreshDocketAccess} from '../guard.ts'
+import {chooseCaseManagerRole, isBlockedByDocketAccessBar, refreshDocketAccess} from '../guard.ts'
 import {
-  affectsDocketHandlingPosition,
-  listAccessBarsFromChanges,
+  couldAffectDocketHandlers,
+  listAccessBarsCausedByChanges,
   listAccusedByAccounts,
   listActiveDocketAssignments,
   listExpiredDocketAssignments,
-  listFallbackManagerGrants,
+  listFallbackCaseManagerGrants,
   listPersonnelEntryOwnerIds,
   listRoleGrantsByIds,
   loadDocketBatch,
@@ -48,7 +48,7 @@ async function* findDocketsNeedingRefresh(
       const relatives = collectOfficialIds([...people, ...accused]).flatMap((id) => files.get(id) ?? [])
       const barReasons = determineDocketExclusionReasons(dossier, people, relatives)
       const isOpen = people.some(
-        (one, at) => barReasons[at] && ('duty' in one || !bars.some((bar) => isBlockedByDocketBar(bar, one))),
+        (one, at) => barReasons[at] && ('duty' in one || !bars.some((bar) => isBlockedByDocketAccessBar(bar, one))),
       )
       const desk = chooseCaseManagerRole(watchers.filter((_, at) => !barReasons[at]))
       const mayStay = docket.closedOn !== null && docket.desk !== null
@@ -64,7 +64,7 @@ async function suspendDuties(
   assignments: Awaited<ReturnType<typeof listActiveDocketAssignments>>,
 ): Promise<void> {
   for (const {unitId, ...duty} of assignments)
-    await docketDuties.change(tx, duty, {restedOn: tx.today}, 'duty-rested', {unitId})
+    await docketAssignmentWriter.change(tx, duty, {restedOn: tx.today}, 'duty-rested', {unitId})
   if (assignments.length > 0) await invalidateAllAbilities(tx)
 }
 
@@ -76,7 +76,7 @@ async function suspendAccountAccess(tx: Tx, accountIds: string[]): Promise<void>
   if (accountIds.length === 0) return
   await suspendDuties(tx, await listActiveDocketAssignments(tx.db, accountIds))
   for (const {unitId, ...row} of await listAccusedByAccounts(tx.db, accountIds))
-    await accusedRows.change(tx, row, {accountId: null}, 'duty-rested', {unitId})
+    await accusedWriter.change(tx, row, {accountId: null}, 'duty-rested', {unitId})
 }
 
 /** Suspends the case officer assignments of users who have lost their last HR role. */
@@ -100,7 +100,7 @@ async function suspendFormerOfficers(tx: Tx, grants: Awaited<ReturnType<typeof l
  * part of setup and raises no alert.
  */
 async function alertNewFallbackManagers(tx: Tx, grantIds: string[]): Promise<void> {
-  const grants = grantIds.length > 0 ? await listFallbackManagerGrants(tx.db) : []
+  const grants = grantIds.length > 0 ? await listFallbackCaseManagerGrants(tx.db) : []
   for (const {id, accountId, name} of grants) {
     if (!grantIds.includes(id) || grants.every((other) => other.accountId === accountId)) continue
     const alert = {key: 'dockets.alert.secondReader', values: {name}, concerns: accountId}
@@ -114,8 +114,8 @@ async function alertNewFallbackManagers(tx: Tx, grantIds: string[]): Promise<voi
  * was corrected.
  */
 async function reconsiderBars(tx: Tx, changedIds: string[]): Promise<void> {
-  const caused = changedIds.length > 0 ? await listAccessBarsFromChanges(tx.db, changedIds) : []
-  for (const {unitId, ...bar} of caused) await docketBarredPeople.remove(tx, bar, 'unbarred', {unitId})
+  const caused = changedIds.length > 0 ? await listAccessBarsCausedByChanges(tx.db, changedIds) : []
+  for (const {unitId, ...bar} of caused) await docketAccessBarWriter.remove(tx, bar, 'unbarred', {unitId})
   for (const id of new Set(caused.map(({docketId}) => docketId))) await refreshDocketAccess(tx, id)
 }
 
@@ -142,7 +142,7 @@ export async function syncDocketAccess(tx: Tx, events: readonly RecordedEvent[])
     // read a docket is personally involved in it.
     idsOf(/^personnel\.former-file\.merged$/).length > 0 ||
     grants.some(({role}) => caseManagerRoles.some((desk) => desk === role)) ||
-    (await affectsDocketHandlingPosition(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
+    (await couldAffectDocketHandlers(tx.db, idsOf(/^mandate\./), idsOf(/^identity\.account\.closed$/), tx.today))
   if (ofOffice || accountIds.length + entryIds.length > 0) {
     const registered = await listRegisteredOfficeHolders(tx.db, tx.today)
     const watchers = await listDocketOfficeHolders(tx.db, tx.today, registered)
@@ -165,7 +165,8 @@ export const refreshAllDocketAccess: JobRunner = async (deps, {caller, signal}) 
   const today = deps.clock.today()
   await transact(deps, caller, async (tx) => {
     const over = await listExpiredDocketAssignments(tx.db, today)
-    for (const {unitId, ...duty} of over) await docketDuties.change(tx, duty, {endedOn: today}, 'duty-ended', {unitId})
+    for (const {unitId, ...duty} of over)
+      await docketAssignmentWriter.change(tx, duty, {endedOn: today}, 'duty-ended', {unitId})
     if (over.length > 0) await invalidateAllAbilities(tx)
   })
   const registered = await listRegisteredOfficeHolders(db, today)

@@ -3,7 +3,7 @@ import {conflict, invalidField} from '#lib'
 import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {field, type VersionedInput} from '#web'
 import {hundredPercentWeight, weightDecimalPlaces} from '../../decimal.ts'
-import {optionalDecimal} from '../../decimal-field.ts'
+import {optionalScaledDecimalSchema} from '../../decimal-field.ts'
 import {buildNumberedRowKeys} from '../../forms.ts'
 import {assertValidAnnouncementNumber, lockEditableAppraisalRound} from '../../round/round.actions.ts'
 import {parseRatingBands, toAppraisalRoundRecordRef} from '../../round/round.ts'
@@ -18,7 +18,9 @@ export const buildIncreasePercentRows = (bands: readonly RatingBand[]) =>
   field.rows({
     keys: buildNumberedRowKeys(bands.length),
     nameOf: (_, key) => `percent${key}`,
-    fieldsOf: () => ({percent: field.custom({kind: 'text', optional: true, max: 8}, optionalDecimal(limits))}),
+    fieldsOf: () => ({
+      percent: field.custom({kind: 'text', optional: true, max: 8}, optionalScaledDecimalSchema(limits)),
+    }),
   })
 
 export const honoursFields = {

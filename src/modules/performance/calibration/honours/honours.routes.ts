@@ -1,7 +1,7 @@
 import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {buildDraftLinksNotice, originalFields, showIssuedDocument} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedOriginalFields} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
@@ -52,7 +52,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
     requireOpen({round}) {
       if (round.toldOn === null) throw conflict('calibration.problem.notTold')
     },
-    fields: {...honoursFields, ...originalFields},
+    fields: {...honoursFields, ...signedOriginalFields},
     adapt: ({round}) => ({percents: buildIncreasePercentRows(parseRatingBands(round))}),
     // Hide the fields for each rating's salary increase percentage, because these percentages are normally published
     // with the salary round. Keep the fields for API clients, and when the announcement already has percentages that

@@ -1,6 +1,6 @@
 import {canSome} from '#core'
 import {sumCounts} from '#lib'
-import {buildSummaryTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type TaskLoader} from '#services/tasks'
 import {addDays} from '#thai'
 import {appraisalsPath} from '../../round/round.ts'
 import {countRemindedAppraisalSegments, countRemindedAppraisals, hasAppraisalReminderSince} from './reminder.store.ts'
@@ -9,7 +9,7 @@ import {countRemindedAppraisalSegments, countRemindedAppraisals, hasAppraisalRem
 const retentionDays = 60
 
 /** Returns a task for the appraisal steps that HR has reminded the user of and that are still pending. */
-export const appraisalReminderTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const appraisalReminderTasks: TaskLoader = async ({db, clock}, {ability}) => {
   if (!(await hasAppraisalReminderSince(db, addDays(clock.today(), -retentionDays)))) return []
   const counts = await Promise.all([
     canSome(ability, 'assess', 'AppraisalShare') ? countRemindedAppraisalSegments(db, ability) : 0,

@@ -3,7 +3,7 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden} from '#lib'
 import {formatPositionName, unitDirectory} from '#modules/personnel'
-import {sendSheet} from '#services/lists'
+import {sendSpreadsheetExport} from '#services/lists'
 import {fullName} from '#thai'
 import type {Ctx, Routes} from '#web'
 import {loadRequestedAppraisalRound} from '../../round/round.routes.ts'
@@ -55,5 +55,5 @@ async function sendAnnex(ctx: Ctx, deps: Deps): Promise<void> {
     })(),
     count: rows.length,
   }
-  await sendSheet(ctx, deps, sheet)
+  await sendSpreadsheetExport(ctx, deps, sheet)
 }

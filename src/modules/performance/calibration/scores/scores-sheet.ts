@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {forbidden} from '#lib'
 import {buildPeriodImportTarget, periodSheetName} from '#lib/tables'
 import {formatPositionName, unitDirectory} from '#modules/personnel'
-import {buildSortedOrGroupedExport, type SheetLoader} from '#services/lists'
+import {buildSortedOrGroupedExport, type SpreadsheetExportLoader} from '#services/lists'
 import {fullName} from '#thai'
 import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
@@ -17,7 +17,7 @@ const columns = ['name', 'position', 'unit', 'results', 'behaviour', 'score', 'g
 
 const toPoints = (hundredths: number | null): number | null => (hundredths === null ? null : hundredths / 100)
 
-export const appraisalScoresSheet: SheetLoader = async (deps, caller, {query, lang}) => {
+export const appraisalScoresSheet: SpreadsheetExportLoader = async (deps, caller, {query, lang}) => {
   const {db} = deps
   const {ability, actor} = caller
   const read = await selectCalibrationRound(deps, caller, query, 'results')

@@ -17,7 +17,7 @@ import {
   screeningSubject,
 } from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
-import {buildEmptyCalibrationPage, type CalibrationContext, loadScoresContext} from '../round-selection.ts'
+import {buildEmptyCalibrationPage, type CalibrationContext, loadScorePageContext} from '../round-selection.ts'
 import {
   findVisibleScreening,
   listScreeningOpinions,
@@ -131,7 +131,7 @@ export function appraisalScoresRoutes(router: Routes, deps: Deps): void {
 async function loadScores(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability, actor} = ctx.state.caller
-  const reading = await loadScoresContext(ctx, deps)
+  const reading = await loadScorePageContext(ctx, deps)
   const {round, asked: params, screens} = reading
   if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('scores', reading.reader)}
   const directory = await unitDirectory(db)

@@ -6,7 +6,7 @@ export type {ScreeningView} from './screening.page.ts'
 export {loadScreeningView} from './screening.page.ts'
 export {appraisalScreeningRoutes} from './screening.routes.ts'
 export {
-  countObjectedAppraisals,
+  countAppraisalsBlockedByObjection,
   findVisibleScreening,
   hasScreeningOpinion,
   hasUndecidedScoreListObjection,

@@ -1,9 +1,9 @@
-import {can, type EventExtras, hasChangedFields, type Tx, translator} from '#core'
+import {can, type ExtraEventFields, hasChangedFields, type Tx, translator} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
 import {committeesOfKind, listRecentHeldMeetings} from '#modules/committee'
 import {bangkokDay} from '#thai'
 import {correctionReason, field, type Input, type VersionedInput} from '#web'
-import {choice, optionalText} from '#web/fields'
+import {optionalText, requiredChoice} from '#web/fields'
 import {listAppraisalSegments} from '../../appraisal/appraisal.store.ts'
 import {isImportedAppraisal} from '../../appraisal/appraisal.ts'
 import {appraisalForms} from '../../appraisal/records.store.ts'
@@ -45,7 +45,7 @@ export const screeningOpinionFields = {
 type OpinionInput = Input<typeof screeningOpinionFields>
 
 export const screeningAnswerFields = {
-  answer: field.custom({kind: 'radios'}, choice(screeningObjectionAnswers)),
+  answer: field.custom({kind: 'radios'}, requiredChoice(screeningObjectionAnswers)),
   answeredOn: field.actDay(),
   answerReason: field.textarea(8000),
   reason: field.asRemovableField(correctionReason),
@@ -192,7 +192,7 @@ export async function withdrawScreeningOpinion(tx: Tx, roundId: string, id: stri
  * Returns an appraisal to its appraiser for rescoring.
  * @throws Refusal conflict if it is unscored or its result has been released.
  */
-async function returnToAssessor(tx: Tx, form: AppraisalTable): Promise<EventExtras> {
+async function returnToAssessor(tx: Tx, form: AppraisalTable): Promise<ExtraEventFields> {
   if (!screenableAppraisalStates.includes(form.state)) throw conflict('calibration.problem.notScored')
   const shares = await listAppraisalSegments(tx.db, form.id)
   return resetAppraisalScores(

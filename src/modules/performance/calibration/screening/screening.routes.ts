@@ -7,9 +7,9 @@ import {
   buildTranslatedOptions,
   type Ctx,
   correctionReason,
+  createRecordByIdLoader,
   field,
   formGroup,
-  loadById,
   parseQueryParams,
   type Routes,
   withQuery,
@@ -55,7 +55,7 @@ export function appraisalScreeningRoutes(router: Routes, deps: Deps): void {
   formGroup<AppraisalRoundTable>(router, deps, {
     messages: 'appraisalRound',
     keyOf: (name) => `appraisalRound.${name}`,
-    load: loadById(deps, appraisalRounds, 'edit'),
+    load: createRecordByIdLoader(deps, appraisalRounds, 'edit'),
     above: (round, t) => [appraisalsCrumb(t), {label: formatAppraisalRoundName(round, {t}), href: roundPath(round.id)}],
   })('screening', {
     path: roundScreeningPath(':id'),

@@ -111,7 +111,7 @@ export async function findFirstScoringTime(db: Reader, roundId: string): Promise
  * Counts the reviewed appraisals that cannot be released because of an undecided objection from the screening
  * committee.
  */
-export async function countObjectedAppraisals(db: Reader, roundId: string): Promise<number> {
+export async function countAppraisalsBlockedByObjection(db: Reader, roundId: string): Promise<number> {
   const rows = await db
     .selectFrom('appraisalOpinion')
     .innerJoin('appraisal', 'appraisal.id', 'appraisalOpinion.appraisalId')

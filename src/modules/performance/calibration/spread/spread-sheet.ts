@@ -4,7 +4,7 @@ import {translator} from '#core'
 import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {unitDirectory} from '#modules/personnel'
-import type {SheetLoader} from '#services/lists'
+import type {SpreadsheetExportLoader} from '#services/lists'
 import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
 import {parseRatingBands} from '../../round/round.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
@@ -12,7 +12,7 @@ import {buildRoundExportMetadata} from '../round-sheet.ts'
 import {buildScoreGroups} from './spread.page.ts'
 import {countAppraisalScores} from './spread.store.ts'
 
-export const scoreDistributionSheet: SheetLoader = async (deps, caller, {query, lang}) => {
+export const scoreDistributionSheet: SpreadsheetExportLoader = async (deps, caller, {query, lang}) => {
   const {db} = deps
   const {ability} = caller
   const read = await selectCalibrationRound(deps, caller, query, 'results')

@@ -6,7 +6,7 @@ import type {Ctx, Routes} from '#web'
 import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
 import {parseRatingBands} from '../../round/round.ts'
 import {exportScoreDistributionJob, scoreDistributionPath} from '../calibration.ts'
-import {buildEmptyCalibrationPage, loadScoresContext} from '../round-selection.ts'
+import {buildEmptyCalibrationPage, loadScorePageContext} from '../round-selection.ts'
 import {loadScreeningView} from '../screening/index.ts'
 import {groupScoresByAssessor, maxAssessorsShown, scoreDistributionPage} from './spread.page.ts'
 import {countAppraisalScores, countRoundAppraisals} from './spread.store.ts'
@@ -34,7 +34,7 @@ export function scoreDistributionRoutes(router: Routes, deps: Deps): void {
 async function loadSpread(ctx: Ctx, deps: Deps) {
   const {db} = deps
   const {ability} = ctx.state.caller
-  const reading = await loadScoresContext(ctx, deps)
+  const reading = await loadScorePageContext(ctx, deps)
   const {round, asked: params, screens} = reading
   if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('spread', reading.reader)}
   const of = {roundId: round.id, all: screens}

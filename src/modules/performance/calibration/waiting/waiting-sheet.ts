@@ -3,7 +3,7 @@
 import {translator} from '#core'
 import {forbidden} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import type {SheetLoader} from '#services/lists'
+import type {SpreadsheetExportLoader} from '#services/lists'
 import {fullName} from '#thai'
 import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
 import {canSeeAppraisalProgress, selectCalibrationRound} from '../round-selection.ts'
@@ -14,7 +14,7 @@ import {formatNextActorName} from './waiting.ts'
 
 const columns = ['name', 'position', 'unit', 'waitsFor', 'dueOn'] as const
 
-export const pendingAppraisalsSheet: SheetLoader = async (deps, caller, {query, lang}) => {
+export const pendingAppraisalsSheet: SpreadsheetExportLoader = async (deps, caller, {query, lang}) => {
   const {db} = deps
   const {ability} = caller
   if (!canSeeAppraisalProgress(ability)) throw forbidden()

@@ -8,7 +8,7 @@ import {fullName} from '#thai'
 import {type Ctx, field, formGroup, type Routes, withQuery} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
 import {recordAcknowledgementOnPaper, recordReviewOnPaper} from '../../appraisal/appraisal.actions.ts'
-import {appraisalSubject, parseAppraisalVersions} from '../../appraisal/appraisal.ts'
+import {appraisalSubject, parseAppraisalIdVersionPairs} from '../../appraisal/appraisal.ts'
 import {appraisalsCrumb} from '../../round/round.ts'
 import {
   bulkPaperSignaturesPath,
@@ -105,7 +105,7 @@ export function bulkPaperSignatureRoutes(router: Routes, deps: Deps): void {
     view: ({roundId}) => (roundId ? 'form' : 'performance/calibration/none'),
     model: ({roundId, reader}, {page}) => (roundId ? page() : buildEmptyCalibrationPage('waiting', reader)),
     async run(tx, {step}, {on, forms}) {
-      const seen = parseAppraisalVersions(forms.join())
+      const seen = parseAppraisalIdVersionPairs(forms.join())
       for (const {id, version} of seen)
         if (step === 'review') await recordReviewOnPaper(tx, deps, id, {agrees: true, on, reason: null, version})
         else await recordAcknowledgementOnPaper(tx, id, {signed: true, on, witness: null, reason: null, version})

@@ -9,8 +9,8 @@ import {
   type FormModel,
   type FormState,
   type FormValues,
+  type FormViewContext,
   pageHead,
-  type ShownForm,
   withQuery,
 } from '#web'
 import type {RequestedCorrection} from '../../requested-correction.ts'
@@ -18,8 +18,8 @@ import type {UnitDirectory} from '../../unit/unit-directory.ts'
 import {officialPath, officialsPath} from '../official.ts'
 import {loggedOfficialFields} from '../official-correction.ts'
 import {type OfficialRow, readOfficialField} from '../official-row.ts'
-import {hideUnneededConfirmation} from '../unusual.ts'
-import type {PersonnelFileCard} from './cards.ts'
+import {hideUnusedConfirmationCheckbox} from '../unusual.ts'
+import type {PersonnelFileSectionName} from './cards.ts'
 import {readOfficialForm} from './form.ts'
 import {newOfficialSections, type OfficialFormSection, officialCorrectionSections} from './official.fields.ts'
 
@@ -37,7 +37,7 @@ export function officialUnitOptions({ability, directory}: FormContext, stored: s
     .map(({id, label}) => ({value: id, label}))
 }
 
-export function newOfficialPage(lang: Lang, {form, state: formState}: ShownForm) {
+export function newOfficialPage(lang: Lang, {form, state: formState}: FormViewContext) {
   const t = translator(lang)
   return {
     ...pageHead(t('official.new.title'), {label: t('official.many'), href: officialsPath}),
@@ -59,9 +59,9 @@ export function officialCorrectionPage(
     maskedId: string | null
     meanwhile: ConcurrentOfficialEdit
     asks: RequestedCorrection | null
-    cards: PersonnelFileCard[]
+    cards: PersonnelFileSectionName[]
   },
-  {form, state: formState}: ShownForm,
+  {form, state: formState}: FormViewContext,
 ) {
   const {lang, maskedId, asks, cards} = context
   const t = translator(lang)
@@ -90,7 +90,7 @@ function formParts(
   t: Translate,
   isShort = false,
 ) {
-  const form = hideUnneededConfirmation(whole, formState)
+  const form = hideUnusedConfirmationCheckbox(whole, formState)
   const modelsOf = (fields: object) => form.list.filter(({name}) => name in fields)
   return {
     form,

@@ -5,13 +5,13 @@ import type {Message, Problem} from '#lib'
 import {cleanCell} from '#lib/tables'
 import type {Day} from '#thai'
 import {optionalChoice, optionalThaiDate, optionalWholeNumber, zodErrorToFieldErrors} from '#web/fields'
-import {readCivilPosition} from '../../workbook/civil-position.ts'
+import {readCivilServantPosition} from '../../workbook/civil-position.ts'
 import type {PersonnelColumnField} from '../../workbook/columns.ts'
 import type {CellParseResult} from '../../workbook/read-cell.ts'
 import {readNationalIdCell} from '../../workbook/read-person.ts'
 import {readBirthAndEntryDates, readNameCells, readRemainingOfficialCells} from '../../workbook/read-row.ts'
 import type {ParsedOfficial} from '../../workbook/reading.ts'
-import type {FieldCells} from '../../workbook/row-cells.ts'
+import type {OfficialFieldReader} from '../../workbook/row-cells.ts'
 import {civilServant} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {type Sex, sexes} from '../sex.ts'
@@ -74,7 +74,7 @@ export function readOfficialForm(body: OfficialFormBody, today: Day, isNew: bool
     ...readNameCells(cells),
     ...readSex(body, cells.problems),
     ...readBirthAndEntryDates(cells, today),
-    ...readCivilPosition(cells).fields,
+    ...readCivilServantPosition(cells).fields,
     unitId: readTextField(body, 'unitId'),
     ...readRemainingOfficialCells(cells),
   }
@@ -102,7 +102,7 @@ const readTextField = (body: OfficialFormBody, field: string): string => {
  */
 const formHintKeys = new Set(['workbook.choices', 'workbook.title.split', 'workbook.positionType.ofLevel'])
 
-function formCells(body: OfficialFormBody): FieldCells & {problems: Problem[]} {
+function formCells(body: OfficialFormBody): OfficialFieldReader & {problems: Problem[]} {
   const problems: Problem[] = []
   return {
     problems,

@@ -1,11 +1,11 @@
 // The form that adds an official or corrects a file, and the changes that follow from it.
 
 export {
-  fileCardCorrectionPath,
-  fillOmittedCardFields,
-  listFieldsOutsideCards,
-  listFileCardsToEdit,
-  type PersonnelFileCard,
+  fileSectionCorrectionPath,
+  fillOmittedFileSectionFields,
+  listFieldsOutsideFileSections,
+  listFileSectionsToEdit,
+  type PersonnelFileSectionName,
 } from './cards.ts'
 export {newOfficialPage, officialCorrectionPage, officialUnitOptions, toOfficialFormValues} from './change.page.ts'
 export {type OfficialFormBody, type ParsedOfficialForm, readOfficialForm} from './form.ts'

@@ -9,7 +9,7 @@ import {civilServant, personnelTypes} from '../official.ts'
 import {officialStatuses} from '../official-status.ts'
 import {sexes} from '../sex.ts'
 import {unusualValueConfirmationFields} from '../unusual.ts'
-import {datedEditTypes} from './step.ts'
+import {officialHistoryEditTypes} from './step.ts'
 
 /**
  * A section of the form for editing an official. `manner` holds the fields that ask whether the new values are a real
@@ -89,14 +89,14 @@ const absence = {
  */
 const mannerFields = (kind: string) => ({
   [`${kind}Manner`]: rawField('radios', {
-    options: (t) => buildTranslatedOptions(datedEditTypes, 'official.manner', t),
+    options: (t) => buildTranslatedOptions(officialHistoryEditTypes, 'official.manner', t),
     optional: true,
     help: 'official.help.manner',
   }),
   [`${kind}Since`]: rawField('date', {
     help: 'official.help.since',
     optional: true,
-    shownIf: {field: `${kind}Manner`, is: datedEditTypes},
+    shownIf: {field: `${kind}Manner`, is: officialHistoryEditTypes},
   }),
 })
 
@@ -151,7 +151,7 @@ const namesOf = (...groups: Fields[]): string[] => groups.flatMap((fields) => Ob
  * Maps each card (section) of the personnel file page to the fields in its edit form. The fields for the reason and for
  * confirming unusual values are not listed, because every card's form has them.
  */
-export const fieldNamesByFileCard = {
+export const fieldNamesByFileSection = {
   // API clients may send the telephone and email with `?card=person`, so the personal details card accepts these fields
   // too.
   person: ['nationalId', 'title', 'firstName', 'surname', 'sex', 'education', ...namesOf(officialContactFields)],

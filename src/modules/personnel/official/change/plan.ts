@@ -3,7 +3,7 @@
 
 import type {Problem} from '#lib'
 import {type Day, isSameNormalisedText, normaliseIdentifierNumber} from '#thai'
-import {diffOfficialFields, fieldsByDatedKind, officialHistoryKinds} from '../official-correction.ts'
+import {diffOfficialFields, fieldsByOfficialHistoryKind, officialHistoryKinds} from '../official-correction.ts'
 import type {OfficialHistoryKind, OfficialHistoryRows} from '../official-file.store.ts'
 import {
   deriveOfficialColumns,
@@ -67,9 +67,11 @@ export function planOfficialCorrection(
   const {row, rows, today, asked: params, values: newValues} = linked
   for (const kind of officialHistoryKinds) {
     const holding = rows[kind].filter(({supersededAt}) => supersededAt === null)
-    const isChanged = fieldsByDatedKind[kind].some((field) => newValues[field] !== readOfficialField(row, field))
+    const isChanged = fieldsByOfficialHistoryKind[kind].some(
+      (field) => newValues[field] !== readOfficialField(row, field),
+    )
     const enteredOn = unread.has('enteredOn') ? row.enteredOn : newValues.enteredOn
-    if (fieldsByDatedKind[kind].some((field) => unread.has(field))) continue
+    if (fieldsByOfficialHistoryKind[kind].some((field) => unread.has(field))) continue
     const plan = planOfficialHistoryRow({kind, rows: holding, asked: params[kind], isChanged, today, enteredOn})
     if ('problem' in plan) problems.push(plan.problem)
     else if (plan.step) steps.push({kind, step: plan.step, values: newValues})
@@ -104,7 +106,7 @@ function syncPositionDates(sent: CorrectionInput): CorrectionInput {
  * current values, because the edit starts in the future or is older than another recorded change.
  */
 function buildCurrentRow(row: OfficialRow, newValues: ParsedOfficialForm, later: OfficialHistoryKind[]): OfficialRow {
-  const unchanged = later.flatMap((kind) => fieldsByDatedKind[kind].map((field) => [field, row[field]]))
+  const unchanged = later.flatMap((kind) => fieldsByOfficialHistoryKind[kind].map((field) => [field, row[field]]))
   const {nationalId: _, ...values} = newValues
   const status = toStoredOfficialStatus(later.includes('status') ? resolveOfficialStatus(row) : values.status)
   const next: OfficialRow = {...row, ...values, ...Object.fromEntries(unchanged), ...status}

@@ -10,13 +10,13 @@ import type {OfficialHistoryKind} from '../official-file.store.ts'
 /**
  * The two types of edit: a change applies from a given date, while a correction replaces a value that was never true.
  */
-export const datedEditTypes = ['change', 'correction'] as const
-type Manner = (typeof datedEditTypes)[number]
+export const officialHistoryEditTypes = ['change', 'correction'] as const
+type Manner = (typeof officialHistoryEditTypes)[number]
 
 /** Whether an edit of a posting, salary or status is a change or a correction, and the date from which it applies. */
 export type DatedChangeInput = {manner: Manner | null; since: Day | null}
 
-const manner = optionalChoice(datedEditTypes)
+const manner = optionalChoice(officialHistoryEditTypes)
 const since = optionalThaiDate()
 
 export const datedChangeSchema = z.object({

@@ -1,7 +1,7 @@
 // What HR can start from a personnel file: a short form for each card, and the orders that concern one person.
 import {type Ability, can, canSome, type Translate} from '#core'
 import {newOrderForOfficialPath} from '../../order/order.ts'
-import {fileCardCorrectionPath, type PersonnelFileCard} from '../change/index.ts'
+import {fileSectionCorrectionPath, type PersonnelFileSectionName} from '../change/index.ts'
 import {civilServant, officialPath} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
@@ -17,8 +17,8 @@ export const noPersonnelFileActions = {
 
 export function buildPersonnelFileActions(row: OfficialRow, ability: Ability, t: Translate) {
   if (!can(ability, 'correct', 'Official', row)) return noPersonnelFileActions
-  const link = (card: PersonnelFileCard) => ({
-    href: fileCardCorrectionPath(row.id, card),
+  const link = (card: PersonnelFileSectionName) => ({
+    href: fileSectionCorrectionPath(row.id, card),
     label: t(`official.card.${card}`),
   })
   const isCivilServant = row.personnelType === civilServant

@@ -5,11 +5,11 @@ import type {Deps, Tx} from '#core'
 import {invalid, invalidField, notFound, orNotFound} from '#lib'
 import {
   attachUploads,
-  cleanUploads,
   filesOfRecord,
   removeFile,
   setFileCategory,
   storeFile,
+  stripUploadMetadata,
   validateUploads,
 } from '#services/files'
 import {readSetting} from '#services/settings'
@@ -22,7 +22,7 @@ import {
   maxPhotoKilobytes,
   officialDocumentSubject,
   photoCategory,
-  scanTypes,
+  scannedDocumentFileTypes,
 } from './documents.ts'
 
 type EncryptionDeps = Pick<Deps, 'keys'>
@@ -40,7 +40,11 @@ export async function attachDocuments(
 ) {
   const owner = await lockEditableFile(tx, id)
   if (uploads.length === 0) throw invalidField('document', 'official.document.missing')
-  const problems = await validateUploads(uploads, await readSetting(tx.db, 'files.megabytes', tx.today), scanTypes)
+  const problems = await validateUploads(
+    uploads,
+    await readSetting(tx.db, 'files.megabytes', tx.today),
+    scannedDocumentFileTypes,
+  )
   if (problems.length > 0) throw invalid(problems)
   return attachUploads(tx, uploads, {...owner, sealWith: keys, category: kind})
 }
@@ -76,7 +80,7 @@ export async function replacePhoto(tx: Tx, {keys}: EncryptionDeps, id: string, u
   const owner = await lockEditableFile(tx, id)
   const problems = await validateUploads([upload], Number.POSITIVE_INFINITY, ['jpg', 'png'])
   if (problems.length > 0) throw invalid(problems)
-  const [photo] = await cleanUploads([upload])
+  const [photo] = await stripUploadMetadata([upload])
   if (!photo?.isClean) throw invalidField('photo', 'official.photo.damaged')
   if (photo.bytes.length > maxPhotoKilobytes * 1024)
     throw invalidField('photo', 'official.photo.tooLarge', {kilobytes: maxPhotoKilobytes})

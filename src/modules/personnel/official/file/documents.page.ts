@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {buildFormWidgets, confirmButton, type FormState, field, formModel, pdfjsUrl} from '#web'
 import {officialPath} from '../official.ts'
-import {documentKinds, scanTypes} from './documents.ts'
+import {documentKinds, scannedDocumentFileTypes} from './documents.ts'
 import type {OfficialFile} from './read-file.ts'
 
 /**
@@ -16,7 +16,7 @@ export const personnelDocumentFields = {
   document: field.files({
     label: 'official.document.file',
     help: 'official.document.help',
-    accept: buildAcceptAttribute(scanTypes),
+    accept: buildAcceptAttribute(scannedDocumentFileTypes),
     optional: false,
   }),
   kind: field.select(documentKinds, 'official.document.kinds', {label: 'official.document.kind', optional: true}),

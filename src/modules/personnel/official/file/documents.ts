@@ -11,7 +11,7 @@ export const officialDocumentSubject = 'OfficialDocument'
 export const documentKinds = ['record', 'order', 'degree', 'training', 'identity', 'contract', 'other'] as const
 export type DocumentKind = (typeof documentKinds)[number]
 
-export const scanTypes = ['pdf', 'jpg', 'png'] as const
+export const scannedDocumentFileTypes = ['pdf', 'jpg', 'png'] as const
 
 export const photoCategory = 'photo'
 export const isPhoto = ({category}: FileTable): boolean => category === photoCategory

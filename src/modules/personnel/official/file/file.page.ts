@@ -9,7 +9,11 @@ import type {EntryKind} from '../../entry/entry-kind.ts'
 import {handoverPath} from '../../handover/handover.ts'
 import {officialLeavePath} from '../../leave/leave.ts'
 import {salaryCeiling} from '../../position/position-level.ts'
-import {canPrintMoveOutRecord, canPrintPersonnelRecord, isActiveMoveOut} from '../../record/official-record.ts'
+import {
+  canPrintPersonnelRecord,
+  canPrintTransferOutRecord,
+  isUncancelledTransferOut,
+} from '../../record/official-record.ts'
 import {unitsPath} from '../../unit/unit.ts'
 import {unitLabelOnDate} from '../../unit/unit-directory.ts'
 import {
@@ -18,14 +22,14 @@ import {
   filterOfficialHistoryAsOf,
   type OfficialRecordAsOf,
 } from '../moment/moment.file.ts'
-import {buildAsOfControls, momentToQueryParams, type PointInTimeQueryParams} from '../moment/moment.page.ts'
+import {asOfDatesToQueryParams, buildAsOfControls, type PointInTimeQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, formatPositionName, officialPath, officialsPath} from '../official.ts'
 import {loggedOfficialFields} from '../official-correction.ts'
 import type {StatusRow} from '../official-file.store.ts'
 import {readOfficialField} from '../official-row.ts'
 import {atWorkStatus, isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
 import {resolveOfficialSex} from '../sex.ts'
-import {withStudyLeave} from '../study-leave.store.ts'
+import {withStudyLeaveStatus} from '../study-leave.store.ts'
 import {buildPersonnelFileActions, noPersonnelFileActions} from './actions.page.ts'
 import {buildOfficialHistoryTables, describeOfficialServiceDates, describeProbationAndConduct} from './dated.page.ts'
 import {buildOfficialPhotoPanel, buildPersonnelDocumentsPanel} from './documents.page.ts'
@@ -86,9 +90,10 @@ export function officialPage(
   if (can(reader.caller.ability, 'handOver', 'Official', file.row))
     frame.menu.push({label: t('succession.one'), href: handoverPath(file.row.id), icon: 'people'})
   const isMoving =
-    file.row.isElsewhere === 1 || file.orders.some(({order}) => isActiveMoveOut(order) && order.state === 'in-force')
+    file.row.isElsewhere === 1 ||
+    file.orders.some(({order}) => isUncancelledTransferOut(order) && order.state === 'in-force')
   const forNewOffice =
-    isMoving && page.print && canPrintMoveOutRecord(reader.caller, file.row)
+    isMoving && page.print && canPrintTransferOutRecord(reader.caller, file.row)
       ? [{label: t('official.move.link'), href: `${page.print}?for=new-office`, icon: 'printer'}]
       : []
   return {
@@ -99,7 +104,7 @@ export function officialPage(
 }
 
 /** Builds the read-only page of a personnel file as of a past date, with only the values known for that date. */
-export function pastOfficialPage(
+export function personnelFileAsOfPage(
   file: OfficialSummary,
   moment: AsOfAndKnownDates,
   reader: PersonnelFileViewer,
@@ -146,13 +151,13 @@ function buildSharedParts(
     id: row.id,
     href: path,
     moment: buildAsOfControls(params, {action: path, back: path}, t),
-    state: row.status ? statusBadge(resolveOfficialStatus(withStudyLeave(row, file.studying))) : null,
+    state: row.status ? statusBadge(resolveOfficialStatus(withStudyLeaveStatus(row, file.studying))) : null,
     lead: [formatPositionName(row), unit].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, unit, may, locale.t),
     entries: buildFileEntryCards(cards, locale),
     entryMenu: buildFileEntryMenu(cards, locale),
-    print: canPrintPersonnelRecord(may) ? withQuery(`${path}/record`, momentToQueryParams(then)) : null,
+    print: canPrintPersonnelRecord(may) ? withQuery(`${path}/record`, asOfDatesToQueryParams(then)) : null,
     timeline: story.slice(0, openYears),
     earlier: story.length > openYears ? {years: story.slice(openYears)} : null,
   }

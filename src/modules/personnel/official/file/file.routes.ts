@@ -15,20 +15,20 @@ import {
   toUntranslatedOptions,
   translatorFor,
 } from '#web'
-import {choice} from '#web/fields'
-import {findFormerFileRedirect} from '../../duplicate/file-links.ts'
+import {requiredChoice} from '#web/fields'
+import {findMergedOrVoidedFileRedirect} from '../../duplicate/file-links.ts'
 import {buildExistingFilesNotice} from '../../duplicate/namesake.ts'
-import {withEducation} from '../../entry/education.ts'
+import {withDerivedEducationLabel} from '../../entry/education.ts'
 import {officialsByIds} from '../../order/order.store.ts'
 import {acceptRequestAfterCorrection} from '../../owner/owner.actions.ts'
-import {loadCorrectionRequestPrefill, readCorrectionAnswer} from '../../owner/request-answer.ts'
+import {buildCorrectionRequestReply, loadCorrectionRequestPrefill} from '../../owner/request-answer.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {
   collectSectionFields,
   describePositionVacancyEffect,
-  fillOmittedCardFields,
-  listFieldsOutsideCards,
-  listFileCardsToEdit,
+  fillOmittedFileSectionFields,
+  listFieldsOutsideFileSections,
+  listFileSectionsToEdit,
   newOfficialPage,
   newOfficialSections,
   officialCorrectionPage,
@@ -38,7 +38,7 @@ import {
   toOfficialFormValues,
 } from '../change/index.ts'
 import {withdrawDatedRow} from '../dated-withdrawal.actions.ts'
-import {withdrawForthcomingChange} from '../forthcoming/index.ts'
+import {withdrawFutureDatedChange} from '../forthcoming/index.ts'
 import {parseAsOfDateParams} from '../moment/moment.page.ts'
 import {assertCanCorrectOfficial, correctOfficial, createOfficial, revealNationalId} from '../official.actions.ts'
 import {civilServant, officialPath, officialsPath} from '../official.ts'
@@ -58,7 +58,7 @@ import {
 } from './documents.actions.ts'
 import {personnelDocumentFields} from './documents.page.ts'
 import {isPhoto, officialDocumentSubject} from './documents.ts'
-import {officialPage, type PersonnelFileExtras, pastOfficialPage} from './file.page.ts'
+import {officialPage, type PersonnelFileExtras, personnelFileAsOfPage} from './file.page.ts'
 import {readMaskedNationalId, readOfficialFile, readOfficialSummary} from './read-file.ts'
 import {recordPersonnelFileView} from './viewing.actions.ts'
 
@@ -101,7 +101,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     const id = idParam(ctx)
     const row = await findVisibleOfficial(deps.db, ability, id)
     if (row) return showFile(ctx, deps, row)
-    const moved = orNotFound(await findFormerFileRedirect(deps.db, ability, id))
+    const moved = orNotFound(await findMergedOrVoidedFileRedirect(deps.db, ability, id))
     ctx.status = 303
     ctx.redirect(moved + ctx.search)
   })
@@ -112,15 +112,15 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     load: (ctx) => requireOfficial(ctx, deps),
     back: ({id}) => officialPath(id),
   })
-  const withDegree = async (row: OfficialRow) => (await withEducation(deps.db, [row]))[0] ?? row
+  const withDegree = async (row: OfficialRow) => (await withDerivedEducationLabel(deps.db, [row]))[0] ?? row
   form('corrected', {
     path: `${officialRoutePath}/correction`,
     async load(ctx: Ctx) {
       const row = await withDegree(await officialToCorrect(ctx, deps))
       if (ctx.method === 'POST')
-        fillOmittedCardFields(
+        fillOmittedFileSectionFields(
           ctx.state.body,
-          listFileCardsToEdit(parseQueryParams(ctx).card),
+          listFileSectionsToEdit(parseQueryParams(ctx).card),
           toOfficialFormValues(row, ctx.state.lang),
         )
       return row
@@ -129,7 +129,10 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: officialUnitOptions(await contextOf(ctx, deps), row.unitId)},
       ...Object.fromEntries(
-        listFieldsOutsideCards(listFileCardsToEdit(parseQueryParams(ctx).card, problems)).map((name) => [name, null]),
+        listFieldsOutsideFileSections(listFileSectionsToEdit(parseQueryParams(ctx).card, problems)).map((name) => [
+          name,
+          null,
+        ]),
       ),
       // The order number field appears only after validation has asked for an order and explained why.
       orderNumber: values?.orderNumber || problems.some(({field}) => field === 'orderNumber') ? {} : null,
@@ -146,7 +149,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       const history = shown.state.refused ? await loadTimeline(deps, caller, 'Official', row.id, lang) : null
       const meanwhile = history?.events.find(({tone}) => tone === 'neutral') ?? null
       const asks = await loadCorrectionRequestPrefill(ctx, deps, row.id)
-      const cards = listFileCardsToEdit(parseQueryParams(ctx).card, shown.state.problems)
+      const cards = listFileSectionsToEdit(parseQueryParams(ctx).card, shown.state.problems)
       const context = {
         ...(await contextOf(ctx, deps)),
         maskedId: readMaskedNationalId(deps, row),
@@ -158,7 +161,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     },
     async run(tx, {id}, _, {ctx}) {
       await correctOfficial(tx, deps.keys, id, ctx.state.body)
-      return acceptRequestAfterCorrection(tx, id, readCorrectionAnswer(ctx))
+      return acceptRequestAfterCorrection(tx, id, buildCorrectionRequestReply(ctx))
     },
     flash: (answers) => (answers ? 'entry.owner.saidCorrected' : 'official.said.corrected'),
   })
@@ -170,7 +173,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
   })
   form('withdrawn', {
     postTo: `${officialRoutePath}/forthcoming/:row/withdrawal`,
-    run: (tx, {id}, _, {param}) => withdrawForthcomingChange(tx, id, param('row')),
+    run: (tx, {id}, _, {param}) => withdrawFutureDatedChange(tx, id, param('row')),
   })
   form('mistake', {
     path: `${officialRoutePath}/changes/:row/withdrawal`,
@@ -199,7 +202,7 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     fields: {
       status: field.custom(
         {kind: 'radios', options: toUntranslatedOptions(departureStatuses)},
-        choice(departureStatuses),
+        requiredChoice(departureStatuses),
       ),
       reason: correctionReason,
     },
@@ -246,7 +249,7 @@ async function filePage(ctx: Ctx, deps: Deps, row: OfficialRow, shown: Personnel
   const {moment} = params
   const pageOf = async () =>
     moment
-      ? pastOfficialPage(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, params)
+      ? personnelFileAsOfPage(await readOfficialSummary(deps, caller, row, moment.asOf), moment, reader, params)
       : officialPage(await readOfficialFile(deps, caller, row, lang), reader, params, shown)
   const [page] = await Promise.all([pageOf(), recordPersonnelFileView(deps, caller, row)])
   return page

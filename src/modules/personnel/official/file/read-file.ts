@@ -8,7 +8,7 @@ import {loadRecordPanels, type Panel} from '#web'
 import {fileDocumentsPermissionField} from '../../abilities.ts'
 import {certificatesPanel, listVisibleCertificatesOfOfficial} from '../../certificate/certificate.page.ts'
 import type {CertificateRow} from '../../certificate/certificate.store.ts'
-import {listFormerFiles} from '../../duplicate/file-links.ts'
+import {listMergedOrVoidedFiles} from '../../duplicate/file-links.ts'
 import type {MergedOrVoidedFileTable} from '../../duplicate/former-file.ts'
 import {formatHighestEducation} from '../../entry/education.ts'
 import {listOfficialEntries} from '../../entry/entry.store.ts'
@@ -20,7 +20,7 @@ import {ownCorrectionRequestsPanel} from '../../owner/owner.page.ts'
 import {officialPositionPanel} from '../../position/position.page.ts'
 import {isPositionNumberShared} from '../../position/shared-post.store.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
-import {lostRolesPanel} from '../forthcoming/index.ts'
+import {wronglyRevokedRolesPanel} from '../forthcoming/index.ts'
 import {loadPersonnelFileRows, type OfficialHistoryRows} from '../official-file.store.ts'
 import {type OfficialRow, tryDecryptNationalId} from '../official-row.ts'
 import {loadOfficialsOnStudyLeave} from '../study-leave.store.ts'
@@ -76,7 +76,7 @@ export async function readOfficialSummary(
     entries: await listOfficialEntries(db, row.id, kinds, asOf),
     orders: papers.has('order') ? await listPersonnelFileOrders(db, ability, row) : [],
     certificates: papers.has('certificate') ? await listVisibleCertificatesOfOfficial(db, ability, row) : [],
-    former: papers.has('former') ? await listFormerFiles(db, ability, row) : [],
+    former: papers.has('former') ? await listMergedOrVoidedFiles(db, ability, row) : [],
     directory: await unitDirectory(db),
     studying: await loadOfficialsOnStudyLeave(db, asOf ?? clock.today()),
   }
@@ -118,7 +118,7 @@ export async function readOfficialFile(
       ...(await buildActingAppointmentsPanel(deps, caller, {officialId: row.id}, unitName, lang)),
       ...ordersPanel(payload.orders, translator(lang)),
       ...certificatesPanel(payload.certificates, caller, row, lang),
-      ...(await lostRolesPanel(deps, caller, row.id, lang)),
+      ...(await wronglyRevokedRolesPanel(deps, caller, row.id, lang)),
       ...(await loadRecordPanels(deps, caller, {subject: 'Official', id: row.id}, lang)),
     ],
     postShared: canCorrect && (await isPositionNumberShared(deps.db, row)),

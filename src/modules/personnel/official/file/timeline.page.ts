@@ -2,7 +2,7 @@
 // prominently.
 
 import type {Translate} from '#core'
-import {buddhistOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
+import {buddhistEraYearOffset, type Day, formatBaht, type Lang, yearOf} from '#thai'
 import {buildCertificateTimelineItems} from '../../certificate/certificate.page.ts'
 import {type AsOfAndKnownDates, isRowValidAsKnownOn, type PersonnelEntry} from '../../entry/entry.ts'
 import {entryKinds} from '../../entry/entry-kind.ts'
@@ -53,7 +53,7 @@ const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 const yearText = (year: number | null, {t, lang}: Locale): string =>
   year === null
     ? t('entry.timeline.noDay')
-    : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistOffset : year})
+    : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistEraYearOffset : year})
 
 function listServiceEvents(
   {enteredOn, rows, may, moment, directory, restsOn}: TimelineSources,

@@ -5,7 +5,7 @@ import {loadRecordEvents, type Reader, type RecordedEvent, readInBatches, type T
 import {
   endAccountSessions,
   invalidateAbility,
-  type OfficialPostEnding,
+  type OfficialPositionEndInput,
   revokeGrantsForEndedDuty,
 } from '#services/accounts'
 import {endMandatesOfOfficials} from '#services/mandates'
@@ -14,8 +14,8 @@ import {loadServiceTimelines} from '../../departure/departure.store.ts'
 import {
   findOffDutyStartDate,
   findReachedRetirementDate,
-  listMoveDates,
   listOffDutyPeriods,
+  listOfficeTransferDates,
   type ServiceTimeline,
 } from '../../departure/departure.ts'
 import {isDepartedStatus, offDutyStatuses} from '../official-status.ts'
@@ -56,7 +56,7 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
   for (const {accountId, officialId, status, isElsewhere} of holders) {
     const begun = begunOf(officialId)
     const expected = expectedOf(officialId)
-    async function end(on: Day, reason: string, stays: OfficialPostEnding['stays'] = (fromDay) => fromDay >= on) {
+    async function end(on: Day, reason: string, stays: OfficialPositionEndInput['stays'] = (fromDay) => fromDay >= on) {
       const lost = {on, reason, stays, ...describeCause(tx.db, officialId)}
       await endMandatesOfOfficials(tx, [officialId], on, lost)
       await revokeGrantsForEndedDuty(tx, accountId, lost)
@@ -67,7 +67,7 @@ export async function endRolesAfterDeparture(tx: Tx, officialIds: readonly strin
       await endAccountSessions(tx.db, accountId)
       continue
     }
-    const movedOn = listMoveDates(begun).at(-1)
+    const movedOn = listOfficeTransferDates(begun).at(-1)
     if (movedOn) await end(movedOn, roleEndedByMoveReason)
     const retiredOn = findReachedRetirementDate(expected, tx.today)
     if (retiredOn) await end(retiredOn, roleEndedByRetirementReason)
@@ -84,7 +84,7 @@ function buildUpcomingRoleTest(
   begun: ServiceTimeline,
   expected: ServiceTimeline,
   today: Day,
-): OfficialPostEnding['stays'] {
+): OfficialPositionEndInput['stays'] {
   const away = begun.statuses.at(-1)
   const arrival = listOffDutyPeriods(expected).find(({until}) => until && until > (away?.day ?? ''))?.until
   return (fromDay, givenAt) =>

@@ -7,7 +7,7 @@ import type {JobRunner} from '#services/jobs'
 import type {OfficialHistoryRow} from '../../tables.ts'
 import {assertCanCorrectOfficial, buildOfficialEvent} from '../official.actions.ts'
 import {lockOfficials} from '../official-batch.store.ts'
-import {diffOfficialFields, fieldsByDatedKind, officialHistoryKinds} from '../official-correction.ts'
+import {diffOfficialFields, fieldsByOfficialHistoryKind, officialHistoryKinds} from '../official-correction.ts'
 import {
   activatePendingHistoryRows,
   listOfficialsWithDueChanges,
@@ -54,13 +54,16 @@ export function buildCurrentOfficialRow(
 
 /** The columns of the posting, salary and status history tables that have no field of their own in the form. */
 const moreColumns = {posting: ['positionId'], salary: [], status: ['isElsewhere']}
-const columnsOfKind = (kind: OfficialHistoryKind): string[] => [...fieldsByDatedKind[kind], ...moreColumns[kind]]
+const columnsOfKind = (kind: OfficialHistoryKind): string[] => [
+  ...fieldsByOfficialHistoryKind[kind],
+  ...moreColumns[kind],
+]
 
 /**
  * Withdraws a change recorded for a future day.
  * @throws Refusal not-found, forbidden; conflict when it has taken effect
  */
-export async function withdrawForthcomingChange(tx: Tx, officialId: string, rowId: string): Promise<void> {
+export async function withdrawFutureDatedChange(tx: Tx, officialId: string, rowId: string): Promise<void> {
   const row = orNotFound(await lockVisibleOfficial(tx.db, tx.ability, officialId))
   assertCanCorrectOfficial(tx, row)
   const rows = await loadOfficialDatedRows(tx.db, officialId)
@@ -70,7 +73,7 @@ export async function withdrawForthcomingChange(tx: Tx, officialId: string, rowI
     if (found.pending === 0 || found.supersededAt !== null) throw conflict('official.dated.tooLate')
     await supersedeDatedRows(tx.db, kind, [rowId], tx.now)
     if (!(await updateOfficial(tx.db, row, {...row, changedAt: tx.now}))) throw conflict('refusal.changed')
-    const before = fieldsByDatedKind[kind].map((field) => [
+    const before = fieldsByOfficialHistoryKind[kind].map((field) => [
       field,
       readOfficialField({...row, ...found} as OfficialRow, field),
     ])

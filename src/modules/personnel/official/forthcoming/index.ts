@@ -4,6 +4,6 @@ export {
   applyDueChangesNightly,
   applyDueOfficialChanges,
   buildCurrentOfficialRow,
-  withdrawForthcomingChange,
+  withdrawFutureDatedChange,
 } from './forthcoming.actions.ts'
-export {lostRolesPanel, lostRoleTasks, restoreRoles} from './lost-roles.ts'
+export {restoreRolesAfterCorrection, wronglyRevokedRolesPanel, wronglyRevokedRoleTasks} from './lost-roles.ts'

@@ -20,7 +20,7 @@ import type {Task} from '#services/tasks'
 import {bangkokDay, type Day, type Lang} from '#thai'
 import type {Panel} from '#web'
 import {loadServiceTimeline, selectPendingOrderLines} from '../../departure/departure.store.ts'
-import {findReachedRetirementDate, listMoveDates, listOffDutyPeriods} from '../../departure/departure.ts'
+import {findReachedRetirementDate, listOffDutyPeriods, listOfficeTransferDates} from '../../departure/departure.ts'
 import {officialPath} from '../official.ts'
 import {findVisibleOfficial} from '../official-file.store.ts'
 import {offDutyStatuses} from '../official-status.ts'
@@ -47,7 +47,7 @@ async function endingDays(db: Reader, {officialId, fromDay, endedOn}: Ended, tod
     ({until}) => !until || (until > fromDay && until > (endedOn ?? '')),
   )
   return [
-    ...listMoveDates(timeline, {since: fromDay}),
+    ...listOfficeTransferDates(timeline, {since: fromDay}),
     ...absences.map(({day, isUndated}) => (isUndated ? null : day)),
     ...(retiredOn && retiredOn > fromDay ? [retiredOn] : []),
   ]
@@ -72,7 +72,7 @@ async function followCorrectedDay(tx: Tx, grant: Revoked): Promise<void> {
   if (on && on <= bangkokDay(grant.revokedAt ?? '')) await correctGrantEndDate(tx, grant, on)
 }
 
-export async function restoreRoles(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+export async function restoreRolesAfterCorrection(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const changed = new Set(
     events.filter(({type}) => roleAffectingEventPattern.test(type)).map(({subjectId}) => subjectId),
   )
@@ -125,7 +125,7 @@ async function lostRoles({db, clock}: Deps, ability: Ability, officialId?: strin
  * Lists a task for each account that lost a role because of a personnel entry that was later corrected. For an
  * administrator, the task links to the account. For HR staff, it links to the personnel file.
  */
-export async function lostRoleTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
+export async function wronglyRevokedRoleTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
   const byAccount = new Map((await lostRoles(deps, ability)).map((grant) => [grant.accountId, grant]))
   return [...byAccount.values()].map(({accountId, officialId, name}) => ({
     label: {key: canGrantRoles(ability) ? 'official.lostRoles.give' : 'official.lostRoles.follow'},
@@ -134,7 +134,12 @@ export async function lostRoleTasks(deps: Deps, {ability}: Caller): Promise<Task
   }))
 }
 
-export async function lostRolesPanel(deps: Deps, {ability}: Caller, officialId: string, lang: Lang): Promise<Panel[]> {
+export async function wronglyRevokedRolesPanel(
+  deps: Deps,
+  {ability}: Caller,
+  officialId: string,
+  lang: Lang,
+): Promise<Panel[]> {
   const t = translator(lang)
   const items = (await lostRoles(deps, ability, officialId)).map(({role}) => ({text: t(`role.${role}`), href: null}))
   if (items.length === 0) return []

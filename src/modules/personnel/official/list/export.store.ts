@@ -3,7 +3,7 @@
 import {type Ability, can, type Reader} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {withEducation} from '../../entry/education.ts'
+import {withDerivedEducationLabel} from '../../entry/education.ts'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {deriveNameAsOf} from '../../entry/name-history.ts'
@@ -41,7 +41,7 @@ export async function loadOfficialExportBatch(
   // Check permissions in code, row by row. Combining a SQL condition on units with such a long list of IDs makes the
   // database choose a slow query plan.
   const allowed = found.filter((row) => can(ability, 'export', 'Official', row))
-  const byId = new Map((await withEducation(db, allowed)).map((row) => [row.id, row as OfficialRow]))
+  const byId = new Map((await withDerivedEducationLabel(db, allowed)).map((row) => [row.id, row as OfficialRow]))
   return {rows: ids.flatMap((id) => byId.get(id) ?? []), last}
 }
 

@@ -3,7 +3,7 @@ import {canSome, type Deps, type Translate} from '#core'
 import {once, pluckIds} from '#lib'
 import {applyListSortAndGrouping} from '#services/lists'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
-import {type Ctx, getPageReader, withQuery} from '#web'
+import {type Ctx, getPageViewerContext, withQuery} from '#web'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {buildRosterFilters, rosterFilterValues, toRosterQueryParams} from '../../roster/choice.ts'
 import type {RosterColumnName} from '../../roster/columns.ts'
@@ -11,11 +11,11 @@ import {recordRosterViewed} from '../../roster/roster.export.ts'
 import {buildRosterCells, buildRosterHeadings, listRosterCaveats, rosterFilterLabels} from '../../roster/roster.page.ts'
 import {createRosterLoader} from '../../roster/roster.read.ts'
 import {rosterListColumns} from '../../roster/roster.source.ts'
-import {canListOfficials, rosterChoicePath, rosterPath} from '../../roster/roster.ts'
+import {canListOfficials, rosterOptionsFormPath, rosterPath} from '../../roster/roster.ts'
 import {pickRosterParameters, staffListToRosterOptions, toStaffListParameter} from '../../roster/staff-list.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {officialsPath} from '../official.ts'
-import {allStatusesFilterValue, atWorkStatus, inServiceFilter, onStudyLeave} from '../official-status.ts'
+import {allStatusesFilterValue, atWorkStatus, inServiceStatusFilterValue, studyLeaveStatus} from '../official-status.ts'
 import {loadOfficialsOnStudyLeave} from '../study-leave.store.ts'
 import {loadOfficialListPage} from './list.read.ts'
 import {officialListPageSize, parseOfficialListFilter} from './list.ts'
@@ -35,13 +35,13 @@ const defaultColumns: readonly RosterColumnName[] = [
  * Prepares the staff list's extra columns, filters and sorting. `list.rows` is null if the query uses none of them.
  * @throws Refusal `invalid`
  */
-export async function prepareStaffList(
+export async function prepareStaffListColumnsAndFilters(
   ctx: Ctx,
   deps: Deps,
   query: Record<string, string>,
   moment: AsOfAndKnownDates | null,
 ) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {ability, today, t} = reader
   const filter = parseOfficialListFilter(query)
   const directory = await unitDirectory(deps.db)
@@ -54,7 +54,7 @@ export async function prepareStaffList(
   // cannot do that, because it holds only the status stored in the personnel file.
   const dependsOnLeave =
     hasRoster &&
-    (filter.only.status === atWorkStatus || filter.only.status === onStudyLeave) &&
+    (filter.only.status === atWorkStatus || filter.only.status === studyLeaveStatus) &&
     (await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? today)).size > 0
   let arrangedBy: RosterColumnName[] = []
 
@@ -112,7 +112,7 @@ export async function prepareStaffList(
   function choiceLink(): string {
     const choice = choose()
     const within = String(new URLSearchParams([...new URLSearchParams(choice.within ?? ''), ...list.parameters]))
-    return withQuery(rosterChoicePath, toRosterQueryParams({...choice, within}))
+    return withQuery(rosterOptionsFormPath, toRosterQueryParams({...choice, within}))
   }
 
   return {
@@ -129,7 +129,7 @@ export async function prepareStaffList(
 }
 
 const isKnownStatus = (status = allStatusesFilterValue): boolean =>
-  [inServiceFilter, ...rosterFilterValues.status].includes(status)
+  [inServiceStatusFilterValue, ...rosterFilterValues.status].includes(status)
 
 /** Builds shortcuts to the most common staff list queries, limited to columns that the user may read. */
 function quickFilters(offered: string[], today: Day, t: Translate) {
@@ -142,7 +142,7 @@ function quickFilters(offered: string[], today: Day, t: Translate) {
       query: {retiresOnFrom: fiscalYearStart(first), retiresOnTo: fiscalYearEnd(last), sort: 'retirementYear'},
     },
     {column: 'positionSince', label: t('roster.question.longestInPost'), query: {sort: 'positionSince'}},
-    {column: 'status', label: t('roster.question.studying'), query: {status: onStudyLeave}},
+    {column: 'status', label: t('roster.question.studying'), query: {status: studyLeaveStatus}},
   ]
   return questions
     .filter(({column}) => offered.includes(column))

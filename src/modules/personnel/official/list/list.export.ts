@@ -3,10 +3,10 @@
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
 import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {exportSheetFile, type SheetLoader, type SpreadsheetExport} from '#services/lists'
+import {exportSheetFile, type SpreadsheetExport, type SpreadsheetExportLoader} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
-import {loadImportDirectory} from '../../import/import-directory.ts'
+import {loadImportUnitLookup} from '../../import/import-directory.ts'
 import type {WorkbookUnitNameLookup} from '../../import/import-row.ts'
 import {createUnitExportEventBuilder, type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../../workbook/columns.ts'
@@ -48,7 +48,7 @@ export async function exportOfficials(deps: Deps, caller: Caller, params: ListQu
 }
 
 /** Builds the export sheet of the staff list, as of today or of the past date that the list shows. */
-export const officialsSheet: SheetLoader = async (deps, caller, params) => {
+export const officialsSheet: SpreadsheetExportLoader = async (deps, caller, params) => {
   const {moment} = parseAsOfDateParams(params.query, deps.clock.today())
   return buildSheet(deps, caller, {...params, asOf: moment?.asOf ?? deps.clock.today(), moment})
 }
@@ -96,7 +96,7 @@ export function createOfficialExportEventBuilder(
 
 async function* rowsOf(deps: Deps, caller: Caller, filter: OfficialListFilter, directory: UnitDirectory, asOf: Day) {
   const chosen = await buildSelection(deps, caller.ability, filter, directory)
-  const {namesOf} = await loadImportDirectory(deps.db, caller.ability)
+  const {namesOf} = await loadImportUnitLookup(deps.db, caller.ability)
   for await (const some of officialsOn(deps, caller, chosen, asOf))
     for (const {row, values} of some) yield rowOf(tryDecryptNationalId(deps.keys, row) ?? '', values, namesOf)
 }
@@ -111,7 +111,7 @@ async function* pastRows(
 ) {
   const {ability} = caller
   const chosen = await buildPastOfficialListQuery(deps.db, resolveOfficialScope(ability, 'export'), filter, directory)
-  const {namesOf} = await loadImportDirectory(deps.db, ability)
+  const {namesOf} = await loadImportUnitLookup(deps.db, ability)
   for (let from: OfficialListCursor | null = null; ; ) {
     const {officials, last} = await loadPastOfficialExportBatch(deps.db, ability, chosen, moment, from)
     if (!last) return

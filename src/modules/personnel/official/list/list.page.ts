@@ -5,9 +5,9 @@ import {pageHead, withQuery} from '#web'
 import {importsPath} from '../../import/import.ts'
 import {rosterPath} from '../../roster/roster.ts'
 import type {UnitDirectory} from '../../unit/unit-directory.ts'
-import {buildAsOfControls, momentToQueryParams, type PointInTimeQueryParams} from '../moment/moment.page.ts'
+import {asOfDatesToQueryParams, buildAsOfControls, type PointInTimeQueryParams} from '../moment/moment.page.ts'
 import {formatPositionLevel, officialsPath} from '../official.ts'
-import {allStatusesFilterValue, atWorkStatus, inServiceFilter} from '../official-status.ts'
+import {allStatusesFilterValue, atWorkStatus, inServiceStatusFilterValue} from '../official-status.ts'
 import type {OfficialListRow} from '../search/index.ts'
 import type {OfficialListResult} from './list.read.ts'
 import {
@@ -50,7 +50,7 @@ type FilterControls = {
 
 /** Lists the filters that the user has set, as query parameters. The default status, in service, is left out. */
 export const listActiveOfficialFilters = (filter: OfficialListFilter, without: string[] = []) =>
-  officialFilterToParams(filter, filter.only.status === inServiceFilter ? [...without, 'status'] : without)
+  officialFilterToParams(filter, filter.only.status === inServiceStatusFilterValue ? [...without, 'status'] : without)
 
 const cachedFrame = createObjectCache<UnitDirectory, FilterControls>(500)
 
@@ -85,7 +85,7 @@ function buildRosterLink(filter: OfficialListFilter): string {
   const others = officialFilterToParams(filter, ['kind', 'status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
   return withQuery(rosterPath, {
     kind,
-    status: status === inServiceFilter ? null : status,
+    status: status === inServiceStatusFilterValue ? null : status,
     within: String(new URLSearchParams(others)) || null,
   })
 }
@@ -120,10 +120,10 @@ export function officialsPage(
 ) {
   const {rows, filter, directory, total, earlier, later, asked: params} = read
   const {moment} = params
-  const carried = [...momentToQueryParams(moment), ...details]
+  const carried = [...asOfDatesToQueryParams(moment), ...details]
   const {query, search, filters, chips, clear, chooseColumns} =
     carried.length > 0 ? frameWith(filter, directory, carried) : frameOf(filter, directory)
-  const then = moment ? `?${new URLSearchParams(momentToQueryParams(moment))}` : ''
+  const then = moment ? `?${new URLSearchParams(asOfDatesToQueryParams(moment))}` : ''
   const first = rows[0]
   const last = rows.at(-1)
   return {
@@ -134,7 +134,7 @@ export function officialsPage(
     chips: chips.map((chip) =>
       chip.label === allStatusesFilterValue ? {...chip, label: t('roster.anyStatus')} : chip,
     ),
-    clear: details.length > 0 ? withQuery(officialsPath, momentToQueryParams(moment)) : clear,
+    clear: details.length > 0 ? withQuery(officialsPath, asOfDatesToQueryParams(moment)) : clear,
     chooseColumns: can.count ? chooseColumns : null,
     moment: buildAsOfControls(
       params,
@@ -179,7 +179,8 @@ function describeList(
   t: Translate,
 ) {
   const kind = filter.only.personnelType ?? t('personnel.official.list.everybody')
-  const who = filter.only.status === inServiceFilter ? t('personnel.official.list.inService', {who: kind}) : kind
+  const who =
+    filter.only.status === inServiceStatusFilterValue ? t('personnel.official.list.inService', {who: kind}) : kind
   const where = filter.unit === '' ? t('personnel.official.list.yourUnits') : (directory.get(filter.unit)?.label ?? '')
   const count = total ?? (earlier || later ? null : rows.length)
   if (params.moment && count === null) return t('entry.moment.sentence', {who, where})

@@ -4,7 +4,7 @@ import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import {
   type Ctx,
-  getPageReader,
+  getPageViewerContext,
   type ListFilterField,
   parseQueryParams,
   type Routes,
@@ -20,11 +20,11 @@ import {canListOfficials} from '../../roster/roster.ts'
 import {readSavedLists} from '../../roster/saved-lists.ts'
 import {pickRosterParameters} from '../../roster/staff-list.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
-import {momentToQueryParams, parseAsOfDateParams} from '../moment/moment.page.ts'
+import {asOfDatesToQueryParams, parseAsOfDateParams} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPersonnelFilePath, personnelTypes} from '../official.ts'
-import {allStatusesFilterValue, inServiceFilter, officialStatuses} from '../official-status.ts'
-import {loadOfficialsOnStudyLeave, withStudyLeave} from '../study-leave.store.ts'
-import {prepareStaffList} from './list.details.ts'
+import {allStatusesFilterValue, inServiceStatusFilterValue, officialStatuses} from '../official-status.ts'
+import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../study-leave.store.ts'
+import {prepareStaffListColumnsAndFilters} from './list.details.ts'
 import {officialExportFormats, officialsSheet} from './list.export.ts'
 import {listActiveOfficialFilters, officialsPage} from './list.page.ts'
 import {
@@ -70,7 +70,7 @@ function officialFilters(
   ]
   const parameters = [
     ...listActiveOfficialFilters(filter),
-    ...momentToQueryParams(moment),
+    ...asOfDatesToQueryParams(moment),
     ...pickRosterParameters(query),
   ]
   const isField = ([name]: [string, string]) => fields.some((each) => each.name === name)
@@ -137,20 +137,25 @@ async function readUsualPage(
   if (read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus)
     return readUsualPage(deps, ability, {...query, status: ''}, moment, false)
   const studying = await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? deps.clock.today())
-  return {...read, rows: read.rows.map((row) => withStudyLeave(row, studying))}
+  return {...read, rows: read.rows.map((row) => withStudyLeaveStatus(row, studying))}
 }
 
 async function pageOf(ctx: Ctx, deps: Deps) {
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const {ability, t} = reader
   const sentQuery = parseQueryParams(ctx)
   // The default filter 'in service' is not applied for API clients, which have always received everyone, or for users
   // who see only their own file.
   const isDefaultStatus = !sentQuery.status && !wantsJson(ctx) && canListOfficials(ability)
-  const query = isDefaultStatus ? {...sentQuery, status: inServiceFilter} : sentQuery
+  const query = isDefaultStatus ? {...sentQuery, status: inServiceStatusFilterValue} : sentQuery
   const params = parseAsOfDateParams(query, reader.today)
   const {moment} = params
-  const {list, details, detailed, choiceLink, quickFilters} = await prepareStaffList(ctx, deps, query, moment)
+  const {list, details, detailed, choiceLink, quickFilters} = await prepareStaffListColumnsAndFilters(
+    ctx,
+    deps,
+    query,
+    moment,
+  )
   const read = list.rows
     ? {
         rows: list.rows,

@@ -178,7 +178,7 @@ export function listUnitAndSubunitIds(directory: UnitDirectory, unit: string): s
  */
 const seekCost = 16
 
-export type OfficialQueryExtent = {units: readonly string[] | null; isSearched: boolean}
+export type OfficialQueryUnitsAndSearch = {units: readonly string[] | null; isSearched: boolean}
 
 /**
  * Chooses the query strategy for the staff list. Returns true to scan all officials in name order, or false to query
@@ -186,7 +186,7 @@ export type OfficialQueryExtent = {units: readonly string[] | null; isSearched: 
  * the number that match the filter. A text search queries units separately only if they have few staff.
  */
 export function shouldScanAllOfficials(
-  {units, isSearched}: OfficialQueryExtent,
+  {units, isSearched}: OfficialQueryUnitsAndSearch,
   shown: number,
   reached: number,
   all: number,

@@ -1,4 +1,4 @@
 // Recovers from the permanent loss of the encryption key file. The personnel register is kept, and the unreadable
 // national IDs are restored by importing a workbook.
 
-export {adoptNewKeys} from './lost-keys.actions.ts'
+export {switchToCurrentEncryptionKeys} from './lost-keys.actions.ts'

@@ -5,7 +5,7 @@ import {type Caller, canSome, type Deps, replaceEncryptionKeyFingerprint, transa
 import {forbidden} from '#lib'
 import {loadSavedImportAnswers} from '#services/imports'
 import {retireSigningKeys} from '#services/seals'
-import {loadImportDirectory} from '../../import/import-directory.ts'
+import {loadImportUnitLookup} from '../../import/import-directory.ts'
 import {findUploaderOffice} from '../../workbook/office.ts'
 import {readOfficialsFile} from '../../workbook/read-officials-file.ts'
 import {encryptNationalId, nationalIdIndex, tryDecryptNationalId} from '../official-row.ts'
@@ -19,14 +19,14 @@ const identityKey = ({firstName, surname, birthDate}: Person) => `${firstName} $
  * from the workbook if exactly one row has the same name and birth date.
  * @returns how many IDs were restored (`given`) and how many are still `missing`
  */
-export async function adoptNewKeys(
+export async function switchToCurrentEncryptionKeys(
   deps: Deps,
   caller: Caller,
   workbook: Uint8Array | null,
 ): Promise<{given: number; missing: number}> {
   const {db, keys, clock} = deps
   if (!canSome(caller.ability, 'create', 'Official')) throw forbidden()
-  const {units} = await loadImportDirectory(db, caller.ability)
+  const {units} = await loadImportUnitLookup(db, caller.ability)
   const answers = await loadSavedImportAnswers(db, await findUploaderOffice(db, caller.actor))
   const {rows} = workbook ? await readOfficialsFile(workbook, {units, answers, today: clock.today()}) : {rows: []}
   const known = Map.groupBy(rows, ({official}) => identityKey(official))

@@ -1,7 +1,12 @@
 // Reconstructs a personnel file as of a past date. It includes only values that have a history, such as salary, or that
 // never change, such as the birth date. Other values are known only for today.
 import type {Day} from '#thai'
-import {type AsOfAndKnownDates, endOfDay, isRowValidAsKnownOn, type PersonnelEntry} from '../../entry/entry.ts'
+import {
+  type AsOfAndKnownDates,
+  isRowValidAsKnownOn,
+  type PersonnelEntry,
+  thaiEndOfDayTimestamp,
+} from '../../entry/entry.ts'
 import {getDisplayNameAsOf} from '../../entry/name-history.ts'
 import type {OfficialHistoryRow, PostingColumns} from '../../tables.ts'
 import type {OfficialHistoryRows} from '../official-file.store.ts'
@@ -82,6 +87,6 @@ export function buildOfficialRecordAsOf(
 }
 
 function knownAt({createdAt, enteredOn}: OfficialRow, {asOf, knownOn}: AsOfAndKnownDates): OfficialRecordAsOf['known'] {
-  if (knownOn !== null && createdAt >= endOfDay(knownOn)) return 'not-recorded'
+  if (knownOn !== null && createdAt >= thaiEndOfDayTimestamp(knownOn)) return 'not-recorded'
   return enteredOn > asOf ? 'not-entered' : 'yes'
 }

@@ -29,7 +29,7 @@ function readField(text: string | undefined): Field {
   return read.ok ? {typed, day: read.day, problem: null} : {typed, day: null, problem: read.problem}
 }
 
-export const momentToQueryParams = (moment: AsOfAndKnownDates | null): [string, string][] =>
+export const asOfDatesToQueryParams = (moment: AsOfAndKnownDates | null): [string, string][] =>
   moment === null
     ? []
     : [['asOf', moment.asOf], ...(moment.knownOn === null ? [] : [['knownOn', moment.knownOn] as [string, string]])]

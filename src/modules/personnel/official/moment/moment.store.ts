@@ -3,7 +3,7 @@
 import {inBatches, type Reader, readInBatches, yieldToEventLoop} from '#core'
 import {pluckIds} from '#lib'
 import {type Day, fullName} from '#thai'
-import {endOfDay} from '../../entry/entry.ts'
+import {thaiEndOfDayTimestamp} from '../../entry/entry.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {loadUnitDirectoryOnDate} from '../../unit/unit-directory.ts'
 import {formatPositionName} from '../official.ts'
@@ -83,7 +83,7 @@ export async function loadDatedRowsInForce(
   day: Day,
   knownOn: Day | null = null,
 ) {
-  const end = knownOn === null ? null : endOfDay(knownOn)
+  const end = knownOn === null ? null : thaiEndOfDayTimestamp(knownOn)
   const rows = await readInBatches(ids, (batch) =>
     db
       .selectFrom(table)

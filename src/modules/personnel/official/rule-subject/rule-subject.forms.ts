@@ -3,7 +3,7 @@ import type {RuleSubject} from '#core/rules'
 import {isOrderCorrectable, orderCorrectionPath} from '../../order/correction/correction.ts'
 import {findFirstProbationResultOrder, findPendingOrdersByOfficial} from '../../order/list/list.store.ts'
 import {newOrderForOfficialPath} from '../../order/order.ts'
-import {findNextOrderIssuingForm} from '../../order/rule-subject/rule-subject.forms.ts'
+import {findFormForNextOrderStep} from '../../order/rule-subject/rule-subject.forms.ts'
 import {isProbationResultKey} from '../../probation/occurrences.ts'
 import {probationEvaluationPath, probationRuleId} from '../../probation/probation.ts'
 import {officialPath} from '../official.ts'
@@ -20,7 +20,7 @@ export const findFormToFixOfficialBreach: RuleSubject['mend'] = async (id, fact,
       await findPendingOrdersByOfficial(deps.db, ability, [id], ['probation-passed', 'probation-failed'])
     ).get(id)
     const form = order
-      ? await findNextOrderIssuingForm(order.orderId, context)
+      ? await findFormForNextOrderStep(order.orderId, context)
       : newOrderForOfficialPath('probation-passed', id)
     if (typeof form !== 'string') return form
     return {href: form, isAllowed: canSome(ability, 'draft', 'Order') && actor.officialId !== id}

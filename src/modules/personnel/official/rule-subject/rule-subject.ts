@@ -1,7 +1,7 @@
 import type {Fact, RuleFunctionDefinition, Subject} from '#core/rules'
 import {addMonths, type Day} from '#thai'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
-import {retirementDay} from '../../retirement/retirement.ts'
+import {calculateRetirementDate} from '../../retirement/retirement.ts'
 import type {OfficialTable, ProbationAndAbsenceHistoryTable} from '../../tables.ts'
 import {personnelTypes} from '../official.ts'
 
@@ -33,7 +33,7 @@ export const positionLevelFact: Fact = {
 const retirementDayTerm: RuleFunctionDefinition = {
   gives: 'date',
   params: {birthDate: {from: 'fact', type: 'date'}, age: {from: 'parameter', type: 'int'}},
-  compute: ({birthDate, age}) => retirementDay(birthDate as Day, age as number),
+  compute: ({birthDate, age}) => calculateRetirementDate(birthDate as Day, age as number),
 }
 
 /**

@@ -3,12 +3,20 @@
 
 import {cached, type Reader} from '#core'
 import {createObjectCache} from '#lib'
-import {inServiceFilter, isDepartedStatus, resolveOfficialStatus, servingElsewhereStatus} from '../official-status.ts'
+import {
+  inServiceStatusFilterValue,
+  isDepartedStatus,
+  resolveOfficialStatus,
+  servingElsewhereStatus,
+} from '../official-status.ts'
 import type {OfficialFilterColumn} from './list.store.ts'
 
-export type OfficialCountCell = {[kind in OfficialFilterColumn]: string | null} & {unitId: string; officials: number}
+export type OfficialHeadcountGroup = {[kind in OfficialFilterColumn]: string | null} & {
+  unitId: string
+  officials: number
+}
 
-export type OfficialCounts = {byUnit: ReadonlyMap<string, OfficialCountCell[]>; total: number}
+export type OfficialCounts = {byUnit: ReadonlyMap<string, OfficialHeadcountGroup[]>; total: number}
 
 const columns = ['unitId', 'personnelType', 'positionType', 'positionLevel', 'status'] as const
 
@@ -24,7 +32,7 @@ export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCou
     .execute()
   // Officials who serve elsewhere are stored with the status 'left service'. Subtract them from that count, and count
   // them under their own status instead.
-  const cells = rows.flatMap(({movers, ...cell}): OfficialCountCell[] =>
+  const cells = rows.flatMap(({movers, ...cell}): OfficialHeadcountGroup[] =>
     Number(movers) === 1
       ? [
           {...cell, officials: -cell.officials},
@@ -32,7 +40,7 @@ export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCou
         ]
       : [cell],
   )
-  const byUnit = new Map<string, OfficialCountCell[]>()
+  const byUnit = new Map<string, OfficialHeadcountGroup[]>()
   let total = 0
   for (const cell of cells) {
     total += cell.officials
@@ -46,7 +54,7 @@ export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCou
 /**
  * Finds the combination of unit, staff category, position type, level and status under which an official is counted.
  */
-export const findOfficialHeadcountGroup = cached(async (db, id: string): Promise<OfficialCountCell | null> => {
+export const findOfficialHeadcountGroup = cached(async (db, id: string): Promise<OfficialHeadcountGroup | null> => {
   const row = await db
     .selectFrom('official')
     .select([...columns, 'isElsewhere'])
@@ -76,9 +84,11 @@ export const sumOfficialCounts = (
   })
 
 export const matchesOfficialCountFilter = (
-  cell: OfficialCountCell,
+  cell: OfficialHeadcountGroup,
   only: Partial<Record<OfficialFilterColumn, string>>,
 ): boolean =>
   (Object.keys(only) as OfficialFilterColumn[]).every((kind) =>
-    kind === 'status' && only.status === inServiceFilter ? !isDepartedStatus(cell.status) : cell[kind] === only[kind],
+    kind === 'status' && only.status === inServiceStatusFilterValue
+      ? !isDepartedStatus(cell.status)
+      : cell[kind] === only[kind],
   )

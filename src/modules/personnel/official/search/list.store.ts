@@ -12,8 +12,8 @@ import {
   type SortedBucketNumbers,
 } from '#core'
 import {englishTitles} from '#thai'
-import {type AsOfAndKnownDates, endOfDay} from '../../entry/entry.ts'
-import {inServiceFilter, leftServiceStatus, servingElsewhereStatus} from '../official-status.ts'
+import {type AsOfAndKnownDates, thaiEndOfDayTimestamp} from '../../entry/entry.ts'
+import {inServiceStatusFilterValue, leftServiceStatus, servingElsewhereStatus} from '../official-status.ts'
 import {batchSearchBuckets} from './bucket.ts'
 
 export type OfficialListCursor = {sortKey: string; id: string}
@@ -144,7 +144,7 @@ function runListQuery<R extends OfficialListCursor>(
   view: View<R>,
 ): Promise<R[]> {
   const {wide, units, own, text, shelves: buckets, from, back, limit} = question
-  const isInService = question.only.status === inServiceFilter
+  const isInService = question.only.status === inServiceStatusFilterValue
   const only = filterColumns.filter((kind) => question.only[kind] !== undefined && !(kind === 'status' && isInService))
   const walks = planIndexScans(question)
   // In two cases the database must collect the matches before it can sort them: a union on MariaDB, and a text search,
@@ -224,7 +224,7 @@ const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[],
   return [
     ...(view.where.text === '' ? [] : [view.where.text]),
     ...only.map((kind) => `${view.kinds[kind]} = ?`),
-    ...(question.only.status === inServiceFilter ? [isNotGone] : []),
+    ...(question.only.status === inServiceStatusFilterValue ? [isNotGone] : []),
     ...(text === '' ? [] : [`instr(official.search_text, ?) ${nowOnly ? beforeFormer : '> 0'}`]),
     ...(from ? [`official.sort_key ${beyond}= ? and (official.sort_key ${beyond} ? or official.id ${beyond} ?)`] : []),
   ]
@@ -281,7 +281,7 @@ export function buildPastOfficialsView(
   {asOf, knownOn}: AsOfAndKnownDates,
   within: readonly string[] | null,
 ): View<PastOfficialListRow> {
-  const end = knownOn === null ? null : endOfDay(knownOn)
+  const end = knownOn === null ? null : thaiEndOfDayTimestamp(knownOn)
   const known =
     end === null
       ? 'dated.superseded_at is null'

@@ -3,7 +3,7 @@ import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import {createMandateByOrder, endMandatesByOrder, listMandatesInPeriod} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {alertOverseers} from '../../official/overseer.actions.ts'
+import {recordOversightAlertForOfficial} from '../../official/overseer.actions.ts'
 import {listOrderLines, officialsByIds} from '../order.store.ts'
 import {formatOrderNumber, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -107,7 +107,9 @@ export async function createMandatesForOrderLines(
     // This order gives the official signing authority, but was not approved in Mukda. Alert the oversight officers,
     // because users can now record documents as signed by this official, even if the official has no account.
     if (power && power.office !== 'unit-head' && deciders === null)
-      await alertOverseers(tx, line.officialId, 'official.alert.acts', [power.office], {orderId: order.id})
+      await recordOversightAlertForOfficial(tx, line.officialId, 'official.alert.acts', [power.office], {
+        orderId: order.id,
+      })
     if (!kind || !power || !row || !accountId || line.toUnitId === null) continue
     await createMandateByOrder(tx, {
       id: line.id,

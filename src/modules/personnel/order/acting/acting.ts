@@ -33,7 +33,7 @@ export type GrantedAuthority = {
   agencies: string[]
 }
 
-export type ActingLine = Input<ReturnType<typeof buildActingOrderLineFields>>
+export type ActingOrderLineInput = Input<ReturnType<typeof buildActingOrderLineFields>>
 
 /** Converts the input of the acting form to an ordinary order entry, with the granted authority in `details`. */
 export const buildActingOrderLine = ({
@@ -42,7 +42,7 @@ export const buildActingOrderLine = ({
   untilOn,
   consent,
   ...power
-}: ActingLine): NewOrderLine & {details: GrantedAuthority} => ({
+}: ActingOrderLineInput): NewOrderLine & {details: GrantedAuthority} => ({
   ...blankOrderLine(officialId),
   toUnitId,
   untilOn,

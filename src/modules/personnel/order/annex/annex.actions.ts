@@ -3,7 +3,7 @@
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {
-  buildVocabulary,
+  buildAllowedValuesMatcher,
   type Column,
   type ColumnAllowedValues,
   formatRowPositions,
@@ -102,7 +102,7 @@ const treatUnchangedAsEmpty =
       ? {[field]: ''}
       : (split?.(text, beside) ?? null)
 
-const consentLabels = buildVocabulary('consent', [
+const consentLabels = buildAllowedValuesMatcher('consent', [
   {value: 'yes', label: 'มี', also: ['ยินยอม', '✓', '/']},
   {value: 'no', label: 'ไม่มี', also: ['ไม่ยินยอม']},
 ])
@@ -178,7 +178,7 @@ export const annexSubject = 'OrderAnnex'
  * The rows of an annex workbook, grouped by outcome. `present` holds rows that are already in the draft unchanged. Each
  * `row` is a row's position in the workbook.
  */
-export type CheckedAnnex = {
+export type AnnexValidationResult = {
   accepted: AcceptedAnnexRow[]
   present: AcceptedAnnexRow[]
   refused: {row: number; name: string; problems: RowProblem[]}[]
@@ -188,16 +188,16 @@ export type AcceptedAnnexRow = {row: number; name: string; line: OrderLineTable;
 /**
  * Validates each row of an annex, with the checks for a manually added entry and those for an order before submission.
  */
-export async function checkAnnex(
+export async function validateAnnexRows(
   sight: OrderLineContext,
   keys: Pick<Keys, 'index'>,
   order: OrderTable,
   {rows, reading}: ParsedTable<ParsedAnnexField>,
-): Promise<CheckedAnnex> {
+): Promise<AnnexValidationResult> {
   const {db, ability} = sight
   const action = await requireOrderLineAction(db, order)
   const personNamed = await createAnnexOfficialFinder(db, ability, keys, rows)
-  const checked: CheckedAnnex = {accepted: [], present: [], refused: []}
+  const checked: AnnexValidationResult = {accepted: [], present: [], refused: []}
   const refuse = (row: AnnexRow, problems: RowProblem[]) =>
     checked.refused.push({row: row.place, name: formatAnnexRowName(row), problems})
   const read: {row: AnnexRow; given: OrderLineInput}[] = []
@@ -327,7 +327,7 @@ export async function importAnnexRows(
   table: ParsedTable<ParsedAnnexField>,
 ): Promise<number> {
   const order = await lockDraftOrder(tx, orderId)
-  const {accepted} = await checkAnnex(tx, keys, order, table)
+  const {accepted} = await validateAnnexRows(tx, keys, order, table)
   if (accepted.length === 0) throw conflict('annex.problem.nothing')
   const last = lastOrderLineNumber(await listOrderLines(tx.db, orderId))
   await insertOrderLines(

@@ -30,7 +30,7 @@ import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {
   buildListUploadPage,
   describeUnansweredQuestions,
-  listUploadField,
+  listImportFileField,
   paginatePreviewRows,
   translateRowProblems,
 } from '../../workbook/list-import.page.ts'
@@ -43,13 +43,13 @@ import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import type {OrderTable} from '../tables.ts'
 import {
   type AcceptedAnnexRow,
+  type AnnexValidationResult,
   annexSubject,
-  type CheckedAnnex,
   calculateAnnexVersion,
-  checkAnnex,
   importAnnexRows,
   loadAnnexTableForm,
   requireAnnexColumns,
+  validateAnnexRows,
 } from './annex.actions.ts'
 import {type AnnexField, annexesPath} from './annex.ts'
 
@@ -77,7 +77,7 @@ const maxNamed = 10
 
 type AnnexPageInput = {
   file: Pick<FileView, 'id' | 'name'>
-  annex: CheckedAnnex
+  annex: AnnexValidationResult
   directory: UnitDirectory
   reading: ReturnType<typeof buildImportPanel>
   sheets: readonly string[]
@@ -102,7 +102,7 @@ function annexPage(
     .flatMap(({name, warning}) => (warning ? `${name}: ${formatOrderLineWarning(warning, t)}` : []))
   const views = {refused, accepted, ...(warned.length > 0 && {warned}), ...(present.length > 0 && {present})} as Record<
     'refused' | 'warned' | 'accepted' | 'present',
-    (AcceptedAnnexRow | CheckedAnnex['refused'][number])[]
+    (AcceptedAnnexRow | AnnexValidationResult['refused'][number])[]
   >
   const {view, shown, ...paged} = paginatePreviewRows(views, path, query, (each, count) =>
     t(`annex.view.${each}`, {count}),
@@ -217,7 +217,7 @@ export function annexRoutes(router: Routes, deps: Deps): void {
   const form = orderForms(router, deps)
   form('annex', {
     path: annexes,
-    fields: {file: listUploadField},
+    fields: {file: listImportFileField},
     view: 'personnel/order/annexes',
     async model(order, shown, ctx) {
       // Throw if the order is no longer a draft, even when redisplaying the form after a rejected upload. This page
@@ -265,7 +265,7 @@ async function loadAnnex(ctx: Ctx, deps: Deps) {
   const {order, file, table} = await requireAnnex(ctx, deps)
   const {caller} = ctx.state
   const sent = await findUploadedTable(deps, file.id)
-  const annex = await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table)
+  const annex = await validateAnnexRows({db: deps.db, ...caller}, deps.keys, order, table)
   const seen = {
     file,
     reading: buildImportPanel(ctx, sent && {...sent, reading: table.reading}, true),
@@ -286,7 +286,7 @@ async function sendExample(ctx: Ctx, deps: Deps): Promise<void> {
 async function sendRefused(ctx: Ctx, deps: Deps): Promise<void> {
   const {order, file, table} = await requireAnnex(ctx, deps)
   const {caller, lang} = ctx.state
-  const {refused} = await checkAnnex({db: deps.db, ...caller}, deps.keys, order, table)
+  const {refused} = await validateAnnexRows({db: deps.db, ...caller}, deps.keys, order, table)
   if (refused.length === 0) throw notFound()
   const rows = refused.map(({row, problems}) => ({
     row,

@@ -12,7 +12,7 @@ import {
   validateOrderLinePositions,
 } from '../line/line.posts.store.ts'
 import {blankOrderLine, toOrderLineColumns} from '../line/line.ts'
-import {loadLatestStartDates, officialsByIds, orderLineById} from '../order.store.ts'
+import {loadLatestHistoryStartDates, officialsByIds, orderLineById} from '../order.store.ts'
 import {type DisciplineAction, listHistoriesChangedByOrderLine, statusAfterOrderAction} from '../order.ts'
 import type {OrderLineTable} from '../tables.ts'
 import type {DisciplinaryOrderInput, DisciplinePlan} from './discipline.ts'
@@ -119,7 +119,7 @@ async function validatePlan(
   // An order that changes the official's status must not take effect before their latest recorded change. An order that
   // changes only pay skips this check, because any later salary increases are amended to match.
   const latest =
-    (await loadLatestStartDates(db, [row.id], statusAfterOrderAction[action] ? kinds : [])).get(row.id) ?? {}
+    (await loadLatestHistoryStartDates(db, [row.id], statusAfterOrderAction[action] ? kinds : [])).get(row.id) ?? {}
   for (const kind of kinds) if ((latest[kind] ?? '') > effectiveOn) add('day', `later.${kind}`, {day: latest[kind]})
   if (!returns || !(now.isOut || action === 'reinstate') || positionNumber === null) return problems
   const toPost: OrderLineTable = {...line, action: 'reinstate', toPositionNumber: positionNumber}

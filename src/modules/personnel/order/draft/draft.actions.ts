@@ -25,7 +25,12 @@ export const draftOrder = (tx: Tx, provinceId: string, issuer: string, input: Ne
  * officials and puts the order in force.
  * @throws Refusal forbidden; invalid if the order's number is already recorded or its date is in the future
  */
-export async function recordOrder(tx: Tx, deps: Deps, provinceId: string, input: RecordedOrder): Promise<string> {
+export async function draftOrderFromExternalOriginal(
+  tx: Tx,
+  deps: Deps,
+  provinceId: string,
+  input: RecordedOrder,
+): Promise<string> {
   if (input.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
   const {issuer, number, numberYear: year, subject: label, orderedOn: on} = input
   const from: OrderSource = {origin: 'recorded', issuer, orderedBy: input.orderedBy ?? null}
@@ -169,7 +174,7 @@ type ResolutionCitation = {id: string; words: string}
  * Cites a committee's resolution in a draft order, or removes the citation if `cited` is null.
  * @throws Refusal `not-found` or `forbidden`; `conflict` if the order has changed or is no longer a draft
  */
-export async function citeResolution(
+export async function setOrderResolutionCitation(
   tx: Tx,
   orderId: string,
   {version, cited}: {version: number; cited: ResolutionCitation | null},

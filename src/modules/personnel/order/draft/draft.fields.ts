@@ -10,7 +10,7 @@ import type {OrderTable} from '../tables.ts'
 
 export const orderKindField = field.select(orderKinds, 'order.kind', {label: 'order.kindTitle'})
 
-export const orderHeadFields = {
+export const orderHeadingFields = {
   subject: field.text(200, {label: 'order.subject', help: 'order.subjectHelp'}),
   effectiveOn: field.plannedDay({label: 'order.effectiveOn', help: 'order.effectiveOnHelp'}),
   preamble: field.textarea(2000, {label: 'order.preamble', help: 'order.preambleHelp', optional: true, rows: 2}),
@@ -40,7 +40,7 @@ export const recordedOrderFields = {
   ...orderSignatureFields,
 }
 
-type Head = Input<typeof orderHeadFields>
+type Head = Input<typeof orderHeadingFields>
 type Paper = Input<typeof recordedOrderFields>
 
 export type NewOrder = Omit<Head, 'delegationCited' | 'preamble'> & {
@@ -116,7 +116,7 @@ export const toRecordedOrderColumns = ({
  * The fields for editing an order's heading. The order type cannot be edited, because the order's entries depend on it.
  * `recordedOrderFields` apply only to orders that were issued on paper and entered into Mukda afterwards.
  */
-export const orderHeadingEditFields = {...recordedOrderFields, ...orderHeadFields}
+export const orderHeadingEditFields = {...recordedOrderFields, ...orderHeadingFields}
 
 export const omitPaperFieldsIfDraftedInMukda = ({origin}: OrderTable): object =>
   origin === 'own' ? omitFormFields(recordedOrderFields) : {}

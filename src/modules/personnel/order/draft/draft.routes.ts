@@ -11,11 +11,11 @@ import {parseRequestedOfficialId} from '../line/line.ts'
 import {findProvinceForDraftingOrders, listCorrectableOrders} from '../order.store.ts'
 import {formatOrderNumber, orderKinds, orderPath, ordersPath, undoesAnotherOrder} from '../order.ts'
 import {loadOrderSignerSuggestions, orderCrumbs, orderForms, requireDraftOrder} from '../order-forms.ts'
-import {changeOrderHeading, discardOrder, draftOrder, recordOrder} from './draft.actions.ts'
+import {changeOrderHeading, discardOrder, draftOrder, draftOrderFromExternalOriginal} from './draft.actions.ts'
 import {
   omitPaperFieldsIfDraftedInMukda,
-  orderHeadFields,
   orderHeadingEditFields,
+  orderHeadingFields,
   orderKindField,
   pickOrderHeadingValues,
   recordedOrderFields,
@@ -35,7 +35,7 @@ const maxOrderOptions = 200
  */
 const newFields = {
   kind: orderKindField,
-  ...orderHeadFields,
+  ...orderHeadingFields,
   official: field.hidden(z.unknown().transform(parseRequestedOfficialId)),
 }
 
@@ -80,7 +80,11 @@ export function orderDraftRoutes(router: Routes, deps: Deps): void {
     run: async (tx, {id}, {kind, official, ...input}) =>
       addFirstOfficialToOrder(
         tx,
-        await recordOrder(tx, deps, id, {kind, ...pickOrderHeadingValues(input), ...toRecordedOrderColumns(input)}),
+        await draftOrderFromExternalOriginal(tx, deps, id, {
+          kind,
+          ...pickOrderHeadingValues(input),
+          ...toRecordedOrderColumns(input),
+        }),
         official,
       ),
     flash: 'order.said.recorded',

@@ -16,7 +16,7 @@ import {pickValuesSetByOrderLine} from '../line-values.ts'
 import {
   type LatestOfficialHistoryStartDates,
   listOrderLines,
-  loadLatestStartDates,
+  loadLatestHistoryStartDates,
   officialsByIds,
   orderById,
 } from '../order.store.ts'
@@ -107,7 +107,7 @@ export async function validateOrderLines(
   const found = [new Map(lines.map((line) => [line.id, clashes(line)]))]
   if (isOfRound) return byLine(lines, found)
   const people = officials ?? (await officialsByIds(db, ids))
-  const latest = await loadLatestStartDates(db, ids, ['posting', 'status'])
+  const latest = await loadLatestHistoryStartDates(db, ids, ['posting', 'status'])
   const promotions = await findBackdatedPromotions(db, lines, on)
   const officialStateFor = ({id, officialId}: OrderLineTable) => ({
     row: people.get(officialId),

@@ -1,4 +1,4 @@
-import {type EventExtras, hasChangedFields, type Tx} from '#core'
+import {type ExtraEventFields, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound} from '#lib'
 import {orderLineById, orderLines, orders} from '../order.store.ts'
 import {activeOrderStates} from '../order.ts'
@@ -24,7 +24,9 @@ export async function recordOrderLineComplianceAnswers(
   const ofLine = toStoredAnswers(facts)
   const ofOrder = toStoredAnswers({orderedBy, delegationCited})
   if (!hasChangedFields(line, ofLine) && !hasChangedFields(order, ofOrder)) return
-  const {before, after}: EventExtras = hasChangedFields(line, ofLine) ? await orderLines.update(tx, line, ofLine) : {}
+  const {before, after}: ExtraEventFields = hasChangedFields(line, ofLine)
+    ? await orderLines.update(tx, line, ofLine)
+    : {}
   await orders.change(tx, order, ofOrder, 'facts-recorded', {before, after: {officialId: line.officialId, ...after}})
 }
 

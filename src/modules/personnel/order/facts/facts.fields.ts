@@ -6,7 +6,7 @@ import type {Translate} from '#core'
 import {buildTranslatedOptions, field, type Input} from '#web'
 import {optionalChoice, optionalThaiDate, optionalWholeNumber, optionalYesNo} from '#web/fields'
 import {administrationLevels} from '../../position/position.ts'
-import {orderAuthorities} from '../order.ts'
+import {orderIssuingAuthorities} from '../order.ts'
 
 const fact = <T>(name: string, widget: field.Widget, schema: z.ZodType<T>) =>
   field.custom({label: `order.fact.${name}`, help: `order.fact.${name}Help`, optional: true, ...widget}, schema)
@@ -19,7 +19,11 @@ const radios = (values: readonly string[], keyPrefix: string, none = 'order.fact
 const yesOrNo = radios(['yes', 'no'], 'layout')
 
 export const orderFactFields = {
-  orderedBy: fact('orderedBy', radios(orderAuthorities, 'order.power'), optionalChoice(orderAuthorities).optional()),
+  orderedBy: fact(
+    'orderedBy',
+    radios(orderIssuingAuthorities, 'order.power'),
+    optionalChoice(orderIssuingAuthorities).optional(),
+  ),
   delegationCited: fact('delegationCited', yesOrNo, optionalYesNo()),
 }
 

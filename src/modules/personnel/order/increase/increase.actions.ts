@@ -10,22 +10,25 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {serializeValuesBeforeOrder} from '../values-before.store.ts'
 import {findReplacedSalaryOrder} from './increase.store.ts'
 import {
-  type IncreaseFigures,
-  type IncreaseTerms,
   parseSalaryIncreaseTerms,
+  type SalaryIncreaseFigures,
+  type SalaryIncreaseTerms,
   salaryOrdersMemoWordingKey,
   salaryOrderWordingKey,
 } from './increase.ts'
 
-export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'> &
+export type SalaryIncreaseOrderInput = Pick<
+  OrderTable,
+  'unitId' | 'issuer' | 'subject' | 'effectiveOn' | 'correctsOrderId'
+> &
   Partial<
     Pick<OrderTable, 'preamble' | 'cites' | 'secret' | 'delegationCited' | 'resolutionId' | 'resolutionCited'>
   > & {
     kind: 'salary' | 'special-pay'
     salaryRoundId: string
-    terms: IncreaseTerms
+    terms: SalaryIncreaseTerms
     /** The order's entries. `eve` is the official's position and salary on the day before the order takes effect. */
-    lines: readonly {officialId: string; eve: {salary: number | null}; figures: IncreaseFigures}[]
+    lines: readonly {officialId: string; eve: {salary: number | null}; figures: SalaryIncreaseFigures}[]
   }
 
 /**
@@ -35,7 +38,7 @@ export type IncreaseOrder = Pick<OrderTable, 'unitId' | 'issuer' | 'subject' | '
  */
 export async function draftSalaryIncreaseOrder(
   tx: Tx,
-  {lines, terms, ...head}: IncreaseOrder,
+  {lines, terms, ...head}: SalaryIncreaseOrderInput,
 ): Promise<{id: string; problems: OrderLineProblems[]}> {
   const draft = {origin: 'own', orderedBy: 'governor', secret: 0, issued: 0, state: 'draft'} as const
   const officialIds = new Set(lines.map(({officialId}) => officialId))
@@ -77,7 +80,7 @@ async function inheritWording(tx: Tx, order: OrderTable, replacedId: string): Pr
 export async function updateDraftOrderBudget(
   tx: Tx,
   id: string,
-  figures: Pick<IncreaseTerms, 'budget' | 'used' | 'funding'>,
+  figures: Pick<SalaryIncreaseTerms, 'budget' | 'used' | 'funding'>,
 ) {
   const order = await orders.locked(tx, id, null)
   const terms = JSON.stringify({...parseSalaryIncreaseTerms(order), ...figures})

@@ -1,18 +1,18 @@
 // Builds the table of officials that is annexed to a salary increase order. Its columns are in the same order as in
 // DPIS, the central HR system.
 
-import {markWithheld} from '#services/documents'
+import {markRestrictedPassage} from '#services/documents'
 import {formatBaht, formatDay, formatMonth} from '#thai'
 import {formatPositionLevel} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
 import {formatOrderNumber} from '../order.ts'
-import {dottedBlankInOrder} from '../paper/paper.text.ts'
+import {dottedLinePlaceholder} from '../paper/paper.text.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
-  type IncreaseFigures,
-  type MonthAmount,
+  type MonthlyArrearsAmount,
   parseIncreaseFigures,
   parseSalaryIncreaseTerms,
+  type SalaryIncreaseFigures,
   sumMonthlyAmounts,
 } from './increase.ts'
 
@@ -30,12 +30,12 @@ export const nationalIdPlaceholderKey = (officialId: string): string => `nationa
  */
 export const salaryTotalsRedactionKey = 'totals'
 
-export function sumIncreaseFigures(people: readonly IncreaseFigures[]) {
+export function sumIncreaseFigures(people: readonly SalaryIncreaseFigures[]) {
   const sum = (name: 'calculated' | 'raised' | 'specialPay') => people.reduce((all, each) => all + each[name], 0)
   return {calculated: sum('calculated'), raised: sum('raised'), specialPay: sum('specialPay')}
 }
 
-export function formatIncreaseHeadcount(people: readonly IncreaseFigures[], pay = 'เงินเดือน'): string {
+export function formatIncreaseHeadcount(people: readonly SalaryIncreaseFigures[], pay = 'เงินเดือน'): string {
   const raised = people.filter((each) => each.raised > 0).length
   const others = people.length - raised
   return [raised && `ให้เลื่อน${pay} ${raised} ราย`, others && `ไม่เลื่อน${pay} ${others} ราย`].filter(Boolean).join(' และ')
@@ -44,11 +44,11 @@ export function formatIncreaseHeadcount(people: readonly IncreaseFigures[], pay 
 export const formatArrears = (sum: number): string =>
   sum === 0 ? 'ไม่มีส่วนต่าง' : `${sum > 0 ? 'ตกเบิก' : 'เรียกคืน'} ${formatBaht(Math.abs(sum))} บาท`
 
-export const formatMonthlyArrears = (months: readonly MonthAmount[]): string =>
+export const formatMonthlyArrears = (months: readonly MonthlyArrearsAmount[]): string =>
   months.map(({month, amount}) => `${formatMonth(month, 'th', 'short')} ${formatArrears(amount)}`).join(', ')
 
 type Person = {line: OrderLineTable; name: string; posting: Partial<PostingColumns>; salary: unknown}
-type PersonWithFigures = Omit<Person, 'salary'> & IncreaseFigures & {salary: number}
+type PersonWithFigures = Omit<Person, 'salary'> & SalaryIncreaseFigures & {salary: number}
 
 /**
  * Builds one official's annex row. The amounts and appraisal result are marked to be withheld from users who may not
@@ -56,10 +56,10 @@ type PersonWithFigures = Omit<Person, 'salary'> & IncreaseFigures & {salary: num
  */
 function rowOf(person: PersonWithFigures) {
   const {line, name, posting, salary, ceiling, base, score, percent, calculated, raised, specialPay} = person
-  const own = (text: string) => markWithheld(line.officialId, text)
+  const own = (text: string) => markRestrictedPassage(line.officialId, text)
   return {
     place: String(line.place),
-    nationalId: markWithheld(nationalIdPlaceholderKey(line.officialId), ''),
+    nationalId: markRestrictedPassage(nationalIdPlaceholderKey(line.officialId), ''),
     name,
     agency: person.agency ?? '',
     number: posting.positionNumber ?? '',
@@ -76,7 +76,7 @@ function rowOf(person: PersonWithFigures) {
 }
 
 function arrearsRow({line, name, arrears = [], arrearsBefore = []}: PersonWithFigures) {
-  const own = (text: string) => markWithheld(line.officialId, text)
+  const own = (text: string) => markRestrictedPassage(line.officialId, text)
   const months = own(formatMonthlyArrears(arrears) || '-')
   const before = own(formatMonthlyArrears(arrearsBefore) || '-')
   return {place: String(line.place), name, months, before, total: own(formatArrears(sumMonthlyAmounts(arrears)))}
@@ -93,16 +93,16 @@ export function buildIncreaseOrderContent(
 ) {
   const people = persons.map((each) => ({
     ...each,
-    ...(parseIncreaseFigures(each.line) as IncreaseFigures),
+    ...(parseIncreaseFigures(each.line) as SalaryIncreaseFigures),
     salary: Number(each.salary ?? 0),
   }))
   const terms = parseSalaryIncreaseTerms(order)
-  const all = (text: string) => markWithheld(salaryTotalsRedactionKey, text)
+  const all = (text: string) => markRestrictedPassage(salaryTotalsRedactionKey, text)
   const {calculated, raised, specialPay} = sumIncreaseFigures(people)
   const salaries = people.reduce((sum, {salary}) => sum + salary, 0)
   const isSpecial = order.kind === 'special-pay'
   const source = cited
-    ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${formatOrderNumber(cited) ?? dottedBlankInOrder} เรื่อง ${cited.subject}`
+    ? ` ตามผลในคำสั่ง${cited.issuer} ที่ ${formatOrderNumber(cited) ?? dottedLinePlaceholder} เรื่อง ${cited.subject}`
     : ''
   const special = `${order.correctsOrderId ? 'กำหนดค่าตอบแทนพิเศษใหม่' : 'ให้จ่ายค่าตอบแทนพิเศษ'} ${people.length} ราย${source}`
   const increases = people.map(rowOf)

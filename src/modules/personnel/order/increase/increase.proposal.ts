@@ -16,11 +16,11 @@ import {listOrderLines} from '../order.store.ts'
 import type {OrderTable} from '../tables.ts'
 import {formatArrears, formatIncreaseHeadcount, sumIncreaseFigures} from './increase.paper.ts'
 import {
-  type IncreaseFigures,
-  type IncreaseTerms,
   isSalaryAmendment,
   parseIncreaseFigures,
   parseSalaryIncreaseTerms,
+  type SalaryIncreaseFigures,
+  type SalaryIncreaseTerms,
   salaryOrdersMemoWordingKey,
   sumMonthlyAmounts,
 } from './increase.ts'
@@ -38,11 +38,11 @@ async function readOrder(db: Reader, order: OrderTable, formatName: FormatName) 
     lines.map(({officialId}) => officialId),
   )
   const people = lines.map((line) => ({
-    ...(parseIncreaseFigures(line) as IncreaseFigures),
+    ...(parseIncreaseFigures(line) as SalaryIncreaseFigures),
     name: formatName(line.officialId, names.get(line.officialId) ?? ''),
     salary: line.toSalary,
   }))
-  return {...order, ...(parseSalaryIncreaseTerms(order) as IncreaseTerms), people}
+  return {...order, ...(parseSalaryIncreaseTerms(order) as SalaryIncreaseTerms), people}
 }
 
 type OrderWithPeople = Awaited<ReturnType<typeof readOrder>>

@@ -6,14 +6,15 @@ import type {Day} from '#thai'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
 /** An amount of arrears for one month, identified by its first day. A negative amount must be repaid. */
-export type MonthAmount = {month: Day; amount: number}
+export type MonthlyArrearsAmount = {month: Day; amount: number}
 
-export const sumMonthlyAmounts = (months: readonly MonthAmount[]): number => sumCounts(months.map(({amount}) => amount))
+export const sumMonthlyAmounts = (months: readonly MonthlyArrearsAmount[]): number =>
+  sumCounts(months.map(({amount}) => amount))
 
 /**
  * The calculation of one official's salary increase. Amounts are in satang; `score` and `percent` are in hundredths.
  */
-export type IncreaseFigures = {
+export type SalaryIncreaseFigures = {
   ceiling: number | null
   base: number | null
   score: number | null
@@ -33,15 +34,15 @@ export type IncreaseFigures = {
    * The back pay, by month, that results from amending a salary increase. `arrearsBefore` is the back pay for months
    * before the increase took effect, owed because a salary was recorded late.
    */
-  arrears?: MonthAmount[]
-  arrearsBefore?: MonthAmount[]
+  arrears?: MonthlyArrearsAmount[]
+  arrearsBefore?: MonthlyArrearsAmount[]
 }
 
 /**
  * A snapshot of the salary round and its budget pool, stored with a salary order when it is drafted. Orders from
  * earlier releases, which were not split by department, have no snapshot.
  */
-export type IncreaseTerms = {
+export type SalaryIncreaseTerms = {
   poolId: string
   department: string
   roundOn: Day
@@ -62,7 +63,8 @@ export type IncreaseTerms = {
   arrearsUntil: Day | null
 }
 
-export const parseSalaryIncreaseTerms = ({terms}: OrderTable): IncreaseTerms | null => readJson<IncreaseTerms>(terms)
+export const parseSalaryIncreaseTerms = ({terms}: OrderTable): SalaryIncreaseTerms | null =>
+  readJson<SalaryIncreaseTerms>(terms)
 
 /** The functions that the salary round module provides for its orders. */
 export type SalaryRoundHooks = {
@@ -96,8 +98,8 @@ export function loadSalaryRoundHooks({modules}: Pick<Deps, 'modules'>): Promise<
   return read()
 }
 
-export const parseIncreaseFigures = ({details}: Pick<OrderLineTable, 'details'>): IncreaseFigures | null =>
-  readJson<{increase?: IncreaseFigures}>(details ?? '{}').increase ?? null
+export const parseIncreaseFigures = ({details}: Pick<OrderLineTable, 'details'>): SalaryIncreaseFigures | null =>
+  readJson<{increase?: SalaryIncreaseFigures}>(details ?? '{}').increase ?? null
 
 /**
  * Whether a line of a salary order gives an increase of 0%. The official is listed only so that the order states why

@@ -5,7 +5,7 @@ import {conflict, forbidden, invalid, invalidField, newId, orNotFound, type Prob
 import {loadUnitAndSubordinateIds} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {loadVisibleUnitsById} from '../../unit/unit.store.ts'
-import {type ActingLine, buildActingOrderLine} from '../acting/acting.ts'
+import {type ActingOrderLineInput, buildActingOrderLine} from '../acting/acting.ts'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
 import {lockDraftOrder} from '../order.actions.ts'
 import {listOrderLines, officialsByIds, orderLines, resolveOrderAction} from '../order.store.ts'
@@ -64,7 +64,11 @@ export async function addFirstOfficialToOrder(tx: Tx, orderId: string, officialI
  * Validates an order line that appoints someone to act in an office, and converts it to the standard line input.
  * @throws Refusal `invalid` if it names agencies outside that office
  */
-export async function validateActingLineInput(tx: Tx, deps: Deps, input: ActingLine): Promise<OrderLineInput> {
+export async function validateActingLineInput(
+  tx: Tx,
+  deps: Deps,
+  input: ActingOrderLineInput,
+): Promise<OrderLineInput> {
   const reached = await loadUnitAndSubordinateIds(tx, deps, input.toUnitId)
   if (input.agencies.some((id) => !reached.has(id))) throw invalidField('agencies', 'order.problem.beyondOffice')
   return buildActingOrderLine(input)

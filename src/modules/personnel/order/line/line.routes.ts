@@ -8,7 +8,7 @@ import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
 import {omitFormFields} from '../../fields.ts'
 import {
   areUnusualValuesConfirmed,
-  hideUnneededConfirmation,
+  hideUnusedConfirmationCheckbox,
   isBrowserSubmission,
   unusualValueConfirmationFields,
 } from '../../official/unusual.ts'
@@ -120,7 +120,7 @@ export function registerOrderLineForms(
         const page = await shown.page()
         const label = translatorFor(ctx)('order.line.search')
         const search = {action: `${base(id)}/lines/new`, q, label, placeholder: label, keep: []}
-        return {...page, form: hideUnneededConfirmation(page.form, shown.state), search: isNew ? search : null}
+        return {...page, form: hideUnusedConfirmationCheckbox(page.form, shown.state), search: isNew ? search : null}
       },
       check: validateLineTypeAndLevel,
       run: async (tx, order, {reason}, {version, ctx}) =>

@@ -1,7 +1,7 @@
 // The orders about an official, shown in the personnel file to users who may read the official's service history.
 import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
-import {type AsOfAndKnownDates, endOfDay} from '../../entry/entry.ts'
+import {type AsOfAndKnownDates, thaiEndOfDayTimestamp} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {formatOrderNumber, isCrossProvinceMove, orderPath, orderStatusBadge} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
@@ -99,4 +99,4 @@ export const listStandaloneOrderEvents = (
     }))
 
 const wasApplied = ({state, appliedAt, effectiveOn}: IssuedOrder, {asOf, knownOn}: AsOfAndKnownDates): boolean =>
-  state === 'applied' && effectiveOn <= asOf && (knownOn === null || (appliedAt ?? '') < endOfDay(knownOn))
+  state === 'applied' && effectiveOn <= asOf && (knownOn === null || (appliedAt ?? '') < thaiEndOfDayTimestamp(knownOn))

@@ -103,7 +103,7 @@ const countApproved = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
 )
 
 /** Lists the approved orders that await a number, oldest first. */
-export const listOrdersToNumber = (db: Reader, ability: Ability, limit: number) =>
+export const listOrdersAwaitingNumber = (db: Reader, ability: Ability, limit: number) =>
   db
     .selectFrom('personnelOrder')
     .selectAll()
@@ -113,7 +113,7 @@ export const listOrdersToNumber = (db: Reader, ability: Ability, limit: number) 
     .limit(limit)
     .execute()
 
-export async function countOrdersToNumber(db: Reader, ability: Ability): Promise<number> {
+export async function countOrdersAwaitingNumber(db: Reader, ability: Ability): Promise<number> {
   const [row] = await countApproved(db, {rows: visible(ability, 'read', 'Order', 'personnelOrder')})
   return Number(row?.count ?? 0)
 }

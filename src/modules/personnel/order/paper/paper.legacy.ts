@@ -1,7 +1,7 @@
 // The sentences of orders that were proposed before wording could be edited. Such an order may already be signed in ink,
 // so these sentences must never change.
 import {translator} from '#core'
-import {markWithheld} from '#services/documents'
+import {markRestrictedPassage} from '#services/documents'
 import {addDays, addMonths, formatBaht, formatDay} from '#thai'
 import {formatPositionName} from '../../official/official.ts'
 import {describeGrantedAuthority} from '../acting/acting.ts'
@@ -16,7 +16,7 @@ import type {PrintedOrderContent} from './paper.wording.ts'
 const t = translator('th')
 
 const baht = (satang: unknown, officialId: string): string =>
-  typeof satang === 'number' ? markWithheld(officialId, formatBaht(satang)) : ''
+  typeof satang === 'number' ? markRestrictedPassage(officialId, formatBaht(satang)) : ''
 
 function newPlace({line, posting, newUnit}: PrintedOrderPerson) {
   const {untilOn, details} = line

@@ -92,7 +92,7 @@ export function buildLegacyOrderMemo(order: OrderTable, {kind, table, count, war
 }
 
 /** Builds an approval request in the oldest format, from before requests were written as memoranda. */
-export function buildPlainOrderRequest(
+export function buildPreMemorandumOrderRequest(
   {kind, subject, effectiveOn, cites, resolutionCited}: OrderTable,
   blocks: DocumentBlock[],
 ) {

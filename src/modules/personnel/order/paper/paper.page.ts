@@ -12,7 +12,7 @@ import {
   findSignedOriginal,
   listDocumentEditions,
   loadBodyWithCustomWording,
-  markWithheld,
+  markRestrictedPassage,
   type NamedEntity,
   redactModelPassages,
   toDocumentView,
@@ -156,7 +156,7 @@ async function laterWarnings(db: Reader, order: OrderTable, caller: Caller): Pro
       name: names.get(each.officialId) ?? '',
       problem: formatOrderLineWarning(each, t),
     })
-    return printed.includes(text) ? [] : markWithheld(each.officialId, text)
+    return printed.includes(text) ? [] : markRestrictedPassage(each.officialId, text)
   })
   if (warnings.length === 0) return []
   const model = {title: t('order.warningsHeading'), crumbs: [], back: orderPath(order.id), warnings}

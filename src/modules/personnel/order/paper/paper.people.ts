@@ -1,10 +1,10 @@
 // Builds the text about the officials in a printed personnel order. A single official is described in the order's own
 // text. Several officials are listed in an annex table.
-import {markWithheld} from '#services/documents'
+import {markRestrictedPassage} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {civilServant, formatPositionName} from '../../official/official.ts'
 import type {PostingColumns} from '../../tables.ts'
-import type {OrderLineTerms} from '../line-terms.ts'
+import type {OrderLineAuthorityWording} from '../line-terms.ts'
 import {
   appointmentOrderActions,
   grantsMandate,
@@ -14,7 +14,7 @@ import {
 } from '../order.ts'
 import {parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
-import {dottedBlankInOrder, joinOrderPhrases} from './paper.text.ts'
+import {dottedLinePlaceholder, joinOrderPhrases} from './paper.text.ts'
 
 /**
  * An official as printed in an order. `posting`, `salary` and `oldUnit` are those of the day before the order takes
@@ -28,7 +28,7 @@ export type PrintedOrderPerson = {
   salary: unknown
   oldUnit: string
   newUnit: string
-  terms: OrderLineTerms
+  terms: OrderLineAuthorityWording
   isReinstated: boolean
 }
 
@@ -36,7 +36,9 @@ const payWords: Record<string, string> = {พนักงานราชกา�
 const payWord = ({personnelType}: PrintedOrderPerson): string => payWords[personnelType] ?? 'เงินเดือน'
 
 const payText = (person: PrintedOrderPerson, satang: unknown): string =>
-  typeof satang === 'number' ? `${payWord(person)} ${markWithheld(person.line.officialId, formatBaht(satang))} บาท` : ''
+  typeof satang === 'number'
+    ? `${payWord(person)} ${markRestrictedPassage(person.line.officialId, formatBaht(satang))} บาท`
+    : ''
 
 const prefixed = (prefix: string, text: string | null | undefined): string => (text ? prefix + text : '')
 
@@ -113,7 +115,7 @@ export function buildOrderSentenceValues(people: PrintedOrderPerson[]) {
   const isOnProbation = people.every(({isReinstated, personnelType}) => !isReinstated && personnelType === civilServant)
   const common = {การดำเนินการ: distinct(people.map(verbOf)), probation: isOnProbation ? 'โดยให้ทดลองปฏิบัติหน้าที่ราชการ' : ''}
   const [first, second] = people
-  if (!first) return {...common, บุคคล: ` ${dottedBlankInOrder}`, รายละเอียด: ''}
+  if (!first) return {...common, บุคคล: ` ${dottedLinePlaceholder}`, รายละเอียด: ''}
   if (!second)
     return {
       ...common,

@@ -32,7 +32,7 @@ import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import {loadOrderInterestedParties} from '../signer.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadValuesBeforeOrder} from '../values-before.store.ts'
-import {buildLegacyOrderMemo, buildOrderMemoBody, buildPlainOrderRequest} from './paper.memo.ts'
+import {buildLegacyOrderMemo, buildOrderMemoBody, buildPreMemorandumOrderRequest} from './paper.memo.ts'
 import {
   buildOrderSigningCopies,
   findSubmittedOrderRequest,
@@ -43,7 +43,7 @@ import {
 import {getThaiMoveVerb} from './paper.people.ts'
 import {formatNewPosition, joinOrderPhrases} from './paper.text.ts'
 
-export const orderApproval: ApprovalKind = {
+export const orderApprovalKind: ApprovalKind = {
   label: 'order.one',
   subject: 'Order',
   isSecret: async (db, id) => (await orderById(db, id))?.secret === 1,
@@ -203,7 +203,8 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const head = {unitId: order.unitId, unitName: unitOf(order.unitId), title, amount: null, names: usedNames}
   // Render a request from an earlier release in its original format, because it can be signed only while its text is
   // unchanged.
-  if (frozen && !('undone' in frozen)) return {...head, document: buildPlainOrderRequest(order, [...warned, table])}
+  if (frozen && !('undone' in frozen))
+    return {...head, document: buildPreMemorandumOrderRequest(order, [...warned, table])}
   const facts = {kind, table, count: lines.length, warned, undone: say('undone', await citeOriginalOrder(db, order))}
   if (!isEditable(frozen)) return {...head, document: buildLegacyOrderMemo(order, facts)}
   const {document, wording} = buildOrderMemoBody(order, lines, facts)

@@ -6,7 +6,7 @@ import type {PostingColumns} from '../../tables.ts'
 import {historiesChangedByOrderAction, orderPath} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 
-export const dottedBlankInOrder = '................'
+export const dottedLinePlaceholder = '................'
 
 export const joinOrderPhrases = (...parts: (string | null | undefined)[]): string => parts.filter(Boolean).join(' ')
 
@@ -31,7 +31,7 @@ type AnnexRow = {place: string; name: string; was: string; becomes: string}
 export function buildOrderHeadAndSignature(order: OrderTable, items: AnnexRow[], {isLegacy = false} = {}) {
   const {issuer, number, numberYear, subject, orderedOn} = order
   const slash = isLegacy || number === null ? ' / ' : '/'
-  const written = `ที่ ${number ?? dottedBlankInOrder}${slash}${numberYear ?? dottedBlankInOrder}`
+  const written = `ที่ ${number ?? dottedLinePlaceholder}${slash}${numberYear ?? dottedLinePlaceholder}`
   const hasAnnex = items.length > 1 || order.salaryRoundId !== null
   return {
     title: joinOrderPhrases('คำสั่ง', issuer, 'เรื่อง', subject),
@@ -40,7 +40,7 @@ export function buildOrderHeadAndSignature(order: OrderTable, items: AnnexRow[],
     head: `คำสั่ง${issuer}`,
     written,
     subject: `เรื่อง ${subject}`,
-    ordered: `สั่ง ณ วันที่ ${orderedOn === null ? dottedBlankInOrder : formatDay(orderedOn, 'th', 'long')}`,
+    ordered: `สั่ง ณ วันที่ ${orderedOn === null ? dottedLinePlaceholder : formatDay(orderedOn, 'th', 'long')}`,
     signer: order.signedByName ?? '                                              ',
     post: order.signedByPost ?? `ผู้ว่าราชการ${issuer}`,
     annex: hasAnnex ? {title: `บัญชีรายละเอียดแนบท้ายคำสั่ง${issuer} ${written}`, items} : null,

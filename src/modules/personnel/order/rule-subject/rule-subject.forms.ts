@@ -51,7 +51,7 @@ export const findFormToFixOrderLineBreach: RuleSubject['mend'] = async (id, fact
  * Finds the form for an order's next step: proposing, signing or issuing it. Orders that were proposed together share
  * one approval request, and so one signature form.
  */
-export async function findNextOrderIssuingForm(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
+export async function findFormForNextOrderStep(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
   const {state, folderId} = (await rowById(context.deps.db, 'personnelOrder', id)) ?? {}
   if (state === 'draft') return `${orderPath(id)}/proposal`
   if (state === 'proposed') return findPendingSignatureForm('Order', folderId ?? id, context)

@@ -2,7 +2,7 @@ import {translator} from '#core'
 import type {Facts, RuleSubject, Subject} from '#core/rules'
 import {formatDay, fullName} from '#thai'
 import {personnelTypeFact, positionLevelFact, positionTypeFact} from '../../official/rule-subject/rule-subject.ts'
-import {appointmentOrderActions, type OrderAction, orderAuthorities, resignationOrderActions} from '../order.ts'
+import {appointmentOrderActions, type OrderAction, orderIssuingAuthorities, resignationOrderActions} from '../order.ts'
 import {formatOrderKind} from '../reinstatement.ts'
 import {findFormToFixOrderLineBreach} from './rule-subject.forms.ts'
 import {
@@ -32,7 +32,7 @@ const appointment: Subject = {
     orderedOn: {type: 'date', label: {th: 'วันที่ลงในคำสั่ง', en: 'day of the order'}},
     orderedBy: {
       type: 'text',
-      valueKeys: Object.fromEntries(orderAuthorities.map((power) => [power, `order.power.${power}`])),
+      valueKeys: Object.fromEntries(orderIssuingAuthorities.map((power) => [power, `order.power.${power}`])),
       label: {th: 'ผู้ใช้อำนาจสั่ง', en: 'whose power the order uses'},
     },
     action: {

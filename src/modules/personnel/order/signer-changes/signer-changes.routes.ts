@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import {buildDraftLinksNotice, originalFields} from '#services/documents'
+import {buildDraftLinksNotice, signedOriginalFields} from '#services/documents'
 import type {Routes} from '#web'
 import {orderPath} from '../order.ts'
 import {orderForms} from '../order-forms.ts'
@@ -28,7 +28,7 @@ export function signerChangesRoutes(router: Routes, deps: Deps): void {
     async requireOpen(order) {
       if (!(await findApprovalAwaitingCorrection(deps.db, order))) throw conflict('order.signerChanges.notBegun')
     },
-    fields: {scan: originalFields.scan},
+    fields: {scan: signedOriginalFields.scan},
     widgets: () => ({scan: {help: 'order.signerChangesCompletion.scanHelp'}}),
     async page(order, t) {
       const approval = await findApprovalAwaitingCorrection(deps.db, order)

@@ -5,7 +5,7 @@ import {listLedgerResults} from '#modules/audit/analytics/analysis/result.store.
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
 import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import type {Staff} from '../../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {insertTestLedger} from '../../../../support/audit/ledgers.ts'
 import {
   createEngagementInState,
@@ -24,7 +24,7 @@ const idOf = (address: string) => address.slice(-26)
 type Line = {kind: string; hits: number | null}
 type Cell = {text: string}
 
-async function sheetAt({client, cookie}: Staff, address: string) {
+async function sheetAt({client, cookie}: TestPersonWithClient, address: string) {
   const answer = await fetch(`${client.url}${address}`, {headers: {cookie}})
   const book = readBook(Buffer.from(await answer.arrayBuffer()))
   return utils.sheet_to_json<(string | number)[]>(book.Sheets[book.SheetNames[0] ?? ''] ?? {}, {header: 1}).slice(1)
@@ -202,7 +202,7 @@ test('anyone who can read a ledger can read its results; only the team can run t
   const office = await setUpEngagementWithLedger(t, 'payments', payments)
   const {deps, auditor, governor, address, engagementId, unit, id, read, run} = office
   const result = await run('doubles')
-  const changes = async ({client}: Staff, at = address) => [
+  const changes = async ({client}: TestPersonWithClient, at = address) => [
     (await client.post(`${at}/tests`)).status,
     (await client.post(`${at}/tests/doubles`)).status,
     (await client.post(`${at}/samples`, {kind: 'random', size: '1'})).status,

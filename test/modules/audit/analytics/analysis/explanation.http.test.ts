@@ -13,7 +13,7 @@ import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import {insertTestLedger, type TestLedgerRow} from '../../../../support/audit/ledgers.ts'
 import {forceEngagementState} from '../../../../support/audit/working-papers.ts'
 import {quick} from '../../../../support/marks.ts'
-import {printedText} from '../../../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../../../support/services/wording.ts'
 
 /** Sample payments. 7 March 2026 is a Saturday. */
 const payments = [
@@ -133,7 +133,7 @@ test('a signed working paper keeps its snapshot of the explanations until the pa
   await deps.db.updateTable('workingPaper').set({conclusion: 'สรุป'}).execute()
   await sign(auditor, paper)
   await explain((await page(result)).hits[0].explain.href)
-  const printed = await printedText(auditor.client, `${paper}/print`)
+  const printed = await fetchPrintedDocumentText(auditor.client, `${paper}/print`)
   t.notRegex(JSON.stringify(await page(`${paper}/print`)), /อธิบาย/)
   t.regex(printed, /ข้อควรทราบสำหรับผู้ลงนาม.*คำอธิบายเปลี่ยนไป/s)
   t.regex(await fetchPageText(auditor, paper), /คำอธิบายเปลี่ยนไป/)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import type {AnalysisParameters, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import type {AnalysisParameters, LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
 import {createDocumentNumberParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
 import {numberGapsTest} from '#modules/audit/analytics/analysis/numbers.ts'
@@ -65,7 +65,11 @@ quick(test)(
   },
 )
 
-async function hitsIn(t: Parameters<typeof setUpEngagementWithLedger>[0], rows: TestLedgerRow[], ...kinds: TestKind[]) {
+async function hitsIn(
+  t: Parameters<typeof setUpEngagementWithLedger>[0],
+  rows: TestLedgerRow[],
+  ...kinds: LedgerTestKind[]
+) {
   const {deps, ledger} = await setUpEngagementWithLedger(
     t,
     'payments',

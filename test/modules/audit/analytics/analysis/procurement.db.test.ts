@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import type {TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import type {LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import {insertTestLedger, type TestLedgerRow} from '../../../../support/audit/ledgers.ts'
-import {workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
 
 const parameters = {limit: 500, least: 50, days: 7, share: 30, percent: 1, longest: 100, asOf: '2026-09-30'}
 
 async function tester(t: ExecutionContext) {
-  const {deps, engagementId, unit} = await workingPaperOffice(t)
-  return async (kind: TestKind, rows: TestLedgerRow[], isEarlier = false) => {
+  const {deps, engagementId, unit} = await setUpWorkingPaperOffice(t)
+  return async (kind: LedgerTestKind, rows: TestLedgerRow[], isEarlier = false) => {
     const ledger = await insertTestLedger(deps, {id: engagementId, unitId: unit}, 'contracts', rows)
     const {hits, coverage, summary} = (await runLedgerAnalyses(deps.db, ledger, [{kind, parameters, isEarlier}]))[0]!
     const lines = hits

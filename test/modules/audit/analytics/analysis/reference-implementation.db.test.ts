@@ -2,7 +2,7 @@
 
 import test from 'ava'
 import fc from 'fast-check'
-import type {AnalysisParameters, AnalysisQuery, TestKind} from '#modules/audit/analytics/analysis/analysis.ts'
+import type {AnalysisParameters, AnalysisQuery, LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
 import {
   createDocumentNumberParser,
@@ -13,7 +13,7 @@ import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {addDays} from '#thai'
 import {insertTestLedger, type TestLedgerRow} from '../../../../support/audit/ledgers.ts'
-import {workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {quick} from '../../../../support/marks.ts'
 
 const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, {freq: 12})
@@ -66,7 +66,7 @@ function splitsOf(rows: Row[]): Row[][] {
   return total(within, baht) > terms.limit ? [within, ...splitsOf(rows.slice(within.length))] : splitsOf(later)
 }
 
-function plainly(rows: Row[]): Partial<Record<TestKind, Row[][]>> {
+function plainly(rows: Row[]): Partial<Record<LedgerTestKind, Row[][]>> {
   const each = (is: (row: Row) => boolean) => rows.filter(is).map((row) => [row])
   const paid = rows.filter((row) => baht(row) > 0)
   const pairs = (some: Row[]) =>
@@ -122,8 +122,8 @@ function plainly(rows: Row[]): Partial<Record<TestKind, Row[][]>> {
 
 const written = (hits: number[][]) => hits.map((lines) => lines.toSorted((a, b) => a - b).join()).sort()
 
-async function reader(t: Parameters<typeof workingPaperOffice>[0]) {
-  const {deps, engagementId, unit} = await workingPaperOffice(t)
+async function reader(t: Parameters<typeof setUpWorkingPaperOffice>[0]) {
+  const {deps, engagementId, unit} = await setUpWorkingPaperOffice(t)
   return async (kind: LedgerKind, rows: readonly TestLedgerRow[], asked: readonly AnalysisQuery[]) =>
     runLedgerAnalyses(deps.db, await insertTestLedger(deps, {id: engagementId, unitId: unit}, kind, rows), asked)
 }
@@ -136,7 +136,7 @@ test('every ledger test flags the same rows as its reference implementation, and
     const found = await outcomes(
       'payments',
       given,
-      expected.map(([kind]) => ({kind: kind as TestKind, parameters: terms})),
+      expected.map(([kind]) => ({kind: kind as LedgerTestKind, parameters: terms})),
     )
     for (const [at, [kind, hits]] of expected.entries()) {
       const rows = [...new Set(hits.flat())]

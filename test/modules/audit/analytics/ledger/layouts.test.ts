@@ -2,7 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import {type Cell, type MergedRange, unpackRows} from '#lib/sheets'
 import {type ImportAnswers, listUnansweredImportQuestions} from '#lib/tables'
-import {parseAwardCell, parseContractCell} from '#modules/audit/analytics/ledger/joint-cells.ts'
+import {parseContractAwardCell, parseContractCell} from '#modules/audit/analytics/ledger/joint-cells.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {type ParsedLedgerRow, parseLedgerRows} from '#modules/audit/analytics/ledger/read-rows.ts'
 import {addDays, formatBaht, formatDay, thaiDigits} from '#thai'
@@ -198,12 +198,12 @@ test('a winning bidder and a price in one cell are split, whatever separates the
     digits,
     (party, joint, size, times, unit, write) => {
       const amount = size * times
-      t.deepEqual(parseAwardCell(party + joint + write(formatBaht(amount)) + unit, amount), [{party, amount}])
+      t.deepEqual(parseContractAwardCell(party + joint + write(formatBaht(amount)) + unit, amount), [{party, amount}])
     },
   )
   fc.assert(parts, {seed: 2569, numRuns: 400})
-  t.deepEqual(parseAwardCell('ร้าน ก 1, 480.00 บาท', null), [{party: 'ร้าน ก', amount: 1480_00}])
-  t.deepEqual(parseAwardCell('ร้าน ก 1,480\nร้าน ข 300', null), [{party: 'ร้าน ก', amount: null}])
+  t.deepEqual(parseContractAwardCell('ร้าน ก 1, 480.00 บาท', null), [{party: 'ร้าน ก', amount: 1480_00}])
+  t.deepEqual(parseContractAwardCell('ร้าน ก 1,480\nร้าน ข 300', null), [{party: 'ร้าน ก', amount: null}])
 })
 
 test('a contract number and a date in one cell are split, whatever separates them', (t) => {
@@ -230,8 +230,8 @@ test('a contract number and a date in one cell are split, whatever separates the
 
 test('a combined cell of more than 2,000 characters is not parsed', (t) => {
   const award = 'ร้าน ก 1,480.00 บาท'
-  t.deepEqual(parseAwardCell(award.padEnd(2000), null), [{party: 'ร้าน ก', amount: 1480_00}])
-  t.deepEqual(parseAwardCell(award.padEnd(2001), null), [{party: null, amount: null}])
+  t.deepEqual(parseContractAwardCell(award.padEnd(2000), null), [{party: 'ร้าน ก', amount: 1480_00}])
+  t.deepEqual(parseContractAwardCell(award.padEnd(2001), null), [{party: null, amount: null}])
   const contract = '12/2569 ลงวันที่ 2 มี.ค. 2569'
   t.deepEqual(parseContractCell(contract.padEnd(2000)), [{number: '12/2569', day: '2026-03-02'}])
   t.deepEqual(parseContractCell(contract.padEnd(2001)), [{number: null, day: null}])

@@ -6,7 +6,7 @@ import {
   createEngagementInState,
   createExternalPeer,
   forceEngagementState,
-  workingPaperOffice,
+  setUpWorkingPaperOffice,
 } from '../../../../support/audit/working-papers.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions} from '../../../../support/formats/table-answers.ts'
@@ -22,7 +22,7 @@ const payments = (count: number): TableHeadingsAndRows => ({
 })
 
 async function desk(t: ExecutionContext) {
-  const office = await workingPaperOffice(t)
+  const office = await setUpWorkingPaperOffice(t)
   const {deps, auditor, engagementId} = office
   const ledgers = `/audit/engagements/${engagementId}/ledgers`
   const {client} = auditor

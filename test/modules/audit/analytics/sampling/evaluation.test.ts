@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {evaluateSample, findEvaluationObstacle} from '#modules/audit/analytics/sampling/evaluation.ts'
+import {evaluateSample, findSampleEvaluationBlocker} from '#modules/audit/analytics/sampling/evaluation.ts'
 import {readDecimal} from '#modules/audit/analytics/sampling/plan.fields.ts'
 import {
   calculateUpperErrorCount,
@@ -74,7 +74,7 @@ test('as more sampled items fail, the verdict goes from accepted to inconclusive
   )
   t.is(evaluateSample(among60(1, null)), null)
   t.like(evaluateSample(among60(30, 'na')), {total: 500, verdict: 'inconclusive'})
-  t.is(findEvaluationObstacle(among60(60, 'na')), 'noneApplies')
+  t.is(findSampleEvaluationBlocker(among60(60, 'na')), 'noneApplies')
 })
 
 test('errors in items selected with certainty are not extrapolated, and understatements do not offset overstatements', (t) => {
@@ -106,7 +106,10 @@ test('each stratum’s error is projected separately, and a stratum sampled with
 test('a small error-free sample is inconclusive, but an error-free test of the whole population is accepted', (t) => {
   t.is(evaluateSample(examined('random', million, times(5)))?.verdict, 'inconclusive')
   t.like(evaluateSample(examined('random', [{count: 5, amount: 5000}], times(5))), {upper: 0, verdict: 'accept'})
-  t.is(findEvaluationObstacle(examined('random', [{count: 9, amount: null}], times(5), {bookValue: 4999})), 'bookValue')
+  t.is(
+    findSampleEvaluationBlocker(examined('random', [{count: 9, amount: null}], times(5), {bookValue: 4999})),
+    'bookValue',
+  )
 })
 
 test('an error-free random sample sized for a small population is also accepted in a monetary evaluation', (t) => {

@@ -3,21 +3,21 @@ import {buildReportSamplingSection} from '#modules/audit/fieldwork/report/report
 import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
 import {
   samplePayments,
+  sampleTestSheetInput,
   setUpWorkingPaperWithSampleTests,
-  tickSheetSetupInput,
 } from '../../../../support/audit/tick-sheets.ts'
 import {
   createExternalPeer,
   forceEngagementState,
+  setUpWorkingPaperOffice,
   workingPaperInput,
-  workingPaperOffice,
 } from '../../../../support/audit/working-papers.ts'
 
 const ok = {rest: 'yes'}
 const failed = {...ok, check2: 'fail', note: 'ไม่มี  ใบเสร็จ $&'}
 
 test('without a size, the sample size is calculated from the confidence level, tolerable rate and population', async (t) => {
-  const {auditor, paper, read} = await workingPaperOffice(t)
+  const {auditor, paper, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const fields = {population: 'numbers', count: '500', method: 'random', version: '1'}
   const draw = (more = {}) => auditor.client.post(`${path}/sample`, {...fields, ...more})
@@ -106,7 +106,7 @@ test('a sample of paper vouchers is evaluated in money from manually entered amo
   t.is((await sheet()).evaluation, null)
   await tick({book: '1,000', audited: '0'}, ...Array(4).fill({...ok, book: '1,000'}))
   t.like((await sheet()).evaluation, {found: 1000_00, projected: 40_000_00})
-  t.regex((await send(`${path}/setup`, {...tickSheetSetupInput, measure: 'monetary'})).text, /href="#f-bookValue"/)
+  t.regex((await send(`${path}/setup`, {...sampleTestSheetInput, measure: 'monetary'})).text, /href="#f-bookValue"/)
 })
 
 test('reordering or rewording a test sheet’s checks preserves each check’s recorded results, and a newly added check has no results', async (t) => {
@@ -114,7 +114,7 @@ test('reordering or rewording a test sheet’s checks preserves each check’s r
   await tick(failed)
   const marksAfter = async (checks: string, changedChecks = '') => {
     const {status} = await send(`${path}/setup`, {
-      ...tickSheetSetupInput,
+      ...sampleTestSheetInput,
       checks: [...checks].join('\n'),
       changedChecks,
     })
@@ -150,7 +150,7 @@ test('a larger sample of the same ledger inherits the results recorded for the f
   await tick(failed)
   t.is((await send(`${paper}/results/${path.slice(-26)}/removal`)).status, 409)
   await draw({size: '9'})
-  const {location} = await send((await read(auditor, paper)).tickSheets[1].href, tickSheetSetupInput)
+  const {location} = await send((await read(auditor, paper)).tickSheets[1].href, sampleTestSheetInput)
   t.regex((await read(auditor, location ?? '')).lead, /ตรวจแล้ว 1 จาก 9/)
 })
 
@@ -194,7 +194,7 @@ test('the test sheet is read-only for a peer reviewer, and rejects results from 
   const reviewer = await createExternalPeer(deps, engagementId, auditor.client)
   t.like(await read(reviewer, path), {tick: null, upload: null})
   for (const form of ['setup', 'items', 'import', 'conclusion', 'finding', 'removal'])
-    t.is((await reviewer.client.post(`${path}/${form}`, {...tickSheetSetupInput, reason: 'ก'})).status, 403, form)
+    t.is((await reviewer.client.post(`${path}/${form}`, {...sampleTestSheetInput, reason: 'ก'})).status, 403, form)
   t.is((await send(`${path}/items`, {'rest-1': 'yes', version: '1'})).status, 409)
   await forceEngagementState(deps, engagementId, 'final-report')
   t.is((await tick(ok)).status, 409)

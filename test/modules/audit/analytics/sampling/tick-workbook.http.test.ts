@@ -1,6 +1,6 @@
 import {read as readBook, utils, write} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
-import {setUpWorkingPaperWithSampleTests, tickSheetSetupInput} from '../../../../support/audit/tick-sheets.ts'
+import {sampleTestSheetInput, setUpWorkingPaperWithSampleTests} from '../../../../support/audit/tick-sheets.ts'
 
 type Row = Record<string, string | number>
 const first = 'ข้อ 1 อนุมัติโดยผู้มีอำนาจ'
@@ -44,7 +44,7 @@ test('a test sheet import saves nothing if it has an unknown mark, a duplicate r
   const filled = rows.map((row, at) => ({...row, [first]: at ? 'ผ่าน' : 'อาจจะ', [second]: 'ผ่าน'}))
   const {text} = await upload([...filled, filled[1]!])
   for (const part of [/โปรดพิมพ์ ผ่าน/, /แถวนี้ซ้ำ/]) t.regex(text, part)
-  await send(`${path}/setup`, {...tickSheetSetupInput, checks: `${tickSheetSetupInput.checks}\nจ่ายทันเวลา`})
+  await send(`${path}/setup`, {...sampleTestSheetInput, checks: `${sampleTestSheetInput.checks}\nจ่ายทันเวลา`})
   t.regex((await upload(filled.slice(1))).text, /ไฟล์นี้ไม่ได้ส่งออกจากตารางนี้/)
   t.regex((await sheet()).lead, /ตรวจแล้ว 0 จาก 5/)
 })

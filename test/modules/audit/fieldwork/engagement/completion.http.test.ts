@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {hasAgencyHeadAccount} from '#modules/audit/follow-up/auditee/notice.store.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
 
 const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
@@ -75,7 +75,7 @@ test('the unit head returns a completion report with a reason that the auditee�
 
 test('a finding past its due date stays overdue while its completion awaits the unit head’s confirmation', async (t) => {
   const {contact, deps, finding} = await reported(t)
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute(),
   )
   t.true((await contact.client.getJson('/')).text.includes('ข้อตรวจพบที่เกินกำหนดแก้ไข'))

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {idFromPath, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/audit/engagement-walk.ts'
-import {writeFixture} from '../../../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
@@ -36,7 +36,7 @@ onceOf(test)(
       'distribution',
       'engagementStep',
     ] as const
-    await writeFixture(deps, async (db) => {
+    await writeFixtureInTransaction(deps, async (db) => {
       for (const table of tables) {
         const [row] = await db.selectFrom(table).selectAll().where('engagementId', '=', id).execute()
         if (!row) throw new Error(`the walk made no ${table}`)

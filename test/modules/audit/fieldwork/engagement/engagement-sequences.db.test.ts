@@ -6,10 +6,10 @@ import {listViolatedInvariants, type ProcedureAuthors} from '../../../../support
 import {chooseOperationToAdvanceEngagement, chooseReworkOperation} from '../../../../support/sequence/next-operation.ts'
 import {
   attemptAsUser,
-  firstDay,
   loadEngagementSnapshot,
   openEngagementAtAgency,
   randomSequenceTestUsers,
+  sequenceStartDate,
   setAbsentUsers,
   setUpRandomSequenceOffice,
 } from '../../../../support/sequence/office.ts'
@@ -60,7 +60,7 @@ test('no sequence of user actions leads to a self-review, a closed audit with an
       const hands: ProcedureAuthors = new Map()
       const known = new Set<string>()
       const told: string[] = []
-      let today = firstDay
+      let today = sequenceStartDate
       let scene = await loadEngagementSnapshot(office, id, today)
       for (const {kind, days, ...blind} of sequence) {
         today = addDays(today, days)

@@ -3,11 +3,11 @@ import type {EngagementState} from '#modules/audit/tables.ts'
 import {extractFormErrors, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {
   type EngagementOffice,
+  type EngagementStepPrecondition,
   type EngagementUser,
   engagementLifecycleStages,
-  engagementStepsToTryEarly,
+  engagementStepPreconditions,
   loadEngagementState,
-  type PrematureStep,
   setUpEngagementWithUsers,
 } from '../../../../support/audit/engagement-walk.ts'
 import {quick} from '../../../../support/marks.ts'
@@ -43,13 +43,18 @@ test('attempting an audit workflow step too early is rejected in every status, a
   for (const {state, come} of engagementLifecycleStages) {
     await come(t, office)
     const {version} = await loadEngagementState(office)
-    for (const early of engagementStepsToTryEarly.filter(({from}) => before(state, from)))
+    for (const early of engagementStepPreconditions.filter(({from}) => before(state, from)))
       for (const who of Object.keys(office.people) as EngagementUser[])
         await refuses(early, who, state, String(version))
     t.deepEqual(await loadEngagementState(office), {state, version} as never, 'nothing of it stands')
   }
 
-  async function refuses(early: PrematureStep, who: EngagementUser, state: EngagementState, version: string) {
+  async function refuses(
+    early: EngagementStepPrecondition,
+    who: EngagementUser,
+    state: EngagementState,
+    version: string,
+  ) {
     const {status, text} = await early.try(office.people[who], office, version)
     const told = `${state}: ${early.name} by ${who}`
     // The finding does not exist yet, or has not been issued to the auditee.

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {readText} from '#lib'
-import {assuranceStates} from '#modules/audit/fieldwork/engagement/engagement.ts'
+import {assuranceEngagementStates} from '#modules/audit/fieldwork/engagement/engagement.ts'
 import {isFindingOpenOrDraft, listEngagementBlockers} from '#modules/audit/fieldwork/engagement/gates.ts'
 import type {EngagementWithRelatedRecords} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import type {EngagementState} from '#modules/audit/tables.ts'
@@ -128,7 +128,7 @@ test('every unmet prerequisite of an engagement links to a page or anchor that e
   const page = readText('views/audit/engagement/show.hbs')
   const rooms = new Set(['programme', 'papers', 'meetings', 'findings', 'report', 'team', 'distribution'])
   for (const kind of ['compliance', 'consulting'])
-    for (const to of assuranceStates)
+    for (const to of assuranceEngagementStates)
       for (const {href} of listEngagementBlockers(to, bare(kind), '2027-01-15')) {
         const [path = '', place] = href.split('#')
         const room = path.split('/')[4]

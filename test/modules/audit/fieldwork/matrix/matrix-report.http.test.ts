@@ -11,7 +11,7 @@ import {
   setUpEngagementWithUsers,
   submitLinkedForm,
 } from '../../../../support/audit/engagement-walk.ts'
-import {matrixRowInput, noControlInput, readMatrixRows} from '../../../../support/audit/matrices.ts'
+import {blankControlFieldsInput, matrixRowInput, readMatrixRows} from '../../../../support/audit/matrices.ts'
 import {readWordXml} from '../../../../support/formats/word.ts'
 import {quick} from '../../../../support/marks.ts'
 
@@ -19,7 +19,7 @@ const rows = [
   matrixRowInput({risk: 'เสี่ยงที่คุมได้', test: 'วิธีลับหนึ่ง'}),
   matrixRowInput({risk: 'เสี่ยงที่ยังค้าง', test: 'วิธีลับสอง', likelihood: '1'}),
   matrixRowInput({risk: 'เสี่ยงที่คุมไม่ได้', test: 'วิธีลับสาม'}),
-  matrixRowInput({risk: 'เสี่ยงที่ไม่มีใครคุม', test: 'วิธีลับสี่', impact: '5', ...noControlInput}),
+  matrixRowInput({risk: 'เสี่ยงที่ไม่มีใครคุม', test: 'วิธีลับสี่', impact: '5', ...blankControlFieldsInput}),
 ]
 
 const gaps =

@@ -6,8 +6,8 @@ import type {TestResponse} from '../../../../support/app.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
 import {
+  blankControlFieldsInput,
   matrixRowInput,
-  noControlInput,
   readMatrixRows,
   setUpEngagementWithRiskMatrix,
 } from '../../../../support/audit/matrices.ts'
@@ -37,9 +37,9 @@ test('all errors of a matrix row are reported together, and a risk cannot be lis
     'risk',
   ])
   await add()
-  await add({subject: 'เงินยืม', risk: '<b>ส่งใช้ช้า</b>', ...noControlInput})
+  await add({subject: 'เงินยืม', risk: '<b>ส่งใช้ช้า</b>', ...blankControlFieldsInput})
   t.deepEqual(await wrong({procedures: [newId()]}), ['control', 'procedures'])
-  t.deepEqual(await wrong(noControlInput), ['control'])
+  t.deepEqual(await wrong(blankControlFieldsInput), ['control'])
   t.deepEqual(await wrong({subject: 'เงินยืม', risk: '<b>ส่งใช้ช้า</b>'}), ['control'])
   await add({control: 'ตรวจซ้ำรายเดือน'})
   t.deepEqual(
@@ -101,7 +101,7 @@ test('editing the risk and control matrix invalidates the work programme’s sig
 
 test('deleting all rows of an approved risk and control matrix is an unapproved change, which blocks submitting the audit report', async (t) => {
   const {head, aide, address, add, programme, approve, bring} = await setUpEngagementWithRiskMatrix(t)
-  const one = await add(noControlInput)
+  const one = await add(blankControlFieldsInput)
   await programme()
   await approve()
   await bring({...inFieldwork, state: 'draft-report'})
@@ -154,7 +154,7 @@ test('the author of a matrix row cannot approve the programme; a peer reviewer c
 test('a control’s test result can be recorded only during fieldwork by a team member without a conflict of interest, and lapses if the control is changed', async (t) => {
   const {deps, staff, unit, head, aide, address: path, add, rows, bring} = await setUpEngagementWithRiskMatrix(t)
   const one = await add()
-  const bare = await add({risk: 'ราคาสูง', ...noControlInput})
+  const bare = await add({risk: 'ราคาสูง', ...blankControlFieldsInput})
   const record = async (who: typeof aide, at = one) =>
     (await who.client.post(`${at}/result`, {...failed, version: '1'})).status
   t.is(await record(aide), 409)

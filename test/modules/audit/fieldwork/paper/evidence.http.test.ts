@@ -1,13 +1,13 @@
 import {request} from 'node:http'
 import test from 'ava'
-import {createExternalPeer, workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {createExternalPeer, setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 const pdf = (text: string) => Buffer.concat([sampleFileBytes.pdf, Buffer.from(`% ${text}\n`)])
 const file = (name: string, bytes: Buffer) => ({field: 'file', name, bytes})
 
 test('evidence is stored with its hash, and a duplicate file is rejected with the working paper that already has it', async (t) => {
-  const {auditor, paper, read} = await workingPaperOffice(t)
+  const {auditor, paper, read} = await setUpWorkingPaperOffice(t)
   const first = await paper()
   const second = await paper()
   const bytes = pdf('ใบสำคัญ')
@@ -25,7 +25,7 @@ test('evidence is stored with its hash, and a duplicate file is rejected with th
 })
 
 test('replaced evidence is kept as an earlier version, and the sign-off shows that it covered that version', async (t) => {
-  const {auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
+  const {auditor, chief, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('เดิม')))
   const [old] = (await read(auditor, path)).evidence
@@ -46,7 +46,7 @@ test('replaced evidence is kept as an earlier version, and the sign-off shows th
 })
 
 test('downloading evidence is recorded in the audit trail, and requires permission to read the working paper', async (t) => {
-  const {deps, auditor, chief, staff, engagementId, paper, read, id} = await workingPaperOffice(t)
+  const {deps, auditor, chief, staff, engagementId, paper, read, id} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   await auditor.client.upload(`${path}/evidence`, {}, file('ก.pdf', pdf('หลักฐาน')))
   const {href} = (await read(auditor, path)).evidence[0]
@@ -59,7 +59,7 @@ test('downloading evidence is recorded in the audit trail, and requires permissi
 })
 
 test('an interrupted upload of a large evidence file stores nothing and can be retried', async (t) => {
-  const {deps, auditor, paper, read} = await workingPaperOffice(t)
+  const {deps, auditor, paper, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const {url} = auditor.client
   const head =

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {readTable} from '#lib/tables'
 import {buildPopulationImportForm, populationFromTable} from '#modules/audit/fieldwork/paper/sample-params.ts'
-import {workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
 import {
@@ -21,7 +21,7 @@ const register: TableHeadingsAndRows = {
 }
 
 async function desk(t: ExecutionContext) {
-  const {auditor, paper, read} = await workingPaperOffice(t)
+  const {auditor, paper, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const {client} = auditor
   async function send(table: TableHeadingsAndRows, forms: Layout[], more = {}) {

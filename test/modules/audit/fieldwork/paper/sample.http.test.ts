@@ -1,6 +1,6 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {uploadAsApiClient} from '../../../../support/formats/table-answers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
@@ -8,7 +8,7 @@ const asked = {population: 'numbers', count: '500', lines: '', column: '', metho
 type Drawn = {number: number; text: string | null}
 
 test('a sample’s seed is stored, and the same seed draws the same sample again', async (t) => {
-  const {auditor, paper, read} = await workingPaperOffice(t)
+  const {auditor, paper, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const draw = async (more: Record<string, string> = {}) => {
     const {version} = await read(auditor, path)
@@ -33,7 +33,7 @@ test('a sample’s seed is stored, and the same seed draws the same sample again
 })
 
 test('a sample can be drawn from a pasted list or a workbook column, and shows each item’s text', async (t) => {
-  const {auditor, paper, read} = await workingPaperOffice(t)
+  const {auditor, paper, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const lines = ['ฎีกา 1', '', ' ฎีกา 2 ', 'ฎีกา 3'].join('\r\n')
   const sent = await auditor.client.post(`${path}/sample`, {
@@ -61,7 +61,7 @@ test('a sample can be drawn from a pasted list or a workbook column, and shows e
 })
 
 test('invalid sampling parameters are reported at their fields', async (t) => {
-  const {auditor, paper} = await workingPaperOffice(t)
+  const {auditor, paper} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const send = (more: Record<string, string>) =>
     auditor.client.post(`${path}/sample`, {...asked, ...more, version: '1'})

@@ -12,7 +12,11 @@ import {
 import {drawWorkingPaperSample} from '#modules/audit/fieldwork/paper/sample.actions.ts'
 import {createWorkingPaper, editWorkingPaper} from '#modules/audit/fieldwork/paper/working-paper.actions.ts'
 import {workingPaperSelfReviewChecklist} from '#modules/audit/fieldwork/paper/working-paper.ts'
-import {createExternalPeer, workingPaperInput, workingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {
+  createExternalPeer,
+  setUpWorkingPaperOffice,
+  workingPaperInput,
+} from '../../../../support/audit/working-papers.ts'
 import {getPropertyTestRunCount} from '../../../../support/database.ts'
 
 const days = ['2027-01-15', '2027-01-17', '2027-01-18', '2027-01-25']
@@ -48,7 +52,7 @@ const signedThen = (absent: number[], who: number): [number[], Step[]] => [
 ]
 
 test('no sequence of allowed actions lets a co-author review a working paper, except by a disclosed self-check', async (t) => {
-  const {deps, chief, auditor, engagementId} = await workingPaperOffice(t)
+  const {deps, chief, auditor, engagementId} = await setUpWorkingPaperOffice(t)
   const outsider = await createExternalPeer(deps, engagementId, chief.client)
   const people = [auditor, chief, outsider]
   const seen = new Set<string>()

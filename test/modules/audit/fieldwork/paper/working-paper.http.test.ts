@@ -4,14 +4,14 @@ import {
   createEngagementInState,
   createExternalPeer,
   forceEngagementState,
+  setUpWorkingPaperOffice,
   workingPaperInput,
-  workingPaperOffice,
 } from '../../../../support/audit/working-papers.ts'
 import {countQueries} from '../../../../support/queries.ts'
 import {findTodayTaskLinkingTo} from '../../../../support/tasks.ts'
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
-  const {auditor, chief, papers, paper, sign, review, read} = await workingPaperOffice(t)
+  const {auditor, chief, papers, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   t.is((await review(chief, path)).status, 409, 'not before it is signed')
   t.is((await sign(chief, path)).status, 403, 'not by who wrote nothing of it')
@@ -47,7 +47,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
 })
 
 test('the sign button appears only for users who may sign, and other auditors are shown why they may not', async (t) => {
-  const {auditor, chief, deps, engagementId, paper, sign, read} = await workingPaperOffice(t)
+  const {auditor, chief, deps, engagementId, paper, sign, read} = await setUpWorkingPaperOffice(t)
   const address = await paper(chief)
   const offered = await read(chief, address)
   t.truthy(offered.sign)
@@ -66,7 +66,7 @@ test('the sign button appears only for users who may sign, and other auditors ar
 })
 
 test('editing a signed working paper returns it to draft, and each signature keeps the text that was signed', async (t) => {
-  const {auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
+  const {auditor, chief, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
   await review(chief, path)
@@ -85,7 +85,7 @@ test('editing a signed working paper returns it to draft, and each signature kee
 })
 
 test('when two users edit one working paper, the second sees both texts and neither text is lost', async (t) => {
-  const {auditor, chief, paper, read} = await workingPaperOffice(t)
+  const {auditor, chief, paper, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const {version} = await read(auditor, path)
   const seen = {...workingPaperInput, reference: 'A-1', version: String(version)}
@@ -101,7 +101,7 @@ test('when two users edit one working paper, the second sees both texts and neit
 })
 
 test('a procedure in the work programme links to a new working paper form that is prefilled with the procedure’s subject and purpose', async (t) => {
-  const {auditor, papers, read} = await workingPaperOffice(t)
+  const {auditor, papers, read} = await setUpWorkingPaperOffice(t)
   const programme = papers.replace('/papers', '/programme')
   const labels = {subject: 'เงินยืม', purpose: 'ให้ทราบว่าส่งใช้ทันกำหนด', what: 'ตรวจทะเบียนคุม'}
   const rest = {population: '', sample: '', officialId: '', dueOn: '', version: '0'}
@@ -121,7 +121,7 @@ test('a procedure in the work programme links to a new working paper form that i
 })
 
 test('all errors in a working paper are shown at once at their fields, and a reference must be unique', async (t) => {
-  const {auditor, papers, paper} = await workingPaperOffice(t)
+  const {auditor, papers, paper} = await setUpWorkingPaperOffice(t)
   await paper()
   const wrong = await auditor.client.post(papers, {...workingPaperInput, reference: 'หนึ่ง', title: ''})
   t.is(wrong.status, 422)
@@ -134,7 +134,7 @@ test('all errors in a working paper are shown at once at their fields, and a ref
 })
 
 test('an incomplete working paper cannot be signed, and only an unsigned one can be removed', async (t) => {
-  const {auditor, papers, paper, sign, read} = await workingPaperOffice(t)
+  const {auditor, papers, paper, sign, read} = await setUpWorkingPaperOffice(t)
   const path = await paper(auditor, {conclusion: '', result: ''})
   t.is((await sign(auditor, path)).status, 409)
   t.is((await read(auditor, path)).waits.items.length, 2)
@@ -146,7 +146,7 @@ test('an incomplete working paper cannot be signed, and only an unsigned one can
 })
 
 test('working papers are editable from fieldwork until the final report, and at other times the page explains why not', async (t) => {
-  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign, review} = await workingPaperOffice(t)
+  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign, review} = await setUpWorkingPaperOffice(t)
   const planned = await createEngagementInState(deps, unit, id('สำนักงานคลังจังหวัดมุกดาหาร'), 'planned')
   t.is(
     (await chief.client.post(`/audit/engagements/${planned}/papers`, {...workingPaperInput, reference: 'A-1'})).status,
@@ -164,7 +164,7 @@ test('working papers are editable from fieldwork until the final report, and at 
 })
 
 test('an auditor who is not on the team can read working papers, and is shown why they cannot add one', async (t) => {
-  const {deps, auditor, papers, engagementId} = await workingPaperOffice(t)
+  const {deps, auditor, papers, engagementId} = await setUpWorkingPaperOffice(t)
   const {officialId} = auditor.caller.actor
   await deps.db
     .updateTable('engagementMember')
@@ -179,7 +179,7 @@ test('an auditor who is not on the team can read working papers, and is shown wh
 })
 
 test('review sign-off is blocked until the preparer answers a review note and the reviewer clears it', async (t) => {
-  const {auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
+  const {auditor, chief, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
   t.is((await auditor.client.post(`${path}/notes`, {note: 'ถามตัวเอง'})).status, 403, 'not by the preparer')
@@ -197,7 +197,7 @@ test('review sign-off is blocked until the preparer answers a review note and th
 })
 
 test('an auditor who edited a working paper cannot review it, but a peer reviewer can', async (t) => {
-  const {deps, auditor, chief, engagementId, paper, sign, review, read} = await workingPaperOffice(t)
+  const {deps, auditor, chief, engagementId, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const {version} = await read(chief, path)
   await chief.client.post(`${path}/edit`, {
@@ -215,7 +215,7 @@ test('an auditor who edited a working paper cannot review it, but a peer reviewe
 })
 
 test('a peer reviewer can read only the assigned engagement and cannot edit its working papers', async (t) => {
-  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign} = await workingPaperOffice(t)
+  const {deps, auditor, chief, id, unit, engagementId, papers, paper, sign} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   await sign(auditor, path)
   const outsider = await createExternalPeer(deps, engagementId, chief.client)
@@ -231,7 +231,7 @@ test('a peer reviewer can read only the assigned engagement and cannot edit its 
 })
 
 test('working papers are hidden from roles outside the audit unit, including the auditee', async (t) => {
-  const {auditor, staff, id, papers, paper} = await workingPaperOffice(t)
+  const {auditor, staff, id, papers, paper} = await setUpWorkingPaperOffice(t)
   const path = await paper()
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
@@ -257,7 +257,7 @@ test('working papers are hidden from roles outside the audit unit, including the
 })
 
 test('a sole auditor can self-check with a checklist after the configured waiting period, and the sign-off is labelled as a self-check', async (t) => {
-  const {deps, auditor, chief, paper, sign, review, read} = await workingPaperOffice(t)
+  const {deps, auditor, chief, paper, sign, review, read} = await setUpWorkingPaperOffice(t)
   await deps.db.updateTable('account').set({closedAt: deps.clock.now()}).where('id', '=', chief.accountId).execute()
   const path = await paper()
   await sign(auditor, path)
@@ -274,7 +274,7 @@ test('a sole auditor can self-check with a checklist after the configured waitin
 })
 
 test('a cross-reference between working papers is shown at both ends and can be removed from either', async (t) => {
-  const {auditor, engagementId, paper, read} = await workingPaperOffice(t)
+  const {auditor, engagementId, paper, read} = await setUpWorkingPaperOffice(t)
   const first = await paper()
   const second = await paper()
   const idOf = (address: string) => address.split('/').at(-1) ?? ''
@@ -291,7 +291,7 @@ test('a cross-reference between working papers is shown at both ends and can be 
 })
 
 test('working papers are sorted by reference, filtered and paged with a constant number of queries', async (t) => {
-  const {deps, auditor, engagementId, unit, papers, paper, read} = await workingPaperOffice(t)
+  const {deps, auditor, engagementId, unit, papers, paper, read} = await setUpWorkingPaperOffice(t)
   await paper()
   await read(auditor, papers)
   const queries = countQueries(deps)
@@ -326,7 +326,7 @@ test('working papers are sorted by reference, filtered and paged with a constant
 })
 
 test('a working paper with many notes and cross-references loads in a bounded number of queries', async (t) => {
-  const {deps, auditor, chief, engagementId, paper, read} = await workingPaperOffice(t)
+  const {deps, auditor, chief, engagementId, paper, read} = await setUpWorkingPaperOffice(t)
   const bare = await paper()
   const full = await paper()
   const idOf = (address: string) => address.split('/').at(-1) ?? ''

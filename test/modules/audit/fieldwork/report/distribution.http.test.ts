@@ -1,6 +1,6 @@
 import test from 'ava'
 import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
 
 const sending = (more: Record<string, string | string[]> = {}) => ({
   recipients: [],
@@ -12,7 +12,7 @@ const sending = (more: Record<string, string | string[]> = {}) => ({
 })
 
 test('one form records that an audit report was sent to all its default recipients, and further recipients can be recorded individually', async (t) => {
-  const {auditor, address: path, bring} = await engagementReadyForReport(t)
+  const {auditor, address: path, bring} = await setUpEngagementReadyForReport(t)
   await bring({state: 'follow-up', reportDecidedOn: '2027-01-12'})
   const place = `${path}/distribution`
   const form = await readPageJson(auditor, `${place}/report/new`)
@@ -43,7 +43,7 @@ test('one form records that an audit report was sent to all its default recipien
 })
 
 test('a distribution is rejected before the document is issued, without recipients, or with a future date', async (t) => {
-  const {auditor, staff, address: path, bring, governor, id} = await engagementReadyForReport(t)
+  const {auditor, staff, address: path, bring, governor, id} = await setUpEngagementReadyForReport(t)
   const place = `${path}/distribution`
   t.is((await auditor.client.post(`${place}/report`, sending({others: 'ก'}))).status, 409, 'not decided yet')
   t.is((await auditor.client.post(`${place}/letters`, sending({others: 'ก'}))).status, 404)

@@ -7,8 +7,8 @@ import {
   postAndAssertAccepted,
   readPageJson,
 } from '../../../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../../../support/audit/findings.ts'
-import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
+import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
 import {readFormVersion, submitWithTextFile} from '../../../../support/external-findings.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 import {createPaperSignatureActions} from '../../../../support/services/pen.ts'
@@ -20,10 +20,10 @@ const ofAgency = (finding: string) => `/audits/findings/${idFromPath(finding)}`
  * are due on 31 March.
  */
 async function proposed(t: ExecutionContext) {
-  const office = await engagementReadyForReport(t, {state: 'fieldwork'})
+  const office = await setUpEngagementReadyForReport(t, {state: 'fieldwork'})
   const {deps, chief, governor, address, report, finding, agency: agencyId} = office
   const second = await office.add({title: 'เบิกซ้ำ', toReturn: '60,500'})
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('finding').set({state: 'responded', issuedOn: '2027-01-05'}).execute(),
   )
   await office.bring({state: 'response'})

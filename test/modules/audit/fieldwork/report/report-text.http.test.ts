@@ -8,7 +8,7 @@ import {
   postAndAssertAccepted,
   readPageJson,
 } from '../../../../support/audit/audit-plans.ts'
-import {insertTestWorkingPaper, writeFixture} from '../../../../support/audit/findings.ts'
+import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
 import {findingResponseInput} from '../../../../support/audit/follow-up.ts'
 import {insertTestLedger} from '../../../../support/audit/ledgers.ts'
 import {readWordXml} from '../../../../support/formats/word.ts'
@@ -65,7 +65,7 @@ test('the report names the agency, the team and the samples used in the working 
     rowCount: 2,
     ...recorded,
   }))
-  await writeFixture(deps, (db) => db.insertInto('ledgerResult').values(drawn).execute())
+  await writeFixtureInTransaction(deps, (db) => db.insertInto('ledgerResult').values(drawn).execute())
   const sample = JSON.stringify({method: 'random', count: 1240, size: 60})
   await insertTestWorkingPaper(deps, await engagement(), 'A-1', {sample, ledgerResults: JSON.stringify(drawn.slice(1))})
   const text = await fetchPageText(auditor, `${report}/print`)
@@ -188,7 +188,9 @@ test('the report begins with the audit’s origin and the proposed orders, and d
   const office = await setUpFindingResponses(t)
   const {deps, auditor, governor, report, agency} = office
   const order = (specialLetter: string) =>
-    writeFixture(deps, (db) => db.updateTable('engagement').set({specialLetter, specialDueOn: '2027-01-29'}).execute())
+    writeFixtureInTransaction(deps, (db) =>
+      db.updateTable('engagement').set({specialLetter, specialDueOn: '2027-01-29'}).execute(),
+    )
   await order('มห 1/77')
   await office.answers(await office.issued())
   await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId: agency, what: 'ให้ตั้งกรรมการ'})

@@ -9,10 +9,10 @@ import {
   readPageJson,
   returnForRevisionInput,
 } from '../../../../support/audit/audit-plans.ts'
-import {insertTestWorkingPaper, writeFixture} from '../../../../support/audit/findings.ts'
+import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
 import {
   type EngagementReadyForReport,
-  engagementReadyForReport,
+  setUpEngagementReadyForReport,
   writeAndSubmitReport,
 } from '../../../../support/audit/reports.ts'
 
@@ -37,7 +37,7 @@ async function sentUpOrdering(
 }
 
 test('a report is submitted to the governor with proposed orders, and the governor’s decision starts the follow-up', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {chief, auditor, governor, agency, report, rowOf, finding, engagement} = office
   t.is((await auditor.client.post(`${report}/orders`, order(agency))).status, 409, 'not before there is a report')
   await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: 'ควรปรับปรุง', version: '0'})
@@ -62,7 +62,7 @@ test('a report is submitted to the governor with proposed orders, and the govern
   const shown = await governor.client.get(paper)
   for (const labels of [/ให้เรียกเงินคืนทั้งหมด/, /31 มีนาคม พ.ศ. 2570/, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, /12,500.50/])
     t.regex(shown.text, labels)
-  await writeFixture(office.deps, (db) => db.updateTable('finding').set({title: 'แก้ภายหลัง'}).execute())
+  await writeFixtureInTransaction(office.deps, (db) => db.updateTable('finding').set({title: 'แก้ภายหลัง'}).execute())
   t.is(
     (await governor.client.post(`${paper}/signature`, {...instructionDecisionInput, outcome: 'approve'})).status,
     422,
@@ -77,7 +77,7 @@ test('a report is submitted to the governor with proposed orders, and the govern
 })
 
 test('returning a report moves the engagement back to the response stage, and creates a new draft with the same content', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {chief, auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
   await postAndAssertAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
@@ -103,7 +103,7 @@ test('returning a report moves the engagement back to the response stage, and cr
 })
 
 test('an auditee sees the governor’s orders only after they are signed, and never the orders for other agencies', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {auditor, governor, staff, agency, id, engagementId, report} = office
   const head = await staff('unit-head', 'คลังจังหวัด', {unitId: agency})
   const others = order(id('ที่ทำการปกครองจังหวัดมุกดาหาร'), {what: 'ให้ตั้งกรรมการสอบ'})
@@ -121,7 +121,7 @@ test('an auditee sees the governor’s orders only after they are signed, and ne
 })
 
 test('when the governor only acknowledges an audit report, none of its proposed orders is issued, and the audit moves to follow-up', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {auditor, governor, agency, report, engagement} = office
   const paper = await sentUpOrdering(t, office, order(agency))
   t.deepEqual(
@@ -135,7 +135,7 @@ test('when the governor only acknowledges an audit report, none of its proposed 
 })
 
 test('a recalled report becomes a draft again without a new version', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const paper = await writeAndSubmitReport(t, office)
   await postAndAssertAccepted(t, office.chief, `${paper}/recall`, {reason: 'แก้ตัวเลข', version: '1'})
   t.like(await office.engagement(), {state: 'response', reportSubmittedOn: null})
@@ -145,7 +145,7 @@ test('a recalled report becomes a draft again without a new version', async (t) 
 })
 
 test('a report cannot be submitted before the end of fieldwork, or while a prerequisite is unmet', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {deps, chief, auditor, report, engagementId, bring} = office
   await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'เร็วไป', rating: '', version: '0'})
   await bring({fieldworkEndedOn: '2027-01-16'})
@@ -162,12 +162,12 @@ test('a report cannot be submitted before the end of fieldwork, or while a prere
 })
 
 test('the audit report discloses a working paper that its own preparer checked, so the paper is not flagged as a prohibited self-review', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {deps, auditor, governor, report, engagement} = office
   const row = await engagement()
   const same = {preparerId: auditor.accountId, reviewerId: auditor.accountId, state: 'reviewed'}
   const paperId = await insertTestWorkingPaper(deps, row, 'A-1', same)
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db
       .insertInto('signOff')
       .values({
@@ -197,7 +197,7 @@ test('the audit report discloses a working paper that its own preparer checked, 
 })
 
 test('when two users edit one report, the second gets a conflict that shows both texts', async (t) => {
-  const {chief, auditor, report} = await engagementReadyForReport(t)
+  const {chief, auditor, report} = await setUpEngagementReadyForReport(t)
   await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'เริ่มต้น', rating: '', version: '0'})
   await postAndAssertAccepted(t, chief, `${report}/edit`, {summary: 'ของหัวหน้า', rating: '', version: '1'})
   const second = await auditor.client.post(`${report}/edit`, {summary: 'ของผู้ตรวจ', rating: '', version: '1'})
@@ -207,7 +207,7 @@ test('when two users edit one report, the second gets a conflict that shows both
 })
 
 test('a consulting engagement’s report contains the advice, and no follow-up stage begins', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   await office.bring({
     kind: 'consulting',
     state: 'fieldwork',
@@ -222,7 +222,7 @@ test('a consulting engagement’s report contains the advice, and no follow-up s
 })
 
 test('the draft report’s letter lists the issued findings and the response due date; other roles cannot read the report', async (t) => {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {staff, id, auditor, report} = office
   await writeAndSubmitReport(t, office)
   const letter = await auditor.client.get(`${report}/draft-letter`)
@@ -243,7 +243,7 @@ test('the draft report’s letter lists the issued findings and the response due
 })
 
 test('a proposed corrective order can be deleted from a draft audit report', async (t) => {
-  const {auditor, agency, report} = await engagementReadyForReport(t)
+  const {auditor, agency, report} = await setUpEngagementReadyForReport(t)
   await postAndAssertAccepted(t, auditor, `${report}/edit`, {summary: 'ฉบับแรก', rating: '', version: '0'})
   await postAndAssertAccepted(t, auditor, `${report}/orders`, order(agency))
   const [{removal}] = (await readPageJson(auditor, report)).orders

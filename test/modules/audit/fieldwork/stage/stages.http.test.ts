@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
 import type {FormModel} from '#web'
-import type {Staff} from '../../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
@@ -36,7 +36,7 @@ async function officeAt(t: ExecutionContext, state: EngagementState) {
 }
 
 /** Opens a form, and returns its current values with functions that submit those values plus overrides. */
-async function open(who: Staff, path: string) {
+async function open(who: TestPersonWithClient, path: string) {
   const {form, action}: {form: FormModel; action: string} = await readPageJson(who, path)
   const values = form.list.map(({name, kind, value, options}) => [
     name,
@@ -53,7 +53,7 @@ async function open(who: Staff, path: string) {
 
 const wrongFields = ({text}: {text: string}) =>
   [...text.matchAll(/<li><a href="#f-([a-zA-Z]+)/g)].map(([, name]) => name)
-const idOf = ({caller}: Staff) => caller.actor.officialId ?? ''
+const idOf = ({caller}: TestPersonWithClient) => caller.actor.officialId ?? ''
 const prepared = {fromDay: '8/11/2570', toDay: '10/11/2570', scope: 'ปี 2570', letter: 'มห 1'}
 const interest = {what: 'ญาติเป็นผู้รับจ้าง', declaredOn: today}
 

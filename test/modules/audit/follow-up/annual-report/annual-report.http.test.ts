@@ -8,8 +8,8 @@ import {
   returnForRevisionInput,
 } from '../../../../support/audit/audit-plans.ts'
 import {setUpApprovedPlan} from '../../../../support/audit/engagements.ts'
-import {writeFixture} from '../../../../support/audit/findings.ts'
-import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
+import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
 import {insertCompliantOfficial} from '../../../compliance/support.ts'
 
 const words = (more: Record<string, string> = {}) => ({
@@ -24,7 +24,7 @@ const words = (more: Record<string, string> = {}) => ({
 })
 
 test('the annual report calculates its figures from the records, freezes them on submission, and unfreezes them when returned', async (t) => {
-  const {deps, chief, auditor, governor} = await engagementReadyForReport(t)
+  const {deps, chief, auditor, governor} = await setUpEngagementReadyForReport(t)
   const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   const before = await readPageJson(auditor, report)
   t.like(before.figures, {
@@ -52,7 +52,7 @@ test('the annual report calculates its figures from the records, freezes them on
   await postAndAssertAccepted(t, auditor, `${report}/edit`, words())
   t.is((await auditor.client.post(`${report}/proposal`, {route: 'governor', note: ''})).status, 403)
   const paper = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
-  await writeFixture(deps, (db) => db.updateTable('finding').set({severity: 'ต่ำ'}).execute())
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('finding').set({severity: 'ต่ำ'}).execute())
   t.is((await readPageJson(chief, report)).figures.bySeverity[0].label, 'สูง', 'as it was sent up')
   t.is((await auditor.client.post(`${report}/edit`, words({version: '3'}))).status, 409)
   await postAndAssertAccepted(t, governor, `${paper}/signature`, returnForRevisionInput)
@@ -70,7 +70,7 @@ test('the annual report calculates its figures from the records, freezes them on
 })
 
 test('an audit report counts as on time if it is submitted within two months of the end of fieldwork', async (t) => {
-  const {auditor, bring} = await engagementReadyForReport(t)
+  const {auditor, bring} = await setUpEngagementReadyForReport(t)
   const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   await bring({fieldworkEndedOn: '2026-11-15', reportSubmittedOn: '2027-01-15'})
   t.like((await readPageJson(auditor, report)).figures, {submitted: 1, inTime: 1, reported: 1})
@@ -79,7 +79,7 @@ test('an audit report counts as on time if it is submitted within two months of 
 })
 
 test('a year has only one annual report, and a conflicting edit shows both users’ texts', async (t) => {
-  const {chief, auditor} = await engagementReadyForReport(t)
+  const {chief, auditor} = await setUpEngagementReadyForReport(t)
   const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   t.is((await auditor.client.post('/audit/annual-reports', {year: '2570'})).status, 422)
   t.is((await auditor.client.post('/audit/annual-reports', {year: '2571'})).status, 422, 'it has not begun')
@@ -90,7 +90,7 @@ test('a year has only one annual report, and a conflicting edit shows both users
 })
 
 test('only the audit unit and the governor can read the annual report, and the governor cannot edit it', async (t) => {
-  const {auditor, governor, staff, id} = await engagementReadyForReport(t)
+  const {auditor, governor, staff, id} = await setUpEngagementReadyForReport(t)
   const report = await postAndAssertAccepted(t, auditor, '/audit/annual-reports', {year: '2570'})
   const strangers = [
     await staff('unit-head', 'คลังจังหวัด', {unitId: id('สำนักงานคลังจังหวัดมุกดาหาร')}),
@@ -106,8 +106,8 @@ test('only the audit unit and the governor can read the annual report, and the g
 })
 
 test('finding counts are ordered by severity, most severe first, whatever the counts are', async (t) => {
-  const {deps, auditor} = await engagementReadyForReport(t)
-  await writeFixture(deps, async (db) => {
+  const {deps, auditor} = await setUpEngagementReadyForReport(t)
+  await writeFixtureInTransaction(deps, async (db) => {
     const row = await db.selectFrom('finding').selectAll().executeTakeFirstOrThrow()
     for (const [at, severity] of ['ต่ำ', 'ต่ำ', 'ต่ำ', 'คำเดิม', 'ร้ายแรง', 'ปานกลาง', 'ปานกลาง'].entries())
       await db
@@ -123,7 +123,7 @@ test('finding counts are ordered by severity, most severe first, whatever the co
 })
 
 test('the annual report counts an overdue audit report as due, and ignores events after 30 September', async (t) => {
-  const {deps, chief, unit, bring} = await engagementReadyForReport(t)
+  const {deps, chief, unit, bring} = await setUpEngagementReadyForReport(t)
   deps.clock.today = () => '2027-10-20'
   await bring({reportSubmittedOn: '2027-10-10'})
   await insertCompliantOfficial(deps, unit, {firstName: 'มาใหม่', enteredOn: '2027-10-01'})
@@ -146,12 +146,12 @@ test('a planned audit is listed with its outcome, and does not count as opened u
 })
 
 test('an acknowledged annual report stored by an earlier release, without the newer figures, stays unchanged when audit records change', async (t) => {
-  const {deps, chief, governor, bring} = await engagementReadyForReport(t)
+  const {deps, chief, governor, bring} = await setUpEngagementReadyForReport(t)
   const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   await postAndAssertAccepted(t, chief, `${report}/edit`, words())
   const paper = await postAndAssertAccepted(t, chief, `${report}/proposal`, {route: 'governor', note: ''})
   const {audits, unreturned, reportsOverdue, openOfOthers, ...figures} = (await readPageJson(chief, report)).figures
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db
       .updateTable('annualAuditReport')
       .set({figures: JSON.stringify(figures)})

@@ -3,17 +3,17 @@ import {runComplianceCheck} from '#modules/compliance'
 import {listWithdrawalLinks, resubmitForm} from '../../../../support/audit/audit-corrections.ts'
 import {pageText, readAuditFigures} from '../../../../support/audit/audit-figures.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../../../support/audit/findings.ts'
-import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
+import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
 import {readFormVersion, submitTortStep, submitWithTextFile} from '../../../../support/external-findings.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 
 /** Sets up a finding with a response, a due date of 31 March, and 100,000 baht of damage to repay. */
 async function owing(t: ExecutionContext) {
-  const office = await engagementReadyForReport(t)
+  const office = await setUpEngagementReadyForReport(t)
   const {deps, chief, governor, finding} = office
   const facts = {toReturn: 100_000_00, damage: 100_000_00, respondedOn: '2027-01-06'}
-  await writeFixture(deps, (db) => db.updateTable('finding').set(facts).execute())
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('finding').set(facts).execute())
   const head = await office.staff('unit-head', 'หัวหน้าหน่วยรับตรวจ', {unitId: office.agency})
   const ofAgency = `/audits/findings/${idFromPath(finding)}`
   return {
@@ -129,7 +129,7 @@ test('if money becomes owed on a finding after it was closed, the debt is shown 
 })
 
 test('the annual report distinguishes a special audit’s own deadline from the standard two-month limit, and cancelling the audit raises an alert', async (t) => {
-  const {deps, chief, governor, address, bring} = await engagementReadyForReport(t, {specialDueOn: '2027-01-31'})
+  const {deps, chief, governor, address, bring} = await setUpEngagementReadyForReport(t, {specialDueOn: '2027-01-31'})
   deps.clock.today = () => '2027-10-12'
   const report = await postAndAssertAccepted(t, chief, '/audit/annual-reports', {year: '2570'})
   const paper = () => pageText(chief.client, `${report}/print`)

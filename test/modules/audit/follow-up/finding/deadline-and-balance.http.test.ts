@@ -9,8 +9,8 @@ import {
   postAndAssertAccepted,
   readPageJson,
 } from '../../../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../../../support/audit/findings.ts'
-import {engagementReadyForReport} from '../../../../support/audit/reports.ts'
+import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
 import {
   externalFindingInput,
   readFormVersion,
@@ -22,10 +22,10 @@ import {createPaperSignatureActions} from '../../../../support/services/pen.ts'
 
 /** Two answered findings that are due on 31 March. The second has 60,500 baht to return. */
 async function twoFindings(t: ExecutionContext) {
-  const office = await engagementReadyForReport(t, {state: 'fieldwork'})
+  const office = await setUpEngagementReadyForReport(t, {state: 'fieldwork'})
   const {deps, chief, address, report} = office
   const second = await office.add({title: 'เบิกซ้ำ', toReturn: '60,500', damage: '60,500'})
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('finding').set({state: 'responded', issuedOn: '2027-01-05'}).execute(),
   )
   await office.bring({state: 'response'})
@@ -158,7 +158,7 @@ test('closing a finding with money outstanding requires a reason, and the debt s
 })
 
 test('a demand of the Auditor General requires a progress report every 60 days and completion within 240 days', async (t) => {
-  const {deps, chief, governor, agency, rowOf} = await engagementReadyForReport(t)
+  const {deps, chief, governor, agency, rowOf} = await setUpEngagementReadyForReport(t)
   const demand = externalFindingInput(agency, {source: 'auditor-general', replyDueOn: '', dueOn: '3/7/2570'})
   for (const wrong of [{receivedOn: ''}, {dueOn: '4/7/2570'}, {replyDueOn: '5/1/2570'}])
     t.is((await chief.client.post('/audit/findings/others', {...demand, ...wrong})).status, 422)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {awaitPendingAccessLogWrites} from '#core'
-import type {Staff} from '../../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
@@ -16,7 +16,7 @@ import {
 } from '../../../../support/external-findings.ts'
 import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {isStoredPlain} from '../../../../support/services/stored-files.ts'
+import {isTextStoredUnencrypted} from '../../../../support/services/stored-files.ts'
 
 const persons = 'นายสมมุติ ต้องชดใช้'
 
@@ -39,7 +39,7 @@ async function damaged(t: ExecutionContext) {
   return {...office, second, finding, tort: `${finding}/tort`, take, ruled}
 }
 
-const idOf = (who: Staff) => who.caller.actor.officialId ?? ''
+const idOf = (who: TestPersonWithClient) => who.caller.actor.officialId ?? ''
 
 test('a tort case is tracked from the damage report to the last payment', async (t) => {
   const {auditor, governor, tort, take, ruled} = await damaged(t)
@@ -79,7 +79,7 @@ test('only the governor, the chief auditor and the auditor in charge see who may
   const form = `${tort}/steps/new/sent`
   const fields = {onDay: '7/12/2569', letter: 'มห 1/5', version: await readFormVersion(auditor, form)}
   t.is((await submitWithTextFile(auditor, form, fields, 'สำนวน.txt')).status, 303)
-  t.false(await isStoredPlain(deps, 'สำนวน'))
+  t.false(await isTextStoredUnencrypted(deps, 'สำนวน'))
   const [sent, ruling] = (await readPageJson(auditor, tort)).steps
   const {id} = await deps.db.selectFrom('tortCase').select('id').executeTakeFirstOrThrow()
   const pages = [
@@ -92,7 +92,7 @@ test('only the governor, the chief auditor and the auditor in charge see who may
     '/trail',
     `/trail?subject=TortCase&id=${id}`,
   ]
-  const sees = async ({client}: Staff) => {
+  const sees = async ({client}: TestPersonWithClient) => {
     const texts = []
     for (const page of [...pages, `/audits/findings/${idFromPath(finding)}`])
       texts.push((await client.get(page)).text, (await client.getJson(page)).text)

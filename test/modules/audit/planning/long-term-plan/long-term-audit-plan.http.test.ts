@@ -4,7 +4,7 @@ import {newId} from '#lib'
 import {listLongTermPlansCoveringYear} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.store.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {verifyTrail} from '#services/seals'
-import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {countQueries} from '../../../../support/queries.ts'
 
@@ -13,7 +13,7 @@ const plan = {fromYear: '2571', toYear: '2575', strategy: 'มุ่งโคร
 
 type Office = Awaited<ReturnType<typeof setUpAuditOffice>>
 
-const read = async ({client}: Pick<Staff, 'client'>, path: string) => (await client.getJson(path)).json()
+const read = async ({client}: Pick<TestPersonWithClient, 'client'>, path: string) => (await client.getJson(path)).json()
 
 const item = (office: Office, more: Record<string, string | string[]> = {}) => ({
   what: 'เงินทดรองราชการ',
@@ -58,7 +58,8 @@ async function approved(t: ExecutionContext) {
   return office
 }
 
-const stateOf = async (staff: Staff, address: string): Promise<string> => (await read(staff, address)).badge.label
+const stateOf = async (staff: TestPersonWithClient, address: string): Promise<string> =>
+  (await read(staff, address)).badge.label
 
 /** Merges one agency into another, as recorded in the register of units. */
 const merge = async ({deps, id}: Office, from: string, into: string) =>

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {loadPlanningProgress} from '#modules/audit/planning/new-year/new-year.store.ts'
 import {loadAnnualPlanFacts} from '#modules/audit/planning/plan/annual-audit-plan-facts.store.ts'
 import {readAuditFigures} from '../../../../support/audit/audit-figures.ts'
-import type {Staff} from '../../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -12,7 +12,7 @@ import {
   readPageJson,
   setUpAuditPlanning,
 } from '../../../../support/audit/audit-plans.ts'
-import {findingInput, setUpAuditInFieldwork, writeFixture} from '../../../../support/audit/findings.ts'
+import {findingInput, setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
 import {procedureInput} from '../../../../support/audit/programmes.ts'
 import {
   acceptScheduleInput,
@@ -33,7 +33,7 @@ const draft = '/audit/plans/draft'
 const reason = 'ผู้ตรวจสอบไม่พอ'
 const proposal = {route: 'governor', note: ''}
 
-type Who = Pick<Staff, 'client'>
+type Who = Pick<TestPersonWithClient, 'client'>
 type Typed = Record<string, string | string[]>
 type Shown = {name: string; kind: string; value: string; options: {value: string; selected: boolean}[]}
 
@@ -83,7 +83,7 @@ async function yearEnding(t: ExecutionContext) {
   const stores = await postAndAssertAccepted(t, chief, second)
   deps.clock.today = () => '2028-08-15'
   const reportRoads = () =>
-    writeFixture(deps, (db) =>
+    writeFixtureInTransaction(deps, (db) =>
       db
         .updateTable('engagement')
         .set({state: 'follow-up', scope: 'สัญญาทุกฉบับ', startedOn: '2028-07-03', fieldworkEndedOn: '2028-08-01'})
@@ -182,7 +182,7 @@ test('a plan cannot carry over or drop an audit that has been finished in the me
 
 const paperOf = async (who: Who, plan: string) => (await textOf(who, `${plan}/print`)).replace(/<[^>]+>|\p{Cf}/gu, '')
 
-const special = (t: ExecutionContext, {chief, agency: agencyId}: {chief: Staff; agency: string}) =>
+const special = (t: ExecutionContext, {chief, agency: agencyId}: {chief: TestPersonWithClient; agency: string}) =>
   postAndAssertAccepted(t, chief, '/audit/engagements', {
     title: 'เรื่องลับ',
     agencyId,
@@ -212,7 +212,7 @@ for (const change of ['special cancelled', 'planned cancelled', 'reported', 'dro
     const request = await postAndAssertAccepted(t, chief, `${next}/proposal`, proposal)
     if (change === 'reported') await office.reportRoads()
     else if (change === 'dropped begun')
-      await writeFixture(deps, (db) =>
+      await writeFixtureInTransaction(deps, (db) =>
         db.updateTable('engagement').set({startedOn: '2028-08-15'}).where('id', '=', idFromPath(stores)).execute(),
       )
     else await submit(t, chief, `${change === 'special cancelled' ? ordered : roads}/cancellation`, {reason})
@@ -243,7 +243,7 @@ test('an unplanned audit that is carried over and later cancelled cannot be open
 
 test('audits carried over from last year require a budget, and are included in the new year’s audit list and overview', async (t) => {
   const {deps, chief, governor, second, roads, stores, approve} = await yearEnding(t)
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('engagement').set({state: 'fieldwork', startedOn: '2028-08-01'}).execute(),
   )
   const budget = `budget-${idFromPath(second)}`
@@ -352,7 +352,7 @@ test('scheduled audit days that pass without work must be scheduled again, and t
   const {deps, chief, engagement, what, head} = await setUpUnscheduledEngagement(t)
   await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head))
   // Backdates `recordedAt`, which was set from the machine's real clock.
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('engagementSlot').set({recordedAt: '2026-01-15T03:00:00.000Z'}).execute(),
   )
   const left = async () => (await readPageJson(chief, schedule2571Path)).unplaced[0].left
@@ -371,7 +371,7 @@ test('a repeat audit reuses the previous scope and work programme, even under a 
   await submit(t, chief, `${roads}/programme/procedures/new`, procedureInput())
   await office.reportRoads()
   const next = await submit(t, chief, draft)
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('auditable').set({name: 'ชื่อเดิม'}).where('fiscalYear', '=', 2571).execute(),
   )
   await submit(t, chief, (await readPageJson(chief, next)).items[1].edit, {what: 'ตรวจทางหลวง', kind: 'financial'})
@@ -387,13 +387,17 @@ test('a repeat audit reuses the previous scope and work programme, even under a 
 test('a repeat audit shows the earlier open findings, and a new finding about the same agency can be marked as a repeat', async (t) => {
   const {deps, chief, id, agency, add, bring} = await setUpAuditInFieldwork(t)
   const earlier = await add()
-  await writeFixture(deps, (db) => db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).execute())
+  await writeFixtureInTransaction(deps, (db) =>
+    db.updateTable('finding').set({state: 'issued', issuedOn: '2026-12-01'}).execute(),
+  )
   await bring({state: 'follow-up', reportSubmittedOn: '2026-12-20'})
   const order = {title: 'ตรวจสอบการเบิกจ่าย', agencyId: agency, kind: 'special', specialReason: 'สั่ง', personDays: '5'}
   const again = await postAndAssertAccepted(t, chief, '/audit/engagements', order)
   t.true((await textOf(chief, again)).includes(earlier))
   const bringAgain = (state: 'fieldwork' | 'response') =>
-    writeFixture(deps, (db) => db.updateTable('engagement').set({state}).where('id', '=', idFromPath(again)).execute())
+    writeFixtureInTransaction(deps, (db) =>
+      db.updateTable('engagement').set({state}).where('id', '=', idFromPath(again)).execute(),
+    )
   await bringAgain('fieldwork')
   const repeatOf = 'ข้อตรวจพบที่ 1 ของงานที่ 1/2570'
   await submit(t, chief, `${again}/findings/new`, findingInput(id('สำนักงานจังหวัดมุกดาหาร'), {repeatOf}), 422)
@@ -401,7 +405,9 @@ test('a repeat audit shows the earlier open findings, and a new finding about th
   await submit(t, chief, `${repeated}/edit`)
   for (const path of [repeated, `${repeated}/print`])
     t.true(JSON.stringify(await readPageJson(chief, path)).includes(repeatOf))
-  await writeFixture(deps, (db) => db.updateTable('finding').set({state: 'issued', issuedOn: '2027-01-10'}).execute())
+  await writeFixtureInTransaction(deps, (db) =>
+    db.updateTable('finding').set({state: 'issued', issuedOn: '2027-01-10'}).execute(),
+  )
   await bringAgain('response')
   const amendment = /href="([^"]*amendment[^"]*)"/.exec(await textOf(chief, repeated))?.[1] ?? ''
   await submit(t, chief, amendment, {reason, repeatOf: 'อื่น'}, 422)
@@ -431,7 +437,7 @@ test('the draft plan does not duplicate an audit from two years ago whose report
   const thing = deps.db.selectFrom('auditable').select('name').where('id', '=', idFromPath(road))
   const {name: title} = await thing.executeTakeFirstOrThrow()
   const ended = {title, state: 'fieldwork', startedOn: '2028-07-03', fieldworkEndedOn: '2028-08-01'} as const
-  await writeFixture(deps, (db) =>
+  await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('engagement').set(ended).where('id', '=', idFromPath(roads)).execute(),
   )
   await submit(t, chief, draft, {scoresReason: reason})

@@ -3,7 +3,7 @@ import {resultNeedsAction} from '#modules/compliance/result.ts'
 import {checkAndListRuleResults, setToday} from '../../../../duties/scenarios.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {setUpAuditUnitForYearlyDuties} from '../../../../support/audit/yearly-duties.ts'
-import {recordAndEnforceOrder} from '../../../../support/personnel/leaving.ts'
+import {recordOrderAndPutInForce} from '../../../../support/personnel/leaving.ts'
 import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
 
 const rule = 'comptroller-general/auditor-no-incompatible-duty'
@@ -27,7 +27,13 @@ async function dutyOffice(t: ExecutionContext) {
     async moveInMarch(officialId: string, toUnitId: string) {
       setToday(deps, '2027-03-01')
       const {client} = await staff('hr-head', 'ฝ่ายบุคคล')
-      await recordAndEnforceOrder(t, deps, client, {kind: 'relocate', effectiveOn: '1/3/2570'}, {officialId, toUnitId})
+      await recordOrderAndPutInForce(
+        t,
+        deps,
+        client,
+        {kind: 'relocate', effectiveOn: '1/3/2570'},
+        {officialId, toUnitId},
+      )
     },
   }
 }

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {sumCounts} from '#lib'
-import {type AuditNeedingMonths, assignAuditsToMonths} from '#modules/audit/planning/new-year/spread-months.ts'
+import {assignAuditsToMonths, type UnscheduledPlanAudit} from '#modules/audit/planning/new-year/spread-months.ts'
 import {fiscalMonths} from '#modules/audit/planning/plan/annual-audit-plan.ts'
 import {listAuditorFreeDays} from '#modules/audit/planning/schedule/free-days.ts'
 import {proposeSchedule} from '#modules/audit/planning/schedule/proposal/proposer.ts'
@@ -31,7 +31,7 @@ function unitWith(departures: readonly (number | null)[]) {
   return {auditors, leaves, capacity, openMonths, planned: []}
 }
 
-const audit = (id: string, personDays: number, more: Partial<AuditNeedingMonths> = {}): AuditNeedingMonths => ({
+const audit = (id: string, personDays: number, more: Partial<UnscheduledPlanAudit> = {}): UnscheduledPlanAudit => ({
   ...{id, personDays, months: [], barred: [], times: 1, isUrgent: false},
   ...more,
 })

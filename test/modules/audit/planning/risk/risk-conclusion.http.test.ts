@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {planApproval} from '#modules/audit/planning/plan/annual-audit-plan.paper.ts'
+import {annualPlanApprovalKind} from '#modules/audit/planning/plan/annual-audit-plan.paper.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {
@@ -144,6 +144,6 @@ test('a plan’s memorandum says that it is based on a risk assessment only if t
   await postAndAssertAccepted(t, governor, `${unassessed}/signature`, approveInput)
   // Simulate an approval request from an earlier release, which did not store whether the risk assessment was
   // finalised. Its text must still say that the plan is based on the risk assessment.
-  const earlier = await planApproval.draw(deps.db, idFromPath(plan), {})
+  const earlier = await annualPlanApprovalKind.draw(deps.db, idFromPath(plan), {})
   t.regex(earlier?.document.opening ?? '', /จากการประเมินความเสี่ยงของหน่วยรับตรวจ/)
 })

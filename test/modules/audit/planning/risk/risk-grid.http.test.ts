@@ -4,7 +4,7 @@ import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {riskFactorKeys} from '#modules/audit/planning/plan/planning-basis.ts'
 import type {FindingTable} from '#modules/audit/tables.ts'
 import {verifyTrail} from '#services/seals'
-import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
@@ -28,7 +28,7 @@ const row = (id: string, digits: string, more: {was?: string; reason?: string} =
   [`${id}.reason`]: more.reason ?? '',
 })
 
-const rowOf = async (who: Staff, id: string, year = 2571): Promise<Row> =>
+const rowOf = async (who: TestPersonWithClient, id: string, year = 2571): Promise<Row> =>
   (await readPageJson(who, `${grid}?year=${year}&thing=${id}`)).items[0]
 const textOf = ({lines}: Row, kind: string) =>
   lines

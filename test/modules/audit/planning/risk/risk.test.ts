@@ -18,7 +18,7 @@ import {
   riskScoreFields,
   validatePlanningBasis,
 } from '#modules/audit/planning/risk/risk-assessment.fields.ts'
-import {formatRisk, meanRisk} from '#modules/audit/planning/risk/risk-assessment.ts'
+import {formatRiskScore, meanRiskScore} from '#modules/audit/planning/risk/risk-assessment.ts'
 import {buildHolidayCalendar} from '#thai'
 import {parseFormInput} from '#web/forms/field-set.ts'
 
@@ -83,14 +83,14 @@ test('the bounds used to filter by risk level agree with the level that each sco
 })
 
 test('the mean of several auditors’ scores lies within their range, ignores their order, and is null without scores', (t) => {
-  t.is(meanRisk([]), null)
-  t.is(meanRisk([201, 202]), 202, 'half up')
+  t.is(meanRiskScore([]), null)
+  t.is(meanRiskScore([201, 202]), 202, 'half up')
   fc.assert(
     fc.property(fc.array(fc.integer({min: 100, max: 500}), {minLength: 1, maxLength: 9}), (risks) => {
-      const mean = meanRisk(risks) ?? 0
+      const mean = meanRiskScore(risks) ?? 0
       t.true(mean >= Math.min(...risks) && mean <= Math.max(...risks))
-      t.is(meanRisk([...risks].reverse()), mean)
-      t.regex(formatRisk(mean), /^\d\.\d\d$/)
+      t.is(meanRiskScore([...risks].reverse()), mean)
+      t.regex(formatRiskScore(mean), /^\d\.\d\d$/)
     }),
   )
 })

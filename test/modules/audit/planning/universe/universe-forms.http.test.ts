@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Writer} from '#core'
 import {newId} from '#lib'
 import {readTable} from '#lib/tables'
-import {buildUniverseTableForm} from '#modules/audit/planning/universe/universe-reading.ts'
+import {buildUniverseImportDefinition} from '#modules/audit/planning/universe/universe-reading.ts'
 import {buildUnitColumnAllowedValues, loadUnitDirectoryOnDate, toImportUnits} from '#modules/personnel'
 import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {readPageJson} from '../../../../support/audit/audit-plans.ts'
@@ -77,7 +77,7 @@ once('the example file yields the same items in every layout and combination of 
     (await readPageJson(auditor, await send(writeThirdPartyWorkbook(applyTableLayouts(clean, ['sheets']))))).items[3],
     {row: 2, sheet: 'ชุด 2'},
   )
-  const form = buildUniverseTableForm(
+  const form = buildUniverseImportDefinition(
     buildUnitColumnAllowedValues(toImportUnits((await loadUnitDirectoryOnDate(deps.db)).values(), () => true)).unit,
   )
   const values = (forms: Layout[]) =>

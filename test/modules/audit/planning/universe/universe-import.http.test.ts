@@ -3,7 +3,7 @@ import {newId} from '#lib'
 import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {universeColumns} from '#modules/audit/planning/universe/universe-columns.ts'
 import {buildRawWorkbook} from '../../../../lib/sheets/parse/raw-workbook.ts'
-import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables} from '../../../../support/audit/auditables.ts'
 import {uploadAsApiClient} from '../../../../support/formats/table-answers.ts'
@@ -31,12 +31,16 @@ const fileOf = (rows: readonly Row[]) =>
     rows: rows.map((each) => universeColumns.map(({field}) => each[field] ?? null)),
   })
 
-const upload = ({client}: Staff, bytes: Uint8Array, name = 'ขอบเขต.xlsx', fields: Record<string, string> = {}) =>
-  client.upload(`${list}/import`, {year: '2571', ...fields}, {field: 'file', name, bytes})
+const upload = (
+  {client}: TestPersonWithClient,
+  bytes: Uint8Array,
+  name = 'ขอบเขต.xlsx',
+  fields: Record<string, string> = {},
+) => client.upload(`${list}/import`, {year: '2571', ...fields}, {field: 'file', name, bytes})
 
 type Shown = {row: number; name: string; badge: {label: string}; problems: string[]}
 
-async function preview(t: ExecutionContext, who: Staff, bytes: Uint8Array, name?: string) {
+async function preview(t: ExecutionContext, who: TestPersonWithClient, bytes: Uint8Array, name?: string) {
   const sent = await upload(who, bytes, name)
   t.is(sent.status, 303, extractFormErrors(sent.text))
   const path = sent.location ?? ''

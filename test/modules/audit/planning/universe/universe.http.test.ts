@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
-import {type Staff, setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/audit/auditables.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
@@ -21,13 +21,13 @@ async function universe(t: ExecutionContext) {
 type Item = {id: string; name: string; agency: string}
 
 /** All items of the list, page by page. */
-async function allPages(who: Staff, from: string): Promise<Item[]> {
+async function allPages(who: TestPersonWithClient, from: string): Promise<Item[]> {
   const {items, next} = (await readPageJson(who, from)) as {items: Item[]; next: string | null}
   return next === null ? items : [...items, ...(await allPages(who, next))]
 }
 
 /** The cells of the exported workbook, without its headings. */
-async function exported({client, cookie}: Staff, path: string) {
+async function exported({client, cookie}: TestPersonWithClient, path: string) {
   const response = await fetch(client.url + path, {headers: {cookie}})
   const {rows} = await parseSheet(Buffer.from(await response.arrayBuffer()))
   return rows.slice(1).map(({cells}) => cells)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {htmlProblems} from '../../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../../support/html.ts'
 import {createTestPerson} from '../../../../support/people.ts'
 import {
   type Fields,
@@ -71,7 +71,7 @@ test('if editing one section of a personnel file makes a field in another sectio
   t.regex(text, /name="onProbationSince"[^>]*value="1\/10\/2556"/)
   t.true(text.includes('days%2CfollowUp'))
   t.false(text.includes('name="surname"'))
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
 })
 
 for (const card of ['person', ''])
@@ -96,7 +96,7 @@ test('concurrent edits to an official’s posting cause a conflict that lists on
 test('the personnel file offers edit links and new orders to HR, but not to a read-only user', async (t) => {
   const {deps, nobody, client, unitId, path} = await hrOffice(t, {onProbationSince: '1/10/2569'})
   const {text} = await client.get(path)
-  t.deepEqual(await htmlProblems(text), [])
+  t.deepEqual(await listHtmlValidationErrors(text), [])
   t.is(new Set(text.match(/correction\?card(=|&#x3D;)\w+/g)).size, 6)
   const {orderMenu} = (await client.getJson(path)).json()
   const started = []

@@ -4,14 +4,14 @@ import {fixedDateClock, newId} from '#lib'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {htmlProblems} from '../../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../../support/html.ts'
 import {createTestPerson} from '../../../../support/people.ts'
 import {
-  correctionForm,
   type Fields,
   insertOfficialFromForm,
   newOfficialInput,
   postOfficialCorrection,
+  readCorrectionFormValues,
 } from '../../../../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../../support/personnel/province.ts'
@@ -80,7 +80,7 @@ test('the new-official form shows all errors at once, and keeps the input', asyn
   })
   const answer = await at.client.post('/personnel/officials', wrong)
   t.is(answer.status, 422)
-  t.deepEqual(await htmlProblems(answer.text), [])
+  t.deepEqual(await listHtmlValidationErrors(answer.text), [])
   const fields = errorsOf(await at.client.postJson('/personnel/officials', wrong))
   const expected = [
     'birthDate',
@@ -130,7 +130,7 @@ test('a duplicate national ID gets the same error whether or not its holder is i
   t.deepEqual(await told(1), await told(2))
   t.deepEqual(Object.keys(await told(2)), ['nationalId'])
   const {json} = await at.client.postJson(`${at.address}/correction`, {
-    ...(await correctionForm(at.client, at.official.id)),
+    ...(await readCorrectionFormValues(at.client, at.official.id)),
     reason: 'เลขผิด',
     nationalId: fakeNationalId(2),
   })
@@ -204,7 +204,7 @@ test('a correction replaces the wrong value, which is kept and marked as superse
   )
   const page = await at.client.get(at.address)
   t.true(page.text.includes('แก้ไขแล้ว'))
-  t.deepEqual(await htmlProblems(page.text), [])
+  t.deepEqual(await listHtmlValidationErrors(page.text), [])
 })
 
 test('a future-dated change stays pending until its date, and can be withdrawn', async (t) => {
@@ -222,7 +222,7 @@ test('a future-dated change stays pending until its date, and can be withdrawn',
   t.like(await at.row(), {salary: 2_547_000, status: 'ปฏิบัติราชการ'})
   const page = await at.client.get(at.address)
   t.true(page.text.includes('ยังไม่มีผล'))
-  t.deepEqual(await htmlProblems(page.text), [])
+  t.deepEqual(await listHtmlValidationErrors(page.text), [])
   const {dated} = (await at.client.getJson(at.address)).json()
   const {withdrawal} = dated[2].rows[0]
   t.is((await at.client.post(withdrawal.action, {submission: withdrawal.form.submission})).status, 303)
@@ -252,7 +252,7 @@ test('the user must say whether an edit is a real change or the correction of an
     [{}, ''],
   ]
   for (const [typed, field] of wrongs) {
-    const shown = await correctionForm(at.client, at.official.id)
+    const shown = await readCorrectionFormValues(at.client, at.official.id)
     const answer = await at.client.postJson(`${at.address}/correction`, {...shown, reason: 'ทดสอบ', ...typed})
     t.is(answer.status, 422, JSON.stringify(typed))
     t.deepEqual(Object.keys(errorsOf(answer)), [field], JSON.stringify(typed))
@@ -260,13 +260,13 @@ test('the user must say whether an edit is a real change or the correction of an
   t.is((await at.row()).version, 1)
   const html = await postOfficialCorrection(at.client, at.official.id, {})
   t.is(html.status, 422)
-  t.deepEqual(await htmlProblems(html.text), [])
+  t.deepEqual(await listHtmlValidationErrors(html.text), [])
 })
 
 test('the correction form reports parsing errors and validation errors together', async (t) => {
   const at = await hrOffice(t)
   const answer = await at.client.postJson(`${at.address}/correction`, {
-    ...(await correctionForm(at.client, at.official.id)),
+    ...(await readCorrectionFormValues(at.client, at.official.id)),
     surname: '',
     enteredOn: 'เมื่อวาน',
     salary: '27,000',
@@ -349,7 +349,7 @@ test('an official cannot be added or moved to a unit outside the user’s scope'
 
 test('when two users edit the same file, the second sees both versions and keeps their input', async (t) => {
   const at = await hrOffice(t)
-  const shown = await correctionForm(at.client, at.official.id)
+  const shown = await readCorrectionFormValues(at.client, at.official.id)
   await postOfficialCorrection(at.client, at.official.id, {
     surname: 'ใจงาม',
     salary: '26,000',
@@ -358,7 +358,7 @@ test('when two users edit the same file, the second sees both versions and keeps
   const typed = {...shown, surname: 'ใจเย็น', phone: '081-000-0000', reason: 'แก้นามสกุล'}
   const answer = await at.client.post(`${at.address}/correction`, typed)
   t.is(answer.status, 409)
-  t.deepEqual(await htmlProblems(answer.text), [])
+  t.deepEqual(await listHtmlValidationErrors(answer.text), [])
   for (const both of ['ใจเย็น', 'ใจงาม', '25,470', '26,000', '081-000-0000', 'แก้นามสกุล', 'สุดา บุคคล'])
     t.true(answer.text.includes(both), both)
   t.true(answer.text.includes('name="version" value="2"'))
@@ -373,7 +373,7 @@ test('when two users edit the same file, the second sees both versions and keeps
 
 test('a form redisplayed after a validation error still detects a concurrent change', async (t) => {
   const at = await hrOffice(t)
-  const shown = await correctionForm(at.client, at.official.id)
+  const shown = await readCorrectionFormValues(at.client, at.official.id)
   const refused = await at.client.post(`${at.address}/correction`, {...shown, surname: '', reason: 'ก'})
   t.true(refused.text.includes('name="version" value="1"'))
   await postOfficialCorrection(at.client, at.official.id, {phone: '042-111-111'})
@@ -382,7 +382,7 @@ test('a form redisplayed after a validation error still detects a concurrent cha
 
 test('a correction without a version number is rejected', async (t) => {
   const at = await hrOffice(t)
-  const {version: _, ...shown} = await correctionForm(at.client, at.official.id)
+  const {version: _, ...shown} = await readCorrectionFormValues(at.client, at.official.id)
   const answer = await at.client.postJson(`${at.address}/correction`, {...shown, surname: 'ใหม่', reason: 'ก'})
   t.is(answer.status, 422)
   t.is((await at.row()).version, 1)
@@ -399,7 +399,12 @@ test('submitting the new-official or correction form twice has only one effect',
   t.is(both[0].status, 303)
   t.is(both[1].location, both[0].location)
   t.is((await at.deps.db.selectFrom('official').select('id').execute()).length, 2)
-  const shown = {...(await correctionForm(at.client, at.official.id)), surname: 'ใหม่', reason: 'ก', submission: newId()}
+  const shown = {
+    ...(await readCorrectionFormValues(at.client, at.official.id)),
+    surname: 'ใหม่',
+    reason: 'ก',
+    submission: newId(),
+  }
   const twice = [
     await at.client.post(`${at.address}/correction`, shown),
     await at.client.post(`${at.address}/correction`, shown),
@@ -436,7 +441,7 @@ test('a file’s history shows only the fields that the reader may see', async (
 
 test('the personnel file and its forms render in English, including pending changes, errors and conflicts', async (t) => {
   const at = await hrOffice(t)
-  const shown = await correctionForm(at.client, at.official.id)
+  const shown = await readCorrectionFormValues(at.client, at.official.id)
   await postOfficialCorrection(at.client, at.official.id, {
     salary: '99,000',
     unusualConfirmed: 'yes',
@@ -456,7 +461,7 @@ test('the personnel file and its forms render in English, including pending chan
   const english = async (answer: ReturnType<typeof at.client.get>, word: string) => {
     const {text} = await answer
     t.true(text.includes(word), word)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   await english(at.client.get(`${at.address}?lang=en`), 'Someone else also holds position number 1')
   await english(at.client.get('/personnel/officials/new?lang=en'), 'Add the official')

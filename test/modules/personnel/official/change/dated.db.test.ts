@@ -5,7 +5,7 @@ import {fixedDateClock, Refusal} from '#lib'
 import type {OfficialFormBody} from '#modules/personnel/official/change/form.ts'
 import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
-import {fieldsByDatedKind, officialHistoryKinds} from '#modules/personnel/official/official-correction.ts'
+import {fieldsByOfficialHistoryKind, officialHistoryKinds} from '#modules/personnel/official/official-correction.ts'
 import {loadOfficialDatedRows, type OfficialHistoryKind} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {JobRun} from '#services/jobs'
@@ -148,7 +148,7 @@ async function agrees(t: ExecutionContext, deps: Deps, id: string, ledger: Ledge
       ledger[kind],
     )
     const latest = holding.find(({validFrom}) => validFrom === null || String(validFrom) <= today)
-    for (const each of fieldsByDatedKind[kind]) t.is(row[each], latest?.[each] as never, `${kind} ${each}`)
+    for (const each of fieldsByOfficialHistoryKind[kind]) t.is(row[each], latest?.[each] as never, `${kind} ${each}`)
     for (const each of holding) t.is(each.pending, each.validFrom !== null && String(each.validFrom) > today ? 1 : 0)
   }
 }

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {htmlProblems} from '../../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../../support/html.ts'
 import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
@@ -84,7 +84,7 @@ test('an upload that is not a valid scan is rejected with an error at its field'
     {field: 'document', name: 'โปรแกรม.pdf', bytes: sampleFileBytes.exe},
   )
   t.is(wrong.status, 422)
-  t.deepEqual(await htmlProblems(wrong.text), [])
+  t.deepEqual(await listHtmlValidationErrors(wrong.text), [])
   t.true(wrong.text.includes('href="#f-document"'))
   t.is(
     (await officer.upload(`${path}/documents`, {}, {field: 'other', name: 'a.pdf', bytes: sampleFileBytes.pdf})).status,

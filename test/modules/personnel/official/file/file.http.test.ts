@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {newId} from '#lib'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
-import {htmlProblems} from '../../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../../support/html.ts'
 import {createTestPerson} from '../../../../support/people.ts'
 import {insertOfficialFromForm, newOfficialInput} from '../../../../support/personnel/official-form.ts'
 import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
@@ -134,7 +134,7 @@ for (const [role, groups] of sees) {
     const html = await client.get(file(at.here.id))
     const json = await client.getJson(file(at.here.id))
     t.is(html.status, 200)
-    t.deepEqual(await htmlProblems(html.text), [])
+    t.deepEqual(await listHtmlValidationErrors(html.text), [])
     for (const group of Object.keys(signs) as Group[]) {
       const found = signs[group].filter((sign) => html.text.includes(sign) || json.text.includes(sign))
       if (groups.includes(group)) t.not(found.length, 0, group)

@@ -2,7 +2,11 @@ import test from 'ava'
 import {resolveOfficialSex} from '#modules/personnel/official/sex.ts'
 import {readWholeFile} from '#services/files'
 import {quick} from '../../../../support/marks.ts'
-import {correctionForm, newOfficialInput, postOfficialCorrection} from '../../../../support/personnel/official-form.ts'
+import {
+  newOfficialInput,
+  postOfficialCorrection,
+  readCorrectionFormValues,
+} from '../../../../support/personnel/official-form.ts'
 import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../../support/personnel/roster.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
@@ -32,7 +36,7 @@ test('an entered sex is stored, survives an update from a client that omits the 
   const path = (await hr.post(officials, {...form, sex: 'หญิง'})).location ?? ''
   const id = path.slice(-26)
   const stored = async () => (await hr.getJson(path)).json().values.sex
-  const {sex, ...unknowing} = await correctionForm(hr, id)
+  const {sex, ...unknowing} = await readCorrectionFormValues(hr, id)
   t.is(sex, 'หญิง')
   t.is((await hr.post(`${path}/correction`, {...unknowing, phone: '042111222', reason: 'ย้ายโต๊ะ'})).status, 303)
   t.is(await stored(), 'หญิง')

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {registerOrVerifyKeys} from '#core'
 import {seedProvince} from '#example/province.ts'
-import {adoptNewKeys, exportOfficials} from '#modules/personnel'
+import {exportOfficials, switchToCurrentEncryptionKeys} from '#modules/personnel'
 import {serve} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {onceOf} from '../../../../support/database.ts'
@@ -20,11 +20,15 @@ onceOf(test)(
     const after = {...deps, keys: lost}
     await t.throwsAsync(registerOrVerifyKeys(after.db, lost, 'secret'), {message: /keys renew/})
 
-    const {given: input, missing} = await adoptNewKeys(after, caller, bytes)
+    const {given: input, missing} = await switchToCurrentEncryptionKeys(after, caller, bytes)
     await registerOrVerifyKeys(after.db, lost, 'secret')
     t.true(input > 300, `${input} given back, ${missing} missing`)
     t.true(missing < 20)
-    t.deepEqual(await adoptNewKeys(after, caller, bytes), {given: 0, missing}, 'a second time changes nothing')
+    t.deepEqual(
+      await switchToCurrentEncryptionKeys(after, caller, bytes),
+      {given: 0, missing},
+      'a second time changes nothing',
+    )
 
     const {id: unitId} = await after.db
       .selectFrom('unit')

@@ -5,7 +5,7 @@ import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {toOfficialFormValues} from '#modules/personnel/official/change/change.page.ts'
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {findVisibleOfficial} from '#modules/personnel/official/official-file.store.ts'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
@@ -68,7 +68,7 @@ test('compliance checks for past dates see a probation that has since ended, but
   const order = async (more: object) =>
     transact(deps, caller, async (tx) => {
       const head = orderHeadingInput({kind: 'probation-passed', effectiveOn, orderedOn: effectiveOn, ...more})
-      const id = await recordOrder(tx, deps, provinceId, head)
+      const id = await draftOrderFromExternalOriginal(tx, deps, provinceId, head)
       if (head.kind !== 'cancel') await addOrderLine(tx, id, orderLineInput(official))
       await putRecordedOrderInForce(tx, deps, id, {version: 1})
       await applyOrder(tx, id)

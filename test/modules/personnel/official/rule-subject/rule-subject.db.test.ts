@@ -2,7 +2,7 @@ import {randomBytes} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {officialRuleSubject} from '#modules/personnel/facts.ts'
 import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
-import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
+import {calculateRetirementDate} from '#modules/personnel/retirement/retirement.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {createTestPerson} from '../../../../support/people.ts'
@@ -31,7 +31,7 @@ test('the data passed to compliance rules has null for an official’s empty fie
       facts: {
         nationalId: fakeNationalId(1),
         birthDate: '1988-03-05',
-        retiresOn: retirementDay('1988-03-05', 60),
+        retiresOn: calculateRetirementDate('1988-03-05', 60),
         personnelType: 'ข้าราชการ',
         positionType: 'วิชาการ',
         positionLevel: 'ชำนาญการ',

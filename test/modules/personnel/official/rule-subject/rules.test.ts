@@ -4,7 +4,7 @@ import {loadCatalogue} from '#core/rules/engine'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
 import {personnelTypes} from '#modules/personnel'
 import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
-import {retirementDay} from '#modules/personnel/retirement/retirement.ts'
+import {calculateRetirementDate} from '#modules/personnel/retirement/retirement.ts'
 import {addDays, addYears, buildDefaultHolidayCalendar, fiscalYearOf} from '#thai'
 import {allRuleSubjects} from '../../../../support/compliance/subjects.ts'
 
@@ -44,15 +44,15 @@ test('civil-service rules are not applicable to a permanent employee, even when 
 })
 
 test('an official born on 1 October retires on their 60th birthday, and one born on 2 October retires a year later', (t) => {
-  t.is(retirementDay('1949-10-01', 60), '2009-10-01')
-  t.is(retirementDay('1949-10-02', 60), '2010-10-01')
+  t.is(calculateRetirementDate('1949-10-01', 60), '2009-10-01')
+  t.is(calculateRetirementDate('1949-10-02', 60), '2010-10-01')
 })
 
 test('the retirement date is the first 1 October on or after the 60th birthday', (t) => {
   const birthDates = fc.integer({min: 0, max: 36_500}).map((days) => addDays('1930-01-01', days))
   fc.assert(
     fc.property(birthDates, (birthDate) => {
-      const day = retirementDay(birthDate, 60)
+      const day = calculateRetirementDate(birthDate, 60)
       t.is(day.slice(4), '-10-01')
       t.true(day >= addYears(birthDate, 60))
       t.true(addYears(day, -1) < addYears(birthDate, 60))

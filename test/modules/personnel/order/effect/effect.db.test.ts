@@ -3,7 +3,7 @@ import {type Deps, transact} from '#core'
 import {fixedDateClock, newId, Refusal} from '#lib'
 import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/forthcoming.actions.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrders, OrderBlockedError} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -30,7 +30,7 @@ async function house(t: ExecutionContext) {
   const official = await insertOfficialFromForm(deps, 1, unitId)
   const order = (input: RecordedOrder, ...lines: NewOrderLine[]) =>
     transact(deps, hr.caller, async (tx) => {
-      const orderId = await recordOrder(tx, deps, provinceId, input)
+      const orderId = await draftOrderFromExternalOriginal(tx, deps, provinceId, input)
       for (const each of lines) await addOrderLine(tx, orderId, each)
       await putRecordedOrderInForce(tx, deps, orderId, {version: 1})
       return orderId

@@ -3,7 +3,7 @@ import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
 import test from 'ava'
 import {openDatabase, transact} from '#core'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
@@ -31,7 +31,7 @@ test('a process killed while applying an order writes nothing, and the next run 
     await insertOfficialFromForm(deps, 2, id(treasuryOfficeName)),
   ]
   await transact(deps, hr.caller, async (tx) => {
-    const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput())
+    const orderId = await draftOrderFromExternalOriginal(tx, deps, provinceId, orderHeadingInput())
     for (const official of officials)
       await addOrderLine(tx, orderId, orderLineInput(official.id, {toSalary: 3_000_000}))
     await putRecordedOrderInForce(tx, deps, orderId, {version: 1})

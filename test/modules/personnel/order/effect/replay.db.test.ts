@@ -12,7 +12,7 @@ import {buildOfficialRecordAsOf} from '#modules/personnel/official/moment/moment
 import {correctOfficial} from '#modules/personnel/official/official.actions.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import type {OfficialRow} from '#modules/personnel/official/official-row.ts'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {applyOrders} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
@@ -223,7 +223,12 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
           untilOn: input.kind === 'second' ? addDays(effectiveOn, input.lasts) : null,
         })
         const orderId = await transact(deps, hr, async (tx) => {
-          const made = await recordOrder(tx, deps, provinceId, orderHeadingInput({kind: input.kind, effectiveOn}))
+          const made = await draftOrderFromExternalOriginal(
+            tx,
+            deps,
+            provinceId,
+            orderHeadingInput({kind: input.kind, effectiveOn}),
+          )
           await addOrderLine(tx, made, line)
           await putRecordedOrderInForce(tx, deps, made, {version: 1})
           return made
@@ -234,7 +239,7 @@ test('after any sequence of orders, corrections and imports, queries by effectiv
         if (!original) return
         const head = orderHeadingInput({kind: 'cancel', correctsOrderId: original.id, effectiveOn: today})
         const orderId = await transact(deps, hr, async (tx) => {
-          const made = await recordOrder(tx, deps, provinceId, head)
+          const made = await draftOrderFromExternalOriginal(tx, deps, provinceId, head)
           await putRecordedOrderInForce(tx, deps, made, {version: 1})
           return made
         })

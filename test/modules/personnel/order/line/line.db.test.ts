@@ -1,6 +1,6 @@
 import test from 'ava'
 import {transact} from '#core'
-import {recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import {addOrderLine, changeOrderLine, lastOrderLineNumber} from '#modules/personnel/order/line/line.actions.ts'
 import {listOrderLines} from '#modules/personnel/order/order.store.ts'
 import {testDeps} from '../../../../support/app.ts'
@@ -27,7 +27,7 @@ test('an order’s history records the changed fields of a line, but not the sal
   const {id: officialId} = await insertOfficialFromForm(deps, 1, id(treasuryOfficeName))
   const toUnitId = id('สำนักงานจังหวัดมุกดาหาร')
   await transact(deps, caller, async (tx) => {
-    const orderId = await recordOrder(tx, deps, provinceId, orderHeadingInput({kind: 'relocate'}))
+    const orderId = await draftOrderFromExternalOriginal(tx, deps, provinceId, orderHeadingInput({kind: 'relocate'}))
     await addOrderLine(
       tx,
       orderId,

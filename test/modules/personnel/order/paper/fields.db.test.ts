@@ -5,7 +5,7 @@ import {listOrderLines, orderById} from '#modules/personnel/order/order.store.ts
 import {grantsMandate, type OrderAction, orderKinds, undoesAnotherOrder} from '#modules/personnel/order/order.ts'
 import {orderDocumentTemplate} from '#modules/personnel/order/paper/paper.page.ts'
 import type {OrderLineTable, OrderTable} from '#modules/personnel/order/tables.ts'
-import {emptyLayout, parseSheet, redactModelPassages, serialiseSheet} from '#services/documents'
+import {emptyLayoutModel, parseDocumentHtml, redactModelPassages, serialiseDocumentHtml} from '#services/documents'
 import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 
@@ -93,10 +93,10 @@ test('changing any field of an order or line changes the printed text, for every
     await db.deleteFrom('personnelOrderLine').where('orderId', '=', id).execute()
     await db.insertInto('personnelOrderLine').values(lines).execute()
     const model = redactModelPassages(
-      {...(await orderDocumentTemplate.draw(deps, db, id))?.model, ...emptyLayout},
+      {...(await orderDocumentTemplate.draw(deps, db, id))?.model, ...emptyLayoutModel},
       () => true,
     )
-    return serialiseSheet(parseSheet(deps.render(orderDocumentTemplate.view, model, 'th')))
+    return serialiseDocumentHtml(parseDocumentHtml(deps.render(orderDocumentTemplate.view, model, 'th')))
   }
   const texts = new Set<string>()
   const unprinted: string[] = []

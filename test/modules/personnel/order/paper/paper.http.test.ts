@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
+import {orderApprovalKind} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {hashRequestContent} from '#services/approvals'
 import {wordMediaType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
@@ -68,7 +68,7 @@ test('an order submitted in the older format, without a memorandum, can still be
   const at = await drafted()
   await moved(at, (await official(1)).id)
   const {location} = await hr.post(`${at}/proposal`, {route: 'governor', note: ''})
-  const plain = await orderApproval.draw(deps.db, at.split('/').at(-1) ?? '', {warnings: ''})
+  const plain = await orderApprovalKind.draw(deps.db, at.split('/').at(-1) ?? '', {warnings: ''})
   if (!plain) throw new Error('no paper')
   t.regex(plain.document.opening, /^ขออนุมัติออกคำสั่งย้าย เรื่อง/)
   const frozen = {

@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
-import {orderApproval} from '#modules/personnel/order/paper/paper.proposal.ts'
+import {orderApprovalKind} from '#modules/personnel/order/paper/paper.proposal.ts'
 import {hashRequestContent} from '#services/approvals'
 import {editDocumentWordingPath} from '#services/documents'
 import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {type Fields, prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {recordSignedCopy} from '../../../../support/services/signed-copies.ts'
-import {printedText, submitEditedWording} from '../../../../support/services/wording.ts'
+import {fetchPrintedDocumentText, submitEditedWording} from '../../../../support/services/wording.ts'
 
 const sentence = 'ข้อความที่สำนักงานเพิ่มเอง'
 const extended = (text: string) => `${text}\n${sentence}`
@@ -41,20 +41,20 @@ test('a delegation order’s reason and limits appear in the draft, the signer�
   )
   const expected =
     /ด้วยมีงานเพิ่มขึ้น.*มอบอำนาจให้ นายสมชาย.*ปฏิบัติราชการแทนผู้ว่าราชการจังหวัดมุกดาหาร เฉพาะเรื่องคำสั่งด้านบุคลากร ในส่วนของสำนักงานคลัง.*500,000 บาท \(ห้าแสนบาทถ้วน\).*ถึงวันที่ 30 กันยายน/s
-  t.regex(await printedText(hr, `${at}/print`), expected)
+  t.regex(await fetchPrintedDocumentText(hr, `${at}/print`), expected)
   t.regex((await hr.getJson(at)).json().lines[0].after, /เฉพาะเรื่องคำสั่งด้านบุคลากร ในส่วนของสำนักงานคลัง.*500,000 บาท/)
   const request = await propose(at)
-  for (const path of [request, `${request}/print`]) t.regex(await printedText(governor, path), expected)
+  for (const path of [request, `${request}/print`]) t.regex(await fetchPrintedDocumentText(governor, path), expected)
   await approve(request)
   t.is((await send(`${at}/issue`, {})).status, 303)
-  t.regex(await printedText(hr, `${at}/print`), expected)
+  t.regex(await fetchPrintedDocumentText(hr, `${at}/print`), expected)
 })
 
 test('an acting appointment prints the title under which the official signs only if the order’s main sentence does not already name that post', async (t) => {
   const {hr, province, drafted} = await office(t)
   async function printed(position: string) {
     const {at} = await drafted('act-for', {office: 'governor', toUnitId: province, position})
-    return printedText(hr, `${at}/print`)
+    return fetchPrintedDocumentText(hr, `${at}/print`)
   }
   for (const position of ['นักวิชาการเงินและบัญชีชำนาญการ', 'ผู้ว่าราชการจังหวัดมุกดาหาร'])
     t.notRegex(await printed(position), /โดยลงนาม/)
@@ -78,19 +78,19 @@ test('the signer sees the edited wording of an order and its memorandum, and one
   const request = await propose(at)
   t.is((await hr.get(order)).status, 409)
   for (const path of [request, `${request}/print`]) {
-    const text = await printedText(governor, path)
+    const text = await fetchPrintedDocumentText(governor, path)
     t.regex(text, new RegExp(`มีผลงานดี.*${sentence}`, 's'))
     t.notRegex(text, /ไม่พบข้อขัดข้อง|เงินเดือน เงินเดือน/)
   }
   await approve(request)
-  t.notRegex(await printedText(hr, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
+  t.notRegex(await fetchPrintedDocumentText(hr, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   t.is((await withScan(`${at}/issue`, {manner: 'external', number: '138', signerChanges: 'แก้คำสะกด'})).status, 303)
-  t.regex(await printedText(hr, `${at}/print`), new RegExp(`138/2570.*26,000.*${sentence}`, 's'))
-  t.regex(await printedText(hr, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
+  t.regex(await fetchPrintedDocumentText(hr, `${at}/print`), new RegExp(`138/2570.*26,000.*${sentence}`, 's'))
+  t.regex(await fetchPrintedDocumentText(hr, `${request}/print`), /แก้ไขเอกสารด้วยลายมือ/)
   const files = await deps.db.selectFrom('file').select('id').execute()
   t.is(files.length, 1)
   const deputy = await as({roles: ['deputy-governor']})
-  t.true((await printedText(deputy, `${at}/print`)).includes(sentence))
+  t.true((await fetchPrintedDocumentText(deputy, `${at}/print`)).includes(sentence))
   for (const part of [String(files[0]?.id), 'แก้คำสะกด', '26,000']) {
     t.true((await hr.get(`${at}/print`)).text.includes(part))
     t.false((await deputy.get(`${at}/print`)).text.includes(part))
@@ -107,12 +107,12 @@ test('a salary typed into an order’s memorandum is hidden from unauthorised re
     (text) => `${text} ในอัตรา 26,000 บาท`,
   )
   const request = await propose(at, 'head-of-office')
-  t.regex(await printedText(hr, request), /ในอัตรา 26,000/)
-  t.regex(await printedText(head, request), /ในอัตรา ไม่แสดง/)
-  t.notRegex(await printedText(head, request), /26,000/)
-  t.notRegex(await printedText(hr, `${request}/print`), /พบภายหลัง/)
+  t.regex(await fetchPrintedDocumentText(hr, request), /ในอัตรา 26,000/)
+  t.regex(await fetchPrintedDocumentText(head, request), /ในอัตรา ไม่แสดง/)
+  t.notRegex(await fetchPrintedDocumentText(head, request), /26,000/)
+  t.notRegex(await fetchPrintedDocumentText(hr, `${request}/print`), /พบภายหลัง/)
   await deps.db.updateTable('officialSalary').set({salary: 2_700_000}).execute()
-  t.regex(await printedText(hr, `${request}/print`), /พบภายหลัง.*ต่ำกว่าเงินเดือนปัจจุบัน/s)
+  t.regex(await fetchPrintedDocumentText(hr, `${request}/print`), /พบภายหลัง.*ต่ำกว่าเงินเดือนปัจจุบัน/s)
 })
 
 test('an order number from the external correspondence system may leave a reusable gap; a duplicate is rejected and a large gap needs confirmation', async (t) => {
@@ -121,7 +121,7 @@ test('an order number from the external correspondence system may leave a reusab
     const {at} = await drafted()
     await approve(await propose(at))
     const {status, text} = await send(`${at}/issue`, {manner, number, confirmed: 'none'})
-    return status === 303 ? printedText(hr, `${at}/print`) : text
+    return status === 303 ? fetchPrintedDocumentText(hr, `${at}/print`) : text
   }
   t.regex(await issued('138'), /ที่ 138\/2570/)
   t.regex(await issued('138'), /138\/2570 ใช้แล้ว/)
@@ -134,7 +134,7 @@ test('an order submitted before wording became editable is signed and archived w
   const {deps, hr, drafted, propose, approve, send} = await office(t)
   const {at, id} = await drafted('salary', {toSalary: '26000'})
   const request = await propose(at)
-  const earlier = await orderApproval.draw(deps.db, id, {warnings: '', undone: ''})
+  const earlier = await orderApprovalKind.draw(deps.db, id, {warnings: '', undone: ''})
   if (!earlier) throw new Error('The order has no request.')
   const frozen = {
     content: JSON.stringify(earlier.document),
@@ -143,10 +143,10 @@ test('an order submitted before wording became editable is signed and archived w
   }
   await deps.db.updateTable('decision').set(frozen).execute()
   const expected = /มีคำสั่งให้เลื่อนเงินเดือน นายสมชาย ใจดี ตำแหน่ง นักวิชาการ.* ได้รับเงินเดือน 26,000 บาท/
-  t.regex(await printedText(hr, `${request}/print`), expected)
+  t.regex(await fetchPrintedDocumentText(hr, `${request}/print`), expected)
   await approve(request)
   t.is((await send(`${at}/issue`, {})).status, 303)
-  t.regex(await printedText(hr, `${at}/print`), expected)
+  t.regex(await fetchPrintedDocumentText(hr, `${at}/print`), expected)
 })
 
 test('HR rewords a certificate, the retirement announcement and a handover, and numbers the signed certificate', async (t) => {
@@ -166,14 +166,18 @@ test('HR rewords a certificate, the retirement announcement and a handover, and 
     t.true((await hr.get(print)).text.includes(editor), print)
     t.is((await auditor.get(editor)).status, 404)
     t.is((await submitEditedWording(hr, editor, extended)).status, 303)
-    t.true((await printedText(hr, print)).includes(sentence))
+    t.true((await fetchPrintedDocumentText(hr, print)).includes(sentence))
     if (print === certificate) continue
     await recordSignedCopy(t, hr, auditor, print)
-    t.is((await printedText(hr, print)).includes(sentence), print.endsWith('/notice'), 'a year keeps its wording')
+    t.is(
+      (await fetchPrintedDocumentText(hr, print)).includes(sentence),
+      print.endsWith('/notice'),
+      'a year keeps its wording',
+    )
   }
   t.is((await withScan(issue, {number: '45', issuedOn: '16/1/2570'})).status, 422)
   t.is((await withScan(issue, {number: '45', issuedOn: '14/1/2570'})).status, 303)
-  t.regex(await printedText(hr, certificate), new RegExp(`45/2570.*${sentence}.*14 มกราคม`, 's'))
+  t.regex(await fetchPrintedDocumentText(hr, certificate), new RegExp(`45/2570.*${sentence}.*14 มกราคม`, 's'))
   t.is((await hr.get(`${certificate}?as=scan`)).status, 200)
 })
 
@@ -181,15 +185,15 @@ test('an order that removes an official for failing probation states how to chal
   const {deps, hr, drafted, propose} = await office(t)
   const {at} = await drafted('probation-failed')
   const remedy = /หากไม่เห็นด้วยกับคำสั่งนี้.*?ที่กฎหมายกำหนด/
-  t.regex(await printedText(hr, `${at}/print`), remedy)
+  t.regex(await fetchPrintedDocumentText(hr, `${at}/print`), remedy)
   await propose(at)
-  t.regex(await printedText(hr, `${at}/print`), remedy)
+  t.regex(await fetchPrintedDocumentText(hr, `${at}/print`), remedy)
   const {names} = await deps.db.selectFrom('decision').select('names').executeTakeFirstOrThrow()
   await deps.db
     .updateTable('decision')
     .set({names: (names ?? '').replace(remedy, '')})
     .execute()
-  t.notRegex(await printedText(hr, `${at}/print`), remedy)
+  t.notRegex(await fetchPrintedDocumentText(hr, `${at}/print`), remedy)
 })
 
 for (const [kind, line] of [
@@ -208,8 +212,8 @@ for (const [kind, line] of [
     t.is((await submitEditedWording(hr, editor, extended)).status, 303)
     async function assertWithheld(...paths: string[]) {
       for (const path of paths) {
-        t.regex(await printedText(hr, path), /เดิมได้รับ 25130/, path)
-        t.regex(await printedText(head, path), /เดิมได้รับ ไม่แสดง/, path)
+        t.regex(await fetchPrintedDocumentText(hr, path), /เดิมได้รับ 25130/, path)
+        t.regex(await fetchPrintedDocumentText(head, path), /เดิมได้รับ ไม่แสดง/, path)
         for (const {text} of [await head.get(path), await head.getJson(path)]) t.notRegex(text, /25,?130|๒๕,?๑๓๐/, path)
       }
     }
@@ -230,7 +234,7 @@ test('each year’s retirement announcement has its own wording, and an editor U
   const [editor = ''] = /\/documents\/[\w/-]+\/wording/.exec((await hr.get(print(2571))).text) ?? []
   t.is((await submitEditedWording(hr, editor, (text) => `${text}\nพิธีปีหน้า`)).location, print(2571))
   await submitEditedWording(hr, editDocumentWordingPath('retirement-notice', province), (text) => `${text}\nพิธีปีนี้`)
-  const added = async (year: number) => (await printedText(hr, print(year))).match(/พิธี\S+/g)?.join()
+  const added = async (year: number) => (await fetchPrintedDocumentText(hr, print(year))).match(/พิธี\S+/g)?.join()
   t.deepEqual(await Array.fromAsync([2570, 2571, 2572], added), ['พิธีปีนี้', 'พิธีปีหน้า', undefined])
   t.is((await hr.get(editor.replace('2571/', '2500/'))).status, 404)
 })

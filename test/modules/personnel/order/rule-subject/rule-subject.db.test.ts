@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {fixedDateClock} from '#lib'
-import {discardOrder, draftOrder, recordOrder} from '#modules/personnel/order/draft/draft.actions.ts'
+import {discardOrder, draftOrder, draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/draft.actions.ts'
 import type {RecordedOrder} from '#modules/personnel/order/draft/draft.fields.ts'
 import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
@@ -27,7 +27,7 @@ async function house(t: ExecutionContext) {
   const order = async (head: Partial<RecordedOrder>, lines: NewOrderLine[]) => {
     deps.clock = fixedDateClock(head.effectiveOn ?? '2027-01-10')
     return transact(deps, caller, async (tx) => {
-      const order = await recordOrder(tx, deps, provinceId, orderHeadingInput(head))
+      const order = await draftOrderFromExternalOriginal(tx, deps, provinceId, orderHeadingInput(head))
       for (const line of lines) await addOrderLine(tx, order, line)
       await putRecordedOrderInForce(tx, deps, order, {version: 1})
       await applyOrder(tx, order)

@@ -3,12 +3,12 @@ import {listDecisionSteps, listRecordDecisions} from '#services/approvals'
 import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {filesOfRecord} from '#services/files'
 import {runJobs} from '#services/jobs'
-import {htmlProblems} from '../../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../../support/html.ts'
 import {isAwaitingVerification} from '../../../../support/personnel/comparison.ts'
 import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
 import {type Fields, insertOfficialFromForm, prefilledValues} from '../../../../support/personnel/official-form.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
-import {printedText} from '../../../../support/services/wording.ts'
+import {fetchPrintedDocumentText} from '../../../../support/services/wording.ts'
 
 const scan = {field: 'scan', name: 'ลงนาม.pdf', bytes: sampleFileBytes.pdf}
 
@@ -61,7 +61,7 @@ test('an amount and a date that the signer changed are applied, with the date an
   for (const path of [order, complete]) {
     const {text} = await hr.get(path)
     t.true(text.includes(complete))
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   await changeSalary('25800')
   t.is((await send(`${order}/heading`, {effectiveOn: '13/1/2570'})).status, 303)
@@ -70,8 +70,11 @@ test('an amount and a date that the signer changed are applied, with the date an
   await runJobs(deps)
 
   t.is((await file())?.salary, 2_580_000)
-  t.regex(await printedText(hr, `${order}/print`), /25,800.*ตั้งแต่วันที่ 13 มกราคม.*สั่ง ณ วันที่ 12 มกราคม.*นายวิชัย/s)
-  t.regex(await printedText(hr, request), /26,000/)
+  t.regex(
+    await fetchPrintedDocumentText(hr, `${order}/print`),
+    /25,800.*ตั้งแต่วันที่ 13 มกราคม.*สั่ง ณ วันที่ 12 มกราคม.*นายวิชัย/s,
+  )
+  t.regex(await fetchPrintedDocumentText(hr, request), /26,000/)
   t.regex(JSON.stringify((await page(order)).history), /1 กุมภาพันธ์ พ.ศ. 2570 → 13 มกราคม.*แก้ไขรายการ.*ด้วยลายมือ/)
   t.true((await hr.get(order)).text.includes(request))
   const [corrected, first] = await requests()
@@ -158,15 +161,15 @@ test('each approval request of an order prints the originally signed memorandum,
     const path = `/decisions/${each.id}`
     t.truthy(findSigningSnapshot(each))
     t.deepEqual(await page(`${path}/print`), {...signed, isChangedBySigner: true})
-    t.regex(await printedText(governor, `${path}/print`), /26,000.*แก้ไขเอกสารด้วยลายมือ/s)
+    t.regex(await fetchPrintedDocumentText(governor, `${path}/print`), /26,000.*แก้ไขเอกสารด้วยลายมือ/s)
     const {text} = await hr.get(path)
     t.notRegex(text, /เรียก(เรื่อง)?คืน/)
-    t.deepEqual(await htmlProblems(text), [])
+    t.deepEqual(await listHtmlValidationErrors(text), [])
   }
   t.notRegex((await hr.get('/decisions/proposed')).text, /เรียกคืนแล้ว/)
   const corrected = `/decisions/${all[0]?.id}`
-  t.regex(await printedText(hr, corrected), /ข้อมูลตามที่ผู้ลงนามแก้ไข.*25,700/s)
-  t.notRegex(await printedText(hr, corrected), /เห็นควร|จึงเรียนมา/)
+  t.regex(await fetchPrintedDocumentText(hr, corrected), /ข้อมูลตามที่ผู้ลงนามแก้ไข.*25,700/s)
+  t.notRegex(await fetchPrintedDocumentText(hr, corrected), /เห็นควร|จึงเรียนมา/)
   t.is((await send(`${corrected}/number`, {letter: 'มห 0017.5/42', reason: 'พิมพ์ผิด'})).status, 303)
   t.is((await page(`${request}/print`)).letter, 'มห 0017.5/42')
 })

@@ -3,9 +3,9 @@ import {forbidden, notFound} from '#lib'
 import {
   type Ctx,
   confirmButton,
+  createRecordByIdLoader,
   formGroup,
-  getPageReader,
-  loadById,
+  getPageViewerContext,
   type PageViewerContext,
   parseQueryParams,
   type Routes,
@@ -93,7 +93,7 @@ export function matrixLibraryRoutes(router: Routes, deps: Deps): void {
     check: validateControlDetails,
   }
   const ofTemplate = {
-    load: loadById(deps, matrixTemplates, 'edit'),
+    load: createRecordByIdLoader(deps, matrixTemplates, 'edit'),
     redirect: (_: unknown, {id}: {id: string}) => matrixTemplatePath(id),
   }
   router.get(matrixLibraryPath, (ctx) => showLibrary(ctx, deps))
@@ -156,7 +156,9 @@ async function showLibrary(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'MatrixTemplate')) throw notFound()
   const {subject} =
-    ctx.params.id === undefined ? parseQueryParams(ctx) : await loadById(deps, matrixTemplates, 'read')(ctx)
-  const page = libraryPage(await loadMatrixLibrary(deps.db, ability, null), subject, getPageReader(ctx, deps))
+    ctx.params.id === undefined
+      ? parseQueryParams(ctx)
+      : await createRecordByIdLoader(deps, matrixTemplates, 'read')(ctx)
+  const page = libraryPage(await loadMatrixLibrary(deps.db, ability, null), subject, getPageViewerContext(ctx, deps))
   show(ctx, deps, 'audit/matrix/library', page)
 }

@@ -35,7 +35,7 @@ export async function replyToAgencyResponse(tx: Tx, id: string, {reply, answer, 
  * Marks the responses that the submitted report includes, so that the governor can be shown responses that arrive
  * later.
  */
-export async function markResponsesReported(tx: Tx, {id, unitId}: EngagementTable): Promise<void> {
+export async function markResponsesIncludedInReport(tx: Tx, {id, unitId}: EngagementTable): Promise<void> {
   for (const own of Map.groupBy(await listConfirmedResponses(tx.db, id), ({findingId}) => findingId).values()) {
     const latest = await findingResponses.locked(tx, own.at(-1)?.id ?? '', null)
     await findingResponses.change(tx, latest, {reportedOn: tx.today}, 'response-reported', {unitId})

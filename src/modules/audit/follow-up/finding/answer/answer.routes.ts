@@ -4,7 +4,7 @@ import {listFileViewsByRecord} from '#services/files'
 import {field, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
 import {findingPath} from '../finding.ts'
-import {findingFormOptions, findingForms, loadFinding} from '../finding-forms.ts'
+import {createFindingFormGroup, findingFormOptions, loadFinding} from '../finding-forms.ts'
 import {listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {replyToAgencyResponse} from './answer.actions.ts'
 import {buildResponseView} from './answer.page.ts'
@@ -12,7 +12,7 @@ import {isResponseConfirmed, responseFilesSubject} from './answer.ts'
 
 /** The auditors' reply to the answer of an agency. */
 export function replyRoutes(router: Routes, deps: Deps): void {
-  findingForms(router, deps)('reply', {
+  createFindingFormGroup(router, deps)('reply', {
     path: `${findingPath(':id')}/reply`,
     async load(ctx) {
       const finding = await loadFinding(deps, 'follow-up')(ctx)

@@ -35,7 +35,7 @@ export async function findingsCard(
 const maxAgencies = 4
 
 /** Builds the overview card of the agencies with the most overdue findings. Returns no card if nothing is overdue. */
-export function lateAgenciesCards(
+export function buildOverdueAgenciesCards(
   counts: FindingCounts,
   agencies: ReadonlyMap<string, Agency>,
   t: Translate,

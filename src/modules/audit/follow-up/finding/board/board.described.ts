@@ -14,7 +14,7 @@ import {
   text,
 } from '#services/api'
 import {findingsPath} from '../finding.ts'
-import {boardQuickFilters, boardSortOrders, boardStates} from './board.ts'
+import {boardQuickFilters, boardSortOrders, findingsBoardFilterStates} from './board.ts'
 
 const late = z.boolean().describe('Its deadline has passed.')
 const tort = z.looseObject({
@@ -30,7 +30,7 @@ export const lists: Record<string, ApiListDescription> = {
       what: z.enum(boardQuickFilters).describe('What they wait for.'),
       agency: id,
       severity: text.describe('As `severity.label` of an item.'),
-      state: z.enum(boardStates),
+      state: z.enum(findingsBoardFilterStates),
       origin: z.enum(['own', 'others']).describe('Found by the audit unit, or by other bodies.'),
       order: z.enum(boardSortOrders),
       ...sortAndCountQueryParams,

@@ -8,20 +8,20 @@ import {calculateFindingBalance} from '../balance.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findLastReplyToExternalAuditor} from '../others/others.ts'
 import type {ExternalAuditorReplyTable} from '../tables.ts'
-import type {BoardRow} from './board.store.ts'
+import type {FindingsBoardRow} from './board.store.ts'
 
-export type FindingObligationsLookup = (findingId: string) => {
+export type FindingReplyAndTortLookup = (findingId: string) => {
   reply: ExternalAuditorReplyTable | undefined
   tort: TortSummary | undefined
 }
 
-export async function loadFindingObligations(
+export async function loadFindingReplyAndTortLookup(
   db: Reader,
   ability: Ability,
-  rows: readonly BoardRow[],
+  rows: readonly FindingsBoardRow[],
   today: Day,
-): Promise<FindingObligationsLookup> {
-  const ids = (holds: (row: BoardRow) => boolean) => rows.filter(holds).map(({id}) => id)
+): Promise<FindingReplyAndTortLookup> {
+  const ids = (holds: (row: FindingsBoardRow) => boolean) => rows.filter(holds).map(({id}) => id)
   const replies = await listRepliesToExternalAuditor(
     db,
     ids(({engagementId}) => engagementId === null),
@@ -43,8 +43,8 @@ export async function loadFindingObligations(
  * Formats a finding's amounts for the board. The repaid amount combines what the agency returned and what was paid in
  * the tort case.
  */
-export function formatBoardAmounts(
-  {damage, toReturn, returned}: BoardRow,
+export function formatBoardFindingAmounts(
+  {damage, toReturn, returned}: FindingsBoardRow,
   tort: TortSummary | undefined,
   t: Translate,
 ): string | null {

@@ -14,25 +14,25 @@ import {
 import {buildExternalReplyBadge} from '../others/others.ts'
 import {severityBadge} from '../severity.ts'
 import type {FindingCounts} from './board.counts.store.ts'
-import {describeTortCaseStatus, type FindingObligationsLookup, formatBoardAmounts} from './board.obligations.ts'
-import {type BoardRow, boardPageSize} from './board.store.ts'
+import {describeTortCaseStatus, type FindingReplyAndTortLookup, formatBoardFindingAmounts} from './board.obligations.ts'
+import {boardPageSize, type FindingsBoardRow} from './board.store.ts'
 import {
   type BoardFilter,
   type BoardQuickFilter,
   boardQueryParams,
   boardQuickFilters,
   boardSortOrders,
-  boardStates,
   findingDueSoonDays,
+  findingsBoardFilterStates,
   findingsBoardPath,
   formatBoardCursor,
 } from './board.ts'
 
 export type FindingsBoardData = {
-  rows: BoardRow[]
+  rows: FindingsBoardRow[]
   filter: BoardFilter
   counts: FindingCounts
-  owed: FindingObligationsLookup
+  owed: FindingReplyAndTortLookup
   replies: {all: number; late: number}
   /** How many cases of tort liability are open. */
   torts: number
@@ -56,7 +56,10 @@ const tones = {
 } as const satisfies Record<Exclude<BoardQuickFilter, 'reply'>, string>
 
 /** The badge of a finding: its state, or what it waits for. */
-export function findingProgressBadge(row: Pick<BoardRow, 'state' | 'doneReportedOn' | 'verifiedOn'>, t: Translate) {
+export function findingProgressBadge(
+  row: Pick<FindingsBoardRow, 'state' | 'doneReportedOn' | 'verifiedOn'>,
+  t: Translate,
+) {
   if (isFindingInFollowUp(row) && row.verifiedOn !== null)
     return {tone: 'good' as const, label: t('followUp.state.verified')}
   if (awaitsVerification(row)) return {tone: 'attention' as const, label: t('followUp.state.done')}
@@ -65,7 +68,7 @@ export function findingProgressBadge(row: Pick<BoardRow, 'state' | 'doneReported
 
 /** Describes how many days remain until an open finding is due, or how many days it is overdue. */
 export function describeFindingDeadline(
-  {dueOn, ...row}: FindingCompletionDates & Pick<BoardRow, 'state' | 'dueOn'>,
+  {dueOn, ...row}: FindingCompletionDates & Pick<FindingsBoardRow, 'state' | 'dueOn'>,
   today: string,
   t: Translate,
 ) {
@@ -137,7 +140,7 @@ function buildTiles({counts, replies, torts}: FindingsBoardData, t: Translate) {
   ]
 }
 
-function buildRow(row: BoardRow, {agencies, severities, owed}: FindingsBoardData, today: string, t: Translate) {
+function buildRow(row: FindingsBoardRow, {agencies, severities, owed}: FindingsBoardData, today: string, t: Translate) {
   const due = describeFindingDeadline(row, today, t)
   const {reply, tort} = owed(row.id)
   const {outstanding} = calculateFindingBalance({...row, recovered: tort?.recovered ?? null})
@@ -148,7 +151,7 @@ function buildRow(row: BoardRow, {agencies, severities, owed}: FindingsBoardData
     from: row.engagementTitle ?? t(`followUp.source.${row.source}`),
     letter: row.sourceLetter,
     reply: buildExternalReplyBadge(row, reply, today, t),
-    money: formatBoardAmounts(row, tort, t),
+    money: formatBoardFindingAmounts(row, tort, t),
     owed: outstanding ? t('others.board.outstanding', {amount: outstanding}) : null,
     tort: tort ? describeTortCaseStatus(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
@@ -188,7 +191,7 @@ export function boardFilters(
     {
       name: 'state',
       label: 'followUp.stateLabel',
-      options: buildTranslatedOptions(boardStates, 'finding.state', t),
+      options: buildTranslatedOptions(findingsBoardFilterStates, 'finding.state', t),
       blank: 'followUp.board.open',
     },
     {

@@ -1,16 +1,16 @@
 import type {Deps} from '#core'
 import {exportRoutes} from '#services/exports'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
-import {type Ctx, getPageReader, parseQueryParams, type Routes, translatorFor} from '#web'
+import {type Ctx, getPageViewerContext, parseQueryParams, type Routes, translatorFor} from '#web'
 import {agenciesById, listAuditableAgencies} from '../../../agencies.ts'
 import {loadOwnAuditUnitId} from '../../../load-own-unit.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
 import {findingsPath} from '../finding.ts'
-import {countOwedReplies} from '../others/others.store.ts'
+import {countExternalRepliesDue} from '../others/others.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
-import {findingsCard, lateAgenciesCards} from './board.cards.ts'
+import {buildOverdueAgenciesCards, findingsCard} from './board.cards.ts'
 import {countOpenFindings} from './board.counts.store.ts'
-import {loadFindingObligations} from './board.obligations.ts'
+import {loadFindingReplyAndTortLookup} from './board.obligations.ts'
 import {boardFilters, findingsBoardPage} from './board.page.ts'
 import {findingsSheet} from './board.sheet.ts'
 import {buildFindingsListSource} from './board.source.ts'
@@ -48,7 +48,7 @@ async function requireInspectableUnitIds(ctx: Ctx, deps: Deps): Promise<string[]
 
 async function loadPage(ctx: Ctx, deps: Deps) {
   const {db} = deps
-  const reader = getPageReader(ctx, deps)
+  const reader = getPageViewerContext(ctx, deps)
   const units = await requireInspectableUnitIds(ctx, deps)
   const query = parseQueryParams(ctx)
   const filter = readBoardFilter(query)
@@ -66,8 +66,8 @@ async function loadPage(ctx: Ctx, deps: Deps) {
     (await listBoardFindings(db, units, filter, {today: reader.today, from, limit: boardPageSize + 1, severities}))
   const read = {
     rows,
-    owed: await loadFindingObligations(db, reader.ability, rows, reader.today),
-    replies: await countOwedReplies(db, reader.ability, reader.today),
+    owed: await loadFindingReplyAndTortLookup(db, reader.ability, rows, reader.today),
+    replies: await countExternalRepliesDue(db, reader.ability, reader.today),
     torts: await countOpenTorts(db, reader.ability),
     filter,
     counts: await countOpenFindings(db, units, reader.today),
@@ -80,7 +80,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   // Show the charts only on the unfiltered first page, because a user who filters or pages wants the rows.
   const isWhole = page.total !== null && from === null && list.rows === null
   const cards = isWhole
-    ? [await findingsCard(db, units, reader), ...lateAgenciesCards(read.counts, read.agencies, reader.t)]
+    ? [await findingsCard(db, units, reader), ...buildOverdueAgenciesCards(read.counts, read.agencies, reader.t)]
     : []
   return list.complete({...page, cards})
 }

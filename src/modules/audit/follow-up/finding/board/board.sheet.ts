@@ -1,12 +1,16 @@
 // Exports the list of audit findings as a spreadsheet, with the same rows in the same order as on the page.
 
-import {type Translate, termsInEnglish, translator} from '#core'
+import {type Translate, translateGlossaryTermsToEnglish, translator} from '#core'
 import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {buildSortedOrGroupedExport, type SheetLoader, splitRowsIntoBatches} from '#services/lists'
+import {buildSortedOrGroupedExport, type SpreadsheetExportLoader, splitRowsIntoBatches} from '#services/lists'
 import {type Agency, agenciesById} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
-import {type FindingObligationsLookup, getAssessedTortDebt, loadFindingObligations} from './board.obligations.ts'
+import {
+  type FindingReplyAndTortLookup,
+  getAssessedTortDebt,
+  loadFindingReplyAndTortLookup,
+} from './board.obligations.ts'
 import {findingProgressBadge} from './board.page.ts'
 import {buildFindingsListSource, findingsBatchSize, readFindingBatches} from './board.source.ts'
 import {type ExportedFinding, listBoardFindingsForExport, listInspectableAuditUnitIds} from './board.store.ts'
@@ -53,7 +57,7 @@ const englishHeadings = ['followUp.column.agencyInEnglish', 'followUp.column.sev
  * Builds the worksheet of the findings board, reading its rows in batches.
  * @throws Refusal forbidden
  */
-export const findingsSheet: SheetLoader = async ({db, clock}, {ability}, {query, lang}) => {
+export const findingsSheet: SpreadsheetExportLoader = async ({db, clock}, {ability}, {query, lang}) => {
   const units = await listInspectableAuditUnitIds(db, ability)
   const [unitId] = units
   if (unitId === undefined) throw forbidden()
@@ -64,12 +68,12 @@ export const findingsSheet: SheetLoader = async ({db, clock}, {ability}, {query,
   const source = await buildFindingsListSource(db, {ability, today, lang, t}, units, filter, listBoardFindingsForExport)
   const isEnglish = lang === 'en'
   const englishCells = ({agencyId, severity}: ExportedFinding) =>
-    isEnglish ? [agencies.get(agencyId)?.name ?? '', severity].map(termsInEnglish) : []
+    isEnglish ? [agencies.get(agencyId)?.name ?? '', severity].map(translateGlossaryTermsToEnglish) : []
   async function* cellRows(arranged: ExportedFinding[] | null) {
     for await (const batch of arranged
       ? splitRowsIntoBatches(arranged, findingsBatchSize)
       : readFindingBatches(db, units, filter, today, listBoardFindingsForExport)) {
-      const owed = await loadFindingObligations(db, ability, batch, today)
+      const owed = await loadFindingReplyAndTortLookup(db, ability, batch, today)
       for (const row of batch) yield [...buildCells(row, owed(row.id), agencies, t), ...englishCells(row)]
     }
   }
@@ -95,7 +99,7 @@ export const findingsSheet: SheetLoader = async ({db, clock}, {ability}, {query,
 
 function buildCells(
   row: ExportedFinding,
-  {reply, tort}: ReturnType<FindingObligationsLookup>,
+  {reply, tort}: ReturnType<FindingReplyAndTortLookup>,
   agencies: ReadonlyMap<string, Agency>,
   t: Translate,
 ): ExportCellValue[] {

@@ -5,9 +5,9 @@ import type {PageViewerContext} from '#web'
 import {agenciesById} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
 import {loadSeverityLevels} from '../severity.ts'
-import {loadFindingObligations} from './board.obligations.ts'
+import {loadFindingReplyAndTortLookup} from './board.obligations.ts'
 import {findingProgressBadge} from './board.page.ts'
-import type {BoardRow, listBoardFindings} from './board.store.ts'
+import type {FindingsBoardRow, listBoardFindings} from './board.store.ts'
 import type {BoardFilter} from './board.ts'
 
 /**
@@ -25,7 +25,7 @@ type ReadPage<Row> = (...query: Parameters<typeof listBoardFindings>) => Promise
 export const findingsBatchSize = 1000
 
 /** Reads the findings that pass a filter in batches, in the order of the filter. */
-export async function* readFindingBatches<Row extends BoardRow>(
+export async function* readFindingBatches<Row extends FindingsBoardRow>(
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
@@ -42,7 +42,7 @@ export async function* readFindingBatches<Row extends BoardRow>(
   }
 }
 
-export async function buildFindingsListSource<Row extends BoardRow>(
+export async function buildFindingsListSource<Row extends FindingsBoardRow>(
   db: Reader,
   {ability, today, t}: PageViewerContext,
   units: readonly string[],
@@ -51,7 +51,7 @@ export async function buildFindingsListSource<Row extends BoardRow>(
 ): Promise<ListSource<Listed<Row>>> {
   const agencies = await agenciesById(db)
   async function withOutstanding(rows: Row[]): Promise<Listed<Row>[]> {
-    const owed = await loadFindingObligations(db, ability, rows, today)
+    const owed = await loadFindingReplyAndTortLookup(db, ability, rows, today)
     return rows.map((row) => {
       const {outstanding} = calculateFindingBalance({...row, recovered: owed(row.id).tort?.recovered ?? null})
       return {...row, outstanding}

@@ -18,8 +18,8 @@ import {
   type BoardFilter,
   type BoardQuickFilter,
   type BoardSortOrder,
-  boardStates,
   findingDueSoonDays,
+  findingsBoardFilterStates,
 } from './board.ts'
 
 export const boardPageSize = 50
@@ -62,7 +62,7 @@ type Columns = Readonly<Partial<Record<keyof FindingTable, string>>>
  */
 type RowOf<C> = Pick<FindingTable, keyof C & keyof FindingTable> & {place: number; engagementTitle: string | null}
 
-export type BoardRow = RowOf<typeof listColumns>
+export type FindingsBoardRow = RowOf<typeof listColumns>
 export type ExportedFinding = RowOf<typeof exportColumns>
 
 const numbers = ['place', 'percent', 'damage', 'toReturn', 'returned'] as const
@@ -180,7 +180,7 @@ export const listBoardFindings = (
   units: readonly string[],
   filter: BoardFilter,
   query: BoardQuery,
-): Promise<BoardRow[]> => runMergedScans(db, units, filter, {...query, columns: listColumns})
+): Promise<FindingsBoardRow[]> => runMergedScans(db, units, filter, {...query, columns: listColumns})
 
 /** Lists one page of findings with the extra columns that the exported workbook needs. */
 export const listBoardFindingsForExport = (
@@ -190,7 +190,7 @@ export const listBoardFindingsForExport = (
   query: BoardQuery,
 ): Promise<ExportedFinding[]> => runMergedScans(db, units, filter, {...query, columns: exportColumns})
 
-async function runMergedScans<R extends BoardRow>(
+async function runMergedScans<R extends FindingsBoardRow>(
   db: Reader,
   units: readonly string[],
   filter: BoardFilter,
@@ -198,7 +198,7 @@ async function runMergedScans<R extends BoardRow>(
 ): Promise<R[]> {
   // By default only open findings are listed. When filtering for findings that need a reply, include closed ones too,
   // because a reply can still be due after closure.
-  const usual = filter.what === 'reply' ? boardStates : openFindingStates
+  const usual = filter.what === 'reply' ? findingsBoardFilterStates : openFindingStates
   const states = filter.state ? [filter.state] : usual
   const grades = listSeverityRanges(filter, severities).filter(
     ({rank}) => params.from === null || rank >= params.from.rank,

@@ -1,11 +1,11 @@
 // Tasks about findings and document requests: for the auditors, and as figures for the governor.
 import {can} from '#core'
-import {buildSummaryTask, type ReadTasks} from '#services/tasks'
+import {buildSummaryTask, type TaskLoader} from '#services/tasks'
 import {agenciesById} from '../../../agencies.ts'
 import {countUndeliveredRequests} from '../../../fieldwork/request/document-request.store.ts'
 import {documentRequestsPath} from '../../../fieldwork/request/document-request.ts'
 import {findingPath} from '../finding.ts'
-import {countOwedReplies} from '../others/others.store.ts'
+import {countExternalRepliesDue} from '../others/others.store.ts'
 import {countOpenFindings, earliestFindingDueDate, listFindingsAwaitingAuditors} from './board.counts.store.ts'
 import {listInspectableAuditUnitIds} from './board.store.ts'
 import {type BoardFilter, boardQueryParams, findingsBoardPath} from './board.ts'
@@ -22,14 +22,14 @@ const maxNamed = 5
 /** The permission that the form of each decision needs. */
 const decisionActions = {verification: 'verify', extension: 'extend', closure: 'close'} as const
 
-export const followUpTasks: ReadTasks = async ({db, clock}, {ability}) => {
+export const followUpTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const units = await listInspectableAuditUnitIds(db, ability)
   if (units.length === 0) return []
   const today = clock.today()
   const [counts, dueOn, replies, late] = await Promise.all([
     countOpenFindings(db, units, today),
     earliestFindingDueDate(db, units, today),
-    countOwedReplies(db, ability, today),
+    countExternalRepliesDue(db, ability, today),
     countUndeliveredRequests(db, ability, 'ask', today),
   ])
   const board = (more: Omit<BoardFilter, 'order'>) => findingsBoardPath(boardQueryParams({order: 'due', ...more}))

@@ -25,8 +25,8 @@ export const boardSortOrders = ['due', 'age', 'severity'] as const
 export type BoardSortOrder = (typeof boardSortOrders)[number]
 
 /** The statuses that the board can be filtered by. Without this filter, it shows only open findings. */
-export const boardStates = [...openFindingStates, 'closed'] as const
-type BoardState = (typeof boardStates)[number]
+export const findingsBoardFilterStates = [...openFindingStates, 'closed'] as const
+type BoardState = (typeof findingsBoardFilterStates)[number]
 
 /**
  * The filter of the findings board. `origin` distinguishes the audit unit's own findings from those of other bodies.
@@ -51,7 +51,7 @@ const findAllowedValue = <const V extends string>(values: readonly V[], value: s
 /** Parses the board's filter from the query string, ignoring invalid values. */
 export function readBoardFilter(query: Query): BoardFilter {
   const what = findAllowedValue(boardQuickFilters, query.what)
-  const state = findAllowedValue(boardStates, query.state)
+  const state = findAllowedValue(findingsBoardFilterStates, query.state)
   const origin = findAllowedValue(['own', 'others'], query.origin)
   const {agency = '', severity = ''} = query
   return {

@@ -1,4 +1,4 @@
-import {assertUnchanged, type ReasonOnlyInput, type Tx} from '#core'
+import {assertVersionUnchanged, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, notFound, orNotFound, type Problem} from '#lib'
 import {filesOfRecord, removeFile, storeFile} from '#services/files'
 import type {Day} from '#thai'
@@ -91,7 +91,7 @@ async function lockDraftFinding(tx: Tx, id: string, version: number | null) {
   const row = await findings.lockForUpdate(tx, id, 'draft', null)
   await requireTeamMember(tx, engagement)
   if (row.state !== 'draft') throw conflict('finding.problem.notADraft')
-  if (version !== null) assertUnchanged(row, version)
+  if (version !== null) assertVersionUnchanged(row, version)
   return {engagement, row, engagementId}
 }
 
@@ -216,7 +216,7 @@ async function paperNames(
  * record refers to a finding's text.
  * @throws Refusal conflict: a finding has a response, a follow-up or an amendment
  */
-export async function unissueFindings(tx: Tx, engagementId: string, reason: string): Promise<void> {
+export async function revertFindingsToDraft(tx: Tx, engagementId: string, reason: string): Promise<void> {
   for (const {id, issuedOn} of await listEngagementFindings(tx.db, engagementId)) {
     if (issuedOn === null) continue
     const row = await findings.locked(tx, id, null)

@@ -1,6 +1,6 @@
 import type {Translate} from '#core'
 import {formatBaht, formatDay, type Lang} from '#thai'
-import {type Ctx, type FormState, type ShownForm, translatorFor} from '#web'
+import {type Ctx, type FormState, type FormViewContext, translatorFor} from '#web'
 import type {FindingTable} from '../../../tables.ts'
 import {displayedFindingParts, findingAmountFieldNames} from '../finding.ts'
 
@@ -27,7 +27,7 @@ function listConflictingValues({detail, merge}: FormState, lang: Lang, t: Transl
 }
 
 /** Builds the view model of `audit/finding/form`, including the other user's values after an edit conflict. */
-export const buildFindingFormModel = async (_: unknown, {page, state}: ShownForm, ctx: Ctx) => ({
+export const buildFindingFormModel = async (_: unknown, {page, state}: FormViewContext, ctx: Ctx) => ({
   ...(await page()),
   theirs: listConflictingValues(state, ctx.state.lang, translatorFor(ctx)),
 })

@@ -14,7 +14,7 @@ import {
   type Ctx,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   type PageRouteRegistrar,
   pageHead,
   parseQueryParams,
@@ -41,7 +41,7 @@ import {
 } from '../finding.fields.ts'
 import {type FindingRow, listInspectableFindings} from '../finding.store.ts'
 import {acceptsDraftFindings, engagementFindingsPath, findingPath} from '../finding.ts'
-import {findingFormOptions, findingForms} from '../finding-forms.ts'
+import {createFindingFormGroup, findingFormOptions} from '../finding-forms.ts'
 import {engagementFindingsPage} from '../finding-list.page.ts'
 import {listCitableWorkingPapers, listCitedPaperIds} from '../finding-reference.store.ts'
 import {repeatFindingWidget} from '../repeat.store.ts'
@@ -211,7 +211,7 @@ export function findingDraftRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
 
-  const form = findingForms(router, deps)
+  const form = createFindingFormGroup(router, deps)
   form('form.edit', {
     path: `${findingRoute}/edit`,
     postTo: findingRoute,
@@ -255,7 +255,7 @@ async function loadFindings(ctx: Ctx, deps: Deps) {
   const engagement = await loadInspectableEngagement(ctx, deps)
   const rows = await listInspectableFindings(deps.db, ctx.state.caller.ability, engagement.id)
   const severities = await loadSeverityLevels(deps.db, deps.clock.today())
-  return engagementFindingsPage({engagement, rows, severities}, getPageReader(ctx, deps))
+  return engagementFindingsPage({engagement, rows, severities}, getPageViewerContext(ctx, deps))
 }
 
 type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string; repeatOf?: string | null}

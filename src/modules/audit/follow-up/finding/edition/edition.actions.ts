@@ -1,8 +1,8 @@
-import {type Action, assertUnchanged, type Deps, type Tx} from '#core'
+import {type Action, assertVersionUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, Refusal} from '#lib'
 import {
   type ApprovalResult,
-  type ApprovalRouting,
+  type ApprovalSubmissionInput,
   submitForApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
@@ -29,9 +29,9 @@ import {loadEditionReviewParams} from './edition.review.ts'
 import {findingEditionById, findingEditions, listFindingEditions} from './edition.store.ts'
 import {
   diffFindingWording,
-  editionNeedsGovernor,
   type FindingWording,
-  findAmendmentObstacle,
+  findAmendmentBlocker,
+  findingChangeNeedsGovernorApproval,
   findingEditionApprovalKey,
   findingEditionSubject,
   isEditionInForce,
@@ -52,10 +52,10 @@ async function lockFindingToRevise(tx: Tx, id: string, version: number): Promise
   const engagement = await lockEngagementForTeam(tx, seen.engagementId)
   const finding = await findings.lockForUpdate(tx, id, 'draft', null)
   await assertAuditorIndependent(tx, engagement)
-  const why = findAmendmentObstacle(finding, engagement)
+  const why = findAmendmentBlocker(finding, engagement)
   if (why) throw new Refusal('conflict', why)
   if ((await listFindingEditions(tx.db, id)).some(isEditionPending)) throw conflict('edition.problem.waiting')
-  assertUnchanged(finding, version)
+  assertVersionUnchanged(finding, version)
   return finding
 }
 
@@ -133,7 +133,7 @@ async function lockProposedEdition(
 ): Promise<LockedEdition> {
   const locked = await lockEdition(tx, id, action)
   if (!isEditionProposed(locked.edition)) throw conflict('edition.problem.notProposed')
-  if (version !== null) assertUnchanged(locked.edition, version)
+  if (version !== null) assertVersionUnchanged(locked.edition, version)
   return locked
 }
 
@@ -152,7 +152,7 @@ export async function issueFindingEdition(
   {letter, version}: {letter: string | null; version: number},
 ): Promise<void> {
   const locked = await lockProposedEdition(tx, id, 'work', version)
-  if (editionNeedsGovernor(locked.engagement)) throw conflict('edition.problem.governor')
+  if (findingChangeNeedsGovernorApproval(locked.engagement)) throw conflict('edition.problem.governor')
   const method = await reviewMethodFor(tx, locked)
   if (method === null || method === 'peer') throw forbidden('edition.problem.secondPerson')
   await putInForce(tx, locked, {way: method, letter, endedByName: tx.actor.name})
@@ -179,7 +179,7 @@ export async function recordEditionLetterNumber(
 ) {
   const {finding, edition} = await lockEdition(tx, id, 'work')
   if (!(reason ? isEditionInForce : lacksLetterNumber)(edition, finding)) throw conflict('edition.problem.numbered')
-  if (reason) assertUnchanged(edition, version)
+  if (reason) assertVersionUnchanged(edition, version)
   if (signedOn && signedOn > tx.today) throw invalidField('signedOn', 'audit.problem.notYet')
   if (signedOn && signedOn < edition.proposedOn)
     throw invalidField('signedOn', 'engagement.problem.beforeLastStep', {day: edition.proposedOn})
@@ -236,9 +236,14 @@ function drop(
  * Submits an amendment or withdrawal for the governor's approval, which is required once the report has been decided.
  * @returns the id of the approval request
  */
-export async function submitFindingEdition(tx: Tx, deps: Deps, id: string, input: ApprovalRouting): Promise<string> {
+export async function submitFindingEdition(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  input: ApprovalSubmissionInput,
+): Promise<string> {
   const {engagement, finding, edition} = await lockProposedEdition(tx, id, 'propose', null)
-  if (!editionNeedsGovernor(engagement)) throw conflict('edition.problem.notForGovernor')
+  if (!findingChangeNeedsGovernorApproval(engagement)) throw conflict('edition.problem.notForGovernor')
   const decisionId = await submitForApproval(tx, deps, {matter: findingEditionApprovalKey, subjectId: id, ...input})
   const extras = {unitId: finding.unitId, after: {decisionId}}
   await findingEditions.change(tx, edition, {state: 'with-governor'}, 'edition-sent-up', extras)

@@ -16,7 +16,7 @@ import {formatLongDateOrDash} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
 import {findingEditionById} from './edition.store.ts'
-import {editionBlocks} from './edition.text.ts'
+import {buildFindingEditionPrintBlocks} from './edition.text.ts'
 import {findingEditionPath, lacksLetterNumber, parseFindingEditionContent} from './edition.ts'
 
 /**
@@ -66,7 +66,7 @@ export const buildFindingEditionLetter = (signedOn: Day | null): DocumentTemplat
       shipped: isAmendment ? defaultAmendmentWording : defaultWithdrawalWording,
       required: {
         การแก้ไขหรือถอน: act,
-        เหตุผลและรายละเอียด: editionBlocks(edition),
+        เหตุผลและรายละเอียด: buildFindingEditionPrintBlocks(edition),
         ...(isAmendment && {กำหนดชี้แจง: formatLongDateOrDash(finding.answerDueOn)}),
       },
       optional: {

@@ -1,8 +1,8 @@
 import {can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {addDays} from '#thai'
-import {type Crumb, callout, fact, type PageViewerContext, pageHead, type ShownForm} from '#web'
-import {isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
+import {type Crumb, callout, type FormViewContext, fact, type PageViewerContext, pageHead} from '#web'
+import {isEngagementClosedOrCancelled} from '../../../fieldwork/engagement/engagement.ts'
 import {
   findAvailableReviewMethod,
   listReviewMethodStatuses,
@@ -14,9 +14,9 @@ import {findingPath} from '../finding.ts'
 import type {FindingEditionTable, FindingTable} from '../tables.ts'
 import {describeAmendmentChanges, formatFindingPart} from './edition.text.ts'
 import {
-  amendableParts,
-  editionNeedsGovernor,
-  findAmendmentObstacle,
+  amendableFindingFields,
+  findAmendmentBlocker,
+  findingChangeNeedsGovernorApproval,
   findingEditionPath,
   isEditionInForce,
   isEditionPending,
@@ -42,7 +42,7 @@ const statusBadge = ({state}: FindingEditionTable, t: Translate) => ({
  */
 export function buildFindingEditionView(row: FindingEditionTable, {lang, t}: Locale) {
   const {was} = parseFindingEditionContent(row)
-  const parts = amendableParts.flatMap((part) => {
+  const parts = amendableFindingFields.flatMap((part) => {
     const text = formatFindingPart(was, part, lang)
     return text === null ? [] : [{label: t(`finding.field.${part}`), words: text}]
   })
@@ -65,7 +65,7 @@ export function buildFindingEditionList(
   {ability, t}: PageViewerContext,
 ) {
   const waiting = rows.find(isEditionPending)
-  const why = findAmendmentObstacle(finding, engagement)
+  const why = findAmendmentBlocker(finding, engagement)
   const drafts = can(ability, 'draft', 'Finding', finding)
   const proposes = drafts && why === null && !waiting
   const path = `${findingPath(finding.id)}/editions`
@@ -95,13 +95,17 @@ export type FindingEditionPageData = {
 }
 
 /** Builds the auditors' page of an amendment or withdrawal, with the form by which its reviewer issues it. */
-export function findingEditionPage(read: FindingEditionPageData, {form, state}: ShownForm, reader: PageViewerContext) {
+export function findingEditionPage(
+  read: FindingEditionPageData,
+  {form, state}: FormViewContext,
+  reader: PageViewerContext,
+) {
   const {edition, finding, engagement, review: params} = read
   const {ability, t} = reader
   const path = findingEditionPath(edition.id)
-  const drafts = can(ability, 'draft', 'Finding', finding) && !isEngagementOver(engagement)
+  const drafts = can(ability, 'draft', 'Finding', finding) && !isEngagementClosedOrCancelled(engagement)
   const acts = drafts && edition.state === 'proposed'
-  const governor = editionNeedsGovernor(engagement)
+  const governor = findingChangeNeedsGovernorApproval(engagement)
   const issues = acts && !governor && findAvailableReviewMethod(params, read.accountId) !== null
   const again = drafts && edition.state === 'dropped' && edition.kind === 'amendment'
   return {
@@ -123,7 +127,7 @@ export function findingEditionPage(read: FindingEditionPageData, {form, state}: 
     propose: acts && governor && can(ability, 'propose', 'Engagement', engagement) ? `${path}/proposal` : null,
     drop: acts ? `${path}/drop` : null,
     again:
-      again && findAmendmentObstacle(finding, engagement) === null
+      again && findAmendmentBlocker(finding, engagement) === null
         ? `${findingPath(finding.id)}/editions/amendment?from=${edition.id}`
         : null,
     correctLetter: drafts && edition.letter && isEditionInForce(edition, finding) ? `${path}/letter` : null,
@@ -137,7 +141,7 @@ export function findingEditionPage(read: FindingEditionPageData, {form, state}: 
 }
 
 function describeAwaitedReviewer({engagement, edition, review: params}: FindingEditionPageData, t: Translate): string {
-  if (editionNeedsGovernor(engagement)) return t('edition.waits.governor')
+  if (findingChangeNeedsGovernorApproval(engagement)) return t('edition.waits.governor')
   if (params.byHead) return t('edition.waits.head')
   if (listReviewMethodStatuses(params).some(({way, open}) => way === 'colleague' && open))
     return t('edition.waits.colleague')

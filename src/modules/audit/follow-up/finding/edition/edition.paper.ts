@@ -21,7 +21,7 @@ import type {FindingEditionTable} from '../tables.ts'
 import {applyFindingEditionOutcome, recordEditionLetterNumber, submitFindingEdition} from './edition.actions.ts'
 import {findingEditionLetter, loadEditionForDocument} from './edition.letter.ts'
 import {findingEditionById} from './edition.store.ts'
-import {editionBlocks} from './edition.text.ts'
+import {buildFindingEditionPrintBlocks} from './edition.text.ts'
 import {
   findingEditionPath,
   findingEditionSubject,
@@ -116,7 +116,7 @@ export const findingEditionApproval: ApprovalKind = {
             ...buildLabelledDocumentBlocks('สภาพที่พบ', conditionFound),
             ...buildLabelledDocumentBlocks('ข้อเสนอแนะ', recommendation),
           ],
-          เหตุผลและรายละเอียด: editionBlocks(edition),
+          เหตุผลและรายละเอียด: buildFindingEditionPrintBlocks(edition),
           ผลต่อข้อสั่งการ: orderBlocks(orders, edition),
         },
         optional: {

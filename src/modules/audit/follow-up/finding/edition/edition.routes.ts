@@ -4,8 +4,8 @@ import {requestDocumentName} from '#services/approvals'
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showIssuedDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {readSetting} from '#services/settings'
 import {
@@ -13,7 +13,7 @@ import {
   correctionReason,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   parseQueryParams,
   type Routes,
   translatorFor,
@@ -21,10 +21,10 @@ import {
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {buildAuditApprovalRequestForm, listApprovalRequestSummaries} from '../../../paper-refs.ts'
 import {buildOfficeDefinedOptions} from '../finding.fields.ts'
-import {crumbsToFinding} from '../finding.page.ts'
+import {findingSubpageCrumbs} from '../finding.page.ts'
 import {findInspectableFinding} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
-import {findingForms, hideReasonUnlessCorrecting, loadFinding} from '../finding-forms.ts'
+import {createFindingFormGroup, hideReasonUnlessCorrecting, loadFinding} from '../finding-forms.ts'
 import {repeatFindingWidget} from '../repeat.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingEditionTable} from '../tables.ts'
@@ -36,8 +36,8 @@ import {findingEditionApproval} from './edition.paper.ts'
 import {loadEditionReviewParams} from './edition.review.ts'
 import {findingEditionById, listFindingEditions} from './edition.store.ts'
 import {
-  editionNeedsGovernor,
-  findAmendmentObstacle,
+  findAmendmentBlocker,
+  findingChangeNeedsGovernorApproval,
   findingEditionApprovalKey,
   findingEditionPath,
   findingEditionSubject,
@@ -60,7 +60,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
     keyOf: (name) => `edition.${name}`,
     load: (ctx) => loadEdition(ctx, deps),
     above: ({edition, finding}, t) => [
-      ...crumbsToFinding(finding, t),
+      ...findingSubpageCrumbs(finding, t),
       {label: formatFindingEditionName(edition, t), href: findingEditionPath(edition.id)},
     ],
   })
@@ -85,12 +85,12 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
       const readsPapers = can(ctx.state.caller.ability, 'read', 'AuditUnit', found.engagement)
       const data = {
         ...found,
-        above: crumbsToFinding(found.finding, translatorFor(ctx)),
+        above: findingSubpageCrumbs(found.finding, translatorFor(ctx)),
         review: await loadEditionReviewParams(deps.db, found.engagement, found.edition, deps.clock.today()),
         accountId: ctx.state.caller.actor.accountId,
         papers: readsPapers ? await listApprovalRequestSummaries(deps.db, findingEditionSubject, found.edition.id) : [],
       }
-      return findingEditionPage(data, shown, getPageReader(ctx, deps))
+      return findingEditionPage(data, shown, getPageViewerContext(ctx, deps))
     },
     run: (tx, {edition}, {letter}, {version}) => act.issueFindingEdition(tx, deps, edition.id, {letter, version}),
     flash: 'edition.said.issued',
@@ -126,7 +126,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
         optional: true,
         usualWithin: 330,
       }),
-      ...originalFields,
+      ...signedOriginalFields,
       reason: field.asRemovableField(correctionReason),
     },
     adapt: ({edition}, ctx) => hideReasonUnlessCorrecting(edition.letter, ctx),
@@ -152,12 +152,12 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
 }
 
 function newEditionRoutes(router: Routes, deps: Deps): void {
-  const form = findingForms(router, deps)
+  const form = createFindingFormGroup(router, deps)
   const newEdition = (kind: FindingEditionTable['kind']) => ({
     path: `${findingPath(':id')}/editions/${kind}`,
     load: (ctx: Ctx) => findingToRevise(ctx, deps),
     async requireOpen(finding: FindingWithEngagement) {
-      const why = findAmendmentObstacle(finding, finding.engagement)
+      const why = findAmendmentBlocker(finding, finding.engagement)
       if (why) throw new Refusal('conflict', why)
       if ((await listFindingEditions(deps.db, finding.id)).some(isEditionPending))
         throw conflict('edition.problem.waiting')
@@ -165,7 +165,7 @@ function newEditionRoutes(router: Routes, deps: Deps): void {
     version: ({version}: FindingWithEngagement) => version,
     page: ({engagement}: FindingWithEngagement, t: Translate) => ({
       title: t(`edition.form.${kind}`),
-      lead: t(editionNeedsGovernor(engagement) ? 'edition.form.leadDecided' : 'edition.form.lead'),
+      lead: t(findingChangeNeedsGovernorApproval(engagement) ? 'edition.form.leadDecided' : 'edition.form.lead'),
       verb: t('edition.form.submit'),
     }),
     redirect: findingEditionPath,

@@ -7,14 +7,14 @@ import {formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingEditionTable} from '../tables.ts'
 import type {IssuedEdition} from './edition.store.ts'
 import {
-  type AmendablePart,
-  amendableParts,
+  type AmendableFindingField,
+  amendableFindingFields,
   type FindingWording,
   findingEditionPath,
   parseFindingEditionContent,
 } from './edition.ts'
 
-export function formatFindingPart(wording: FindingWording, part: AmendablePart, lang: Lang): string | null {
+export function formatFindingPart(wording: FindingWording, part: AmendableFindingField, lang: Lang): string | null {
   // The field is missing in versions that were stored before the field was introduced.
   const value = wording[part] ?? null
   if (typeof value === 'number') return translator(lang)('audit.baht', {amount: formatBaht(value)})
@@ -25,7 +25,7 @@ export function formatFindingPart(wording: FindingWording, part: AmendablePart, 
 export function describeAmendmentChanges(edition: FindingEditionTable, lang: Lang) {
   const t = translator(lang)
   const {was, changes} = parseFindingEditionContent(edition)
-  return amendableParts
+  return amendableFindingFields
     .filter((part) => part in changes)
     .map((part) => ({
       label: t(`finding.field.${part}`),
@@ -35,13 +35,13 @@ export function describeAmendmentChanges(edition: FindingEditionTable, lang: Lan
 }
 
 /** Builds the note about an amendment or withdrawal that is shown beside a document issued before it. */
-export const editionNote = ({id, kind, number, endedOn}: IssuedEdition, t: Translate) => ({
+export const buildFindingChangedSinceNote = ({id, kind, number, endedOn}: IssuedEdition, t: Translate) => ({
   text: t(`edition.since.${kind}`, {number, day: endedOn ?? ''}),
   href: findingEditionPath(id),
 })
 
 /** Builds the printed text of an amendment or withdrawal: the reason, and each changed field before and after. */
-export const editionBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
+export const buildFindingEditionPrintBlocks = (edition: FindingEditionTable): DocumentBlock[] => [
   headingBlock('เหตุผล'),
   ...parseTextIntoBlocks(edition.reason),
   ...describeAmendmentChanges(edition, 'th').flatMap(({label, before, after}) => [

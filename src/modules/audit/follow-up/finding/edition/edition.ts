@@ -17,7 +17,7 @@ export const amendableAmounts = ['damage', 'wronglyPaid', 'toReturn'] as const
 /**
  * The fields that an amendment can change, in display order. Their labels have the message keys `finding.field.<part>`.
  */
-export const amendableParts = [
+export const amendableFindingFields = [
   'title',
   'severity',
   ...displayedFindingParts,
@@ -26,8 +26,8 @@ export const amendableParts = [
   ...amendableAmounts,
 ] as const
 
-export type AmendablePart = (typeof amendableParts)[number]
-export type FindingWording = Pick<FindingTable, AmendablePart>
+export type AmendableFindingField = (typeof amendableFindingFields)[number]
+export type FindingWording = Pick<FindingTable, AmendableFindingField>
 
 /** The content of an amendment: the finding's complete previous version (`was`) and the changed fields. */
 export type FindingEditionContent = {was: FindingWording; changes: Partial<FindingWording>}
@@ -42,10 +42,12 @@ export const parseFindingEditionContent = ({content}: Pick<FindingEditionTable, 
   readEditionContent(content)
 
 export const pickFindingWording = (finding: FindingWording): FindingWording =>
-  Object.fromEntries(amendableParts.map((part) => [part, finding[part]])) as FindingWording
+  Object.fromEntries(amendableFindingFields.map((part) => [part, finding[part]])) as FindingWording
 
 export const diffFindingWording = (finding: FindingWording, input: FindingWording): Partial<FindingWording> =>
-  Object.fromEntries(amendableParts.filter((part) => input[part] !== finding[part]).map((part) => [part, input[part]]))
+  Object.fromEntries(
+    amendableFindingFields.filter((part) => input[part] !== finding[part]).map((part) => [part, input[part]]),
+  )
 
 export const isEditionProposed = ({state}: Pick<FindingEditionTable, 'state'>): boolean => state === 'proposed'
 
@@ -56,11 +58,12 @@ export const isEditionPending = ({state}: Pick<FindingEditionTable, 'state'>): b
  * Whether changing a finding needs the governor's approval, which is the case once the governor has decided on the
  * report.
  */
-export const editionNeedsGovernor = ({reportDecidedOn}: Pick<EngagementTable, 'reportDecidedOn'>): boolean =>
-  reportDecidedOn !== null
+export const findingChangeNeedsGovernorApproval = ({
+  reportDecidedOn,
+}: Pick<EngagementTable, 'reportDecidedOn'>): boolean => reportDecidedOn !== null
 
 /** Returns the reason why a finding cannot be amended or withdrawn now, or null if it can. */
-export function findAmendmentObstacle(
+export function findAmendmentBlocker(
   finding: Pick<FindingTable, 'state'>,
   {state}: Pick<EngagementTable, 'state'>,
 ): Message | null {

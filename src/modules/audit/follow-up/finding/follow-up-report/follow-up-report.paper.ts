@@ -16,7 +16,7 @@ import {listFindingDebts, type TortTotals} from '../balance.ts'
 import {findingProgressBadge} from '../board/board.page.ts'
 import {buildTortTotalsSection, findingDebtBlocks} from '../finding.paper.ts'
 import {awaitsCorrectiveAction, awaitsVerification, isFindingInFollowUp} from '../follow-up/follow-up.ts'
-import {describeBalances, type PeriodBalances} from '../opening-balance.ts'
+import {describeFindingPeriodBalances, type PeriodBalances} from '../opening-balance.ts'
 import {formatFindingSource} from '../others/others.paper.ts'
 import {buildExternalReplyBadge} from '../others/others.ts'
 import {maxReportedFindings, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
@@ -85,7 +85,7 @@ export function buildFollowUpReport(
             ...(of.tort && sum('recovered') > 0 ? [money('ในจำนวนนี้เป็นเงินชดใช้ทางละเมิด', sum('recovered'))] : []),
           ],
         },
-        ...('balances' in of ? describeBalances(of.balances, t).map(textBlock) : []),
+        ...('balances' in of ? describeFindingPeriodBalances(of.balances, t).map(textBlock) : []),
         ...repaidBlocks(all.filter(({repaidInPeriod}) => repaidInPeriod !== 0)),
         ...findingDebtBlocks(listFindingDebts(all)),
         ...(of.tort === null ? [textBlock('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : buildTortTotalsSection(of.tort)),

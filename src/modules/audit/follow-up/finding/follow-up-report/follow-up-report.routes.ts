@@ -6,7 +6,7 @@ import {
   type Ctx,
   field,
   formModel,
-  getPageReader,
+  getPageViewerContext,
   pageHead,
   parseFields,
   parseQueryParams,
@@ -53,7 +53,7 @@ function readPeriod(query: Record<string, unknown>) {
 
 /** Shows a form for the period, or the report itself once the period is given. */
 async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
-  const {ability, lang, t, today} = getPageReader(ctx, deps)
+  const {ability, lang, t, today} = getPageViewerContext(ctx, deps)
   const {unitId} = await requireOwnAuditUnit(deps.db, ability, 'inspect', 'Finding')
   const input = parseQueryParams(ctx)
   const isSubmitted = input.from !== undefined || input.to !== undefined

@@ -2,9 +2,9 @@ import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
 import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
-import {balanceColumns, initialRepaidAmountSql, sumTortPaymentsSql} from '../finding.store.ts'
+import {buildFindingDebtColumns, initialRepaidAmountSql, sumTortPaymentsSql} from '../finding.store.ts'
 import {followUpNotWithdrawnCondition} from '../follow-up/follow-up.store.ts'
-import {openFindingStates, setsDueDay} from '../follow-up/follow-up.ts'
+import {followUpChangesDueDate, openFindingStates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from '../rule-subject/rule-subject.store.ts'
 import type {FindingState} from '../tables.ts'
@@ -54,7 +54,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     )
     .select(['latest.words as lastWords', 'latest.kind as lastKind', 'latest.onDay as lastOn'])
     .select([
-      ...balanceColumns(day),
+      ...buildFindingDebtColumns(day),
       sumTortPaymentsSql(dayBeforePeriod).as('recoveredBefore'),
       initialRepaidAmountSql.as('atIssue'),
     ])
@@ -90,7 +90,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     const state: FindingState = then.closedOn ? 'closed' : isCurrent ? row.state : openState
     const progress = past.findLast(({kind, percent}) => kind === 'reopened' || (percent ?? 100) < 100)
     const reply = laterReplies.find(({findingId}) => findingId === row.id)
-    const setter = past.findLast(setsDueDay)
+    const setter = past.findLast(followUpChangesDueDate)
     return {
       ...row,
       ...then,

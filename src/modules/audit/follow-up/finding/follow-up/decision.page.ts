@@ -51,7 +51,7 @@ export async function loadFindingVerificationSummary(deps: Deps, finding: Follow
 }
 
 /** Returns what the auditor recorded and attached when the correction was verified. */
-export async function closureSummary(deps: Deps, finding: FollowUpFindingRow, {t}: Reader) {
+export async function loadFindingClosureSummary(deps: Deps, finding: FollowUpFindingRow, {t}: Reader) {
   const step = (await listEffectiveFollowUps(deps.db, finding.id)).findLast(({kind}) => kind === 'verified')
   if (!step) return {facts: [], texts: [], files: []}
   return {

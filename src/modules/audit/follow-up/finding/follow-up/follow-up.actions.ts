@@ -6,7 +6,7 @@ import type {Upload} from '#web'
 import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {buildAccountWithoutOfficialError} from '../../../set-up.ts'
 import {ensureTortCase} from '../../tort/tort.actions.ts'
-import {assertRepaymentWithinDebt, calculateFindingBalance, owesAfterClosure} from '../balance.ts'
+import {assertRepaymentWithinDebt, calculateFindingBalance, isClosedWithOutstandingDebt} from '../balance.ts'
 import {assertNotBarredFromFinding, listDisqualifyingAuditorImpairments} from '../barring-impairments.ts'
 import {withDebtIncreaseAlert} from '../debt.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
@@ -134,7 +134,7 @@ export async function startCorrectiveActions(tx: Tx, engagementId: string): Prom
 /** Records what an auditor found when following up. */
 export async function recordFollowUp(tx: Tx, id: string, {version, returned, ...step}: FollowUpInput) {
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
-  if (!owesAfterClosure(finding)) assertFindingInFollowUp(finding)
+  if (!isClosedWithOutstandingDebt(finding)) assertFindingInFollowUp(finding)
   assertDay(finding, step.onDay, tx.today)
   const changes = {
     lastFollowedUpOn: latest(finding.lastFollowedUpOn, step.onDay),

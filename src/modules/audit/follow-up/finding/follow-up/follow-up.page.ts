@@ -5,7 +5,7 @@ import {formatDay} from '#thai'
 import {fact, type PageViewerContext, type Panel} from '#web'
 import {buildResponseView} from '../answer/answer.page.ts'
 import {canReplyToResponse, isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
-import {owesAfterClosure} from '../balance.ts'
+import {isClosedWithOutstandingDebt} from '../balance.ts'
 import {describeFindingDeadline, findingProgressBadge} from '../board/board.page.ts'
 import {findingPath} from '../finding.ts'
 import type {FindingResponseTable, FollowUpTable} from '../tables.ts'
@@ -100,7 +100,7 @@ function followUpPanel(
         mistake: withdrawalLink(row),
       })),
     ways: {
-      followUp: linkTo('follow-up', 'follow-ups', open || owesAfterClosure(finding)),
+      followUp: linkTo('follow-up', 'follow-ups', open || isClosedWithOutstandingDebt(finding)),
       answerLetter: linkTo('follow-up', 'answer-letter', finding.state === 'issued'),
       progressLetter: linkTo(
         'follow-up',

@@ -7,7 +7,7 @@ import {findingEditionPath, findingEditionSubject} from '../edition/edition.ts'
 import {findings} from '../finding.store.ts'
 import {selectVisibleExternalReplyIds} from '../others/others.store.ts'
 import {externalReplyFileSubject} from '../others/others.ts'
-import {answerableFindingIds, selectPermittedFollowUpIds} from './follow-up.store.ts'
+import {selectFindingIdsUserMayRespondTo, selectPermittedFollowUpIds} from './follow-up.store.ts'
 import {agencyFindingSubject, progressReportFilesSubject, verificationFilesSubject} from './follow-up.ts'
 
 /**
@@ -17,7 +17,8 @@ import {agencyFindingSubject, progressReportFilesSubject, verificationFilesSubje
 export const followUpRecords: Record<string, RecordKind> = {
   [agencyFindingSubject]: {
     label: 'followUp.record.finding',
-    readable: (db, ability) => (canSome(ability, 'answer', 'Finding') ? answerableFindingIds(db, ability) : null),
+    readable: (db, ability) =>
+      canSome(ability, 'answer', 'Finding') ? selectFindingIdsUserMayRespondTo(db, ability) : null,
     href: agencyFindingPath,
     names: findings.names,
   },

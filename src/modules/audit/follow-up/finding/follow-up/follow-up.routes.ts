@@ -5,25 +5,29 @@ import {
   type Ctx,
   correctionReason,
   createChildEntryLoader,
+  createRecordByIdLoader,
+  type FormViewContext,
   field,
   formGroup,
-  getPageReader,
+  getPageViewerContext,
   idParam,
-  loadById,
   type PageViewerContext,
   type Routes,
-  type ShownForm,
   withdrawalForm,
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {buildMistakenFileRemovalForm} from '../../../wrong-files-form.ts'
-import {owesAfterClosure} from '../balance.ts'
+import {isClosedWithOutstandingDebt} from '../balance.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {buildFindingFormCrumbs} from '../finding-forms.ts'
 import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
-import {closureSummary, loadExtensionRequestSummary, loadFindingVerificationSummary} from './decision.page.ts'
+import {
+  loadExtensionRequestSummary,
+  loadFindingClosureSummary,
+  loadFindingVerificationSummary,
+} from './decision.page.ts'
 import {
   assertFindingInFollowUp,
   closeFinding,
@@ -77,9 +81,9 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
     summaryOf: (deps: Deps, row: FollowUpFindingRow, reader: PageViewerContext) => Promise<object>,
   ) => ({
     view: 'audit/follow-up/decision',
-    model: async (row: FollowUpFindingRow, {page}: ShownForm, ctx: Ctx) => ({
+    model: async (row: FollowUpFindingRow, {page}: FormViewContext, ctx: Ctx) => ({
       ...(await page()),
-      summary: await summaryOf(deps, row, getPageReader(ctx, deps)),
+      summary: await summaryOf(deps, row, getPageViewerContext(ctx, deps)),
     }),
   })
   function requireHeard(row: FollowUpFindingRow): void {
@@ -90,7 +94,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   form('follow-ups', {
     ...step('follow-ups', 'follow-up'),
     requireOpen(row) {
-      if (!owesAfterClosure(row)) assertFindingInFollowUp(row)
+      if (!isClosedWithOutstandingDebt(row)) assertFindingInFollowUp(row)
     },
     fields: followUpFields,
     widgets: async (row, t) => ({
@@ -131,7 +135,7 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
   })
   form('closure', {
     ...step('closure', 'close'),
-    ...withSummary(closureSummary),
+    ...withSummary(loadFindingClosureSummary),
     requireOpen(row) {
       requireHeard(row)
       if (row.verifiedOn === null) throw conflict('followUp.problem.notVerified')
@@ -166,7 +170,7 @@ const withdrawableSteps = async (db: Reader, findingId: string) =>
 
 function followUpWithdrawalRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<FindingTable>(router, deps, {messages: 'auditCorrection', above: buildFindingFormCrumbs})
-  const followable = loadById(deps, findings, 'follow-up')
+  const followable = createRecordByIdLoader(deps, findings, 'follow-up')
   form('files', {
     path: `${findingPath(':id')}/agency-files/removal`,
     load: followable,

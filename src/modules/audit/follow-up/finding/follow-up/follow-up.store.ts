@@ -5,7 +5,7 @@ import {filesOfRecords} from '#services/files'
 import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
 import type {EngagementTable} from '../../../fieldwork/engagement/tables.ts'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
-import {balanceColumns} from '../finding.store.ts'
+import {buildFindingDebtColumns} from '../finding.store.ts'
 import type {FindingResponseTable, FindingTable, FollowUpKind, FollowUpTable} from '../tables.ts'
 import {progressReportFilesSubject} from './follow-up.ts'
 
@@ -57,7 +57,7 @@ export async function findPermittedFinding(
     .leftJoin('engagement', 'engagement.id', 'finding.engagementId')
     .selectAll('finding')
     .select(agencyColumns)
-    .select(balanceColumns())
+    .select(buildFindingDebtColumns())
     .select([
       'engagement.title as engagementTitle',
       'engagement.state as engagementState',
@@ -133,7 +133,7 @@ export const selectPermittedFollowUpIds = (
 }
 
 /** Builds a subquery for the ids of the findings that the user may respond to for an agency. */
-export const answerableFindingIds = (db: Reader, ability: Ability) =>
+export const selectFindingIdsUserMayRespondTo = (db: Reader, ability: Ability) =>
   db
     .selectFrom('finding')
     .select('finding.id')

@@ -117,7 +117,7 @@ export const followUpWithdrawalPermissions: Partial<Record<FollowUpKind, 'follow
 export const isGovernorOrderEntry = ({kind}: Pick<FollowUpTable, 'kind'>): boolean =>
   kind === 'ordered' || kind === 'order-lifted'
 
-export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDueOn'>): boolean =>
+export const followUpChangesDueDate = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDueOn'>): boolean =>
   newDueOn !== null && kind !== 'extension-asked'
 
 /**
@@ -126,5 +126,5 @@ export const setsDueDay = ({kind, newDueOn}: Pick<FollowUpTable, 'kind' | 'newDu
  */
 export function findLatestRepaymentAndDueDateEntries(steps: readonly FollowUpTable[]) {
   const byDay = steps.toSorted((a, b) => a.onDay.localeCompare(b.onDay))
-  return {returned: byDay.findLast(({returned}) => returned !== null), dueOn: byDay.findLast(setsDueDay)}
+  return {returned: byDay.findLast(({returned}) => returned !== null), dueOn: byDay.findLast(followUpChangesDueDate)}
 }

@@ -5,7 +5,7 @@ import type {Reader, Tx} from '#core'
 import {conflict, invalidField, notFound, pluckIds} from '#lib'
 import {filesOfRecords, removeFile} from '#services/files'
 import type {Day} from '#thai'
-import {assertNotEvidence} from '../../../fieldwork/paper/evidence.store.ts'
+import {assertFilesNotUsedAsEvidence} from '../../../fieldwork/paper/evidence.store.ts'
 import type {MistakenFileRemovalInput} from '../../../wrong-files-form.ts'
 import {isResponseConfirmed, responseFilesSubject} from '../answer/answer.ts'
 import {assertRepaymentWithinDebt} from '../balance.ts'
@@ -129,7 +129,7 @@ export async function removeAgencyFiles(
   const finding = await lockFindingForFollowUp(tx, id, 'follow-up', version)
   const own = pluckIds(await listFindingFilesFromAgency(tx.db, id))
   if (!wrongScans.every((fileId) => own.includes(fileId))) throw invalidField('wrongScans', 'form.choiceUnknown')
-  await assertNotEvidence(tx.db, wrongScans)
+  await assertFilesNotUsedAsEvidence(tx.db, wrongScans)
   for (const fileId of wrongScans) await removeFile(tx, fileId, reason)
   if (finding.verifiedOn && !(await isVerdictSupported(tx.db, id)))
     throw conflict('auditCorrection.problem.lastEvidence')

@@ -49,17 +49,21 @@ export const listFindingsOfSameLetter = (db: Reader, row: FindingTable) =>
     .execute()
 
 /** Builds a query for the findings, open or closed, for which a reply to the reporting body is still owed. */
-export const selectFindingsOwingReply = (db: Reader, rows: SqlCondition) =>
+export const selectFindingsWithExternalReplyDue = (db: Reader, rows: SqlCondition) =>
   db.selectFrom('finding').where(rows).where('finding.replyDueOn', '>', '')
 
 const replyCounts = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  selectFindingsOwingReply(db, rows).select(({fn}) => [
+  selectFindingsWithExternalReplyDue(db, rows).select(({fn}) => [
     fn.countAll().as('owed'),
     sql<number>`sum(reply_due_on < ${today})`.as('late'),
   ]),
 )
 
-export async function countOwedReplies(db: Reader, ability: Ability, today: Day): Promise<{all: number; late: number}> {
+export async function countExternalRepliesDue(
+  db: Reader,
+  ability: Ability,
+  today: Day,
+): Promise<{all: number; late: number}> {
   const [counts] = await replyCounts(db, {rows: visible(ability, 'inspect', 'Finding', 'finding'), today})
   return {all: Number(counts?.owed), late: Number(counts?.late)}
 }

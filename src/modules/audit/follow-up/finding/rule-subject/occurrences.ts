@@ -4,7 +4,7 @@ import {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals
 import {bangkokDay, type Day} from '#thai'
 import {isAuditorGeneralDemand} from '../others/others.ts'
 import type {ExternalAuditorReplyTable} from '../tables.ts'
-import {type FindingComplianceData, isFollowUp, type StoredFollowUpStep} from './rule-subject.store.ts'
+import {countsAsRequiredFollowUp, type FindingComplianceData, type StoredFollowUpStep} from './rule-subject.store.ts'
 
 export const findingSubjectName = 'audit-finding'
 
@@ -22,7 +22,7 @@ type Origin = Pick<FindingComplianceData, 'engagementId' | 'source' | 'issuedOn'
  * missing.
  */
 function knownFollowUps(finding: Origin, steps: readonly StoredFollowUpStep[]) {
-  const followUps = steps.filter(isFollowUp)
+  const followUps = steps.filter(countsAsRequiredFollowUp)
   const [first, ...later] = followUps
   if (!first) return {startsOn: finding.lastFollowedUpOn ?? finding.issuedOn, followUps}
   const isImported = finding.engagementId === null && finding.source === 'own'

@@ -7,7 +7,7 @@ import {addDutyRoundToPath} from '#modules/compliance'
 import {findPendingSignatureForm} from '#services/approvals'
 import {findPaperEntryFormPath} from '../../../paper-entry-form.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
-import {findAmendmentObstacle, findingEditionPath, findingEditionSubject, isEditionPending} from '../edition/edition.ts'
+import {findAmendmentBlocker, findingEditionPath, findingEditionSubject, isEditionPending} from '../edition/edition.ts'
 import {findingPath} from '../finding.ts'
 import {type FollowUpFindingRow, findPermittedFinding} from '../follow-up/follow-up.store.ts'
 import {awaitingResponseMessage, isFindingInFollowUp} from '../follow-up/follow-up.ts'
@@ -80,7 +80,7 @@ async function findFollowUpWithdrawalPath(finding: FollowUpFindingRow, {deps, oc
 async function findTextCorrectionForm(finding: FollowUpFindingRow, context: FormToFixBreachContext) {
   const {id, engagementState} = finding
   if (engagementState === null) return `${findingPath(id)}/correction`
-  if (findAmendmentObstacle(finding, {state: engagementState})) return null
+  if (findAmendmentBlocker(finding, {state: engagementState})) return null
   const waiting = (await listFindingEditions(context.deps.db, id)).find(isEditionPending)
   if (waiting?.state === 'with-governor') return findPendingSignatureForm(findingEditionSubject, waiting.id, context)
   return waiting ? findingEditionPath(waiting.id) : `${findingPath(id)}/editions/amendment`

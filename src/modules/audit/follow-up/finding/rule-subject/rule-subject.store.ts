@@ -8,7 +8,7 @@ import {
   cancelsReportedCompletion,
   deriveCompletionDates,
   type FindingCompletionDates,
-  setsDueDay,
+  followUpChangesDueDate,
 } from '../follow-up/follow-up.ts'
 import type {FollowUpTable} from '../tables.ts'
 
@@ -82,7 +82,7 @@ export const listFollowUpAndReplyDates = (db: Reader, after: Day) =>
  * Returns whether an entry in a finding's history satisfies the auditors' duty to follow up regularly. Checking the
  * corrective action does, whether or not the check was passed.
  */
-export const isFollowUp = ({kind}: FollowUpFacts): boolean =>
+export const countsAsRequiredFollowUp = ({kind}: FollowUpFacts): boolean =>
   kind === 'followed-up' || kind === 'verified' || kind === 'not-verified'
 
 type FollowUpStatus = {
@@ -115,7 +115,7 @@ export function findingStatusOnDate(
   day: Day,
 ): FollowUpStatus {
   const then = followUps.filter(({onDay}) => onDay <= day)
-  const lastFollowUp = then.findLast(isFollowUp)
+  const lastFollowUp = then.findLast(countsAsRequiredFollowUp)
   const turns = followUps.filter(({kind}) => kind === 'closed' || kind === 'reopened')
   const turn = turns.findLast(({onDay}) => onDay <= day)
   const closed = turns.length === 0 ? now.closedOn : turn?.kind === 'closed' ? turn.onDay : null
@@ -133,7 +133,7 @@ const isVerified = (then: readonly FollowUpFacts[]): boolean =>
   then.findLast(({kind}) => kind === 'verified' || kind === 'not-verified')?.kind === 'verified'
 
 function dueDateAsOf({dueOn}: FollowUpColumns, followUps: readonly FollowUpFacts[], day: Day): Day | null | undefined {
-  const moves = followUps.filter(setsDueDay)
+  const moves = followUps.filter(followUpChangesDueDate)
   if (moves.every(({onDay}) => onDay <= day)) return dueOn
   return moves.findLast(({onDay}) => onDay <= day)?.newDueOn ?? moves[0]?.wasDueOn ?? undefined
 }

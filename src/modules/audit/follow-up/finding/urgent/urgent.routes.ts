@@ -3,19 +3,19 @@ import {conflict, notFound} from '#lib'
 import {
   buildDraftLinksNotice,
   listDuplicateRegistryNumberQuestions,
-  originalFields,
   showIssuedDocument,
+  signedOriginalFields,
 } from '#services/documents'
 import {listRoutes} from '#services/lists'
-import {type Ctx, correctionReason, field, getPageReader, type Routes, translatorFor} from '#web'
+import {type Ctx, correctionReason, field, getPageViewerContext, type Routes, translatorFor} from '#web'
 import {loadRecordWarningNotes} from '../../../signer-notes.ts'
 import {listInspectableAuditUnitIds} from '../board/board.store.ts'
 import {listIssuedFindingEditions} from '../edition/edition.store.ts'
-import {editionNote} from '../edition/edition.text.ts'
+import {buildFindingChangedSinceNote} from '../edition/edition.text.ts'
 import {loadRequestedFinding} from '../finding.routes.ts'
 import {listUnreportedSeriousFindings} from '../finding.store.ts'
 import {findingsPath} from '../finding.ts'
-import {findingFormOptions, findingForms, hideReasonUnlessCorrecting} from '../finding-forms.ts'
+import {createFindingFormGroup, findingFormOptions, hideReasonUnlessCorrecting} from '../finding-forms.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import {recordUrgentReport} from './urgent.actions.ts'
 import {urgentFindingsPage} from './urgent.page.ts'
@@ -35,7 +35,7 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
     page: (ctx) => loadUrgentFindingsPage(ctx, deps),
   })
   router.get(`${urgentReportRoute}/print`, (ctx) => showLetter(ctx, deps))
-  findingForms(router, deps)('urgent-report', {
+  createFindingFormGroup(router, deps)('urgent-report', {
     path: urgentReportRoute,
     requireOpen({seriousNotedOn}) {
       if (seriousNotedOn === null) throw conflict('finding.problem.notSerious')
@@ -43,7 +43,7 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
     fields: {
       reportedOn: field.actDay({label: 'finding.urgent.reportedOn'}),
       letter: field.text(120, {label: 'finding.urgent.letter', help: 'finding.urgent.letterHelp'}),
-      ...originalFields,
+      ...signedOriginalFields,
       reason: field.asRemovableField(correctionReason),
     },
     adapt: ({seriousLetter}, ctx) => hideReasonUnlessCorrecting(seriousLetter, ctx),
@@ -76,7 +76,7 @@ async function loadUrgentFindingsPage(ctx: Ctx, deps: Deps) {
     severities: await loadSeverityLevels(deps.db, today),
     clock: await loadUrgentReportDeadline(deps, deps.db, today),
   }
-  return urgentFindingsPage(data, getPageReader(ctx, deps))
+  return urgentFindingsPage(data, getPageViewerContext(ctx, deps))
 }
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
@@ -85,6 +85,6 @@ async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
     ({findingId}) => findingId === id,
   )
   const warnings = seriousReportedOn ? [] : await loadRecordWarningNotes(ctx, deps, 'Finding', id)
-  const since = [...editions.map((each) => editionNote(each, translatorFor(ctx))), ...warnings]
+  const since = [...editions.map((each) => buildFindingChangedSinceNote(each, translatorFor(ctx))), ...warnings]
   await showIssuedDocument(ctx, deps, urgentLetterTemplate, id, {since})
 }

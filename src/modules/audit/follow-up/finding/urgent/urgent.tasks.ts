@@ -1,9 +1,9 @@
-import {buildTaskItemsIfSingle, type ReadTasks} from '#services/tasks'
+import {buildTaskItemsIfSingle, type TaskLoader} from '#services/tasks'
 import {countUrgentFindings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {loadUrgentReportDeadline, urgentFindingsPath, urgentReportStatus} from './urgent.ts'
 
-export const urgentReportTasks: ReadTasks = async (deps, {ability}) => {
+export const urgentReportTasks: TaskLoader = async (deps, {ability}) => {
   const {count, since, id, title} = await countUrgentFindings(deps.db, ability)
   if (since === null) return []
   const today = deps.clock.today()

@@ -1,7 +1,7 @@
 // The time limit for a serious finding: the governor must be informed within the number of working days set by the
 // rule.
 import type {Deps, Reader} from '#core'
-import {type Deadlines, loadRuleDeadlines} from '#modules/compliance'
+import {loadRuleDeadlines, type RuleDeadlineCalculator} from '#modules/compliance'
 import {type Day, daysBetween} from '#thai'
 import type {FindingTable} from '../../../tables.ts'
 import {findingsPath} from '../finding.ts'
@@ -14,7 +14,7 @@ export const urgentFindingsPath = `${findingsPath}/urgent`
  */
 const rule = 'comptroller-general/serious-finding-reported-at-once'
 
-export type UrgentReportDeadline = Pick<Deadlines<'report'>, 'dueOn'> & {workingDays: number}
+export type UrgentReportDeadline = Pick<RuleDeadlineCalculator<'report'>, 'dueOn'> & {workingDays: number}
 
 export async function loadUrgentReportDeadline(deps: Deps, db: Reader, today: Day): Promise<UrgentReportDeadline> {
   const {dueOn, number} = await loadRuleDeadlines(deps, db, {report: rule}, {workingDays: {rule, name: 'workingDays'}})

@@ -3,7 +3,7 @@
 import {can} from '#core'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {type PageViewerContext, withQuery} from '#web'
-import {isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
+import {isEngagementClosedOrCancelled} from '../../../fieldwork/engagement/engagement.ts'
 import {formatDateSpan, type ScheduleData} from '../schedule.page.ts'
 import {countSpanWorkingDays, type DateSpan, enclosingSpan, intersectSpans} from '../working-time.ts'
 import {scheduleProposalPath} from './proposal.ts'
@@ -17,7 +17,10 @@ const listLeaveCollisions = ({slots, leaves, calendar}: ScheduleData, ahead: Dat
     slots.flatMap((slot) => {
       const isKnown = slot.reason !== null && leave.id < slot.id && leave.kind !== 'sick'
       const shared =
-        slot.officialId === leave.officialId && !isEngagementOver(slot) && !isKnown && intersectSpans(slot, leave)
+        slot.officialId === leave.officialId &&
+        !isEngagementClosedOrCancelled(slot) &&
+        !isKnown &&
+        intersectSpans(slot, leave)
       const days = shared && intersectSpans(shared, ahead)
       return days && countSpanWorkingDays(days, calendar) > 0 ? {...days, name: slot.name, title: slot.title} : []
     }),

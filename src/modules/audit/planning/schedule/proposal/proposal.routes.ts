@@ -1,7 +1,16 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {fiscalYearEnd} from '#thai'
-import {type Ctx, field, formGroup, formModel, getPageReader, parseQueryParams, type Routes, withQuery} from '#web'
+import {
+  type Ctx,
+  field,
+  formGroup,
+  formModel,
+  getPageViewerContext,
+  parseQueryParams,
+  type Routes,
+  withQuery,
+} from '#web'
 import {
   buildFieldError,
   optionalCheckboxValuesSchema,
@@ -45,7 +54,7 @@ export function scheduleProposalRoutes(router: Routes, deps: Deps): void {
     }),
     view: 'audit/schedule/proposal',
     async model({read, proposal, from, problems}, {page, form}, ctx) {
-      const reader = getPageReader(ctx, deps)
+      const reader = getPageViewerContext(ctx, deps)
       const view = {...parseTimelineView(parseQueryParams(ctx), read.year), path: scheduleProposalPath, from}
       return {
         ...(await page()),

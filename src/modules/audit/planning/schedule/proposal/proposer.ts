@@ -20,7 +20,12 @@ import {
   type SchedulingInput,
   sumPersonDays,
 } from './proposal.ts'
-import {findAuditorExclusion, findBestAuditorBookings, type SchedulingGoal, type SlotSearch} from './search.ts'
+import {
+  findAuditorUnavailableReason,
+  findBestAuditorBookings,
+  type SchedulingGoal,
+  type SlotSearchInput,
+} from './search.ts'
 
 /**
  * Removes the given periods and the auditor's leave from a scheduled slot, and returns the remaining parts. The part
@@ -194,7 +199,7 @@ function splitIntoRounds(days: readonly Day[], times: number): Day[][] {
  * Estimates how many person-days the audits that are not scheduled yet will need from each auditor in each month,
  * assuming an even spread. An audit with many possible dates can then leave room for audits with few.
  */
-function estimateDemand(draft: Draft, works: readonly SchedulableWork[]): SlotSearch['demandOn'] {
+function estimateDemand(draft: Draft, works: readonly SchedulableWork[]): SlotSearchInput['demandOn'] {
   const demands = works.map((work) => {
     const months = new Set(draft.days.get(work)?.map(monthOf))
     const team = work.team.length > 0 ? work.team : draft.situation.auditors
@@ -211,7 +216,7 @@ function estimateDemand(draft: Draft, works: readonly SchedulableWork[]): SlotSe
  * Makes room in the draft schedule for an audit that was specially ordered. It finds days for that audit, and takes
  * them away from the other audits booked on those days.
  */
-function displace(draft: Draft, search: SlotSearch): ProposedScheduleBooking[] {
+function displace(draft: Draft, search: SlotSearchInput): ProposedScheduleBooking[] {
   const {situation} = draft
   const attempts = displaceableRiskLevels.map((levels) => {
     const yielding = situation.works
@@ -245,7 +250,8 @@ function explainStaffing(
   const span = {fromDay: enclosingSpan(added)?.fromDay ?? endOfTime, toDay: days.get(work)?.at(-1) ?? endOfTime}
   const chosen = [...new Set(added.map(({officialId}) => officialId))]
   const passedOver = situation.auditors.filter((id) => !chosen.includes(id))
-  const exclusions = (ids: string[]) => ids.flatMap((id) => findAuditorExclusion({work, bookings}, id, span) ?? [])
+  const exclusions = (ids: string[]) =>
+    ids.flatMap((id) => findAuditorUnavailableReason({work, bookings}, id, span) ?? [])
   if (work.team.length === 0) return [{kind: 'noTeam'}, ...exclusions(passedOver)]
   const outsiders = chosen.filter((id) => !work.team.includes(id)).map((officialId) => ({kind: 'outsider', officialId}))
   return [
@@ -261,7 +267,7 @@ function explainUnscheduled(
   const fromDay = days.get(work)?.[0]
   const toDay = days.get(work)?.at(-1)
   if (!fromDay || !toDay) return [{kind: 'monthsPast'}]
-  const excluded = auditors.flatMap((id) => findAuditorExclusion({work, bookings}, id, {fromDay, toDay}) ?? [])
+  const excluded = auditors.flatMap((id) => findAuditorUnavailableReason({work, bookings}, id, {fromDay, toDay}) ?? [])
   return [{kind: excluded.length === auditors.length ? 'nobody' : 'full'}, ...excluded]
 }
 

@@ -1,6 +1,6 @@
 // Finds auditors and days for one piece of work, by trying every start date and choosing the best.
 import {sumCounts} from '#lib'
-import {type Day, dayNumber, endOfTime, fiscalYearOf, monthOf} from '#thai'
+import {type Day, endOfTime, fiscalYearOf, monthOf, toEpochDayNumber} from '#thai'
 import {listAuditorFreeDays, mergeFreeDaysIntoPeriods} from '../free-days.ts'
 import {
   countSpanDays,
@@ -24,7 +24,7 @@ import {
  */
 export type SchedulingGoal = 'soonest' | 'nearest' | 'early' | 'even'
 
-export type SlotSearch = {
+export type SlotSearchInput = {
   situation: SchedulingInput
   bookings: readonly ProposedScheduleBooking[]
   work: SchedulableWork
@@ -43,8 +43,8 @@ type Shift = {auditor: Auditor; day: Day}
 const defaultTeamSize = 2
 
 /** Returns the reason why an auditor cannot do this work on these days, or null. */
-export function findAuditorExclusion(
-  {work, bookings}: Pick<SlotSearch, 'work' | 'bookings'>,
+export function findAuditorUnavailableReason(
+  {work, bookings}: Pick<SlotSearchInput, 'work' | 'bookings'>,
   officialId: string,
   days: DateSpan,
 ): ScheduleProposalReason | null {
@@ -60,7 +60,7 @@ export function findAuditorExclusion(
  * Books as many of the required person-days as fit. Auditors from outside the team are added one at a time, only while
  * the team cannot cover all the days.
  */
-export function findBestAuditorBookings(search: SlotSearch): ProposedScheduleBooking[] {
+export function findBestAuditorBookings(search: SlotSearchInput): ProposedScheduleBooking[] {
   const {situation, bookings, work, personDays} = search
   const auditors = rankCandidates(search)
   const team = auditors.filter(({id}) => work.team.includes(id))
@@ -88,7 +88,7 @@ export function findBestAuditorBookings(search: SlotSearch): ProposedScheduleBoo
 }
 
 /** Lists the available auditors, least loaded first. For urgent work, those who could finish soonest come first. */
-function rankCandidates(search: SlotSearch): Auditor[] {
+function rankCandidates(search: SlotSearchInput): Auditor[] {
   const {situation, bookings, days, aim, personDays, demandOn} = search
   const fromDay = days[0]
   const toDay = days.at(-1)
@@ -98,7 +98,7 @@ function rankCandidates(search: SlotSearch): Auditor[] {
   const doneOn = ({free}: Auditor) =>
     aim === 'soonest' ? ([...free][Math.ceil(personDays / defaultTeamSize) - 1] ?? endOfTime) : ''
   return situation.auditors
-    .filter((id) => !findAuditorExclusion(search, id, {fromDay: toDay, toDay}))
+    .filter((id) => !findAuditorUnavailableReason(search, id, {fromDay: toDay, toDay}))
     .map((id) => {
       const free = listAuditorFreeDays({...situation, slots: bookings}, id, {fromDay, toDay}).filter((day) =>
         allowed.has(day),
@@ -115,7 +115,7 @@ function rankCandidates(search: SlotSearch): Auditor[] {
     .sort((a, b) => doneOn(a).localeCompare(doneOn(b)) || a.load - b.load)
 }
 
-function bestShifts(search: SlotSearch, crew: readonly Auditor[], all: readonly Auditor[]): Shift[] {
+function bestShifts(search: SlotSearchInput, crew: readonly Auditor[], all: readonly Auditor[]): Shift[] {
   const {work, personDays} = search
   const days = search.days.filter((day) => crew.some(({free}) => free.has(day)))
   const own = search.bookings.filter(({what}) => what === work.what)
@@ -128,7 +128,7 @@ function bestShifts(search: SlotSearch, crew: readonly Auditor[], all: readonly 
     // are skipped.
     if (fromDay < start && own.some((each) => work.barOf(each.officialId, fromDay, each.toDay))) continue
     const rest = {fromDay, toDay: days.at(-1) ?? fromDay}
-    const allowed = crew.filter(({id}) => !findAuditorExclusion({work, bookings: own}, id, rest))
+    const allowed = crew.filter(({id}) => !findAuditorUnavailableReason({work, bookings: own}, id, rest))
     const shifts = fillShifts(allowed, days.slice(at), personDays)
     if (shifts[0]?.day !== fromDay || shifts.length < best.shifts.length) continue
     const cost = [-shifts.length, ...costOf(shifts, {fromDay, toDay: shifts.at(-1)?.day ?? fromDay})]
@@ -152,10 +152,10 @@ function fillShifts(crew: readonly Auditor[], days: readonly Day[], personDays: 
  * Builds a function that rates a candidate set of days for an audit. It returns a list of costs to minimise, most
  * important first. If candidates have equal costs, the earliest is chosen.
  */
-function buildCostFunction({situation, work, aim}: SlotSearch, all: readonly Auditor[]) {
+function buildCostFunction({situation, work, aim}: SlotSearchInput, all: readonly Auditor[]) {
   const before = enclosingSpan(situation.slots.filter(({what}) => what === work.what))
   return (shifts: readonly Shift[], span: DateSpan): number[] => {
-    if (aim === 'soonest') return [dayNumber(span.toDay)]
+    if (aim === 'soonest') return [toEpochDayNumber(span.toDay)]
     let crowdedOut = 0
     let room = 0
     for (const [month, ofMonth] of Map.groupBy(shifts, ({day}) => monthOf(day))) {

@@ -1,6 +1,6 @@
 // The entries of the schedule's timeline, and its view settings (year or month, by auditor or by agency).
 import {withQuery} from '#web'
-import {engagementPath, isEngagementOver} from '../../../fieldwork/engagement/engagement.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from '../../../fieldwork/engagement/engagement.ts'
 import {buildSlotDragData} from '../schedule.page.ts'
 import type {SlotRow} from '../slot.store.ts'
 import {type SlotPlacement, schedulePath, slotPath} from '../slot.ts'
@@ -23,7 +23,7 @@ export const slotToTimelineEntry = (slot: SlotRow): ScheduleTimelineEntry => ({
   what: `engagement.${slot.engagementId}`,
   href: slotPath(slot.id),
   workHref: engagementPath(slot.engagementId),
-  drag: isEngagementOver(slot) ? null : buildSlotDragData(slot),
+  drag: isEngagementClosedOrCancelled(slot) ? null : buildSlotDragData(slot),
 })
 
 /** The timeline's view settings. `from` is the start date of a schedule proposal, as the user entered it. */

@@ -3,7 +3,7 @@ import fc from 'fast-check'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
-import {writeFixture} from '../../../../../support/audit/findings.ts'
+import {writeFixtureInTransaction} from '../../../../../support/audit/findings.ts'
 import {findingResponseInput, setUpAuditedAgency} from '../../../../../support/audit/follow-up.ts'
 import {countQueries} from '../../../../../support/queries.ts'
 
@@ -238,7 +238,7 @@ test('the findings list pages through all rows in every sort order, with as many
   await readPageJson(auditor, '/audit/findings')
   const one = queries.count()
   const grades = ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ', 'คำเดิม']
-  await writeFixture(deps, async (db) => {
+  await writeFixtureInTransaction(deps, async (db) => {
     for (let at = 0; at < 200; at++)
       await db
         .insertInto('finding')
@@ -295,7 +295,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
   const {auditor, chief, contact, head, agency, deps, rowOf, add, engagement, issued} = office
   await issued()
   const barred = chief.caller.actor.officialId ?? ''
-  await writeFixture(deps, async (db) => {
+  await writeFixtureInTransaction(deps, async (db) => {
     const posting = await db
       .selectFrom('officialPosting')
       .selectAll()
@@ -316,7 +316,7 @@ test('no sequence of actions closes an unverified finding, verifies one that may
       fc.array(fc.tuple(fc.constantFrom(...steps), fc.constantFrom(auditor, chief, contact, head)), {maxLength: 14}),
       async (sequence) => {
         const id = newId()
-        await writeFixture(deps, (db) =>
+        await writeFixtureInTransaction(deps, (db) =>
           db
             .insertInto('finding')
             .values({...template, id, number: 0, version: 1, state: 'issued', respondedOn: null})
