@@ -89,7 +89,7 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
 })
 
 for (const format of formatsBeforeMigration0145)
-  test(`the job that protects petitioners runs at the first startup after an upgrade from format ${format}`, async (t) => {
+  test(`the job that separates and encrypts petitioners’ details runs at the first startup after an upgrade from format ${format}`, async (t) => {
     const {db} = await upgradeTestDatabase(await openReleasedDatabase(t, format))
     const jobs = await db
       .selectFrom('job')

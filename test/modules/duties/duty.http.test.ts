@@ -62,7 +62,7 @@ quick(onceOf(test))(
   },
 )
 
-test('a new year’s checklist uses that year’s file and copies owners, answers and custom items from the previous year, whose checklist is unchanged', async (t) => {
+test('a new year’s checklist uses that year’s checklist definition and copies owners, answers and custom items from the previous year, whose checklist is unchanged', async (t) => {
   const {hr, head, list, duty, answer} = await office(t)
   await hr.postJson(`${duty.address}/owners`, {items: [(await duty.item('ก')).id], ownerId: head.accountId})
   await answer(head, 'ก', {done: false, answer: 'ร่างแรก'})

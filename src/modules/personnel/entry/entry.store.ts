@@ -45,7 +45,7 @@ const queryStartedEntries = cachedQuery((db: Reader, {officialId, until}: {offic
     .where(sql<SqlBool>`(coalesce(valid_from, '') <= ${until} or kind = 'name')`),
 )
 
-/** The valid contracts of each of these officials, in order of their days. */
+/** The contracts of each of these officials, without superseded versions, sorted by start date. */
 export const loadContractEntries = (db: Reader, officialIds: string[]) =>
   loadValidEntriesByOfficial(db, officialIds, 'contract')
 

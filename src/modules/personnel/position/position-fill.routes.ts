@@ -29,7 +29,8 @@ const rowsFor = (departments: Departments) =>
   })
 
 /**
- * Creates an import preview of positions from the personnel files, for the departments that the user has named.
+ * Creates an import preview of positions from the personnel files. The user types a parent department for each office,
+ * and offices without one are skipped.
  * @returns the id of the preview
  * @throws Refusal `invalid` if no department is named
  */
