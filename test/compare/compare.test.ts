@@ -73,6 +73,16 @@ test('a URL is matched to its route, and is reduced to a pattern with placeholde
   t.is(maskUrlVariables(`/orders/${one}/2570/sign?to=${two}&as=word`), '/orders/{id}/{n}/sign?as&to')
 })
 
+test('a document’s verification code is masked in its URL, because the code depends on a random key', (t) => {
+  t.is(maskUrlVariables('/verify/J8sfjtLACoxtBmgYt2qTx7M8ESX1uAUC-v-0cAWA'), '/verify/{token}')
+})
+
+test('normalising a form’s baseline masks its hashes and keeps its version and number of fields', (t) => {
+  t.deepEqual(bodyOf(answer(`name="baseline" value="3.${'aB-_09'.repeat(4)}"`)), [
+    'name="baseline" value="3.{2 fields}"',
+  ])
+})
+
 test('links and form fields are parsed from HTML as a browser would parse them', (t) => {
   t.deepEqual(parseHtmlLinks('<a href="#top"></a><a href="/print?as&#x3D;word&amp;b">'), ['/print?as=word&b'])
   const [form] = parseHtmlForms(

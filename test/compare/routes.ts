@@ -13,7 +13,7 @@ export function maskUrlVariables(address: string): string {
   const shape = path
     .replace(idPattern, '{id}')
     .replace(/\/[\d-]+(?=\/|$)/g, '/{n}')
-    .replace(/\/[\w-]{43}(?=[/.]|$)/g, '/{token}')
+    .replace(/\/[\w-]{40,43}(?=[/.]|$)/g, '/{token}')
     .replace(/^(\/assets\/.*)[.-][0-9a-f]{8,}(?=\.)/, '$1')
   return query ? `${shape}?${[...new Set(new URLSearchParams(query).keys())].sort().join('&')}` : shape
 }
