@@ -23,6 +23,7 @@ const measures = [
   'ledger',
   'schedule',
   'pack',
+  'uploads',
   'salary',
   'report-flood',
   'mail',

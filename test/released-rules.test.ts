@@ -1,5 +1,6 @@
 // The facts and rule files of every release keep working. "Changing a released rule" in docs/developing/rules.md says
 // what to do when one of these tests fails.
+
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {translator} from '#core'
@@ -17,10 +18,10 @@ import {applyRuleChanges, hashBuiltInRule, toRuleChangeProblems} from '#modules/
 import {latestNumericParameters} from '#modules/compliance/change/change.fields.ts'
 import type {RuleEdit} from '#modules/compliance/change/change.ts'
 import {formatRuleProblem, parseUploadedRule} from '#modules/compliance/change/rule-files.ts'
-import type {Upload} from '#web'
 import {changedReleasedRuleOutcomes} from './support/corrected-outcomes.ts'
 import {releasedFormats} from './support/released-formats.ts'
 import {listNamesUsableInRules, loadReleasedRules} from './support/released-rules.ts'
+import {toUpload} from './support/uploads.ts'
 
 const shipped = loadBuiltInRuleCatalogue({modules})
 const subjects = [...shipped.subjects.values()]
@@ -51,7 +52,9 @@ const evaluateFacts = async (rule: string, facts: unknown, asOf = today) =>
 const importFiles = (...contents: unknown[]) =>
   parseUploadedRule(
     shipped,
-    contents.map((content) => ({name: 'rule.json', bytes: Buffer.from(JSON.stringify(content))}) as Upload),
+    contents.map((content) =>
+      toUpload({field: 'files', name: 'rule.json', bytes: Buffer.from(JSON.stringify(content))}),
+    ),
     translate,
   )
 

@@ -70,7 +70,7 @@ async function copyToServer(address: string, tree: string, folder: string): Prom
 }
 
 /** Reads the `MALLOC_ARENA_MAX` setting from a version's `bin/mukda.js`, if it has one. */
-const readAllocatorEnv = (tree: string) => ({
+export const readAllocatorEnv = (tree: string) => ({
   MALLOC_ARENA_MAX: /MALLOC_ARENA_MAX: '(\d+)'/.exec(fs.readFileSync(join(tree, 'bin', 'mukda.js'), 'utf8'))?.[1],
 })
 

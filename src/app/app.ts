@@ -25,6 +25,7 @@ import {
   requireSameOrigin,
   securityHeaders,
   shedLoad,
+  temporaryUploadsMiddleware,
 } from '#web'
 import {hideEmptyInboxes, navCountsMiddleware} from './task-counts.ts'
 
@@ -60,6 +61,7 @@ export function createApp(
   if (shedsLoad) app.use(shedLoad(undefined, () => isClusterUnresponsive(deps.db)))
   app.use(bearerTokenMiddleware(deps))
   app.use(requireSameOrigin(deps.config))
+  app.use(temporaryUploadsMiddleware(deps))
   app.use(portalsMiddleware(deps, fileLimitMiddleware(deps)))
   app.use(authenticate(deps))
   // Let GET requests use the read cache. This must come after the session is loaded, so that cached data is never older

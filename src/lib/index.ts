@@ -27,6 +27,15 @@ export {
 } from './clock-leap.ts'
 export {isRootFolder, makePrivateFolder, readText} from './disk.ts'
 export {blindIndex, decryptBytes, decryptFieldText, encryptBytes, encryptFieldText} from './encryption.ts'
+export {
+  contentFromBytes,
+  createWholeContentQueue,
+  type FileContent,
+  fileChunkSize,
+  hashFileChunks,
+  readWholeContent,
+  withWholeContent,
+} from './file-content.ts'
 export {idPattern, newId, pluckIds, shortIdCode} from './ids.ts'
 export {enableEarlyGarbageCollection} from './little-memory.ts'
 export {
@@ -58,4 +67,5 @@ export {allocateReleasableBuffer, releaseBuffer} from './release.ts'
 export {derivePurposeKey, type Keys, readKeys} from './secrets.ts'
 export {type SuppressibleCount, sumCounts, suppressSmallCounts} from './small-numbers.ts'
 export {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson} from './stored-json.ts'
+export {storeTemporarily, TemporaryDiskFullError, withTemporaryFile} from './temporary-file.ts'
 export {hashToken, newToken} from './tokens.ts'

@@ -67,6 +67,7 @@ export {parseQueryParams} from './http/query.ts'
 export {getRequestedLanguage, requestLogMiddleware, requestStateMiddleware, setLangCookie} from './http/request.ts'
 export {Router, type Routes} from './http/router.ts'
 export {localhostOnly, requireSameOrigin, securityHeaders} from './http/security.ts'
+export {temporaryUploadsMiddleware} from './http/temporary-uploads.ts'
 export {
   type FiltersPageOptions,
   filtersForm,

@@ -10,6 +10,7 @@ import {type Deps, type Module, readConfig} from '#core'
 import {fixedDateClock} from '#lib'
 import {type Client, createTestClient} from './client.ts'
 import {freshDatabase} from './database.ts'
+import {tempFolder} from './folder.ts'
 import './route-patterns.ts'
 import {missingEventLabelListener} from './readable.ts'
 import {createReplayInterceptor} from './replay.ts'
@@ -33,10 +34,13 @@ export const testDeps = async (t: ExecutionContext, options: Options = {}): Prom
 /** One renderer for all tests of a process, so that each template is compiled once. */
 let render: Deps['render'] | undefined
 
+/** The data folder of all tests of a process. Uploads pass through it. */
+const dataDir = tempFolder()
+
 /** Creates the application's test dependencies on a database that is already open. */
 export function depsWithDatabase(db: Deps['db'], options: Options = {}): Deps {
   const config = readConfig(
-    {DATA_DIR: '/nonexistent', BACKUP_DIR: 'off', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
+    {DATA_DIR: dataDir, BACKUP_DIR: 'off', LOG_LEVEL: 'silent', LIBREOFFICE: 'off'},
     {demo: options.demo === true, demoLang: options.demoLang ?? 'th'},
   )
   const keys = options.keys ?? {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}

@@ -1,8 +1,9 @@
+import {contentFromBytes} from '#lib'
 import type {Upload} from '#web'
 
 /** A small text file, as uploaded with a form. */
 export const buildTextFileUpload = (name: string, text: string): Upload => ({
   field: 'files',
   name,
-  bytes: Buffer.from(`\uFEFF${text}\n`, 'utf8'),
+  content: contentFromBytes(Buffer.from(`\uFEFF${text}\n`, 'utf8')),
 })

@@ -1,7 +1,7 @@
 // Meetings of the example province: past meetings with a recusal, a tied vote and a dissent, one meeting whose notice
 // has been sent, and one in preparation.
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {fixedInstantClock} from '#lib'
+import {contentFromBytes, fixedInstantClock} from '#lib'
 import {buildCombinedPdfInWorker, buildStampedPdfCopy, type PdfParagraph} from '#lib/pdf'
 import {addAgendaItem} from '#modules/committee/agenda/agenda-item.actions.ts'
 import type {AgendaItemInput} from '#modules/committee/agenda/agenda-item.fields.ts'
@@ -56,7 +56,7 @@ async function frameworkPaper(): Promise<Upload> {
   const sections = pages.map((blocks, at) => ({id: String(at), content: {blocks}}))
   const book = {title: text.enclosure.title, pageWord: '', sections, attachments: []}
   const pieces = await buildStampedPdfCopy(await buildCombinedPdfInWorker(book, []), {})
-  return {field: 'files', name: text.enclosure.fileName, bytes: Buffer.concat(pieces)}
+  return {field: 'files', name: text.enclosure.fileName, content: contentFromBytes(Buffer.concat(pieces))}
 }
 
 type MeetingContext = {deps: Deps; caller: Caller; committeeId: string}

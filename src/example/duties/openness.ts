@@ -2,7 +2,7 @@
 // year's are in progress.
 
 import type {Deps, Tx} from '#core'
-import {readJson} from '#lib'
+import {contentFromBytes, readJson} from '#lib'
 import {listDutyItems} from '#modules/duties'
 import type {DutyItemTable} from '#modules/duties/duty.ts'
 import {assignDutyItems} from '#modules/duties/item/item.actions.ts'
@@ -74,7 +74,9 @@ async function publish(tx: Tx, deps: Deps, item: DutyItemTable, year: number): P
   // The gift report for the time before Mukda's records begin is published as a link to the office's own website.
   const lacksGiftReport = missing.some(({page}) => page === 'gift-report')
   if (parts.length > 0 && !lacksGiftReport) return publishGeneratedDisclosurePages(tx, deps, item.id, checked)
-  const uploads = [{field: 'files', name: `${item.code}.png`, bytes: Buffer.from(picture, 'base64')}]
+  const uploads = [
+    {field: 'files', name: `${item.code}.png`, content: contentFromBytes(Buffer.from(picture, 'base64'))},
+  ]
   await publishItemLink(tx, deps, item.id, {...checked, url: `https://www.example.org/${year}/${item.code}`, uploads})
 }
 
@@ -139,7 +141,9 @@ export async function seedTransparencyDisclosures(all: Deps): Promise<void> {
       ownerId: tx.actor.accountId ?? '',
       dueOn: resolveMonthDayInFiscalYear(now, '04-30'),
     })
-    const uploads = [{field: 'files', name: text.executives.fileName, bytes: Buffer.from(picture, 'base64')}]
+    const uploads = [
+      {field: 'files', name: text.executives.fileName, content: contentFromBytes(Buffer.from(picture, 'base64'))},
+    ]
     await publishItemFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads})
   })
 }

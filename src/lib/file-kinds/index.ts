@@ -1,6 +1,6 @@
 // Finds the kind of a file from its content, because names can be wrong.
 import {extname} from 'node:path'
-import type {Message, Problem} from '#lib'
+import {type FileContent, type Message, type Problem, withWholeContent} from '#lib'
 import {cleanText} from '#thai'
 import {detectLegacyOfficeFormat, legacyOfficeFileKinds} from './old-office.ts'
 
@@ -99,13 +99,14 @@ const plainText = new Set(['txt', 'csv'])
 const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): readonly string[] => extensions))
 
 /** Returns an error for each attachment whose file type is not accepted anywhere. */
-export async function validateFileKinds(files: readonly {name: string; bytes: Uint8Array}[]): Promise<Problem[]> {
+export async function validateFileKinds(files: readonly {name: string; content: FileContent}[]): Promise<Problem[]> {
   const problems: Problem[] = []
-  for (const {name, bytes} of files) {
-    const known = await detectFileKind(name, bytes)
-    if (!known.ok && !(await detectFileKind(name, bytes, legacyOfficeFileKinds)).ok)
-      problems.push({field: 'files', message: known.problem})
-  }
+  for (const {name, content} of files)
+    await withWholeContent(content, async (bytes) => {
+      const known = await detectFileKind(name, bytes)
+      if (!known.ok && !(await detectFileKind(name, bytes, legacyOfficeFileKinds)).ok)
+        problems.push({field: 'files', message: known.problem})
+    })
   return problems
 }
 

@@ -245,7 +245,7 @@ async function storeScan(
   tx: Tx,
   {modules, keys}: Deps,
   decision: DecisionTable,
-  {name, bytes}: Upload,
+  {name, content}: Upload,
   inFolder = false,
 ) {
   const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
@@ -257,7 +257,7 @@ async function storeScan(
   await storeFile(tx, {
     ...owner,
     name,
-    bytes,
+    content,
     kinds: scanFileExtensions,
     field: 'scan',
     ...(isSecret && {sealWith: keys}),

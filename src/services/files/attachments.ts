@@ -1,8 +1,9 @@
 // Stores the files uploaded with a form, skipping duplicates.
-import {createHash} from 'node:crypto'
+
 import type {Deps, Tx} from '#core'
+import {hashFileChunks, storeTemporarily} from '#lib'
 import type {Upload} from '#web'
-import {type NewFile, readFileName, readWholeFile, storeFile} from './file.actions.ts'
+import {type NewFile, readFileName, storeFile, streamFileContent} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -31,25 +32,28 @@ export async function attachUploads(
   const knownHashes = new Set(known.map(({sha256}) => sha256))
   // Encrypted files are decrypted for the comparison, because their stored hash is that of the ciphertext.
   for (const {id, sealed, size} of known) {
-    if (!owner.sealWith || !sealed || !uploads.some(({bytes}) => bytes.length === size)) continue
-    const content = await readWholeFile({db: tx.db, keys: owner.sealWith}, id).catch(() => null)
-    if (content) knownHashes.add(createHash('sha256').update(content).digest('hex'))
+    if (!owner.sealWith || !sealed || !uploads.some(({content}) => content.size === size)) continue
+    const sha256 = await hashFileChunks(streamFileContent({db: tx.db, keys: owner.sealWith}, id)).catch(() => null)
+    if (sha256) knownHashes.add(sha256)
   }
   const attached: AttachResult = {kept: 0, repeated: []}
-  for (const {name, bytes} of uploads) {
-    const sha256 = createHash('sha256').update(bytes).digest('hex')
+  for (const {name, content} of uploads) {
+    const sha256 = await hashFileChunks(content.chunks())
     if (knownHashes.has(sha256)) {
       attached.repeated.push(name)
       continue
     }
     knownHashes.add(sha256)
-    await storeFile(tx, {...owner, name, bytes, field: 'files'})
+    await storeFile(tx, {...owner, name, content, field: 'files'})
     attached.kept += 1
   }
   return attached
 }
 
-/** Yields stored files as uploads, for attaching to another record. Only one file is in memory at a time. */
+/**
+ * Yields stored files as uploads, for attaching to another record. Each file is copied to the request's temporary file,
+ * so the upload can still be read after the stored file has been deleted.
+ */
 export async function* readFilesAsUploads(
   deps: Pick<Deps, 'db' | 'keys'>,
   files: readonly FileTable[],
@@ -58,7 +62,7 @@ export async function* readFilesAsUploads(
     yield {
       field: 'files',
       name: readFileName(deps, file),
-      bytes: Buffer.from((await readWholeFile(deps, file.id)).buffer),
+      content: await storeTemporarily(streamFileContent(deps, file.id)),
     }
 }
 

@@ -3,8 +3,11 @@ import {parse} from 'node:path'
 import {type Deps, type Tx, yieldToEventLoop} from '#core'
 import {
   conflict,
+  contentFromBytes,
   decryptBytes,
   encryptBytes,
+  type FileContent,
+  fileChunkSize,
   invalid,
   invalidField,
   type Keys,
@@ -13,6 +16,7 @@ import {
   pluckIds,
   Refusal,
   releaseBuffer,
+  withWholeContent,
 } from '#lib'
 import {detectFileKind, type FileKind, sanitiseFileName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
@@ -26,18 +30,17 @@ import {
 } from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
-/** Bytes of content per row. */
-export const chunkSize = 256 * 1024
-
 type FileReader = {db: Deps['db']; keys: Pick<Keys, 'file'>}
 
-export type NewFile = {
+/** What is stored: the content of an upload, or bytes that the program has made. */
+type NewFileSource = {content: FileContent} | {bytes: Uint8Array}
+
+export type NewFile = NewFileSource & {
   /** The ID to store the file under. Pass it if the owning record needs to know the ID before the file is stored. */
   id?: string
   /** The file name that the uploader gave. The file type is detected from the content. */
   name: string
   title?: string | null
-  bytes: Uint8Array
   /** The record that the file belongs to. Anyone who may read the record may read the file. */
   subject: string
   subjectId: string
@@ -67,7 +70,8 @@ export type NewFile = {
  * accepted
  */
 export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
-  const {name, mediaType} = await validateNewFile(tx, file)
+  const content = 'content' in file ? file.content : contentFromBytes(file.bytes)
+  const {name, mediaType} = await validateNewFile(tx, file, content)
   const id = file.id ?? newId()
   const {subject, subjectId, unitId = null, sealWith, expiresAt = null, category = null, title = null} = file
   const sha256 = createHash('sha256')
@@ -76,9 +80,9 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
     name: sealWith ? encryptFileName(sealWith, id, name) : name,
     title: sealWith ? encryptFileTitle(sealWith, id, title) : title,
     mediaType,
-    size: file.bytes.length,
+    size: content.size,
     sha256: '0'.repeat(64),
-    chunks: Math.ceil(file.bytes.length / chunkSize),
+    chunks: Math.ceil(content.size / fileChunkSize),
     sealed: sealWith ? 1 : 0,
     subject,
     subjectId,
@@ -91,12 +95,14 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
     category,
   }
   await insertFileRow(tx.db, row)
-  for (let position = 0; position < row.chunks; position += 1) {
-    const piece = file.bytes.subarray(position * chunkSize, (position + 1) * chunkSize)
+  let position = 0
+  for await (const piece of content.chunks()) {
     const bytes = sealWith ? encryptBytes(sealWith.file, chunkEncryptionContext(id, position), piece) : piece
     sha256.update(bytes)
     await insertFileChunk(tx.db, {fileId: id, position, bytes})
+    releaseBuffer(piece)
     if (sealWith) releaseBuffer(bytes)
+    position += 1
     await yieldToEventLoop()
   }
   await markFileWriteComplete(tx.db, id, {size: row.size, sha256: sha256.digest('hex'), chunks: row.chunks, expiresAt})
@@ -104,12 +110,12 @@ export async function storeFile(tx: Tx, file: NewFile): Promise<string> {
   return id
 }
 
-async function validateNewFile(tx: Tx, {name, bytes, kinds, mediaType, field = 'file'}: NewFile) {
+async function validateNewFile(tx: Tx, {name, kinds, mediaType, field = 'file'}: NewFile, content: FileContent) {
   if (mediaType !== undefined) return {name: sanitiseFileName(name), mediaType}
   const megabytes = await readSetting(tx.db, 'files.megabytes', tx.today)
-  if (bytes.length > megabytes * 1024 * 1024)
-    throw invalidField(field, 'file.tooLarge', {name, megabytes, size: Math.ceil(bytes.length / 1024 / 1024)})
-  const known = await detectFileKind(name, bytes, kinds)
+  if (content.size > megabytes * 1024 * 1024)
+    throw invalidField(field, 'file.tooLarge', {name, megabytes, size: Math.ceil(content.size / 1024 / 1024)})
+  const known = await withWholeContent(content, (bytes) => detectFileKind(name, bytes, kinds))
   if (!known.ok) throw invalid([{field, message: known.problem}])
   return known
 }

@@ -2,13 +2,12 @@
 // on every server.
 import {extname} from 'node:path'
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {addMs, conflict, encryptBytes, notFound} from '#lib'
+import {addMs, conflict, encryptBytes, fileChunkSize, notFound} from '#lib'
 import type {ConversionFailure, ImportedPdfOrPicture, PdfInspectionResult} from '#lib/pdf'
 import {buildNormalisedSearchText} from '#thai'
 import {
   buildFileEventPayload,
   chunkEncryptionContext,
-  chunkSize,
   fileTitleOrName,
   nullIfUnreadable,
   readFileName,
@@ -194,10 +193,10 @@ async function storeRendition(
   file: FileTable,
   {converted, ...reading}: RenderResult,
 ): Promise<void> {
-  const chunks = Math.ceil((converted?.length ?? 0) / chunkSize)
+  const chunks = Math.ceil((converted?.length ?? 0) / fileChunkSize)
   for (let at = 0; converted && at < chunks; at += 1) {
     const position = file.chunks + at
-    const piece = converted.subarray(at * chunkSize, (at + 1) * chunkSize)
+    const piece = converted.subarray(at * fileChunkSize, (at + 1) * fileChunkSize)
     await insertFileChunk(db, {
       fileId: file.id,
       position,

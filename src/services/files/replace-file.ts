@@ -1,5 +1,7 @@
 // Replaces a file with a corrected version. The earlier version stays stored with its record.
+
 import type {Tx} from '#core'
+import type {FileContent} from '#lib'
 import {buildFileEventPayload, type NewFile, storeFile} from './file.actions.ts'
 import {markFileReplaced} from './file.store.ts'
 import type {FileTable} from './tables.ts'
@@ -24,7 +26,7 @@ export function listLatestFileVersions(files: readonly FileTable[]): FileTable[]
 export async function replaceFile(
   tx: Tx,
   old: FileTable,
-  file: Pick<NewFile, 'name' | 'title' | 'bytes' | 'sealWith' | 'field' | 'kinds'>,
+  file: Pick<NewFile, 'name' | 'title' | 'sealWith' | 'field' | 'kinds'> & {content: FileContent},
 ): Promise<string> {
   const {subject, subjectId, unitId} = old
   tx.record({type: 'files.file.replaced', subject, subjectId, unitId, before: buildFileEventPayload(old)})

@@ -1,9 +1,9 @@
 // Writes a file piece by piece, each in a transaction of its own, so that the content is never in memory as a whole.
 import {createHash} from 'node:crypto'
 import {type Caller, type Deps, type Tx, transact} from '#core'
-import {addMs, encryptBytes, newId} from '#lib'
+import {addMs, encryptBytes, fileChunkSize, newId} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
-import {buildFileEventPayload, chunkEncryptionContext, chunkSize, encryptFileName} from './file.actions.ts'
+import {buildFileEventPayload, chunkEncryptionContext, encryptFileName} from './file.actions.ts'
 import {deleteFiles, filesOfRecord, insertFileChunk, insertFileRow, markFileWriteComplete} from './file.store.ts'
 import type {FileTable} from './tables.ts'
 
@@ -51,7 +51,7 @@ export async function storeFileStream(
     tx.record({type: 'files.file.begun', subject, subjectId})
     return begun
   })
-  for await (const piece of rechunk(pieces, chunkSize)) {
+  for await (const piece of rechunk(pieces, fileChunkSize)) {
     const bytes = encryptBytes(deps.keys.file, chunkEncryptionContext(id, row.chunks), piece)
     sha256.update(bytes)
     await transact(deps, caller, (tx) => insertFileChunk(tx.db, {fileId: id, position: row.chunks, bytes}))

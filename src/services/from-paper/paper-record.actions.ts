@@ -84,7 +84,7 @@ export async function storeScans(
   const isSecret = await recordKinds(deps).get(subject)?.isSecret?.({db: tx.db, modules: deps.modules}, subjectId)
   const owner = {subject, subjectId, unitId, kinds: scanFileExtensions, ...(isSecret && {sealWith: deps.keys})}
   const ids: string[] = []
-  for (const {name, bytes, field} of uploads) ids.push(await storeFile(tx, {...owner, name, bytes, field}))
+  for (const {name, content, field} of uploads) ids.push(await storeFile(tx, {...owner, name, content, field}))
   return ids
 }
 

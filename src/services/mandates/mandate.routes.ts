@@ -71,7 +71,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
       const id = await recordMandate(tx, deps, {...input, accountId: meant?.id ?? ''})
       const owner = {subject: 'Mandate', subjectId: id, unitId: input.unitId} as const
       if (scan)
-        await storeFile(tx, {name: scan.name, bytes: scan.bytes, ...owner, kinds: mandateScanKinds, field: 'scan'})
+        await storeFile(tx, {name: scan.name, content: scan.content, ...owner, kinds: mandateScanKinds, field: 'scan'})
       return id
     },
     redirect: mandatePath,

@@ -1,5 +1,5 @@
-// Receives uploads from members of the public who have no account. Files are held in memory while they arrive, so their
-// combined size is limited.
+// Receives uploads from members of the public who have no account. Files take disk space until they are stored, so
+// their combined size is limited.
 
 import type {Deps} from '#core'
 import {invalidField, Refusal} from '#lib'
@@ -32,7 +32,7 @@ export function createPublicUploadReceiver({clock}: Pick<Deps, 'clock'>) {
   }
 
   /**
-   * Reads the files of a request into `state.uploads`, and counts their memory until `save` has stored them.
+   * Reads the files of a request into `state.uploads`, and counts their disk space until `save` has stored them.
    * @throws Refusal invalid if too large; too-many; bad-request if the connection broke
    */
   return async function take<T>(ctx: Ctx, sender: string, megabytes: number, save: () => Promise<T>): Promise<T> {

@@ -1,7 +1,7 @@
 // Parses request bodies (forms, JSON and uploads), enforcing the size limits while reading.
 import {parse} from 'node:querystring'
 import type {Context, Middleware, ParameterizedContext} from 'koa'
-import {Refusal, releaseBuffer} from '#lib'
+import {Refusal} from '#lib'
 import {appendFieldValue, buildTooLargeRefusal, maxTextBodyBytes} from './body-limits.ts'
 import type {RequestState} from './context.ts'
 
@@ -18,8 +18,7 @@ export const bodyMiddleware = ({fileMegabytes}: Limits): Middleware<RequestState
 
 async function read(ctx: ParameterizedContext<RequestState>, fileMegabytes: number): Promise<void> {
   if (!ctx.is('multipart')) return readBodyFields(ctx)
-  // Uploads are held in memory, so anonymous uploads are accepted only by a public portal, which limits their total
-  // size.
+  // Uploads take disk space, so anonymous uploads are accepted only by a public portal, which limits their total size.
   if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
   await readUploadedFiles(ctx, fileMegabytes)
 }
@@ -27,9 +26,6 @@ async function read(ctx: ParameterizedContext<RequestState>, fileMegabytes: numb
 export async function readUploadedFiles(ctx: ParameterizedContext<RequestState>, megabytes: number): Promise<void> {
   const {readMultipart} = await import('./multipart.ts')
   Object.assign(ctx.state, await readMultipart(ctx, megabytes))
-  ctx.res.once('finish', () => {
-    for (const {bytes} of ctx.state.uploads) releaseBuffer(bytes)
-  })
 }
 
 export async function readBodyFields(ctx: ParameterizedContext<RequestState>): Promise<void> {

@@ -3,11 +3,14 @@
 import type {RouterContext} from '@koa/router'
 import type {Middleware as KoaMiddleware} from 'koa'
 import type {Caller} from '#core'
-import {idPattern, type Message, notFound, type Refusal} from '#lib'
+import {type FileContent, idPattern, type Message, notFound, type Refusal} from '#lib'
 import type {Lang} from '#thai'
 
-/** An uploaded file. The name is only what the sender says; the kind is found from the content. */
-export type Upload = {field: string; name: string; bytes: Buffer}
+/**
+ * An uploaded file. The name is only what the sender says; the kind is found from the content. The content lies in the
+ * request's temporary file, and can be read until the request ends.
+ */
+export type Upload = {field: string; name: string; content: FileContent}
 
 export type SignedInAccount = {id: string; name: string; lang: Lang; sessionId: string; officialId: string | null}
 

@@ -1,9 +1,12 @@
 // Reads forms with files. It is imported on the first upload.
+import {AsyncLocalStorage} from 'node:async_hooks'
+import type {Readable} from 'node:stream'
 import {Busboy} from '@fastify/busboy'
 import type {Context} from 'koa'
-import {type Problem, Refusal} from '#lib'
+import {type Problem, Refusal, storeTemporarily, TemporaryDiskFullError} from '#lib'
 import {appendFieldValue, buildTooLargeRefusal, maxFilesPerForm, maxTextBodyBytes} from './body-limits.ts'
 import type {RequestState, Upload} from './context.ts'
+import {buildDiskFullRefusal} from './temporary-uploads.ts'
 
 /**
  * The maximum number of files parsed in one request. Files beyond `maxFilesPerForm` are parsed only so that the error
@@ -11,7 +14,7 @@ import type {RequestState, Upload} from './context.ts'
  */
 const maxParsedFiles = 100
 
-type UploadName = Omit<Upload, 'bytes'>
+type UploadName = Omit<Upload, 'content'>
 
 const formatFileNames = (files: readonly UploadName[]) =>
   files
@@ -36,8 +39,8 @@ function oversizedFilesRefusal(large: readonly UploadName[], megabytes: number):
 }
 
 /**
- * Parses a multipart body. Files that exceed the size or count limit are skipped, and the remaining fields are still
- * read.
+ * Parses a multipart body, and writes its files to the request's temporary file as fast as the disk takes them. If a
+ * file exceeds the size or count limit or the disk is full, the files are skipped, and the other fields are still read.
  * @throws Refusal too-large, bad-request
  */
 export function readMultipart(
@@ -46,7 +49,11 @@ export function readMultipart(
 ): Promise<Pick<RequestState, 'body' | 'uploads' | 'unread'>> {
   return new Promise((resolve, reject) => {
     const fields: RequestState['body'] = Object.create(null)
-    const uploads: Upload[] = []
+    // The parser's events come from the socket, outside the asynchronous context of the request.
+    const store = AsyncLocalStorage.bind(storeTemporarily)
+    const receiving: Promise<Upload | null>[] = []
+    const streams: Readable[] = []
+    let diskFull: Refusal | undefined
     const beyond: UploadName[] = []
     const large: UploadName[] = []
     let files = 0
@@ -54,6 +61,7 @@ export function readMultipart(
       ctx.req.unpipe(parser)
       ctx.req.resume()
       reject(refusal)
+      for (const stream of streams) stream.destroy()
     }
     const broken = () => stop(new Refusal('bad-request', {key: 'refusal.bodyMultipart'}))
     const parser = createParser(ctx, megabytes, stop)
@@ -65,6 +73,17 @@ export function readMultipart(
     parser.on('field', (name, value, _nameCut, valueCut) =>
       valueCut ? stop(buildTooLargeRefusal(1)) : appendFieldValue(fields, name, value),
     )
+    async function receive(field: string, name: string, stream: Readable): Promise<Upload | null> {
+      streams.push(stream)
+      try {
+        return {field, name, content: await store(stream.iterator({destroyOnReturn: false}))}
+      } catch (error) {
+        if (error instanceof TemporaryDiskFullError) diskFull ??= buildDiskFullRefusal(field)
+        else stop(error)
+        stream.resume()
+        return null
+      }
+    }
     parser.on('file', (field, stream, name) => {
       stream.on('error', broken)
       if (name && ++files > maxFilesPerForm) {
@@ -72,42 +91,24 @@ export function readMultipart(
         stream.resume()
         return
       }
-      const gathered = createGrowingBuffer(megabytes * 1024 * 1024)
-      stream.on('data', (chunk: Buffer) => large.length === 0 && gathered.add(chunk))
       stream.on('limit', () => large.push({field, name}))
-      stream.on('end', () => {
-        if (name && large.length === 0) uploads.push({field, name, bytes: gathered.whole()})
-      })
+      if (name && large.length === 0 && !diskFull) receiving.push(receive(field, name, stream))
+      else stream.resume()
     })
     parser.on('filesLimit', () => stop(tooManyFilesRefusal(beyond)))
-    parser.on('finish', () => {
+    parser.on('finish', async () => {
+      const uploads = (await Promise.all(receiving)).filter((upload) => upload !== null)
       const unread =
         large.length > 0
           ? oversizedFilesRefusal(large, megabytes)
           : beyond.length > 0
             ? tooManyFilesRefusal(beyond)
-            : null
+            : diskFull
       resolve(unread ? {body: fields, uploads: [], unread} : {body: fields, uploads})
     })
     parser.on('error', broken)
     ctx.req.pipe(parser)
   })
-}
-
-/**
- * Collects an uploaded file in one resizable buffer, whose memory can be released immediately after use. Collecting
- * chunks and then joining them would hold the file in memory twice.
- */
-function createGrowingBuffer(maxBytes: number) {
-  const grown = new ArrayBuffer(0, {maxByteLength: maxBytes})
-  return {
-    add(piece: Uint8Array): void {
-      const at = grown.byteLength
-      grown.resize(at + piece.length)
-      new Uint8Array(grown).set(piece, at)
-    },
-    whole: () => Buffer.from(grown.transferToFixedLength()),
-  }
 }
 
 function createParser(ctx: Context, megabytes: number, stop: (refusal: unknown) => void) {

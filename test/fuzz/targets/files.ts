@@ -1,5 +1,6 @@
 // Fuzzes uploads, from file type detection to the removal of author metadata. An input counts as accepted if it could
 // be cleaned.
+
 import {Refusal} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {stripUploadMetadata} from '#services/files/clean/index.ts'
@@ -14,6 +15,7 @@ import {
   metadataAuthorName,
 } from '../../support/files-with-metadata.ts'
 import {buildTestZip} from '../../support/formats/zip.ts'
+import {toUpload} from '../../support/uploads.ts'
 import {createFileMutator} from '../mutate.ts'
 import type {FuzzTarget} from '../watch.ts'
 
@@ -49,7 +51,7 @@ export const target: FuzzTarget = {
   make: (random) => random.pick(files)(random),
   async read(bytes) {
     try {
-      return (await stripUploadMetadata([{field: 'files', name: 'ภาพ.jpg', bytes}]))[0]!.isClean
+      return (await stripUploadMetadata([toUpload({field: 'files', name: 'ภาพ.jpg', bytes})]))[0]!.isClean
     } catch (error) {
       if (error instanceof Refusal) return false
       throw error

@@ -10,6 +10,7 @@ import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {buildJpegWithMetadata, buildPdfWithMetadata, metadataAuthorName} from '../../support/files-with-metadata.ts'
 import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {toUpload} from '../../support/uploads.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
 
@@ -57,7 +58,7 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
       bytes: buildPdfWithMetadata(`6 0 obj\n<</Type/Annot/Subtype/Text/T(${metadataAuthorName})>>\nendobj\n`),
     },
     {field: 'files', name: `${metadataAuthorName}.jpg`, bytes: buildJpegWithMetadata()},
-  ]
+  ].map(toUpload)
   await bySystem(async (tx) =>
     addMatterNote(tx, deps, await matters.locked(tx, secret.id, null), {kind: 'added', words: 'ภาพ', uploads}),
   )

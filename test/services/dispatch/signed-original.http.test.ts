@@ -12,6 +12,7 @@ import {agendaItemInput, setUpMeetingForToday} from '../../support/committee/mee
 import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {type ReceivedMail, setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
+import {toUpload} from '../../support/uploads.ts'
 
 const scan = {field: 'scan', name: 'scan.pdf', bytes: sampleFileBytes.pdf}
 const outside = {addresses: 'saraban@example.go.th'}
@@ -47,7 +48,12 @@ async function urgentNotice(t: ExecutionContext) {
 
 const recordScan = (deps: Deps, kind: string, subject: string, subjectId: string) =>
   writeFixtureInTransaction(deps, (_, tx) =>
-    attachSignedOriginal(tx, deps, {kind, subjectId, record: {subject, subjectId, unitId: null}}, {scan}),
+    attachSignedOriginal(
+      tx,
+      deps,
+      {kind, subjectId, record: {subject, subjectId, unitId: null}},
+      {scan: toUpload(scan)},
+    ),
   )
 
 test('an email attaches both the signed scan and the generated document, or only the scan if the signer changed the wording', async (t) => {

@@ -3,10 +3,12 @@ import {read, write} from '@e965/xlsx'
 import test from 'ava'
 import {Document, ExternalHyperlink, ImageRun, InsertedTextRun, Packer, Paragraph, type ParagraphChild} from 'docx'
 import fc from 'fast-check'
+import {readWholeContent} from '#lib'
 import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {stripUploadMetadata} from '#services/files'
 import {stripFileMetadata} from '#services/files/clean/index.ts'
 import * as made from '../../support/files-with-metadata.ts'
+import {toUpload} from '../../support/uploads.ts'
 
 const {metadataAuthorName} = made
 
@@ -27,8 +29,10 @@ test('cleaning removes the author metadata and the original file name from pictu
     bytes,
   }))
   for (const {bytes} of uploads) t.true(bytes.includes(metadataAuthorName))
-  for (const {name, bytes, isClean} of await stripUploadMetadata(uploads))
+  for (const {name, content, isClean} of await stripUploadMetadata(uploads.map(toUpload))) {
+    const bytes = await readWholeContent(content)
     t.deepEqual([isClean, bytes.includes(metadataAuthorName), /^ไฟล์-\d\.\w+$/.test(name)], [true, false, true], name)
+  }
 })
 
 test('cleaning preserves a file’s content, image orientation and byte offsets', async (t) => {

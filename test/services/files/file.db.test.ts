@@ -7,6 +7,7 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
+import {toUpload} from '../../support/uploads.ts'
 
 const text = (megabytes: number) => Buffer.alloc(megabytes * 1024 * 1024, 'ก')
 
@@ -36,7 +37,7 @@ test('a file of several chunks is read back unchanged, with or without encryptio
 test('uploading the same file to a record again does not store a duplicate, with or without encryption', async (t) => {
   const deps = await testDeps(t, {modules: [files]})
   const {caller} = await createTestPerson(deps)
-  const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf}]
+  const uploads = [{field: 'files', name: 'รายงาน.pdf', bytes: sampleFileBytes.pdf}].map(toUpload)
   for (const more of [{subjectId: 'plain'}, {subjectId: 'sealed', sealWith: deps.keys}]) {
     const attach = () =>
       transact(deps, caller, (tx) => attachUploads(tx, uploads, {subject: 'Paper', unitId: null, ...more}))

@@ -3,6 +3,7 @@
 import type {Deps, Tx} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
+import {toUpload} from '../uploads.ts'
 import type {EngagementSnapshot} from './office.ts'
 
 /** Two random numbers: `pick` selects the row, and `much` selects the variant of the operation. */
@@ -18,7 +19,7 @@ export const pickRow = <T extends object>(rows: readonly T[], pick: number): T =
   rows[pick % Math.max(rows.length, 1)] ?? (nonexistentRow as never)
 
 export const fillerText = 'ตามที่ตรวจพบ'
-export const uniqueEvidenceUpload = () => ({field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from(newId())})
+export const uniqueEvidenceUpload = () => toUpload({field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from(newId())})
 export const pickOfficialId = ({officials}: EngagementSnapshot, much: number) =>
   officials[much % officials.length] ?? ''
 const later = [0, 0, 0, 3, 40, 300] as const

@@ -41,8 +41,8 @@ export async function addAgendaAttachments(
   const ids: string[] = []
   for (const item of [row, ...later.filter(({state}) => state === 'waiting')]) {
     const owner = {subject: agendaItemSubject, subjectId: item.id, unitId: item.unitId}
-    for (const {name, title = null, bytes} of uploads)
-      ids.push(await storeFile(tx, {name, title, bytes, ...owner, field: 'files', kinds: allFileKinds, ...sealing}))
+    for (const {name, title = null, content} of uploads)
+      ids.push(await storeFile(tx, {name, title, content, ...owner, field: 'files', kinds: allFileKinds, ...sealing}))
     // A new item has just been announced, so its files need no separate notification.
     if (item.toldOn !== null && !isNew)
       await recordAgendaChange(tx, item, {kind: 'papers', titleBefore: item.title, titleAfter: item.title})
@@ -80,7 +80,7 @@ export async function replaceAgendaAttachment(
   tx: Tx,
   keys: Keys,
   {meetingId, id, file}: {meetingId: string; id: string; file: string},
-  {name, bytes}: Upload,
+  {name, content}: Upload,
 ): Promise<string> {
   await lockMeetingAgenda(tx, meetingId)
   const row = await lockEditableAgendaItem(tx, meetingId, id, null)
@@ -96,7 +96,7 @@ export async function replaceAgendaAttachment(
     // Once the agenda has been sent to members, a replacement file keeps the title that they saw. Before that, only a
     // custom title is carried over.
     title: row.toldOn === null ? readCustomFileTitle(keys, old) : readFileDisplayTitle({keys}, old),
-    bytes,
+    content,
     field: 'file',
     kinds: allFileKinds,
     ...sealing,

@@ -75,8 +75,8 @@ const toVisitColumns = ({visitedOn, observations, found, ...who}: VisitInput) =>
 })
 
 async function addPictures(tx: Tx, {id, unitId}: {id: string; unitId: string}, pictures: readonly Upload[]) {
-  for (const {name, bytes} of pictures)
-    await storeFile(tx, {name, bytes, subject: visitSubject, subjectId: id, unitId, field: 'pictures'})
+  for (const {name, content} of pictures)
+    await storeFile(tx, {name, content, subject: visitSubject, subjectId: id, unitId, field: 'pictures'})
 }
 
 /**

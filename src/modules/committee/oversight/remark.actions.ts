@@ -75,8 +75,8 @@ export async function addVisitRemark(
     memberId,
   )
   const id = await visitRemarks.add(tx, {visitId, projectId, memberName, accountId, text}, 'remark-added', {unitId})
-  for (const {name, bytes} of pictures)
-    await storeFile(tx, {name, bytes, subject: visitRemarkSubject, subjectId: id, unitId, field: 'pictures'})
+  for (const {name, content} of pictures)
+    await storeFile(tx, {name, content, subject: visitRemarkSubject, subjectId: id, unitId, field: 'pictures'})
 }
 
 /** Deletes a remark with its photos. The caller must have checked the permission. */

@@ -83,8 +83,8 @@ export async function draftRuleChange(tx: Tx, deps: Deps, draft: Draft): Promise
   const summary = JSON.stringify(summariseRuleChange({edit, fromDay, before, after: tried.rules.get(ruleId), latest}))
   const row = {unitId, keeper, ...change, summary, reason, typed: JSON.stringify(draft.typed), state: 'draft'} as const
   const id = await ruleChanges.add(tx, null, row, 'drafted')
-  for (const {name, bytes, field} of draft.scans ?? [])
-    await storeFile(tx, {subject: 'RuleChange', subjectId: id, unitId, kinds: scanFileExtensions, name, bytes, field})
+  for (const {name, content, field} of draft.scans ?? [])
+    await storeFile(tx, {subject: 'RuleChange', subjectId: id, unitId, kinds: scanFileExtensions, name, content, field})
   await scheduleImpactJob(tx, id)
   return id
 }

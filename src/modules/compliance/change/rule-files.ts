@@ -3,7 +3,7 @@ import {ZipFile} from 'yazl'
 import type {Translate} from '#core'
 import {isLegalBasisUnconfirmed, type Rule, type RuleFile} from '#core/rules'
 import {type Catalogue, legacyRuleParameterValues, readOneRule, runRuleCases} from '#core/rules/engine'
-import {invalid, invalidField, type Problem} from '#lib'
+import {invalid, invalidField, type Problem, readWholeContent} from '#lib'
 import type {Upload} from '#web'
 import {buildFieldError} from '#web/fields'
 import {toRuleChangeProblems, upgradeImportedRule} from './apply.ts'
@@ -31,9 +31,10 @@ const maxKilobytes = 100
 const withoutControls = (_: string, value: unknown) =>
   typeof value === 'string' ? value.replace(/(?!\n)\p{Cc}/gu, ' ') : value
 
-function parseJsonUpload({name, bytes}: Upload): unknown {
-  if (bytes.length > maxKilobytes * 1000)
+async function parseJsonUpload({name, content}: Upload): Promise<unknown> {
+  if (content.size > maxKilobytes * 1000)
     throw invalidField('files', 'ruleChange.problem.large', {name, most: maxKilobytes})
+  const bytes = await readWholeContent(content)
   try {
     return JSON.parse(new TextDecoder('utf-8', {fatal: true}).decode(bytes), withoutControls)
   } catch {
@@ -108,7 +109,7 @@ const maxRuleIdLength = 100
  * @throws Refusal invalid at `files`, with the location of each problem
  */
 export async function parseUploadedRule(shipped: Catalogue, uploads: readonly Upload[], t: Translate): Promise<Rule> {
-  const contents = uploads.map(parseJsonUpload)
+  const contents = await Array.fromAsync(uploads, parseJsonUpload)
   const cases = contents.find(Array.isArray)
   const file = contents.find((each) => each !== cases) as {id?: unknown} | null | undefined
   if (contents.length !== 2 || !cases || typeof file?.id !== 'string' || file.id.length > maxRuleIdLength)

@@ -367,7 +367,7 @@ async function replaceEnclosures(tx: Tx, {keys}: Deps, link: ReferralTable, copi
   for (const {id} of await filesOfRecord(tx.db, referralEnclosureSubject, link.id)) await removeFile(tx, id)
   const owner = {subject: referralEnclosureSubject, subjectId: link.id, unitId: link.unitId, sealWith: keys}
   const ids: Record<string, string> = {}
-  for (const {name, bytes, original} of copies)
-    ids[original.id] = await storeFile(tx, {...owner, name, bytes, mediaType: original.mediaType})
+  for (const {name, content, original} of copies)
+    ids[original.id] = await storeFile(tx, {...owner, name, content, mediaType: original.mediaType})
   await referralEntity.change(tx, link, {enclosedFiles: JSON.stringify(ids)}, 'enclosed')
 }

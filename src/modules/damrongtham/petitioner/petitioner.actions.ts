@@ -163,7 +163,7 @@ export async function restrictPetitionerFiles(tx: Tx, keys: Keys, matter: Matter
       await storeFile(tx, {
         ...owner,
         name: copy.name.replace('1', `${at + 1}`),
-        bytes: copy.bytes,
+        content: copy.content,
         mediaType: file.mediaType,
       })
   }

@@ -1,5 +1,16 @@
 import type {Reader, Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, type Keys, newId, notFound, orNotFound, readJson} from '#lib'
+import {
+  conflict,
+  contentFromBytes,
+  forbidden,
+  invalid,
+  invalidField,
+  type Keys,
+  newId,
+  notFound,
+  orNotFound,
+  readJson,
+} from '#lib'
 import {type CleanedUpload, quarantineFilesWithMetadata} from '#services/files'
 import {hashReceiptCode, newReceiptCode} from '#services/portal'
 import {createPhraseRedactor, splitNonEmptyLines, validateRedactionPhrases} from '#thai'
@@ -227,9 +238,9 @@ export async function redactDocket(tx: Tx, keys: Keys, id: string, phrases: stri
   const [problem] = validateRedactionPhrases(splitNonEmptyLines(phrases), texts)
   if (problem) throw invalid([problem])
   const hide = createPhraseRedactor(splitNonEmptyLines(phrases))
-  const bytes = Buffer.from(texts.filter((text) => hide(text) !== text).join('\n\n'))
+  const content = contentFromBytes(Buffer.from(texts.filter((text) => hide(text) !== text).join('\n\n')))
   await quarantineComplainantUploads(tx, keys, complainant.id, [
-    {field: 'phrases', name: thai('complainant.masking.file'), bytes, isClean: false},
+    {field: 'phrases', name: thai('complainant.masking.file'), content, isClean: false},
   ])
   const more = {unitId: docket.unitId, reason: hide(reason)}
   for (const row of rows) {

@@ -1,6 +1,6 @@
 // The docket step that records documents and objects as evidence. Each file is stored with the hash of its content as
 // received.
-import {hash} from 'node:crypto'
+import {hashFileChunks} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
 import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
 import {isFinalDocketState} from '../docket/docket.ts'
@@ -24,9 +24,12 @@ export const evidenceStep = defineStepKind({
     from: ask.text(500),
     form: ask.singleChoice(ask.translatedChoices('inquiry.form', ['original', 'copy', 'electronic', 'thing'])),
   }),
-  details(_at, {item, from, form, uploads}, refuse) {
+  async details(_at, {item, from, form, uploads}, refuse) {
     if (form === 'electronic' && uploads.length === 0) refuse('files', 'docket.problem.noFile')
-    const files = uploads.map(({name, bytes}) => ({name: sanitiseFileName(name), sha256: hash('sha256', bytes)}))
+    const files = await Array.fromAsync(uploads, async ({name, content}) => ({
+      name: sanitiseFileName(name),
+      sha256: await hashFileChunks(content.chunks()),
+    }))
     return {item, from, files}
   },
   says: (_at, {details}, answers) => [

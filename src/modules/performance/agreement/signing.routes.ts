@@ -259,6 +259,6 @@ const isSubmittedForAnother = ({officialId}: AgreementWithUnitName, {state}: Ctx
 
 /** Stores every file that came with the form as a scan of the paper signature. */
 async function storeScans(tx: Tx, {id, unitId}: AgreementWithUnitName, ctx: Ctx): Promise<void> {
-  for (const {field, name, bytes} of ctx.state.uploads)
-    await storeFile(tx, {name, bytes, subject: agreementSubject, subjectId: id, unitId, field})
+  for (const {field, name, content} of ctx.state.uploads)
+    await storeFile(tx, {name, content, subject: agreementSubject, subjectId: id, unitId, field})
 }

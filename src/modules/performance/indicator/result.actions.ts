@@ -77,8 +77,8 @@ export async function recordIndicatorResult(
   }
   const about = {unitId, after, ...(note !== null && {reason: note})}
   const id = await indicatorResultWriter.put(tx, before, result, 'result-recorded', about)
-  for (const {name, bytes, field} of evidence)
-    await storeFile(tx, {name, bytes, subject: indicatorResultSubject, subjectId: id, unitId, field})
+  for (const {name, content, field} of evidence)
+    await storeFile(tx, {name, content, subject: indicatorResultSubject, subjectId: id, unitId, field})
 }
 
 /** Checks that a period accepts results, which it does from its first day until its report is submitted. */

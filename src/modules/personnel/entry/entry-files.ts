@@ -20,10 +20,10 @@ export async function attachEntryDocuments(
   {unitId}: {unitId: string},
   uploads: readonly Upload[],
 ): Promise<void> {
-  for (const {name, bytes} of uploads.filter(({field}) => field === 'document'))
+  for (const {name, content} of uploads.filter(({field}) => field === 'document'))
     await storeFile(tx, {
       name,
-      bytes,
+      content,
       subject: getEntryPermissionSubject(kind),
       subjectId: entryId,
       unitId,

@@ -38,14 +38,14 @@ export async function attachOrderScan(
   tx: Tx,
   {keys}: Pick<Deps, 'keys'>,
   id: string,
-  {name, bytes}: Pick<Upload, 'name' | 'bytes'>,
+  {name, content}: Pick<Upload, 'name' | 'content'>,
   field = 'file',
 ) {
   const {unitId, kind, secret} = await orders.lockForUpdate(tx, id, 'draft', null)
   if (isDisciplinaryOrderKind(kind)) throw conflict('order.problem.ofDiscipline')
   const kinds = ['pdf', 'jpg', 'png'] as const
   const owner = {subject: 'Order', subjectId: id, unitId, ...(secret === 1 && {sealWith: keys})}
-  await storeFile(tx, {...owner, name, bytes, kinds, field})
+  await storeFile(tx, {...owner, name, content, kinds, field})
 }
 
 /**

@@ -98,8 +98,8 @@ export async function requestFileCorrection(
     {unitId},
   )
   const subject = {subject: 'CorrectionRequest', subjectId: id, unitId}
-  for (const {name, bytes} of document)
-    await storeFile(tx, {...subject, name, bytes, kinds: entryDocumentTypes, sealWith: keys, field: 'document'})
+  for (const {name, content} of document)
+    await storeFile(tx, {...subject, name, content, kinds: entryDocumentTypes, sealWith: keys, field: 'document'})
   return id
 }
 

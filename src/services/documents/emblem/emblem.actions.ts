@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {invalid, invalidField} from '#lib'
+import {invalid, invalidField, withWholeContent} from '#lib'
 import {setFileCategory, storeFile, stripUploadMetadata, validateUploads} from '#services/files'
 import type {Upload} from '#web'
 import {activeEmblemCategory, emblemRecord, listActiveEmblemFiles} from './emblem.store.ts'
@@ -17,14 +17,14 @@ async function storeEmblem(tx: Tx, upload: Upload): Promise<string> {
   const problems = await validateUploads([upload], Number.POSITIVE_INFINITY, emblemKinds)
   if (problems.length > 0) throw invalid(problems)
   const [cleaned] = await stripUploadMetadata([upload])
-  const picture = cleaned?.isClean ? measurePicture(cleaned.bytes) : null
+  const picture = cleaned?.isClean ? await withWholeContent(cleaned.content, measurePicture) : null
   if (!cleaned || !picture?.width || !picture.height) throw invalidField('picture', 'emblem.problem.damaged')
-  const {bytes} = cleaned
-  if (bytes.length > maxEmblemKilobytes * 1024)
+  const {content} = cleaned
+  if (content.size > maxEmblemKilobytes * 1024)
     throw invalidField('picture', 'emblem.problem.tooLarge', {maxKilobytes: maxEmblemKilobytes})
   const {width, height} = picture
   if (Math.max(width / height, height / width) > maxAspectRatio) throw invalidField('picture', 'emblem.problem.shape')
-  return storeFile(tx, {...emblemRecord, ...upload, bytes, category: activeEmblemCategory})
+  return storeFile(tx, {...emblemRecord, ...upload, content, category: activeEmblemCategory})
 }
 
 /**

@@ -1,7 +1,7 @@
 // Strips a file's metadata: author, device, place and time. Its content stays.
 import {extname} from 'node:path'
 import type {Tx} from '#core'
-import {invalid, type Problem} from '#lib'
+import {invalid, type Problem, releaseBuffer, storeTemporarily, withWholeContent} from '#lib'
 import {detectFileKind, type FileKind} from '#lib/file-kinds'
 import type {Upload} from '#web'
 import {attachUploads} from '../attachments.ts'
@@ -39,7 +39,7 @@ export async function stripFileMetadata(extension: string, bytes: Buffer): Promi
   }
 }
 
-export type CleanedUpload = Upload & CleanedFile
+export type CleanedUpload = Upload & Pick<CleanedFile, 'isClean'>
 
 /** Validates the size and type of uploaded files, and returns the errors by form field. */
 export async function validateUploads(
@@ -48,9 +48,9 @@ export async function validateUploads(
   kinds?: readonly FileKind[],
 ): Promise<Problem[]> {
   const problems: Problem[] = []
-  for (const {field, name, bytes} of uploads) {
-    const size = Math.ceil(bytes.length / 1024 / 1024)
-    const known = await detectFileKind(name, bytes, kinds)
+  for (const {field, name, content} of uploads) {
+    const size = Math.ceil(content.size / 1024 / 1024)
+    const known = await withWholeContent(content, (bytes) => detectFileKind(name, bytes, kinds))
     if (size > megabytes) problems.push({field, message: {key: 'file.tooLarge', values: {name, megabytes, size}}})
     else if (!known.ok) problems.push({field, message: known.problem})
   }
@@ -63,12 +63,15 @@ export async function validateUploads(
  */
 export async function stripUploadMetadata(uploads: readonly Upload[]): Promise<CleanedUpload[]> {
   const cleaned: CleanedUpload[] = []
-  for (const [at, {field, name, bytes}] of uploads.entries()) {
-    const known = await detectFileKind(name, bytes)
-    if (!known.ok) throw invalid([{field, message: known.problem}])
-    const extension = extname(known.name).slice(1).toLowerCase()
-    cleaned.push({field, name: `ไฟล์-${at + 1}.${extension}`, ...(await stripFileMetadata(extension, bytes))})
-  }
+  for (const [at, {field, name, content}] of uploads.entries())
+    await withWholeContent(content, async (original) => {
+      const known = await detectFileKind(name, original)
+      if (!known.ok) throw invalid([{field, message: known.problem}])
+      const extension = extname(known.name).slice(1).toLowerCase()
+      const {bytes, isClean} = await stripFileMetadata(extension, original)
+      cleaned.push({field, name: `ไฟล์-${at + 1}.${extension}`, content: await storeTemporarily([bytes]), isClean})
+      releaseBuffer(bytes)
+    })
   return cleaned
 }
 

@@ -1,6 +1,17 @@
 // Receives an uploaded table, and parses it again after the user has answered the import's questions.
 import {type Caller, can, type Deps, type Tx, transact} from '#core'
-import {addMs, dayMs, invalid, invalidField, type Keys, newId, orNotFound, Refusal} from '#lib'
+import {
+  addMs,
+  createWholeContentQueue,
+  dayMs,
+  invalid,
+  invalidField,
+  type Keys,
+  newId,
+  orNotFound,
+  Refusal,
+  withWholeContent,
+} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
 import {
   checkFileSize,
@@ -57,6 +68,9 @@ export async function calculateUploadExpiry({db, now, today}: Pick<Tx, 'db' | 'n
   return addMs(now, retentionDays * dayMs)
 }
 
+/** Tables have their own queue, because parsing one can take a minute and must not delay the storing of attachments. */
+const withWholeTable = createWholeContentQueue()
+
 /** The result of an upload. `reading` holds the parse result if the table was imported without a preview. */
 export type TableUploadResult = FormResult & {reading?: TableReadReport}
 
@@ -78,7 +92,9 @@ export async function receiveUploadedTable(
   const answers = {...(await loadSavedImportAnswers(deps.db, intake.office)), ...ownAnswers}
   const table =
     'form' in intake
-      ? await reportAtFileField(() => parseTableFile(deps, file.bytes, intake.form, answers, name))
+      ? await reportAtFileField(() =>
+          withWholeTable(file.content, (bytes) => parseTableFile(deps, bytes, intake.form, answers, name)),
+        )
       : null
   const asks = table !== null && !wantsJson(ctx) && needsUserReview(table, 'atOnce' in intake)
   if (table && !asks) assertTableHasRows(table)
@@ -277,12 +293,12 @@ async function readUploadedFile(ctx: Ctx) {
   if (!file) throw invalidField('file', 'table.problem.noFile')
   if (others.length > 0) throw invalidField('file', 'table.problem.severalFiles')
   const kind = await reportAtFileField(async () => {
-    checkFileSize(file.bytes)
-    return detectSheetKind(file.bytes)
+    checkFileSize({length: file.content.size})
+    return withWholeContent(file.content, detectSheetKind)
   })
   const name = sanitiseFileName(file.name)
   const fileName = name.toLowerCase().endsWith(`.${kind}`) ? name : `${name.replace(/\.[^.]{1,5}$/, '')}.${kind}`
-  return {name, kept: fileName, bytes: file.bytes, mediaType: sheetMediaTypes[kind]}
+  return {name, kept: fileName, content: file.content, mediaType: sheetMediaTypes[kind]}
 }
 
 /** Runs `read` and reports any refusal as a validation error of the field `file`. */

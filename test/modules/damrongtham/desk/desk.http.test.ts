@@ -10,6 +10,7 @@ import {up as indexOtherPhones} from '../../../../migrations/0108-other-phone.ts
 import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
 import {quick} from '../../../support/marks.ts'
+import {toUpload} from '../../../support/uploads.ts'
 
 const reason = 'โทรแจ้งความคืบหน้า'
 const trailOf = async ({db}: Deps) => JSON.stringify(await db.selectFrom('eventPayload').selectAll().execute())
@@ -155,7 +156,7 @@ test('the head redacts a third party’s data in text, notes, merged matters and
   const main = await matter({title: 'คำมี ใจเย็น', what})
   const joined = await matter({what})
   await joined.put({state: 'joined', joinedToId: main.id})
-  const uploads = [{field: 'files', name: 'ใบรับรองแพทย์.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
+  const uploads = [{field: 'files', name: 'ใบรับรองแพทย์.pdf', bytes: Buffer.from('%PDF-1.4\n%%EOF')}].map(toUpload)
   await bySystem(async (tx) =>
     addMatterNote(tx, deps, await matters.locked(tx, main.id, null), {kind: 'note', words: 'พบคำมีใจเย็นแล้ว', uploads}),
   )

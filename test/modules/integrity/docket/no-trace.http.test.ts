@@ -18,6 +18,7 @@ import {
   type RowIdsByTable,
   snapshotAllPages,
 } from '../../../support/traces.ts'
+import {toUpload} from '../../../support/uploads.ts'
 
 const once = onceOf(test)
 
@@ -127,7 +128,7 @@ async function secretDockets(
     words: marker,
     present,
   })
-  await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
+  await write({kind: 'evidence', details: {}, words: marker, uploads: [toUpload(file('evidence'))]} as never)
   await meet('charge')
   await take('charged', {...chargeInput, signers: present.slice(1, 2)}, officer, his)
   await take('charge-served', {way: 'hand'}, officer, his)
@@ -239,7 +240,7 @@ once(
     }
     const earlier = await loadRowIdsByTable(deps)
     const {take, write, page} = await reported({title: marker, what: marker})
-    await write({kind: 'evidence', details: {}, words: marker, uploads: [file('evidence')]} as never)
+    await write({kind: 'evidence', details: {}, words: marker, uploads: [toUpload(file('evidence'))]} as never)
     await take('sent-to-committee', {to: 'province', words: marker})
     const meeting = await office.meeting()
     const item = await meeting.place()

@@ -11,6 +11,7 @@ import type {TestOfficialClient} from '../../../support/integrity/dockets.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {disablePermissionReplay} from '../../../support/replay.ts'
 import {takeOverAccount} from '../../../support/secrecy.ts'
+import {toUpload} from '../../../support/uploads.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}
 const fileOf = (item: string) => `/integrity/items/${item.split('/').at(-1)}`
@@ -31,7 +32,7 @@ test('members can read the case bundle from the invitation until the end of each
   const [own = '', other = ''] = docket.accusedIds
   const write = (accusedId: string | null, step: Partial<NewStep>) =>
     bySystem(async (tx) => {
-      const uploads = [{field: 'files', name: `${step.words}.pdf`, bytes: Buffer.from('%PDF-1.4\n%%EOF')}]
+      const uploads = [{field: 'files', name: `${step.words}.pdf`, bytes: Buffer.from('%PDF-1.4\n%%EOF')}].map(toUpload)
       const at = buildStepContext(tx, deps, await lockDocket(tx, docket.id), accusedId)
       await writeStep(tx, at, {details: {}, uploads, ...step} as never)
     })

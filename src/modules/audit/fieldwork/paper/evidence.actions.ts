@@ -1,6 +1,5 @@
-import {createHash} from 'node:crypto'
 import type {Tx} from '#core'
-import {conflict, idPattern, invalidField} from '#lib'
+import {conflict, hashFileChunks, idPattern, invalidField} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
 import {removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -33,17 +32,17 @@ async function assertNotDuplicate(
 async function saveEvidence(
   tx: Tx,
   paper: WorkingPaperTable,
-  {name, bytes}: Upload,
+  {name, content}: Upload,
   replaced: EvidenceTable | null,
 ): Promise<void> {
-  const sha256 = createHash('sha256').update(bytes).digest('hex')
+  const sha256 = await hashFileChunks(content.chunks())
   await assertNotDuplicate(tx, paper, sha256, 'file')
   const subject = {subject: 'WorkingPaper', subjectId: paper.id, unitId: paper.unitId}
   const row = {
     engagementId: paper.engagementId,
     unitId: paper.unitId,
     paperId: paper.id,
-    fileId: await storeFile(tx, {name, bytes, ...subject}),
+    fileId: await storeFile(tx, {name, content, ...subject}),
     name: sanitiseFileName(name),
     edition: (replaced?.edition ?? 0) + 1,
     replacesId: replaced?.id ?? null,

@@ -82,11 +82,11 @@ export async function replacePhoto(tx: Tx, {keys}: EncryptionDeps, id: string, u
   if (problems.length > 0) throw invalid(problems)
   const [photo] = await stripUploadMetadata([upload])
   if (!photo?.isClean) throw invalidField('photo', 'official.photo.damaged')
-  if (photo.bytes.length > maxPhotoKilobytes * 1024)
+  if (photo.content.size > maxPhotoKilobytes * 1024)
     throw invalidField('photo', 'official.photo.tooLarge', {kilobytes: maxPhotoKilobytes})
   await removePhoto(tx, id)
-  const {name, bytes} = photo
-  await storeFile(tx, {...owner, name, bytes, sealWith: keys, category: photoCategory, field: 'photo'})
+  const {name, content} = photo
+  await storeFile(tx, {...owner, name, content, sealWith: keys, category: photoCategory, field: 'photo'})
 }
 
 /**

@@ -232,9 +232,9 @@ export async function revertFindingsToDraft(tx: Tx, engagementId: string, reason
  * @throws Refusal not-found, forbidden; conflict: the finding is closed or withdrawn; invalid at `file`: too large, or
  * not an accepted type
  */
-export async function attachFindingFile(tx: Tx, id: string, {name, bytes}: Upload): Promise<void> {
+export async function attachFindingFile(tx: Tx, id: string, {name, content}: Upload): Promise<void> {
   const row = await loadFindingForAttachments(tx, id)
-  await storeFile(tx, {name, bytes, subject: 'Finding', subjectId: id, unitId: row.unitId})
+  await storeFile(tx, {name, content, subject: 'Finding', subjectId: id, unitId: row.unitId})
 }
 
 /** Removes a file from a draft finding. Files cannot be removed once the finding is issued. */
