@@ -1,5 +1,5 @@
 // The content of a file, read in chunks so that it does not have to stay in memory.
-import {createHash} from 'node:crypto'
+import {hash} from 'node:crypto'
 import {releaseBuffer} from './release.ts'
 
 /** The bytes in each chunk of a file except the last. One chunk is one row of a stored file. */
@@ -9,25 +9,18 @@ export const fileChunkSize = 256 * 1024
  * Content that can be read any number of times, because a transaction may be retried. `chunks` yields `fileChunkSize`
  * bytes at a time, and never uses the database. Each chunk is a new buffer, which the reader should release.
  */
-export type FileContent = {size: number; chunks(): AsyncIterable<Buffer>}
+export type FileContent = {size: number; readonly sha256: string; chunks(): AsyncIterable<Buffer>}
 
 /** Wraps bytes that are already in memory. */
 export const contentFromBytes = (bytes: Uint8Array): FileContent => ({
   size: bytes.length,
+  get sha256() {
+    return hash('sha256', bytes)
+  },
   async *chunks() {
     for (let at = 0; at < bytes.length; at += fileChunkSize) yield Buffer.from(bytes.subarray(at, at + fileChunkSize))
   },
 })
-
-/** Computes the SHA-256 of a file, in hexadecimal. It releases each chunk. */
-export async function hashFileChunks(chunks: AsyncIterable<Uint8Array>): Promise<string> {
-  const sha256 = createHash('sha256')
-  for await (const chunk of chunks) {
-    sha256.update(chunk)
-    releaseBuffer(chunk)
-  }
-  return sha256.digest('hex')
-}
 
 /** Reads content into one buffer. Check the size first; for a file that may be large, use `withWholeContent`. */
 export async function readWholeContent(content: FileContent): Promise<Buffer> {

@@ -32,7 +32,6 @@ export {
   createWholeContentQueue,
   type FileContent,
   fileChunkSize,
-  hashFileChunks,
   readWholeContent,
   withWholeContent,
 } from './file-content.ts'

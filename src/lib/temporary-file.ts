@@ -1,7 +1,7 @@
 // Keeps the files of one request on disk instead of in memory. They share one temporary file, whose encryption key
 // exists only in memory, because uploads include the secret evidence of complaints.
 import {AsyncLocalStorage} from 'node:async_hooks'
-import {randomBytes, randomUUID} from 'node:crypto'
+import {createHash, randomBytes, randomUUID} from 'node:crypto'
 import {type FileHandle, mkdir, open, readdir, rm, stat} from 'node:fs/promises'
 import {join} from 'node:path'
 import {decryptBytes, encryptBytes} from './encryption.ts'
@@ -110,12 +110,15 @@ class TemporaryFile {
 
   async store(pieces: Pieces): Promise<FileContent> {
     const extents: Extent[] = []
+    // The hash is computed on arrival, so that a transaction does not have to read the file once more for it.
+    const sha256 = createHash('sha256')
     let size = 0
     for await (const chunk of cutIntoChunks(pieces)) {
       extents.push(await this.#append(chunk).catch(rethrowWriteError))
+      sha256.update(chunk)
       size += chunk.length
     }
-    return {size, chunks: () => this.#read(extents)}
+    return {size, sha256: sha256.digest('hex'), chunks: () => this.#read(extents)}
   }
 
   async remove(): Promise<void> {

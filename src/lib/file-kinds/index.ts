@@ -67,7 +67,7 @@ export type FileDetectionResult = {ok: true; name: string; mediaType: string} | 
  */
 export async function detectFileKind(
   input: string,
-  bytes: Uint8Array,
+  source: Uint8Array | FileContent,
   wanted: readonly FileKind[] = fileKinds,
 ): Promise<FileDetectionResult> {
   const name = sanitiseFileName(input)
@@ -76,10 +76,10 @@ export async function detectFileKind(
     ok: false,
     problem: {key: `file.${reason}`, values: {name, kinds: formatKindNames(wanted), ...values}},
   })
-  if (bytes.length === 0) return refuse('empty')
-  const found = await detectContentKind(bytes, extension)
-  const content = found === 'cfb' ? detectLegacyOfficeFormat(bytes, extension) : found
-  const kind = wanted.find((each) => each === content)
+  const isInMemory = source instanceof Uint8Array
+  if ((isInMemory ? source.length : source.size) === 0) return refuse('empty')
+  const {found, format} = await (isInMemory ? inspectBytes(source, extension) : inspectContent(source, extension))
+  const kind = wanted.find((each) => each === format)
   if (!kind && found === 'cfb') return refuse(wanted.includes('doc') ? 'lockedOffice' : 'oldOffice')
   if (!kind) return found ? refuse('otherKind', {found}) : refuse('unknownKind')
   const {mediaType, extensions} = kinds[kind] as Kind
@@ -95,18 +95,31 @@ export async function detectFileKind(
   return {ok: true, name: sanitiseFileName(`${stem}.${extensions[0]}`), mediaType}
 }
 
+/** `found` is the type that the bytes show. `format` is the same, except that it tells old Office formats apart. */
+async function inspectBytes(bytes: Uint8Array, extension: string) {
+  const found = await detectContentKind(bytes, extension)
+  return {found, format: found === 'cfb' ? detectLegacyOfficeFormat(bytes, extension) : found}
+}
+
+const inspections = new WeakMap<FileContent, Map<string, ReturnType<typeof inspectBytes>>>()
+
+/** Inspects an upload once. Most uploads are checked when their form is validated, and again when they are stored. */
+const inspectContent = (content: FileContent, extension: string) =>
+  inspections
+    .getOrInsert(content, new Map())
+    .getOrInsertComputed(extension, () => withWholeContent(content, (bytes) => inspectBytes(bytes, extension)))
+
 const plainText = new Set(['txt', 'csv'])
 const knownExtensions = new Set(Object.values(kinds).flatMap(({extensions}): readonly string[] => extensions))
 
 /** Returns an error for each attachment whose file type is not accepted anywhere. */
 export async function validateFileKinds(files: readonly {name: string; content: FileContent}[]): Promise<Problem[]> {
   const problems: Problem[] = []
-  for (const {name, content} of files)
-    await withWholeContent(content, async (bytes) => {
-      const known = await detectFileKind(name, bytes)
-      if (!known.ok && !(await detectFileKind(name, bytes, legacyOfficeFileKinds)).ok)
-        problems.push({field: 'files', message: known.problem})
-    })
+  for (const {name, content} of files) {
+    const known = await detectFileKind(name, content)
+    if (!known.ok && !(await detectFileKind(name, content, legacyOfficeFileKinds)).ok)
+      problems.push({field: 'files', message: known.problem})
+  }
   return problems
 }
 

@@ -1,7 +1,8 @@
 // Stores the files uploaded with a form, skipping duplicates.
 
+import {createHash} from 'node:crypto'
 import type {Deps, Tx} from '#core'
-import {hashFileChunks, storeTemporarily} from '#lib'
+import {releaseBuffer, storeTemporarily} from '#lib'
 import type {Upload} from '#web'
 import {type NewFile, readFileName, storeFile, streamFileContent} from './file.actions.ts'
 import {filesOfRecords} from './file.store.ts'
@@ -33,12 +34,12 @@ export async function attachUploads(
   // Encrypted files are decrypted for the comparison, because their stored hash is that of the ciphertext.
   for (const {id, sealed, size} of known) {
     if (!owner.sealWith || !sealed || !uploads.some(({content}) => content.size === size)) continue
-    const sha256 = await hashFileChunks(streamFileContent({db: tx.db, keys: owner.sealWith}, id)).catch(() => null)
+    const sha256 = await hashChunks(streamFileContent({db: tx.db, keys: owner.sealWith}, id)).catch(() => null)
     if (sha256) knownHashes.add(sha256)
   }
   const attached: AttachResult = {kept: 0, repeated: []}
   for (const {name, content} of uploads) {
-    const sha256 = await hashFileChunks(content.chunks())
+    const {sha256} = content
     if (knownHashes.has(sha256)) {
       attached.repeated.push(name)
       continue
@@ -48,6 +49,15 @@ export async function attachUploads(
     attached.kept += 1
   }
   return attached
+}
+
+async function hashChunks(chunks: AsyncIterable<Uint8Array>): Promise<string> {
+  const sha256 = createHash('sha256')
+  for await (const chunk of chunks) {
+    sha256.update(chunk)
+    releaseBuffer(chunk)
+  }
+  return sha256.digest('hex')
 }
 
 /**

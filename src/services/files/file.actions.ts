@@ -16,7 +16,6 @@ import {
   pluckIds,
   Refusal,
   releaseBuffer,
-  withWholeContent,
 } from '#lib'
 import {detectFileKind, type FileKind, sanitiseFileName} from '#lib/file-kinds'
 import {readSetting} from '#services/settings'
@@ -115,7 +114,7 @@ async function validateNewFile(tx: Tx, {name, kinds, mediaType, field = 'file'}:
   const megabytes = await readSetting(tx.db, 'files.megabytes', tx.today)
   if (content.size > megabytes * 1024 * 1024)
     throw invalidField(field, 'file.tooLarge', {name, megabytes, size: Math.ceil(content.size / 1024 / 1024)})
-  const known = await withWholeContent(content, (bytes) => detectFileKind(name, bytes, kinds))
+  const known = await detectFileKind(name, content, kinds)
   if (!known.ok) throw invalid([{field, message: known.problem}])
   return known
 }

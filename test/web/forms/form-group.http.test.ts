@@ -1,3 +1,4 @@
+import {hash} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import type {Module} from '#core'
@@ -168,8 +169,9 @@ once(
     ])
     t.like(answer, {status: 303, location: '/account'})
     await client.post('/trial/followed', {process: 'ข', progress: 'done', files: 'not a file'})
-    const files = [{field: 'files', name: 'a.txt', bytes}]
-    t.deepEqual(runs, [
+    const files = [{field: 'files', name: 'a.txt', content: {size: bytes.length, sha256: hash('sha256', bytes)}}]
+    // The JSON form leaves out the content's function for reading it, which works only during the request.
+    t.deepEqual(JSON.parse(JSON.stringify(runs)), [
       {input: {process: 'ก', progress: null, dueOn: '2027-01-05', copy: false, kind: ['financial'], files}, version: 3},
       {input: {process: 'ข', progress: 'done', dueOn: null, copy: false, kind: [], files: []}, version: 0},
     ])

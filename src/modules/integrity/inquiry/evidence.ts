@@ -1,6 +1,5 @@
 // The docket step that records documents and objects as evidence. Each file is stored with the hash of its content as
 // received.
-import {hashFileChunks} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
 import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
 import {isFinalDocketState} from '../docket/docket.ts'
@@ -24,12 +23,9 @@ export const evidenceStep = defineStepKind({
     from: ask.text(500),
     form: ask.singleChoice(ask.translatedChoices('inquiry.form', ['original', 'copy', 'electronic', 'thing'])),
   }),
-  async details(_at, {item, from, form, uploads}, refuse) {
+  details(_at, {item, from, form, uploads}, refuse) {
     if (form === 'electronic' && uploads.length === 0) refuse('files', 'docket.problem.noFile')
-    const files = await Array.fromAsync(uploads, async ({name, content}) => ({
-      name: sanitiseFileName(name),
-      sha256: await hashFileChunks(content.chunks()),
-    }))
+    const files = uploads.map(({name, content}) => ({name: sanitiseFileName(name), sha256: content.sha256}))
     return {item, from, files}
   },
   says: (_at, {details}, answers) => [

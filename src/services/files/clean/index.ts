@@ -50,7 +50,7 @@ export async function validateUploads(
   const problems: Problem[] = []
   for (const {field, name, content} of uploads) {
     const size = Math.ceil(content.size / 1024 / 1024)
-    const known = await withWholeContent(content, (bytes) => detectFileKind(name, bytes, kinds))
+    const known = await detectFileKind(name, content, kinds)
     if (size > megabytes) problems.push({field, message: {key: 'file.tooLarge', values: {name, megabytes, size}}})
     else if (!known.ok) problems.push({field, message: known.problem})
   }

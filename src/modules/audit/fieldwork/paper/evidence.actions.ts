@@ -1,5 +1,5 @@
 import type {Tx} from '#core'
-import {conflict, hashFileChunks, idPattern, invalidField} from '#lib'
+import {conflict, idPattern, invalidField} from '#lib'
 import {sanitiseFileName} from '#lib/file-kinds'
 import {removeFile, storeFile} from '#services/files'
 import type {Upload} from '#web'
@@ -35,7 +35,7 @@ async function saveEvidence(
   {name, content}: Upload,
   replaced: EvidenceTable | null,
 ): Promise<void> {
-  const sha256 = await hashFileChunks(content.chunks())
+  const {sha256} = content
   await assertNotDuplicate(tx, paper, sha256, 'file')
   const subject = {subject: 'WorkingPaper', subjectId: paper.id, unitId: paper.unitId}
   const row = {
