@@ -3,6 +3,7 @@
 import {AsyncLocalStorage} from 'node:async_hooks'
 import {createHash, randomBytes, randomUUID} from 'node:crypto'
 import {type FileHandle, mkdir, open, readdir, rm, stat} from 'node:fs/promises'
+import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {decryptBytes, encryptBytes} from './encryption.ts'
 import {contentFromBytes, type FileContent, fileChunkSize} from './file-content.ts'
@@ -14,7 +15,7 @@ import {releaseBuffer} from './release.ts'
  */
 const leftoverAgeMs = 60 * 60_000
 
-const fileExtension = '.upload'
+const fileExtension = '.mukda-upload'
 
 /**
  * The disk has no room for the temporary file. This is not a `Refusal`, because code that skips an unreadable file
@@ -38,6 +39,24 @@ async function removeLeftovers(folder: string): Promise<void> {
     }
   }
 }
+
+async function createFileIn(folder: string) {
+  await mkdir(folder, {recursive: true, mode: 0o700})
+  await removeLeftovers(folder)
+  const path = join(folder, randomUUID() + fileExtension)
+  return {path, key: randomBytes(32), handle: await open(path, 'wx+', 0o600)}
+}
+
+const unwritableFolderCodes = ['EACCES', 'EPERM', 'EROFS', 'ENOTDIR']
+
+/**
+ * Creates the file in `folder` or, if that cannot be written, in the system's temporary folder. An installation with a
+ * database server does not need a writable data folder.
+ */
+const createFile = (folder: string) =>
+  createFileIn(folder).catch((error: NodeJS.ErrnoException) =>
+    unwritableFolderCodes.includes(error.code ?? '') ? createFileIn(tmpdir()) : Promise.reject(error),
+  )
 
 type Pieces = AsyncIterable<Uint8Array> | Iterable<Uint8Array>
 
@@ -71,16 +90,9 @@ class TemporaryFile {
     this.#folder = folder
   }
 
-  async #create() {
-    await mkdir(this.#folder, {recursive: true, mode: 0o700})
-    await removeLeftovers(this.#folder)
-    const path = join(this.#folder, randomUUID() + fileExtension)
-    return {path, key: randomBytes(32), handle: await open(path, 'wx+', 0o600)}
-  }
-
   #open() {
     if (this.isRemoved) throw new Error('the request of this upload has ended')
-    this.#opening ??= this.#create()
+    this.#opening ??= createFile(this.#folder)
     return this.#opening
   }
 

@@ -211,9 +211,7 @@ export function listOutputFolders({dataDir, databaseUrl, secretFile, backupDir}:
   const file = embeddedDatabaseFile(databaseUrl)
   const database = file && dirname(file)
   return Object.entries({
-    // Uploads pass through the data folder, whichever database is used.
-    DATA_DIR: dataDir,
-    DATABASE_URL: database === dataDir ? null : database,
+    [database === dataDir ? 'DATA_DIR' : 'DATABASE_URL']: database,
     SECRET_FILE: existsSync(secretFile) ? null : dirname(secretFile),
     BACKUP_DIR: backupDir,
     TMPDIR: tmpdir(),

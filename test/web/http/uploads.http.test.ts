@@ -1,8 +1,17 @@
 import {randomBytes} from 'node:crypto'
-import fs, {existsSync, mkdirSync, readdirSync, readFileSync, statSync, utimesSync, writeFileSync} from 'node:fs'
+import fs, {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs'
 import {request} from 'node:http'
 import {syncBuiltinESMExports} from 'node:module'
-import {join} from 'node:path'
+import {dirname, join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
@@ -160,8 +169,8 @@ once('an upload removes the temporary file of a crash, and leaves that of a runn
   const {client, folder} = await serveUploadForm(t)
   mkdirSync(folder)
   for (const [name, minutes] of [
-    ['crashed.upload', 61],
-    ['running.upload', 20],
+    ['crashed.mukda-upload', 61],
+    ['running.mukda-upload', 20],
     ['other.txt', 61],
   ] as const) {
     const written = new Date(Date.now() - minutes * 60_000)
@@ -169,7 +178,7 @@ once('an upload removes the temporary file of a crash, and leaves that of a runn
     utimesSync(join(folder, name), written, written)
   }
   await client.upload(path, {}, buildFile(100))
-  t.deepEqual(readdirSync(folder).sort(), ['other.txt', 'running.upload'])
+  t.deepEqual(readdirSync(folder).sort(), ['other.txt', 'running.mukda-upload'])
 })
 
 test('a full disk refuses the upload, stores nothing and keeps what was typed', async (t) => {
@@ -187,4 +196,14 @@ test('a full disk refuses the upload, stores nothing and keeps what was typed', 
   t.deepEqual([copying.status, copying.text.includes(message)], [409, true])
   t.deepEqual([readdirSync(folder), await readStoredFiles()], [[], []])
   t.is((await client.upload(path, {}, buildFile(100))).status, 303)
+})
+
+once('an upload is stored even if the data folder cannot be written', async (t) => {
+  const {client, folder, readStoredFiles} = await serveUploadForm(t)
+  // A file in place of the data folder cannot be written into, even by a user who ignores permissions.
+  rmSync(dirname(folder), {recursive: true})
+  writeFileSync(dirname(folder), '')
+  const file = buildFile(100)
+  t.is((await client.upload(path, {}, file)).status, 303)
+  t.deepEqual(await readStoredFiles(), [file.bytes])
 })
