@@ -1,6 +1,5 @@
 // The docket step that records documents and objects as evidence. Each file is stored with the hash of its content as
 // received.
-import {hash} from 'node:crypto'
 import {sanitiseFileName} from '#lib/file-kinds'
 import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
 import {isFinalDocketState} from '../docket/docket.ts'
@@ -26,7 +25,7 @@ export const evidenceStep = defineStepKind({
   }),
   details(_at, {item, from, form, uploads}, refuse) {
     if (form === 'electronic' && uploads.length === 0) refuse('files', 'docket.problem.noFile')
-    const files = uploads.map(({name, bytes}) => ({name: sanitiseFileName(name), sha256: hash('sha256', bytes)}))
+    const files = uploads.map(({name, content}) => ({name: sanitiseFileName(name), sha256: content.sha256}))
     return {item, from, files}
   },
   says: (_at, {details}, answers) => [
