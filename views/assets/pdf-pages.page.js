@@ -6,11 +6,17 @@ const near = {rootMargin: '100% 0px'}
 const pages = new WeakMap()
 
 async function library() {
+  // PDF.js relies on the newest built-ins. core-js adds those that this browser lacks.
+  await import(`${viewer}core-js.js`)
   // the decoders of scanned pages are fetched when one needs them
   globalThis[Symbol.for('unpdf.loadImageDecoder')] ??= async (name) =>
     (await import(`${viewer}pdfjs-decoders.mjs`)).loadDecoder(name)
   return import(`${viewer}pdfjs.mjs`)
 }
+
+/** Builds the message that replaces a page that cannot be drawn, as a link that downloads the file. */
+const buildDownloadLink = (holder) =>
+  Object.assign(document.createElement('a'), {href: holder.dataset.pdf, download: '', textContent: failed})
 
 async function open(holder) {
   // If the page count is known, each page already has a placeholder, so that links can point to it.
@@ -30,7 +36,7 @@ async function open(holder) {
         place.replaceWith(Object.assign(sheets[at], {ariaLabel: place.dataset.sheet}))
     for (const sheet of sheets) drawing.observe(sheet)
   } catch {
-    for (const message of messages) message.textContent = failed
+    for (const message of messages) message.replaceChildren(buildDownloadLink(holder))
   }
 }
 
@@ -49,14 +55,27 @@ async function draw(sheet) {
   const viewport = page.getViewport({scale})
   const canvas = Object.assign(document.createElement('canvas'), {width: viewport.width, height: viewport.height})
   sheet.replaceChildren(canvas)
-  await page.render({canvas, viewport}).promise.catch(() => sheet.replaceChildren(failed))
-  canvas.dataset.drawn = ''
+  try {
+    await page.render({canvas, viewport}).promise
+    canvas.dataset.drawn = ''
+  } catch {
+    if (!canvas.isConnected) return
+    // The children of an image are hidden from screen readers.
+    sheet.role = 'group'
+    sheet.replaceChildren(buildDownloadLink(sheet.closest('[data-pdf]')))
+  }
+}
+
+function erase(sheet) {
+  // iOS limits the memory of all canvases together, and frees it late unless the canvas is shrunk.
+  for (const canvas of sheet.querySelectorAll('canvas')) canvas.width = 0
+  sheet.replaceChildren()
 }
 
 const drawing = new IntersectionObserver((entries) => {
   for (const {target, isIntersecting} of entries) {
     if (isIntersecting) draw(target)
-    else target.replaceChildren()
+    else erase(target)
   }
 }, near)
 

@@ -2,7 +2,7 @@
 // fetches each version only once.
 import {createHash} from 'node:crypto'
 import {readdirSync, readFileSync} from 'node:fs'
-import {extname} from 'node:path'
+import {basename, extname} from 'node:path'
 import {promisify} from 'node:util'
 import {brotliCompress, constants, gzip} from 'node:zlib'
 import type {Context, Middleware, Next} from 'koa'
@@ -11,7 +11,13 @@ import {readViews, viewsFolder} from './read-views.ts'
 import {buildStylesheet, webFonts} from './stylesheet.ts'
 
 const ownDir = new URL('../../../views/assets/', import.meta.url)
-const htmx = new URL(import.meta.resolve('htmx.org/dist/htmx.min.js'))
+
+/** Reads a library's script without the link to its source map, which is not served. */
+const readLibrary = (path: string): string =>
+  readFileSync(new URL(import.meta.resolve(path)), 'utf8').replace(/\n\/\/# sourceMappingURL.*/, '')
+
+const hashContent = (content: Buffer | string): string =>
+  createHash('sha256').update(content).digest('hex').slice(0, 12)
 
 const types: Record<string, string> = {
   '.css': 'text/css; charset=utf-8',
@@ -48,7 +54,7 @@ function asset(name: string, body: Buffer): Asset {
   const extension = extname(name)
   const type = types[extension]
   if (!type) throw new Error(`No content type for ${name}`)
-  const hash = createHash('sha256').update(body).digest('hex').slice(0, 12)
+  const hash = hashContent(body)
   const path = `/assets/${name.slice(0, -extension.length)}.${hash}${extension}`
   return {path, type, hash, body, encodings: alreadyCompressed.has(extension) ? null : encode(body)}
 }
@@ -74,10 +80,7 @@ type Collection = {byName: Map<string, Asset>; byPath: Map<string, Asset>}
 function collect(): Collection {
   const byName = new Map<string, Asset>()
   for (const {name, file} of webFonts) byName.set(name, asset(name, readFileSync(file)))
-  byName.set(
-    'htmx.js',
-    asset('htmx.js', Buffer.from(readFileSync(htmx, 'utf8').replace(/\n\/\/# sourceMappingURL.*/, ''))),
-  )
+  byName.set('htmx.js', asset('htmx.js', Buffer.from(readLibrary('htmx.org/dist/htmx.min.js'))))
   const names = readdirSync(ownDir)
   for (const name of names.filter((name) => isStandaloneScript(name) || /\.(svg|png|page\.css)$/.test(name))) {
     const file = new URL(name, ownDir)
@@ -122,18 +125,35 @@ async function send(ctx: Context, found: Asset): Promise<void> {
 const pdfjsPath = '/assets/pdfjs/'
 
 /**
- * Loads the PDF.js files on first use. PDF.js renders enclosures inside the page, which mobile browsers cannot do. Its
- * files import each other by name, so the content hash is in the folder name.
+ * Turns each class's static block, which Safari before 16.4 cannot parse, into a private method that a static field
+ * calls at the same moment. The official legacy build of PDF.js has static blocks too.
+ */
+const replaceStaticBlocks = (script: string): string =>
+  script.replace(/\bstatic\{/g, (_, at) => `static #ran${at}=this.#block${at}();static #block${at}(){`)
+
+/**
+ * Loads the PDF.js files on first use, with core-js for the built-ins that older browsers lack. PDF.js renders
+ * enclosures inside the page, which mobile browsers cannot do. Its files import each other by name, so the hash of their
+ * contents is in the folder name.
  */
 const pdfjs = once(() => {
   const folder = new URL('./', import.meta.resolve('unpdf/pdfjs'))
   const names = readdirSync(folder).filter((name) => /^pdfjs.*\.mjs$/.test(name))
-  const files = names.map((name) => ({name, file: asset(name, readFileSync(new URL(name, folder)))}))
-  const path = `${pdfjsPath}${files.find(({name}) => name === 'pdfjs.mjs')?.file.hash}/`
+  const files = [
+    ...names.map((name) => ({name, text: replaceStaticBlocks(readFileSync(new URL(name, folder), 'utf8'))})),
+    {name: 'core-js.js', text: readLibrary('core-js-bundle/minified.js')},
+  ].map(({name, text}) => ({name, file: asset(name, Buffer.from(text))}))
+  const path = `${pdfjsPath}${hashContent(files.map(({file}) => file.hash).join())}/`
   return {path, byPath: new Map(files.map(({name, file}) => [path + name, file]))}
 })
 
 export const pdfjsUrl = (): string => pdfjs().path
+
+/** Lists every static file that is served, so that a test can check them all against the supported browsers. */
+export function listServedFiles(): {name: string; body: Buffer}[] {
+  const files = [...getAssets().byName, ...pdfjs().byPath]
+  return files.map(([path, {body}]) => ({name: basename(path), body}))
+}
 
 /** Answers GET and HEAD under `/assets/` and passes everything else on. Comes before sessions and abilities. */
 export function assetsMiddleware(): Middleware {
