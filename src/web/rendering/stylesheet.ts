@@ -2,6 +2,7 @@
 import {readFileSync} from 'node:fs'
 import {readText} from '#lib'
 import {cacheTextOnDisk} from './cached-text.ts'
+import {adaptTablerToOlderBrowsers} from './tabler-compatibility.ts'
 
 const tabler = new URL(import.meta.resolve('@tabler/core/dist/css/tabler.min.css'))
 
@@ -11,6 +12,7 @@ export const appStylesheetNames = [
   'ground',
   'controls',
   'tones',
+  'old-browser',
   'shell',
   'topbar',
   'page',
@@ -105,8 +107,19 @@ const classNames = (selector: string) =>
     name.slice(1).replaceAll('\\', ''),
   )
 
+/** Splits a list of selectors at the commas that are outside all parentheses. */
+function splitSelectors(list: string): string[] {
+  const selectors: string[] = []
+  let depth = 0
+  for (const part of list.split(',')) {
+    selectors.push(depth > 0 ? `${selectors.pop()},${part}` : part)
+    depth += part.split('(').length - part.split(')').length
+  }
+  return selectors
+}
+
 function filterUsedSelectors(selectors: string, words: Set<string>): string {
-  const used = selectors.split(/,(?![^(]*\))/).filter((one) => classNames(one).every((name) => words.has(name)))
+  const used = splitSelectors(selectors).filter((one) => classNames(one).every((name) => words.has(name)))
   return used.join(',')
 }
 
@@ -147,8 +160,9 @@ export function buildStylesheet(pages: readonly string[], ownDir: URL, urlOf: (n
       `@font-face{font-family:Sarabun;font-weight:${weight};font-display:swap;src:url(${urlOf(name)}) format("woff2");unicode-range:${range}}`,
   )
   const css = readFileSync(tabler, 'utf8')
-  const make = () => removeUnusedCss(css.replace(comments, ''), collectWords(pages))
-  const theirs = cacheTextOnDisk('tabler.css', import.meta.url, [css, ...pages], make)
+  const make = () => adaptTablerToOlderBrowsers(removeUnusedCss(css.replace(comments, ''), collectWords(pages)))
+  const adapter = readText(new URL('./tabler-compatibility.ts', import.meta.url))
+  const theirs = cacheTextOnDisk('tabler.css', import.meta.url, [css, adapter, ...pages], make)
   const ours = appStylesheetNames.map((name) => compact(readText(new URL(`${name}.css`, ownDir))))
   return [...faces, theirs, ...ours].join('')
 }

@@ -109,3 +109,7 @@ test('stylesheet subsetting keeps only the rules whose classes are used in a vie
     'a{b:c}.card:not(.gone){d:"};e"}@media print{.card{j:k}}@keyframes n{to{o:p}}',
   )
 })
+
+test('stylesheet subsetting does not split a selector at a comma inside nested parentheses', (t) => {
+  t.is(removeUnusedCss(':is(.gone,a:not(b)) i,.card{c:d}', new Set(['card'])), '.card{c:d}')
+})
