@@ -33,6 +33,4 @@ document.addEventListener(
   {capture: true},
 )
 
-addEventListener('beforeunload', (event) => {
-  if (unsaved) event.preventDefault()
-})
+warnBeforeLeaving(() => unsaved)

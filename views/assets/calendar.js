@@ -99,7 +99,7 @@ function open(button) {
   const input = document.getElementById(calendar)
   const panel = element(
     'div',
-    {className: 'day-picker'},
+    {className: 'day-picker', tabIndex: -1},
     {role: 'dialog', 'aria-label': button.getAttribute('aria-label')},
   )
   const state = {
@@ -109,7 +109,9 @@ function open(button) {
       state.day = day
       bar.month.value = day.getMonth()
       bar.year.value = day.getFullYear() + era
-      panel.replaceChildren(bar.bar, days(state))
+      // The head stays in place, so that its controls keep the focus.
+      panel.querySelector('.calendar-days')?.remove()
+      panel.append(days(state))
       if (focus) panel.querySelector('[tabindex="0"]').focus()
     },
     choose(day) {
@@ -127,9 +129,11 @@ function open(button) {
   }
   const outside = ({target}) => panel.contains(target) || button.contains(target) || state.close(false)
   const bar = head(state, words)
+  panel.append(bar.bar)
   panel.addEventListener('keydown', (event) => keyed(event, state))
   panel.addEventListener('focusout', ({relatedTarget}) => {
-    if (relatedTarget && !panel.contains(relatedTarget) && relatedTarget !== button) state.close(false)
+    // Safari gives a clicked button no focus, and focuses an element around the button instead.
+    if (relatedTarget && !panel.contains(relatedTarget) && !relatedTarget.contains(button)) state.close(false)
   })
   document.addEventListener('pointerdown', outside)
   button.parentElement.append(panel)

@@ -117,14 +117,21 @@ function enhance(select) {
   box.input.addEventListener('click', () => show(box, ''))
   box.input.addEventListener('blur', () => leave(box))
   box.input.addEventListener('keydown', (event) => keyed(event, box))
-  box.list.addEventListener('pointerdown', (event) => {
-    event.preventDefault()
+  // The input keeps the focus, because losing it closes the list. Only a click chooses, so that a swipe scrolls.
+  box.list.addEventListener('mousedown', (event) => event.preventDefault())
+  box.list.addEventListener('click', (event) => {
     const at = [...box.list.children].indexOf(event.target.closest('[role="option"]'))
     if (at >= 0) choose(box, box.shown[at])
   })
 }
 
-const enhanceAll = () => document.querySelectorAll('select[data-searchable]:not([hidden])').forEach(enhance)
+/** On a touch screen the device's own picker is easier than typing, unless the list is very long. */
+const needsSearch = ({options}) => options.length > mostShown || !matchMedia('(pointer: coarse)').matches
+
+function enhanceAll() {
+  for (const select of document.querySelectorAll('select[data-searchable]:not([hidden])'))
+    if (needsSearch(select)) enhance(select)
+}
 
 enhanceAll()
 document.addEventListener('htmx:after:swap', enhanceAll)

@@ -1,6 +1,6 @@
 // Keeps form drafts in `sessionStorage`, so that input survives an expired session, until the form is saved or the user
-// signs out. Text areas are stored while typing; a form that was submitted but not saved is stored whole. A draft is
-// keyed by the form's action, not by the page, which may show another record next.
+// signs out. Text areas are stored while typing; a form that was submitted but not saved is stored whole, and so is a
+// form on a touch device. A draft is keyed by the form's action, not by the page, which may show another record next.
 const person = document.querySelector('[data-person]')?.dataset.person ?? ''
 const prefix = `draft ${person} `
 /** When a form is submitted, the key of its saved draft is remembered in browser storage under this name. */
@@ -106,9 +106,12 @@ queueMicrotask(() => {
   }
 })
 
+/** Whether a form can be left without a warning: iOS never gives one, and phones unload background tabs silently. */
+const canBeLeftSilently = (form) => navigator.maxTouchPoints > 0 && form.matches('.shell form.form')
+
 document.addEventListener('input', ({target}) => {
   if (!target.form?.matches(forms)) return
-  const {isWhole} = read(target.form)
+  const isWhole = read(target.form).isWhole || canBeLeftSilently(target.form)
   if (fieldsOf(target.form, isWhole).includes(target))
     keep(target.form, isWhole ? fieldsOf(target.form, true) : [target], {isWhole})
 })

@@ -7,9 +7,7 @@ document.addEventListener('input', ({target}) => {
   if (target.closest(forms)) changed = true
 })
 
-addEventListener('beforeunload', (event) => {
-  if (changed) event.preventDefault()
-})
+warnBeforeLeaving(() => changed)
 
 function release() {
   for (const button of document.querySelectorAll('[data-sent]')) {

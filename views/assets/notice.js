@@ -1,4 +1,4 @@
-// Shared by all scripts: the page data from the server, and a function that builds notices.
+// Shared by all scripts: the page data from the server, and the functions that build notices and warn before leaving.
 // biome-ignore-all lint/correctness/noUnusedVariables: the other scripts use them
 const pageData = document.querySelector('meta[name="page"]').dataset
 
@@ -7,4 +7,14 @@ function noticeOf(tone, ...parts) {
   const notice = Object.assign(document.createElement('p'), {className: `notice notice-added ${tone}`, role: 'status'})
   notice.append(...parts)
   return notice
+}
+
+/** Makes the browser ask before the page is left while `isUnsaved` returns true. iOS never asks. */
+function warnBeforeLeaving(isUnsaved) {
+  addEventListener('beforeunload', (event) => {
+    if (!isUnsaved()) return
+    event.preventDefault()
+    // Chrome before 119 ignores `preventDefault`.
+    event.returnValue = true
+  })
 }

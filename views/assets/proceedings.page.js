@@ -79,5 +79,11 @@ form.addEventListener('click', async (event) => {
 })
 
 addEventListener('beforeunload', (event) => {
-  if (isUnsaved || request) event.preventDefault()
+  if (!isUnsaved && !request) return
+  event.preventDefault()
+  // Chrome before 119 ignores `preventDefault`.
+  event.returnValue = true
 })
+
+// iOS never asks before a page is left, so the draft is saved at once when the page is hidden.
+document.addEventListener('visibilitychange', () => document.hidden && save())

@@ -3,7 +3,23 @@
 const lastTab = 'last tab'
 const seenPanel = () => [...document.querySelectorAll('.tab-panel')].find((panel) => panel.offsetParent)
 
+/**
+ * Selects the panel by a class once the stylesheet has shown the wrong one, because Safari 15 does not follow
+ * `:has(:target)`.
+ */
+function correctPanel() {
+  const panels = document.querySelector('.tab-panels')
+  if (!panels) return
+  const target = panels.querySelector(':target')
+  const wanted = (target ?? panels.querySelector('.form-errors'))?.closest('.tab-panel') ?? panels.firstElementChild
+  if (!seenPanel() || seenPanel() === wanted) return
+  panels.classList.add('has-chosen')
+  for (const panel of panels.children) panel.classList.toggle('is-chosen', panel === wanted)
+  if (target !== wanted) target?.scrollIntoView()
+}
+
 function markTab() {
+  correctPanel()
   const panel = seenPanel()
   for (const tab of document.querySelectorAll('.record-tabs [href^="#"]'))
     tab.ariaCurrent = tab.hash === `#${panel?.id}` ? 'page' : null

@@ -49,7 +49,7 @@ function keyed(event) {
     ...(cell.value === '' && {Backspace: at - 1}),
   }
   // The physical key also counts, because the Thai layout has letters on the digit keys.
-  const digit = key.length === 1 && (/^\d$/.exec(searchKey(key)) ?? /(?<=^Digit)\d$/.exec(code))?.[0]
+  const digit = key.length === 1 && (/^(\d)$/.exec(searchKey(key)) ?? /^Digit(\d)$/.exec(code))?.[1]
   if (key in moves) moveTo(moves[key])
   else if (key === ' ' && cell.dataset.suggested) score(cell, Number(cell.dataset.suggested))
   else if (key === ' ') moveTo(at + 1)
@@ -132,9 +132,7 @@ if (cells.length > 0) {
     const row = target.closest('tbody')
     if (row?.dataset.state === 'unsaved' && !row.contains(relatedTarget)) saveInTurn(row)
   })
-  addEventListener('beforeunload', (event) => {
-    if (!leaving && grid.querySelector('[data-state="unsaved"], [data-state="refused"]')) event.preventDefault()
-  })
+  warnBeforeLeaving(() => !leaving && grid.querySelector('[data-state="unsaved"], [data-state="refused"]'))
   const isAtDesk = matchMedia('(pointer: fine)').matches
   if (isAtDesk && !document.getElementById('errors'))
     cells.find(({value}) => value === '')?.focus({preventScroll: document.querySelector('.flash') !== null})
