@@ -146,6 +146,8 @@ async function browser(): Promise<unknown> {
   if (filesOf(browserParts).length === 0) return
   if (!findInstalledProgram('chromium-headless-shell') && !findInstalledProgram('chromium'))
     return skip('browser', byApt('chromium-headless-shell fonts-thai-tlwg'))
+  const needsFirefox = filesOf(browserParts).includes('test/browser/firefox.test.ts')
+  if (needsFirefox && !findInstalledProgram('firefox-esr')) skip('Firefox', byApt('firefox-esr'))
   // The tests that visit every page take longest, so they start first, each in its own process.
   const walks = filesOf(['every-page']).map((file) => together(file, [file]))
   return Promise.all([...walks, together('browser', filesOf(['browser-main', 'browser-rest']))])
