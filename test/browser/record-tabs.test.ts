@@ -84,7 +84,7 @@ test.serial(
         .evaluateAll((all) => all.map((tab) => tab.getAttribute('href')))
       t.deepEqual(await page.locator('.tab-panel').evaluateAll((all) => all.map(({id}) => `#${id}`)), tabs, path)
       await openActionsMenu(page)
-      t.true(((await page.locator('.page-actions .menu-panel').boundingBox())?.x ?? -1) >= 0, path)
+      t.true(((await page.locator('.page-actions [open] > .menu-panel').boundingBox())?.x ?? -1) >= 0, path)
       t.deepEqual([...(await findHorizontalOverflow(page)), ...(await findPageProblems(page, 'th'))], [], path)
     }
   },

@@ -9,7 +9,7 @@ export type SupportedBrowser = keyof typeof supportedBrowsers
 
 export const browserNames = Object.keys(supportedBrowsers) as SupportedBrowser[]
 
-export const compatData: CompatData = createRequire(import.meta.url)('@mdn/browser-compat-data')
+const compatData: CompatData = createRequire(import.meta.url)('@mdn/browser-compat-data')
 
 /** Returns the feature with a dotted MDN key such as `css.properties.mask-image`, if MDN knows it. */
 export const findFeature = (key: string): Identifier | undefined =>
