@@ -52,7 +52,12 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
     listening?.removeAllListeners('request').on('request', answer) ?? (await startHttpServer(config, answer))
   enableEarlyGarbageCollection()
   const jobs = startJobs(deps)
-  closeOnSignal(server, deps, () => Promise.all([jobs.stop(), workers.stop(), stopWatching?.()]))
+  const closing = new AbortController()
+  let warmingUp = Promise.resolve()
+  closeOnSignal(server, deps, () => {
+    closing.abort()
+    return Promise.all([jobs.stop(), workers.stop(), stopWatching?.(), warmingUp])
+  })
   const path = getServerUrl(config, server)
   process.stdout.write(`Mukda: ${path}\n`)
   const code = config.demo ? null : await getInitialSetupCode(deps)
@@ -60,7 +65,9 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   await pause(firstPageMs)
   loadBuiltInRuleCatalogue(deps)
   workers.start()
-  warmUp(deps).catch((err) => deps.log.error({err}, 'warm-up'))
+  warmingUp = warmUp(deps, closing.signal).catch((err) => {
+    if (!closing.signal.aborted) deps.log.error({err}, 'warm-up')
+  })
   return path
 }
 

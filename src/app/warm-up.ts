@@ -18,8 +18,10 @@ const batchSize = 10
 /** The longest that each warm-up step waits for requests in progress. */
 const maxWaitMs = 50
 
-export async function warmUp(deps: Deps): Promise<void> {
+/** @throws the reason of `signal` at the first pause after it has been aborted */
+export async function warmUp(deps: Deps, signal?: AbortSignal): Promise<void> {
   const yieldToRequests = () => {
+    signal?.throwIfAborted()
     // Node keeps a copy of all compiled code until the cache is flushed. Flush often, because 30 MB freed at once would
     // not be returned to the system.
     flushCompileCache()
