@@ -65,6 +65,12 @@ export interface RuleSubject {
    */
   secret?: true
   /**
+   * Set if every year adds many records whose facts then stay as they are, such as salary increases. The nightly check
+   * and the forecast cover the old records in rotation. A change that `touchedBy` does not report can therefore take a
+   * month to reach an old record's results.
+   */
+  accumulates?: true
+  /**
    * Set if a fact may change on a future date and later revert, as with a two-week assignment. The forecast then loads
    * the facts for every date.
    */

@@ -1,6 +1,7 @@
 import {setImmediate} from 'node:timers/promises'
 import {type Caller, type Database, type Deps, type Tx, transact} from '#core'
 import {type Outcome, type Rule, type RuleRecord, type RuleSubject, ruleOutcomes} from '#core/rules'
+import type {NightlyRotation} from '#services/jobs'
 import type {Day} from '#thai'
 import {listRulesOfSubject} from './catalogue.ts'
 import {acquireCheckLock, type CheckState} from './check.store.ts'
@@ -18,6 +19,8 @@ export type CheckOptions = {
   rule?: string
   /** Check everything, not only what may have changed since the last check. */
   full?: boolean
+  /** Limits a full check or a forecast to one night's share of the records that pile up over the years. */
+  rotation?: NightlyRotation
   /** The user who requested the check. The default is the system. */
   caller?: Caller
   /** Stops the check after the current step. The results so far are kept, and the next check resumes from there. */
@@ -202,8 +205,11 @@ export function buildCheckReport(
   return {asOf, standing: on === null, subjects, evaluations, outcomes: counts, missed, judged, changed, ms: 0}
 }
 
+/** What a check did. The totals of `CheckReport` are present only if the check has counted all stored results. */
+export type CheckSummary = Pick<CheckReport, 'asOf' | 'standing' | 'judged' | 'changed'> & Partial<CheckReport>
+
 /** Records the run in the trail, with its counts. */
-export function recordCheckRun(tx: Tx, {ms: _, ...summary}: CheckReport, rule: string | undefined): void {
+export function recordCheckRun(tx: Tx, {ms: _, ...summary}: CheckSummary, rule: string | undefined): void {
   tx.record({
     type: 'compliance.check.ran',
     subject: 'Check',

@@ -11,13 +11,14 @@ import {
   type CheckContext,
   type CheckOptions,
   type CheckReport,
+  type CheckSummary,
   checkAllRecords,
   isCheckAborted,
   listRulesToCheck,
   recordCheckRun,
   type SaveCheckResults,
 } from './check-steps.ts'
-import {runComplianceCheckForRecordType, updateCurrentResults} from './current-check.ts'
+import {runComplianceCheckForRecordType, updateCurrentResults, updateResultsAfterChange} from './current-check.ts'
 import {
   countResultsAsOfDate,
   deleteObsoleteDayResults,
@@ -85,11 +86,26 @@ export async function runComplianceCheck(deps: Deps, options: CheckOptions = {})
   const began = performance.now()
   const check = await prepareComplianceCheck(deps, options)
   const report = check.on === null ? await updateCurrentResults(check) : await checkAsOfDate(check, check.on)
-  // Alerts about breaches that have disappeared are raised in the name of the system. The user who started the check
-  // did not cause them to disappear.
+  await raisePendingAlerts(check)
+  return {...report, ms: Math.round(performance.now() - began)}
+}
+
+/** Checks what may have changed since the last check. Unlike `runComplianceCheck`, it usually reports no totals. */
+export async function checkAfterChange(deps: Deps, options: CheckOptions): Promise<CheckSummary> {
+  const check = await prepareComplianceCheck(deps, options)
+  const summary = await updateResultsAfterChange(check)
+  await raisePendingAlerts(check)
+  return summary
+}
+
+/**
+ * Raises the alerts about breaches that have disappeared, in the name of the system. The user who started the check did
+ * not cause them to disappear.
+ */
+async function raisePendingAlerts(check: CheckContext): Promise<void> {
+  const {deps} = check
   if ((await listRemovalsAwaitingAlert(deps.db)).length > 0)
     await transact(deps, await buildSystemCaller(deps), (tx) => alertRemovedBreaches(tx, check))
-  return {...report, ms: Math.round(performance.now() - began)}
 }
 
 /**

@@ -1,4 +1,5 @@
 import {setImmediate} from 'node:timers/promises'
+import {isDeepStrictEqual} from 'node:util'
 import {type Tx, transact} from '#core'
 import type {Rule, RuleSubject} from '#core/rules'
 import {computeJsonFingerprint} from '#core/rules/engine'
@@ -17,6 +18,7 @@ import {
   buildCheckReport,
   type CheckContext,
   type CheckReport,
+  type CheckSummary,
   checkAllRecords,
   checkRecordsByIds,
   isCheckAborted,
@@ -28,6 +30,7 @@ import {
 } from './check-steps.ts'
 import {updateFollowUpOccurrenceKeys} from './follow-up/index.ts'
 import {refreshForecast} from './forecast/forecast.actions.ts'
+import {selectNightlyRecords} from './nightly-records.store.ts'
 import {recordRemovedBreaches} from './removal/removal.actions.ts'
 import {
   countCurrentResults,
@@ -46,10 +49,7 @@ import {secretRuleSubjectNames} from './rule-subject.ts'
  */
 export async function updateCurrentResults(check: CheckContext): Promise<CheckReport> {
   const {deps, options} = check
-  await invalidateChangedRules(check)
-  const walked: string[] = []
-  for (const ruleSubject of check.subjects)
-    if (await runComplianceCheckForRecordType(check, ruleSubject)) walked.push(ruleSubject.subject.name)
+  const walked = await checkEveryRecordType(check)
   if (!options.rule && !isCheckAborted(check)) await removeObsoleteResults(check)
   const report = buildCheckReport(
     check,
@@ -57,6 +57,27 @@ export async function updateCurrentResults(check: CheckContext): Promise<CheckRe
   )
   if (!isCheckAborted(check)) await finishCheck(check, report, walked)
   return report
+}
+
+/**
+ * Re-evaluates the results that a save may have changed. Counting all stored results and looking for obsolete ones takes
+ * longer with every year of records, so both are done only if the rules have changed.
+ */
+export async function updateResultsAfterChange(check: CheckContext): Promise<CheckSummary> {
+  if (!isDeepStrictEqual(check.law, check.before.law)) return updateCurrentResults(check)
+  const walked = await checkEveryRecordType(check)
+  const summary = {asOf: check.asOf, standing: true, judged: check.done.judged, changed: check.done.changed}
+  if (!isCheckAborted(check)) await finishCheck(check, summary, walked)
+  return summary
+}
+
+/** @returns the names of the record types of which every record was checked */
+async function checkEveryRecordType(check: CheckContext): Promise<string[]> {
+  await invalidateChangedRules(check)
+  const walked: string[] = []
+  for (const ruleSubject of check.subjects)
+    if (await runComplianceCheckForRecordType(check, ruleSubject)) walked.push(ruleSubject.subject.name)
+  return walked
 }
 
 /**
@@ -85,11 +106,14 @@ export async function runComplianceCheckForRecordType(check: CheckContext, ruleS
   // All periods of a recurring duty are checked again on each new day, because a new period may have begun without any
   // record changing.
   const isNewDay = ruleSubject.duty !== undefined && asOf !== before.asOf
-  const all = options.full || isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
+  const isOutdated = isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
+  const all = options.full || isOutdated
   const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
   const anew = all ? rules : changedRules
-  const isResumed = anew.length > 0 && (await checkAllOrResume(check, ruleSubject, anew, marksOfAll))
-  if (!all || isResumed) await checkChangedRecords(check, ruleSubject, rules, marked)
+  const tonight = isOutdated || changedRules.length > 0 ? null : await selectNightlyRecords(check, ruleSubject)
+  const isPartial =
+    anew.length > 0 && (await checkAllOrResume(check, ruleSubject, anew, marksOfAll, tonight?.recentAfterId ?? null))
+  if (!all || isPartial) await checkChangedRecords(check, ruleSubject, rules, [...marked, ...(tonight?.olderIds ?? [])])
   await refreshForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
   if (pending.length > 0 && !options.rule && !isCheckAborted(check))
     await transact(deps, check.caller, ({db}) => deleteRecheckMarks(db, pluckIds(pending)))
@@ -97,24 +121,26 @@ export async function runComplianceCheckForRecordType(check: CheckContext, ruleS
 }
 
 /**
- * Checks all records of one type against the compliance rules. An interrupted check continues where it stopped,
- * provided that the date, the rules and the queued rechecks are unchanged.
- * @returns whether a check was resumed
+ * Checks all records of one type, or those whose ID is above `after`, against the compliance rules. An interrupted check
+ * continues where it stopped, provided that the date, the rules and the queued rechecks are unchanged.
+ * @returns whether the check skipped the first records
  */
 async function checkAllOrResume(
   check: CheckContext,
   ruleSubject: RuleSubject,
   rules: Rule[],
   marks: string[],
+  after: string | null,
 ): Promise<boolean> {
   const subject = ruleSubject.subject.name
   const fingerprint = computeJsonFingerprint({
     asOf: check.asOf,
     law: rules.map(({id}) => [id, check.law[id]]),
     marks: marks.toSorted(),
+    isRecentOnly: after !== null,
   })
   const cursor = check.cursors.find((each) => each.subject === subject)
-  const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : null
+  const resumeAfter = cursor?.fingerprint === fingerprint ? cursor.lastId : after
   const save: SaveCheckResults = async (tx, of, found) => {
     const lastId = 'through' in of.stretch && of.stretch.through
     // Save the last checked ID, so that an interrupted check can resume there. Skip this for secret record types: a
@@ -181,7 +207,7 @@ async function removeObsoleteResults(check: CheckContext): Promise<void> {
  * Saves the check's state with the rule fingerprints that it used. A full check, or one that changed results, is
  * recorded in the audit trail.
  */
-async function finishCheck(check: CheckContext, report: CheckReport, walked: string[]): Promise<void> {
+async function finishCheck(check: CheckContext, report: CheckSummary, walked: string[]): Promise<void> {
   const {deps, caller, asOf, law, before, options} = check
   const {rule} = options
   await transact(deps, caller, async (tx) => {
@@ -192,7 +218,7 @@ async function finishCheck(check: CheckContext, report: CheckReport, walked: str
       asOf: rule ? before.asOf : asOf,
       firstOn: rule ? before.firstOn : earliest(before.firstOn, asOf),
       checkedAt: tx.now,
-      subjects: rule ? before.subjects : report.subjects,
+      subjects: rule ? before.subjects : (report.subjects ?? before.subjects),
     })
     if (report.changed > 0 || options.full) recordCheckRun(tx, report, rule)
   })

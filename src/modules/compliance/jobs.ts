@@ -1,8 +1,8 @@
-import type {JobRun, JobRunner} from '#services/jobs'
+import {getNightlyRotation, type JobRun, type JobRunner} from '#services/jobs'
 import {withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import {calculateDraftImpact} from './change/impact.actions.ts'
-import {checkSecretRecords, runComplianceCheck} from './check.ts'
+import {checkAfterChange, checkSecretRecords, runComplianceCheck} from './check.ts'
 import type {CheckOptions} from './check-steps.ts'
 import {ensureBreachForecastStored} from './forecast/make-forecast.ts'
 
@@ -12,24 +12,23 @@ const toCheckOptions = ({caller, signal, progress}: JobRun): CheckOptions => ({
   caller: {...caller, submission: null},
 })
 
-/**
- * Creates the job that checks everything (`full`) or only what changed since the last check. An interrupted job runs
- * again and resumes.
- */
-const createCheckJob =
-  (full: boolean): JobRunner =>
-  async (deps, run) => {
-    const report = await runComplianceCheck(deps, {full, ...toCheckOptions(run)})
-    return run.signal.aborted ? null : {...report, location: compliancePaths.overview}
-  }
+/** The job that checks what has changed since the last check. An interrupted job runs again and resumes. */
+export const runIncrementalCheckJob: JobRunner = async (deps, run) => {
+  const summary = await checkAfterChange(deps, toCheckOptions(run))
+  return run.signal.aborted ? null : {...summary, location: compliancePaths.overview}
+}
+
+/** The nightly job that checks records although they have not changed. An interrupted job runs again and resumes. */
+export const runFullCheckJob: JobRunner = async (deps, run) => {
+  const rotation = getNightlyRotation(deps.clock)
+  const report = await runComplianceCheck(deps, {full: true, rotation, ...toCheckOptions(run)})
+  return run.signal.aborted ? null : {...report, location: compliancePaths.overview}
+}
 
 export const runSecretRecordsComplianceJob: JobRunner = async (deps, {caller, signal}) => {
   await checkSecretRecords(deps, {signal, caller: {...caller, submission: null}})
   return signal.aborted ? null : {}
 }
-
-export const runIncrementalCheckJob = createCheckJob(false)
-export const runFullCheckJob = createCheckJob(true)
 
 export const runPastDateCheckJob: JobRunner = async (deps, run) => {
   const day = String(run.payload.day)
@@ -42,7 +41,7 @@ export const runPastDateCheckJob: JobRunner = async (deps, run) => {
 
 export const runForecastJob: JobRunner = async (deps, run) => {
   const until = typeof run.payload.until === 'string' ? run.payload.until : null
-  await ensureBreachForecastStored(deps, until, toCheckOptions(run))
+  await ensureBreachForecastStored(deps, until, {rotation: getNightlyRotation(deps.clock), ...toCheckOptions(run)})
   return run.signal.aborted ? null : {location: withQuery(compliancePaths.forecast, {until})}
 }
 

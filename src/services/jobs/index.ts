@@ -17,6 +17,7 @@ export type {JobResult, JobRun, JobRunner} from './job.ts'
 export {countJobsByState, countProblemJobs, findLastJobAttempt, listUnfinishedJobs} from './job-list.store.ts'
 export {isJobActive, type JobProgress, loadJobProgress} from './job-progress.ts'
 export {type LegalHoldTable, listActiveLegalHolds, skipUnderLegalHold} from './legal-hold.store.ts'
+export {getNightlyRotation, isInNightlyRotation, type NightlyRotation} from './nightly-rotation.ts'
 export {rebuildDerivedKeys} from './renew-keys.ts'
 export {runJobs, scheduleNightlyJobsNow, startJobs} from './start-jobs.ts'
 

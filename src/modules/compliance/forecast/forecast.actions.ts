@@ -4,14 +4,11 @@ import type {Day} from '#thai'
 import {acquireCheckLock} from '../check.store.ts'
 import type {CheckContext} from '../check-steps.ts'
 import {replaceForecast} from './forecast.store.ts'
-import {predictBreaches} from './predict-breaches.ts'
+import {type ForecastRecords, predictBreaches} from './predict-breaches.ts'
 
-/**
- * Predicts the breaches that one type of record will have by the date `until`, and stores them. Pass null as `ids` to
- * cover all records of that type.
- */
-export async function storeForecast(check: CheckContext, ruleSubject: RuleSubject, until: Day, ids: string[] | null) {
-  for await (const {stretch, breaches} of predictBreaches(check, ruleSubject, until, ids))
+/** Predicts the breaches that some records of one type will have by the date `until`, and stores them. */
+export async function storeForecast(check: CheckContext, ruleSubject: RuleSubject, until: Day, which: ForecastRecords) {
+  for await (const {stretch, breaches} of predictBreaches(check, ruleSubject, until, which))
     await transact(check.deps, check.caller, async ({db}) => {
       await acquireCheckLock(db)
       await replaceForecast(db, ruleSubject.subject.name, stretch, breaches)
@@ -31,5 +28,10 @@ export async function refreshForecast(
   if (forecastUntil === null || forecastUntil <= check.asOf) return
   // No progress is reported, because the check has already counted these records.
   const {onProgress: _, ...options} = check.options
-  await storeForecast({...check, options, done: {...check.done}}, ruleSubject, forecastUntil, ids)
+  await storeForecast(
+    {...check, options, done: {...check.done}},
+    ruleSubject,
+    forecastUntil,
+    ids ? {ids} : {after: null},
+  )
 }

@@ -3,6 +3,7 @@ import {addDays, type Day} from '#thai'
 import {acquireCheckLock, saveCheckState} from '../check.store.ts'
 import {prepareComplianceCheck} from '../check.ts'
 import {type CheckOptions, isCheckAborted} from '../check-steps.ts'
+import {selectNightlyRecords} from '../nightly-records.store.ts'
 import {storeForecast} from './forecast.actions.ts'
 import {defaultForecastDays} from './forecast.ts'
 import {type PredictedBreach, predictBreaches} from './predict-breaches.ts'
@@ -27,7 +28,11 @@ export async function ensureBreachForecastStored(
   const usual = addDays(asOf, defaultForecastDays + spareDays)
   const until = wanted !== null && wanted > usual ? wanted : usual
   if (before.forecastOn === asOf && until <= (before.forecastUntil ?? '')) return
-  for (const ruleSubject of check.subjects) await storeForecast(check, ruleSubject, until, null)
+  for (const ruleSubject of check.subjects) {
+    const tonight = await selectNightlyRecords(check, ruleSubject)
+    await storeForecast(check, ruleSubject, until, {after: tonight?.recentAfterId ?? null})
+    if (tonight) await storeForecast(check, ruleSubject, until, {ids: tonight.olderIds})
+  }
   if (isCheckAborted(check)) return
   await transact(deps, check.caller, async ({db}) => {
     await acquireCheckLock(db)

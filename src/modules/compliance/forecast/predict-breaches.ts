@@ -84,22 +84,23 @@ export type PredictedBreach = Omit<RuleForecastTable, 'id'>
 
 const batchSize = 200
 
-/**
- * Yields, in batches, the results that are not breached on the check date but will be by `until`. Pass null as `ids`
- * for all records.
- */
+/** The records with these IDs, or all records whose ID is above `after`. A null `after` selects every record. */
+export type ForecastRecords = {ids: string[]} | {after: string | null}
+
+/** Yields, in batches, the results that are not breached on the check date but will be by `until`. */
 export async function* predictBreaches(
   check: CheckContext,
   ruleSubject: RuleSubject,
   until: Day,
-  ids: string[] | null = null,
+  which: ForecastRecords = {after: null},
 ) {
+  const ids = 'ids' in which ? which.ids : null
   if (ids?.length === 0) return
   const rules = listRulesOfSubject(check.catalogue, ruleSubject)
   const left = ids && [...ids]
   const few = ids && ids.length <= batchSize ? ids : null
   const turns = (await ruleSubject.turningDays?.(check.deps.db, check.asOf, few)) ?? []
-  let after: string | null = null
+  let after = 'after' in which ? which.after : null
   while (!isCheckAborted(check) && left?.length !== 0) {
     const some = left && {ids: left.splice(0, batchSize)}
     const ahead = await predictRecordFactsByPeriod(check, ruleSubject, some ?? {after, limit: batchSize}, until, turns)

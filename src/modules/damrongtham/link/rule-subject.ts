@@ -62,6 +62,7 @@ const linkFacts: Subject = {
 export const referralRuleSubject: RuleSubject = {
   subject: linkFacts,
   record: referralSubject,
+  accumulates: true,
   keeper: 'centre-head',
   mend: findFormToFixReferralBreach,
   // The permission check needs the referral's `hidden` flag. It is safe to assume 0 (not hidden), because compliance

@@ -43,6 +43,7 @@ export const mattersRuleSubject: RuleSubject = {
   subject: {...complaintSubject, name: 'centre-matter', label: {th: 'เรื่องร้องทุกข์', en: 'matter of the centre'}},
   borrows: [complaintAnswerRuleId, complaintRoutingRuleId],
   record: matterSubject,
+  accumulates: true,
   keeper: 'centre-head',
   mend: findFormToFixMatterBreach,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),

@@ -3,6 +3,8 @@ import {idPattern} from '#lib'
 import type {AppraisalSegmentTable, AppraisalState, AppraisalTable} from './tables.ts'
 
 export const syncAppraisalsJob = 'performance.follow-officials'
+/** The job that updates the appraisals of every open round, including the old rounds that a night would skip. */
+export const syncOfAllOpenRounds = {kind: syncAppraisalsJob, slot: syncAppraisalsJob, payload: {allRounds: true}}
 
 export const createAppraisalsJob = 'performance.make-appraisals'
 

@@ -3,7 +3,7 @@
 import {type Tx, transact} from '#core'
 import {pluckIds} from '#lib'
 import {loadServicePeriods} from '#modules/personnel'
-import {type JobRunner, scheduleJob} from '#services/jobs'
+import {getNightlyRotation, isInNightlyRotation, type JobRunner, scheduleJob} from '#services/jobs'
 import {lockEditableAppraisalRound} from '../round/round.actions.ts'
 import {appraisalRounds, listOpenAppraisalRounds, listUnitIdsWithOwnRound} from '../round/round.store.ts'
 import {parseRoundCompetencies, roundPath} from '../round/round.ts'
@@ -58,11 +58,16 @@ export const createRoundAppraisals: JobRunner = (deps, run) =>
     return result
   })
 
-/** The nightly job that updates the appraisals of open rounds for officials who joined, moved or got a new head. */
-export const syncAppraisalsNightly: JobRunner = async (deps, {caller, signal}) => {
+/**
+ * The nightly job that updates the appraisals of open rounds for officials who joined, moved or got a new head. Rounds
+ * that have stayed open for more than a year are updated in rotation.
+ */
+export const syncAppraisalsNightly: JobRunner = async (deps, {caller, payload, signal}) => {
   const total = {made: 0, changed: 0}
+  const rotation = getNightlyRotation(deps.clock)
   for (const {id} of await listOpenAppraisalRounds(deps.db)) {
     if (signal.aborted) return null
+    if (!payload.allRounds && !isInNightlyRotation(rotation, id)) continue
     const followed = await transact(deps, caller, async (tx) => {
       const round = await appraisalRounds.locked(tx, id, null)
       // An appraisal round can be open only because scores imported from paper await the screening committee. Skip such

@@ -12,7 +12,7 @@ import {
   listAppraisalSegments,
   loadOfficialAndUnitNames,
 } from '../appraisal/appraisal.store.ts'
-import {appraisalSubject, syncAppraisalsJob} from '../appraisal/appraisal.ts'
+import {appraisalSubject, syncOfAllOpenRounds} from '../appraisal/appraisal.ts'
 import {loadAppraisalHierarchy, loadHierarchyWithSuccessors} from '../appraisal/hierarchy.store.ts'
 import {resolveAppraisalSuperiors} from '../appraisal/new-form.ts'
 import {appraisalForms, appraisalSegments} from '../appraisal/records.store.ts'
@@ -166,7 +166,7 @@ export async function assignUnitAssessor(tx: Tx, input: UnitAssessorInput): Prom
   const hierarchy = await loadAppraisalHierarchy(tx.db, unitId, {startsOn: fromDay, endsOn: fromDay})
   if ((await findHeadsInCycles(tx.db, hierarchy, fromDay)).has(officialId))
     throw invalid([{field: 'assessor', message: {key: 'appraisal.problem.circle'}}])
-  await scheduleJob(tx.db, {kind: syncAppraisalsJob, slot: syncAppraisalsJob})
+  await scheduleJob(tx.db, syncOfAllOpenRounds)
 }
 
 /** Returns the IDs of the unit heads who would end up appraising each other. */
@@ -189,7 +189,7 @@ export async function endUnitAssessor(tx: Tx, id: string, {toDay, reason}: Asses
   if (row.toDay !== null && row.toDay < tx.today) throw conflict('appraisal.problem.ended')
   if (toDay < row.fromDay) throw invalidField('toDay', 'appraisal.problem.beforeBeginning', {day: row.fromDay})
   await unitAssessors.change(tx, row, {toDay}, 'ended', {reason})
-  await scheduleJob(tx.db, {kind: syncAppraisalsJob, slot: syncAppraisalsJob})
+  await scheduleJob(tx.db, syncOfAllOpenRounds)
 }
 
 /**
@@ -204,6 +204,6 @@ export const unitAssessorWithdrawal = unitAssessors.withdrawal({
     const assessor = (await loadOfficialAndUnitNames(tx.db, [row.officialId], [])).get(row.officialId) ?? ''
     await unitAssessors.remove(tx, row, 'withdrawn', {before: {assessor}, reason})
     if (earlier) await unitAssessors.change(tx, earlier, {toDay: row.toDay}, 'resumed', {reason})
-    await scheduleJob(tx.db, {kind: syncAppraisalsJob, slot: syncAppraisalsJob})
+    await scheduleJob(tx.db, syncOfAllOpenRounds)
   },
 })

@@ -1,6 +1,6 @@
 // Corrects salary increases through amending orders, including later increases that were calculated from the wrong
 // salary. An official's original increase stays in force until the amending order is issued.
-import {can, type Deps, type RecordedEvent, type Tx, transact, translator} from '#core'
+import {can, type Deps, type Tx, translator} from '#core'
 import {conflict, forbidden, invalid, invalidField, pluckIds} from '#lib'
 import {
   discardSalaryIncreaseOrder,
@@ -8,7 +8,6 @@ import {
   type OrderTable,
   parseSalaryIncreaseTerms,
 } from '#modules/personnel'
-import {type JobRunner, scheduleJob} from '#services/jobs'
 import {loadSalaryLaw} from '../law.ts'
 import {diffEligibilityAnswers} from '../line/line.actions.ts'
 import {
@@ -27,24 +26,15 @@ import {arrearsCutoffDate} from '../order/pay-plan.ts'
 import {loadArrearsCalculator} from '../order/recalculate.ts'
 import {calculatePoolTotals, parsePoolRatesAndReserve} from '../pool/pool.ts'
 import {ordersOfRound, salaryPools, salaryRoundEntity} from '../round/round.store.ts'
-import {amendmentsPath, salaryRecheckJobName} from '../round/round.ts'
+import {amendmentsPath} from '../round/round.ts'
 import type {SalaryLineTable} from '../tables.ts'
-import {
-  findOfficialsToRecheck,
-  listRoundsWithOrders,
-  mayEventAffectSalaryResults,
-  selectOutdatedSalaryLines,
-  setSalaryLineAmendmentFlags,
-} from './amendment.store.ts'
+import {listRoundsWithOrders, setSalaryLineAmendmentFlags} from './amendment.store.ts'
 import {
   isReadyToAmend,
-  listChangedSalaryResults,
   listSalaryResultsToAmend,
   type RevisedSalaryDecision,
   type SalaryAmendmentCandidate,
-  salaryResultNeedsAmendment,
 } from './amendment.ts'
-import {syncOfficialsInIssuedRounds} from './newcomers.actions.ts'
 
 const t = translator('th')
 
@@ -247,44 +237,4 @@ export async function redraftAmendments(tx: Tx, deps: Deps, drafts: readonly Ord
   const grounds = {remark: editions[0]?.remark ?? t('salaryLine.toAmend.remark'), funding}
   const orderIds = await draftAmendments(tx, deps, await lockedResults(tx, deps, officialIds, rulings), grounds)
   return {orderIds, href: orderIds.length === 0 ? amendmentsPath : null}
-}
-
-// Salary increases that are already in an order are recalculated every night, and whenever relevant records change. An
-// increase is flagged if the new result differs from the order.
-
-/**
- * The maximum number of events for which only the affected officials are rechecked. Above this, one pass over everyone
- * is faster.
- */
-const maxTargetedRechecks = 30
-
-export async function scheduleSalaryRecheck({db}: Tx, all: readonly RecordedEvent[]): Promise<void> {
-  const events = all.filter(mayEventAffectSalaryResults)
-  if (events.length === 0 || (await listRoundsWithOrders(db)).length === 0) return
-  const officialIds = events.length > maxTargetedRechecks ? null : await findOfficialsToRecheck(db, events)
-  if (officialIds === null) await scheduleJob(db, {kind: salaryRecheckJobName, slot: salaryRecheckJobName})
-  else if (officialIds.length > 0) await scheduleJob(db, {kind: salaryRecheckJobName, payload: {officialIds}})
-}
-
-export const recheckSalaryResults: JobRunner = async (deps, {caller, payload}) => {
-  const officialIds = (payload.officialIds as string[] | undefined) ?? null
-  await syncOfficialsInIssuedRounds(deps, caller, officialIds)
-  const found = await listChangedSalaryResults(deps, deps.db, {officialIds})
-  const flagged = await selectOutdatedSalaryLines(deps.db)
-    .select(['id', 'roundId', 'toAmend'])
-    .$if(officialIds !== null, (query) => query.where('officialId', 'in', officialIds ?? []))
-    .execute()
-  const flags = new Map<string, 0 | 1>(found.map((each) => [each.was.id, salaryResultNeedsAmendment(each) ? 1 : 0]))
-  const changed = [
-    ...found.map(({was}) => was).filter(({id, toAmend}) => toAmend !== flags.get(id)),
-    ...flagged.filter(({id}) => !flags.has(id)),
-  ]
-  if (changed.length > 0)
-    await transact(deps, caller, async (tx) => {
-      for (const id of new Set(changed.map(({roundId}) => roundId)))
-        salaryRoundEntity.tell(tx, await salaryRoundEntity.locked(tx, id, null), 'rechecked')
-      for (const [flag, ids] of Map.groupBy(pluckIds(changed), (id) => flags.get(id) ?? null))
-        await setSalaryLineAmendmentFlags(tx.db, ids, flag)
-    })
-  return {}
 }

@@ -27,6 +27,15 @@ export const selectLinesToAmend = (db: Reader) =>
 export const selectOutdatedSalaryLines = (db: Reader) =>
   db.selectFrom('salaryLine').where('toAmend', 'in', [0, 1]).where('state', 'in', ['ordered', 'open'])
 
+/**
+ * Lists the officials whose old salary rounds are rechecked tonight: those whose ID ends in `idSuffix`, and those with
+ * an increase to amend, because an amendment changes the salary from which later rounds start.
+ */
+export async function listOfficialsForNightlyRecheck(db: Reader, idSuffix: string): Promise<string[]> {
+  const inTurn = db.selectFrom('official').select('id').where('id', 'like', `%${idSuffix}`)
+  return pluckIds(await inTurn.union(selectLinesToAmend(db).select('officialId as id')).execute())
+}
+
 export const setSalaryLineAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
 

@@ -49,7 +49,17 @@ export function salaryResultNeedsAmendment({
   return isRuled && (line.recorded !== was.recorded || line.grade !== was.grade)
 }
 
-type Query = {officialIds: string[] | null; rulings?: readonly RevisedSalaryDecision[]}
+/**
+ * The officials whose increases are recalculated. A null `officialIds` means everybody. `oldRounds` names other
+ * officials for the rounds whose ID is at most `upToId`.
+ */
+export type SalaryRecheckScope = {officialIds: string[] | null; oldRounds?: {upToId: string; officialIds: string[]}}
+
+/** Returns the officials of the scope for one round, or null for everybody. */
+export const listOfficialsInScope = ({officialIds, oldRounds}: SalaryRecheckScope, roundId: string): string[] | null =>
+  oldRounds && roundId <= oldRounds.upToId ? oldRounds.officialIds : officialIds
+
+type Query = SalaryRecheckScope & {rulings?: readonly RevisedSalaryDecision[]}
 
 async function findChangedInRound(
   deps: Deps,
@@ -58,7 +68,8 @@ async function findChangedInRound(
   query: Query,
   planned: PendingAmendedSalaries,
 ) {
-  const {officialIds, rulings = []} = query
+  const {rulings = []} = query
+  const officialIds = listOfficialsInScope(query, round.id)
   const all = await (officialIds ? listSalaryLinesOfOfficials(db, round.id, officialIds) : linesOfRound(db, round.id))
   const currentLines = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
   if (currentLines.length === 0) return []

@@ -9,6 +9,7 @@ import {addSalaryLines} from '../round/round.actions.ts'
 import {salaryRoundEntity} from '../round/round.store.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {listOfficialsMissingFromRound, listRoundsWithOrders, listSalaryLinesWithoutOrder} from './amendment.store.ts'
+import {listOfficialsInScope, type SalaryRecheckScope} from './amendment.ts'
 
 /**
  * Finds the officials who are missing from a salary round. Also finds those who were added because of a transfer that
@@ -28,15 +29,16 @@ async function findNewcomers(db: Reader, round: SalaryRoundTable, officialIds: s
 
 /**
  * Updates the salary rounds whose orders are already issued, to match the personnel register. It adds officials who are
- * missing from a round, and removes those added by mistake. Pass null as `officialIds` to check everyone.
+ * missing from a round, and removes those added by mistake.
  */
 export async function syncOfficialsInIssuedRounds(
   deps: Deps,
   caller: Caller,
-  officialIds: string[] | null,
+  scope: SalaryRecheckScope,
 ): Promise<void> {
   for (const each of await listRoundsWithOrders(deps.db)) {
     if (each.state !== 'ordered') continue
+    const officialIds = listOfficialsInScope(scope, each.id)
     const found = await findNewcomers(deps.db, each, officialIds)
     if (found.missing.size + found.mistaken.length === 0) continue
     await transact(deps, caller, async (tx) => {

@@ -11,7 +11,7 @@ import {findRoundChanges} from '../round/changes.ts'
 import {hashRoundFigures} from '../round/read-round.ts'
 import {lockOpenSalaryRound, refreshLinesFromRecords} from '../round/round.actions.ts'
 import {findSalaryRoundsOfOrders, listRoundPools, ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
-import {roundPath, salaryRecheckJobName, salaryRoundDates} from '../round/round.ts'
+import {recheckOfEverybody, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {LineState, SalaryLineTable, SalaryRoundTable} from '../tables.ts'
 import {createSalaryOrderDrafter, type SalaryOrderHeading} from './draft.actions.ts'
 import {
@@ -261,6 +261,5 @@ async function syncRound(tx: Tx, id: string, changedOrderIds: string[]): Promise
     await salaryRoundEntity.change(tx, round, {orderedOn, sentToPayerOn, sentOrders, state}, 'followed')
   // Recheck the salary round once its first order is issued. An official may have transferred into the province while
   // the orders were waiting to be signed.
-  if (state === 'ordered' && round.state === 'settled')
-    await scheduleJob(tx.db, {kind: salaryRecheckJobName, slot: salaryRecheckJobName})
+  if (state === 'ordered' && round.state === 'settled') await scheduleJob(tx.db, recheckOfEverybody)
 }

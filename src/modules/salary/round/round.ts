@@ -11,6 +11,8 @@ export const salaryLinePath = (id: string): string => `${roundsPath}/results/${i
 export const roundPublicationPrintPath = (id: string): string => `${roundPath(id)}/publication/print`
 export const amendmentsPath = `${roundsPath}/amendments`
 export const salaryRecheckJobName = 'salary.recheck'
+/** The job that rechecks every official's increase in every round. */
+export const recheckOfEverybody = {kind: salaryRecheckJobName, slot: salaryRecheckJobName, payload: {officialIds: null}}
 export const salaryTablesPath = `${roundsPath}/tables`
 
 export const civilServantStaffKind = 'ข้าราชการ'

@@ -138,6 +138,7 @@ const employeeRise: Subject = {
 const buildLineRuleSubject = (subject: Subject, staffKind: string): RuleSubject => ({
   subject,
   record: 'SalaryLine',
+  accumulates: true,
   keeper: 'hr-head',
   facts: (deps, which) => loadLineRuleRecords(deps, staffKind, which),
   mend: findFormToFixSalaryLineBreach,
@@ -154,6 +155,7 @@ export const ruleSubjects: RuleSubject[] = [
   {
     subject: payRiseRound,
     record: 'SalaryRound',
+    accumulates: true,
     keeper: 'hr-head',
     facts: loadRoundRuleRecords,
     mend: findFormToFixSalaryRoundBreach,

@@ -4,6 +4,7 @@ import {newId} from '#lib'
 import {syncAppraisalsJob} from '#modules/performance/appraisal/appraisal.ts'
 import {syncAppraisalsNightly} from '#modules/performance/appraisal/forms.actions.ts'
 import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {runNightlyJobOnOldRecords} from '../../../support/nightly-rotation.ts'
 import {
   appraisalIndicatorInput,
   cultureOfficeName,
@@ -22,7 +23,7 @@ import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 /** Runs the nightly job that updates appraisals from the personnel register. */
 async function follow(deps: Deps) {
   const caller = {actor: systemActor, ability: await deps.abilityOf(systemActor), address: null, requestId: null}
-  return syncAppraisalsNightly(deps, {caller, signal: new AbortController().signal} as never)
+  return syncAppraisalsNightly(deps, {caller, payload: {}, signal: new AbortController().signal} as never)
 }
 
 test('the nightly job updates appraisals from the personnel register until they are scored', async (t) => {
@@ -129,6 +130,23 @@ test('assigning an appraiser to a unit updates its appraisals, and two people ca
   t.regex(refused.text, /ลำดับผู้ประเมินวนกลับมาที่คนเดิม/)
   t.regex(refused.text, /value="วีระ ขยันยิ่ง"/)
   await postAcceptedForm(t, hr, items[0].end, {toDay: '30/4/2570', reason: 'ปรับโครงสร้าง'})
+})
+
+test('a round that has been open for more than a year follows the register on its night, and a new appraiser at once', async (t) => {
+  const office = await setUpAppraisalOffice(t)
+  const {deps, hr, id, official, colleague} = office
+  const roundId = (await openTestAppraisalRound(t, office)).slice(-26)
+  const newcomer = await insertTestOfficial(deps, id(treasuryOfficeName), {})
+  const appraisals = deps.db.selectFrom('appraisal').select('id').where('officialId', '=', newcomer)
+  await runNightlyJobOnOldRecords(deps, syncAppraisalsJob, roundId, false)
+  t.is((await appraisals.execute()).length, 0)
+  await runNightlyJobOnOldRecords(deps, syncAppraisalsJob, roundId, true)
+  t.is((await appraisals.execute()).length, 1)
+
+  const named = {unitId: id(treasuryOfficeName), fromDay: '1/10/2569', reason: 'มอบหมายงาน', assessor: 'มานะ อดทน'}
+  await postAcceptedForm(t, hr, '/appraisal/assessors', named)
+  await runNightlyJobOnOldRecords(deps, 'jobs.forget', roundId, false)
+  t.is((await loadOfficialAppraisal(deps, official.id)).form.assessorId, colleague.id)
 })
 
 test('the head of two offices has one appraisal and appraises the staff of both, but not themselves', async (t) => {

@@ -78,6 +78,7 @@ export function buildAppraisalRuleFacts(
 export const appraisalRuleSubject: RuleSubject = {
   subject: appraisalFacts,
   record: 'AppraisalResult',
+  accumulates: true,
   keeper: 'hr-head',
   async facts({db}, which, on = null) {
     const rows = await readFilteredBatch(

@@ -88,6 +88,7 @@ const lineRuleSubject = (
 ): RuleSubject => ({
   subject,
   record: 'OrderLine',
+  accumulates: true,
   keeper: 'hr-head',
   async facts({db}, which, on = null) {
     const lines = await loadOrderLinesForRuleCheck(db, actions, which, on)

@@ -1,0 +1,85 @@
+// What the nightly jobs and a correction do with a salary round that is more than a year old.
+import test, {type ExecutionContext} from 'ava'
+import {runComplianceCheck} from '#modules/compliance'
+import {runJobs, scheduleJob} from '#services/jobs'
+import {runNightlyJobOnOldRecords} from '../../support/nightly-rotation.ts'
+import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
+
+async function setUpCheckedRound(t: ExecutionContext) {
+  const office = await setUpSalaryRoundWithIssuedOrders(t)
+  const {deps, lineId} = office
+  await office.correctLeave({leaveDays: '2', leaveTimes: '1'})
+  await runJobs(deps)
+  await runComplianceCheck(deps, {full: true})
+  const eligibility = {subjectId: lineId, ruleId: 'civil-service/pay-rise-eligibility'}
+  return {
+    ...office,
+    /** Changes the official's leave directly in the database, so that no event announces the change. */
+    changeLeaveSilently: () =>
+      deps.db
+        .updateTable('officialLeaveTotal')
+        .set({leaveHalves: 80})
+        .where('officialId', '=', office.people.เอก.id)
+        .execute(),
+    readAmendmentFlag: async () =>
+      (await deps.db.selectFrom('salaryLine').select('toAmend').where('id', '=', lineId).executeTakeFirst())?.toAmend,
+    spoilResult: () =>
+      deps.db
+        .updateTable('ruleResult')
+        .set({outcome: 'undecided', digest: '0'})
+        .where((where) => where.and(eligibility))
+        .execute(),
+    readOutcome: async () =>
+      (
+        await deps.db
+          .selectFrom('ruleResult')
+          .select('outcome')
+          .where((where) => where.and(eligibility))
+          .executeTakeFirst()
+      )?.outcome,
+  }
+}
+
+test('the nightly recheck recalculates an old salary increase only on the night when its official has the turn', async (t) => {
+  const {deps, people, changeLeaveSilently, readAmendmentFlag} = await setUpCheckedRound(t)
+  const before = await readAmendmentFlag()
+  await changeLeaveSilently()
+  await runNightlyJobOnOldRecords(deps, 'salary.recheck', people.เอก.id, false)
+  t.is(await readAmendmentFlag(), before)
+  await runNightlyJobOnOldRecords(deps, 'salary.recheck', people.เอก.id, true)
+  t.is(await readAmendmentFlag(), 1)
+})
+
+test('the nightly recheck recalculates a recent salary increase on any night', async (t) => {
+  const {deps, changeLeaveSilently, readAmendmentFlag} = await setUpCheckedRound(t)
+  await changeLeaveSilently()
+  await scheduleJob(deps.db, {kind: 'salary.recheck'})
+  await runJobs(deps)
+  t.is(await readAmendmentFlag(), 1)
+})
+
+test('a corrected leave total flags an old salary increase at once, and the flag survives the following nights', async (t) => {
+  const {deps, people, correctLeave, readAmendmentFlag} = await setUpCheckedRound(t)
+  await correctLeave({leaveDays: '40', leaveTimes: '2'})
+  await runNightlyJobOnOldRecords(deps, 'jobs.forget', people.เอก.id, false)
+  t.is(await readAmendmentFlag(), 1)
+  await runNightlyJobOnOldRecords(deps, 'salary.recheck', people.เอก.id, false)
+  t.is(await readAmendmentFlag(), 1)
+})
+
+test('the nightly rule check repairs the result of an old salary increase only on the night when it has the turn', async (t) => {
+  const {deps, lineId, spoilResult, readOutcome} = await setUpCheckedRound(t)
+  await spoilResult()
+  await runNightlyJobOnOldRecords(deps, 'compliance.check-all', lineId, false)
+  t.is(await readOutcome(), 'undecided')
+  await runNightlyJobOnOldRecords(deps, 'compliance.check-all', lineId, true)
+  t.is(await readOutcome(), 'met')
+})
+
+test('the nightly rule check covers an old salary increase on any night while its result waits for a date', async (t) => {
+  const {deps, lineId, spoilResult, readOutcome} = await setUpCheckedRound(t)
+  await spoilResult()
+  await deps.db.updateTable('ruleResult').set({againOn: '2099-01-01'}).where('subjectId', '=', lineId).execute()
+  await runNightlyJobOnOldRecords(deps, 'compliance.check-all', lineId, false)
+  t.is(await readOutcome(), 'met')
+})
