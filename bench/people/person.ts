@@ -24,7 +24,7 @@ const form = '/personnel/officials/{official}/correction-requests/file'
  * Extracts a page's links, except those to files, the language switch and the help, which would make the load
  * unrealistically light.
  */
-const linksOn = (html: string): string[] =>
+export const extractPageLinks = (html: string): string[] =>
   [...html.matchAll(/<a [^>]*?href="(\/[^"]*)"/g)]
     .map(([, href = '']) => href.replaceAll('&amp;', '&').replaceAll('&#x3D;', '=').replace(/#.*/, ''))
     .filter((href) => !/^[^?]*\.\w+(\?|$)|^\/files\/|^\/help\b|[?&]lang=/.test(href))
@@ -41,7 +41,7 @@ function randomFrom(seed: number): () => number {
   }
 }
 
-const toPagePattern = (path: string): string =>
+export const toPagePattern = (path: string): string =>
   path
     .replace(/\?.*/, '')
     .replace(/[0-9A-Z]{26}/g, ':id')
@@ -97,7 +97,7 @@ export async function planClickSequence(
   using browser = createSimulatedBrowser(origin, person)
   const walk: string[] = []
   for (let path = '/'; walk.length < length; ) {
-    const links = linksOn((await browser.click(path)).html())
+    const links = extractPageLinks((await browser.click(path)).html())
     walk.push(path.replaceAll(person.officialId, '{official}').replaceAll(person.accountId, '{account}'))
     if (random() < shareOfForms) walk.push(form)
     path = links[Math.floor(random() * links.length)] ?? '/'
