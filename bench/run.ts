@@ -9,6 +9,7 @@ const measures = [
   'start',
   'people',
   'pages',
+  'years',
   'today',
   'digests',
   'officials-list',
@@ -31,7 +32,7 @@ const measures = [
 ]
 
 /** The benchmarks that start their own MariaDB server. See the comment at the top of each file. */
-const withOwnServer = ['people', 'officials-list', 'staff-lists', 'import', 'ledger', 'report-flood']
+const withOwnServer = ['people', 'years', 'officials-list', 'staff-lists', 'import', 'ledger', 'report-flood']
 
 const {values, positionals} = parseArgs({options: {mariadb: {type: 'boolean'}}, allowPositionals: true})
 const offered = values.mariadb ? measures.filter((name) => !withOwnServer.includes(name)) : measures

@@ -30,7 +30,7 @@ const asOtherHash = (column: string) => `printf('x%04d', copy_number) || substr(
 const distinctColumns: Record<string, string> = {
   'official.national_id_index': asOtherHash('national_id_index'),
   'official.sort_key': withSuffix('sort_key'),
-  'official.first_name': withSuffix('first_name'),
+  'official.first_name': 'model.first_name || char(0x0e01 + copy_number / 35, 0x0e01 + copy_number % 35)',
   // A copied official has no account, and so has no work to hand over.
   'handover_notice.is_open': '0',
   'handover_notice.item_keys': `'[]'`,

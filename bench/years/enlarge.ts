@@ -6,10 +6,15 @@ import {copyRecords, type OwnedTable, type RecordKind} from './copy-records.ts'
 
 const ownedBy = (column: string, tables: string): OwnedTable[] => tables.split(' ').map((table) => [table, column])
 
-/** Everybody outside the audit unit, including those who have left. An order about one person is copied too. */
+/**
+ * Everybody except auditors and heads, of whom a province has few. Those who have left are included, and an order about
+ * one person is copied too.
+ */
 const officials: RecordKind = {
   table: 'official',
-  where: `unit_id not in (select id from unit where kind in ('audit-unit', 'province'))`,
+  where: `unit_id not in (select id from unit where kind in ('audit-unit', 'province'))
+    and id not in (select official_id from account join role_grant on account_id = account.id
+      where official_id is not null and role in ('governor', 'head-of-office', 'unit-head'))`,
   owns: [
     ...ownedBy('official_id', 'official_posting official_salary official_status official_entry official_leave'),
     ...ownedBy('official_id', 'official_leave_total appraisal salary_line personnel_order_line decoration_proposal'),
