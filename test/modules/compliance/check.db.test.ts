@@ -87,6 +87,21 @@ test('a breach appears when a record is edited, and disappears when the cause is
   )
 })
 
+test('the check after a save records what it changed, and counts all stored results only if a rule has changed', async (t) => {
+  const {deps, unit} = await province(t)
+  const id = await insertCompliantOfficial(deps, unit)
+  await runComplianceCheck(deps, {full: true})
+  async function checkAfterEdit(checking: Deps, absentSince: string | null) {
+    await changeOfficial(deps, id, {absentSince, absenceExcused: 0})
+    await runJobs(checking)
+    const jobs = deps.db.selectFrom('job').select('result').where('kind', '=', 'compliance.check')
+    return JSON.parse((await jobs.orderBy('id', 'desc').executeTakeFirstOrThrow()).result ?? '{}')
+  }
+  t.like(await checkAfterEdit(deps, '2026-12-01'), {judged: 4, changed: 1, evaluations: undefined})
+  t.like(await checkAfterEdit(depsWithoutRule(deps, absence), null), {evaluations: 3})
+  t.is(await outcomeOf(deps, id), null)
+})
+
 test('an unrecorded fact leaves a rule undecided, and the result names the missing fact', async (t) => {
   const {deps, unit} = await province(t)
   const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: null})

@@ -83,3 +83,15 @@ test('the nightly rule check covers an old salary increase on any night while it
   await runNightlyJobOnOldRecords(deps, 'compliance.check-all', lineId, false)
   t.is(await readOutcome(), 'met')
 })
+
+test('new leave causes a recheck of salary increases only if it begins before the last round takes effect', async (t) => {
+  const {deps, people, save} = await setUpCheckedRound(t)
+  async function recordSickLeave(day: string): Promise<boolean> {
+    const signed = {decidedOn: day, decidedByName: 'นายลงนาม ด้วยปากกา', signedAs: 'governor'}
+    const leave = {kind: 'sick', from: day, to: day, reason: 'ป่วย', hasCertificate: 'yes'}
+    await save(`/personnel/leave/officials/${people.เอก.id}/paper`, {...leave, ...signed})
+    return (await runJobs(deps)).some(({kind}) => kind === 'salary.recheck')
+  }
+  t.false(await recordSickLeave('1/4/2570'))
+  t.true(await recordSickLeave('31/3/2570'))
+})

@@ -1,7 +1,7 @@
 // Calculates a half-year's leave figures for the salary increase, from leave forms, agency totals and the agency's
 // statement of completeness.
 
-import {inBatches, type Reader} from '#core'
+import {inBatches, type Reader, readInBatches} from '#core'
 import {pluckIds, readJson, sumCounts} from '#lib'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
@@ -156,17 +156,16 @@ export const listLeaveCompletenessDeclarations = (db: Reader, halfYearFrom: Day)
   db.selectFrom('leaveStatement').selectAll().where('halfYearFrom', '=', halfYearFrom).orderBy('id').execute()
 
 /**
- * Finds the officials who served outside the province during a period. No agency of the province can declare their
- * leave records complete.
+ * Finds which of these officials served outside the province during a period. No agency of the province can declare
+ * their leave records complete.
  */
-async function elsewhereDuring(db: Reader, period: LeaveDateRange): Promise<Set<string>> {
+async function elsewhereDuring(db: Reader, officialIds: string[], period: LeaveDateRange): Promise<Set<string>> {
   const valid = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
-  const rows = await valid
-    .selectAll()
-    .where('officialId', 'in', valid.select('officialId').where('isElsewhere', '=', 1))
-    .orderBy('validFrom')
-    .orderBy('id')
-    .execute()
+  const everElsewhere = (ids: string[]) =>
+    valid.select('officialId').where('officialId', 'in', ids).where('isElsewhere', '=', 1)
+  const rows = await readInBatches(officialIds, (ids) =>
+    valid.selectAll().where('officialId', 'in', everElsewhere(ids)).orderBy('validFrom').orderBy('id'),
+  )
   const byOfficial = [...Map.groupBy(rows, ({officialId}) => officialId)]
   return new Set(
     byOfficial.flatMap(([id, own]) =>
@@ -177,7 +176,7 @@ async function elsewhereDuring(db: Reader, period: LeaveDateRange): Promise<Set<
 
 /**
  * Loads the half-year leave figures of officials, with an entry for every requested id. Does not check permissions.
- * Runs four queries plus two per 2,000 officials.
+ * The officials are read in batches.
  */
 export async function loadHalfYearLeave(
   db: Reader,
@@ -207,7 +206,7 @@ export async function loadHalfYearLeave(
   const ids = pluckIds(officials)
   await inBatches(ids, read, 2000)
 
-  const elsewhere = await elsewhereDuring(db, halfYear)
+  const elsewhere = await elsewhereDuring(db, ids, halfYear)
 
   function halfYearOf({id, unitId}: (typeof officials)[number]): HalfYearLeave {
     const isComplete =

@@ -1,4 +1,4 @@
-import {inBatches, type Reader, type RecordedEvent, type Writer} from '#core'
+import {inBatches, type Reader, type RecordedEvent, readInBatches, type Writer} from '#core'
 import {pluckIds} from '#lib'
 import {leaveEventSubjects, listOfficialsWithLeaveChanges} from '#modules/personnel'
 import {salaryRoundDates} from '../round/round.ts'
@@ -12,6 +12,9 @@ export const listRoundsWithOrders = (db: Reader) =>
     .orderBy('effectiveOn')
     .orderBy('id')
     .execute()
+
+export const listOrdersOfAllRounds = (db: Reader) =>
+  db.selectFrom('personnelOrder').selectAll().where('salaryRoundId', 'is not', null).orderBy('id').execute()
 
 /**
  * Selects the lines that the last recheck flagged for amendment. The Today page uses these flags, because recalculating
@@ -39,6 +42,13 @@ export async function listOfficialsForNightlyRecheck(db: Reader, idSuffix: strin
 export const setSalaryLineAmendmentFlags = (db: Writer, ids: string[], toAmend: 0 | 1 | null) =>
   inBatches(ids, (batch) => db.updateTable('salaryLine').set({toAmend}).where('id', 'in', batch).execute())
 
+/** Selects a round's lines of these officials, or of everybody if `officialIds` is null. */
+const selectLinesOfOfficials = (db: Reader, roundId: string, officialIds: string[] | null) =>
+  db
+    .selectFrom('salaryLine')
+    .where('roundId', '=', roundId)
+    .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
+
 /**
  * Lists the officials who may be missing from a salary round: they belong to its staff category but have no row in the
  * round. A personnel file without dated history that was created after the round is skipped. Such a file comes from a
@@ -51,12 +61,13 @@ export async function listOfficialsMissingFromRound(db: Reader, round: SalaryRou
       .selectFrom(table as 'officialStatus')
       .select('officialId')
       .where('supersededAt', 'is', null)
+      .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
   const rows = await db
     .selectFrom('official')
     .select('id')
     .where('personnelType', '=', round.staffKind)
     .$if(officialIds !== null, (query) => query.where('id', 'in', ['', ...(officialIds ?? [])]))
-    .where('id', 'not in', db.selectFrom('salaryLine').select('officialId').where('roundId', '=', round.id))
+    .where('id', 'not in', selectLinesOfOfficials(db, round.id, officialIds).select('officialId'))
     .where((where) =>
       where.or([
         where('id', '<', round.id),
@@ -74,13 +85,12 @@ export async function listOfficialsMissingFromRound(db: Reader, round: SalaryRou
  * orders have been issued.
  */
 export function listSalaryLinesWithoutOrder(db: Reader, roundId: string, officialIds: string[] | null) {
-  const ofRound = db.selectFrom('salaryLine').where('roundId', '=', roundId)
+  const ofRound = selectLinesOfOfficials(db, roundId, officialIds)
   return ofRound
     .select(['id', 'officialId'])
     .where('state', '=', 'open')
     .where('verdict', 'not in', ['elsewhere', 'left'])
     .where('officialId', 'not in', ofRound.select('officialId').where('edition', '>', 1))
-    .$if(officialIds !== null, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
     .execute()
 }
 
@@ -111,8 +121,23 @@ const relevantTypes: Record<string, RegExp> = {
 export const mayEventAffectSalaryResults = ({subject, type}: RecordedEvent): boolean =>
   relevantTypes[subject]?.test(type) ?? true
 
+/** Whether an event is about leave that did not count before, so that only its present dates matter. */
+const isNewLeave = ({type}: RecordedEvent) => ['personnel.leave.recorded', 'personnel.leave.approved'].includes(type)
+
+/** Leaves out the events of new leave that begins after the periods of all salary rounds, as most leave does. */
+async function omitLeaveAfterAllRounds(db: Reader, events: readonly RecordedEvent[]): Promise<RecordedEvent[]> {
+  const lastEffectiveOn = db.selectFrom('salaryRound').select(({fn}) => fn.max('effectiveOn').as('day'))
+  const later = await readInBatches(
+    events.filter(isNewLeave).map(({subjectId}) => subjectId),
+    (ids) => db.selectFrom('officialLeave').select('id').where('id', 'in', ids).where('fromDay', '>=', lastEffectiveOn),
+  )
+  const laterIds = new Set(pluckIds(later))
+  return events.filter(({subjectId}) => !laterIds.has(subjectId))
+}
+
 /** Returns the IDs of the officials whom these events may affect, or null if anyone may be affected. */
-export async function findOfficialsToRecheck(db: Reader, events: readonly RecordedEvent[]): Promise<string[] | null> {
+export async function findOfficialsToRecheck(db: Reader, all: readonly RecordedEvent[]): Promise<string[] | null> {
+  const events = await omitLeaveAfterAllRounds(db, all)
   if (events.some(({subject}) => ['AppraisalRound', 'SalaryTable', 'Order'].includes(subject))) return null
   const about = (name: string) => ['', ...events.flatMap(({subject, subjectId}) => (subject === name ? subjectId : []))]
   const rows = await db

@@ -7,9 +7,8 @@ import {givesSpecialPay, type IssuedSalaryResult, loadIssuedSalaryLookup} from '
 import {belongsInProvincialSalaryOrder, isOrderAbandoned, isSalaryOrderIssued} from '../order/order.ts'
 import {listSalaryOrderEntries, loadSalariesBeingAmended, type PendingAmendedSalaries} from '../order/pay.store.ts'
 import {type RecalculatedResult, recalculateSalaryLines} from '../order/recalculate.ts'
-import {ordersOfRound} from '../round/round.store.ts'
 import type {SalaryLineTable, SalaryRoundTable} from '../tables.ts'
-import {listRoundsWithOrders} from './amendment.store.ts'
+import {listOrdersOfAllRounds, listRoundsWithOrders} from './amendment.store.ts'
 
 /** HR's revised decision about one official in one round. */
 export type RevisedSalaryDecision = Pick<
@@ -64,7 +63,7 @@ type Query = SalaryRecheckScope & {rulings?: readonly RevisedSalaryDecision[]}
 async function findChangedInRound(
   deps: Deps,
   db: Reader,
-  round: SalaryRoundTable,
+  {round, orders}: {round: SalaryRoundTable; orders: OrderTable[]},
   query: Query,
   planned: PendingAmendedSalaries,
 ) {
@@ -74,14 +73,16 @@ async function findChangedInRound(
   const currentLines = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
   if (currentLines.length === 0) return []
   const ruled = new Map(rulings.flatMap((each) => (each.roundId === round.id ? [[each.officialId, each]] : [])))
-  const orders = await ordersOfRound(db, round.id)
-  const issued = await loadIssuedSalaryLookup(db, orders.filter(givesSpecialPay))
+  const soleOfficialId = officialIds?.length === 1 ? officialIds[0] : undefined
+  const issued = await loadIssuedSalaryLookup(db, orders.filter(givesSpecialPay), soleOfficialId)
   const waiting = orders.filter(
     (order) =>
       !isOrderAbandoned(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isSalaryOrderIssued(order)),
   )
   const waitsFor = new Map(
-    (await listSalaryOrderEntries(db, waiting)).reverse().map((line) => [line.officialId, line.orderId]),
+    (await listSalaryOrderEntries(db, waiting, soleOfficialId))
+      .reverse()
+      .map((line) => [line.officialId, line.orderId]),
   )
   const lines = currentLines.map((line) => ({...line, ...ruled.get(line.officialId)}))
   return (await recalculateSalaryLines(deps, db, round, lines, planned))
@@ -109,7 +110,9 @@ export async function listChangedSalaryResults(
 ): Promise<SalaryAmendmentCandidate[]> {
   const planned = await loadSalariesBeingAmended(db)
   const found: SalaryAmendmentCandidate[] = []
-  for (const round of await listRoundsWithOrders(db))
+  const ordersByRound = Map.groupBy(await listOrdersOfAllRounds(db), ({salaryRoundId}) => salaryRoundId)
+  const rounds = (await listRoundsWithOrders(db)).map((round) => ({round, orders: ordersByRound.get(round.id) ?? []}))
+  for (const round of rounds)
     for (const each of await findChangedInRound(deps, db, round, query, planned)) {
       found.push(each)
       if (!salaryResultNeedsAmendment(each)) continue
