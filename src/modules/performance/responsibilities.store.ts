@@ -3,7 +3,7 @@ import {findDepartedOfficialIds} from '#modules/personnel'
 import type {Day} from '#thai'
 import {getEditionAfterChange} from './agreement/change.ts'
 import {selectAppraisalsWithNames} from './appraisal/appraisal.store.ts'
-import {listRoundUnitIds, loadHierarchyWithSuccessors} from './appraisal/hierarchy.store.ts'
+import {listRoundUnitIds, loadHierarchyWithSuccessors, mayHaveHeadedUnit} from './appraisal/hierarchy.store.ts'
 import {listSuperiorsOnDate} from './appraisal/superiors.ts'
 import {listOpenAppraisalRounds} from './round/round.store.ts'
 
@@ -21,6 +21,7 @@ export async function listUnscoredAppraisalSegmentsOfAssessor(db: Reader, offici
     .orderBy('share.id')
   const found = await open.where('share.assessorId', '=', officialId).execute()
   for (const round of await listOpenAppraisalRounds(db)) {
+    if (!(await mayHaveHeadedUnit(db, officialId, round))) continue
     if ((await findDepartedOfficialIds(db, [officialId], today, {since: round.startsOn})).size === 0) continue
     const hierarchy = await loadHierarchyWithSuccessors(db, round.unitId, round, today)
     const vacant = [...(hierarchy.successions ?? [])].flatMap(([unitId, {departed, headId}]) =>

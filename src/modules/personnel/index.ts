@@ -126,6 +126,7 @@ export {
   adjustStartForServiceBreaks,
   loadOfficialTenures,
   loadServicePeriods,
+  mayHaveDirected,
   rankManagerialPosition,
   type ServicePeriod,
   type Tenure,

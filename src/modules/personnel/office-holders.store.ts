@@ -1,6 +1,5 @@
 // Finds who holds an office according to the personnel register, or acts in it under an order, including people without
 // an account.
-import {sql} from 'kysely'
 import type {Office, Reader} from '#core'
 import type {OfficeHolder, OfficeHolderQuery} from '#services/approvals'
 import {type Day, fullName} from '#thai'
@@ -9,6 +8,7 @@ import {listOfficialDepartures} from './departure/departure.ts'
 import {applyPostingsOnDate} from './official/moment/moment.store.ts'
 import {leftServiceStatus, suspendedStatus} from './official/official-status.ts'
 import {parseGrantedAuthority, toMandateKind} from './order/acting/acting.ts'
+import {grantsMandate, orderActions} from './order/order.ts'
 import {extractOfficeTitle, type PositionTitleAndLevel, scoreUnitHeadLikelihood} from './position/head-title.ts'
 import {isSubunitWithinOffice} from './unit/unit.ts'
 import {type DirectoryUnit, loadUnitDirectoryOnDate} from './unit/unit-directory.ts'
@@ -66,23 +66,41 @@ export async function listOfficeHoldersFromRegister(db: Reader, sought: OfficeHo
  * own file.
  */
 async function findHoldersByPosition(db: Reader, office: Office, unit: DirectoryUnit, day: Day) {
-  const postings = await db
-    .selectFrom('officialPosting as posting')
-    .leftJoin('position', 'position.id', 'posting.positionId')
-    .select(['officialId', 'positionId', 'positionTitle', 'posting.positionType', 'positionLevel', 'position.title'])
-    .where('posting.unitId', '=', unit.id)
-    .where('posting.supersededAt', 'is', null)
+  const postings = db
+    .selectFrom('officialPosting')
+    .select(['positionId', 'positionTitle', 'positionType', 'positionLevel'])
+    .where('unitId', '=', unit.id)
+    .where('supersededAt', 'is', null)
+    .distinct()
+  // The unit's postings grow with every year, but its positions do not. So the positions are ranked first, and only the
+  // postings to matching positions are read.
+  const posts = await db
+    .selectFrom(postings.as('post'))
+    .leftJoin('position', 'position.id', 'post.positionId')
+    .selectAll('post')
+    .select('position.title')
     .execute()
-  const registered = new Map(postings.map(({positionId, title}) => [positionId, title]))
+  const registered = new Map(posts.map(({positionId, title}) => [positionId, title]))
   const rank = (
-    row: Pick<(typeof postings)[number], 'positionId' | 'positionTitle'> & Omit<PositionTitleAndLevel, 'title'>,
+    row: Pick<(typeof posts)[number], 'positionId' | 'positionTitle'> & Omit<PositionTitleAndLevel, 'title'>,
   ) =>
     Math.max(
       ...[registered.get(row.positionId), row.positionTitle].map((title) =>
         scorePositionForSigningRole(office, unit, {...row, title: title ?? ''}),
       ),
     )
-  const ever = postings.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
+  const matching = posts.filter((post) => rank(post) > 0)
+  if (matching.length === 0) return []
+  const candidates = await postings
+    .select('officialId')
+    .where(({or, eb}) =>
+      or([
+        eb('positionTitle', 'in', ['', ...matching.flatMap(({positionTitle}) => positionTitle ?? [])]),
+        eb('positionId', 'in', ['', ...matching.flatMap(({positionId}) => positionId ?? [])]),
+      ]),
+    )
+    .execute()
+  const ever = candidates.filter((row) => rank(row) > 0).map(({officialId}) => officialId)
   const there = (await servingOn(db, ever, day)).filter((row) => row.unitId === unit.id && rank(row) > 0)
   const highest = Math.max(...there.map(rank))
   // Exclude officials who took up the position after `day`. This needs `positionSince`, because the first posting in a
@@ -121,22 +139,28 @@ async function findHoldersByOrder(
   {office, from, to}: OfficeHolderQuery,
   provinceId: string,
 ): Promise<OfficeHolder[]> {
-  const undone = db
-    .selectFrom('personnelOrder')
-    .select(sql<string>`coalesce(corrects_order_id, '')`.as('id'))
-    .where('kind', 'in', ['correct', 'cancel'])
-    .where('issued', '=', 1)
-    .where('effectiveOn', '<=', from)
   const lines = await db
     .selectFrom('personnelOrder as paper')
     .innerJoin('personnelOrderLine as line', 'line.orderId', 'paper.id')
     .select(['line.id', 'officialId', 'action', 'details', 'toUnitId', 'effectiveOn'])
+    .where('line.action', 'in', orderActions.filter(grantsMandate))
     .where('paper.kind', 'in', ['act-in', 'act-for', 'delegate', 'correct'])
     .where('paper.unitId', '=', provinceId)
     .where('issued', '=', 1)
     .where('effectiveOn', '<=', to)
     .where((where) => where('untilOn', 'is', null).or('untilOn', '>=', from))
-    .where('paper.id', 'not in', undone)
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('personnelOrder as later')
+            .select('later.id')
+            .whereRef('later.correctsOrderId', '=', 'paper.id')
+            .where('later.kind', 'in', ['correct', 'cancel'])
+            .where('later.issued', '=', 1)
+            .where('later.effectiveOn', '<=', from),
+        ),
+      ),
+    )
     .where('line.id', 'not in', db.selectFrom('mandate').select('id'))
     .execute()
   const found: OfficeHolder[] = []

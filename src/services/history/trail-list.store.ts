@@ -268,7 +268,8 @@ export async function findReadableEventSubjects(
       ids,
       readable,
     }) => sql`select distinct event.subject as subject, event.subject_id as subject_id from event
-      where event.subject = ${subject} and event.subject_id in (${sql.join(ids)}) and event.subject_id in ${readable}`,
+      where event.subject = ${subject} and event.subject_id in (${sql.join(ids)})
+        and ${subqueryHasId(readable, sql.ref('event.subject_id'))}`,
   )
   const {rows} = await sql<Pick<EventTable, 'subject' | 'subjectId'>>`${sql.join(arms, sql` union all `)}`.execute(db)
   return rows

@@ -118,10 +118,10 @@ export async function* streamDecorationRows(
   today: Day,
   among?: string[],
 ): AsyncGenerator<DecorationListRow> {
-  const [careers, made] = await Promise.all([
-    streamCareers(db, officials, among, findCeremonyDateIfPast(year, today)),
-    listYearAndPendingNominations(db, year),
-  ])
+  const made = await listYearAndPendingNominations(db, year)
+  // A former official is listed only with a nomination of this year.
+  const nominees = new Set(made.filter((each) => each.year === year).map(({officialId}) => officialId))
+  const careers = await streamCareers(db, officials, among, findCeremonyDateIfPast(year, today), nominees)
   const keyed = (some: DecorationProposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))

@@ -98,11 +98,15 @@ const cachedNeeds = cached(
       not(
         exists(
           selectFrom('appraisal as next')
-            .innerJoin('appraisalRound as nextRound', 'nextRound.id', 'next.roundId')
             .select('next.id')
             .whereRef('next.officialId', '=', 'appraisal.officialId')
-            .whereRef('nextRound.endsOn', '>', 'appraisalRound.endsOn')
-            .where('nextRound.fiscalYear', '=', from)
+            .where('next.roundId', 'in', (next) =>
+              next
+                .selectFrom('appraisalRound as nextRound')
+                .select('nextRound.id')
+                .whereRef('nextRound.endsOn', '>', 'appraisalRound.endsOn')
+                .where('nextRound.fiscalYear', '=', from),
+            )
             .where('next.state', 'in', ['told', 'acknowledged']),
         ),
       ),

@@ -6,6 +6,7 @@ import {
   findDepartureDate,
   loadServicePeriods,
   loadServiceTimelines,
+  mayHaveDirected,
   rankManagerialPosition,
   type ServicePeriod,
 } from '#modules/personnel'
@@ -80,6 +81,11 @@ export async function loadHierarchyWithSuccessors(
   })
   return {...hierarchy, successions: new Map(successions)}
 }
+
+/** Whether an official may have headed a unit in a period. This is much cheaper than loading the hierarchy. */
+export const mayHaveHeadedUnit = async (db: Reader, officialId: string, period: Period): Promise<boolean> =>
+  (await mayHaveDirected(db, officialId, period.startsOn, period.endsOn)) ||
+  (await listAssignedAssessors(db, period)).some((assessor) => assessor.officialId === officialId)
 
 function addHeadCandidate(
   leg: ServicePeriod,

@@ -3,7 +3,7 @@
 import {preventIndexUse, type Reader, type SqlCondition, yieldToEventLoop} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
-import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
+import {applyPostingsOnDate, hasNotLeftService} from '../official/moment/moment.store.ts'
 import {formatPositionName} from '../official/official.ts'
 import {leftServiceStatus, suspendedStatus} from '../official/official-status.ts'
 import {listServiceBreaks, type ServiceBreak} from '../official/tenure/index.ts'
@@ -40,23 +40,26 @@ const batchSize = 200
 
 /**
  * Streams the career histories of officials, sorted by name. If `on` is given, the data is as of that past date, except
- * for names and decorations.
+ * for names and decorations. If `formerIds` is given, officials who had left the service by then are left out unless
+ * they are in that list.
  */
 export async function streamCareers(
   db: Reader,
   rows: SqlCondition,
   among?: string[],
   on?: Day,
+  formerIds?: ReadonlySet<string>,
 ): Promise<AsyncIterable<Career>> {
   const officials = await db
     .selectFrom('official')
-    .select('id')
+    .select(['id', hasNotLeftService(on).as('isServing')])
     .where(among ? preventIndexUse(rows) : rows)
     .$if(among !== undefined, (query) => query.where('id', 'in', ['', ...(among ?? [])]))
     .orderBy('sortKey')
     .orderBy('id')
     .execute()
-  return streamInBatches(db, pluckIds(officials), on)
+  const wanted = officials.filter(({id, isServing}) => !formerIds || Number(isServing) === 1 || formerIds.has(id))
+  return streamInBatches(db, pluckIds(wanted), on)
 }
 
 async function* streamInBatches(db: Reader, ids: string[], on?: Day): AsyncGenerator<Career> {

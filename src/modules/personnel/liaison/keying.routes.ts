@@ -35,7 +35,7 @@ import {
   toggleOrderLinesEnteredExternally,
 } from './difference.actions.ts'
 import {buildComparisonDifferenceRow, formatNameAndDateByline, type LiaisonDisplayContext} from './difference.page.ts'
-import {listOrdersAwaitingDataEntry, selectExternallyEnteredOrders} from './keying.store.ts'
+import {countOrdersAwaitingDataEntry, selectExternallyEnteredOrders} from './keying.store.ts'
 import {
   differencesExternalEntryPath,
   externalEntryPath,
@@ -105,15 +105,15 @@ async function ordersPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
   const t = translatorFor(ctx)
   const before = readPageOffset(ctx)
   const view = viewOf(ctx)
-  const open = view === 'toKey' ? await listOrdersAwaitingDataEntry(deps.db, ability) : null
+  const open = view === 'toKey' ? await countOrdersAwaitingDataEntry(deps.db, ability) : null
   const rows =
-    open?.slice(before, before + checkboxListPageSize + 1) ??
+    (await open?.loadPage(before, checkboxListPageSize + 1)) ??
     (await selectExternallyEnteredOrders(deps.db, ability)
       .limit(checkboxListPageSize + 1)
       .offset(before)
       .execute())
   const place = {
-    ...inSection(ctx, externalEntryPath, open?.length ?? 0, t),
+    ...inSection(ctx, externalEntryPath, open?.count ?? 0, t),
     lead: t('liaison.keying.ordersLead'),
     heads: ['order.one', 'liaison.keying.kind', 'liaison.keying.effectiveOn'],
   }

@@ -1,8 +1,19 @@
 // Queries for the orders that must still be entered in DPIS or SEIS. The list is derived from the orders; only the
 // marks for completed entries are stored.
 
-import {sql} from 'kysely'
-import {type Ability, cached, can, inBatches, type Reader, visible, type Writer} from '#core'
+import {type ExpressionBuilder, sql} from 'kysely'
+import {
+  type Ability,
+  cachedQuery,
+  type Database,
+  inBatches,
+  preventIndexUse,
+  type Reader,
+  runQueryWithCache,
+  type SqlCondition,
+  visible,
+  type Writer,
+} from '#core'
 import {grantsMandate, orderActions} from '../order/order.ts'
 import type {} from './tables.ts'
 
@@ -11,43 +22,56 @@ const editable = (ability: Ability) => visible(ability, 'draft', 'Order', 'perso
 const countOf = (table: 'personnelOrderLine' | 'keyedLine') =>
   sql<number>`(select count(*) from ${sql.table(table)} as counted where counted.order_id = personnel_order.id)`
 
-/** Builds the query for orders that have entries still to be entered or updated in DPIS or SEIS. */
-const selectPendingOrders = (db: Reader) =>
-  db.selectFrom('personnelOrder').where(({or, and, eb, exists, selectFrom}) =>
-    or([
-      and([
-        eb('state', '=', 'applied'),
-        // Most orders have already been copied in full into the central HR system. Comparing the number of an order's
-        // lines with the number marked as copied excludes those orders without reading each line.
-        eb(countOf('personnelOrderLine'), '>', countOf('keyedLine')),
-        exists(
-          selectFrom('personnelOrderLine as line')
-            .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
-            .select('line.id')
-            .whereRef('line.orderId', '=', 'personnelOrder.id')
-            .where('line.action', 'not in', orderActions.filter(grantsMandate))
-            .where('keyedLine.id', 'is', null),
-        ),
-      ]),
-      eb('personnelOrder.id', 'in', selectFrom('keyedLine').select('orderId').where('stale', '=', 1)),
+/** Builds the condition that an order has entries still to be entered or updated in DPIS or SEIS. */
+const isPending = ({or, and, eb, exists, selectFrom}: ExpressionBuilder<Database, 'personnelOrder'>) =>
+  or([
+    and([
+      eb('state', '=', 'applied'),
+      // Most orders have already been copied in full into the central HR system. Comparing the number of an order's
+      // lines with the number marked as copied excludes those orders without reading each line.
+      eb(countOf('personnelOrderLine'), '>', countOf('keyedLine')),
+      exists(
+        selectFrom('personnelOrderLine as line')
+          .leftJoin('keyedLine', 'keyedLine.id', 'line.id')
+          .select('line.id')
+          .whereRef('line.orderId', '=', 'personnelOrder.id')
+          .where('line.action', 'not in', orderActions.filter(grantsMandate))
+          .where('keyedLine.id', 'is', null),
+      ),
     ]),
-  )
+    eb('personnelOrder.id', 'in', selectFrom('keyedLine').select('orderId').where('stale', '=', 1)),
+  ])
+
+const selectPendingOrders = (db: Reader) => db.selectFrom('personnelOrder').where(isPending)
 
 export const listOrdersAwaitingDataEntry = (db: Reader, ability: Ability) =>
   selectPendingOrders(db).where(editable(ability)).selectAll().orderBy('effectiveOn').orderBy('id').execute()
 
-/**
- * All orders that await entry in DPIS or SEIS. Cached, because the query counts the entries of every order ever
- * applied.
- */
-const cachedPendingOrders = cached((db: Reader) => selectPendingOrders(db).selectAll().execute())
+const queryPendingOrderCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  selectPendingOrders(db)
+    .where(rows)
+    .select(({fn}) => [fn.countAll().as('count'), fn.min('effectiveOn').as('earliestOn')]),
+)
 
 /**
- * Lists the personnel orders that the user still has to copy into the central HR systems (DPIS or SEIS). The list is
- * unsorted, and comes from a cache shared by all users.
+ * Counts the orders that the user still has to enter in DPIS or SEIS, and returns a function that loads one page of
+ * them, earliest first. An office that does not mark what it has entered has all its orders in this list.
  */
-export const listCachedOrdersForExternalEntry = async (db: Reader, ability: Ability) =>
-  (await cachedPendingOrders(db)).filter((order) => can(ability, 'draft', 'Order', order))
+export async function countOrdersAwaitingDataEntry(db: Reader, ability: Ability) {
+  const [found] = await queryPendingOrderCount(db, {rows: editable(ability)})
+  const earliestOn = found?.earliestOn
+  async function loadPage(offset: number, limit: number) {
+    if (!earliestOn) return []
+    // Starting at the earliest pending order avoids reading the completed orders of earlier years a second time.
+    const query = db
+      .selectFrom('personnelOrder')
+      .where((where) => preventIndexUse(isPending(where)))
+      .where(editable(ability))
+      .where('effectiveOn', '>=', earliestOn)
+    return runQueryWithCache(db, query.selectAll().orderBy('effectiveOn').orderBy('id').limit(limit).offset(offset))
+  }
+  return {count: Number(found?.count ?? 0), loadPage}
+}
 
 export const selectExternallyEnteredOrders = (db: Reader, ability: Ability) =>
   db

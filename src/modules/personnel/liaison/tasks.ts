@@ -4,7 +4,7 @@ import {literalMessage} from '#services/briefing'
 import {buildSummaryTask, loadTaskItems, type Task} from '#services/tasks'
 import {formatOrderNumber} from '../order/order.ts'
 import {countDifferences} from './comparison.store.ts'
-import {listCachedOrdersForExternalEntry} from './keying.store.ts'
+import {countOrdersAwaitingDataEntry} from './keying.store.ts'
 import {listUnansweredCommissionLetters} from './letter.store.ts'
 import {
   commissionLetterPath,
@@ -15,20 +15,19 @@ import {
 
 export async function externalEntryTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
   const [orders, differences] = await Promise.all([
-    canSome(ability, 'draft', 'Order') ? listCachedOrdersForExternalEntry(db, ability) : [],
+    canSome(ability, 'draft', 'Order') ? countOrdersAwaitingDataEntry(db, ability) : null,
     canSome(ability, 'edit', 'Comparison') ? countDifferences(db, ability, {state: 'toKey'}) : [],
   ])
   const toKey = sumCounts(differences.map(({count}) => count))
-  const named = await loadTaskItems(orders.length, async () =>
-    orders
-      .toSorted((one, other) => one.effectiveOn.localeCompare(other.effectiveOn) || one.id.localeCompare(other.id))
-      .map((order) => ({
-        about: literalMessage([formatOrderNumber(order), order.subject].filter(Boolean).join(' · ')),
-        form: orderExternalEntryPath(order.id),
-      })),
+  const orderCount = orders?.count ?? 0
+  const named = await loadTaskItems(orderCount, async () =>
+    ((await orders?.loadPage(0, orderCount)) ?? []).map((order) => ({
+      about: literalMessage([formatOrderNumber(order), order.subject].filter(Boolean).join(' · ')),
+      form: orderExternalEntryPath(order.id),
+    })),
   )
   return [
-    ...buildSummaryTask('liaison.tile.orders', orders.length, externalEntryPath, named),
+    ...buildSummaryTask('liaison.tile.orders', orderCount, externalEntryPath, named),
     ...buildSummaryTask('liaison.tile.differences', toKey, differencesExternalEntryPath),
   ]
 }

@@ -4,6 +4,7 @@ import {
   entity,
   inBatches,
   insertMany,
+  preventIndexUse,
   type Reader,
   readInBatches,
   rowById,
@@ -119,7 +120,8 @@ export const listCorrectableOrders = (db: Reader, ability: Ability, limit: numbe
     .selectFrom('personnelOrder')
     .selectAll()
     .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
-    .where('state', 'in', ['in-force', 'applied'])
+    // Nearly all orders are in these states, so reading backwards by ID is quicker than sorting them all.
+    .where((where) => preventIndexUse(where('state', 'in', ['in-force', 'applied'])))
     .where('kind', 'not in', ['correct', 'cancel', ...disciplineKinds])
     .orderBy('id', 'desc')
     .limit(limit)

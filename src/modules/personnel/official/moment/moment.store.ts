@@ -1,5 +1,6 @@
 // Reads the posting, salary and status history of officials to find what applied on a given date.
 
+import {type SqlBool, sql} from 'kysely'
 import {inBatches, type Reader, readInBatches, yieldToEventLoop} from '#core'
 import {pluckIds} from '#lib'
 import {type Day, fullName} from '#thai'
@@ -48,6 +49,20 @@ export async function applyPostingsOnDate<Row extends OfficialWithPosting>(
   })
 }
 
+/**
+ * Builds the condition that a row of `official` had not left the service by a date, or by now if there is no date. It
+ * lets a query leave out former officials before their histories are read.
+ */
+export function hasNotLeftService(day?: Day) {
+  const isServing = sql<SqlBool>`official.status <> ${leftServiceStatus}`
+  if (!day) return isServing
+  const statusOnDay = sql`(select dated.status from official_status as dated
+    where dated.official_id = official.id and dated.superseded_at is null
+      and (dated.valid_from is null or dated.valid_from <= ${day})
+    order by dated.valid_from desc, dated.id desc limit 1)`
+  return sql<SqlBool>`coalesce(${statusOnDay}, official.status) <> ${leftServiceStatus}`
+}
+
 /** The officials in service who belonged to one of these units on a day, in order of id. */
 export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[], day: Day) {
   if (unitIds.length === 0) return []
@@ -62,6 +77,8 @@ export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[]
     .selectFrom(everPosted.as('posted'))
     .innerJoin('official', 'official.id', 'posted.officialId')
     .select(['id', 'title', 'firstName', 'surname', 'enteredOn', 'unitId', 'status'])
+    .where('enteredOn', '<=', day)
+    .where(hasNotLeftService(day))
     .orderBy('id')
     .execute()
   const officialsOnDate: typeof rows = []
@@ -69,7 +86,7 @@ export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[]
     if (batch.length < rows.length) await yieldToEventLoop()
     officialsOnDate.push(...(await applyPostingsOnDate(db, batch, day)))
   })
-  return officialsOnDate.filter(({unitId, status}) => unitIds.includes(unitId) && status !== leftServiceStatus)
+  return officialsOnDate.filter(({unitId}) => unitIds.includes(unitId))
 }
 
 /**

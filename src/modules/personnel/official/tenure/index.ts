@@ -13,6 +13,7 @@ export {
 export {
   loadOfficialTenures,
   loadServicePeriods,
+  mayHaveDirected,
   rankManagerialPosition,
   type ServicePeriod,
   type Tenure,

@@ -46,6 +46,24 @@ export async function loadServicePeriods(
   return legs
 }
 
+/** Whether an official may have held a managerial or executive position in a period. It reads only that official. */
+export async function mayHaveDirected(db: Reader, officialId: string, from: Day, to: Day): Promise<boolean> {
+  const postings = await db
+    .selectFrom('officialPosting')
+    .select(['validFrom', 'positionType'])
+    .where('officialId', '=', officialId)
+    .where('supersededAt', 'is', null)
+    .where('pending', '<>', 1)
+    .where((where) => where('validFrom', 'is', null).or('validFrom', '<=', to))
+    .orderBy('validFrom')
+    .orderBy('id')
+    .execute()
+  const inForceAtStart = postings.findLastIndex(({validFrom}) => (validFrom ?? '') <= from)
+  return postings
+    .slice(Math.max(inForceAtStart, 0))
+    .some(({positionType}) => directingTypes.includes(positionType ?? ''))
+}
+
 type DatedPosting = {validFrom: Day | null; unitId: string; positionType: string | null; positionLevel: string | null}
 type DatedStatus = {validFrom: Day | null; status: string}
 
