@@ -4,6 +4,8 @@ import {type AnyDatabase, createIndex} from './columns.ts'
 export async function up(db: AnyDatabase) {
   await createIndex(db, 'appraisal', 'appraisal_to_review_by_office', ['reviewer_office', 'state'])
   await createIndex(db, 'appraisal', 'appraisal_to_review_above_by_office', ['upper_office', 'state'])
+  await createIndex(db, 'appraisal', 'appraisal_by_state', ['round_id', 'state'])
+  await createIndex(db, 'paper_record', 'paper_record_by_time', ['recorded_at', 'id'])
   await createIndex(db, 'paper_record', 'paper_record_by_signer', ['signer_id', 'signer'])
   await createIndex(db, 'personnel_order_line', 'personnel_order_line_by_action', ['action', 'until_on'])
   await createIndex(db, 'official_posting', 'official_posting_by_title', [

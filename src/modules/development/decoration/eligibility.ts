@@ -108,10 +108,16 @@ const breakNotes = ({breaks = []}: Career): Message[] =>
  */
 export type DecorationEligibility = {decoration: string | null; why: Message[]}
 
+const findLadder = ({personnelType, grade}: Career, {ladders}: DecorationCriteria) =>
+  ladders[grade ?? ''] ?? ladders[`${personnelType} ${grade}`] ?? ladders[personnelType]
+
+/** Whether an official's eligibility can depend on how long a salary has been paid, and not only on its amount. */
+export const dependsOnPayHistory = (career: Career, terms: DecorationCriteria): boolean =>
+  findLadder(career, terms)?.some((step) => step.salaryYears && !hasDecorationOrHigher(career, step.class)) ?? false
+
 export function checkRoyalOrderEligibility(career: Career, terms: DecorationCriteria): DecorationEligibility {
-  const {personnelType, grade, enteredOn} = career
-  const {ladders} = terms
-  const ladder = ladders[grade ?? ''] ?? ladders[`${personnelType} ${grade}`] ?? ladders[personnelType]
+  const {grade, enteredOn} = career
+  const ladder = findLadder(career, terms)
   const barred = listDisqualifications(career, terms)
   if (!ladder) return {decoration: null, why: [...barred, reasonMessage(grade ? 'noLadder' : 'noGrade')]}
   const above = ladder

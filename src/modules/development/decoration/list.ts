@@ -10,6 +10,7 @@ import {
   checkMedalEligibility,
   checkRoyalOrderEligibility,
   type DecorationEligibility,
+  dependsOnPayHistory,
   findDecorationCriteria,
   hasDecorationOrHigher,
 } from './eligibility.ts'
@@ -119,13 +120,15 @@ export async function* streamDecorationRows(
   among?: string[],
 ): AsyncGenerator<DecorationListRow> {
   const made = await listYearAndPendingNominations(db, year)
-  // A former official is listed only with a nomination of this year.
-  const nominees = new Set(made.filter((each) => each.year === year).map(({officialId}) => officialId))
-  const careers = await streamCareers(db, officials, among, findCeremonyDateIfPast(year, today), nominees)
+  const terms = canCalculateEligibilityForYear(year, today) ? findDecorationCriteria(year) : null
+  const careers = await streamCareers(db, officials, among, findCeremonyDateIfPast(year, today), {
+    // A former official is listed only with a nomination of this year.
+    formerIds: new Set(made.filter((each) => each.year === year).map(({officialId}) => officialId)),
+    needsPayHistory: (career) => terms !== null && dependsOnPayHistory(omitDecorationsAfterYear(career, year), terms),
+  })
   const keyed = (some: DecorationProposal[]) => new Map(some.map((each) => [`${each.officialId}-${each.family}`, each]))
   const byKey = keyed(made.filter((each) => each.year === year))
   const awaited = keyed(made.filter((each) => each.year < year))
-  const terms = canCalculateEligibilityForYear(year, today) ? findDecorationCriteria(year) : null
   for await (const career of careers)
     for (const family of ['order', 'medal'] as const) {
       const id = `${career.id}-${family}`

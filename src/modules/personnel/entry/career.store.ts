@@ -1,5 +1,6 @@
 // Loads career histories (level, pay, decorations and penalties) from the personnel files of many officials.
 
+import {sql} from 'kysely'
 import {preventIndexUse, type Reader, type SqlCondition, yieldToEventLoop} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
@@ -38,17 +39,24 @@ export type Career = {
 /** The number of files read per batch. Other requests are served between batches. */
 const batchSize = 200
 
+/** Lets a caller leave out the parts of the personnel files that it does not need, because they grow every year. */
+type CareerNeeds = {
+  /** Of the officials who had left the service, only these are loaded. */
+  formerIds: ReadonlySet<string>
+  /** If this returns false for a career, its `pay` holds only the latest salary. */
+  needsPayHistory: (career: Career) => boolean
+}
+
 /**
  * Streams the career histories of officials, sorted by name. If `on` is given, the data is as of that past date, except
- * for names and decorations. If `formerIds` is given, officials who had left the service by then are left out unless
- * they are in that list.
+ * for names and decorations.
  */
 export async function streamCareers(
   db: Reader,
   rows: SqlCondition,
   among?: string[],
   on?: Day,
-  formerIds?: ReadonlySet<string>,
+  needs?: CareerNeeds,
 ): Promise<AsyncIterable<Career>> {
   const officials = await db
     .selectFrom('official')
@@ -58,26 +66,67 @@ export async function streamCareers(
     .orderBy('sortKey')
     .orderBy('id')
     .execute()
-  const wanted = officials.filter(({id, isServing}) => !formerIds || Number(isServing) === 1 || formerIds.has(id))
-  return streamInBatches(db, pluckIds(wanted), on)
+  const wanted = officials.filter(({id, isServing}) => !needs || Number(isServing) === 1 || needs.formerIds.has(id))
+  return streamInBatches(db, pluckIds(wanted), on, needs)
 }
 
-async function* streamInBatches(db: Reader, ids: string[], on?: Day): AsyncGenerator<Career> {
+async function* streamInBatches(db: Reader, ids: string[], on?: Day, needs?: CareerNeeds): AsyncGenerator<Career> {
   for (let at = 0; at < ids.length; at += batchSize) {
     await yieldToEventLoop()
-    yield* await loadCareerBatch(db, ids.slice(at, at + batchSize), on)
+    const careers = await loadCareerBatch(db, ids.slice(at, at + batchSize), on)
+    const withHistory = pluckIds(careers.filter((career) => needs?.needsPayHistory(career) ?? true))
+    const others = pluckIds(careers).filter((id) => !withHistory.includes(id))
+    const salaries = Map.groupBy(await loadSalaries(db, withHistory, others, on), ({officialId}) => officialId)
+    for (const career of careers) {
+      const rows = salaries.get(career.id) ?? []
+      yield {
+        ...career,
+        pay: rows.map(({validFrom, recordedAt, salary}) => ({since: validFrom ?? bangkokDay(recordedAt), salary})),
+      }
+    }
   }
 }
 
+/** Loads all salaries of the officials in `historyIds`, latest first, and the latest salary of those in `latestIds`. */
+async function loadSalaries(db: Reader, historyIds: string[], latestIds: string[], on?: Day) {
+  const latestFirst = db
+    .selectFrom('officialSalary')
+    .where('supersededAt', 'is', null)
+    .where('pending', '<>', 1)
+    .$if(on !== undefined, (query) =>
+      query.where((where) => where('validFrom', 'is', null).or('validFrom', '<=', on ?? '')),
+    )
+    .orderBy('validFrom', 'desc')
+    .orderBy('officialSalary.id', 'desc')
+  const latestId = latestFirst
+    .select('officialSalary.id')
+    .where('officialId', '=', sql.ref<string>('official.id'))
+    .limit(sql.lit(1))
+  const [histories, latest] = await Promise.all([
+    latestFirst
+      .select(['officialId', 'validFrom', 'recordedAt', 'salary'])
+      .where('officialId', 'in', ['', ...historyIds])
+      .execute(),
+    db
+      .selectFrom('official')
+      .innerJoin('officialSalary as paid', (join) => join.on('paid.id', '=', latestId))
+      .select(['paid.officialId', 'paid.validFrom', 'paid.recordedAt', 'paid.salary'])
+      .where('official.id', 'in', ['', ...latestIds])
+      .execute(),
+  ])
+  return [...histories, ...latest]
+}
+
+/** Loads careers without their salaries. */
 async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Career[]> {
-  const holding = <T extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(table: T) =>
+  const holding = <T extends 'officialPosting' | 'officialStatus' | 'officialEntry'>(table: T) =>
     db
       .selectFrom(table as 'officialPosting')
       .where('officialId', 'in', ids)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom', 'desc')
       .orderBy('id', 'desc') as unknown as ReturnType<typeof db.selectFrom<T>>
-  const [officials, postings, salaries, statuses, entries] = await Promise.all([
+  const [officials, postings, statuses, entries] = await Promise.all([
     db
       .selectFrom('official')
       .where('id', 'in', ids)
@@ -88,10 +137,6 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
       .execute(),
     holding('officialPosting')
       .select(['officialId', 'validFrom', 'positionSince', 'positionType', 'positionLevel'])
-      .where('pending', '<>', 1)
-      .execute(),
-    holding('officialSalary')
-      .select(['officialId', 'validFrom', 'recordedAt', 'salary'])
       .where('pending', '<>', 1)
       .execute(),
     holding('officialStatus')
@@ -112,7 +157,6 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
     (on ? await applyPostingsOnDate(db, officials, on) : officials).map((row) => [row.id, row]),
   )
   const posted = byOfficial(postings)
-  const paid = byOfficial(salaries)
   const noted = byOfficial(entries)
   const statusesById = byOfficial(statuses.reverse())
   return officials.map((present) => {
@@ -146,10 +190,7 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
       breaks: listServiceBreaks(row.enteredOn, statusesById.get(row.id) ?? []),
       stands: row.status === leftServiceStatus ? 'left' : row.status === suspendedStatus ? 'suspended' : 'serves',
       levelSince: days.at(-1) ?? null,
-      pay: (paid.get(row.id) ?? []).map((each) => ({
-        since: each.validFrom ?? bangkokDay(each.recordedAt),
-        salary: each.salary,
-      })),
+      pay: [],
       decorations: named('decoration'),
       penalties: named('penalty'),
     }

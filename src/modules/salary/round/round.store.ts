@@ -3,6 +3,7 @@ import {
   buildNameLookup,
   can,
   entity,
+  preventIndexUse,
   type Reader,
   readInBatches,
   rowById,
@@ -111,7 +112,8 @@ export const unissuedOrders = (db: Reader) =>
     .selectFrom('personnelOrder')
     .select('salaryRoundId')
     .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved'])
-    .where('correctsOrderId', 'is', null)
+    // Few orders are unissued, but nearly all correct no other order.
+    .where((where) => preventIndexUse(where('correctsOrderId', 'is', null)))
 
 /**
  * Returns the first order of a salary round in each of the statuses `draft`, `proposed` and `approved`. Amendments are
