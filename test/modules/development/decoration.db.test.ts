@@ -5,6 +5,7 @@ import {
   checkMedalEligibility,
   checkRoyalOrderEligibility,
   type DecorationCriteria,
+  dependsOnPayHistory,
   findDecorationCriteria,
   normaliseDecorationName,
 } from '#modules/development/decoration/eligibility.ts'
@@ -72,6 +73,12 @@ quick(test)(
     t.deepEqual(decorationNames.map(normaliseDecorationName), decorationNames)
   },
 )
+
+quick(test)('the salary history is needed only while a class that counts years of salary is still open', (t) => {
+  t.true(dependsOnPayHistory(career({}), terms))
+  t.false(dependsOnPayHistory(career(had('ท.ช.', 2560)), terms))
+  t.false(dependsOnPayHistory(career({grade: 'ทั่วไป ปฏิบัติงาน'}), terms))
+})
 
 quick(test)('the service medal requires 25 years of service without a penalty', (t) => {
   const enteredOn = '2002-07-29'
