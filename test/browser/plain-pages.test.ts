@@ -66,7 +66,7 @@ test.serial('forms with validation errors pass the HTML and accessibility checks
   const problems = await problemsAfter(page, 422, () => send(page, 'เพิ่มบุคลากร'), 'th')
   await page.setViewportSize({width: 1280, height: 800})
   await openPersonnelFile(page, 'เชื้อราชดี')
-  await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).click()
+  await page.getByRole('link', {name: 'แก้ไข วันสำคัญ'}).click()
   await textboxByLabel(page, 'วันเกิด').fill('31/4/2519')
   problems.push(...(await problemsAfter(page, 422, () => send(page, 'บันทึกการแก้ไข'), 'th')))
   t.deepEqual(problems, [])

@@ -8,7 +8,7 @@ test.serial('an agency HR clerk sees only the officials of their own agency', as
   const {as, deps} = house()
   const page = await as('agency-clerk')
   await page.goto('/personnel/officials')
-  await page.getByText('บุคลากร 10 คน').waitFor()
+  await page.getByText('บุคลากรที่ยังรับราชการ 10 คน').waitFor()
   const places = await page.locator('tbody tr td:nth-of-type(3)').allInnerTexts()
   t.true(places.length === 10 && places.every((place) => place.includes('สำนักงานคลังจังหวัดมุกดาหาร')))
   await typeOfficialSearch(page, 'ปาริชาติ')
@@ -25,9 +25,9 @@ test.serial('an agency HR clerk sees only the officials of their own agency', as
   await page.goto('/personnel/officials/01M83W4XCF8Y2NRPPTQH7TJ9BE')
   t.is(await textOf(), told, 'nothing tells it from somebody who is not')
   await openPersonnelFile(page, 'ไชยราชไพร')
-  t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0, 'nobody corrects his own file')
+  t.is(await page.getByRole('link', {name: 'แก้ไข วันสำคัญ'}).count(), 0, 'nobody corrects his own file')
   await openPersonnelFile(page, 'ปากดี')
-  await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).waitFor()
+  await page.getByRole('link', {name: 'แก้ไข วันสำคัญ'}).waitFor()
 })
 
 test.serial('the administrator sees accounts and settings, and nothing of officials', async (t) => {
@@ -76,7 +76,7 @@ const walks: Walk[] = [
     account: 'governor',
     inMenu: ['/overview', '/decisions', '/audit/engagements', '/meetings', '/mandates'],
     notInMenu: ['/accounts', '/audits'],
-    people: 394,
+    people: 390,
     whose: 'อุปดีคง',
     sees: money,
     hidden: number,
@@ -85,7 +85,7 @@ const walks: Walk[] = [
     account: 'head-of-office',
     inMenu: ['/overview', '/audits', '/agreements'],
     notInMenu: ['/audit/engagements', '/settings'],
-    people: 33,
+    people: 32,
     whose: 'สุวรรณสาคง',
     sees: /วันพ้นจากราชการ/,
     hidden: money,
@@ -103,7 +103,7 @@ const walks: Walk[] = [
     account: 'auditor',
     inMenu: ['/audit', '/audit/schedule', '/audit/findings', '/audit/quality'],
     notInMenu: ['/decisions', '/personnel/orders'],
-    people: 394,
+    people: 390,
     whose: 'เชื้อราชดี',
     sees: /เลขที่ตำแหน่ง/,
     hidden: /โทรศัพท์/,
@@ -122,13 +122,13 @@ for (const {account, inMenu, notInMenu, people, whose, sees, hidden} of walks)
         inMenu,
       )
       await clickMenuEntry(page, '/personnel/officials')
-      await page.getByText(`บุคลากร ${people} คน`).waitFor()
+      await page.getByText(`บุคลากรที่ยังรับราชการ ${people} คน`).waitFor()
       await openPersonnelFile(page, whose)
       // `textContent` includes the text of hidden tabs.
       const file = (await page.locator('main').textContent()) ?? ''
       t.regex(file, sees)
       t.notRegex(file, hidden)
-      t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0)
+      t.is(await page.getByRole('link', {name: 'แก้ไข วันสำคัญ'}).count(), 0)
       await clickMenuEntry(page, '/compliance')
       await mainHeading(page, 'ตรวจตามเกณฑ์').waitFor()
     },
@@ -154,7 +154,7 @@ test.serial('an official can see their own personnel file and no one else’s', 
   await mainHeading(page, 'นางอัญชลี สิงห์ราชสาย').waitFor()
   const file = await page.locator('main').innerText()
   for (const told of [money, number, birth]) t.regex(file, told)
-  t.is(await page.getByRole('link', {name: 'แก้ไขวันสำคัญ'}).count(), 0)
+  t.is(await page.getByRole('link', {name: 'แก้ไข วันสำคัญ'}).count(), 0)
   await page.goto('/personnel/officials')
   t.is(await page.locator('tbody tr').count(), 1)
 })
