@@ -14,7 +14,13 @@ const rolesPerPage = 2
 const notableGrowth = 1.15
 const maxRepeats = 4
 
-const patternOf = (path: string) => toPagePattern(path).replace(/\d{4}(-\d\d)*/g, ':n')
+/** A slower page is not measured again, because noise matters little at that length. */
+const maxRepeatedMs = 500
+
+const patternOf = (path: string) =>
+  toPagePattern(path)
+    .replace(/\d{4}(-\d\d)*/g, ':n')
+    .replace(/:rule\/[^/]+/, ':rule')
 
 async function open(server: OfficeServer, role: MeasuredRole, path: string) {
   let answer = await server.clientOf(role).get(path)
@@ -47,24 +53,34 @@ async function measureUncached(server: OfficeServer, role: MeasuredRole, path: s
   return server.readProcessorMs() - before
 }
 
+/** Measures a page in each office in turn. There are at least two rounds, because the first also loads the page's code. */
+async function measurePage(servers: OfficeServer[], role: MeasuredRole, paths: string[]): Promise<number[]> {
+  const ms = servers.map(() => Number.POSITIVE_INFINITY)
+  const needsRepeat = () => Math.max(...ms) > Math.min(...ms) * notableGrowth && Math.max(...ms) < maxRepeatedMs
+  for (let round = 0; round < 2 || (round <= maxRepeats && needsRepeat()); round++)
+    for (const [at, server] of servers.entries())
+      ms[at] = Math.min(Number(ms[at]), await measureUncached(server, role, paths[at] ?? ''))
+  return ms
+}
+
 export async function measurePages(servers: OfficeServer[], only: RegExp): Promise<PageTimes[]> {
   const measured: PageTimes[] = []
   for (const role of measuredRoles) {
+    process.stderr.write(`  measuring the pages of ${role} ...\n`)
     const found: Map<string, string>[] = []
     for (const server of servers) found.push(await findEverydayPages(server, role))
     for (const page of found[0]?.keys() ?? []) {
       const isMeasured = page !== '/' && measured.filter((each) => each.page === page).length >= rolesPerPage
       if (isMeasured || !only.test(page) || !found.every((paths) => paths.has(page))) continue
-      const ms = servers.map(() => Number.POSITIVE_INFINITY)
-      // There are at least two rounds, because the first also compiles the page's code.
-      for (
-        let round = 0;
-        round < 2 || (round <= maxRepeats && Math.max(...ms) > Math.min(...ms) * notableGrowth);
-        round++
-      )
-        for (const [at, server] of servers.entries())
-          ms[at] = Math.min(Number(ms[at]), await measureUncached(server, role, found[at]?.get(page) ?? ''))
-      measured.push({page, role, ms})
+      measured.push({
+        page,
+        role,
+        ms: await measurePage(
+          servers,
+          role,
+          found.map((paths) => paths.get(page) ?? ''),
+        ),
+      })
     }
   }
   return measured
