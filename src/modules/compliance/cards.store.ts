@@ -1,6 +1,6 @@
 // Queries for the breach counts of past dates, which the overview cards chart.
-import {type Expression, type SqlBool, sql} from 'kysely'
-import {preventIndexUse, type Reader} from '#core'
+import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
+import {type Database, forceIndexHint, preventIndexUse, type Reader} from '#core'
 import type {Day} from '#thai'
 import {listUrgencyRanksForOutcome} from './result.ts'
 import {excludeGoodPracticeCondition} from './result-list.store.ts'
@@ -28,16 +28,13 @@ export async function countBreachesByDateRange(
       .where(current)
       .groupBy('asOf')
       .execute(),
-    db
-      .selectFrom('ruleResultPast as ruleResult')
-      .select(['asOf', 'endedOn', count])
-      .where('endedOn', '>', after)
-      .where(breached)
-      .where(visible)
-      .groupBy(['asOf', 'endedOn'])
-      .execute(),
+    sql<{asOf: Day; endedOn: Day; count: number | string}>`select as_of, ended_on, count(*) as count
+      from rule_result_past as rule_result${sql.raw(forceIndexHint(db, 'rule_result_past_ended'))}
+      where ended_on > ${after} and ${breached} and ${visible} group by ended_on, as_of`.execute(
+      db as Kysely<Database>,
+    ),
   ])
-  return [...ongoing.map((row) => ({...row, endedOn: null})), ...ended]
+  return [...ongoing.map((row) => ({...row, endedOn: null})), ...ended.rows]
 }
 
 /**

@@ -13,7 +13,11 @@ import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {buildVisibleCurrentResultsCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
+import {
+  buildRecordLookupCondition,
+  buildVisibleCurrentResultsCondition,
+  ResultIdsCondition,
+} from './visible-results.store.ts'
 
 const weeksBack = 13
 
@@ -45,7 +49,7 @@ export async function loadComplianceResultCards(
       : null
   const current = await buildVisibleCurrentResultsCondition(db, deps, ability)
   const counts = await countVisibleResults(db, deps, ability)
-  const past = await pastBreaches(db, buildVisibleResultsCondition(db, deps, ability), current, firstOn ?? asOf, asOf)
+  const past = await pastBreaches(db, buildRecordLookupCondition(db, deps, ability), current, firstOn ?? asOf, asOf)
   const breached = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
   const chart = buildTrendChart(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)
   return [
@@ -81,7 +85,12 @@ const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondit
   const from = addDays(asOf, -7 * weeksBack)
   const checked = (await listAsOfCheckDates(db)).filter(({day}) => from <= day && day < firstOn)
   const ofDays = checked.length > 0 ? await countBreachesByCheckDate(db, visible, from, firstOn) : []
-  const spans = await countBreachesByDateRange(db, visible, from, current)
+  const spans = await countBreachesByDateRange(
+    db,
+    visible,
+    from,
+    current instanceof ResultIdsCondition ? current : visible,
+  )
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
   const earlierDays = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
   const openOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))

@@ -1,8 +1,9 @@
 import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {RuleCatalogueDeps} from './catalogue.ts'
+import {countCurrentResults} from './current-counts.store.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
-import {breachNeedsNoActionSql, listUrgencyRanksForOutcome, outcomesByUrgency, type ResultCount} from './result.ts'
+import {breachNeedsNoActionSql, listUrgencyRanksForOutcome, type ResultCount} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {
   buildVisibleCurrentResultsCondition,
@@ -39,16 +40,14 @@ export async function countVisibleResults(
   const few = urgencies ? null : await buildVisibleCurrentResultsCondition(db, deps, ability)
   if (few instanceof ResultIdsCondition) return loadCachedResultCounts(db, few)
   const ofOfficials = await countOfficialResults(db, deps, ability, urgencies)
-  const byRule = await countsByRule(
-    db,
-    urgencies ?? outcomesByUrgency.flatMap(listUrgencyRanksForOutcome),
-    ofOfficials ? officialRuleSubjectName : '',
-  )
-  const counts = await loadCachedResultCounts(
-    db,
-    buildVisibleResultsCondition(db, deps, ability, undefined, byRule),
-    urgencies,
-  )
+  const withoutSubject = ofOfficials ? officialRuleSubjectName : ''
+  const counts = urgencies
+    ? await loadCachedResultCounts(
+        db,
+        buildVisibleResultsCondition(db, deps, ability, undefined, await countsByRule(db, urgencies, withoutSubject)),
+        urgencies,
+      )
+    : await countCurrentResults(db, deps, ability, {withoutSubject})
   return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
 }
 

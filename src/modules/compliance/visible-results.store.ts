@@ -5,6 +5,7 @@ import {
   cached,
   compileSqlCondition,
   listPermissionRowFilters,
+  preventIndexUse,
   type Reader,
   type RecordKind,
   rawQuery,
@@ -28,7 +29,7 @@ import {createFieldVisibilityKeyLookup, listRuleSubjects} from './rule-subject.t
 /**
  * Up to this many results, looking up each result's record is faster than listing all records that the user may read.
  */
-const maxIndividualLookups = 500
+export const maxIndividualLookups = 500
 
 const maxListedUnits = 20
 
@@ -59,6 +60,42 @@ export function buildVisibleResultsCondition(
     : cachedVisibilityParts(db, deps, ability, counts)
   return new SqlCondition(`(${parts.map(({text}) => text).join(' or ') || '1 = 0'})`, valuesOf(parts))
 }
+
+/**
+ * An SQL condition that looks up the record of each result that it is asked about. It offers no index to the query
+ * planner, so a query that receives one must narrow the results by another condition.
+ */
+export class RecordLookupCondition extends SqlCondition {}
+
+const cachedLookupCondition = createObjectCache<Ability, RecordLookupCondition>(1)
+
+/**
+ * Like `buildVisibleResultsCondition`, for a query that reads only some results, such as the breaches of one year. The
+ * condition never lists all the records that the user may read, whose number grows every year.
+ */
+export const buildRecordLookupCondition = (db: Reader, deps: RuleCatalogueDeps, ability: Ability) =>
+  cachedLookupCondition(ability, `${currentRuleCatalogue(deps).stamp}`, () => {
+    const subjects = listRuleSubjects(deps.modules).map(({subject}) => subject.name)
+    const visible = buildVisibleResultsCondition(db, deps, ability, subjects)
+    const {text, values} = compileSqlCondition(db, preventIndexUse(visible))
+    return new RecordLookupCondition(text, values)
+  })
+
+/**
+ * Lists the groups of rules whose results the user may see, among the given subjects and rules. A group's `readable`
+ * condition tests only `rule_result.subject_id`.
+ */
+export const listRecordLookups = (
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  subjects: readonly string[],
+  counts: ReadonlyMap<string, number>,
+) =>
+  listVisibleRuleGroups(db, deps, ability, subjects, new Map([...counts.keys()].map((id) => [id, 0]))).map((group) => ({
+    ...group,
+    readable: compileSqlCondition(db, group.readable),
+  }))
 
 export const canSeeRuleResults = (db: Reader, deps: RuleCatalogueDeps, ability: Ability, ruleId: string): boolean =>
   buildVisibilityParts(db, deps, ability, undefined, new Map([[ruleId, 0]])).length > 0
@@ -127,9 +164,27 @@ function buildVisibilityParts(
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
 ): SqlCondition[] {
+  return listVisibleRuleGroups(db, deps, ability, among, counts).map(({subject, ruleIds, readable}) =>
+    compileSqlCondition(
+      db,
+      sql`(rule_result.subject = ${subject} and rule_result.rule_id in (${sql.join(ruleIds)}) and ${readable})`,
+    ),
+  )
+}
+
+/** Rules of one subject whose results the user may see for the same records, which `readable` selects. */
+type VisibleRuleGroup = {subject: string; ruleIds: string[]; readable: Expression<SqlBool>}
+
+function listVisibleRuleGroups(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  among?: readonly string[],
+  counts?: ReadonlyMap<string, number>,
+): VisibleRuleGroup[] {
   const catalogue = currentRuleCatalogue(deps)
   const kinds = recordKinds(deps)
-  const parts = listRuleSubjects(deps.modules).flatMap((ruleSubject) => {
+  return listRuleSubjects(deps.modules).flatMap((ruleSubject) => {
     const kind = among && !among.includes(ruleSubject.subject.name) ? undefined : kinds.get(ruleSubject.record)
     if (!kind) return []
     const rules = listRulesOfSubject(catalogue, ruleSubject).filter(({id}) => !counts || counts.has(id))
@@ -141,7 +196,6 @@ function buildVisibilityParts(
       shipped: loadBuiltInRuleCatalogue(deps),
     })
   })
-  return parts.map((part) => compileSqlCondition(db, part))
 }
 
 /**
@@ -168,14 +222,11 @@ function buildSubjectConditions(
   kind: RecordKind,
   rules: readonly Rule[],
   {oneByOne, shipped}: {oneByOne: boolean; shipped: Catalogue},
-): Expression<SqlBool>[] {
+): VisibleRuleGroup[] {
   if (rules.length === 0) return []
   if (duty) {
     const readable = buildReadableDutyPeriodCondition(db, ability, record, duty, sql.ref('ruleResult.subjectId'))
-    const ruleIds = sql.join(pluckIds(rules))
-    return readable
-      ? [sql`(rule_result.subject = ${subject.name} and rule_result.rule_id in (${ruleIds}) and ${readable})`]
-      : []
+    return readable ? [{subject: subject.name, ruleIds: pluckIds(rules), readable: sql<SqlBool>`(${readable})`}] : []
   }
   const reachOf = createFieldVisibilityKeyLookup(ability, record)
   const {needsAll, factsOf} = ruleVisibilityRequirements(shipped)
@@ -190,8 +241,7 @@ function buildSubjectConditions(
     const id = sql.ref('ruleResult.subjectId')
     const looksUp = oneByOne || (record === 'Official' && fields.some((field) => readsManyOfficials(ability, field)))
     const records = readable.map((ids) => (looksUp ? subqueryHasId(ids, id) : sql`${id} in ${ids}`))
-    const ruleIds = pluckIds(group)
-    return sql<SqlBool>`(${sql.ref('ruleResult.subject')} = ${subject.name}
-      and ${sql.ref('ruleResult.ruleId')} in (${sql.join(ruleIds)}) and (${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)}))`
+    const condition = sql<SqlBool>`(${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)})`
+    return [{subject: subject.name, ruleIds: pluckIds(group), readable: condition}]
   })
 }

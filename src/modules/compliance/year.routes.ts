@@ -1,17 +1,17 @@
-import {cached, type Deps, type SqlCondition} from '#core'
+import {type Ability, cached, type Deps, type SqlCondition} from '#core'
 import {notFound} from '#lib'
 import {type Day, fiscalYearStart} from '#thai'
 import {type Ctx, getPageViewerContext, type Routes, show} from '#web'
 import {countBreachesByDateRange} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
+import {countResultsFoundBy} from './current-counts.store.ts'
 import {listAsOfCheckDates} from './day-result.store.ts'
-import {loadCachedResultCounts} from './result-counts.store.ts'
 import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {buildStatementRuleTables, loadYearStatementSummary} from './statement/edition.page.ts'
 import {loadVisibleStatementFigures} from './statement/figures.ts'
 import {buildRuleReport, summariseStatementFigures} from './statement/rule-report.ts'
 import {type StatementFigures, statementColumns, sumByRuleGroup, sumStatementTotals} from './statement/statement.ts'
-import {buildVisibleResultsCondition} from './visible-results.store.ts'
+import {buildRecordLookupCondition} from './visible-results.store.ts'
 import {type ComplianceYearData, maxYearListRows, yearPage} from './year.page.ts'
 import {countResultsOnDate, listBreachesOnDate, loadNewBreaches, loadResolvedBreaches} from './year.store.ts'
 import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from './year.ts'
@@ -33,13 +33,11 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const reach = {firstOn, days: await listAsOfCheckDates(deps.db), today}
   const known = resolveComplianceYear(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
-  const read = await loadYearData(
-    deps.db,
-    buildVisibleResultsCondition(deps.db, deps, ability),
-    year.year,
-    year.asOf,
-    year.source,
-  )
+  const visible = buildRecordLookupCondition(deps.db, deps, ability)
+  const read = {
+    ...(await loadYearBreaches(deps.db, visible, year.year, year.asOf, year.source)),
+    counts: await countYearResults(deps, ability, year),
+  }
   const reading = buildResultViewContext(deps, ability, ctx.state.lang, known.asOf)
   const figures = year.source === 'none' ? null : await loadVisibleStatementFigures(deps, ability, known)
   show(ctx, deps, 'compliance/year/show', {
@@ -68,35 +66,39 @@ function ownFiguresModel(figures: StatementFigures, {lang, t}: ResultViewContext
   }
 }
 
-const emptyYearData: ComplianceYearData = {
-  counts: [],
+/** Counts the results that the user may see as they stood at the end of a year, or as they stand now. */
+async function countYearResults(deps: Deps, ability: Ability, {asOf, source}: ComplianceYear) {
+  if (source === 'none') return []
+  return source === 'standing'
+    ? countResultsFoundBy(deps.db, deps, ability)
+    : countResultsOnDate(deps.db, deps, ability, asOf, source)
+}
+
+type YearBreaches = Omit<ComplianceYearData, 'counts'>
+
+const noBreaches: YearBreaches = {
   breaches: [],
   spans: [],
   begun: {counts: [], rows: []},
   mended: {counts: [], rows: []},
 }
 
-const loadYearData = cached(
+const loadYearBreaches = cached(
   async (
     db,
     visible: SqlCondition,
     year: number,
     asOf: Day,
     source: ComplianceYear['source'],
-  ): Promise<ComplianceYearData> => {
-    if (source === 'none') return emptyYearData
+  ): Promise<YearBreaches> => {
+    if (source === 'none') return noBreaches
     if (source === 'checked')
       return {
-        ...emptyYearData,
-        counts: await countResultsOnDate(db, visible, asOf, source),
+        ...noBreaches,
         breaches: await listBreachesOnDate(db, visible, asOf, source, maxYearListRows),
       }
     const days: [string, string] = [fiscalYearStart(year), asOf]
     return {
-      counts:
-        source === 'kept'
-          ? await countResultsOnDate(db, visible, asOf, source)
-          : await loadCachedResultCounts(db, visible),
       breaches: source === 'kept' ? await listBreachesOnDate(db, visible, asOf, source, maxYearListRows) : [],
       spans: await countBreachesByDateRange(db, visible, fiscalYearStart(year)),
       begun: await loadNewBreaches(db, visible, days, maxYearListRows),

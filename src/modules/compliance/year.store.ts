@@ -1,10 +1,13 @@
 import type {Expression, Kysely, RawBuilder, SqlBool} from 'kysely'
 import {sql} from 'kysely'
-import {type Database, forceIndexHint, type Reader} from '#core'
+import {type Ability, cached, type Database, forceIndexHint, type Reader, type SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
+import type {RuleCatalogueDeps} from './catalogue.ts'
+import {countResultsFoundBy, seesManyResults} from './current-counts.store.ts'
 import {nonRecordRemovalCauses} from './removal/removal.ts'
 import {excludeGoodPracticeCondition} from './result-list.store.ts'
+import {buildRecordLookupCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
 
 /** How many results of one compliance rule have a given outcome, such as 'breached'. */
 export type YearlyRuleOutcomeCount = {ruleId: string; outcome: Outcome; missed: number | null; count: number}
@@ -49,7 +52,7 @@ export const buildSupersededResultSource = (db: Reader, day: Day): RuleResultQue
  * results that already existed then, plus the results replaced since. `day` must not be before the first compliance
  * check.
  */
-const currentOn = (db: Reader, day: Day, now: RuleResultQuerySource = currentResultSource): RuleResultQuerySource[] => [
+const currentOn = (db: Reader, day: Day, now: RuleResultQuerySource): RuleResultQuerySource[] => [
   {from: now.from, where: [...now.where, sql`rule_result.as_of <= ${day}`]},
   buildSupersededResultSource(db, day),
 ]
@@ -150,12 +153,36 @@ type ListOptions = {on: RawBuilder<unknown>; became: RawBuilder<unknown>; latest
 
 const none = sql`null`
 
+const countSupersededOrRetrospective = cached((db, visible: SqlCondition, day: Day, source: 'kept' | 'checked') =>
+  countFromSources(db, visible, [
+    source === 'kept' ? buildSupersededResultSource(db, day) : selectRetrospectiveResults(day),
+  ]),
+)
+
 /**
- * Counts the compliance results as of a past date. The source `kept` uses the results that were stored at the time.
- * `checked` uses a retrospective check that was run for that date.
+ * Counts the compliance results that the user may see as of a past date. The source `kept` uses the results that were
+ * stored at the time. `checked` uses a retrospective check that was run for that date.
  */
-export const countResultsOnDate = (db: Reader, visible: Expression<SqlBool>, day: Day, source: 'kept' | 'checked') =>
-  countFromSources(db, visible, source === 'kept' ? currentOn(db, day) : [selectRetrospectiveResults(day)])
+export async function countResultsOnDate(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  day: Day,
+  source: 'kept' | 'checked',
+): Promise<YearlyRuleOutcomeCount[]> {
+  const visible = buildVisibleResultsCondition(db, deps, ability)
+  if (source === 'checked') return countSupersededOrRetrospective(db, visible, day, source)
+  const seesMany = await seesManyResults(db, deps, ability, day)
+  return [
+    ...(await countResultsFoundBy(db, deps, ability, day)),
+    ...(await countSupersededOrRetrospective(
+      db,
+      seesMany ? buildRecordLookupCondition(db, deps, ability) : visible,
+      day,
+      source,
+    )),
+  ]
+}
 
 /** The breaches on a day, oldest first where that is known. */
 export function listBreachesOnDate(

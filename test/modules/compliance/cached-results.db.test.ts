@@ -1,13 +1,17 @@
 import test from 'ava'
-import {cached} from '#core'
+import {cached, insertMany, SqlCondition} from '#core'
 import {seedExampleProvince} from '#example'
 import {demoPeople} from '#example/people.ts'
+import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
+import {countCurrentResults} from '#modules/compliance/current-counts.store.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import type {ResultCount} from '#modules/compliance/result.ts'
 import {countVisibleResults, loadCachedResultCounts} from '#modules/compliance/result-counts.store.ts'
-import {buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
+import {countStatementResults} from '#modules/compliance/statement/statement.store.ts'
+import {buildRecordLookupCondition, buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
+import {fiscalYearOf} from '#thai'
 import {testDeps} from '../../support/app.ts'
 import {createSeededTestDeps} from '../../support/example.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
@@ -33,17 +37,18 @@ test('a check that changes no result does not invalidate the cached results and 
   t.regex((await read(deps.db)).forecast[0]?.label ?? '', /สมปอง/)
 })
 
+function added(counts: readonly ResultCount[]) {
+  const sums: Record<string, number> = {}
+  for (const {subject, ruleId, unitId, outcome, missed, count} of counts) {
+    const key = [subject, ruleId, unitId, outcome, missed].join()
+    sums[key] = (sums[key] ?? 0) + count
+  }
+  return sums
+}
+
 test('the shared cached counts match the results that each user may list', async (t) => {
   const deps = await createSeededTestDeps(t, seedExampleProvince)
   const {db} = deps
-  function added(counts: readonly ResultCount[]) {
-    const sums: Record<string, number> = {}
-    for (const {subject, ruleId, unitId, outcome, missed, count} of counts) {
-      const key = [subject, ruleId, unitId, outcome, missed].join()
-      sums[key] = (sums[key] ?? 0) + count
-    }
-    return sums
-  }
   const sizes = new Set<number>()
   for (const {account} of demoPeople) {
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
@@ -55,4 +60,36 @@ test('the shared cached counts match the results that each user may list', async
     sizes.add(listed.filter(({subject}) => subject === 'official').length)
   }
   t.true(sizes.size > 3, 'their reaches differ')
+})
+
+test('counts of many results leave out the records that a user may not read, and deleted records', async (t) => {
+  const deps = await createSeededTestDeps(t, seedExampleProvince)
+  const {db} = deps
+  const today = deps.clock.today()
+  const ruleId = 'civil-service/pay-rise-eligibility'
+  const first = await db.selectFrom('ruleResult').selectAll().where('ruleId', '=', ruleId).executeTakeFirstOrThrow()
+  // Hidden results are subtracted from the totals only if a subject has more than 500 results.
+  const many = Array.from({length: 501}, (_, at) => ({...first, id: newId(), occurrence: String(at)}))
+  const ofDeletedRecord = {...first, id: newId(), subjectId: newId()}
+  const foundLater = {...first, id: newId(), occurrence: 'later', asOf: '2099-01-01', countsOn: null, dueOn: today}
+  await insertMany(db, 'ruleResult', [...many, ofDeletedRecord, foundLater])
+  const never = new SqlCondition('1 = 0')
+  const countStatement = (among: SqlCondition) =>
+    countStatementResults(db, among, fiscalYearOf(today), today, 'standing', 'unit_id', never, never)
+  const seesRule = new Set<boolean>()
+  for (const {account} of demoPeople) {
+    const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
+    const visible = buildVisibleResultsCondition(db, deps, ability)
+    const listed = await loadCachedResultCounts(db, visible)
+    t.deepEqual(added(await countCurrentResults(db, deps, ability)), added(listed), account)
+    const ofRule = listed.filter((each) => each.ruleId === ruleId)
+    t.deepEqual(added(await countCurrentResults(db, deps, ability, {ruleId})), added(ofRule), account)
+    const found = new SqlCondition(`as_of <= ? and ${visible.text}`, [today, ...visible.values])
+    const counted = await countCurrentResults(db, deps, ability, {foundBy: today})
+    t.deepEqual(added(counted), added(await loadCachedResultCounts(db, found)), account)
+    const lookups = buildRecordLookupCondition(db, deps, ability)
+    t.deepEqual(await countStatement(lookups), await countStatement(visible), account)
+    seesRule.add(ofRule.some(({count}) => count > 500))
+  }
+  t.is(seesRule.size, 2, 'only some users may read the record with many results')
 })

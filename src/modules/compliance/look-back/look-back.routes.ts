@@ -1,7 +1,7 @@
 // The look-back page, which compares the results stored on a past date with a new check of that date using today's
 // records.
 
-import {cached, canSome, type Deps} from '#core'
+import {canSome, type Deps} from '#core'
 import {forbidden} from '#lib'
 import {scheduleJob} from '#services/jobs'
 import {listRoutes} from '#services/lists'
@@ -16,7 +16,7 @@ import {outcomesByUrgency} from '../result.ts'
 import {resultsPageSize} from '../result-list.ts'
 import {buildResultViewContext, type ResultViewContext, resultHeading, resultRecordHref} from '../result-view.ts'
 import {outcomeHeadings, sumCountsByOutcome} from '../rule.page.ts'
-import {buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {buildRecordLookupCondition} from '../visible-results.store.ts'
 import {countResultsOnDate} from '../year.store.ts'
 import {compareStoredAndRecalculatedResults, pastResultComparisonViews} from './look-back.store.ts'
 
@@ -64,12 +64,10 @@ export function lookBackRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-const cachedCountsOn = cached(countResultsOnDate)
-
 async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewContext, day: Day) {
   const {db} = deps
   const {t, lang, catalogue} = reading
-  const visible = buildVisibleResultsCondition(db, deps, reading.ability)
+  const visible = buildRecordLookupCondition(db, deps, reading.ability)
   const {firstOn} = await loadCheckState(db)
   const checkedAt = (await listAsOfCheckDates(db)).find((each) => each.day === day)?.checkedAt ?? null
   const hasThen = firstOn !== null && firstOn <= day
@@ -89,7 +87,7 @@ async function loadLookBackResults(ctx: Ctx, deps: Deps, reading: ResultViewCont
     href: null,
     under,
     doubt: null,
-    counts: sumCountsByOutcome(await cachedCountsOn(db, visible, day, source), reading, null),
+    counts: sumCountsByOutcome(await countResultsOnDate(db, deps, reading.ability, day, source), reading, null),
   })
   function findHeading({ruleId, knownThen, knownNow}: (typeof rows)[number]) {
     const rule = catalogue.rules.get(ruleId)

@@ -1,7 +1,8 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {type Reader, runQueryWithCache} from '#core'
+import {forceIndexHint, type Reader, runQueryWithCache} from '#core'
 import type {Outcome} from '#core/rules'
 import type {Day} from '#thai'
+import {actionableOutcomes, listUrgencyRanksForOutcome} from '../result.ts'
 import type {ResultRefColumns} from '../tables.ts'
 
 export const pastResultComparisonViews = ['differences', 'known-then', 'known-now'] as const
@@ -40,7 +41,16 @@ export function compareStoredAndRecalculatedResults(
   const current = sql`rule_result where rule_result.as_of <= ${day}`
   const past = sql`rule_result_past as rule_result where rule_result.as_of <= ${day} and rule_result.ended_on > ${day}`
   const anew = sql`rule_result_of_day as rule_result where rule_result.day = ${day}`
-  const open = [current, past, anew].map((source) => sql`select ${resultKeyColumns} from ${source} and ${isOpen}`)
+  // A view of breaches needs no other stored results. The index hints keep the query from reading results that are met.
+  const outcomesThen: readonly Outcome[] = view === 'known-then' ? ['breached'] : actionableOutcomes
+  const open = [
+    sql`rule_result${sql.raw(forceIndexHint(db, 'rule_result_by_urgency'))} where rule_result.as_of <= ${day}
+      and rule_result.urgency in (${sql.join(outcomesThen.flatMap(listUrgencyRanksForOutcome))})`,
+    sql`rule_result_past as rule_result${sql.raw(forceIndexHint(db, 'rule_result_past_ended'))}
+      where rule_result.as_of <= ${day} and rule_result.ended_on > ${day}
+      and rule_result.outcome in (${sql.join([...outcomesThen])})`,
+    sql`${anew} and ${isOpen}`,
+  ].map((source) => sql`select ${resultKeyColumns} from ${source}`)
   const outcomeIn = (source: typeof current) => sql`(select ${outcomeNameSql} from ${source} and ${sameResult} limit 1)`
   const query = sql<ComparedResult>`select * from (
       select pair.*, coalesce(${outcomeIn(current)}, ${outcomeIn(past)}) as known_then, ${outcomeIn(anew)} as known_now

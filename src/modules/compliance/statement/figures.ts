@@ -7,12 +7,13 @@ import {isBreachWithoutLegalViolation} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {currentRuleCatalogue, listRulesOfSubject, ruleCatalogueOnDate} from '../catalogue.ts'
 import {loadCheckState} from '../check.store.ts'
+import {seesManyResults} from '../current-counts.store.ts'
 import {listAsOfCheckDates} from '../day-result.store.ts'
 import {draftWarningCondition} from '../drafts.store.ts'
 import {getRuleIssuingAuthority} from '../result-list.ts'
 import {formatBreachTitle} from '../result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
-import {buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {buildRecordLookupCondition, buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from '../year.ts'
 import {describeStatementScope, loadRemovedBreaches, summariseRulesHiddenFromUser} from './left-out.ts'
 import {
@@ -207,7 +208,10 @@ export async function loadVisibleStatementFigures(
   const {db} = deps
   const secret = secretRuleSubjectNames(deps.modules)
   const secretRules = disciplinaryRuleIds(deps)
-  const visible = await readTallies(deps, db, period, buildVisibleResultsCondition(db, deps, ability), 'unit_id')
+  const among = (await seesManyResults(db, deps, ability, period.source === 'kept' ? period.asOf : undefined))
+    ? buildRecordLookupCondition(db, deps, ability)
+    : buildVisibleResultsCondition(db, deps, ability)
+  const visible = await readTallies(deps, db, period, among, 'unit_id')
   const {counted = [], leftOut = []} = Object.groupBy(
     visible.filter(({subject}) => !secret.includes(subject)),
     ({isDraft, tally}) => (isDraft || secretRules.includes(tally.ruleId) ? 'leftOut' : 'counted'),

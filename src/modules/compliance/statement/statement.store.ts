@@ -3,7 +3,8 @@ import {type Expression, type Kysely, type SqlBool, sql} from 'kysely'
 import {cached, type Database, type Reader, type SqlCondition} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {breachCoveredByExceptionCondition} from '../follow-up/follow-up.store.ts'
-import {remediableBreachUrgencyRank} from '../result.ts'
+import {listUrgencyRanksForOutcome, remediableBreachUrgencyRank} from '../result.ts'
+import {RecordLookupCondition} from '../visible-results.store.ts'
 import {
   buildSupersededResultSource,
   currentResultSource,
@@ -117,6 +118,16 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
   }
 }
 
+/**
+ * Selects the current results that can count in a year, which are all breaches and the results dated in that year. The
+ * condition repeats part of `isCounted` in a form that indexes can answer, so the results of other years are not read.
+ */
+function breachedOrDatedIn(year: number): Expression<SqlBool> {
+  const inYear = sql`between ${fiscalYearStart(year)} and ${fiscalYearEnd(year)}`
+  return sql`(rule_result.urgency in (${sql.join(listUrgencyRanksForOutcome('breached'))})
+    or rule_result.counts_on ${inYear} or (rule_result.counts_on is null and rule_result.due_on ${inYear}))`
+}
+
 type GroupBy = 'unit_id' | 'subject_id'
 
 async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period, source: Source, by: GroupBy) {
@@ -152,7 +163,9 @@ export const countStatementResults = cached(
     wasDraftAtYearEnd: SqlCondition,
   ): Promise<GroupedResultCount[]> => {
     const period = {year, asOf, source}
-    const current = await countSource(db, among, period, currentResults(period, isDraft), by)
+    const now = currentResults(period, isDraft)
+    const where = among instanceof RecordLookupCondition ? [breachedOrDatedIn(year), ...now.where] : now.where
+    const current = await countSource(db, among, period, {...now, where}, by)
     if (source === 'standing') return current
     return [...current, ...(await countSource(db, among, period, yearEndResults(db, period, wasDraftAtYearEnd), by))]
   },

@@ -1,0 +1,119 @@
+// Counts the current compliance results of all years. A user such as the head of HR may read nearly every record, so
+// it is cheaper to count all results in index order and then subtract the few that the user may not see.
+import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
+import type {Day} from '#thai'
+import {currentRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
+import type {ResultCount} from './result.ts'
+import {
+  buildVisibleCurrentResultsCondition,
+  buildVisibleResultsCondition,
+  listRecordLookups,
+  maxIndividualLookups,
+  ResultIdsCondition,
+} from './visible-results.store.ts'
+
+type CountOptions = {
+  /** Counts only the results of this rule. */
+  ruleId?: string
+  /** Counts only the results that had been found by this date. */
+  foundBy?: Day
+  /** Leaves out the results of this rule subject. */
+  withoutSubject?: string
+}
+
+/** If the user may not read more records of a subject than this, the visible results are counted directly. */
+const maxHiddenRecords = 500
+
+const countWhere = cached(async (db, where: SqlCondition, index?: string): Promise<readonly ResultCount[]> => {
+  const query = `select subject, rule_id as ruleId, unit_id as unitId, outcome, missed, count(*) as count
+    from rule_result${index ? forceIndexHint(db, index) : ''} where ${where.text}
+    group by unit_id, subject, rule_id, outcome, missed`
+  return (await rawQuery<ResultCount>(db, query, where.values)).map((row) => ({...row, count: Number(row.count)}))
+})
+
+const limitToFoundBy = ({text, values}: SqlCondition, day?: Day) =>
+  day ? new SqlCondition(`rule_result.as_of <= ? and ${text}`, [day, ...values]) : new SqlCondition(text, values)
+
+const placeholders = (values: readonly unknown[]) => values.map(() => '?').join()
+
+/** Counts results without checking permissions. */
+function countAllResults(db: Reader, deps: RuleCatalogueDeps, {ruleId, foundBy}: CountOptions) {
+  const rule = ruleId === undefined ? undefined : currentRuleCatalogue(deps).rules.get(ruleId)
+  if (!rule) return countWhere(db, limitToFoundBy(new SqlCondition('1 = 1'), foundBy), 'rule_result_totals')
+  const ofRule = new SqlCondition('subject = ? and rule_id = ?', [rule.subject.name, rule.id])
+  return countWhere(db, limitToFoundBy(ofRule, foundBy), 'rule_result_counted')
+}
+
+/**
+ * Lists the records of a subject that have results but fail the condition `readable`, which includes deleted records.
+ * Returns null if there are more than `maxHiddenRecords`.
+ */
+const findHiddenRecordIds = cached(async (db, subject: string, readable: SqlCondition) => {
+  const query = `select subject_id as id
+    from (select distinct subject_id from rule_result where subject = ?) as rule_result
+    where not ${readable.text} limit ${maxHiddenRecords + 1}`
+  const rows = await rawQuery<{id: string}>(db, query, [subject, ...readable.values])
+  return rows.length > maxHiddenRecords ? null : rows.map(({id}) => id)
+})
+
+const groupKey = ({subject, ruleId, unitId, outcome, missed}: ResultCount) =>
+  [subject, ruleId, unitId, outcome, missed].join(' ')
+
+const sumCounts = (counts: readonly ResultCount[]) => counts.reduce((sum, {count}) => sum + count, 0)
+
+/** Subtracts the hidden results from the totals, and drops the groups of which nothing is left. */
+function subtractCounts(totals: readonly ResultCount[], hidden: readonly ResultCount[]): ResultCount[] {
+  const hiddenByGroup = new Map(hidden.map((each) => [groupKey(each), each.count]))
+  return totals
+    .map((each) => ({...each, count: each.count - (hiddenByGroup.get(groupKey(each)) ?? 0)}))
+    .filter(({count}) => count > 0)
+}
+
+/** Counts the current results that the user may see, ordered by subject, rule, unit and outcome. */
+export async function countCurrentResults(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  options: CountOptions = {},
+): Promise<ResultCount[]> {
+  const {foundBy, withoutSubject} = options
+  const totals = (await countAllResults(db, deps, options)).filter(({subject}) => subject !== withoutSubject)
+  const remaining = new Map([...Map.groupBy(totals, ({ruleId}) => ruleId)].map(([id, of]) => [id, sumCounts(of)]))
+  const largeSubjects = [...Map.groupBy(totals, ({subject}) => subject)]
+    .filter(([, of]) => sumCounts(of) > maxIndividualLookups)
+    .map(([subject]) => subject)
+  const counts: ResultCount[] = []
+  for (const {subject, ruleIds, readable} of listRecordLookups(db, deps, ability, largeSubjects, remaining)) {
+    const hiddenIds = await findHiddenRecordIds(db, subject, readable)
+    if (!hiddenIds) continue
+    const ofHidden = new SqlCondition(`subject = ? and subject_id in (${placeholders(hiddenIds)})`, [
+      subject,
+      ...hiddenIds,
+    ])
+    const hidden =
+      hiddenIds.length > 0 ? await countWhere(db, limitToFoundBy(ofHidden, foundBy), 'rule_result_counted') : []
+    const ofRules = totals.filter((each) => each.subject === subject && ruleIds.includes(each.ruleId))
+    counts.push(...subtractCounts(ofRules, hidden))
+    for (const id of ruleIds) remaining.delete(id)
+  }
+  const visible = buildVisibleResultsCondition(db, deps, ability, undefined, remaining)
+  counts.push(...(await countWhere(db, limitToFoundBy(visible, foundBy))))
+  return counts.sort((one, other) => (groupKey(one) < groupKey(other) ? -1 : 1))
+}
+
+/** Like `countCurrentResults`, but reads no other results if the user may see only a few. */
+export async function countResultsFoundBy(db: Reader, deps: RuleCatalogueDeps, ability: Ability, foundBy?: Day) {
+  const few = await buildVisibleCurrentResultsCondition(db, deps, ability)
+  return few instanceof ResultIdsCondition
+    ? countWhere(db, limitToFoundBy(few, foundBy))
+    : countCurrentResults(db, deps, ability, {foundBy})
+}
+
+/**
+ * Whether the user may see more than a quarter of the results that had been found by a date. For such a user, a query
+ * about one year is faster if it starts from that year's results than if it starts from the readable records.
+ */
+export async function seesManyResults(db: Reader, deps: RuleCatalogueDeps, ability: Ability, foundBy?: Day) {
+  const visible = sumCounts(await countResultsFoundBy(db, deps, ability, foundBy))
+  return visible > maxIndividualLookups && visible * 4 > sumCounts(await countAllResults(db, deps, {foundBy}))
+}
