@@ -2,8 +2,9 @@
 // it is cheaper to count all results in index order and then subtract the few that the user may not see.
 import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Day} from '#thai'
-import {currentRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
+import {currentRuleCatalogue, listRulesOfSubject, type RuleCatalogueDeps} from './catalogue.ts'
 import type {ResultCount} from './result.ts'
+import {listRuleSubjects} from './rule-subject.ts'
 import {
   buildVisibleCurrentResultsCondition,
   buildVisibleResultsCondition,
@@ -37,10 +38,19 @@ const limitToFoundBy = ({text, values}: SqlCondition, day?: Day) =>
 const placeholders = (values: readonly unknown[]) => values.map(() => '?').join()
 
 /** Counts results without checking permissions. */
-function countAllResults(db: Reader, deps: RuleCatalogueDeps, {ruleId, foundBy}: CountOptions) {
-  const rule = ruleId === undefined ? undefined : currentRuleCatalogue(deps).rules.get(ruleId)
-  if (!rule) return countWhere(db, limitToFoundBy(new SqlCondition('1 = 1'), foundBy), 'rule_result_totals')
-  const ofRule = new SqlCondition('subject = ? and rule_id = ?', [rule.subject.name, rule.id])
+async function countAllResults(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  {ruleId, foundBy}: CountOptions,
+): Promise<readonly ResultCount[]> {
+  if (ruleId === undefined)
+    return countWhere(db, limitToFoundBy(new SqlCondition('1 = 1'), foundBy), 'rule_result_totals')
+  // A rule can be checked for several subjects, because one subject may borrow the rule of another.
+  const subjects = listRuleSubjects(deps.modules)
+    .filter((each) => listRulesOfSubject(currentRuleCatalogue(deps), each).some(({id}) => id === ruleId))
+    .map(({subject}) => subject.name)
+  if (subjects.length === 0) return []
+  const ofRule = new SqlCondition(`subject in (${placeholders(subjects)}) and rule_id = ?`, [...subjects, ruleId])
   return countWhere(db, limitToFoundBy(ofRule, foundBy), 'rule_result_counted')
 }
 
@@ -61,6 +71,9 @@ const groupKey = ({subject, ruleId, unitId, outcome, missed}: ResultCount) =>
 
 const sumCounts = (counts: readonly ResultCount[]) => counts.reduce((sum, {count}) => sum + count, 0)
 
+const sumCountsByRule = (counts: readonly ResultCount[]) =>
+  new Map([...Map.groupBy(counts, ({ruleId}) => ruleId)].map(([id, of]) => [id, sumCounts(of)]))
+
 /** Subtracts the hidden results from the totals, and drops the groups of which nothing is left. */
 function subtractCounts(totals: readonly ResultCount[], hidden: readonly ResultCount[]): ResultCount[] {
   const hiddenByGroup = new Map(hidden.map((each) => [groupKey(each), each.count]))
@@ -78,12 +91,14 @@ export async function countCurrentResults(
 ): Promise<ResultCount[]> {
   const {foundBy, withoutSubject} = options
   const totals = (await countAllResults(db, deps, options)).filter(({subject}) => subject !== withoutSubject)
-  const remaining = new Map([...Map.groupBy(totals, ({ruleId}) => ruleId)].map(([id, of]) => [id, sumCounts(of)]))
   const largeSubjects = [...Map.groupBy(totals, ({subject}) => subject)]
     .filter(([, of]) => sumCounts(of) > maxIndividualLookups)
     .map(([subject]) => subject)
   const counts: ResultCount[] = []
-  for (const {subject, ruleIds, readable} of listRecordLookups(db, deps, ability, largeSubjects, remaining)) {
+  const counted = new Set<string>()
+  const isUncounted = ({subject, ruleId}: ResultCount) => !counted.has(`${subject} ${ruleId}`)
+  const lookups = listRecordLookups(db, deps, ability, largeSubjects, sumCountsByRule(totals))
+  for (const {subject, ruleIds, readable} of lookups) {
     const hiddenIds = await findHiddenRecordIds(db, subject, readable)
     if (!hiddenIds) continue
     const ofHidden = new SqlCondition(`subject = ? and subject_id in (${placeholders(hiddenIds)})`, [
@@ -94,10 +109,16 @@ export async function countCurrentResults(
       hiddenIds.length > 0 ? await countWhere(db, limitToFoundBy(ofHidden, foundBy), 'rule_result_counted') : []
     const ofRules = totals.filter((each) => each.subject === subject && ruleIds.includes(each.ruleId))
     counts.push(...subtractCounts(ofRules, hidden))
-    for (const id of ruleIds) remaining.delete(id)
+    for (const id of ruleIds) counted.add(`${subject} ${id}`)
   }
-  const visible = buildVisibleResultsCondition(db, deps, ability, undefined, remaining)
-  counts.push(...(await countWhere(db, limitToFoundBy(visible, foundBy))))
+  const visible = buildVisibleResultsCondition(
+    db,
+    deps,
+    ability,
+    undefined,
+    sumCountsByRule(totals.filter(isUncounted)),
+  )
+  counts.push(...(await countWhere(db, limitToFoundBy(visible, foundBy))).filter(isUncounted))
   return counts.sort((one, other) => (groupKey(one) < groupKey(other) ? -1 : 1))
 }
 

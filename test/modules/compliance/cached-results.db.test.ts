@@ -66,8 +66,10 @@ test('counts of many results leave out the records that a user may not read, and
   const deps = await createSeededTestDeps(t, seedExampleProvince)
   const {db} = deps
   const today = deps.clock.today()
-  const ruleId = 'civil-service/pay-rise-eligibility'
-  const first = await db.selectFrom('ruleResult').selectAll().where('ruleId', '=', ruleId).executeTakeFirstOrThrow()
+  // This rule is checked for two subjects: complaints, and the matters of the centre.
+  const ruleId = 'interior/complaint-routed'
+  const ofCentre = db.selectFrom('ruleResult').selectAll().where('subject', '=', 'centre-matter')
+  const first = await ofCentre.where('ruleId', '=', ruleId).executeTakeFirstOrThrow()
   // Hidden results are subtracted from the totals only if a subject has more than 500 results.
   const many = Array.from({length: 501}, (_, at) => ({...first, id: newId(), occurrence: String(at)}))
   const ofDeletedRecord = {...first, id: newId(), subjectId: newId()}
@@ -76,6 +78,7 @@ test('counts of many results leave out the records that a user may not read, and
   const never = new SqlCondition('1 = 0')
   const countStatement = (among: SqlCondition) =>
     countStatementResults(db, among, fiscalYearOf(today), today, 'standing', 'unit_id', never, never)
+  const subjectsOfRule = new Set<string>()
   const seesRule = new Set<boolean>()
   for (const {account} of demoPeople) {
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
@@ -89,7 +92,9 @@ test('counts of many results leave out the records that a user may not read, and
     t.deepEqual(added(counted), added(await loadCachedResultCounts(db, found)), account)
     const lookups = buildRecordLookupCondition(db, deps, ability)
     t.deepEqual(await countStatement(lookups), await countStatement(visible), account)
+    for (const {subject} of ofRule) subjectsOfRule.add(subject)
     seesRule.add(ofRule.some(({count}) => count > 500))
   }
   t.is(seesRule.size, 2, 'only some users may read the record with many results')
+  t.is(subjectsOfRule.size, 2)
 })
