@@ -90,7 +90,10 @@ export async function runComplianceCheck(deps: Deps, options: CheckOptions = {})
   return {...report, ms: Math.round(performance.now() - began)}
 }
 
-/** Checks what may have changed since the last check. Unlike `runComplianceCheck`, it usually reports no totals. */
+/**
+ * Checks what may have changed since the last check. Unlike `runComplianceCheck`, it reports no totals if no result has
+ * changed.
+ */
 export async function checkAfterChange(deps: Deps, options: CheckOptions): Promise<CheckSummary> {
   const check = await prepareComplianceCheck(deps, options)
   const summary = await updateResultsAfterChange(check)

@@ -48,27 +48,31 @@ import {secretRuleSubjectNames} from './rule-subject.ts'
  * re-evaluated. Without it, only results that may have changed are.
  */
 export async function updateCurrentResults(check: CheckContext): Promise<CheckReport> {
-  const {deps, options} = check
   const walked = await checkEveryRecordType(check)
-  if (!options.rule && !isCheckAborted(check)) await removeObsoleteResults(check)
-  const report = buildCheckReport(
-    check,
-    await countCurrentResults(deps.db, options.rule ?? null, secretRuleSubjectNames(deps.modules)),
-  )
+  if (!check.options.rule && !isCheckAborted(check)) await removeObsoleteResults(check)
+  const report = await countForReport(check)
   if (!isCheckAborted(check)) await finishCheck(check, report, walked)
   return report
 }
 
 /**
- * Re-evaluates the results that a save may have changed. Counting all stored results and looking for obsolete ones takes
- * longer with every year of records, so both are done only if the rules have changed.
+ * Re-evaluates the results that a save may have changed. Two steps read all stored results, and are left out where they
+ * cannot matter. Obsolete results exist only after the rules have changed, and the totals are needed only for the audit
+ * event of a check that has changed a result.
  */
 export async function updateResultsAfterChange(check: CheckContext): Promise<CheckSummary> {
   if (!isDeepStrictEqual(check.law, check.before.law)) return updateCurrentResults(check)
   const walked = await checkEveryRecordType(check)
-  const summary = {asOf: check.asOf, standing: true, judged: check.done.judged, changed: check.done.changed}
+  const {judged, changed} = check.done
+  const summary = changed > 0 ? await countForReport(check) : {asOf: check.asOf, standing: true, judged, changed}
   if (!isCheckAborted(check)) await finishCheck(check, summary, walked)
   return summary
+}
+
+async function countForReport(check: CheckContext): Promise<CheckReport> {
+  const {deps, options} = check
+  const totals = await countCurrentResults(deps.db, options.rule ?? null, secretRuleSubjectNames(deps.modules))
+  return buildCheckReport(check, totals)
 }
 
 /** @returns the names of the record types of which every record was checked */

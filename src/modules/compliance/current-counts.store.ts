@@ -61,7 +61,7 @@ async function countAllResults(
 const findHiddenRecordIds = cached(async (db, subject: string, readable: SqlCondition) => {
   const query = `select subject_id as id
     from (select distinct subject_id from rule_result where subject = ?) as rule_result
-    where not ${readable.text} limit ${maxHiddenRecords + 1}`
+    where (${readable.text}) is not true limit ${maxHiddenRecords + 1}`
   const rows = await rawQuery<{id: string}>(db, query, [subject, ...readable.values])
   return rows.length > maxHiddenRecords ? null : rows.map(({id}) => id)
 })
@@ -83,7 +83,7 @@ function subtractCounts(totals: readonly ResultCount[], hidden: readonly ResultC
 }
 
 /** Counts the current results that the user may see, ordered by subject, rule, unit and outcome. */
-export async function countCurrentResults(
+export async function countVisibleCurrentResults(
   db: Reader,
   deps: RuleCatalogueDeps,
   ability: Ability,
@@ -122,12 +122,12 @@ export async function countCurrentResults(
   return counts.sort((one, other) => (groupKey(one) < groupKey(other) ? -1 : 1))
 }
 
-/** Like `countCurrentResults`, but reads no other results if the user may see only a few. */
+/** Like `countVisibleCurrentResults`, but reads no other results if the user may see only a few. */
 export async function countResultsFoundBy(db: Reader, deps: RuleCatalogueDeps, ability: Ability, foundBy?: Day) {
   const few = await buildVisibleCurrentResultsCondition(db, deps, ability)
   return few instanceof ResultIdsCondition
     ? countWhere(db, limitToFoundBy(few, foundBy))
-    : countCurrentResults(db, deps, ability, {foundBy})
+    : countVisibleCurrentResults(db, deps, ability, {foundBy})
 }
 
 /**

@@ -1,7 +1,7 @@
 import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {RuleCatalogueDeps} from './catalogue.ts'
-import {countCurrentResults} from './current-counts.store.ts'
+import {countVisibleCurrentResults} from './current-counts.store.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
 import {breachNeedsNoActionSql, listUrgencyRanksForOutcome, type ResultCount} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
@@ -47,7 +47,7 @@ export async function countVisibleResults(
         buildVisibleResultsCondition(db, deps, ability, undefined, await countsByRule(db, urgencies, withoutSubject)),
         urgencies,
       )
-    : await countCurrentResults(db, deps, ability, {withoutSubject})
+    : await countVisibleCurrentResults(db, deps, ability, {withoutSubject})
   return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
 }
 

@@ -5,7 +5,7 @@ import {listRoutes} from '#services/lists'
 import {type Ctx, getPageViewerContext, type Routes, show} from '#web'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {buildLibraryReviewSection, buildRuleChangesSection} from './change/review.ts'
-import {countCurrentResults} from './current-counts.store.ts'
+import {countVisibleCurrentResults} from './current-counts.store.ts'
 import {loadOfficeParameters} from './office-parameter.store.ts'
 import {countVisibleResults} from './result-counts.store.ts'
 import {buildResultViewContext} from './result-view.ts'
@@ -39,7 +39,7 @@ async function showRule(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const model = rulePage(buildResultViewContext(deps, ability, ctx.state.lang), {
     rule,
-    counts: await countCurrentResults(deps.db, deps, ability, {ruleId: rule.id}),
+    counts: await countVisibleCurrentResults(deps.db, deps, ability, {ruleId: rule.id}),
     numbers: await loadOfficeParameters(deps.db, rule.id),
     cases: await runRuleCases({...catalogue, rules: new Map([[rule.id, rule]])}),
     today: deps.clock.today(),

@@ -4,7 +4,7 @@ import {seedExampleProvince} from '#example'
 import {demoPeople} from '#example/people.ts'
 import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
-import {countCurrentResults} from '#modules/compliance/current-counts.store.ts'
+import {countVisibleCurrentResults} from '#modules/compliance/current-counts.store.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import type {ResultCount} from '#modules/compliance/result.ts'
 import {countVisibleResults, loadCachedResultCounts} from '#modules/compliance/result-counts.store.ts'
@@ -74,7 +74,7 @@ test('counts of many results leave out the records that a user may not read, and
   const many = Array.from({length: 501}, (_, at) => ({...first, id: newId(), occurrence: String(at)}))
   const ofDeletedRecord = {...first, id: newId(), subjectId: newId()}
   const foundLater = {...first, id: newId(), occurrence: 'later', asOf: '2099-01-01', countsOn: null, dueOn: today}
-  await insertMany(db, 'ruleResult', [...many, ofDeletedRecord, foundLater])
+  await db.transaction().execute((writer) => insertMany(writer, 'ruleResult', [...many, ofDeletedRecord, foundLater]))
   const never = new SqlCondition('1 = 0')
   const countStatement = (among: SqlCondition) =>
     countStatementResults(db, among, fiscalYearOf(today), today, 'standing', 'unit_id', never, never)
@@ -84,11 +84,11 @@ test('counts of many results leave out the records that a user may not read, and
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
     const visible = buildVisibleResultsCondition(db, deps, ability)
     const listed = await loadCachedResultCounts(db, visible)
-    t.deepEqual(added(await countCurrentResults(db, deps, ability)), added(listed), account)
+    t.deepEqual(added(await countVisibleCurrentResults(db, deps, ability)), added(listed), account)
     const ofRule = listed.filter((each) => each.ruleId === ruleId)
-    t.deepEqual(added(await countCurrentResults(db, deps, ability, {ruleId})), added(ofRule), account)
+    t.deepEqual(added(await countVisibleCurrentResults(db, deps, ability, {ruleId})), added(ofRule), account)
     const found = new SqlCondition(`as_of <= ? and ${visible.text}`, [today, ...visible.values])
-    const counted = await countCurrentResults(db, deps, ability, {foundBy: today})
+    const counted = await countVisibleCurrentResults(db, deps, ability, {foundBy: today})
     t.deepEqual(added(counted), added(await loadCachedResultCounts(db, found)), account)
     const lookups = buildRecordLookupCondition(db, deps, ability)
     t.deepEqual(await countStatement(lookups), await countStatement(visible), account)

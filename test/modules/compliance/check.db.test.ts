@@ -87,7 +87,7 @@ test('a breach appears when a record is edited, and disappears when the cause is
   )
 })
 
-test('the check after a save records what it changed, and counts all stored results only if a rule has changed', async (t) => {
+test('the check after a save counts all stored results only if it has changed a result, and removes those of a dropped rule', async (t) => {
   const {deps, unit} = await province(t)
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
@@ -97,7 +97,8 @@ test('the check after a save records what it changed, and counts all stored resu
     const jobs = deps.db.selectFrom('job').select('result').where('kind', '=', 'compliance.check')
     return JSON.parse((await jobs.orderBy('id', 'desc').executeTakeFirstOrThrow()).result ?? '{}')
   }
-  t.like(await checkAfterEdit(deps, '2026-12-01'), {judged: 4, changed: 1, evaluations: undefined})
+  t.like(await checkAfterEdit(deps, '2026-12-01'), {judged: 4, changed: 1, evaluations: 4})
+  t.like(await checkAfterEdit(deps, '2026-12-01'), {judged: 4, changed: 0, evaluations: undefined})
   t.like(await checkAfterEdit(depsWithoutRule(deps, absence), null), {evaluations: 3})
   t.is(await outcomeOf(deps, id), null)
 })

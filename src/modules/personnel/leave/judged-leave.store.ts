@@ -79,8 +79,8 @@ async function readLatestReturns(db: Reader) {
 
 const officialsPerScan = 500
 
-/** Finds the sorted ids of all leave that needs stored compliance results. */
-async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]> {
+/** Finds the sorted IDs above `after` of the leave that needs stored compliance results. */
+async function scanLeave(db: Reader, law: LeaveLaw, day: Day, after: string): Promise<string[]> {
   const spans = await readActiveSpans(db)
   const found = new Set(pluckIds(spans.filter((leave) => isOpen(leave, day) || isSignedTooLow(leave))))
   const byOfficial = Map.groupBy(spans, ({officialId}) => officialId)
@@ -93,7 +93,7 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]>
       const latestStartOn = backOn > enteredOn ? backOn : enteredOn
       return filterLeaveNearLimit(byOfficial.get(id) ?? [], {personnelType, latestStartOn}, law)
     })
-    const unsettled = nearLimit.filter(({id}) => !found.has(id))
+    const unsettled = nearLimit.filter(({id}) => id > after && !found.has(id))
     const unsettledIds = new Set(pluckIds(unsettled))
     for (const person of (
       await loadOfficialLeaveProfiles(
@@ -106,30 +106,32 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day): Promise<string[]>
           found.add(leave.id)
     await setImmediate()
   }
-  return [...found].sort()
+  return [...found].filter((id) => id > after).sort()
 }
 
-type Scan = {day: Day; lastEventId: string; ids: string[]}
+type Scan = {day: Day; after: string; lastEventId: string; ids: string[]}
 
 /**
  * Caches, for each database, the IDs of the leave records that need a compliance check. The shared query cache cannot
- * be used, because the check reads inside transactions.
+ * be used, because the check reads inside transactions. Two scans are kept, because the forecast reads its first and its
+ * last day in turn.
  */
-const scans = new WeakMap<object, Scan>()
+const scans = new WeakMap<object, Scan[]>()
 
 /**
- * Returns the IDs of the leave records that need a compliance check, starting after the ID `after`. The first call
- * scans all leave. Later calls reuse that scan until a relevant record or rule changes.
+ * Returns the IDs of the leave records that need a compliance check, starting after the ID `after`. The first batch
+ * of a check scans the leave. Later batches reuse that scan until a relevant record or rule changes.
  */
-async function scannedIdsAfter(db: Reader, after: string | null, law: LeaveLaw, day: Day): Promise<string[]> {
+async function scannedIdsAfter(db: Reader, after: string, law: LeaveLaw, day: Day): Promise<string[]> {
   const {adapter} = db.getExecutor()
-  let scan = scans.get(adapter)
-  if (after === null || scan?.day !== day || (await isOutdated(db, scan))) {
+  const recent = scans.get(adapter) ?? []
+  let scan = recent.find((each) => each.day === day)
+  if (!scan || after <= scan.after || (await isOutdated(db, scan))) {
     const last = await db.selectFrom('event').select('id').orderBy('id', 'desc').limit(1).executeTakeFirst()
-    scan = {day, lastEventId: last?.id ?? '', ids: await scanLeave(db, law, day)}
-    scans.set(adapter, scan)
+    scan = {day, after, lastEventId: last?.id ?? '', ids: await scanLeave(db, law, day, after)}
+    scans.set(adapter, [scan, ...recent.filter((each) => each.day !== day).slice(0, 1)])
   }
-  return scan.ids.filter((id) => id > (after ?? ''))
+  return scan.ids.filter((id) => id > after)
 }
 
 async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
@@ -140,7 +142,7 @@ async function isOutdated(db: Reader, {lastEventId}: Scan): Promise<boolean> {
 /** Loads one batch of leave records with their facts for a compliance check. */
 export async function loadLeaveForRuleCheck(db: Reader, which: RecordBatchSelector, law: LeaveLaw, day: Day) {
   if ('ids' in which) return readRecords(db, which.ids, law, day)
-  const ids = await scannedIdsAfter(db, which.after, law, day)
+  const ids = await scannedIdsAfter(db, which.after ?? '', law, day)
   const records = []
   while (ids.length > 0 && records.length < which.limit)
     records.push(...(await readRecords(db, ids.splice(0, which.limit), law, day)))

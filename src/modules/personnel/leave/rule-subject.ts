@@ -58,6 +58,7 @@ const subject: Subject = {
 export const leaveRuleSubject: RuleSubject = {
   subject,
   record: 'OfficialLeave',
+  accumulates: true,
   async facts(deps, which, on) {
     if (!(await hasAnyLeave(deps.db))) return []
     return loadLeaveForRuleCheck(deps.db, which, await loadLeaveLaw(deps, deps.db), on ?? deps.clock.today())

@@ -13,7 +13,7 @@ import type {Day} from '#thai'
 type RegisterQuery = {provinceId: string; staffKind: string; officialIds: string[] | null; until: Day}
 
 /** The maximum number of IDs in a query's filter. For more officials, all files are read. */
-export const maxIdsInFilter = 500
+export const maxIdsInFilter = 1000
 
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
