@@ -14,7 +14,7 @@ export const comparedYears = [1, 10] as const
 /** Both histories end on 1 December, so that the offices are at the same point of their yearly work. */
 export const lastDayOfHistory = (years: number): string => dayInFiscalYear(2570 + years, '12-01')
 
-export const keptOfficesFolder = join(tmpdir(), 'mukda-years')
+const keptOfficesFolder = join(tmpdir(), 'mukda-years')
 
 export const embeddedDatabaseUrl = (dataDir: string): string => `sqlite:${join(dataDir, 'mukda.db')}`
 

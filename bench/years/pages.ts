@@ -1,4 +1,5 @@
 // Finds the everyday pages of each role, and measures how long each takes when none of its answers is cached.
+import {setTimeout as pause} from 'node:timers/promises'
 import {sql} from 'kysely'
 import {newId} from '#lib'
 import {extractPageLinks, toPagePattern} from '../people/person.ts'
@@ -42,15 +43,18 @@ async function findEverydayPages(server: OfficeServer, role: MeasuredRole): Prom
   return pathByPattern
 }
 
+/** Linux adds up a thread's time only now and then while it runs, so the server is given a moment to become idle. */
+const readSettledProcessorMs = (server: OfficeServer) => pause(10).then(server.readProcessorMs)
+
 async function measureUncached(server: OfficeServer, role: MeasuredRole, path: string): Promise<number> {
   // The server drops its whole cache when a row of `table_change` names that table itself.
   await sql`delete from table_change`.execute(server.db)
   await sql`insert into table_change (id, serial, by_table) values (${newId()}, 1, '{"table_change":1}')`.execute(
     server.db,
   )
-  const before = server.readProcessorMs()
+  const before = await readSettledProcessorMs(server)
   await open(server, role, path)
-  return server.readProcessorMs() - before
+  return (await readSettledProcessorMs(server)) - before
 }
 
 /** Measures a page in each office in turn. There are at least two rounds, because the first also loads the page's code. */
