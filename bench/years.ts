@@ -119,6 +119,8 @@ async function compareStarts(): Promise<void> {
 async function comparePagesAndSaves(): Promise<void> {
   const servers = await inEachOffice((office) => startOfficeServer(office, databaseServerPids))
   try {
+    // The jobs that a start schedules would otherwise count towards the first pages.
+    for (const server of servers) await server.waitForJobs()
     const pages = isChosen('pages') ? await measurePages(servers, new RegExp(options.page)) : []
     pages.sort((one, other) => growthOf(other.ms) - growthOf(one.ms))
     for (const {page, role, ms} of pages.filter((each, at) => at === 0 || growthOf(each.ms) > 1.5))

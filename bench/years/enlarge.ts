@@ -62,7 +62,7 @@ const publicMatters: RecordKind = {
   owns: [...ownedBy('matter_id', 'petitioner matter_note telling link matter_standing'), ['link_entry', 'link_id']],
 }
 
-/** The copies of each kind give about 25 meetings, 20 audits, 30 complaint cases and 1,500 matters a year. */
+/** The copies of each kind give about 20 meetings, 20 audits, 60 complaint cases and 1,300 matters a year. */
 const copiesByKind: [RecordKind, number][] = [
   [meetings, 9],
   [audits, 9],
