@@ -30,10 +30,10 @@ export function startProgram({dataDir, databaseUrl, day}: BenchOffice, time: str
     },
     stdio: ['ignore', 'pipe', 'inherit', 'pipe'],
   })
-  const reported = json(child.stdio[3] as Readable) as Promise<NodeJS.ResourceUsage>
+  const reported = json(child.stdio[3] as Readable) as Promise<ProgramUsage>
   const usage = Promise.all([reported, once(child, 'exit')]).then(([used, [status]]): ProgramUsage => {
     if (status !== 0) throw new Error(`${command.join(' ')} ended with status ${status}`)
-    return {processorMs: (used.userCPUTime + used.systemCPUTime) / 1000, megabytes: used.maxRSS / 1024}
+    return used
   })
   return {child, output: child.stdout as Readable, usage, clockShiftMs}
 }
