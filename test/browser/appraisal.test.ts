@@ -107,6 +107,6 @@ test.serial(
     const colleague = await pageOf(office.colleague.client)
     t.is((await colleague.goto(form))?.status(), 404)
     await hr.goto(`/appraisal/progress?round=${round.split('/').at(-1)}`)
-    t.regex(await hr.locator('.lead').innerText(), /เสร็จแล้ว 1 คน/)
+    t.regex(await hr.locator('.lead').innerText(), /เสร็จแล้ว 1 ฉบับ/)
   },
 )

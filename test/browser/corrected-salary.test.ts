@@ -75,7 +75,7 @@ test.serial(
     await fillAndSubmit(hr, {})
     await insertTestLeave(house().deps, colleagueId, ['sick', '2026-11-02', '2026-12-18'])
     await hr.goto(round)
-    await open(hr, 'ข้อมูลของ 2 คนเปลี่ยนไป')
+    await open(hr, 'ข้อมูลของบุคลากร 2 คนเปลี่ยนไป')
     await fillAndSubmit(hr, {})
     await send(hr, '/proposal', {reservePercent: '1'})
     await send(hr, '/screening', {screenedOn: '18/5/2570', screening: 'เห็นชอบ'})

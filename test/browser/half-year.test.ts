@@ -100,15 +100,15 @@ test.serial(
     await confirmAction(health, '/sending')
     for (const agency of agencies) {
       await hr.goto('/')
-      await hr.getByRole('link', {name: 'ตรวจรายงานผลตามคำรับรอง'}).click()
-      // When only one report is left, the link opens that report directly.
-      if (agency !== agencies.at(-1)) await hr.locator('#waiting a').first().click()
+      await hr.getByText('ตรวจรายงานผลตามคำรับรอง').first().click()
+      // Three reports share a row that unfolds. Fewer reports have a row each, which opens the report directly.
+      if (agency === agencies[0]) await hr.locator('main details[open] a').first().click()
       await confirmAction(hr, '/verification')
     }
 
     await hr.goto(`${province}/reports/6/results`)
     await hr.getByText('มีผลจากผู้รับตัวชี้วัด 3 จาก 3 ราย').first().click()
-    await enter(hr, {'ข้อ 1 ใช้ผลจากผู้รับตัวชี้วัด': 'ผลรวม 82.5', 'ข้อ 2 ใช้ผลจากผู้รับตัวชี้วัด': 'ผลรวม 32'})
+    await enter(hr, {'ใช้ผลจากผู้รับตัวชี้วัดสำหรับข้อ 1': 'ผลรวม 82.5', 'ใช้ผลจากผู้รับตัวชี้วัดสำหรับข้อ 2': 'ผลรวม 32'})
     const governor = await house().as('governor')
     await governor.goto('/agreements/dashboard')
     t.notRegex(await governor.locator('main').innerText(), /82\.5|3\.46/, 'it is still a draft')
