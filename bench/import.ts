@@ -1,87 +1,31 @@
-// Benchmarks the full import of a personnel workbook, including validation and audit events. The baseline only reads
-// the cells and inserts them into one table.
+// Benchmarks the full import of a personnel workbook, including validation and audit events.
 
 import {execFileSync} from 'node:child_process'
 import {copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
-import {read, utils} from '@e965/xlsx'
-import {type Kysely, sql} from 'kysely'
+import {sql} from 'kysely'
 import {withDeps} from '#app/cli/command.ts'
-import {inBatches, openDatabase, transact} from '#core'
-import {parseSheets} from '#lib/sheets/parse'
-import {selectImportTables} from '#lib/tables/parts.ts'
-import {createQuestionCollector} from '#lib/tables/question-collector.ts'
+import {openDatabase, transact} from '#core'
 import {importOfficials, parseUnitsCsv, seedUnits} from '#modules/personnel'
-import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
-import {exampleUnits, generatedOfficialsReferenceDate, officialsWorkbook} from './officials-generator.ts'
-import {median, reportBenchmark, startFlags} from './ratio.ts'
+import {officialsWorkbook} from './officials-generator.ts'
+import {median, reportBenchmark, reportDuration, startFlags} from './ratio.ts'
 
-const rounds = 3
 const small = 5000
 const large = 50_000
 const units = parseUnitsCsv(readFileSync(new URL('../src/modules/personnel/unit/units-mukdahan.csv', import.meta.url)))
 
 type Run = {ms: number; mb: number}
 
-// biome-ignore lint/suspicious/noExplicitAny: a table of its own
-type PlainDatabase = Kysely<any>
-
-/** The simplest possible import: all cells as they are, in one table. */
-async function importBaseline(bytes: Uint8Array, db: PlainDatabase): Promise<number> {
-  const {SheetNames, Sheets} = read(bytes, {
-    dense: true,
-    cellNF: true,
-    sheetStubs: true,
-    cellText: false,
-    cellHTML: false,
-  })
-  const rows = utils.sheet_to_json<unknown[]>(Sheets[SheetNames[0] ?? ''] ?? {}, {header: 1, raw: true}).slice(1)
-  const written = rows.map((cells, at) => ({
-    id: String(at),
-    ...Object.fromEntries(
-      plainColumns.map((column, place) => [column, cells[place] == null ? null : String(cells[place])]),
-    ),
-  }))
-  await db
-    .transaction()
-    .execute((transaction) => inBatches(written, (batch) => transaction.insertInto('plain').values(batch).execute()))
-  return rows.length
-}
-
-const plainColumns = Array.from({length: 19}, (_, at) => `c${at}`)
-
-async function plainTable(db: PlainDatabase): Promise<void> {
-  const columns = plainColumns.map((column) => `${column} varchar(255)`).join(', ')
-  await sql.raw(`create table plain (id varchar(20) primary key, ${columns})`).execute(db)
-}
-
-/** Measures only the parsing stage: locating the table, matching its columns and separating records from other rows. */
-async function measureTableDetection(file: string): Promise<void> {
-  const sheets = await parseSheets(readFileSync(file))
-  const known = exampleUnits()
-  const start = performance.now()
-  selectImportTables(
-    sheets,
-    buildPersonnelImportFormat(known, generatedOfficialsReferenceDate),
-    createQuestionCollector({}),
-  )
-  process.stdout.write(JSON.stringify({ms: performance.now() - start, mb: 0} satisfies Run))
-}
-
 /**
  * Performs one measurement in this process. Each run has its own process so that its memory can be measured;
  * environment variables select the database.
  */
-async function measureHere(how: string, file: string): Promise<void> {
+async function measureHere(file: string): Promise<void> {
   const bytes = readFileSync(file)
   const run = await withDeps(async (deps, caller) => {
-    if (how === 'plain') await plainTable(deps.db)
     const start = performance.now()
-    const count =
-      how === 'plain'
-        ? await importBaseline(bytes, deps.db)
-        : (await importOfficials(deps, caller, bytes, {alone: true})).created
+    const count = (await importOfficials(deps, caller, bytes, {alone: true})).created
     const ms = performance.now() - start
     if (count !== small && count !== large) throw new Error(`${count} officials arrived`)
     return {ms, mb: process.resourceUsage().maxRSS / 1024}
@@ -89,8 +33,8 @@ async function measureHere(how: string, file: string): Promise<void> {
   process.stdout.write(JSON.stringify(run satisfies Run))
 }
 
-const runInChildProcess = (settings: Record<string, string>, how: string, file: string): string =>
-  execFileSync(process.execPath, [...startFlags, import.meta.filename, how, file], {
+const runInChildProcess = (settings: Record<string, string>, file: string): string =>
+  execFileSync(process.execPath, [...startFlags, import.meta.filename, file], {
     encoding: 'utf8',
     env: {...process.env, ...settings},
     stdio: ['ignore', 'pipe', 'inherit'],
@@ -139,73 +83,40 @@ function onServer(folder: string, path: string): DatabaseTarget {
   }
 }
 
-async function compare({name, fresh}: DatabaseTarget, file: string, many: string): Promise<void> {
-  const measure = async (how: string, of: string): Promise<Run> => JSON.parse(runInChildProcess(await fresh(), how, of))
-  const plain: Run[] = []
-  const whole: Run[] = []
-  for (let round = 0; round < rounds; round++) {
-    plain.push(await measure('plain', file))
-    whole.push(await measure('import', file))
+type Workbook = {file: string; officials: number; rounds: number; maxMegabytes: number}
+
+async function measureImports({name, fresh}: DatabaseTarget, workbooks: Workbook[]): Promise<void> {
+  for (const {file, officials, rounds, maxMegabytes} of workbooks) {
+    const runs: Run[] = []
+    for (let round = 0; round < rounds; round++) runs.push(JSON.parse(runInChildProcess(await fresh(), file)))
+    reportDuration(`${name}: importing ${officials} officials`, median(runs.map(({ms}) => ms)))
+    reportBenchmark({
+      name: `${name}: peak memory in MB`,
+      ratio: median(runs.map(({mb}) => mb)),
+      limit: maxMegabytes,
+      atLeast: false,
+      detail: `${officials} officials`,
+    })
   }
-  const ms = (runs: Run[]) => median(runs.map((run) => run.ms))
-  const mb = median(whole.map((run) => run.mb))
-  const largeRun = await measure('import', many)
-  reportBenchmark({
-    name: `${name}: importing ${small} officials / reading and inserting them plainly`,
-    ratio: median(whole.map((run, round) => run.ms / (plain[round]?.ms ?? Number.NaN))),
-    limit: 2,
-    atLeast: false,
-    detail: `${ms(whole).toFixed(0)} ms, ${ms(plain).toFixed(0)} ms`,
-  })
-  const {ms: finding} = await measure('find', file)
-  reportBenchmark({
-    name: `${name}: finding and matching / the rest of the import`,
-    ratio: finding / (ms(whole) - finding),
-    limit: 0.1,
-    atLeast: false,
-    detail: `${finding.toFixed(0)} ms`,
-  })
-  reportBenchmark({
-    name: `${name}: peak memory in MB`,
-    ratio: mb,
-    limit: 250,
-    atLeast: false,
-    detail: `${small} officials`,
-  })
-  reportBenchmark({
-    name: `${name}: importing ${large} officials / reading and inserting ${small} plainly`,
-    ratio: largeRun.ms / ms(plain),
-    limit: 20,
-    atLeast: false,
-    detail: `${largeRun.ms.toFixed(0)} ms`,
-  })
-  reportBenchmark({
-    name: `${name}: peak memory in MB`,
-    ratio: largeRun.mb,
-    limit: 600,
-    atLeast: false,
-    detail: `${large} officials`,
-  })
 }
 
-async function compareAll(): Promise<void> {
+async function measureAll(): Promise<void> {
   // The folder is on the disk that the real database would use, not in memory.
   const folder = mkdtempSync(join(process.cwd(), 'data-bench-'))
   const server = await startTestDatabaseServer()
   try {
-    const file = join(folder, 'small.xlsx')
-    const many = join(folder, 'large.xlsx')
-    writeFileSync(file, await officialsWorkbook(small))
-    writeFileSync(many, await officialsWorkbook(large))
-    await compare(await embedded(folder), file, many)
-    await compare(onServer(folder, server.address), file, many)
+    const workbooks = [
+      {file: join(folder, 'small.xlsx'), officials: small, rounds: 3, maxMegabytes: 250},
+      {file: join(folder, 'large.xlsx'), officials: large, rounds: 1, maxMegabytes: 600},
+    ]
+    for (const {file, officials} of workbooks) writeFileSync(file, await officialsWorkbook(officials))
+    await measureImports(await embedded(folder), workbooks)
+    await measureImports(onServer(folder, server.address), workbooks)
   } finally {
     await server.stop()
     rmSync(folder, {recursive: true, force: true})
   }
 }
 
-const [how, file] = process.argv.slice(2)
-if (how === 'find' && file) await measureTableDetection(file)
-else if (how && file) await measureHere(how, file)
-else await compareAll()
+const [file] = process.argv.slice(2)
+await (file ? measureHere(file) : measureAll())

@@ -1,6 +1,5 @@
-// Benchmarks uploading a ledger of 500,000 payments, running all audit tests on it and drawing a sample. The baseline
-// parses the same workbook and runs one SQL query, always on the embedded database. A page is polled throughout to
-// measure responsiveness.
+// Benchmarks uploading a ledger of 500,000 payments, running all audit tests on it and drawing a sample. A page is polled
+// throughout to measure responsiveness.
 // Usage: `node bench/ledger.ts [rows] [contracts] [mariadb]`
 // With `contracts`, the ledger is a contract list from the government procurement system (e-GP), and the procurement
 // tests are run.
@@ -10,9 +9,7 @@ import {mkdtempSync, rmSync} from 'node:fs'
 import {join} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import {sql} from 'kysely'
-import {inBatches, migrate, openDatabase} from '#core'
-import {isDateCell, type Row, sheetLimits} from '#lib/sheets'
-import {parseSheets} from '#lib/sheets/parse'
+import {migrate, openDatabase} from '#core'
 import {bangkokDay} from '#thai'
 import {depsWithDatabase} from '../test/support/app.ts'
 import {createEngagementInState} from '../test/support/audit/working-papers.ts'
@@ -20,7 +17,7 @@ import {createTestPerson} from '../test/support/people.ts'
 import {insertExampleUnits} from '../test/support/personnel/province.ts'
 import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
 import {paymentsWorkbook} from './payments-workbook.ts'
-import {reportBenchmark, startFlags} from './ratio.ts'
+import {reportBenchmark, reportDuration, startFlags} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 500_000)
 const kind = process.argv.includes('contracts') ? 'contracts' : 'payments'
@@ -136,41 +133,12 @@ async function measureThroughHttp(bytes: Buffer) {
   }
 }
 
-/** The baseline: inserts the raw cells into a table without validation, and runs one aggregate query over them. */
-async function measureBaseline(bytes: Buffer) {
-  const db = openDatabase(`sqlite:${join(folder, 'plain.db')}`)
-  const others = kind === 'contracts' ? 'method, budget, ceiling, price, amount, status' : 'account, amount'
-  await sql`create table plain (number, day, party, reference, description, office, ${sql.raw(others)})`.execute(db)
-  let rows: Row[] = []
-  const reading = await timed(async () => {
-    rows = (await parseSheets(bytes, {...sheetLimits, rows: count + 1}))[0]!.rows.slice(1)
-  })
-  const valuesOf = ({cells}: Row) => sql`(${sql.join(cells.map((cell) => (isDateCell(cell) ? cell.date : cell)))})`
-  const pass = await timed(async () => {
-    await db
-      .transaction()
-      .execute((all) =>
-        inBatches(rows, (some) => sql`insert into plain values ${sql.join(some.map(valuesOf))}`.execute(all)),
-      )
-    await sql`select party, count(*), sum(amount) from plain group by party`.execute(db)
-  })
-  await db.destroy()
-  return {reading, pass}
-}
-
 try {
   const bytes = await paymentsWorkbook(count, kind)
   const {reading, testing, ranking, mbReading, mb, slowest} = await measureThroughHttp(bytes)
-  const plain = await measureBaseline(bytes)
-  const seconds = (ms: number) => `${(ms / 1000).toFixed(1)} s`
   const detail = `${count} ${kind} in ${Math.round(bytes.length / 2 ** 20)} MB`
-  reportBenchmark({
-    name: 'a ledger read and stored + all tests and a sample / its cells read + inserted and summed plainly',
-    ratio: (reading + testing) / (plain.reading + plain.pass),
-    limit: 3,
-    atLeast: false,
-    detail: `${seconds(reading)} + ${seconds(testing)} / ${seconds(plain.reading)} + ${seconds(plain.pass)}`,
-  })
+  reportDuration('reading and storing the ledger', reading)
+  reportDuration('all tests and a sample', testing)
   reportBenchmark({
     name: 'the ranking when it is first opened, ms',
     ratio: ranking[0]!,

@@ -42,6 +42,11 @@ export function reportBenchmark({name, ratio, limit, atLeast, detail}: Benchmark
   if (!holds) process.exitCode = 1
 }
 
+/** Prints the duration of a long job for which there is no limit, because nobody has to wait for it. */
+export function reportDuration(name: string, ms: number): void {
+  process.stdout.write(`takes  ${name}: ${(ms / 1000).toFixed(1)} s\n`)
+}
+
 type Package = {scripts: {start: string}}
 
 /** Reads the Node.js flags of the `npm start` script from the Mukda checkout in the folder `tree`. */

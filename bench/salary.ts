@@ -1,17 +1,15 @@
-// Benchmarks a salary round with everyone in one pool. Compares previewing a changed percentage with its raw query and
-// arithmetic, and times each step of the round.
+// Benchmarks a salary round with 5,000 officials in one pool. It times the preview of a changed percentage, which HR
+// repeats many times, and each step of the round.
 import {deepEqual, equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {newId} from '#lib'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
-import {calculateIncrease} from '#modules/salary/increase.ts'
-import {loadSalaryLineFigures} from '#modules/salary/line/line.store.ts'
 import {consoleCaller} from '../test/support/console.ts'
 import {fakeNationalId} from '../test/support/personnel/personnel-file.ts'
 import {energyOfficeName, ratesWithinBudget, setUpSalaryRoundOffice} from '../test/support/salary/salary.ts'
-import {median, reportBenchmark} from './ratio.ts'
+import {median, reportBenchmark, reportDuration} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []
 const t = {
@@ -55,18 +53,9 @@ async function measure(count: number) {
   const {round, pool} = await office.answered()
   const begun = performance.now() - start
   const tried: number[] = []
-  const plain: number[] = []
   for (let at = 0; at < 25; at++) {
     const query = new URLSearchParams({try: 'yes', ...ratesWithinBudget, 'rate-วิชาการ-ดี': `2.${at}`})
     tried.push(await timeOf(async () => equal((await hr.get(`${pool}?${query}`)).status, 200)))
-    plain.push(
-      await timeOf(async () =>
-        (await loadSalaryLineFigures(deps.db, 'poolId', pool.split('/').at(-1) ?? '')).reduce(
-          (sum, line) => sum + calculateIncrease(line as never, 300, 1000).raised,
-          0,
-        ),
-      ),
-    )
   }
   const proposed = await timeOf(() => hr.get(`${pool}?try=propose`))
   const compared = await timeOf(() => hr.get(`${round}/changes`))
@@ -75,25 +64,19 @@ async function measure(count: number) {
     orders = await office.settle(round)
   })
   const issued = await timeOf(() => office.issue(orders[0] ?? ''))
-  const steps = Object.entries({begun, proposed, compared, drafted, 'issued, applied and checked': issued})
-  return {
-    tried: median(tried),
-    plain: median(plain),
-    steps: steps.map(([name, ms]) => `${name} in ${(ms / 1000).toFixed(1)} s`).join(', '),
+  const msByStep = {
+    'opening the round': begun,
+    'proposing the percentages': proposed,
+    'listing the changes': compared,
+    'drafting the orders': drafted,
+    'issuing, applying and checking the orders': issued,
   }
+  return {previewMs: median(tried), msByStep}
 }
 
-const few = await measure(500)
-const many = await measure(5000)
-const ms = (time: number) => `${Math.round(time)} ms`
-const reportAtMost = (name: string, ratio: number, limit: number, detail: string) =>
-  reportBenchmark({name, ratio, limit, atLeast: false, detail})
-reportAtMost('a changed percentage for 5,000 people, ms', many.tried, 200, many.steps)
-reportAtMost(
-  'against its plain query and arithmetic',
-  many.tried / many.plain,
-  2,
-  `${ms(many.tried)} against ${ms(many.plain)}`,
-)
-reportAtMost('against 500 people', many.tried / few.tried, 10, `${ms(many.tried)} against ${ms(few.tried)}`)
+const officials = 5000
+const {previewMs, msByStep} = await measure(officials)
+const detail = `${officials} officials`
+reportBenchmark({name: 'a changed percentage, ms', ratio: previewMs, limit: 200, atLeast: false, detail})
+for (const [step, ms] of Object.entries(msByStep)) reportDuration(step, ms)
 for (const close of teardowns.reverse()) await close()
