@@ -63,9 +63,8 @@ test.serial(
     await step('ยุติเรื่อง', {onDay: '15/1/2570', words: 'ชดใช้ครบแล้ว'})
 
     await page.goto(`${auditor.client.url}/audit/findings`)
-    t.regex(
-      await page.locator('table.list tbody tr').innerText(),
-      /ได้คืนแล้ว 80,000 บาท.*ตอบแล้วเมื่อ 8 ม.ค. 2570.*ยุติเรื่องแล้ว/s,
-    )
+    const row = await page.locator('table.list tbody tr').innerText()
+    t.regex(row, /ตอบแล้วเมื่อ 8 ม.ค. 2570.*ยุติเรื่องแล้ว/s)
+    t.notRegex(row, /บาท/, 'the list shows only money that is still owed')
   },
 )
