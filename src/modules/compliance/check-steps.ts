@@ -208,10 +208,13 @@ export function buildCheckReport(
 /** What a check did. The totals of `CheckReport` are present only if the check has counted all stored results. */
 export type CheckSummary = Pick<CheckReport, 'asOf' | 'standing' | 'judged' | 'changed'> & Partial<CheckReport>
 
-/** Records the run in the trail, with its counts. */
+/**
+ * Records the run in the trail, with its counts. A run without totals has its own event type, so that a program that
+ * reads `compliance.check.ran` always finds the totals.
+ */
 export function recordCheckRun(tx: Tx, {ms: _, ...summary}: CheckSummary, rule: string | undefined): void {
   tx.record({
-    type: 'compliance.check.ran',
+    type: summary.outcomes ? 'compliance.check.ran' : 'compliance.check.updated',
     subject: 'Check',
     subjectId: 'all',
     after: {...summary, rule: rule ?? null},

@@ -91,8 +91,8 @@ export async function runComplianceCheck(deps: Deps, options: CheckOptions = {})
 }
 
 /**
- * Checks what may have changed since the last check. Unlike `runComplianceCheck`, it reports no totals if no result has
- * changed.
+ * Checks what may have changed since the last check. Unlike `runComplianceCheck`, it reports totals only if the rules
+ * have changed.
  */
 export async function checkAfterChange(deps: Deps, options: CheckOptions): Promise<CheckSummary> {
   const check = await prepareComplianceCheck(deps, options)

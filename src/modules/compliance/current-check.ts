@@ -56,15 +56,14 @@ export async function updateCurrentResults(check: CheckContext): Promise<CheckRe
 }
 
 /**
- * Re-evaluates the results that a save may have changed. Two steps read all stored results, and are left out where they
- * cannot matter. Obsolete results exist only after the rules have changed, and the totals are needed only for the audit
- * event of a check that has changed a result.
+ * Re-evaluates the results that a save may have changed. Unless the rules have changed, it leaves out the two steps that
+ * read the stored results of all years: removing obsolete results, and counting the totals.
  */
 export async function updateResultsAfterChange(check: CheckContext): Promise<CheckSummary> {
   if (!isDeepStrictEqual(check.law, check.before.law)) return updateCurrentResults(check)
   const walked = await checkEveryRecordType(check)
   const {judged, changed} = check.done
-  const summary = changed > 0 ? await countForReport(check) : {asOf: check.asOf, standing: true, judged, changed}
+  const summary = {asOf: check.asOf, standing: true, judged, changed}
   if (!isCheckAborted(check)) await finishCheck(check, summary, walked)
   return summary
 }

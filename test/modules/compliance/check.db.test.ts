@@ -87,7 +87,7 @@ test('a breach appears when a record is edited, and disappears when the cause is
   )
 })
 
-test('the check after a save counts all stored results only if it has changed a result, and removes those of a dropped rule', async (t) => {
+test('the check after a save is recorded without totals, unless the rules have changed, and removes the results of a dropped rule', async (t) => {
   const {deps, unit} = await province(t)
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
@@ -97,10 +97,15 @@ test('the check after a save counts all stored results only if it has changed a 
     const jobs = deps.db.selectFrom('job').select('result').where('kind', '=', 'compliance.check')
     return JSON.parse((await jobs.orderBy('id', 'desc').executeTakeFirstOrThrow()).result ?? '{}')
   }
-  t.like(await checkAfterEdit(deps, '2026-12-01'), {judged: 4, changed: 1, evaluations: 4})
+  t.like(await checkAfterEdit(deps, '2026-12-01'), {judged: 4, changed: 1, evaluations: undefined})
   t.like(await checkAfterEdit(deps, '2026-12-01'), {judged: 4, changed: 0, evaluations: undefined})
   t.like(await checkAfterEdit(depsWithoutRule(deps, absence), null), {evaluations: 3})
   t.is(await outcomeOf(deps, id), null)
+  const events = await deps.db.selectFrom('event').select('type').where('subject', '=', 'Check').orderBy('id').execute()
+  t.deepEqual(
+    events.map(({type}) => type),
+    ['compliance.check.ran', 'compliance.check.updated', 'compliance.check.ran'],
+  )
 })
 
 test('an unrecorded fact leaves a rule undecided, and the result names the missing fact', async (t) => {
