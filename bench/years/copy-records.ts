@@ -44,8 +44,13 @@ const distinctColumns: Record<string, string> = {
   'petitioner.receipt_hash': asOtherHash('receipt_hash'),
 }
 
-/** A copy's ID keeps the time of the original's ID, and has the copy's number in place of four random characters. */
-const copiedId = (column: string) => `substr(${column}, 1, 10) || printf('%04d', copy_number) || substr(${column}, 15)`
+/**
+ * A copy's ID keeps the time and the order of the original's ID, and contains the copy's number. Its last character
+ * differs from copy to copy, because the nightly rotation chooses records by that character.
+ */
+const copiedId = (column: string) =>
+  `substr(${column}, 1, 10) || printf('%04d', copy_number) || substr(${column}, 16)
+    || substr('0123456789ABCDEFGHJKMNPQRSTVWXYZ', (copy_number + unicode(substr(${column}, 26))) % 32 + 1, 1)`
 
 /** Adds `copies` copies of every selected record. References between the copied rows lead to the same copy. */
 export function copyRecords(db: DatabaseSync, {table, where, owns}: RecordKind, copies: number): void {
