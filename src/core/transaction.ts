@@ -76,6 +76,8 @@ export const filterListenerEvents = (
 /** The part of an event that says which record it is about. */
 export type RecordedEvent = Pick<EventTable, 'type' | 'subject' | 'subjectId'> & {
   alert?: Alert & {unitId: string | null}
+  /** The names of the changed fields, if the event records their old and new values. */
+  changedFields?: string[]
 }
 
 export type TxDeps = {
@@ -144,8 +146,14 @@ async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx
         throw conflict('refusal.clock')
       await appendEvents(db, deps.keys, origin, some)
       // Keep only what listeners need, to save memory when many thousands of records change.
-      for (const {type, subject, subjectId, unitId = null, alert} of some)
-        events.push({type, subject, subjectId, ...(alert && {alert: {...alert, unitId}})})
+      for (const {type, subject, subjectId, unitId = null, alert, before, after} of some)
+        events.push({
+          type,
+          subject,
+          subjectId,
+          ...(alert && {alert: {...alert, unitId}}),
+          ...(before && after && {changedFields: Object.keys(after)}),
+        })
     },
   }
   if (caller.submission) await claimSubmission(db, tx, caller.submission)

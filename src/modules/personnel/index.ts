@@ -109,6 +109,7 @@ export {
 } from './official/moment/moment.store.ts'
 export {formatPositionLevel, formatPositionName, officialPath, personnelTypes} from './official/official.ts'
 export {findOfficialByNationalId} from './official/official-batch.store.ts'
+export {correctsOnlyNameOrContact} from './official/official-correction.ts'
 export {listOfficialRelatives, type Relative} from './official/official-records.store.ts'
 export {tryDecryptNationalId} from './official/official-row.ts'
 export {

@@ -12,7 +12,7 @@ declare module '#core' {
 
 export {describeErrorCause, formatJobFailure} from './cause.ts'
 export {jobRow} from './job.page.ts'
-export {scheduleJob} from './job.store.ts'
+export {isJobDueOrRunning, scheduleJob} from './job.store.ts'
 export type {JobResult, JobRun, JobRunner} from './job.ts'
 export {countJobsByState, countProblemJobs, findLastJobAttempt, listUnfinishedJobs} from './job-list.store.ts'
 export {isJobActive, type JobProgress, loadJobProgress} from './job-progress.ts'

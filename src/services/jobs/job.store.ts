@@ -62,6 +62,19 @@ async function advanceWaitingJob(db: Planner, slot: string, runAt: string): Prom
   return waiting.id
 }
 
+/** Whether a job of this kind is running or waits for a worker. A job that is planned for later does not count. */
+export async function isJobDueOrRunning(db: Reader, kind: string): Promise<boolean> {
+  const job = await db
+    .selectFrom('job')
+    .select('id')
+    .where('state', 'in', ['waiting', 'running'])
+    .where('runAt', '<=', instantOf(newId()))
+    .where('kind', '=', kind)
+    .limit(1)
+    .executeTakeFirst()
+  return job !== undefined
+}
+
 /** Identifies the worker that holds a job; updates from any other are ignored. */
 export type JobLease = Pick<JobTable, 'id' | 'attempts'> & {holder: string}
 

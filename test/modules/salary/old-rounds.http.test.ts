@@ -3,6 +3,7 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {runNightlyJobOnOldRecords} from '../../support/nightly-rotation.ts'
+import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
 
 async function setUpCheckedRound(t: ExecutionContext) {
@@ -94,4 +95,18 @@ test('new leave causes a recheck of salary increases only if it begins before th
   }
   t.false(await recordSickLeave('1/4/2570'))
   t.true(await recordSickLeave('31/3/2570'))
+})
+
+test('a corrected name reaches the rule results of a salary increase, but only other corrections cause its recalculation', async (t) => {
+  const {deps, hr, people, lineId} = await setUpCheckedRound(t)
+  async function correctFile(fields: Record<string, string>): Promise<boolean> {
+    const path = `/personnel/officials/${people.เอก.id}/correction`
+    const {form} = (await hr.getJson(path)).json()
+    t.true((await hr.postJson(path, {...prefilledValues(form), ...fields, reason: 'พิมพ์ผิด'})).status < 400)
+    return (await runJobs(deps)).some(({kind}) => kind === 'salary.recheck')
+  }
+  t.false(await correctFile({firstName: 'เอกชัย', phone: '042-111-111'}))
+  const results = await deps.db.selectFrom('ruleResult').select('label').where('subjectId', '=', lineId).execute()
+  t.true(results.length > 0 && results.every(({label}) => label.includes('เอกชัย')))
+  t.true(await correctFile({firstName: 'เอกพล', enteredOn: '2/10/2555'}))
 })

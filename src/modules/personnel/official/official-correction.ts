@@ -1,3 +1,4 @@
+import type {RecordedEvent} from '#core'
 import type {OfficialHistoryRow} from '../tables.ts'
 import type {OfficialHistoryKind, StatusRow} from './official-file.store.ts'
 import {type OfficialRow, type OfficialValues, postingFields, readOfficialField} from './official-row.ts'
@@ -41,6 +42,14 @@ export const loggedOfficialFields = [
   'absenceExcused',
   'disciplinaryCaseOpenedOn',
 ] as const satisfies readonly (keyof OfficialRow)[]
+
+const nameAndContactFields = ['title', 'firstName', 'surname', 'phone', 'email']
+
+/** Whether an event corrects nothing but an official's name or contact details, on which no calculation depends. */
+export const correctsOnlyNameOrContact = ({type, changedFields = []}: RecordedEvent): boolean =>
+  type === 'personnel.official.corrected' &&
+  changedFields.length > 0 &&
+  changedFields.every((field) => nameAndContactFields.includes(field))
 
 const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused'])
 

@@ -2,6 +2,7 @@
 // increase is flagged if the new result differs from the order.
 import {type Deps, type RecordedEvent, type Tx, transact} from '#core'
 import {pluckIds} from '#lib'
+import {correctsOnlyNameOrContact} from '#modules/personnel'
 import {getNightlyRotation, type JobRun, type JobRunner, scheduleJob} from '#services/jobs'
 import {salaryRoundEntity} from '../round/round.store.ts'
 import {recheckOfEverybody, salaryRecheckJobName} from '../round/round.ts'
@@ -28,7 +29,7 @@ import {syncOfficialsInIssuedRounds} from './newcomers.actions.ts'
 const maxTargetedRechecks = 30
 
 export async function scheduleSalaryRecheck({db}: Tx, all: readonly RecordedEvent[]): Promise<void> {
-  const events = all.filter(mayEventAffectSalaryResults)
+  const events = all.filter((event) => mayEventAffectSalaryResults(event) && !correctsOnlyNameOrContact(event))
   if (events.length === 0 || (await listRoundsWithOrders(db)).length === 0) return
   const officialIds = events.length > maxTargetedRechecks ? null : await findOfficialsToRecheck(db, events)
   if (officialIds === null) await scheduleJob(db, recheckOfEverybody)

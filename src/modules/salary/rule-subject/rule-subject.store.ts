@@ -9,6 +9,7 @@ import {
 } from '#core'
 import type {Facts, RuleRecord} from '#core/rules'
 import {loadAppraisalRoundsEndingOn} from '#modules/performance'
+import {isJobDueOrRunning} from '#services/jobs'
 import {type Day, fullName} from '#thai'
 import {findOfficialsToRecheck, mayEventAffectSalaryResults} from '../amendment/amendment.store.ts'
 import {loadSalaryLaw} from '../law.ts'
@@ -23,7 +24,7 @@ import {belongsInProvincialSalaryOrder} from '../order/order.ts'
 import {loadCurrentSalaryFactsLookup} from '../order/recalculate.ts'
 import {toIncreaseAmounts} from '../pool/pool.ts'
 import {listSalaryPoolsWithTotals} from '../round/read-round.ts'
-import {isEmployeeRound, roundName, salaryRoundDates} from '../round/round.ts'
+import {isEmployeeRound, roundName, salaryRecheckJobName, salaryRoundDates} from '../round/round.ts'
 import {findSalaryTableOn} from '../table/salary-table.store.ts'
 import {findSalaryBase, parseSalaryBases, type SalaryBasesAndCeilings} from '../table/salary-table.ts'
 import type {SalaryRoundTable} from '../tables.ts'
@@ -75,18 +76,18 @@ function lineFacts(
 }
 
 /**
- * Replaces each salary line's snapshot of the official's records with current data, in memory. When all lines are being
- * checked, only drafts and lines flagged by the `salary.recheck` job are reloaded. That job has already found the
- * others unchanged.
+ * Replaces each salary line's snapshot of the official's records with current data, in memory. Unless `reloadsAll` is
+ * set, only drafts and the lines that the `salary.recheck` job has flagged are reloaded. That job has found the others
+ * unchanged.
  */
 async function refreshRecords(
   db: Reader,
   round: SalaryRoundTable,
   lines: SalaryLineWithNames[],
-  which: RecordBatchSelector,
+  reloadsAll: boolean,
 ): Promise<void> {
   const stale = lines.filter(
-    ({roundId, state, toAmend}) => roundId === round.id && ('ids' in which || state === 'drafted' || toAmend !== null),
+    ({roundId, state, toAmend}) => roundId === round.id && (reloadsAll || state === 'drafted' || toAmend !== null),
   )
   if (stale.length === 0) return
   const currentRecord = await loadCurrentSalaryFactsLookup(db, round, stale)
@@ -115,7 +116,9 @@ export async function loadLineRuleRecords(
           .where('salaryLine.id', '>', which.after ?? '')
           .limit(which.limit)
           .execute()
-  for (const round of rounds) await refreshRecords(db, round, lines, which)
+  // After a change, the flags are out of date until the job that sets them has run.
+  const reloadsAll = 'ids' in which && lines.length > 0 && (await isJobDueOrRunning(db, salaryRecheckJobName))
+  for (const round of rounds) await refreshRecords(db, round, lines, reloadsAll)
   const tables = new Map<string, SalaryBasesAndCeilings | undefined>()
   for (const {id, unitId, effectiveOn} of rounds.filter((round) => lines.some(({roundId}) => roundId === round.id))) {
     const table = await findSalaryTableOn(db, unitId, effectiveOn)
