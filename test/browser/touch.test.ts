@@ -1,5 +1,5 @@
 import test from 'ava'
-import type {Locator} from 'playwright-core'
+import type {Locator, Page} from 'playwright-core'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()
@@ -59,4 +59,40 @@ test.serial('on a touch screen, only a select with over 50 options is replaced b
     .evaluateAll((all) => all.map(({hidden, options}) => ({isReplaced: hidden, isLong: options.length > 50})))
   t.true(selects.some(({isLong}) => !isLong))
   for (const {isReplaced, isLong} of selects) t.is(isReplaced, isLong)
+})
+
+const restoredNotice = (page: Page) => page.locator('form .notice-added')
+
+test.serial('by touch, a draft names its restored fields, and Cancel deletes it', async (t) => {
+  const page = await house().as('hr-officer', phone)
+  page.on('dialog', (dialog) => dialog.accept())
+  await page.goto('/personnel/officials/new')
+  await page.locator('[name=surname]').fill('มีนา')
+  await page.reload()
+  t.regex(await restoredNotice(page).innerText(), /ช่องที่นำกลับมา: (ชื่อ|นาม)สกุล/)
+  await page.getByRole('link', {name: 'ยกเลิก', exact: true}).tap()
+  await page.waitForURL((url) => !url.pathname.endsWith('/new'))
+  await page.goto('/personnel/officials/new')
+  t.deepEqual([await page.locator('[name=surname]').inputValue(), await restoredNotice(page).count()], ['', 0])
+})
+
+test.serial('by touch, a draft comes back only to a form that was opened with the same choices', async (t) => {
+  const page = await house().as('hr-officer', phone)
+  page.on('dialog', (dialog) => dialog.accept())
+  const units = await house().deps.db.selectFrom('unit').select('id').orderBy('id').limit(2).execute()
+  const [first = '', second = ''] = units.map(({id}) => `/personnel/officials/new?unitId=${id}`)
+  await page.goto(first)
+  await page.locator('[name=surname]').fill('มีนา')
+  await page.goto(second)
+  t.is(await page.locator('[name=surname]').inputValue(), '')
+  await page.goto(first)
+  t.is(await page.locator('[name=surname]').inputValue(), 'มีนา')
+})
+
+test.serial('a picker with over 50 options lists all of them', async (t) => {
+  const page = await house().as('hr-officer', phone)
+  await page.goto('/personnel/officials/new')
+  const picker = page.locator('.combobox').first()
+  await picker.getByRole('combobox').tap()
+  t.is(await picker.locator('[role=option]').count(), await picker.locator('option:not([value=""])').count())
 })

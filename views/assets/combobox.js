@@ -1,5 +1,5 @@
 // A long select gets a box to search in; the select itself stays in the form and keeps the value.
-const mostShown = 50
+const maxNativeOptions = 50
 
 function element(name, attributes, properties = {}) {
   const made = Object.assign(document.createElement(name), properties)
@@ -53,8 +53,7 @@ function mark(box, at) {
 }
 
 function show(box, sought) {
-  const options = [...box.select.options].filter(({value, text}) => value !== '' && hasSought(text, sought))
-  box.shown = options.slice(0, mostShown)
+  box.shown = [...box.select.options].filter(({value, text}) => value !== '' && hasSought(text, sought))
   box.list.replaceChildren(
     ...box.shown.map(({text}, index) =>
       element('li', {id: `${box.list.id}-${index}`, role: 'option', 'aria-selected': 'false'}, {textContent: text}),
@@ -63,7 +62,7 @@ function show(box, sought) {
   box.list.hidden = box.shown.length === 0
   box.input.setAttribute('aria-expanded', String(!box.list.hidden))
   // If only one option matches, it is highlighted so that Enter or Tab selects it.
-  mark(box, sought !== '' && options.length === 1 ? 0 : box.shown.findIndex(({selected}) => selected))
+  mark(box, sought !== '' && box.shown.length === 1 ? 0 : box.shown.findIndex(({selected}) => selected))
 }
 
 function choose(box, option) {
@@ -126,7 +125,7 @@ function enhance(select) {
 }
 
 /** On a touch screen the device's own picker is easier than typing, unless the list is very long. */
-const needsSearch = ({options}) => options.length > mostShown || !matchMedia('(pointer: coarse)').matches
+const needsSearch = ({options}) => options.length > maxNativeOptions || !matchMedia('(pointer: coarse)').matches
 
 function enhanceAll() {
   for (const select of document.querySelectorAll('select[data-searchable]:not([hidden])'))

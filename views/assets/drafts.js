@@ -1,8 +1,8 @@
-// Keeps form drafts in `sessionStorage`, so that input survives an expired session, until the form is saved or the user
-// signs out. Text areas are stored while typing; a form that was submitted but not saved is stored whole, and so is a
-// form on a touch device. A draft is keyed by the form's action, not by the page, which may show another record next.
+// Keeps form drafts in `sessionStorage`, so that input survives an expired session, until the form is saved or cancelled,
+// or the user signs out. Text areas are stored while typing; a form that was submitted but not saved is stored whole, and
+// so is a form on a touch device. A draft is keyed by the form's action, not by the page, which may show another record
+// next.
 const person = document.querySelector('[data-person]')?.dataset.person ?? ''
-const prefix = `draft ${person} `
 /** When a form is submitted, the key of its saved draft is remembered in browser storage under this name. */
 const sent = 'draft-sent'
 /**
@@ -14,7 +14,7 @@ function keyOf(form) {
   const hidden = [...form.querySelectorAll('input[type="hidden"]')]
     .filter(({name}) => !['version', 'baseline', 'submission', 'ticket', 'confirmed'].includes(name))
     .map(({name, value}) => `${name}=${value}`)
-  return prefix + [form.getAttribute('action'), ...hidden].join(' ')
+  return draftPrefix + [form.getAttribute('action'), ...hidden].join(' ')
 }
 
 /**
@@ -38,17 +38,34 @@ const nameOf = (field) => (isTick(field) ? `${field.name}=${field.value}` : fiel
 const propertyOf = (field) => (isTick(field) ? 'checked' : 'value')
 const versionOf = (form) => form.querySelector('[type="hidden"][name="version"]') ?? {}
 const baselineOf = (form) => form.querySelector('[type="hidden"][name="baseline"]') ?? {}
-const read = (form) => JSON.parse(sessionStorage.getItem(keyOf(form)) ?? '{"values":{}}')
+
+/**
+ * Reads a form's draft, unless the draft was typed under another query string. A link's query chooses the record or the
+ * type that the form is about, and the draft must not replace that choice.
+ */
+function read(form) {
+  const draft = JSON.parse(sessionStorage.getItem(keyOf(form)) ?? 'null')
+  return draft?.query === location.search ? draft : {values: {}}
+}
 
 function keep(form, fields, more = {}) {
   const typed = Object.fromEntries(fields.map((field) => [nameOf(field), field[propertyOf(field)]]))
   const draft = {
     values: {...read(form).values, ...typed},
+    query: location.search,
     version: versionOf(form).value,
     baseline: baselineOf(form).value,
     ...more,
   }
   sessionStorage.setItem(keyOf(form), JSON.stringify(draft))
+}
+
+/** Lists the labels of fields, without their remarks such as 'optional'. */
+function listLabels(fields) {
+  const labels = fields.map((field) =>
+    field.closest('.field')?.querySelector('.form-label')?.firstChild?.textContent.trim(),
+  )
+  return [...new Set(labels.filter(Boolean))]
 }
 
 function restore(form) {
@@ -74,7 +91,14 @@ function restore(form) {
     sessionStorage.removeItem(keyOf(form))
     location.replace(location.pathname + location.search)
   })
-  const text = hadFiles ? `${pageData.restored} ${pageData.restoredFiles}` : pageData.restored
+  const labels = listLabels(differing)
+  const text = [
+    pageData.restored,
+    hadFiles && pageData.restoredFiles,
+    labels.length > 0 && `${pageData.restoredFields} ${labels.join(', ')}`,
+  ]
+    .filter(Boolean)
+    .join(' ')
   ;(form.querySelector('.card-body') ?? form).prepend(noticeOf('tone-attention', text, discard))
 }
 
@@ -96,7 +120,7 @@ if (pageData.formPage && document.querySelector(`main ${forms}`)) history.replac
 
 // Deletes other users' drafts, so that a user never sees the previous user's input.
 for (const key of Object.keys(sessionStorage))
-  if (person && key.startsWith('draft ') && !key.startsWith(prefix)) sessionStorage.removeItem(key)
+  if (person && key.startsWith('draft ') && !key.startsWith(draftPrefix)) sessionStorage.removeItem(key)
 
 // Drafts are restored after the other scripts have registered their change handlers.
 queueMicrotask(() => {
@@ -114,6 +138,11 @@ document.addEventListener('input', ({target}) => {
   const isWhole = read(target.form).isWhole || canBeLeftSilently(target.form)
   if (fieldsOf(target.form, isWhole).includes(target))
     keep(target.form, isWhole ? fieldsOf(target.form, true) : [target], {isWhole})
+})
+
+document.addEventListener('click', ({target}) => {
+  const form = target.closest('[data-cancel]')?.closest(forms)
+  if (form) sessionStorage.removeItem(keyOf(form))
 })
 
 document.addEventListener(

@@ -2,6 +2,9 @@
 // biome-ignore-all lint/correctness/noUnusedVariables: the other scripts use them
 const pageData = document.querySelector('meta[name="page"]').dataset
 
+/** Begins the keys of the signed-in user's drafts in `sessionStorage`. */
+const draftPrefix = `draft ${document.querySelector('[data-person]')?.dataset.person ?? ''} `
+
 /** Builds a notice element from strings and elements. */
 function noticeOf(tone, ...parts) {
   const notice = Object.assign(document.createElement('p'), {className: `notice notice-added ${tone}`, role: 'status'})

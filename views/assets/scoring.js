@@ -14,6 +14,21 @@ let leaving = false
 function tell(row, state, words) {
   row.dataset.state = state
   row.querySelector('.scoring-said').textContent = words
+  if (state === 'unsaved') sessionStorage.setItem(draftKeyOf(row), fieldsOf(row))
+  else sessionStorage.removeItem(draftKeyOf(row))
+}
+
+/** An unsaved row is stored as a draft, because iOS gives no warning when the user leaves the page. */
+const draftKeyOf = (row) => `${draftPrefix}scores ${row.dataset.thing}`
+
+/** The row's hidden field is restored too, so that saving reports a conflict if the scores have changed since. */
+function restoreDraft(row) {
+  const draft = new URLSearchParams(sessionStorage.getItem(draftKeyOf(row)) ?? '')
+  const fields = [...row.querySelectorAll('[name]')].filter(({name}) => draft.has(name))
+  const isSaved = fields.every(({type, name, value}) => type === 'hidden' || value === draft.get(name))
+  if (isSaved || row.dataset.state === 'refused') return sessionStorage.removeItem(draftKeyOf(row))
+  for (const field of fields) field.value = draft.get(field.name)
+  changed(row)
 }
 
 const changed = (row) => row.dataset.state === 'refused' || tell(row, 'unsaved', grid.dataset.unsaved)
@@ -117,13 +132,18 @@ function saveInTurn(row) {
  */
 function submitted(event) {
   leaving = waiting === 0
-  if (leaving) return
+  if (leaving) {
+    // The submitted form has its own draft, which drafts.js keeps until the server has saved it.
+    for (const row of grid.querySelectorAll('[data-thing]')) sessionStorage.removeItem(draftKeyOf(row))
+    return
+  }
   event.preventDefault()
   event.stopPropagation()
   saving.then(() => setTimeout(() => grid.requestSubmit(event.submitter)))
 }
 
 if (cells.length > 0) {
+  for (const row of grid.querySelectorAll('[data-thing]')) restoreDraft(row)
   grid.addEventListener('keydown', keyed)
   grid.addEventListener('input', typed)
   grid.addEventListener('submit', submitted)
