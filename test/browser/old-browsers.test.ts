@@ -88,6 +88,11 @@ test.serial('without popovers, the menu of a phone starts closed, opens, and clo
     await close()
     t.false(await rail.isVisible())
   }
+  await page.evaluate(`document.querySelector('main').append(Object.assign(document.createElement('a'),
+    {href: '#followed', style: 'position: fixed; inset: 380px 0 0 340px'}))`)
+  await page.getByRole('button', {name: 'เมนู', exact: true}).click()
+  await page.mouse.click(360, 400)
+  t.deepEqual([await rail.isVisible(), new URL(page.url()).hash], [false, ''])
   await page.setViewportSize({width: 1024, height: 768})
   t.like(await rail.boundingBox(), {x: 0, width: 240})
 })

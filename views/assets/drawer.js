@@ -12,9 +12,12 @@ function setOpen(open) {
 
 if (rail && button && !('popover' in rail)) {
   button.setAttribute('aria-expanded', 'false')
-  document.addEventListener('click', ({target}) => {
-    if (button.contains(target)) setOpen(!isOpen())
-    else if (isOpen() && !rail.contains(target)) setOpen(false)
+  document.addEventListener('click', (event) => {
+    if (button.contains(event.target)) return setOpen(!isOpen())
+    if (!isOpen() || rail.contains(event.target)) return
+    // A tap beside the open menu only closes it, and does not follow the link under it.
+    event.preventDefault()
+    setOpen(false)
   })
   document.addEventListener('keydown', ({key}) => {
     if (key === 'Escape' && isOpen()) setOpen(false)

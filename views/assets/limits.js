@@ -4,10 +4,15 @@ const megabyte = 1024 * 1024
 
 const filled = (message, values) => message.replace(/\[(\w+)\]/g, (_, key) => values[key].toLocaleString('en'))
 
+function maxBytesOf(input) {
+  const ofOffice = Number(input.closest('.field').querySelector('[data-megabytes]')?.textContent) * megabyte
+  return ofOffice || Number(input.dataset.mostBytes)
+}
+
 /** Returns the error message if the chosen files are too many or too large, or else an empty string. */
-function overLimit({files, dataset}, field) {
-  const office = Number(field.querySelector('[data-megabytes]')?.textContent) * megabyte
-  const most = office || Number(dataset.mostBytes)
+function overLimit(input) {
+  const {files, dataset} = input
+  const most = maxBytesOf(input)
   const said = [...files]
     .filter(({size}) => size > most)
     .map(({name, size}) =>
@@ -41,14 +46,18 @@ function sayAt(input, problem) {
 
 document.addEventListener('change', async ({target: input}) => {
   if (!input.matches('[data-most-bytes]')) return
-  sayAt(input, overLimit(input, input.closest('.field')))
+  sayAt(input, overLimit(input))
   if (await isLargeBinary(input)) sayAt(input, input.dataset.binaryTooLarge)
 })
 
 document.addEventListener('click', ({target}) => {
   const input = target.closest('[data-unchoose]')?.closest('.field').querySelector('input')
   if (!input) return
-  input.value = ''
+  // If some files are too large, only those are removed.
+  const fitting = new DataTransfer()
+  for (const file of input.files) if (file.size <= maxBytesOf(input)) fitting.items.add(file)
+  if (fitting.files.length < input.files.length) input.files = fitting.files
+  else input.value = ''
   input.dispatchEvent(new Event('change', {bubbles: true}))
   input.focus()
 })

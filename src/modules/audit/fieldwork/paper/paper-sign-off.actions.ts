@@ -131,8 +131,10 @@ export async function attachEvidenceAndSign(
   id: string,
   {files, sign}: Input<typeof attachAndSignFields>,
 ) {
+  // Of several chosen files with the same content, only the first is attached.
+  const distinct = files.filter(({content}, at) => files.findIndex((it) => it.content.sha256 === content.sha256) === at)
   await runActionsCollectingErrors(async (attempt) => {
-    for (const file of files)
+    for (const file of distinct)
       await attempt(
         () => addEvidence(tx, engagementId, id, file),
         () => 'files',

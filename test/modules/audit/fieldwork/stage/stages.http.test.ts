@@ -160,6 +160,20 @@ test('signing off while saving is rejected for API tokens and for incomplete wor
   )
 })
 
+test('two files with the same content that are chosen together are attached to a new working paper once', async (t) => {
+  const {auditor, engagement, deps} = await officeAt(t, 'fieldwork')
+  const files = ['ก.pdf', 'สำเนา.pdf'].map((name) => ({field: 'files', name, bytes: sampleFileBytes.pdf}))
+  const {location} = await auditor.client.upload(
+    `${engagement}/papers`,
+    {...workingPaperInput, reference: 'A-1'},
+    files,
+  )
+  const paperId = idFromPath(location ?? '')
+  t.deepEqual(await deps.db.selectFrom('evidence').select('name').where('paperId', '=', paperId).execute(), [
+    {name: 'ก.pdf'},
+  ])
+})
+
 test('a form field that a later audit stage requires is labelled as required later, not as optional', async (t) => {
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
   const needed = {
