@@ -1,19 +1,25 @@
 // Fast counts of the results about officials, which are most results. Access to officials is granted by unit, so the
 // results are counted once for each unit and the counts are shared by all users.
+import {type SqlBool, sql} from 'kysely'
 import {type Ability, buildFieldPermissionCheck, cached, type Reader, splitRulesIntoBranches} from '#core'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
-import type {ResultCount} from './result.ts'
+import {breachNeedsNoActionSql, problemUrgencyRanks, type ResultCount} from './result.ts'
 import {ruleVisibilityRequirements} from './visible-results.store.ts'
 
+/** All results, or only the breached and undecided ones that need action. */
+type CountedResults = 'all' | 'open-problems'
+
 /** Counts the results of all officials, or of the official with `id`, grouped by the official's unit. */
-const countsByUnit = cached(async (db, urgencies: number[] | undefined, id?: string) => {
+const countsByUnit = cached(async (db, which: CountedResults, id?: string) => {
   const columns = ['subject', 'ruleId', 'ruleResult.unitId', 'outcome', 'missed'] as const
   const rows = await db
     .selectFrom('ruleResult')
     .innerJoin('official', 'official.id', 'ruleResult.subjectId')
     .select(({fn}) => [...columns, 'official.unitId as ownUnitId', fn.countAll().as('count')])
     .where('subject', '=', officialRuleSubjectName)
-    .$if(urgencies !== undefined, (query) => query.where('urgency', 'in', urgencies ?? []))
+    .$if(which === 'open-problems', (query) =>
+      query.where('urgency', 'in', problemUrgencyRanks).where(sql.raw<SqlBool>(`not ${breachNeedsNoActionSql}`)),
+    )
     .$if(id !== undefined, (query) => query.where('subjectId', '=', id ?? ''))
     .groupBy([...columns, 'official.unitId'])
     .execute()
@@ -46,7 +52,7 @@ export async function countOfficialResults(
   db: Reader,
   deps: RuleCatalogueDeps,
   ability: Ability,
-  urgencies?: number[],
+  which: CountedResults,
 ) {
   const branches = splitRulesIntoBranches(ability.possibleRulesFor('read', 'Official'))
   if (!branches || branches.some(({field}) => field !== 'unitId' && field !== 'id')) return null
@@ -55,14 +61,14 @@ export async function countOfficialResults(
   const knows = createRuleVisibilityCheck(deps)
   const unitIds = new Set(valuesOf('unitId'))
   const known: ResultCount[] = []
-  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, urgencies) : []) {
+  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, which) : []) {
     const inUnit = unitIds.has(unitId) && sees(unitId)
     if (inUnit) known.push(...counts.filter(({ruleId}) => knows(ruleId, inUnit)))
   }
   // A user may see more fields in their own personnel file than in their colleagues' files. Add the counts for the
   // rules whose results they may see only for their own file.
   for (const id of valuesOf('id'))
-    for (const {unitId, counts} of await countsByUnit(db, urgencies, id))
+    for (const {unitId, counts} of await countsByUnit(db, which, id))
       known.push(...counts.filter(({ruleId}) => knows(ruleId, sees(unitId, id)) && !knows(ruleId, sees(unitId))))
   return known
 }

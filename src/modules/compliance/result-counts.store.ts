@@ -1,9 +1,8 @@
 import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
-import type {Outcome} from '#core/rules'
 import type {RuleCatalogueDeps} from './catalogue.ts'
 import {countVisibleCurrentResults} from './current-counts.store.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
-import {breachNeedsNoActionSql, listUrgencyRanksForOutcome, type ResultCount} from './result.ts'
+import {breachNeedsNoActionSql, listUrgencyRanksForOutcome, problemUrgencyRanks, type ResultCount} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {
   buildVisibleCurrentResultsCondition,
@@ -11,62 +10,44 @@ import {
   ResultIdsCondition,
 } from './visible-results.store.ts'
 
-/**
- * Counts the compliance results with the given urgencies for each rule, without checking permissions. The SQL for a
- * rule's permission check is costly to build, so callers use these counts to skip rules that have no results.
- */
-const countsByRule = cached(async (db, urgencies: number[], without: string) => {
-  const rows = await db
-    .selectFrom('ruleResult')
-    .select(({fn}) => ['ruleId', fn.countAll().as('count')])
-    .where('urgency', 'in', urgencies)
-    .where('subject', '<>', without)
-    .groupBy('ruleId')
-    .execute()
-  return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
-})
-
-/**
- * Counts the results that the user may see, optionally only those with certain outcomes. The same rule, unit and
- * outcome can appear in more than one row.
- */
-export async function countVisibleResults(
-  db: Reader,
-  deps: RuleCatalogueDeps,
-  ability: Ability,
-  among?: readonly Outcome[],
-) {
-  const urgencies = among?.flatMap(listUrgencyRanksForOutcome)
-  const few = urgencies ? null : await buildVisibleCurrentResultsCondition(db, deps, ability)
+/** Counts the results that the user may see. The same rule, unit and outcome can appear in more than one row. */
+export async function countVisibleResults(db: Reader, deps: RuleCatalogueDeps, ability: Ability) {
+  const few = await buildVisibleCurrentResultsCondition(db, deps, ability)
   if (few instanceof ResultIdsCondition) return loadCachedResultCounts(db, few)
-  const ofOfficials = await countOfficialResults(db, deps, ability, urgencies)
+  const ofOfficials = await countOfficialResults(db, deps, ability, 'all')
   const withoutSubject = ofOfficials ? officialRuleSubjectName : ''
-  const counts = urgencies
-    ? await loadCachedResultCounts(
-        db,
-        buildVisibleResultsCondition(db, deps, ability, undefined, await countsByRule(db, urgencies, withoutSubject)),
-        urgencies,
-      )
-    : await countVisibleCurrentResults(db, deps, ability, {withoutSubject})
-  return ofOfficials ? [...ofOfficials, ...counts.filter(({subject}) => subject !== officialRuleSubjectName)] : counts
+  const others = await countVisibleCurrentResults(db, deps, ability, {withoutSubject})
+  return [...(ofOfficials ?? []), ...others.filter(({subject}) => subject !== withoutSubject)]
 }
 
 /**
- * Builds the SQL condition for the compliance results that the user may see. For speed, it covers only rules that
- * currently have a breach.
+ * Counts the breached and undecided results of each rule, without checking permissions. The SQL for a rule's permission
+ * check is costly to build, so callers use these counts to skip rules that have no results.
  */
-export const visibleBreachCondition = async (
+const countProblemsByRule = cached(async (db) => {
+  const query = `select subject, rule_id as ruleId, count(*) as count,
+      case when ${breachNeedsNoActionSql} then 'finished' else 'open' end as kind
+    from rule_result where urgency in (${problemUrgencyRanks}) group by subject, rule_id, kind`
+  return rawQuery<{subject: string; ruleId: string; kind: string; count: number}>(db, query, [])
+})
+
+/**
+ * Builds the SQL condition for the results that the user may see. For speed, it covers only the rules that have `open`
+ * problems, which need action, or those that have `finished` breaches, which do not.
+ */
+export async function buildVisibleProblemsCondition(
   db: Reader,
   deps: RuleCatalogueDeps,
   ability: Ability,
-): Promise<SqlCondition> =>
-  buildVisibleResultsCondition(
-    db,
-    deps,
-    ability,
-    undefined,
-    await countsByRule(db, listUrgencyRanksForOutcome('breached'), ''),
-  )
+  kind: 'open' | 'finished',
+  withoutSubject = '',
+): Promise<SqlCondition> {
+  const counts = new Map<string, number>()
+  for (const row of await countProblemsByRule(db))
+    if (row.kind === kind && row.subject !== withoutSubject)
+      counts.set(row.ruleId, Number(row.count) + (counts.get(row.ruleId) ?? 0))
+  return buildVisibleResultsCondition(db, deps, ability, undefined, counts)
+}
 
 export const loadCachedResultCounts = cached(
   async (db, visible: SqlCondition, urgencies?: number[]): Promise<readonly ResultCount[]> => {
@@ -80,17 +61,13 @@ export const loadCachedResultCounts = cached(
   },
 )
 
-const finishedByRule = cached(async (db) => {
-  const query = `select rule_id as ruleId, count(*) as count from rule_result where ${breachNeedsNoActionSql} group by rule_id`
-  const rows = await rawQuery<{ruleId: string; count: number}>(db, query, [])
-  return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))
-})
-
 /**
  * The numbers of compliance results that still need action. `filter` holds the query parameters that make the results
  * list page show exactly those results.
  */
 export type ActionableResultCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
+
+const openOnlyFilter: ActionableResultCounts['filter'] = [['progress', 'open']]
 
 /** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */
 export async function countResultsNeedingAction(
@@ -99,10 +76,8 @@ export async function countResultsNeedingAction(
   ability: Ability,
   all: readonly ResultCount[],
 ): Promise<ActionableResultCounts> {
-  const breached = new Set(all.flatMap(({ruleId, outcome}) => (outcome === 'breached' ? ruleId : [])))
-  const byRule = new Map([...(breached.size > 0 ? await finishedByRule(db) : [])].filter(([id]) => breached.has(id)))
-  if (byRule.size === 0) return {counts: all, filter: []}
-  const {text, values} = buildVisibleResultsCondition(db, deps, ability, undefined, byRule)
+  if (!all.some(({outcome}) => outcome === 'breached')) return {counts: all, filter: []}
+  const {text, values} = await buildVisibleProblemsCondition(db, deps, ability, 'finished')
   const finished = await loadCachedResultCounts(
     db,
     new SqlCondition(`${breachNeedsNoActionSql} and ${text}`, values),
@@ -110,7 +85,34 @@ export async function countResultsNeedingAction(
   )
   return {
     counts: [...all, ...finished.map((each) => ({...each, count: -each.count}))],
-    filter: finished.length > 0 ? [['progress', 'open']] : [],
+    filter: finished.length > 0 ? openOnlyFilter : [],
+  }
+}
+
+const hasFinishedBreach = cached(async (db, visible: SqlCondition) => {
+  const query = `select 1 as found from rule_result${forceIndexHint(db, 'rule_result_by_urgency')}
+    where ${breachNeedsNoActionSql} and ${visible.text} limit 1`
+  return (await rawQuery(db, query, visible.values)).length > 0
+})
+
+/**
+ * Counts the breached and undecided results that the user may see and that need action. The finished breaches, which
+ * pile up over the years, are left out before permissions are checked.
+ */
+export async function countOpenProblems(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+): Promise<ActionableResultCounts> {
+  const ofOfficials = await countOfficialResults(db, deps, ability, 'open-problems')
+  const withoutSubject = ofOfficials ? officialRuleSubjectName : ''
+  const {text, values} = await buildVisibleProblemsCondition(db, deps, ability, 'open', withoutSubject)
+  const open = new SqlCondition(`not ${breachNeedsNoActionSql} and ${text}`, values)
+  const others = await loadCachedResultCounts(db, open, problemUrgencyRanks)
+  const hasFinished = await hasFinishedBreach(db, await buildVisibleProblemsCondition(db, deps, ability, 'finished'))
+  return {
+    counts: [...(ofOfficials ?? []), ...others.filter(({subject}) => subject !== withoutSubject)],
+    filter: hasFinished ? openOnlyFilter : [],
   }
 }
 

@@ -20,19 +20,12 @@ import {
 } from './follow-up/follow-up.store.ts'
 import {canManageFollowUp, isExceptionInForce} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
-import {
-  countResultsNeedingAction,
-  countVisibleResults,
-  sumResultCounts,
-  visibleBreachCondition,
-} from './result-counts.store.ts'
+import {buildVisibleProblemsCondition, countOpenProblems, sumResultCounts} from './result-counts.store.ts'
 import {listResults} from './result-list.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
-
-const outcomes = ['breached', 'undecided'] as const
 
 async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
   const account = await accountById(deps.db, actor.accountId)
@@ -45,7 +38,7 @@ async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) 
  */
 async function breachItems(deps: Deps, caller: CallerWithAccount, missed: 'yes' | 'no'): Promise<TaskItem[]> {
   const [visible, reading] = await Promise.all([
-    visibleBreachCondition(deps.db, deps, caller.ability),
+    buildVisibleProblemsCondition(deps.db, deps, caller.ability, 'open'),
     loadViewContext(deps, caller),
   ])
   const wanted = {outcome: 'breached', missed, progress: 'open'} as const
@@ -58,12 +51,7 @@ async function breachItems(deps: Deps, caller: CallerWithAccount, missed: 'yes' 
 export const resultTasks: TaskLoader = async (deps, caller) => {
   const {actor, ability} = caller
   if (!hasRoleBeyondSingleRecord(actor) || !canSeeAnyResults(deps.modules, ability)) return []
-  const {counts, filter} = await countResultsNeedingAction(
-    deps.db,
-    deps,
-    ability,
-    await countVisibleResults(deps.db, deps, ability, outcomes),
-  )
+  const {counts, filter} = await countOpenProblems(deps.db, deps, ability)
   const shown = [
     ['breached', sumResultCounts(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
     ['missed', sumResultCounts(counts, {missed: 'yes'}), 'due'],

@@ -55,6 +55,9 @@ export const listUrgencyRanksForOutcome = (outcome: Outcome): number[] => [
   outcomesByUrgency.indexOf(outcome),
 ]
 
+/** The urgencies of the results that are problems: breached or undecided. */
+export const problemUrgencyRanks = (['breached', 'undecided'] as const).flatMap(listUrgencyRanksForOutcome)
+
 /** Whether a breach is over: the duty was done late or wrongly, or can no longer be done. */
 export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: number | null}): boolean =>
   outcome === 'breached' && urgency === 0

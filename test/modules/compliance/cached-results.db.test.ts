@@ -7,7 +7,12 @@ import {runComplianceCheck} from '#modules/compliance'
 import {countVisibleCurrentResults} from '#modules/compliance/current-counts.store.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
 import type {ResultCount} from '#modules/compliance/result.ts'
-import {countVisibleResults, loadCachedResultCounts} from '#modules/compliance/result-counts.store.ts'
+import {
+  countOpenProblems,
+  countResultsNeedingAction,
+  countVisibleResults,
+  loadCachedResultCounts,
+} from '#modules/compliance/result-counts.store.ts'
 import {countStatementResults} from '#modules/compliance/statement/statement.store.ts'
 import {buildRecordLookupCondition, buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
@@ -50,16 +55,21 @@ test('the shared cached counts match the results that each user may list', async
   const deps = await createSeededTestDeps(t, seedExampleProvince)
   const {db} = deps
   const sizes = new Set<number>()
+  const filterLengths = new Set<number>()
   for (const {account} of demoPeople) {
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
     const listed = await loadCachedResultCounts(db, buildVisibleResultsCondition(db, deps, ability))
     t.deepEqual(added(await countVisibleResults(db, deps, ability)), added(listed), account)
-    const among = ['breached', 'met', 'not-applicable'] as const
-    const some = listed.filter(({outcome}) => among.some((each) => each === outcome))
-    t.deepEqual(added(await countVisibleResults(db, deps, ability, among)), added(some), account)
+    const problems = listed.filter(({outcome}) => outcome === 'breached' || outcome === 'undecided')
+    const expected = await countResultsNeedingAction(db, deps, ability, problems)
+    const open = await countOpenProblems(db, deps, ability)
+    const nonZero = Object.entries(added(expected.counts)).filter(([, count]) => count !== 0)
+    t.deepEqual([added(open.counts), open.filter], [Object.fromEntries(nonZero), expected.filter], account)
+    filterLengths.add(open.filter.length)
     sizes.add(listed.filter(({subject}) => subject === 'official').length)
   }
   t.true(sizes.size > 3, 'their reaches differ')
+  t.is(filterLengths.size, 2, 'only some users see a finished breach')
 })
 
 test('counts of many results leave out the records that a user may not read, and deleted records', async (t) => {
