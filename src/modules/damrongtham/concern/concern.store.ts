@@ -4,6 +4,7 @@ import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {matterAgendaProposalSubjects} from '../field/committee-withdrawal.ts'
 import {referralSubject} from '../link/link.ts'
+import {noteKindCondition} from '../matter/matter.store.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {
   centreRoles,
@@ -210,5 +211,5 @@ export const listPetitionerAddedNotes = (db: Reader, matterIds: string[]) =>
     .selectFrom('matterNote')
     .select(['matterId', 'words'])
     .where('matterId', 'in', matterIds)
-    .where('kind', '=', 'added')
+    .where(noteKindCondition('added'))
     .execute()

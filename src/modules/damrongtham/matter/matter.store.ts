@@ -1,6 +1,16 @@
 import {type SqlBool, sql} from 'kysely'
-import {buildNameLookup, canSome, entity, type Reader, type RecordKind, visible, withEvents} from '#core'
+import {
+  buildNameLookup,
+  canSome,
+  entity,
+  preventIndexUse,
+  type Reader,
+  type RecordKind,
+  visible,
+  withEvents,
+} from '#core'
 import {matterNoteSubject, matterNumber, matterPath, matterSubject} from './matter.ts'
+import type {MatterNoteTable} from './tables.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -92,6 +102,13 @@ export async function nextMatterNumber(db: Reader, unitId: string, fiscalYear: n
  * An SQL condition that excludes matters entered by mistake. Use it in every query for statistics or compliance checks.
  */
 export const excludeMistakenMattersCondition = sql<SqlBool>`coalesce(matter.outcome, '') <> 'mistaken'`
+
+/**
+ * An SQL condition on the kind of a matter's notes. It is hidden from the query planner, because the index on the kind
+ * would lead through the notes of all matters.
+ */
+export const noteKindCondition = (...kinds: MatterNoteTable['kind'][]) =>
+  preventIndexUse(sql<SqlBool>`matter_note.kind in (${sql.join(kinds)})`)
 
 export const isMatterNumberTaken = async (db: Reader, key: {unitId: string; fiscalYear: number; number: number}) =>
   (await db

@@ -1,7 +1,16 @@
 import type {ExpressionBuilder} from 'kysely'
-import {type Ability, type Database, type Reader, type RecordBatchSelector, readBatch, visible, withEvents} from '#core'
+import {
+  type Ability,
+  type Database,
+  preventIndexUse,
+  type Reader,
+  type RecordBatchSelector,
+  readBatch,
+  visible,
+  withEvents,
+} from '#core'
 import type {Day} from '#thai'
-import {excludeMistakenMattersCondition} from '../matter/matter.store.ts'
+import {excludeMistakenMattersCondition, noteKindCondition} from '../matter/matter.store.ts'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
 import type {MatterNoteTable} from '../matter/tables.ts'
 import {translateToThai} from './notification.ts'
@@ -60,7 +69,7 @@ export const listMatterNotesByKind = (db: Reader, matterIds: string[], kinds: Ma
     .selectFrom('matterNote')
     .selectAll()
     .where('matterId', 'in', matterIds)
-    .where('kind', 'in', kinds)
+    .where(noteKindCondition(...kinds))
     .orderBy('id')
     .execute()
 
@@ -104,7 +113,8 @@ const editableMatters = (db: Reader, ability: Ability) =>
     .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
     .select(['unitId', 'firstReceivedOn', 'firstToldOn'])
     .select((select) => hasResult(select).as('hasResult'))
-    .where(visible(ability, 'edit', matterSubject, 'matter'))
+    // Nearly all matters belong to one unit, so the index on the state finds the open ones faster.
+    .where(preventIndexUse(visible(ability, 'edit', matterSubject, 'matter')))
 
 /** Lists the open matters that await triage, a notification or closing, oldest first. */
 export const listMattersNeedingCentreAction = (db: Reader, ability: Ability, limit: number) =>
@@ -189,7 +199,7 @@ export function loadMattersForRuleCheck(db: Reader, which: RecordBatchSelector) 
         selectFrom('matterNote')
           .select('matterNote.id')
           .whereRef('matterId', '=', 'matter.id')
-          .where('kind', '=', 'sorted')
+          .where(noteKindCondition('sorted'))
           .where('words', '!=', translateToThai('sorting.end.ours')),
       ).as('hasReason'),
     )

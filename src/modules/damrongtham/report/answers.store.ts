@@ -5,6 +5,7 @@ import type {Day} from '#thai'
 import {findDispute} from '../consumer/consumer.store.ts'
 import {listMatterReferrals, listReferralEntries} from '../link/link.store.ts'
 import type {ReferralEntryTable, ReferralState, ReferralTable} from '../link/tables.ts'
+import {noteKindCondition} from '../matter/matter.store.ts'
 import type {MatterAnswerHistory} from './timeline.ts'
 
 const stateAfterEntry: Partial<Record<ReferralEntryTable['kind'], ReferralState>> = {
@@ -31,7 +32,7 @@ const readRestarts = (db: Reader, matterId: string) =>
         .selectFrom('matterNote')
         .select(['id', 'onDay'])
         .where('matterId', '=', matterId)
-        .where('kind', '=', 'reopened'),
+        .where(noteKindCondition('reopened')),
     )
     .execute()
 

@@ -86,6 +86,8 @@ export function listEarlierUnfinishedRounds(
   const unreleased = db
     .selectFrom('appraisal')
     .select('appraisal.roundId')
+    // Naming the rounds lets the database use its index on round and state, instead of reading every appraisal.
+    .where('appraisal.roundId', 'in', db.selectFrom('appraisalRound').select('id'))
     .where('appraisal.state', 'in', ['under-way', 'scored', 'forwarded', 'reviewed'])
     .where(visible(ability, 'read', 'Appraisal', 'appraisal'))
   return visibleRows(db, ability)

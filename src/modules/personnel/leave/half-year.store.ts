@@ -1,7 +1,7 @@
 // Calculates a half-year's leave figures for the salary increase, from leave forms, agency totals and the agency's
 // statement of completeness.
 
-import {inBatches, type Reader, readInBatches} from '#core'
+import {inBatches, preventIndexUse, type Reader, readInBatches} from '#core'
 import {pluckIds, readJson, sumCounts} from '#lib'
 import editions from '#rules/parameters/leave-against-increase.json' with {type: 'json'}
 import {holidayCalendar} from '#services/settings'
@@ -194,8 +194,11 @@ export async function loadHalfYearLeave(
   const leaves = new Map<string, LeaveTable[]>()
   const totals = new Map<string, LeaveTotalTable>()
   async function read(ids: string[]) {
-    const approved = db.selectFrom('officialLeave').selectAll().where('state', '=', 'approved')
-    const within = approved
+    const within = db
+      .selectFrom('officialLeave')
+      .selectAll()
+      // The index on the state would lead through the approved leave of all officials and years.
+      .where(({eb}) => preventIndexUse(eb('state', '=', 'approved')))
       .where('fromDay', '<=', halfYear.to)
       .where((where) => where('toDay', '>=', halfYear.from).or('kind', '=', 'maternity'))
     for (const row of await within.where('officialId', 'in', ids).orderBy('fromDay').execute())
