@@ -164,7 +164,8 @@ const selectDepartureLines = (db: Reader, ability: Ability) =>
   db
     .selectFrom('personnelOrderLine as line')
     .innerJoin('personnelOrder', 'personnelOrder.id', 'line.orderId')
-    .where('line.action', 'in', orderActions.filter(isDepartureAction))
+    // The few orders that are not applied yet are a better starting point than the departures of all years.
+    .where(({eb}) => preventIndexUse(eb('line.action', 'in', orderActions.filter(isDepartureAction))))
     // Ignore departure orders that have already been applied. If the official is in service despite such an order, they
     // left and later returned.
     .where(

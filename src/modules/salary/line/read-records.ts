@@ -92,7 +92,13 @@ export async function loadOfficialFactsForRound(
 ) {
   const {unitId: provinceId, staffKind, effectiveOn} = round
   const days = salaryRoundDates(round)
-  const register = await loadPersonnelDataForSalaryRound(db, {provinceId, staffKind, officialIds, until: effectiveOn})
+  const register = await loadPersonnelDataForSalaryRound(db, {
+    provinceId,
+    staffKind,
+    officialIds,
+    from: days.from,
+    until: effectiveOn,
+  })
   for (const [officialId, more] of planned ?? []) {
     const salaries = [...(register.salaries.get(officialId) ?? []), ...more.map((each) => ({...each, officialId}))]
     register.salaries.set(

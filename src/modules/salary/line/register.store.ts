@@ -8,9 +8,9 @@ import type {Day} from '#thai'
 
 /**
  * Selects the personnel files to read. If `officialIds` is set, these officials are read whatever their current staff
- * category.
+ * category. The histories of posting, salary and status are read as far as they apply between `from` and `until`.
  */
-type RegisterQuery = {provinceId: string; staffKind: string; officialIds: string[] | null; until: Day}
+type RegisterQuery = {provinceId: string; staffKind: string; officialIds: string[] | null; from: Day; until: Day}
 
 /** The maximum number of IDs in a query's filter. For more officials, all files are read. */
 export const maxIdsInFilter = 1000
@@ -20,7 +20,7 @@ const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupB
 /** Reads the personnel data for a salary round. Rows and entries are in date order, with undated ones first. */
 export async function loadPersonnelDataForSalaryRound(
   db: Reader,
-  {provinceId, staffKind, officialIds, until}: RegisterQuery,
+  {provinceId, staffKind, officialIds, from, until}: RegisterQuery,
 ) {
   const units = await db.selectFrom('unit').selectAll().where('provinceId', '=', provinceId).orderBy('id').execute()
   const people = db
@@ -39,11 +39,28 @@ export async function loadPersonnelDataForSalaryRound(
       .where((where) => where.or([where('validFrom', 'is', null), where('validFrom', '<=', until)]))
       .orderBy('validFrom')
       .orderBy('id') as unknown as ReturnType<typeof db.selectFrom<Table>>
-  const postings = await dated('officialPosting')
+  /** Leaves out the rows that another row had replaced by the date `from`. */
+  function inPeriod<Table extends 'officialPosting' | 'officialSalary' | 'officialStatus'>(table: Table) {
+    const atStart = db
+      .selectFrom(table as 'officialStatus')
+      .select(({fn}) => ['officialId as ownerId', fn.max('validFrom').as('beganOn')])
+      .where('officialId', 'in', people.select('id'))
+      .where('supersededAt', 'is', null)
+      .where('validFrom', '<=', from)
+      .groupBy('officialId')
+    return dated(table as 'officialStatus')
+      .leftJoin(atStart.as('atStart'), 'ownerId', 'officialId')
+      .where(({eb, ref}) => eb('beganOn', 'is', null).or('validFrom', '>=', ref('beganOn'))) as unknown as ReturnType<
+      typeof db.selectFrom<Table>
+    >
+  }
+  const postings = await inPeriod('officialPosting')
     .select(['officialId', 'validFrom', 'unitId', 'positionId', 'positionNumber'])
     .select(['positionTitle', 'positionType', 'positionLevel'])
     .execute()
-  const statuses = await dated('officialStatus').select(['officialId', 'validFrom', 'status', 'isElsewhere']).execute()
+  const statuses = await inPeriod('officialStatus')
+    .select(['officialId', 'validFrom', 'status', 'isElsewhere'])
+    .execute()
   const entries = await dated('officialEntry')
     .select(['officialId', 'validFrom', 'kind', 'details'])
     .where('kind', 'in', ['belonging', 'penalty', 'contract'])
@@ -57,7 +74,7 @@ export async function loadPersonnelDataForSalaryRound(
     units,
     people: await people.select(['id', 'enteredOn', 'retiresOn', 'absentSince', 'absenceExcused']).execute(),
     postings: byOfficial(postings),
-    salaries: byOfficial(await dated('officialSalary').select(['officialId', 'validFrom', 'salary']).execute()),
+    salaries: byOfficial(await inPeriod('officialSalary').select(['officialId', 'validFrom', 'salary']).execute()),
     statuses: byOfficial(
       [
         ...statuses.map((row) => ({...row, status: resolveOfficialStatus(row)})),
