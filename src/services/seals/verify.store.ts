@@ -3,7 +3,8 @@ import {cachedQuery, type Database, type Reader} from '#core'
 
 export type EventToVerify = Database['event'] & {salt: string | null; body: string | null}
 
-export const verificationBatchSize = 2000
+/** Small enough that the embedded database reads a batch at once, instead of sending it through its second thread. */
+export const verificationBatchSize = 500
 
 const eventsAfter = cachedQuery((db: Reader, {after, last}: {after: string; last: string | undefined}) =>
   db

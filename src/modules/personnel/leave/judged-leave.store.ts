@@ -2,7 +2,7 @@
 import {setImmediate} from 'node:timers/promises'
 import {type Reader, type RecordBatchSelector, readBatch} from '#core'
 import {pluckIds} from '#lib'
-import type {Day} from '#thai'
+import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {leftServiceStatus} from '../official/official-status.ts'
 import {buildStoredLeaveFacts} from './balance.ts'
 import type {LeaveLaw} from './law.ts'
@@ -36,10 +36,18 @@ async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
 const rowsPerRead = 5000
 
 /**
- * Loads the dates of all pending and approved leave. Reads in primary key order, which is faster than reading by
- * official or status.
+ * Loads the dates of the pending and approved leave whose ID is above `after`, and of the earlier leave that can count
+ * towards its limits. Reads in primary key order, which is faster than reading by official or status.
  */
-async function readActiveSpans(db: Reader) {
+async function readActiveSpans(db: Reader, after: string) {
+  const {firstDay} = await db
+    .selectFrom('officialLeave')
+    .select(({fn}) => fn.min<Day | null>('fromDay').as('firstDay'))
+    .where('id', '>', after)
+    .executeTakeFirstOrThrow()
+  if (firstDay === null) return []
+  // Limits apply to a fiscal year or to adjoining leave, which can begin in the year before.
+  const since = fiscalYearStart(fiscalYearOf(firstDay) - 1)
   const all = db
     .selectFrom('officialLeave')
     .select([
@@ -54,6 +62,7 @@ async function readActiveSpans(db: Reader) {
       'approver',
       'signedAs',
     ])
+    .where('toDay', '>=', since)
   const rows: Awaited<ReturnType<typeof all.execute>> = []
   for (let wanted = 0; rows.length === wanted; wanted += rowsPerRead) {
     rows.push(...(await readBatch(all, 'id', {after: rows.at(-1)?.id ?? null, limit: rowsPerRead})))
@@ -81,7 +90,7 @@ const officialsPerScan = 500
 
 /** Finds the sorted IDs above `after` of the leave that needs stored compliance results. */
 async function scanLeave(db: Reader, law: LeaveLaw, day: Day, after: string): Promise<string[]> {
-  const spans = await readActiveSpans(db)
+  const spans = await readActiveSpans(db, after)
   const found = new Set(pluckIds(spans.filter((leave) => isOpen(leave, day) || isSignedTooLow(leave))))
   const byOfficial = Map.groupBy(spans, ({officialId}) => officialId)
   const returns = await readLatestReturns(db)

@@ -95,18 +95,21 @@ const statementRows = cachedQuery((db: Reader) =>
   db.selectFrom('leaveStatement').select(['unitId', 'halfYearFrom', 'makerIds']),
 )
 
+const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
+
 async function loadBatch(
   db: Reader,
   ids: string[],
   completeIn: (unitId: string, id: string) => Day[],
 ): Promise<OfficialLeaveProfile[]> {
   const rows = await officialRows(db, {ids})
-  const statuses = await statusRows(db, {ids})
-  const postings = await postingRows(db, {ids})
-  const inForce = statuses.filter(({pending}) => pending !== 1)
-  const totals = await totalRows(db, {ids})
-  const leaves = await listActiveLeave(db, ids, {from: '', to: endOfTime})
-  const of = <T extends {officialId: string}>(all: T[], id: string) => all.filter(({officialId}) => officialId === id)
+  const allStatuses = await statusRows(db, {ids})
+  const statuses = byOfficial(allStatuses)
+  const inForce = byOfficial(allStatuses.filter(({pending}) => pending !== 1))
+  const postings = byOfficial(await postingRows(db, {ids}))
+  const totals = byOfficial(await totalRows(db, {ids}))
+  const leaves = byOfficial(await listActiveLeave(db, ids, {from: '', to: endOfTime}))
+  const of = <Row>(grouped: Map<string, Row[]>, id: string) => grouped.get(id) ?? []
   return rows.map((row) => ({
     id: row.id,
     unitId: row.unitId,
