@@ -1,6 +1,7 @@
+import {sql} from 'kysely'
 import {inBatches, type Reader, type RecordedEvent, readInBatches, type Writer} from '#core'
 import {pluckIds} from '#lib'
-import {leaveEventSubjects, listOfficialsWithLeaveChanges} from '#modules/personnel'
+import {leaveEventSubjects, leftServiceStatus, listOfficialsWithLeaveChanges} from '#modules/personnel'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 
@@ -68,6 +69,16 @@ export async function listOfficialsMissingFromRound(db: Reader, round: SalaryRou
     .where('personnelType', '=', round.staffKind)
     .$if(officialIds !== null, (query) => query.where('id', 'in', ['', ...(officialIds ?? [])]))
     .where('id', 'not in', selectLinesOfOfficials(db, round.id, officialIds).select('officialId'))
+    // Officials who had left before the round's period, and whose status has not changed since, cannot belong to it.
+    .where(({eb, exists}) =>
+      eb('status', '<>', leftServiceStatus).or(
+        exists(
+          dated('officialStatus')
+            .where('officialId', '=', sql.ref<string>('official.id'))
+            .where((later) => later('validFrom', '>=', from).or('pending', '=', 1)),
+        ),
+      ),
+    )
     .where((where) =>
       where.or([
         where('id', '<', round.id),

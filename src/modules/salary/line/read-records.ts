@@ -1,5 +1,5 @@
 // Reads the current facts about a round's officials from personnel files, leave records and appraisals.
-import type {Reader} from '#core'
+import {inBatches, type Reader} from '#core'
 import {pluckIds} from '#lib'
 import {loadAppraisalRoundsEndingOn, loadScoresForSalaryIncrease} from '#modules/performance'
 import {
@@ -18,7 +18,7 @@ import type {PendingAmendedSalaries} from '../order/pay.store.ts'
 import {findRowValidOn} from '../order/pay-plan.ts'
 import {isEmployeeRound, type RoundKey, salaryRoundDates} from '../round/round.ts'
 import {daysInAMonth, type SalaryFactsFromPersonnelFile} from './line.ts'
-import {loadPersonnelDataForSalaryRound, maxIdsInFilter, type SalaryRoundPersonnelData} from './register.store.ts'
+import {loadPersonnelDataForSalaryRound, type SalaryRoundPersonnelData} from './register.store.ts'
 
 type Period = {from: Day; to: Day}
 type Status = {validFrom: Day | null; status: string}
@@ -80,14 +80,36 @@ function findAffiliation({id}: Person, {postings, entries, posts}: SalaryRoundPe
   }
 }
 
+/** The maximum number of IDs in a query's filter. */
+const maxIdsInFilter = 1000
+
 /**
  * Loads the data needed to decide each official's salary increase, and the name of their budget pool. It covers
- * everyone who served in the province on the round's payroll date.
+ * everyone who served in the province on the round's payroll date, or those of them who are in `officialIds`.
  */
 export async function loadOfficialFactsForRound(
   db: Reader,
   round: Round,
   officialIds: string[] | null = null,
+  planned?: PendingAmendedSalaries,
+) {
+  if (officialIds === null) return loadFactsOfBatch(db, round, null, planned)
+  const batches: Awaited<ReturnType<typeof loadFactsOfBatch>>[] = []
+  await inBatches(
+    officialIds,
+    async (ids) => batches.push(await loadFactsOfBatch(db, round, ids, planned)),
+    maxIdsInFilter,
+  )
+  return {
+    people: batches.flatMap(({people}) => people),
+    elsewhere: new Set(batches.flatMap(({elsewhere}) => [...elsewhere])),
+  }
+}
+
+async function loadFactsOfBatch(
+  db: Reader,
+  round: Round,
+  officialIds: string[] | null,
   planned?: PendingAmendedSalaries,
 ) {
   const {unitId: provinceId, staffKind, effectiveOn} = round

@@ -12,9 +12,6 @@ import type {Day} from '#thai'
  */
 type RegisterQuery = {provinceId: string; staffKind: string; officialIds: string[] | null; from: Day; until: Day}
 
-/** The maximum number of IDs in a query's filter. For more officials, all files are read. */
-export const maxIdsInFilter = 1000
-
 const byOfficial = <Row extends {officialId: string}>(rows: Row[]) => Map.groupBy(rows, ({officialId}) => officialId)
 
 /** Reads the personnel data for a salary round. Rows and entries are in date order, with undated ones first. */
@@ -26,9 +23,7 @@ export async function loadPersonnelDataForSalaryRound(
   const people = db
     .selectFrom('official')
     .$if(officialIds === null, (query) => query.where('personnelType', '=', staffKind))
-    .$if(officialIds !== null && officialIds.length <= maxIdsInFilter, (query) =>
-      query.where('id', 'in', officialIds ?? []),
-    )
+    .$if(officialIds !== null, (query) => query.where('id', 'in', officialIds ?? []))
   const dated = <Table extends 'officialPosting' | 'officialSalary' | 'officialStatus' | 'officialEntry'>(
     table: Table,
   ) =>
