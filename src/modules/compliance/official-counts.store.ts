@@ -1,7 +1,14 @@
 // Fast counts of the results about officials, which are most results. Access to officials is granted by unit, so the
 // results are counted once for each unit and the counts are shared by all users.
 import {type SqlBool, sql} from 'kysely'
-import {type Ability, buildFieldPermissionCheck, cached, type Reader, splitRulesIntoBranches} from '#core'
+import {
+  type Ability,
+  buildFieldPermissionCheck,
+  cached,
+  preventIndexUse,
+  type Reader,
+  splitRulesIntoBranches,
+} from '#core'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
 import {breachNeedsNoActionSql, problemUrgencyRanks, type ResultCount} from './result.ts'
 import {ruleVisibilityRequirements} from './visible-results.store.ts'
@@ -16,7 +23,12 @@ const countsByUnit = cached(async (db, which: CountedResults, id?: string) => {
     .selectFrom('ruleResult')
     .innerJoin('official', 'official.id', 'ruleResult.subjectId')
     .select(({fn}) => [...columns, 'official.unitId as ownUnitId', fn.countAll().as('count')])
-    .where('subject', '=', officialRuleSubjectName)
+    // The few open problems are found faster by their urgency than by their subject.
+    .where(({eb}) =>
+      which === 'all'
+        ? eb('subject', '=', officialRuleSubjectName)
+        : preventIndexUse(eb('subject', '=', officialRuleSubjectName)),
+    )
     .$if(which === 'open-problems', (query) =>
       query.where('urgency', 'in', problemUrgencyRanks).where(sql.raw<SqlBool>(`not ${breachNeedsNoActionSql}`)),
     )

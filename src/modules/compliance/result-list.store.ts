@@ -205,12 +205,18 @@ const singleRecordQuery = cachedQuery((db, {id, ...known}: ResultVisibilityFilte
   selectByUrgency(db, known).where('ruleResult.subjectId', '=', id),
 )
 
-const listSelectionResults = (db: Reader, {known, ids}: ResultRecordFilter): Promise<ResultRow[]> =>
-  typeof ids === 'string'
-    ? singleRecordQuery(db, {...known, id: ids})
-    : selectByUrgency(db, known)
-        .where('ruleResult.subjectId', 'in', ids as Expression<string>)
-        .execute()
+const maxListedRecordIds = 500
+
+async function listSelectionResults(db: Reader, {known, ids}: ResultRecordFilter): Promise<ResultRow[]> {
+  if (typeof ids === 'string') return singleRecordQuery(db, {...known, id: ids})
+  // The IDs are read first. Given a subquery, a database server may go through the results of all records instead.
+  const query = sql<Record<string, string>>`select * from ${ids} as chosen limit ${sql.lit(maxListedRecordIds + 1)}`
+  const listed = (await query.execute(db as Kysely<Database>)).rows.flatMap((row) => Object.values(row))
+  if (listed.length === 0) return []
+  return selectByUrgency(db, known)
+    .where('ruleResult.subjectId', 'in', listed.length > maxListedRecordIds ? (ids as Expression<string>) : listed)
+    .execute()
+}
 
 /** Lists the compliance results of the given records, most urgent first, up to `maxResultsOnRecordPage`. */
 export async function resultsOfRecords(db: Reader, records: readonly ResultRecordFilter[]): Promise<ResultRow[]> {

@@ -123,11 +123,13 @@ export const buildVisibleCurrentResultsCondition = async (
 /**
  * Returns an SQL condition of the form `id in (…)` for the compliance results that the user may see, or null if there
  * are too many. The permission conditions are combined with `union all`, because `or` would make a database server scan
- * all results.
+ * all results. Each part has its own limit, because a database server reads all parts before it applies the outer one.
  */
 const findFewResultIds = cached(async (db, parts: SqlCondition[]) => {
   if (parts.length === 0) return null
-  const selects = parts.map(({text}) => `select rule_result.id from rule_result where ${text}`)
+  const selects = parts.map(
+    ({text}) => `select id from (select rule_result.id from rule_result where ${text} limit ${maxIds + 1}) as part`,
+  )
   const rows = await rawQuery<{id: string}>(db, `${selects.join(' union all ')} limit ${maxIds + 1}`, valuesOf(parts))
   if (rows.length > maxIds) return null
   return new ResultIdsCondition(

@@ -110,6 +110,7 @@ const waitingPlans = cachedQuery(
           is.and([approve, is('state', '=', 'agreed'), is.exists(overdue)]),
         ]),
       )
+      .orderBy('fiscalYear')
       .orderBy('individualPlan.id')
       .limit(50)
   },
