@@ -9,10 +9,11 @@ import {loadCheckState} from './check.store.ts'
 import {listAsOfCheckDates} from './day-result.store.ts'
 import {countForecastByWeek, listVisibleForecast} from './forecast/forecast.page.ts'
 import {defaultForecastDays} from './forecast/forecast.ts'
-import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
+import {sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
+import {countVisibleUrgentResults} from './urgent-counts.store.ts'
 import {
   buildRecordLookupCondition,
   buildVisibleCurrentResultsCondition,
@@ -48,7 +49,7 @@ export async function loadComplianceResultCards(
         )
       : null
   const current = await buildVisibleCurrentResultsCondition(db, deps, ability)
-  const counts = await countVisibleResults(db, deps, ability)
+  const counts = await countVisibleUrgentResults(db, deps, ability, {outcomes: ['breached', 'due']})
   const past = await pastBreaches(db, buildRecordLookupCondition(db, deps, ability), current, firstOn ?? asOf, asOf)
   const breached = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
   const chart = buildTrendChart(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)

@@ -10,28 +10,23 @@ import {
   splitRulesIntoBranches,
 } from '#core'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
-import {breachNeedsNoActionSql, problemUrgencyRanks, type ResultCount} from './result.ts'
+import {buildUrgentResultsSql, type ResultCount, type UrgentResults} from './result.ts'
 import {ruleVisibilityRequirements} from './visible-results.store.ts'
 
-/** All results, or only the breached and undecided ones that need action. */
-type CountedResults = 'all' | 'open-problems'
-
 /** Counts the results of all officials, or of the official with `id`, grouped by the official's unit. */
-const countsByUnit = cached(async (db, which: CountedResults, id?: string) => {
+const countsByUnit = cached(async (db, urgentSql: string | undefined, id?: string) => {
   const columns = ['subject', 'ruleId', 'ruleResult.unitId', 'outcome', 'missed'] as const
   const rows = await db
     .selectFrom('ruleResult')
     .innerJoin('official', 'official.id', 'ruleResult.subjectId')
     .select(({fn}) => [...columns, 'official.unitId as ownUnitId', fn.countAll().as('count')])
-    // The few open problems are found faster by their urgency than by their subject.
-    .where(({eb}) =>
-      which === 'all'
-        ? eb('subject', '=', officialRuleSubjectName)
-        : preventIndexUse(eb('subject', '=', officialRuleSubjectName)),
-    )
-    .$if(which === 'open-problems', (query) =>
-      query.where('urgency', 'in', problemUrgencyRanks).where(sql.raw<SqlBool>(`not ${breachNeedsNoActionSql}`)),
-    )
+    .where(({eb, and}) => {
+      const ofOfficials = eb('subject', '=', officialRuleSubjectName)
+      if (!urgentSql) return ofOfficials
+      // The urgent results of all officials are found faster by their urgency than by their subject.
+      const isUrgent = sql.raw<SqlBool>(urgentSql)
+      return and(id === undefined ? [isUrgent, preventIndexUse(ofOfficials)] : [preventIndexUse(isUrgent), ofOfficials])
+    })
     .$if(id !== undefined, (query) => query.where('subjectId', '=', id ?? ''))
     .groupBy([...columns, 'official.unitId'])
     .execute()
@@ -64,23 +59,24 @@ export async function countOfficialResults(
   db: Reader,
   deps: RuleCatalogueDeps,
   ability: Ability,
-  which: CountedResults,
+  urgent?: UrgentResults,
 ) {
   const branches = splitRulesIntoBranches(ability.possibleRulesFor('read', 'Official'))
   if (!branches || branches.some(({field}) => field !== 'unitId' && field !== 'id')) return null
   const valuesOf = (name: string) => branches.find(({field}) => field === name)?.values ?? []
   const sees = (unitId: string, id = '') => buildFieldPermissionCheck(ability, 'read', 'Official', {id, unitId})
+  const urgentSql = urgent && buildUrgentResultsSql(urgent)
   const knows = createRuleVisibilityCheck(deps)
   const unitIds = new Set(valuesOf('unitId'))
   const known: ResultCount[] = []
-  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, which) : []) {
+  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, urgentSql) : []) {
     const inUnit = unitIds.has(unitId) && sees(unitId)
     if (inUnit) known.push(...counts.filter(({ruleId}) => knows(ruleId, inUnit)))
   }
   // A user may see more fields in their own personnel file than in their colleagues' files. Add the counts for the
   // rules whose results they may see only for their own file.
   for (const id of valuesOf('id'))
-    for (const {unitId, counts} of await countsByUnit(db, which, id))
+    for (const {unitId, counts} of await countsByUnit(db, urgentSql, id))
       known.push(...counts.filter(({ruleId}) => knows(ruleId, sees(unitId, id)) && !knows(ruleId, sees(unitId))))
   return known
 }

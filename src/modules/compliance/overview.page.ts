@@ -3,7 +3,6 @@ import {callout, pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
 import {actionableOutcomes, outcomesByUrgency, type ResultCount} from './result.ts'
-import type {ActionableResultCounts} from './result-counts.store.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {getRuleIssuingAuthority, outcomeFilterParams} from './result-list.ts'
 import {
@@ -13,6 +12,7 @@ import {
   type ResultViewContext,
 } from './result-view.ts'
 import {outcomeHeadings, sumCountsByOutcome} from './rule.page.ts'
+import type {ActionableResultCounts} from './urgent-counts.store.ts'
 
 /** How far ahead the page looks. */
 export const overviewDaysAhead = 30

@@ -1,4 +1,5 @@
-import {cached, type Deps, type SqlCondition} from '#core'
+import {type Ability, cached, type Deps, type SqlCondition} from '#core'
+import type {Outcome} from '#core/rules'
 import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
@@ -18,7 +19,8 @@ import {
 import {maxOverviewListRows, overviewDaysAhead, overviewPage} from './overview.page.ts'
 import {findResultResolutionLink} from './resolving-form.ts'
 import {resultPage} from './result.page.ts'
-import {countResultsNeedingAction, countVisibleResults, sumResultCounts} from './result-counts.store.ts'
+import {actionableOutcomes} from './result.ts'
+import {countVisibleResults, sumResultCounts} from './result-counts.store.ts'
 import {resultsPage} from './result-list.page.ts'
 import {buildResultListSource} from './result-list.source.ts'
 import {
@@ -39,6 +41,7 @@ import {
 } from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {buildResultViewContext, groupBreachesByRecord} from './result-view.ts'
+import {countResultsNeedingAction, countVisibleUrgentResults} from './urgent-counts.store.ts'
 import {buildVisibleCurrentResultsCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
@@ -57,6 +60,12 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   })
   router.get('/compliance/results/:id', (ctx) => showResult(ctx, deps))
 }
+
+/** Counts the results of all years only if the list can show results that ask for no action. */
+const countForList = (deps: Deps, ability: Ability, outcome: Outcome | undefined) =>
+  outcome && actionableOutcomes.includes(outcome)
+    ? countVisibleUrgentResults(deps.db, deps, ability, {outcomes: [outcome]})
+    : countVisibleResults(deps.db, deps, ability)
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
@@ -77,7 +86,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
       ? rows.length > resultsPageSize || from
         ? await countResults(deps.db, visible, params, maxCountedResults + 1)
         : rows.length
-      : sumResultCounts(await countVisibleResults(deps.db, deps, ability), params))
+      : sumResultCounts(await countForList(deps, ability, params.outcome), params))
   const named = filter.unit ? await loadUnitNamesById(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const marks = await loadFollowUpStatusLookup(deps.db, rows, today)

@@ -20,11 +20,12 @@ import {
 } from './follow-up/follow-up.store.ts'
 import {canManageFollowUp, isExceptionInForce} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
-import {buildVisibleProblemsCondition, countOpenProblems, sumResultCounts} from './result-counts.store.ts'
+import {sumResultCounts} from './result-counts.store.ts'
 import {listResults} from './result-list.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
+import {buildVisibleUrgentCondition, countOpenProblems} from './urgent-counts.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
@@ -38,7 +39,7 @@ async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) 
  */
 async function breachItems(deps: Deps, caller: CallerWithAccount, missed: 'yes' | 'no'): Promise<TaskItem[]> {
   const [visible, reading] = await Promise.all([
-    buildVisibleProblemsCondition(deps.db, deps, caller.ability, 'open'),
+    buildVisibleUrgentCondition(deps.db, deps, caller.ability, {outcomes: ['breached'], progress: 'open'}),
     loadViewContext(deps, caller),
   ])
   const wanted = {outcome: 'breached', missed, progress: 'open'} as const

@@ -55,9 +55,6 @@ export const listUrgencyRanksForOutcome = (outcome: Outcome): number[] => [
   outcomesByUrgency.indexOf(outcome),
 ]
 
-/** The urgencies of the results that are problems: breached or undecided. */
-export const problemUrgencyRanks = (['breached', 'undecided'] as const).flatMap(listUrgencyRanksForOutcome)
-
 /** Whether a breach is over: the duty was done late or wrongly, or can no longer be done. */
 export const isPastBreach = ({outcome, urgency}: {outcome: Outcome; urgency: number | null}): boolean =>
   outcome === 'breached' && urgency === 0
@@ -72,6 +69,17 @@ export const resultNeedsAction = (result: {outcome: Outcome; urgency: number | n
 
 /** The SQL condition for the breaches that need no more action, for which `resultNeedsAction` is false. */
 export const breachNeedsNoActionSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
+
+/**
+ * Selects results by outcomes that ask for action. `progress` narrows them to the breaches that need no more action, or
+ * to the other results.
+ */
+export type UrgentResults = {outcomes: readonly Outcome[]; progress?: 'open' | 'finished'}
+
+export function buildUrgentResultsSql({outcomes, progress}: UrgentResults): string {
+  const byUrgency = `rule_result.urgency in (${outcomes.flatMap(listUrgencyRanksForOutcome)})`
+  return progress ? `${byUrgency} and ${progress === 'open' ? 'not ' : ''}${breachNeedsNoActionSql}` : byUrgency
+}
 
 /** Returns the unit against which permissions on a result's record are checked. */
 export const resultRecordUnitId = (row: {unitId: string | null; recordUnitId?: string | null}) =>

@@ -6,14 +6,10 @@ import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {countVisibleCurrentResults} from '#modules/compliance/current-counts.store.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
-import type {ResultCount} from '#modules/compliance/result.ts'
-import {
-  countOpenProblems,
-  countResultsNeedingAction,
-  countVisibleResults,
-  loadCachedResultCounts,
-} from '#modules/compliance/result-counts.store.ts'
+import {type ResultCount, resultNeedsAction} from '#modules/compliance/result.ts'
+import {countVisibleResults, loadCachedResultCounts} from '#modules/compliance/result-counts.store.ts'
 import {countStatementResults} from '#modules/compliance/statement/statement.store.ts'
+import {countOpenProblems, countVisibleUrgentResults} from '#modules/compliance/urgent-counts.store.ts'
 import {buildRecordLookupCondition, buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {fiscalYearOf} from '#thai'
@@ -60,11 +56,22 @@ test('the shared cached counts match the results that each user may list', async
     const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
     const listed = await loadCachedResultCounts(db, buildVisibleResultsCondition(db, deps, ability))
     t.deepEqual(added(await countVisibleResults(db, deps, ability)), added(listed), account)
-    const problems = listed.filter(({outcome}) => outcome === 'breached' || outcome === 'undecided')
-    const expected = await countResultsNeedingAction(db, deps, ability, problems)
+    const outcomes = ['breached', 'due'] as const
+    const some = listed.filter(({outcome}) => outcomes.some((each) => each === outcome))
+    t.deepEqual(added(await countVisibleUrgentResults(db, deps, ability, {outcomes})), added(some), account)
+    const rows = await db
+      .selectFrom('ruleResult')
+      .selectAll()
+      .where(buildVisibleResultsCondition(db, deps, ability))
+      .execute()
+    const problems = rows.filter(({outcome}) => outcome === 'breached' || outcome === 'undecided')
     const open = await countOpenProblems(db, deps, ability)
-    const nonZero = Object.entries(added(expected.counts)).filter(([, count]) => count !== 0)
-    t.deepEqual([added(open.counts), open.filter], [Object.fromEntries(nonZero), expected.filter], account)
+    t.deepEqual(
+      added(open.counts),
+      added(problems.filter(resultNeedsAction).map((row) => ({...row, count: 1}))),
+      account,
+    )
+    t.is(open.filter.length === 0, problems.every(resultNeedsAction), account)
     filterLengths.add(open.filter.length)
     sizes.add(listed.filter(({subject}) => subject === 'official').length)
   }

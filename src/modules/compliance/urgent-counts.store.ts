@@ -1,0 +1,107 @@
+// Counts the breached, undecided and due results. They are a small part of all results, and an index on their urgency
+// leads to them, so these counts do not read the results that were met in earlier years.
+import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
+import type {Outcome} from '#core/rules'
+import type {RuleCatalogueDeps} from './catalogue.ts'
+import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
+import {
+  actionableOutcomes,
+  breachNeedsNoActionSql,
+  buildUrgentResultsSql,
+  type ResultCount,
+  type UrgentResults,
+} from './result.ts'
+import {loadCachedResultCounts} from './result-counts.store.ts'
+import {buildVisibleResultsCondition} from './visible-results.store.ts'
+
+type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: 'open' | 'finished'; count: number}
+
+/**
+ * Counts the urgent results of each rule, without checking permissions. The SQL for a rule's permission check is costly
+ * to build, so these counts are used to skip the rules that have no results.
+ */
+const countByRule = cached((db) => {
+  const query = `select subject, rule_id as ruleId, outcome, count(*) as count,
+      case when ${breachNeedsNoActionSql} then 'finished' else 'open' end as progress
+    from rule_result where ${buildUrgentResultsSql({outcomes: actionableOutcomes})}
+    group by subject, rule_id, outcome, progress`
+  return rawQuery<RuleCount>(db, query, [])
+})
+
+/** Builds the SQL condition for the results that the user may see. It covers only the rules that have `wanted` results. */
+export async function buildVisibleUrgentCondition(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  wanted: UrgentResults,
+  withoutSubject = '',
+): Promise<SqlCondition> {
+  const counts = new Map<string, number>()
+  for (const {subject, ruleId, outcome, progress, count} of await countByRule(db))
+    if (subject !== withoutSubject && wanted.outcomes.includes(outcome) && progress === (wanted.progress ?? progress))
+      counts.set(ruleId, (counts.get(ruleId) ?? 0) + Number(count))
+  return buildVisibleResultsCondition(db, deps, ability, undefined, counts)
+}
+
+/** Counts the wanted results that the user may see. The same rule, unit and outcome can appear in more than one row. */
+export async function countVisibleUrgentResults(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  wanted: UrgentResults,
+): Promise<ResultCount[]> {
+  const ofOfficials = await countOfficialResults(db, deps, ability, wanted)
+  const withoutSubject = ofOfficials ? officialRuleSubjectName : ''
+  const {text, values} = await buildVisibleUrgentCondition(db, deps, ability, wanted, withoutSubject)
+  const where = new SqlCondition(`${buildUrgentResultsSql(wanted)} and ${text}`, values)
+  const others = await loadCachedResultCounts(db, where, 'rule_result_by_urgency')
+  return [...(ofOfficials ?? []), ...others.filter(({subject}) => subject !== withoutSubject)]
+}
+
+/**
+ * The numbers of compliance results that still need action. `filter` holds the query parameters that make the results
+ * list page show exactly those results.
+ */
+export type ActionableResultCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
+
+const openOnlyFilter: ActionableResultCounts['filter'] = [['progress', 'open']]
+
+const finishedBreaches: UrgentResults = {outcomes: ['breached'], progress: 'finished'}
+
+/** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */
+export async function countResultsNeedingAction(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  all: readonly ResultCount[],
+): Promise<ActionableResultCounts> {
+  if (!all.some(({outcome}) => outcome === 'breached')) return {counts: all, filter: []}
+  const finished = await countVisibleUrgentResults(db, deps, ability, finishedBreaches)
+  return {
+    counts: [...all, ...finished.map((each) => ({...each, count: -each.count}))],
+    filter: finished.length > 0 ? openOnlyFilter : [],
+  }
+}
+
+const hasFinishedBreach = cached(async (db, visible: SqlCondition) => {
+  const query = `select 1 as found from rule_result${forceIndexHint(db, 'rule_result_by_urgency')}
+    where ${breachNeedsNoActionSql} and ${visible.text} limit 1`
+  return (await rawQuery(db, query, visible.values)).length > 0
+})
+
+/** Counts the breached and undecided results that the user may see and that need action. */
+export async function countOpenProblems(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+): Promise<ActionableResultCounts> {
+  const outcomes = ['breached', 'undecided'] as const
+  const hasFinished = await hasFinishedBreach(
+    db,
+    await buildVisibleUrgentCondition(db, deps, ability, finishedBreaches),
+  )
+  return {
+    counts: await countVisibleUrgentResults(db, deps, ability, {outcomes, progress: 'open'}),
+    filter: hasFinished ? openOnlyFilter : [],
+  }
+}
