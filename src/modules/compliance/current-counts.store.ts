@@ -7,8 +7,8 @@ import type {ResultCount} from './result.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 import {
   buildVisibleCurrentResultsCondition,
-  buildVisibleResultsCondition,
   listRecordLookups,
+  listVisibleResultsConditions,
   maxIndividualLookups,
   ResultIdsCondition,
 } from './visible-results.store.ts'
@@ -111,14 +111,9 @@ export async function countVisibleCurrentResults(
     counts.push(...subtractCounts(ofRules, hidden))
     for (const id of ruleIds) counted.add(`${subject} ${id}`)
   }
-  const visible = buildVisibleResultsCondition(
-    db,
-    deps,
-    ability,
-    undefined,
-    sumCountsByRule(totals.filter(isUncounted)),
-  )
-  counts.push(...(await countWhere(db, limitToFoundBy(visible, foundBy))).filter(isUncounted))
+  const uncounted = sumCountsByRule(totals.filter(isUncounted))
+  for (const visible of listVisibleResultsConditions(db, deps, ability, uncounted, largeSubjects))
+    counts.push(...(await countWhere(db, limitToFoundBy(visible, foundBy))).filter(isUncounted))
   return counts.sort((one, other) => (groupKey(one) < groupKey(other) ? -1 : 1))
 }
 

@@ -55,10 +55,29 @@ export function buildVisibleResultsCondition(
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
 ): SqlCondition {
-  const parts = among
-    ? buildVisibilityParts(db, deps, ability, among, counts)
-    : cachedVisibilityParts(db, deps, ability, counts)
-  return new SqlCondition(`(${parts.map(({text}) => text).join(' or ') || '1 = 0'})`, valuesOf(parts))
+  return joinWithOr(
+    among ? buildVisibilityParts(db, deps, ability, among, counts) : cachedVisibilityParts(db, deps, ability, counts),
+  )
+}
+
+const joinWithOr = (parts: SqlCondition[]) =>
+  new SqlCondition(`(${parts.map(({text}) => text).join(' or ') || '1 = 0'})`, valuesOf(parts))
+
+/**
+ * Like `buildVisibleResultsCondition`, but with a condition of its own for each subject in `largeSubjects`. A database
+ * server answers each condition from an index, but reads all results if they are joined with `or`.
+ */
+export function listVisibleResultsConditions(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  counts: ReadonlyMap<string, number>,
+  largeSubjects: readonly string[],
+): SqlCondition[] {
+  const parts = cachedVisibilityParts(db, deps, ability, counts)
+  // The first value of each part is its subject.
+  const groups = Map.groupBy(parts, ({values: [subject]}) => largeSubjects.find((each) => each === subject))
+  return [...groups.values()].map(joinWithOr)
 }
 
 /**

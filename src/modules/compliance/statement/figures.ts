@@ -7,13 +7,16 @@ import {isBreachWithoutLegalViolation} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {currentRuleCatalogue, listRulesOfSubject, ruleCatalogueOnDate} from '../catalogue.ts'
 import {loadCheckState} from '../check.store.ts'
-import {seesManyResults} from '../current-counts.store.ts'
 import {listAsOfCheckDates} from '../day-result.store.ts'
 import {draftWarningCondition} from '../drafts.store.ts'
 import {getRuleIssuingAuthority} from '../result-list.ts'
 import {formatBreachTitle} from '../result-view.ts'
 import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
-import {buildRecordLookupCondition, buildVisibleResultsCondition} from '../visible-results.store.ts'
+import {
+  buildRecordLookupCondition,
+  buildVisibleCurrentResultsCondition,
+  ResultIdsCondition,
+} from '../visible-results.store.ts'
 import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from '../year.ts'
 import {describeStatementScope, loadRemovedBreaches, summariseRulesHiddenFromUser} from './left-out.ts'
 import {
@@ -208,9 +211,9 @@ export async function loadVisibleStatementFigures(
   const {db} = deps
   const secret = secretRuleSubjectNames(deps.modules)
   const secretRules = disciplinaryRuleIds(deps)
-  const among = (await seesManyResults(db, deps, ability, period.source === 'kept' ? period.asOf : undefined))
-    ? buildRecordLookupCondition(db, deps, ability)
-    : buildVisibleResultsCondition(db, deps, ability)
+  // A short list of IDs is fastest, but it covers only current results. Otherwise the year's results are read.
+  const few = period.source === 'standing' && (await buildVisibleCurrentResultsCondition(db, deps, ability))
+  const among = few instanceof ResultIdsCondition ? few : buildRecordLookupCondition(db, deps, ability)
   const visible = await readTallies(deps, db, period, among, 'unit_id')
   const {counted = [], leftOut = []} = Object.groupBy(
     visible.filter(({subject}) => !secret.includes(subject)),
