@@ -1,6 +1,8 @@
 // What the nightly jobs and a correction do with a salary round that is more than a year old.
 import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
+import {loadOfficialFactsForRound} from '#modules/salary/line/read-records.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {runNightlyJobOnOldRecords} from '../../support/nightly-rotation.ts'
 import {prefilledValues} from '../../support/personnel/official-form.ts'
@@ -109,4 +111,18 @@ test('a corrected name reaches the rule results of a salary increase, but only o
   const results = await deps.db.selectFrom('ruleResult').select('label').where('subjectId', '=', lineId).execute()
   t.true(results.length > 0 && results.every(({label}) => label.includes('เอกชัย')))
   t.true(await correctFile({firstName: 'เอกพล', enteredOn: '2/10/2555'}))
+})
+
+test('the records of more than 1,000 chosen officials equal those that are read for the whole round', async (t) => {
+  const {deps, people} = await setUpSalaryRoundWithIssuedOrders(t)
+  const round = await deps.db.selectFrom('salaryRound').selectAll().executeTakeFirstOrThrow()
+  const whole = (await loadOfficialFactsForRound(deps.db, round)).people
+  const own = whole.filter(({officialId}) => officialId === people.เอก.id)
+  t.true(own.length === 1 && whole.length > 1)
+  const ids = [...Array.from({length: 1000}, () => newId()), people.เอก.id]
+  const chosen = (await loadOfficialFactsForRound(deps.db, round, ids)).people
+  t.deepEqual(
+    chosen.map(({recorded}) => recorded),
+    own.map(({recorded}) => recorded),
+  )
 })

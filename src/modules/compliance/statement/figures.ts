@@ -15,6 +15,7 @@ import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
 import {
   buildRecordLookupCondition,
   buildVisibleCurrentResultsCondition,
+  buildVisibleResultsCondition,
   ResultIdsCondition,
 } from '../visible-results.store.ts'
 import {type ComplianceYear, parseStartedFiscalYear, resolveComplianceYear} from '../year.ts'

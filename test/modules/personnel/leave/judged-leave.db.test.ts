@@ -31,3 +31,13 @@ test('the compliance check gets the same data for finished leave whether it scan
   }
   t.deepEqual(found, expected)
 })
+
+test('a scan of recent leave counts the earlier leave of the same year, also for leave that is entered years late', async (t) => {
+  const {deps, treasury} = await setUpOfficeForLeaveTests(t)
+  const official = await insertTestOfficial(deps, treasury, {enteredOn: '2015-10-01'})
+  const earlier = await insertTestLeave(deps, official, ['personal', '2021-11-01', '2021-12-24'])
+  const withinLimit = await insertTestLeave(deps, official, ['personal', '2026-03-02', '2026-03-13'])
+  const overLimit = await insertTestLeave(deps, official, ['personal', '2022-03-07', '2022-03-18'])
+  t.deepEqual(pluckIds(await leaveRuleSubject.facts(deps, {ids: [withinLimit, overLimit]})), [overLimit])
+  t.deepEqual(pluckIds(await leaveRuleSubject.facts(deps, {after: earlier, limit: 20})), [overLimit])
+})
