@@ -85,9 +85,33 @@ test.serial('by touch, a draft comes back only to a form that was opened with th
   await page.locator('[name=surname]').fill('มีนา')
   await page.goto(second)
   t.is(await page.locator('[name=surname]').inputValue(), '')
+  await page.locator('[name=surname]').fill('เมษา')
   await page.goto(first)
   t.is(await page.locator('[name=surname]').inputValue(), 'มีนา')
 })
+
+test.serial(
+  'by touch, a form that was left after an error or after a button that reloads it is restored',
+  async (t) => {
+    const page = await house().as('chief-auditor', phone)
+    page.on('dialog', (dialog) => dialog.accept())
+    const link = '/audit/schedule/slots/new?year=2570'
+    const days = page.locator('[name=personDays]')
+    const press = (button: string) => Promise.all([page.waitForEvent('load'), page.locator(`main ${button}`).tap()])
+    await page.goto(link)
+    await days.fill('3')
+    await press('[name=find]')
+    await days.fill('4')
+    await page.goto(link)
+    t.is(await days.inputValue(), '4')
+
+    await days.fill('สี่')
+    await press('.form-actions .btn-primary')
+    await page.locator('.form-errors').waitFor()
+    await page.goto(link)
+    t.is(await days.inputValue(), 'สี่')
+  },
+)
 
 test.serial('a picker with over 50 options lists all of them', async (t) => {
   const page = await house().as('hr-officer', phone)

@@ -10,11 +10,21 @@ const sent = 'draft-sent'
  */
 const forms = 'form[method="post"]:not([data-autosave], [data-draft])'
 
+/** Holds the link's query while a GET button, such as 'find dates', reloads the form under another address. */
+const reloading = 'draft-reloading'
+const queryBeforeReload = sessionStorage.getItem(reloading)
+const addressKey = () => `${draftPrefix}opened by ${location.pathname}${location.search}`
+sessionStorage.removeItem(reloading)
+if (queryBeforeReload !== null) sessionStorage.setItem(addressKey(), queryBeforeReload)
+
+/** The query of the link that opened the form. It chooses a record or a type, so each query has its own draft. */
+const linkQuery = () => sessionStorage.getItem(addressKey()) ?? location.search
+
 function keyOf(form) {
   const hidden = [...form.querySelectorAll('input[type="hidden"]')]
     .filter(({name}) => !['version', 'baseline', 'submission', 'ticket', 'confirmed'].includes(name))
     .map(({name, value}) => `${name}=${value}`)
-  return draftPrefix + [form.getAttribute('action'), ...hidden].join(' ')
+  return draftPrefix + [form.getAttribute('action'), linkQuery(), ...hidden].join(' ')
 }
 
 /**
@@ -38,21 +48,12 @@ const nameOf = (field) => (isTick(field) ? `${field.name}=${field.value}` : fiel
 const propertyOf = (field) => (isTick(field) ? 'checked' : 'value')
 const versionOf = (form) => form.querySelector('[type="hidden"][name="version"]') ?? {}
 const baselineOf = (form) => form.querySelector('[type="hidden"][name="baseline"]') ?? {}
-
-/**
- * Reads a form's draft, unless the draft was typed under another query string. A link's query chooses the record or the
- * type that the form is about, and the draft must not replace that choice.
- */
-function read(form) {
-  const draft = JSON.parse(sessionStorage.getItem(keyOf(form)) ?? 'null')
-  return draft?.query === location.search ? draft : {values: {}}
-}
+const read = (form) => JSON.parse(sessionStorage.getItem(keyOf(form)) ?? '{"values":{}}')
 
 function keep(form, fields, more = {}) {
   const typed = Object.fromEntries(fields.map((field) => [nameOf(field), field[propertyOf(field)]]))
   const draft = {
     values: {...read(form).values, ...typed},
-    query: location.search,
     version: versionOf(form).value,
     baseline: baselineOf(form).value,
     ...more,
@@ -122,16 +123,19 @@ if (pageData.formPage && document.querySelector(`main ${forms}`)) history.replac
 for (const key of Object.keys(sessionStorage))
   if (person && key.startsWith('draft ') && !key.startsWith(draftPrefix)) sessionStorage.removeItem(key)
 
-// Drafts are restored after the other scripts have registered their change handlers.
-queueMicrotask(() => {
-  for (const form of document.querySelectorAll(forms)) {
-    if (!pageData.formPage) restore(form)
-    else if (read(form).isWhole) keep(form, [])
-  }
-})
-
 /** Whether a form can be left without a warning: iOS never gives one, and phones unload background tabs silently. */
 const canBeLeftSilently = (form) => navigator.maxTouchPoints > 0 && form.matches('.shell form.form')
+
+// Drafts are restored after the other scripts have registered their change handlers.
+queueMicrotask(() => {
+  const hasSentValues = pageData.formPage || queryBeforeReload !== null
+  for (const form of document.querySelectorAll(forms)) {
+    if (!hasSentValues) restore(form)
+    else if (!read(form).isWhole) continue
+    else if (canBeLeftSilently(form)) keep(form, fieldsOf(form, true), {isWhole: true})
+    else keep(form, [])
+  }
+})
 
 document.addEventListener('input', ({target}) => {
   if (!target.form?.matches(forms)) return
@@ -150,7 +154,7 @@ document.addEventListener(
   ({target: form, submitter}) => {
     settle(false)
     // A GET button saves nothing, and the server returns the form with its values.
-    if (submitter?.formMethod === 'get') return
+    if (submitter?.formMethod === 'get') return sessionStorage.setItem(reloading, linkQuery())
     if (form.matches('[action="/sign-out"], [data-leaves]')) sessionStorage.clear()
     // The cached offline form contains the officer's name, so signing out deletes it. Unsent matters are kept.
     if (form.matches('[action="/sign-out"]')) globalThis.caches?.delete('entry')

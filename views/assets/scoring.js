@@ -14,24 +14,27 @@ let leaving = false
 function tell(row, state, words) {
   row.dataset.state = state
   row.querySelector('.scoring-said').textContent = words
-  if (state === 'unsaved') sessionStorage.setItem(draftKeyOf(row), fieldsOf(row))
-  else sessionStorage.removeItem(draftKeyOf(row))
+  if (state === 'saved') sessionStorage.removeItem(draftKeyOf(row))
+  else storeDraft(row)
 }
 
 /** An unsaved row is stored as a draft, because iOS gives no warning when the user leaves the page. */
 const draftKeyOf = (row) => `${draftPrefix}scores ${row.dataset.thing}`
+const storeDraft = (row) => sessionStorage.setItem(draftKeyOf(row), fieldsOf(row))
 
 /** The row's hidden field is restored too, so that saving reports a conflict if the scores have changed since. */
 function restoreDraft(row) {
+  if (row.dataset.state === 'refused') return storeDraft(row)
   const draft = new URLSearchParams(sessionStorage.getItem(draftKeyOf(row)) ?? '')
   const fields = [...row.querySelectorAll('[name]')].filter(({name}) => draft.has(name))
   const isSaved = fields.every(({type, name, value}) => type === 'hidden' || value === draft.get(name))
-  if (isSaved || row.dataset.state === 'refused') return sessionStorage.removeItem(draftKeyOf(row))
+  if (isSaved) return sessionStorage.removeItem(draftKeyOf(row))
   for (const field of fields) field.value = draft.get(field.name)
   changed(row)
 }
 
-const changed = (row) => row.dataset.state === 'refused' || tell(row, 'unsaved', grid.dataset.unsaved)
+const changed = (row) =>
+  row.dataset.state === 'refused' ? storeDraft(row) : tell(row, 'unsaved', grid.dataset.unsaved)
 
 function moveTo(at) {
   const next = at >= cells.length ? grid.querySelector('[type="submit"]') : cells[at]
