@@ -208,10 +208,14 @@ export const createOrderLineRecheckFinder =
 export const readableOrderLineIds = (db: Reader, ability: Ability) =>
   db
     .selectFrom('personnelOrderLine')
-    .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
     .select('personnelOrderLine.id')
-    .where('personnelOrder.kind', 'in', [...appointmentOrderActions, ...resignationOrderActions, 'correct'])
-    .where(visible(ability, 'read', 'OrderLine', 'personnelOrder'))
+    .where('personnelOrderLine.orderId', 'in', (orders) =>
+      orders
+        .selectFrom('personnelOrder')
+        .select('personnelOrder.id')
+        .where('personnelOrder.kind', 'in', [...appointmentOrderActions, ...resignationOrderActions, 'correct'])
+        .where(visible(ability, 'read', 'OrderLine', 'personnelOrder')),
+    )
 
 /** Builds a subquery for the ids of the appointment and resignation entries of one order or one official. */
 export const selectRuleCheckedLineIds = (db: Reader, by: 'orderId' | 'officialId', id: string) =>
