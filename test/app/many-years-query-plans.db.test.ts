@@ -4,6 +4,7 @@ import {newId} from '#lib'
 import {listPetitionerAddedNotes} from '#modules/damrongtham/concern/concern.store.ts'
 import {listMatterNotesByKind, loadMattersForRuleCheck} from '#modules/damrongtham/notification/notification.store.ts'
 import {loadHalfYearLeave} from '#modules/personnel'
+import {isFileViewRecorded} from '#modules/personnel/official/official-records.store.ts'
 import {testDeps} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {watchQueryPlans} from '../support/query-plans.ts'
@@ -26,4 +27,10 @@ onceOf(test)('the notes of matters are read by matter, and not by kind', async (
   await listPetitionerAddedNotes(db, ids)
   const usesMatterIndex = (await plans()).map((steps) => steps.join().includes('matter_note_by_matter'))
   t.deepEqual(usesMatterIndex, [true, true, true])
+})
+
+onceOf(test)('an earlier view of a personnel file is looked up by the file, and not by the viewer', async (t) => {
+  const {db, plans} = watchQueryPlans((await testDeps(t)).db)
+  await isFileViewRecorded(db, newId(), newId(), '2027-01-15T00:00:00.000Z')
+  t.regex((await plans()).flat().join(), /event_subject/)
 })

@@ -73,7 +73,8 @@ export async function isFileViewRecorded(
     .select('id')
     .where('subject', '=', officialFileViewSubject)
     .where('subjectId', '=', officialId)
-    .where('accountId', '=', accountId)
+    // The index on the account would lead through everything that this user has ever done.
+    .where(({eb}) => preventIndexUse(eb('accountId', '=', accountId)))
     .where('at', '>=', since)
     .limit(sql.lit(1))
     .executeTakeFirst()

@@ -66,7 +66,7 @@ export async function loadOverseers(db: Reader, day: string) {
   }
   const serves = ({status}: OfficialState) => !offDutyStatuses.includes(status)
   const activeOffices = (row: OfficialState) => (serves(row) ? officesOf(row) : [])
-  const ofOffice = postings.filter((post) => officesOf(post).length > 0)
+  const postingsByOfficial = Map.groupBy(postings, ({officialId}) => officialId)
   return {
     postings,
     officesOf,
@@ -76,7 +76,7 @@ export async function loadOverseers(db: Reader, day: string) {
      * them. Past, future and withdrawn postings all count. A paper document can have any date, so any of them could let
      * the official be named as its signer.
      */
-    ever: (id: string) => [...rolesOf(id), ...ofOffice.filter(({officialId}) => officialId === id).flatMap(officesOf)],
+    ever: (id: string) => [...rolesOf(id), ...(postingsByOfficial.get(id) ?? []).flatMap(officesOf)],
     /**
      * Returns an oversight role or position that the official would gain or lose if their file changed from `row` to
      * `next`, or undefined if there is none.
