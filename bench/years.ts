@@ -46,7 +46,9 @@ const reportMemory = (during: string, usages: {megabytes: number}[]) =>
 
 await using resources = new AsyncDisposableStack()
 const workFolder = resources.use(mkdtempDisposableSync(join(tmpdir(), 'mukda-years-'))).path
-const databaseServer = options.mariadb ? resources.adopt(await startTestDatabaseServer(), ({stop}) => stop()) : null
+const databaseServer = options.mariadb
+  ? resources.adopt(await startTestDatabaseServer(['--innodb-buffer-pool-size=1G']), ({stop}) => stop())
+  : null
 const databaseServerPids = databaseServer ? [Number(databaseServer.pid())] : []
 
 /** Creates a data folder with the office's keys and an empty database. */
