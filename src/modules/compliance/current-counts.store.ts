@@ -25,12 +25,15 @@ type CountOptions = {
 /** If the user may not read more records of a subject than this, the visible results are counted directly. */
 const maxHiddenRecords = 500
 
-const countWhere = cached(async (db, where: SqlCondition, index?: string): Promise<readonly ResultCount[]> => {
-  const query = `select subject, rule_id as ruleId, unit_id as unitId, outcome, missed, count(*) as count
+/** Counts the results that match `where`, reading them through `index` if one is named. */
+export const loadCachedResultCounts = cached(
+  async (db, where: SqlCondition, index?: string): Promise<readonly ResultCount[]> => {
+    const query = `select subject, rule_id as ruleId, unit_id as unitId, outcome, missed, count(*) as count
     from rule_result${index ? forceIndexHint(db, index) : ''} where ${where.text}
     group by unit_id, subject, rule_id, outcome, missed`
-  return (await rawQuery<ResultCount>(db, query, where.values)).map((row) => ({...row, count: Number(row.count)}))
-})
+    return (await rawQuery<ResultCount>(db, query, where.values)).map((row) => ({...row, count: Number(row.count)}))
+  },
+)
 
 const limitToFoundBy = ({text, values}: SqlCondition, day?: Day) =>
   day ? new SqlCondition(`rule_result.as_of <= ? and ${text}`, [day, ...values]) : new SqlCondition(text, values)
@@ -44,14 +47,14 @@ async function countAllResults(
   {ruleId, foundBy}: CountOptions,
 ): Promise<readonly ResultCount[]> {
   if (ruleId === undefined)
-    return countWhere(db, limitToFoundBy(new SqlCondition('1 = 1'), foundBy), 'rule_result_totals')
+    return loadCachedResultCounts(db, limitToFoundBy(new SqlCondition('1 = 1'), foundBy), 'rule_result_totals')
   // A rule can be checked for several subjects, because one subject may borrow the rule of another.
   const subjects = listRuleSubjects(deps.modules)
     .filter((each) => listRulesOfSubject(currentRuleCatalogue(deps), each).some(({id}) => id === ruleId))
     .map(({subject}) => subject.name)
   if (subjects.length === 0) return []
   const ofRule = new SqlCondition(`subject in (${placeholders(subjects)}) and rule_id = ?`, [...subjects, ruleId])
-  return countWhere(db, limitToFoundBy(ofRule, foundBy), 'rule_result_counted')
+  return loadCachedResultCounts(db, limitToFoundBy(ofRule, foundBy), 'rule_result_counted')
 }
 
 /**
@@ -106,14 +109,16 @@ export async function countVisibleCurrentResults(
       ...hiddenIds,
     ])
     const hidden =
-      hiddenIds.length > 0 ? await countWhere(db, limitToFoundBy(ofHidden, foundBy), 'rule_result_counted') : []
+      hiddenIds.length > 0
+        ? await loadCachedResultCounts(db, limitToFoundBy(ofHidden, foundBy), 'rule_result_counted')
+        : []
     const ofRules = totals.filter((each) => each.subject === subject && ruleIds.includes(each.ruleId))
     counts.push(...subtractCounts(ofRules, hidden))
     for (const id of ruleIds) counted.add(`${subject} ${id}`)
   }
   const uncounted = sumCountsByRule(totals.filter(isUncounted))
   for (const visible of listVisibleResultsConditions(db, deps, ability, uncounted, largeSubjects))
-    counts.push(...(await countWhere(db, limitToFoundBy(visible, foundBy))).filter(isUncounted))
+    counts.push(...(await loadCachedResultCounts(db, limitToFoundBy(visible, foundBy))).filter(isUncounted))
   return counts.sort((one, other) => (groupKey(one) < groupKey(other) ? -1 : 1))
 }
 
@@ -121,7 +126,7 @@ export async function countVisibleCurrentResults(
 export async function countResultsFoundBy(db: Reader, deps: RuleCatalogueDeps, ability: Ability, foundBy?: Day) {
   const few = await buildVisibleCurrentResultsCondition(db, deps, ability)
   return few instanceof ResultIdsCondition
-    ? countWhere(db, limitToFoundBy(few, foundBy))
+    ? loadCachedResultCounts(db, limitToFoundBy(few, foundBy))
     : countVisibleCurrentResults(db, deps, ability, {foundBy})
 }
 

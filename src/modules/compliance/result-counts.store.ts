@@ -1,6 +1,6 @@
-import {type Ability, cached, forceIndexHint, type Reader, rawQuery, type SqlCondition} from '#core'
+import type {Ability, Reader} from '#core'
 import type {RuleCatalogueDeps} from './catalogue.ts'
-import {countVisibleCurrentResults} from './current-counts.store.ts'
+import {countVisibleCurrentResults, loadCachedResultCounts} from './current-counts.store.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
 import type {ResultCount} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
@@ -15,16 +15,6 @@ export async function countVisibleResults(db: Reader, deps: RuleCatalogueDeps, a
   const others = await countVisibleCurrentResults(db, deps, ability, {withoutSubject})
   return [...(ofOfficials ?? []), ...others.filter(({subject}) => subject !== withoutSubject)]
 }
-
-/** Counts the results that match `where`, reading them through `index` if one is named. */
-export const loadCachedResultCounts = cached(
-  async (db, where: SqlCondition, index?: string): Promise<readonly ResultCount[]> => {
-    const query = `select subject, rule_id as ruleId, unit_id as unitId, outcome, missed, count(*) as count
-      from rule_result${index ? forceIndexHint(db, index) : ''} where ${where.text}
-      group by subject, rule_id, unit_id, outcome, missed`
-    return (await rawQuery<ResultCount>(db, query, where.values)).map((row) => ({...row, count: Number(row.count)}))
-  },
-)
 
 /** Sums the counts that match a filter. Text search and `progress` are not supported. */
 export const sumResultCounts = (

@@ -3,6 +3,7 @@
 import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Outcome} from '#core/rules'
 import type {RuleCatalogueDeps} from './catalogue.ts'
+import {loadCachedResultCounts} from './current-counts.store.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
 import {
   actionableOutcomes,
@@ -11,7 +12,6 @@ import {
   type ResultCount,
   type UrgentResults,
 } from './result.ts'
-import {loadCachedResultCounts} from './result-counts.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: 'open' | 'finished'; count: number}

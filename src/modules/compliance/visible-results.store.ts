@@ -75,8 +75,7 @@ export function listVisibleResultsConditions(
   largeSubjects: readonly string[],
 ): SqlCondition[] {
   const parts = cachedVisibilityParts(db, deps, ability, counts)
-  // The first value of each part is its subject.
-  const groups = Map.groupBy(parts, ({values: [subject]}) => largeSubjects.find((each) => each === subject))
+  const groups = Map.groupBy(parts, ({subject}) => largeSubjects.find((each) => each === subject))
   return [...groups.values()].map(joinWithOr)
 }
 
@@ -159,11 +158,21 @@ const findFewResultIds = cached(async (db, parts: SqlCondition[]) => {
 
 const valuesOf = (parts: SqlCondition[]) => ([] as unknown[]).concat(...parts.map(({values}) => values))
 
+/** An SQL condition that selects only results of one rule subject. */
+class SubjectCondition extends SqlCondition {
+  readonly subject: string
+
+  constructor(subject: string, {text, values}: SqlCondition) {
+    super(text, values)
+    this.subject = subject
+  }
+}
+
 /**
  * Caches a user's visibility conditions, which can be 20,000 characters long and are used in several queries of one
  * page.
  */
-const cachedParts = createObjectCache<Ability, SqlCondition[]>(4)
+const cachedParts = createObjectCache<Ability, SubjectCondition[]>(4)
 
 const cachedVisibilityParts = (
   db: Reader,
@@ -184,13 +193,11 @@ function buildVisibilityParts(
   ability: Ability,
   among?: readonly string[],
   counts?: ReadonlyMap<string, number>,
-): SqlCondition[] {
-  return listVisibleRuleGroups(db, deps, ability, among, counts).map(({subject, ruleIds, readable}) =>
-    compileSqlCondition(
-      db,
-      sql`(rule_result.subject = ${subject} and rule_result.rule_id in (${sql.join(ruleIds)}) and ${readable})`,
-    ),
-  )
+): SubjectCondition[] {
+  return listVisibleRuleGroups(db, deps, ability, among, counts).map(({subject, ruleIds, readable}) => {
+    const condition = sql`(rule_result.subject = ${subject} and rule_result.rule_id in (${sql.join(ruleIds)}) and ${readable})`
+    return new SubjectCondition(subject, compileSqlCondition(db, condition))
+  })
 }
 
 /** Rules of one subject whose results the user may see for the same records, which `readable` selects. */
