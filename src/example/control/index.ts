@@ -25,11 +25,10 @@ import {
   mergeAssessmentsIntoReport,
   proposeReport,
   requestAgencyAssessments,
-  saveControlReviewDraft,
   sendReport,
-  signReview,
 } from '#modules/control/report/report.actions.ts'
 import {reportById} from '#modules/control/report/report.store.ts'
+import {saveControlReviewDraft, signReview} from '#modules/control/report/review.actions.ts'
 import {findUnitByName} from '#modules/personnel'
 import {signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'

@@ -61,7 +61,8 @@ export const control: Module = {
   paperActs: {
     'control-assessment-sent': async () =>
       (await import('./assessment/assessment.actions.ts')).assessmentSubmissionOnPaperHandler,
-    'control-report-signed': async () => (await import('./report/report.actions.ts')).controlReportOnPaperHandler,
+    'control-report-signed': async () =>
+      (await import('./report/signed-on-paper.actions.ts')).controlReportOnPaperHandler,
     'risk-plan-approved': async () => (await import('./plan/plan.actions.ts')).riskPlanApprovalOnPaperHandler,
     'risk-results-reported': async () => (await import('./plan/plan.actions.ts')).riskResultsOnPaperHandler,
   },

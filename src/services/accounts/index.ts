@@ -61,16 +61,13 @@ export {
 } from './official/name-search.store.ts'
 export {listOpenUnitNames} from './official/person.store.ts'
 export {
-  confirmGrant,
   correctGrantEndDate,
-  endRecordScopedGrants,
-  grantRecordScopedRole,
-  grantRole,
   type OfficialPositionEndInput,
   restoreRevokedGrant,
   revokeGrantsForEndedDuty,
   secureAccountBeforeRoleRestore,
-} from './role-grant/role-grant.actions.ts'
+} from './role-grant/ended-position.actions.ts'
+export {confirmGrant, endRecordScopedGrants, grantRecordScopedRole, grantRole} from './role-grant/role-grant.actions.ts'
 export {buildGrantRows} from './role-grant/role-grant.page.ts'
 export {
   allGrantsInForce,

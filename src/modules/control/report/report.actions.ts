@@ -1,7 +1,5 @@
 import {
-  type Action,
   assertVersionUnchanged,
-  can,
   type Deps,
   hasChangedFields,
   insertOrRejectDuplicate,
@@ -11,24 +9,14 @@ import {
 } from '#core'
 import {conflict, invalidField} from '#lib'
 import {type DirectoryUnit, isSubunitWithinOffice, loadUnitDirectoryOnDate} from '#modules/personnel'
-import {
-  type ApprovalSubmissionInput,
-  correctPriorPaperApproval,
-  createApprovalSigningPolicyLoader,
-  submitForApproval,
-  withdrawPriorPaperApproval,
-  withdrawReturnedRequest,
-} from '#services/approvals'
-import {archiveIssuedDocument} from '#services/documents'
-import {listPaperEntries, type PaperActionHandler, recordActionDoneOnPaper} from '#services/from-paper'
+import {type ApprovalSubmissionInput, submitForApproval, withdrawReturnedRequest} from '#services/approvals'
+import {listPaperEntries} from '#services/from-paper'
 import {type Day, fiscalYearEnd} from '#thai'
 import type {Input} from '#web'
 import {assessments, listAssessmentRowsOfReport, listReportAssessments} from '../assessment/assessment.store.ts'
-import {controlApprovalTypes, mapControlComponents, reportSubject, reviewSubject} from '../control.ts'
-import {buildCorrectedSignatureColumns, type ControlPaperApproval} from '../from-paper.ts'
-import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
-import {chiefAuditorTitle, controlReportPrintTemplates} from './report.paper.ts'
-import {controlReports, controlReviews, findControlReview, reportById} from './report.store.ts'
+import {controlApprovalTypes, mapControlComponents, reportSubject} from '../control.ts'
+import type {AssessmentTable, ReportTable} from '../tables.ts'
+import {controlReports, controlReviews, findControlReview} from './report.store.ts'
 import {
   type consolidatedReportFields,
   getManagementControlConclusion,
@@ -36,7 +24,6 @@ import {
   isControlReportOpen,
   type MergedReport,
   parseMergedReport,
-  type ReviewInput,
 } from './report.ts'
 
 type AssessmentRequest = {dueOn: Day; agencies: string[]}
@@ -76,7 +63,7 @@ export const isAssessmentBegun = ({version}: AssessmentTable): boolean => versio
 export const hasReportNoRecordedWork = (report: ReportTable, called: readonly AssessmentTable[]): boolean =>
   parseMergedReport(report) === null && !called.some(isAssessmentBegun)
 
-async function lockOpenReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
+export async function lockOpenReport(tx: Tx, id: string, version: number | null): Promise<ReportTable> {
   const report = await controlReports.lockForUpdate(tx, id, 'edit', null)
   if (!isControlReportOpen(report)) throw conflict('control.problem.goneUp')
   if (version !== null) assertVersionUnchanged(report, version)
@@ -278,128 +265,3 @@ export const controlReportAmendmentWithdrawal = controlReports.withdrawal({
     await controlReports.change(tx, report, before.report, 'revision-dropped', {reason})
   },
 })
-
-/**
- * A version that increases with every change to the report or its review, so that the chief audit executive cannot sign
- * an unseen change.
- */
-export const getReportAndReviewLockVersion = (report: ReportTable, review: ReviewTable | undefined): number =>
-  report.version + (review?.version ?? 0)
-
-async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>) {
-  const report = await controlReports.lockForUpdate(tx, id, 'read', null)
-  tx.require(action, reviewSubject, report)
-  if (!isControlReportOpen(report)) throw conflict('control.problem.goneUp')
-  return {report, review: await findControlReview(tx.db, id)}
-}
-
-/** Saves the auditors' review as a draft. A signed review that is changed must be signed again. */
-export async function saveControlReviewDraft(tx: Tx, id: string, input: ReviewInput, version: number) {
-  const {report, review} = await lockForUpdate(tx, id, 'write')
-  if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
-  if (review && !hasChangedFields(review, input)) return
-  const draft = {...input, state: 'draft', signedOn: null, signature: null} as const
-  await controlReviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
-  if (report.state === 'reviewed') await controlReports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
-}
-
-/**
- * Checks that a review's date is not in the future, and not before the assessments that it covers or the signature of
- * the report being amended.
- */
-async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Promise<void> {
-  const submissionDays = (await listReportAssessments(tx.db, report.id)).map(({submittedOn}) => submittedOn ?? '')
-  const day = [...submissionDays, parseMergedReport(report)?.amends?.signedOn ?? ''].sort().at(-1) ?? ''
-  if (signedOn < day || signedOn > tx.today) throw invalidField('signedOn', 'control.problem.reviewedOn', {day})
-}
-
-/**
- * Signs the auditors' review of the internal control report (form ปค.6), dated `statedDay` or else today. Signing again
- * with a different date corrects the date.
- */
-export async function signReview(tx: Tx, deps: Deps, id: string, version: number, statedDay: Day | null = null) {
-  const {report, review} = await lockForUpdate(tx, id, 'sign')
-  if (getReportAndReviewLockVersion(report, review) !== version) throw conflict('control.problem.changedUnseen')
-  const isRedated = report.state === 'reviewed' && statedDay !== null && statedDay !== review?.signedOn
-  if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
-  if (statedDay) await assertReviewDay(tx, report, statedDay)
-  const signedOn = statedDay ?? tx.today
-  const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditorTitle])
-  await controlReviews.change(tx, review, {state: 'signed', signedOn, signature}, 'signed')
-  await controlReports.change(tx, report, {state: 'reviewed'}, 'reviewed')
-  await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[6], id, {on: signedOn})
-}
-
-function assertSignable(report: ReportTable, doneOn: Day): void {
-  if (doneOn < fiscalYearEnd(report.fiscalYear)) throw invalidField('doneOn', 'control.problem.yearNotOver')
-  const day = parseMergedReport(report)?.amends?.signedOn
-  if (day && doneOn < day) throw invalidField('doneOn', 'control.problem.beforeFirst', {day})
-}
-
-/**
- * Records that the governor signed an internal control report on paper. The content stored in Mukda is treated as the
- * signed text only if the agencies' assessments had been merged and reviewed in Mukda by that date. Otherwise the scan
- * is the only record of what was signed.
- */
-export async function recordSignedReport(tx: Tx, deps: Deps, id: string, input: ControlPaperApproval, version: number) {
-  const report = await lockOpenReport(tx, id, version)
-  assertSignable(report, input.doneOn)
-  await recordActionDoneOnPaper(tx, deps, 'control-report-signed', {subjectId: id, unitId: report.unitId}, input)
-  const reviewedOn = report.state === 'reviewed' && (await findControlReview(tx.db, id))?.signedOn
-  const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
-  const merged: MergedReport = {
-    province,
-    rows: [],
-    leftOut: [],
-    sent: 0,
-    missing: [],
-    ...parseMergedReport(report),
-    onPaper: true,
-  }
-  const content = reviewedOn && reviewedOn <= input.doneOn ? report.content : JSON.stringify(merged)
-  await controlReports.change(tx, report, {state: 'proposed', content}, 'proposed')
-  await submitForApproval(tx, deps, {
-    matter: controlApprovalTypes.certificate,
-    subjectId: id,
-    route: null,
-    note: null,
-    earlier: input,
-  })
-}
-
-export const controlReportOnPaperHandler: PaperActionHandler = {
-  label: 'control.act.report',
-  subject: reportSubject,
-  power: createApprovalSigningPolicyLoader(controlApprovalTypes.certificate),
-  async mayKeep(db, ability, {subjectId}) {
-    const report = await reportById(db, subjectId)
-    return report !== undefined && can(ability, 'edit', reportSubject, report)
-  },
-  async correct(tx, entry, facts, deps) {
-    const report = await controlReports.locked(tx, entry.subjectId, null)
-    const {doneOn: on} = facts
-    assertSignable(report, on)
-    if (report.sentOn && report.sentOn < on) throw invalidField('doneOn', 'control.problem.afterSending')
-    await controlReports.change(tx, report, buildCorrectedSignatureColumns(report, facts))
-    await correctPriorPaperApproval(tx, deps, entry, facts)
-    for (const form of [1, 4, 5] as const)
-      await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[form], report.id, {on, isSamePaper: true})
-  },
-  async withdraw(tx, entry, reason) {
-    const report = await controlReports.locked(tx, entry.subjectId, null)
-    const merged = parseMergedReport(report)
-    if (!merged) throw conflict('control.problem.notSigned')
-    await withdrawPriorPaperApproval(tx, entry, reason)
-    const {onPaper, ...rest} = merged
-    // The addressee is set only when the agencies' assessments are merged. A report without an addressee was therefore
-    // never merged in Mukda, and has no content to keep.
-    const content = report.addressee === null ? null : JSON.stringify(rest)
-    const unsigned = {signedOn: null, signature: null, sentOn: null, letter: null, formsSent: null, content}
-    await controlReports.change(tx, report, {...unsigned, state: 'reviewed'}, 'changed', {reason})
-    if (onPaper) await resetReportToCollecting(tx, await controlReports.locked(tx, report.id, null))
-  },
-  async follows(db, {subjectId}, t) {
-    const report = await reportById(db, subjectId)
-    return [{label: t('control.report'), value: report ? t(`control.state.${report.state}`) : null}]
-  },
-}

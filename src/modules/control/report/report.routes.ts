@@ -46,6 +46,8 @@ import {
   reviewFields,
   validateControlReview,
 } from './report.ts'
+import {getReportAndReviewLockVersion, saveControlReviewDraft, signReview} from './review.actions.ts'
+import {recordSignedReport} from './signed-on-paper.actions.ts'
 
 const reportRoute = reportPath(':id')
 
@@ -220,7 +222,7 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     fields: paperApprovalFields,
     widgets: createSignerSuggestions(deps, 'control-report-signed'),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => act.recordSignedReport(tx, deps, id, input, version),
+    run: (tx, {id}, input, {version}) => recordSignedReport(tx, deps, id, input, version),
   })
   form('amend', {
     path: `${reportRoute}/revision`,
@@ -267,14 +269,14 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     values: ({review}) => review ?? {},
     version: ({review}) => review?.version ?? 0,
     check: validateControlReview,
-    run: (tx, {id}, input, {version}) => act.saveControlReviewDraft(tx, id, input, version),
+    run: (tx, {id}, input, {version}) => saveControlReviewDraft(tx, id, input, version),
   })
   form('sign', {
     path: `${reportRoute}/review/signature`,
     load: withReview('sign'),
     fields: {signedOn: field.actDay({optional: true, help: 'control.help.reviewedOn'})},
     lead: ({review}, t) => ({opinion: t(review ? `control.opinion.${review.opinion}` : 'layout.none')}),
-    version: (report) => act.getReportAndReviewLockVersion(report, report.review),
-    run: (tx, {id}, {signedOn}, {version}) => act.signReview(tx, deps, id, version, signedOn),
+    version: (report) => getReportAndReviewLockVersion(report, report.review),
+    run: (tx, {id}, {signedOn}, {version}) => signReview(tx, deps, id, version, signedOn),
   })
 }

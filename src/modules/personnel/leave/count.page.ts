@@ -14,9 +14,9 @@ import {
 import {countLeaveDays, type Leave, type LeaveSpan, splitLeaveAtInterruptions, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
-import {validateLeaveRequest} from './leave.actions.ts'
 import {getFiscalYearDateRange} from './leave.ts'
 import {countLeaveDaysOnlyInAgencyTotal, type OfficialLeaveProfile} from './person.ts'
+import {validateLeaveRequest} from './validation.ts'
 
 export function formatLeaveSpan(
   {fromDay, toDay, startsAtNoon, endsAtNoon}: LeaveSpan,

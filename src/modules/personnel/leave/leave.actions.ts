@@ -1,33 +1,19 @@
-// Actions that request leave, record it from paper or from the audit schedule, and decide, cancel or correct it.
+// Actions that request leave, record it from paper, and decide, cancel or correct it.
 import {assertVersionUnchanged, type Deps, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {buildSigningPolicyForOffices} from '#services/approvals'
-import {
-  buildSignerCheckContext,
-  recordSignatureWithoutPageNotice,
-  type SignerCheckContext,
-  type SigningPolicy,
-  withdrawSignatures,
-} from '#services/from-paper'
+import {conflict, forbidden, invalid, invalidField, notFound, orNotFound} from '#lib'
+import {withdrawSignatures} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
-import {type Day, fiscalYearOf, type Lang} from '#thai'
+import type {Day, Lang} from '#thai'
 import type {Input, VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
-import {isOwnPersonnelFile, listOfficialIdsAndNames} from '../official/signers.ts'
+import {isOwnPersonnelFile} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {determineLeaveApprover, getUnitHeadApproverPosition} from './approver.ts'
+import {determineLeaveApprover} from './approver.ts'
+import {recordApproverSignature} from './approver-signature.ts'
 import {snapshotLeaveForm} from './as-signed.ts'
-import {buildLeaveRequestFacts, findFirstUnpaidDate, type LeaveRequest} from './balance.ts'
-import {
-  canCountLeaveDays,
-  countLeaveDays,
-  firstHalfDayIndex,
-  halfDayIndexToDate,
-  isConflictingLeave,
-  type Leave,
-  lastHalfDayIndex,
-} from './days.ts'
-import {type LeaveLaw, loadLeaveLaw} from './law.ts'
+import {buildLeaveRequestFacts, findFirstUnpaidDate} from './balance.ts'
+import {countLeaveDays, firstHalfDayIndex, halfDayIndexToDate, type Leave, lastHalfDayIndex} from './days.ts'
+import {loadLeaveLaw} from './law.ts'
 import {
   type LeaveInput,
   type leaveCancellationFields,
@@ -36,120 +22,19 @@ import {
   toLeaveColumns,
 } from './leave.fields.ts'
 import {findVisibleLeave, leaves, removeLeave} from './leave.store.ts'
-import {officialLeavePath} from './leave.ts'
 import {loadOfficialLeaveProfiles, lockOfficialForLeave} from './person.store.ts'
 import {
-  findLastServiceBreak,
   findUnitAtLeaveDecision,
   type OfficialLeaveProfile,
   omitLeaveFromProfile,
   validateLeaveWithinService,
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
-import {
-  canDecideLeave,
-  findLeaveApprovingUnit,
-  findLeaveSignerCapacity,
-  hasLeavePermission,
-  isLeaveAwaitingDecision,
-} from './waiting.ts'
-
-type LeaveWithUnit = Pick<LeaveTable, 'officialId' | 'approver' | 'signedAs'> & {unitId: string}
-
-const levels = ['head', 'above', 'governor', 'department'] as const
-
-/**
- * Returns who may be entered as the signer of a paper leave form: anyone at or above the level of authority in
- * `signedAs`. It does not check whether that level may approve this leave. The compliance rule on delegation does that,
- * and also reports a signer without authority.
- */
-export async function loadLeaveSigningAuthority(
-  typing: SignerCheckContext,
-  {officialId, unitId, approver, signedAs}: LeaveWithUnit,
-): Promise<SigningPolicy> {
-  const directory = await loadUnitDirectoryOnDate(typing.db)
-  const claimed = signedAs === null || signedAs === 'none' ? approver : signedAs
-  const unitIds = levels
-    .slice(levels.indexOf(claimed))
-    .map((approver) => findLeaveApprovingUnit({approver, unitId}, directory))
-  const powers = [...new Set(unitIds)]
-    .flatMap((id) => directory.get(id ?? '') ?? [])
-    .map((unit) => {
-      const offices =
-        unit.kind === 'province' ? (['governor', 'deputy-governor'] as const) : [getUnitHeadApproverPosition(unit)]
-      return buildSigningPolicyForOffices(typing, {offices, unitId: unit.id, matter: 'leave'})
-    })
-  return {
-    holders: async (day) => (await Promise.all(powers.map(({holders}) => holders(day)))).flat(),
-    agencyId: powers[0]?.agencyId,
-    isOutside: claimed === 'department' && approver === 'department',
-    allowsPowerless: signedAs === 'none',
-    concerned: await listOfficialIdsAndNames(typing.db, [officialId]),
-    about: {subject: 'OfficialLeaveTotal', subjectId: officialId, href: officialLeavePath(officialId)},
-  }
-}
-
-type DecidedLeave = LeaveWithUnit &
-  Pick<LeaveTable, 'id' | 'fromDay' | 'toDay' | 'decidedOn' | 'decidedByName'> & {cancelFrom?: string | null}
-
-/**
- * Records the approver's signature on a paper leave form. The second person who verifies it sees the dates but not the
- * leave type, which could reveal an illness.
- * @throws Refusal `invalid` at `field`
- */
-async function recordApproverSignature(
-  tx: Tx,
-  deps: Deps,
-  leave: DecidedLeave,
-  outcome = 'approve',
-  field = 'decidedByName',
-) {
-  const days = (['fromDay', 'toDay', 'cancelFrom'] as const).flatMap((name) => {
-    const day = leave[name]
-    return day ? {label: `leave.field.${name}`, value: {key: 'paperComparison.day', values: {day}}} : []
-  })
-  const facts = [...days, {label: 'leave.field.outcome', value: {key: `leave.outcome.${outcome}`}}]
-  const unitId = findUnitAtLeaveDecision(
-    (await loadOfficialLeaveProfiles(tx.db, [leave.officialId])).get(leave.officialId)!,
-    leave.decidedOn,
-  )
-  const power = {...(await loadLeaveSigningAuthority(buildSignerCheckContext(tx, deps), {...leave, unitId})), facts}
-  // Set `partId` if the decision is about cancelling the leave. Its signature is then stored separately from the one on
-  // the original request.
-  const on = {subjectId: leave.id, unitId: leave.unitId, partId: leave.cancelFrom ? leave.id : null}
-  const paper = {doneOn: leave.decidedOn ?? tx.today, signer: leave.decidedByName, paperNumber: null}
-  await recordSignatureWithoutPageNotice(tx, deps, 'leave-decided', on, paper, {power, field})
-}
+import {validateLeaveOverlap, validateLeaveRequest} from './validation.ts'
+import {canDecideLeave, findLeaveSignerCapacity, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
 
 /** `Deps` with the language in which a refusal quotes a rule. */
 type LeaveDeps = Deps & {lang: Lang}
-
-export function validateLeaveOverlap({leaves}: OfficialLeaveProfile, leave: Leave): Problem[] {
-  const there = leaves.find((other) => isConflictingLeave(other, leave))
-  return there ? [buildFieldError('from', 'leave.problem.overlap', {from: there.fromDay, to: there.toDay})] : []
-}
-
-/**
- * Validates the dates of a leave request against other leave, the official's service and the calendar. The legal rules
- * are checked separately.
- */
-export function validateLeaveRequest(
-  person: OfficialLeaveProfile,
-  request: LeaveRequest,
-  {calendar}: LeaveLaw,
-): Problem[] {
-  const {kind, fromDay, toDay, birthOn, ceremonyOn, returnedFrom} = request
-  const problems = [...validateLeaveOverlap(person, request), ...validateLeaveWithinService(person, request, 'to')]
-  const add = (field: string, key: string) => problems.push(buildFieldError(field, `leave.problem.${key}`))
-  if (fromDay < person.enteredOn) add('from', 'beforeEntry')
-  if (birthOn !== null && fromDay < birthOn) add('birthOn', 'beforeBirth')
-  if (ceremonyOn && (ceremonyOn < fromDay || ceremonyOn > toDay)) add('ceremonyOn', 'ceremonyOutside')
-  if (returnedFrom && !findLastServiceBreak(person)) add('returnedFrom', 'noReturn')
-  if (!canCountLeaveDays(request, calendar)) add('to', 'noHolidays')
-  else if (countLeaveDays(request, calendar) === 0) add('to', 'noWorkingDay')
-  if (kind === 'vacation' && fiscalYearOf(fromDay) !== fiscalYearOf(toDay)) add('to', 'twoYears')
-  return problems
-}
 
 /** Locks an official and loads their leave, so that concurrent requests for the same dates cannot both succeed. */
 async function lockPerson(tx: Tx, officialId: string): Promise<OfficialLeaveProfile> {
@@ -371,38 +256,3 @@ export async function withdrawLeaveEntry(
   const undecided = {decidedOn: null, decidedByName: null, remark: null, approvedHalves: null, ...noCancellation}
   await leaves.change(tx, row, {...undecided, signedAs: null, asSigned: null, state: 'waiting'}, 'reopened', more)
 }
-
-type ScheduledLeave = {officialId: string; kind: 'vacation' | 'sick'; fromDay: Day; toDay: Day; reason: string | null}
-
-async function lockPendingLeave(tx: Tx, id: string) {
-  const row = await leaves.locked(tx, id, null)
-  if (row.state !== 'waiting') throw conflict('leave.problem.onItsPage')
-  return row
-}
-
-/**
- * Saves leave that was entered for an auditor on the audit schedule. Updates the leave `id` if `isThere` is true, and
- * otherwise creates it. The leave then awaits the governor's approval, and its own page shows the compliance results.
- * The caller must check the permission, the version and that the dates are free.
- * @throws Refusal `conflict` if the leave is already decided
- */
-export async function saveScheduledLeave(
-  tx: Tx,
-  {id, unitId, isThere}: {id: string; unitId: string; isThere: boolean},
-  leave: ScheduledLeave,
-) {
-  const whole = {...leave, startsAtNoon: 0, endsAtNoon: 0}
-  const person = (await loadOfficialLeaveProfiles(tx.db, [leave.officialId])).get(leave.officialId)!
-  const problems = validateLeaveWithinService(person, whole, 'toDay')
-  if (problems.length > 0) throw invalid(problems)
-  if (isThere) return leaves.change(tx, await lockPendingLeave(tx, id), whole, 'corrected', {unitId})
-  const request = {state: 'waiting', approver: 'governor', askedOn: tx.today} as const
-  await leaves.add(tx, {...whole, ...request, hasCertificate: 0, cancelFromNoon: 0}, 'asked', {unitId}, id)
-}
-
-/**
- * Removes an auditor's pending leave from the audit schedule. The caller must check the permission and the version.
- * @throws Refusal `conflict` if the leave is already decided
- */
-export const removeScheduledLeave = async (tx: Tx, id: string, unitId: string): Promise<void> =>
-  removeLeave(tx, await lockPendingLeave(tx, id), {unitId})

@@ -18,7 +18,6 @@ import {formatLeavePeriods, formatLeaveSpan} from './count.page.ts'
 import {canCountLeaveDays, countLeaveCalendarDays, countLeaveDays, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
-import {validateLeaveOverlap} from './leave.actions.ts'
 import type {LeaveRow} from './leave.store.ts'
 import {isMedicalLeaveKind, leavePath, leavesPath, officialLeavePath} from './leave.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
@@ -29,6 +28,7 @@ import {
   omitLeaveFromProfile,
   validateLeaveWithinService,
 } from './person.ts'
+import {validateLeaveOverlap} from './validation.ts'
 import {
   canDecideLeave,
   canSeeLeaveReason,

@@ -24,20 +24,13 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
+import {loadLeaveSigningAuthority} from './approver-signature.ts'
 import {buildLeaveRequestFacts} from './balance.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
 import {canCountLeaveDays, countLeaveCalendarDays, countLeaveDays, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
-import {
-  cancelLeave,
-  correctLeave,
-  decideLeave,
-  loadLeaveSigningAuthority,
-  recordLeave,
-  requestLeave,
-  withdrawLeaveEntry,
-} from './leave.actions.ts'
+import {cancelLeave, correctLeave, decideLeave, recordLeave, requestLeave, withdrawLeaveEntry} from './leave.actions.ts'
 import {
   type LeaveInput,
   leaveCancellationFields,

@@ -1,12 +1,10 @@
-import {type Alert, loadRecordEvents, type NewEvent, type Tx} from '#core'
-import {conflict, forbidden, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
-import type {ResponsibilityTransfer} from '#services/handover'
+import type {Alert, NewEvent, Tx} from '#core'
+import {conflict, forbidden, invalid, invalidField, newId, orNotFound} from '#lib'
 import {addDays, type Day} from '#thai'
 import {accountById, findVisibleAccount, hasOtherRoleHolder, invalidateAbility} from '../account/account.store.ts'
 import {listOpenPasswordLinks, revokePasswordLinks} from '../link/account-link.store.ts'
 import {unitNames} from '../official/person.store.ts'
 import {hasPeerConfirmer} from '../second-person/peer-scope.store.ts'
-import {wasPasswordLinkUsedAfter} from '../second-person/second-person.store.ts'
 import {
   assertHumanActor,
   buildAccessGainAlert,
@@ -29,15 +27,12 @@ import {
   updateGrantAtVersion,
 } from './role-grant.store.ts'
 import {
-  findUncoveredPeriods,
   getGrantEndDate,
   grantConfirmerRoles,
   grantPeriodsOverlap,
   grantState,
   isPrivilegedRole,
-  isSingleRecordRole,
   type NewGrant,
-  rolesRequiringOrderToRemove,
   validateGrantEndDate,
 } from './role-grant.ts'
 
@@ -175,7 +170,7 @@ export async function endRecordScopedGrants(
   }
 }
 
-const roleMessageValues = ({role}: Pick<NewGrant, 'role'>) => ({role: {key: `role.${role}`}})
+export const roleMessageValues = ({role}: Pick<NewGrant, 'role'>) => ({role: {key: `role.${role}`}})
 
 async function buildGrantEvent(tx: Tx, verb: string, {id, scopeKind, scopeId, accountId, role}: RoleGrantTable) {
   const unit = scopeKind === 'unit' ? (await unitNames(tx.db, [scopeId])).get(scopeId ?? '') : undefined
@@ -197,7 +192,7 @@ type Revocation = ExpectedVersion & {
   isMistake?: boolean
 }
 
-const loadGrant = async (tx: Tx, id: string) => {
+export const loadGrant = async (tx: Tx, id: string) => {
   return orNotFound(await findVisibleGrant(tx.db, tx.ability, id))
 }
 
@@ -273,138 +268,13 @@ export async function revokeGrant(tx: Tx, id: string, input: Revocation): Promis
   await applyGrantChange(tx, grant, revocationColumns(tx, endedOn), 'revoked', {reason, alert})
 }
 
-/**
- * Hands a role over: grants it to the successor from `day`, except for periods that the successor already holds, and
- * ends the original grant on the day before. For an oversight officer's role, `reason` must cite the order.
- */
-export async function handOverGrant(tx: Tx, {id, to, day, reason}: ResponsibilityTransfer): Promise<void> {
-  const grant = await loadGrant(tx, id)
-  tx.require('revoke', 'RoleGrant', grant)
-  if (to) {
-    if (!to.accountId) throw new Refusal('conflict', {key: 'identity.grant.noAccount', values: {name: to.name}})
-    const {role, scopeKind, scopeId, toDay} = grant
-    const own = (await lockUnrevokedGrants(tx.db, to.accountId)).filter((other) => hasSameRoleAndScope(other, grant))
-    for (const gap of findUncoveredPeriods({fromDay: day, toDay}, own))
-      await grantRole(tx, to.accountId, {role, scopeKind, scopeId, ...gap, reason})
-  }
-  const lastDay = addDays(day, -1)
-  if (grant.revokedAt === null || (getGrantEndDate(grant) ?? day) >= day)
-    await revokeGrant(tx, id, {version: grant.version, reason, orderNumber: reason, lastDay})
-  // Also shorten the original role assignment's planned end date (`toDay`). Otherwise the role could be offered for
-  // handover again, or be restored later so that both the old holder and the successor have it.
-  const ended = await loadGrant(tx, id)
-  if ((ended.toDay ?? day) >= day) await applyGrantChange(tx, ended, {toDay: lastDay}, 'end-set', {reason})
-}
+export const revocationColumns = (tx: Tx, endedOn = tx.today) => ({
+  revokedBy: tx.actor.accountId,
+  revokedAt: tx.now,
+  endedOn,
+})
 
-/**
- * Undoes `handOverGrant`. The original holder gets a new grant for the remaining period, so a privileged role needs a
- * second person's confirmation again.
- */
-export async function undoGrantHandover(tx: Tx, {id, to, day, reason}: ResponsibilityTransfer): Promise<void> {
-  const grant = await loadGrant(tx, id)
-  const {accountId, role, scopeKind, scopeId} = grant
-  const alike = async (of: string) =>
-    (await lockUnrevokedGrants(tx.db, of)).filter((other) => hasSameRoleAndScope(other, grant))
-  // The handover shortened this role grant, so only its audit event still holds the original end date. The event also
-  // holds the handover's reason. The successor's grants have the same reason, which is how they are found below.
-  const history = await loadRecordEvents(tx.db, 'RoleGrant', id)
-  const cut = history.findLast(({payload}) => payload?.after?.toDay === addDays(day, -1))?.payload
-  if (!cut) throw conflict('refusal.changed')
-  const rest = {fromDay: day > tx.today ? day : tx.today, toDay: (cut.before?.toDay ?? null) as Day | null}
-  for (const gap of findUncoveredPeriods(rest, await alike(accountId)))
-    await grantRole(tx, accountId, {role, scopeKind, scopeId, ...gap, reason})
-  for (const other of await alike(to?.accountId ?? ''))
-    if (other.reason === cut.reason && grantPeriodsOverlap(other, rest))
-      await revokeGrant(tx, other.id, {version: other.version, reason, orderNumber: reason})
-}
-
-export type OfficialPositionEndInput = {
-  on: Day
-  reason: string
-  officialId: string
-  /**
-   * Whether a role or delegated authority should be kept although the official has left a position. It is kept if it
-   * was granted for another position, such as the official's new one.
-   */
-  stays(fromDay: Day, givenAt: string): boolean
-  /**
-   * Returns the ID of the user who entered the official's transfer or departure. The roles may be revoked later by a
-   * background job, so the transaction's actor may not be that user. That user may not acknowledge the resulting
-   * oversight alert.
-   */
-  enteredBy(): Promise<string | null>
-}
-
-/**
- * Revokes an official's roles after the official has left the position for which they were granted. This is automatic,
- * so no permission is checked. Roles limited to a single record are not revoked here. Neither is the role of the last
- * administrator, because nobody could grant it again.
- */
-export async function revokeGrantsForEndedDuty(
-  tx: Tx,
-  accountId: string,
-  {on, stays, reason, officialId, enteredBy}: OfficialPositionEndInput,
-): Promise<void> {
-  const unrevoked = (await lockUnrevokedGrants(tx.db, accountId)).filter(
-    (grant) =>
-      !isSingleRecordRole(grant.role) &&
-      grantState(grant, tx.today) !== 'ended' &&
-      !stays(grant.fromDay, grant.grantedAt),
-  )
-  for (const grant of unrevoked) {
-    if (grant.role === 'administrator' && !(await hasOtherRoleHolder(tx.db, ['administrator'], [accountId], tx.today)))
-      continue
-    const isProtected = rolesRequiringOrderToRemove.includes(grant.role)
-    const alert = isProtected
-      ? {
-          ...(await buildAccountAlert(tx, accountId, 'identity.alert.ended', roleMessageValues(grant))),
-          concerns: await enteredBy(),
-        }
-      : undefined
-    await applyGrantChange(tx, grant, revocationColumns(tx, on), 'revoked', {reason, alert, after: {officialId}})
-  }
-}
-
-/**
- * Revokes an account's password setup links before a role or signing authority is given back to it. Returns false if
- * such a link was used after the event `sinceEventId`. Someone else may then have taken over the account without a
- * second person's confirmation.
- */
-export async function secureAccountBeforeRoleRestore(
-  tx: Tx,
-  accountId: string,
-  sinceEventId: string,
-): Promise<boolean> {
-  if (await wasPasswordLinkUsedAfter(tx.db, accountId, sinceEventId)) return false
-  await revokePasswordLinks(tx.db, accountId, tx.now)
-  return true
-}
-
-/**
- * Gives an account back a role that `revokeGrantsForEndedDuty` revoked. Does nothing if a link to set the password was
- * used since then, because someone else may now control the account.
- */
-export async function restoreRevokedGrant(tx: Tx, grant: RoleGrantTable, revocationId: string): Promise<void> {
-  if (!(await secureAccountBeforeRoleRestore(tx, grant.accountId, revocationId))) return
-  const alert = await buildAccountAlert(tx, grant.accountId, 'identity.alert.restored', roleMessageValues(grant))
-  await applyGrantChange(tx, grant, {revokedBy: null, revokedAt: null, endedOn: null}, 'restored', {alert})
-}
-
-/** Updates a revoked role's end date after the date of the transfer or departure that ended it was corrected. */
-export async function correctGrantEndDate(tx: Tx, grant: RoleGrantTable, endedOn: Day): Promise<void> {
-  if (endedOn === grant.endedOn) return
-  const alert = rolesRequiringOrderToRemove.includes(grant.role)
-    ? await buildAccountAlert(tx, grant.accountId, 'identity.alert.redated', {
-        ...roleMessageValues(grant),
-        day: addDays(endedOn, -1),
-      })
-    : undefined
-  await applyGrantChange(tx, grant, {endedOn}, 'end-set', {alert})
-}
-
-const revocationColumns = (tx: Tx, endedOn = tx.today) => ({revokedBy: tx.actor.accountId, revokedAt: tx.now, endedOn})
-
-async function applyGrantChange(
+export async function applyGrantChange(
   tx: Tx,
   grant: RoleGrantTable,
   changes: Parameters<typeof updateGrantAtVersion>[2],

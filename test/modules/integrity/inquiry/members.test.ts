@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {InquiryMember} from '#modules/integrity/docket/details.ts'
 import type {DocketStep} from '#modules/integrity/docket/dossier.ts'
-import {isChairRankedBelowAccused} from '#modules/integrity/inquiry/appointing.ts'
+import {isChairRankedBelowAccused} from '#modules/integrity/inquiry/composition.ts'
 import {calculateInquiryQuorum} from '#modules/integrity/inquiry/meeting.ts'
 import {listInquiryMembers, listSuspendedMembers} from '#modules/integrity/inquiry/members.ts'
 import {addDays} from '#thai'

@@ -1,0 +1,62 @@
+// Actions that write and sign the auditors' review of the internal control report (form ปค.6).
+import {type Action, type Deps, hasChangedFields, type Tx} from '#core'
+import {conflict, invalidField} from '#lib'
+import {archiveIssuedDocument} from '#services/documents'
+import type {Day} from '#thai'
+import {listReportAssessments} from '../assessment/assessment.store.ts'
+import {reviewSubject} from '../control.ts'
+import type {ReportTable, ReviewTable} from '../tables.ts'
+import {chiefAuditorTitle, controlReportPrintTemplates} from './report.paper.ts'
+import {controlReports, controlReviews, findControlReview} from './report.store.ts'
+import {isControlReportOpen, parseMergedReport, type ReviewInput} from './report.ts'
+
+/**
+ * A version that increases with every change to the report or its review, so that the chief audit executive cannot sign
+ * an unseen change.
+ */
+export const getReportAndReviewLockVersion = (report: ReportTable, review: ReviewTable | undefined): number =>
+  report.version + (review?.version ?? 0)
+
+async function lockForUpdate(tx: Tx, id: string, action: Action<'ControlReview'>) {
+  const report = await controlReports.lockForUpdate(tx, id, 'read', null)
+  tx.require(action, reviewSubject, report)
+  if (!isControlReportOpen(report)) throw conflict('control.problem.goneUp')
+  return {report, review: await findControlReview(tx.db, id)}
+}
+
+/** Saves the auditors' review as a draft. A signed review that is changed must be signed again. */
+export async function saveControlReviewDraft(tx: Tx, id: string, input: ReviewInput, version: number) {
+  const {report, review} = await lockForUpdate(tx, id, 'write')
+  if ((review?.version ?? 0) !== version) throw conflict('refusal.changed')
+  if (review && !hasChangedFields(review, input)) return
+  const draft = {...input, state: 'draft', signedOn: null, signature: null} as const
+  await controlReviews.put(tx, review, {...draft, reportId: id, unitId: report.unitId}, 'written')
+  if (report.state === 'reviewed') await controlReports.change(tx, report, {state: 'merged'}, 'review-withdrawn')
+}
+
+/**
+ * Checks that a review's date is not in the future, and not before the assessments that it covers or the signature of
+ * the report being amended.
+ */
+async function assertReviewDay(tx: Tx, report: ReportTable, signedOn: Day): Promise<void> {
+  const submissionDays = (await listReportAssessments(tx.db, report.id)).map(({submittedOn}) => submittedOn ?? '')
+  const day = [...submissionDays, parseMergedReport(report)?.amends?.signedOn ?? ''].sort().at(-1) ?? ''
+  if (signedOn < day || signedOn > tx.today) throw invalidField('signedOn', 'control.problem.reviewedOn', {day})
+}
+
+/**
+ * Signs the auditors' review of the internal control report (form ปค.6), dated `statedDay` or else today. Signing again
+ * with a different date corrects the date.
+ */
+export async function signReview(tx: Tx, deps: Deps, id: string, version: number, statedDay: Day | null = null) {
+  const {report, review} = await lockForUpdate(tx, id, 'sign')
+  if (getReportAndReviewLockVersion(report, review) !== version) throw conflict('control.problem.changedUnseen')
+  const isRedated = report.state === 'reviewed' && statedDay !== null && statedDay !== review?.signedOn
+  if ((report.state !== 'merged' && !isRedated) || !review) throw conflict('control.problem.nothingToSign')
+  if (statedDay) await assertReviewDay(tx, report, statedDay)
+  const signedOn = statedDay ?? tx.today
+  const signature = JSON.stringify([`(${tx.actor.name})`, chiefAuditorTitle])
+  await controlReviews.change(tx, review, {state: 'signed', signedOn, signature}, 'signed')
+  await controlReports.change(tx, report, {state: 'reviewed'}, 'reviewed')
+  await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[6], id, {on: signedOn})
+}
