@@ -1,4 +1,5 @@
 import test from 'ava'
+import {watchCacheEntries} from '#core/db/cache.ts'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
@@ -18,4 +19,19 @@ onceOf(test)('the Today page of an official without a role runs at most nine que
   queries.reset()
   t.is((await official.get('/')).status, 200)
   t.true(queries.count() <= 9, `${queries.count()} queries`)
+})
+
+// A cached function that is given an object literal never finds its entry again, and adds another on every call.
+onceOf(test)('opening the Today page again adds nothing to the query cache', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const listEntries = watchCacheEntries(deps.db)
+  const nobody = await serve(t, deps)
+  for (const account of ['hr-head', 'hr-officer', 'chief-auditor', 'governor', 'secretary', 'centre-head']) {
+    const client = await signedInClient(deps, nobody, account)
+    await client.get('/')
+    const {length} = await listEntries()
+    t.true(length > 0)
+    t.is((await client.get('/')).status, 200)
+    t.is((await listEntries()).length, length, account)
+  }
 })

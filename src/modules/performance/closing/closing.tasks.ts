@@ -5,7 +5,7 @@ import {addDays, type Day, fiscalYearOf} from '#thai'
 import {agreementsPath, parseAgreementPeriods} from '../agreement/agreement.ts'
 import {findAgreementClosing, listClosingApprovalRequests, listRecentResultNotices} from './closing.store.ts'
 import {readAgencyScores} from './closing.text.ts'
-import {closingPath, closingSubject, newClosingPath, resultNoticePath, type YearEndClosingKey} from './closing.ts'
+import {closingPath, closingSubject, newClosingPath, resultNoticePath} from './closing.ts'
 
 /** The number of days after approval for which a result notice stays on the agency's Today page. */
 const noticeDays = 60
@@ -14,18 +14,19 @@ const noticeDays = 60
  * Returns HR's tasks for the closing sheet, which lists the agencies' final scores for the year. HR must submit the
  * sheet once an agency has reported on the whole year. HR must amend it if a score later differs from the approved one.
  */
-const readSheetTasks = cached(async (db: Reader, key: YearEndClosingKey): Promise<Task[]> => {
+const readSheetTasks = cached(async (db: Reader, unitId: string, fiscalYear: number): Promise<Task[]> => {
+  const key = {unitId, fiscalYear}
   const closing = await findAgreementClosing(db, key)
   const requests = closing && (await listClosingApprovalRequests(db, closing.id))
   if (requests?.open) return []
   const {agencies} = await readAgencyScores(db, key)
-  const href = closing ? closingPath(closing.id) : newClosingPath(key.fiscalYear)
+  const href = closing ? closingPath(closing.id) : newClosingPath(fiscalYear)
   const task = (label: string, about: string, count: number): Task[] =>
     count > 0
       ? [
           {
             label: {key: label},
-            about: {key: about, values: {year: key.fiscalYear, count, total: agencies.length}},
+            about: {key: about, values: {year: fiscalYear, count, total: agencies.length}},
             href,
             count: 1,
           },
@@ -61,6 +62,6 @@ export const closingTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const today = clock.today()
   const unitId = canSome(ability, 'propose', closingSubject) ? await findRootUnitId(db) : null
   if (unitId !== null && can(ability, 'propose', closingSubject, {unitId}))
-    return [...(await readSheetTasks(db, {unitId, fiscalYear: fiscalYearOf(today) - 1}))]
+    return [...(await readSheetTasks(db, unitId, fiscalYearOf(today) - 1))]
   return readNoticeTasks(db, ability, today)
 }
