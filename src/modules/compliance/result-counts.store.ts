@@ -16,15 +16,19 @@ export async function countVisibleResults(db: Reader, deps: RuleCatalogueDeps, a
   return [...(ofOfficials ?? []), ...others.filter(({subject}) => subject !== withoutSubject)]
 }
 
-/** Sums the counts that match a filter. Text search and `progress` are not supported. */
-export const sumResultCounts = (
+/** A filter for counts. Text search and `progress` are not supported. */
+type CountFilter = Omit<ResultListQuery, 'text' | 'progress'>
+
+export const filterResultCounts = (
   counts: readonly ResultCount[],
-  {outcome, missed, rules: among, unit, subject}: Omit<ResultListQuery, 'text' | 'progress'>,
-): number =>
+  {outcome, missed, rules: among, unit, subject}: CountFilter,
+): ResultCount[] =>
   counts
     .filter((each) => outcome === undefined || each.outcome === outcome)
     .filter((each) => missed === undefined || Boolean(each.missed) === (missed === 'yes'))
     .filter((each) => among === undefined || among.includes(each.ruleId))
     .filter((each) => unit === undefined || each.unitId === unit)
     .filter((each) => subject === undefined || each.subject === subject)
-    .reduce((sum, {count}) => sum + count, 0)
+
+export const sumResultCounts = (counts: readonly ResultCount[], filter: CountFilter): number =>
+  filterResultCounts(counts, filter).reduce((sum, {count}) => sum + count, 0)

@@ -20,7 +20,8 @@ import {
 } from './follow-up/follow-up.store.ts'
 import {canManageFollowUp, isExceptionInForce} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
-import {sumResultCounts} from './result-counts.store.ts'
+import type {ResultCount} from './result.ts'
+import {filterResultCounts, sumResultCounts} from './result-counts.store.ts'
 import {listResults} from './result-list.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext} from './result-view.ts'
@@ -37,12 +38,19 @@ async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) 
  * Builds a task item for each unresolved compliance breach, labelled with its record and rule. Each links to the page
  * that explains how to correct it.
  */
-async function breachItems(deps: Deps, caller: CallerWithAccount, missed: 'yes' | 'no'): Promise<TaskItem[]> {
+async function breachItems(
+  deps: Deps,
+  caller: CallerWithAccount,
+  counts: readonly ResultCount[],
+  missed: 'yes' | 'no',
+): Promise<TaskItem[]> {
+  const wanted = {outcome: 'breached', missed, progress: 'open'} as const
+  // The counts show which rules have such breaches for this user, so the permissions for other rules are not checked.
+  const ruleIds = [...new Set(filterResultCounts(counts, wanted).map(({ruleId}) => ruleId))]
   const [visible, reading] = await Promise.all([
-    buildVisibleUrgentCondition(deps.db, deps, caller.ability, {outcomes: ['breached'], progress: 'open'}),
+    buildVisibleUrgentCondition(deps.db, deps, caller.ability, {outcomes: ['breached'], progress: 'open'}, {ruleIds}),
     loadViewContext(deps, caller),
   ])
-  const wanted = {outcome: 'breached', missed, progress: 'open'} as const
   return (await listResults(deps.db, visible, wanted, {from: null, limit: maxTaskItems})).map((row) => {
     const {href, heading} = buildResultItem(reading, row)
     return {about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}}, form: href}
@@ -70,7 +78,10 @@ export const resultTasks: TaskLoader = async (deps, caller) => {
     if (name === 'undecided') return [task]
     if (count > 0 && !isComplianceObserver(actor))
       return [
-        {...task, ...(await loadTaskItems(count, () => breachItems(deps, caller, name === 'missed' ? 'yes' : 'no')))},
+        {
+          ...task,
+          ...(await loadTaskItems(count, () => breachItems(deps, caller, counts, name === 'missed' ? 'yes' : 'no'))),
+        },
       ]
     return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
   })

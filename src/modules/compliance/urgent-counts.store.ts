@@ -34,12 +34,14 @@ export async function buildVisibleUrgentCondition(
   deps: RuleCatalogueDeps,
   ability: Ability,
   wanted: UrgentResults,
-  withoutSubject = '',
+  {withoutSubject, ruleIds}: {withoutSubject?: string; ruleIds?: readonly string[]} = {},
 ): Promise<SqlCondition> {
   const counts = new Map<string, number>()
-  for (const {subject, ruleId, outcome, progress, count} of await countByRule(db))
-    if (subject !== withoutSubject && wanted.outcomes.includes(outcome) && progress === (wanted.progress ?? progress))
+  for (const {subject, ruleId, outcome, progress, count} of await countByRule(db)) {
+    if (subject === withoutSubject || (ruleIds && !ruleIds.includes(ruleId))) continue
+    if (wanted.outcomes.includes(outcome) && progress === (wanted.progress ?? progress))
       counts.set(ruleId, (counts.get(ruleId) ?? 0) + Number(count))
+  }
   return buildVisibleResultsCondition(db, deps, ability, undefined, counts)
 }
 
@@ -52,10 +54,13 @@ export async function countVisibleUrgentResults(
 ): Promise<ResultCount[]> {
   const ofOfficials = await countOfficialResults(db, deps, ability, wanted)
   const withoutSubject = ofOfficials ? officialRuleSubjectName : ''
-  const {text, values} = await buildVisibleUrgentCondition(db, deps, ability, wanted, withoutSubject)
-  const where = new SqlCondition(`${buildUrgentResultsSql(wanted)} and ${text}`, values)
-  const others = await loadCachedResultCounts(db, where, 'rule_result_by_urgency')
-  return [...(ofOfficials ?? []), ...others.filter(({subject}) => subject !== withoutSubject)]
+  const {text, values} = await buildVisibleUrgentCondition(db, deps, ability, wanted, {withoutSubject})
+  // The subject is tested first, which spares most results the long permission condition.
+  const where = new SqlCondition(`${buildUrgentResultsSql(wanted)} and rule_result.subject <> ? and ${text}`, [
+    withoutSubject,
+    ...values,
+  ])
+  return [...(ofOfficials ?? []), ...(await loadCachedResultCounts(db, where, 'rule_result_by_urgency'))]
 }
 
 /**

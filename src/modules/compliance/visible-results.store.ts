@@ -172,7 +172,7 @@ class SubjectCondition extends SqlCondition {
  * Caches a user's visibility conditions, which can be 20,000 characters long and are used in several queries of one
  * page.
  */
-const cachedParts = createObjectCache<Ability, SubjectCondition[]>(4)
+const cachedParts = createObjectCache<Ability, SubjectCondition[]>(8)
 
 const cachedVisibilityParts = (
   db: Reader,
