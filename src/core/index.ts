@@ -137,6 +137,7 @@ export {
 export {createRowPrecheck} from './permissions/row-precheck.ts'
 export {
   canAccessAllMatchingRows,
+  isPermittedInNamedUnit,
   listPermissionRowFilters,
   preventIndexUse,
   splitRulesIntoBranches,

@@ -45,8 +45,10 @@ const tables = once(
  * Lists the table names that occur in an SQL text, skipping words next to a dot (aliases and qualified columns). A
  * column named like a table only causes an unnecessary cache invalidation.
  */
-export const listReadTables = (sql: string): string[] =>
-  (sql.match(/(?<![\w.]|\.["`])\w+\b(?!["`]?\.)/g) ?? []).filter((word) => tables().has(word))
+export function listReadTables(sql: string): string[] {
+  const known = tables()
+  return (sql.match(/(?<![\w.]|\.["`])\w+\b(?!["`]?\.)/g) ?? []).filter((word) => known.has(word))
+}
 
 const writeStatementPattern =
   /^\s*(?:(?:insert|replace)\b[\w\s]*?\binto|update|delete\s+from|drop table(?: if exists)?)\s+["`]?(\w+)/i

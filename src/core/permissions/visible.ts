@@ -72,16 +72,28 @@ export function splitRulesIntoBranches(rules: ReturnType<Ability['rulesFor']>): 
   return found
 }
 
-type PermittedValues = ReadonlyMap<string, ReadonlySet<string>> | 'all'
+/** The permitted values of each column. Null if `listPermissionRowFilters` does not support the user's rules. */
+type PermittedValues = ReadonlyMap<string, ReadonlySet<string>> | 'all' | null
 
 const cachedPermittedValues = createObjectCache<Ability, PermittedValues>(100)
 
-function findPermittedValues(ability: Ability, action: Action, subject: Subject, field?: string): PermittedValues {
-  const rules = ability.rulesFor(action, subject, field)
-  if (rules.length > 0 && rules.every((rule) => !rule.inverted && !rule.conditions)) return 'all'
-  const found = listPermissionRowFilters(ability, action, subject, field)
-  if (!found) throw new Error(`${subject} cannot be listed by rules of another form`)
-  return new Map(found.map(({field, values}) => [field, new Set(values)]))
+const findPermittedValues = (ability: Ability, action: Action, subject: Subject, field?: string) =>
+  cachedPermittedValues(ability, `${action} ${subject} ${field}`, () => {
+    const rules = ability.rulesFor(action, subject, field)
+    if (rules.length > 0 && rules.every((rule) => !rule.inverted && !rule.conditions)) return 'all'
+    const found = splitRulesIntoBranches(rules)
+    return found && new Map(found.map(({field, values}) => [field, new Set(values)]))
+  })
+
+/** Whether the user's permission rules name at least one unit in which the user may perform `action` on `field`. */
+export function isPermittedInNamedUnit<S extends Subject>(
+  ability: Ability,
+  action: Action<S>,
+  subject: S,
+  field: string,
+): boolean {
+  const permitted = findPermittedValues(ability, action, subject, field)
+  return permitted !== 'all' && Boolean(permitted?.get('unitId')?.size)
 }
 
 /**
@@ -97,9 +109,8 @@ export function canAccessAllMatchingRows<S extends Subject>(
   known: Readonly<Record<string, string>>,
   field?: string,
 ): boolean {
-  const reached = cachedPermittedValues(ability, `${action} ${subject} ${field}`, () =>
-    findPermittedValues(ability, action, subject, field),
-  )
+  const reached = findPermittedValues(ability, action, subject, field)
+  if (!reached) throw new Error(`${subject} cannot be listed by rules of another form`)
   if (reached === 'all') return true
   let any = false
   for (const [field, values] of reached) {

@@ -58,8 +58,10 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
   const ownParameters = Object.entries(query).filter(
     ([name]) => !isSortOrGroupingParameter(name) && name !== skipParameter && !pagingParameters.includes(name),
   )
+  // A page has dozens of these links, so the part that they share is encoded once.
+  const ownAddress = withQuery(path, ownParameters)
   const linkTo = (change: Partial<ListSortGroupAndFilters<Row>>, ...more: [string, string][]) =>
-    withQuery(path, [...ownParameters, ...toSortAndGroupParams({...arrangement, ...change}), ...more])
+    withQuery(ownAddress, [...toSortAndGroupParams({...arrangement, ...change}), ...more])
   const view = {source, arrangement, linkTo, t}
   const skipped = /^\d{1,9}$/.test(query[skipParameter] ?? '') ? Number(query[skipParameter]) : 0
   const isCounted = arrangement.countBy.length > 0

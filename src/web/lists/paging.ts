@@ -2,13 +2,14 @@
 
 type Query = Readonly<Record<string, string | number | null | undefined>> | readonly (readonly [string, string])[]
 
-/** Appends a query string to a path, omitting parameters that have no value. */
-export function withQuery(path: string, query: Query): string {
+/** Appends query parameters to an address, omitting parameters that have no value. */
+export function withQuery(address: string, query: Query): string {
   const pairs = Array.isArray(query) ? query : Object.entries(query)
   const filled = pairs.flatMap(([name, value]): [string, string][] =>
     (value ?? '') === '' ? [] : [[name, `${value}`]],
   )
-  return filled.length === 0 ? path : `${path}?${new URLSearchParams(filled)}`
+  if (filled.length === 0) return address
+  return `${address}${address.includes('?') ? '&' : '?'}${new URLSearchParams(filled)}`
 }
 
 /** Builds the view model of a list's page links. `first` is null on the first page, and `next` on the last. */

@@ -1,5 +1,5 @@
 // The columns of a roster: who may read each, and its value for an official on a day.
-import {type Ability, listPermissionRowFilters, type Translate} from '#core'
+import {type Ability, isPermittedInNamedUnit, type Translate} from '#core'
 import {type ColumnValue, hiddenValue} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {formatHighestEducation, getHighestEducationLevel} from '../entry/education.ts'
@@ -140,9 +140,7 @@ export const readRosterCell = (name: RosterColumnName, row: RosterRow, facts: Ro
 
 /** Whether the user may read a roster column in at least one unit. Each row is still checked individually. */
 export const canReadRosterColumn = (ability: Ability, name: RosterColumnName): boolean =>
-  listPermissionRowFilters(ability, 'read', 'Official', rosterColumns[name].field)?.some(
-    ({field, values}) => field === 'unitId' && values.length > 0,
-  ) ?? false
+  isPermittedInNamedUnit(ability, 'read', 'Official', rosterColumns[name].field)
 
 /** Formats a roster value other than a date or an amount. */
 export function formatRosterValue(
