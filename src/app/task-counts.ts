@@ -79,13 +79,14 @@ export function cacheNavCounts({state}: {state: RequestState}, deps: Deps, tasks
   if (!account) return []
   const entries = listNavEntries(deps, caller)
   const counts = new Map<string, number>()
-  const add = (href: string, count: number) => {
+  const queue = buildTaskQueue(tasks, deps.clock.today())
+  const countsByHref = new Map(tasks.map(({href}) => [href, 0]))
+  for (const {href, count = 1, isCounted} of queue)
+    if (isCounted) countsByHref.set(href, (countsByHref.get(href) ?? 0) + count)
+  for (const [href, count] of countsByHref) {
     const entry = findTaskNavEntry(href, entries)
     if (entry) counts.set(entry.href, (counts.get(entry.href) ?? 0) + count)
   }
-  for (const {href} of tasks) add(href, 0)
-  const queue = buildTaskQueue(tasks, deps.clock.today())
-  for (const {href, count = 1, isCounted} of queue) if (isCounted) add(href, count)
   if (byAccount.size >= maxCachedAccounts) byAccount.clear()
   const until = performance.now() + freshForMs
   const forms = new Set(queue.map((task) => pathOf(addressOf(task))))

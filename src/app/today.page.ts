@@ -95,15 +95,15 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
    * expands to show its tasks.
    */
   const rowsOf = (queued: readonly QueuedTask[]) => {
-    const kinds = Map.groupBy(queued, (task) => `${task.section} ${groupLabel(task)}`)
+    const groups = [...Map.groupBy(queued, (task) => `${task.section} ${groupLabel(task)}`).values()]
+    const groupOf = new Map(groups.flatMap((alike) => alike.map((task) => [task, alike] as const)))
     return queued.flatMap((task) => {
-      const row = rowOf(task)
-      const alike = kinds.get(`${task.section} ${groupLabel(task)}`) ?? []
+      const alike = groupOf.get(task) ?? []
       const isShared = !counted && alike.length >= minGroupSize[task.section === 'signature' ? 'signature' : 'other']
-      if (!isShared) return [{...row, items: [] as (typeof row)[]}]
+      if (!isShared) return [{...rowOf(task), items: [] as ReturnType<typeof rowOf>[]}]
       if (task !== alike[0]) return []
       const note = t('home.shared', {count: total(alike), first: recordOf(task)})
-      return [{...row, label: groupLabel(task), note, items: alike.map(rowOf)}]
+      return [{...rowOf(task), label: groupLabel(task), note, items: alike.map(rowOf)}]
     })
   }
 

@@ -33,6 +33,8 @@ function chooseSection({isRunning, kind, dueOn, tone}: Task, today: Day): TaskQu
   return dueOn && dueOn > addDays(today, taskQueueLookaheadDays) ? 'later' : 'soon'
 }
 
+const compareDays = (one: Day, other: Day): number => Number(one > other) - Number(one < other)
+
 /** Returns the tasks that the user must act on, without duplicates, most urgent first. */
 export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[] {
   const work = new Set(filterActionableTasks(tasks))
@@ -40,8 +42,10 @@ export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[]
     .filter(({kind, isRunning}) => kind === 'meeting' && !isRunning)
     .sort((one, other) => `${one.dueOn}`.localeCompare(`${other.dueOn}`))
   const undatedOn = addDays(today, undatedDays)
-  const rank = ({section, dueOn, cameOn}: QueuedTask) =>
-    `${sections.indexOf(section)} ${dueOn ?? undatedOn} ${cameOn ?? undatedOn}`
+  const compareUrgency = (one: QueuedTask, other: QueuedTask) =>
+    sections.indexOf(one.section) - sections.indexOf(other.section) ||
+    compareDays(one.dueOn ?? undatedOn, other.dueOn ?? undatedOn) ||
+    compareDays(one.cameOn ?? undatedOn, other.cameOn ?? undatedOn)
   return tasks
     .filter((task) => (task.kind ? task.kind !== 'standing' && task.kind !== 'note' : work.has(task)))
     .flatMap((task) =>
@@ -50,7 +54,7 @@ export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[]
         return {...each, section, isCounted: work.has(task) && section !== 'later'}
       }),
     )
-    .sort((one, other) => rank(one).localeCompare(rank(other)))
+    .sort(compareUrgency)
     .filter(createDuplicateFilter())
 }
 

@@ -73,7 +73,7 @@ export function listNavEntries(
 }
 
 const isUnder = (path: string, href: string) =>
-  href === '/' ? path === '/' : path === href || path.startsWith(`${href}/`)
+  href === '/' ? path === '/' : path.startsWith(href) && (path[href.length] ?? '/') === '/'
 
 /** Finds the navigation entry whose `href` or `under` path is the longest prefix of `path`. */
 export function findNavEntry(path: string, entries: readonly NavEntry[]): NavEntry | null {
