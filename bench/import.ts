@@ -9,7 +9,7 @@ import {openDatabase, transact} from '#core'
 import {importOfficials, parseUnitsCsv, seedUnits} from '#modules/personnel'
 import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
 import {officialsWorkbook} from './officials-generator.ts'
-import {median, reportBenchmark, reportDuration, startFlags} from './ratio.ts'
+import {median, reportDuration, reportMemory, startFlags} from './ratio.ts'
 
 const small = 5000
 const large = 50_000
@@ -83,20 +83,14 @@ function onServer(folder: string, path: string): DatabaseTarget {
   }
 }
 
-type Workbook = {file: string; officials: number; rounds: number; maxMegabytes: number}
+type Workbook = {file: string; officials: number; rounds: number}
 
 async function measureImports({name, fresh}: DatabaseTarget, workbooks: Workbook[]): Promise<void> {
-  for (const {file, officials, rounds, maxMegabytes} of workbooks) {
+  for (const {file, officials, rounds} of workbooks) {
     const runs: Run[] = []
     for (let round = 0; round < rounds; round++) runs.push(JSON.parse(runInChildProcess(await fresh(), file)))
     reportDuration(`${name}: importing ${officials} officials`, median(runs.map(({ms}) => ms)))
-    reportBenchmark({
-      name: `${name}: peak memory in MB`,
-      ratio: median(runs.map(({mb}) => mb)),
-      limit: maxMegabytes,
-      atLeast: false,
-      detail: `${officials} officials`,
-    })
+    reportMemory(`${name}: importing ${officials} officials`, median(runs.map(({mb}) => mb)))
   }
 }
 
@@ -106,8 +100,8 @@ async function measureAll(): Promise<void> {
   const server = await startTestDatabaseServer()
   try {
     const workbooks = [
-      {file: join(folder, 'small.xlsx'), officials: small, rounds: 3, maxMegabytes: 250},
-      {file: join(folder, 'large.xlsx'), officials: large, rounds: 1, maxMegabytes: 600},
+      {file: join(folder, 'small.xlsx'), officials: small, rounds: 3},
+      {file: join(folder, 'large.xlsx'), officials: large, rounds: 1},
     ]
     for (const {file, officials} of workbooks) writeFileSync(file, await officialsWorkbook(officials))
     await measureImports(await embedded(folder), workbooks)

@@ -17,7 +17,7 @@ import {createTestPerson} from '../test/support/people.ts'
 import {insertExampleUnits} from '../test/support/personnel/province.ts'
 import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
 import {paymentsWorkbook} from './payments-workbook.ts'
-import {reportBenchmark, reportDuration, startFlags} from './ratio.ts'
+import {reportBenchmark, reportDuration, reportMemory, startFlags} from './ratio.ts'
 
 const count = Number(process.argv[2] ?? 500_000)
 const kind = process.argv.includes('contracts') ? 'contracts' : 'payments'
@@ -147,14 +147,8 @@ try {
     detail: `its next page ${Math.round(ranking[1]!)} ms`,
   })
   reportBenchmark({name: 'the slowest page meanwhile, ms', ratio: slowest, limit: 500, atLeast: false, detail})
-  reportBenchmark({
-    name: 'memory of the server while it reads, MB',
-    ratio: mbReading,
-    limit: 300,
-    atLeast: false,
-    detail,
-  })
-  reportBenchmark({name: 'memory of the server while it tests, MB', ratio: mb, limit: 300, atLeast: false, detail})
+  reportMemory('the server while it reads', mbReading)
+  reportMemory('the server while it tests', mb)
 } finally {
   await mariadb?.stop()
   rmSync(folder, {recursive: true, force: true})

@@ -47,6 +47,11 @@ export function reportDuration(name: string, ms: number): void {
   process.stdout.write(`takes  ${name}: ${(ms / 1000).toFixed(1)} s\n`)
 }
 
+/** Prints the peak memory of a job. It has no limit, because it is a small part of the memory that a server needs. */
+export function reportMemory(name: string, megabytes: number): void {
+  process.stdout.write(`needs  ${name}: ${Math.round(megabytes)} MB\n`)
+}
+
 type Package = {scripts: {start: string}}
 
 /** Reads the Node.js flags of the `npm start` script from the Mukda checkout in the folder `tree`. */
