@@ -1,4 +1,4 @@
-import {cached, type Deps, type Module, type SqlCondition, type Translate} from '#core'
+import type {Ability, Deps, Module, Translate} from '#core'
 import {buildNoDataCard, buildOverviewCard, type OverviewCard} from '#services/briefing'
 import {addDays, type Day, formatNumber} from '#thai'
 import {type PageViewerContext, withQuery} from '#web'
@@ -6,6 +6,7 @@ import {buildBarChart, buildColumnChart, buildTrendChart} from '#web/charts'
 import {compliancePaths} from './addresses.ts'
 import {countBreachesByCheckDate, countBreachesByDateRange} from './cards.store.ts'
 import {loadCheckState} from './check.store.ts'
+import {loadCachedResultCounts} from './current-counts.store.ts'
 import {listAsOfCheckDates} from './day-result.store.ts'
 import {countForecastByWeek, listVisibleForecast} from './forecast/forecast.page.ts'
 import {defaultForecastDays} from './forecast/forecast.ts'
@@ -49,8 +50,11 @@ export async function loadComplianceResultCards(
         )
       : null
   const current = await buildVisibleCurrentResultsCondition(db, deps, ability)
-  const counts = await countVisibleUrgentResults(db, deps, ability, {outcomes: ['breached', 'due']})
-  const past = await pastBreaches(db, buildRecordLookupCondition(db, deps, ability), current, firstOn ?? asOf, asOf)
+  const counts =
+    current instanceof ResultIdsCondition
+      ? await loadCachedResultCounts(db, current)
+      : await countVisibleUrgentResults(db, deps, ability, {outcomes: ['breached', 'due']})
+  const past = await countPastBreaches(deps, ability, firstOn ?? asOf, asOf)
   const breached = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
   const chart = buildTrendChart(t('overview.breaches.chart'), [...past, {day: asOf, count: breached}], lang)
   return [
@@ -82,16 +86,15 @@ export async function loadComplianceResultCards(
  * results were first stored (`firstOn`). An earlier date gets a point only if a separate check was run for it. No count
  * is estimated.
  */
-const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondition, firstOn: Day, asOf: Day) => {
+async function countPastBreaches(deps: Deps, ability: Ability, firstOn: Day, asOf: Day) {
+  const {db} = deps
   const from = addDays(asOf, -7 * weeksBack)
   const checked = (await listAsOfCheckDates(db)).filter(({day}) => from <= day && day < firstOn)
-  const ofDays = checked.length > 0 ? await countBreachesByCheckDate(db, visible, from, firstOn) : []
-  const spans = await countBreachesByDateRange(
-    db,
-    visible,
-    from,
-    current instanceof ResultIdsCondition ? current : visible,
-  )
+  const ofDays =
+    checked.length > 0
+      ? await countBreachesByCheckDate(db, buildRecordLookupCondition(db, deps, ability), from, firstOn)
+      : []
+  const spans = await countBreachesByDateRange(db, deps, ability, from)
   const weekly = Array.from({length: weeksBack}, (_, at) => addDays(from, 7 * at))
   const earlierDays = [firstOn, ...weekly.filter((day) => day > firstOn)].filter((day) => from <= day && day < asOf)
   const openOn = (day: Day) => spans.filter((it) => it.asOf <= day && (it.endedOn === null || day < it.endedOn))
@@ -99,7 +102,7 @@ const pastBreaches = cached(async (db, visible: SqlCondition, current: SqlCondit
     ...checked.map(({day}) => ({day, count: total(ofDays.filter((row) => row.day === day))})),
     ...earlierDays.map((day) => ({day, count: total(openOn(day))})),
   ]
-})
+}
 
 type OutcomeCount = {name: string; label: string; count: number; href: string | null}
 

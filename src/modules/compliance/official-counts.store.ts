@@ -9,13 +9,24 @@ import {
   type Reader,
   splitRulesIntoBranches,
 } from '#core'
+import type {Day} from '#thai'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
 import {buildUrgentResultsSql, type ResultCount, type UrgentResults} from './result.ts'
 import {ruleVisibilityRequirements} from './visible-results.store.ts'
 
+/** A count of results. It has the date on which they were found, if that was asked for. */
+type DatedResultCount = ResultCount & {asOf?: Day}
+
 /** Counts the results of all officials, or of the official with `id`, grouped by the official's unit. */
-const countsByUnit = cached(async (db, urgentSql: string | undefined, id?: string) => {
-  const columns = ['subject', 'ruleId', 'ruleResult.unitId', 'outcome', 'missed'] as const
+const countsByUnit = cached(async (db, urgentSql: string | undefined, byDate: boolean, id?: string) => {
+  const columns = [
+    'subject',
+    'ruleId',
+    'ruleResult.unitId',
+    'outcome',
+    'missed',
+    ...(byDate ? (['asOf'] as const) : []),
+  ] as const
   const rows = await db
     .selectFrom('ruleResult')
     .innerJoin('official', 'official.id', 'ruleResult.subjectId')
@@ -32,7 +43,7 @@ const countsByUnit = cached(async (db, urgentSql: string | undefined, id?: strin
     .execute()
   return [...Map.groupBy(rows, ({ownUnitId}) => ownUnitId)].map(([unitId, some]) => ({
     unitId,
-    counts: some.map(({ownUnitId: _, ...row}): ResultCount => ({...row, count: Number(row.count)})),
+    counts: some.map(({ownUnitId: _, ...row}): DatedResultCount => ({...row, count: Number(row.count)})),
   }))
 })
 
@@ -60,6 +71,7 @@ export async function countOfficialResults(
   deps: RuleCatalogueDeps,
   ability: Ability,
   urgent?: UrgentResults,
+  {byDate = false} = {},
 ) {
   const branches = splitRulesIntoBranches(ability.possibleRulesFor('read', 'Official'))
   if (!branches || branches.some(({field}) => field !== 'unitId' && field !== 'id')) return null
@@ -68,15 +80,15 @@ export async function countOfficialResults(
   const urgentSql = urgent && buildUrgentResultsSql(urgent)
   const knows = createRuleVisibilityCheck(deps)
   const unitIds = new Set(valuesOf('unitId'))
-  const known: ResultCount[] = []
-  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, urgentSql) : []) {
+  const known: DatedResultCount[] = []
+  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, urgentSql, byDate) : []) {
     const inUnit = unitIds.has(unitId) && sees(unitId)
     if (inUnit) known.push(...counts.filter(({ruleId}) => knows(ruleId, inUnit)))
   }
   // A user may see more fields in their own personnel file than in their colleagues' files. Add the counts for the
   // rules whose results they may see only for their own file.
   for (const id of valuesOf('id'))
-    for (const {unitId, counts} of await countsByUnit(db, urgentSql, id))
+    for (const {unitId, counts} of await countsByUnit(db, urgentSql, byDate, id))
       known.push(...counts.filter(({ruleId}) => knows(ruleId, sees(unitId, id)) && !knows(ruleId, sees(unitId))))
   return known
 }

@@ -1,9 +1,9 @@
-import {type Ability, cached, type Deps, type SqlCondition} from '#core'
+import type {Ability, Deps} from '#core'
 import type {Outcome} from '#core/rules'
 import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
-import {addDays, type Day, fiscalYearOf} from '#thai'
+import {addDays, fiscalYearOf} from '#thai'
 import {type Ctx, getPageViewerContext, idParam, type Routes, show} from '#web'
 import {exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
@@ -41,7 +41,7 @@ import {
 } from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {buildResultViewContext, groupBreachesByRecord} from './result-view.ts'
-import {countResultsNeedingAction, countVisibleUrgentResults} from './urgent-counts.store.ts'
+import {countResultsNeedingAction, countVisibleUrgentResults, listOpenBreaches} from './urgent-counts.store.ts'
 import {buildVisibleCurrentResultsCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
@@ -116,16 +116,6 @@ async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-const shortLists = cached(async (db, visible: SqlCondition, until: Day) => ({
-  breaches: await listResults(
-    db,
-    visible,
-    {outcome: 'breached', missed: 'no', progress: 'open'},
-    {from: null, limit: maxOverviewListRows * 3},
-  ),
-  coming: await listUpcomingResults(db, visible, until, maxOverviewListRows * 3),
-}))
-
 async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const {db} = deps
   const {ability} = ctx.state.caller
@@ -133,12 +123,14 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const counts = await countVisibleResults(db, deps, ability)
   const today = deps.clock.today()
   const until = addDays(today, overviewDaysAhead + 1)
+  const limit = maxOverviewListRows * 3
   const model = overviewPage(buildResultViewContext(deps, ability, ctx.state.lang), {
     state: await loadCheckState(db),
     counts,
     open: await countResultsNeedingAction(db, deps, ability, counts),
     units: await loadUnitNamesById(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
-    ...(await shortLists(db, visible, until)),
+    breaches: await listOpenBreaches(db, deps, ability, {counts, missed: 'no', limit}),
+    coming: await listUpcomingResults(db, visible, until, limit),
     year: fiscalYearOf(today),
   })
   const reader = getPageViewerContext(ctx, deps)

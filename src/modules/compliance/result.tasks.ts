@@ -21,12 +21,11 @@ import {
 import {canManageFollowUp, isExceptionInForce} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import type {ResultCount} from './result.ts'
-import {filterResultCounts, sumResultCounts} from './result-counts.store.ts'
-import {listResults} from './result-list.store.ts'
+import {sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {buildVisibleUrgentCondition, countOpenProblems} from './urgent-counts.store.ts'
+import {countOpenProblems, listOpenBreaches} from './urgent-counts.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
@@ -44,14 +43,11 @@ async function breachItems(
   counts: readonly ResultCount[],
   missed: 'yes' | 'no',
 ): Promise<TaskItem[]> {
-  const wanted = {outcome: 'breached', missed, progress: 'open'} as const
-  // The counts show which rules have such breaches for this user, so the permissions for other rules are not checked.
-  const ruleIds = [...new Set(filterResultCounts(counts, wanted).map(({ruleId}) => ruleId))]
-  const [visible, reading] = await Promise.all([
-    buildVisibleUrgentCondition(deps.db, deps, caller.ability, {outcomes: ['breached'], progress: 'open'}, {ruleIds}),
+  const [rows, reading] = await Promise.all([
+    listOpenBreaches(deps.db, deps, caller.ability, {counts, missed, limit: maxTaskItems}),
     loadViewContext(deps, caller),
   ])
-  return (await listResults(deps.db, visible, wanted, {from: null, limit: maxTaskItems})).map((row) => {
+  return rows.map((row) => {
     const {href, heading} = buildResultItem(reading, row)
     return {about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}}, form: href}
   })

@@ -12,6 +12,8 @@ import {
   type ResultCount,
   type UrgentResults,
 } from './result.ts'
+import {filterResultCounts} from './result-counts.store.ts'
+import {listResults, type ResultRow} from './result-list.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: 'open' | 'finished'; count: number}
@@ -109,4 +111,27 @@ export async function countOpenProblems(
     counts: await countVisibleUrgentResults(db, deps, ability, {outcomes, progress: 'open'}),
     filter: hasFinished ? openOnlyFilter : [],
   }
+}
+
+/**
+ * Lists the breaches that need action, most urgent first. `counts` shows which rules have such breaches for this user,
+ * so that the permissions for other rules need not be checked.
+ */
+export async function listOpenBreaches(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  {counts, missed, limit}: {counts: readonly ResultCount[]; missed: 'yes' | 'no'; limit: number},
+): Promise<ResultRow[]> {
+  const filter = {outcome: 'breached', missed, progress: 'open'} as const
+  const ruleIds = [...new Set(filterResultCounts(counts, filter).map(({ruleId}) => ruleId))]
+  if (ruleIds.length === 0) return []
+  const visible = await buildVisibleUrgentCondition(
+    db,
+    deps,
+    ability,
+    {outcomes: ['breached'], progress: 'open'},
+    {ruleIds},
+  )
+  return listResults(db, visible, filter, {from: null, limit})
 }

@@ -85,16 +85,23 @@ export function listVisibleResultsConditions(
  */
 export class RecordLookupCondition extends SqlCondition {}
 
-const cachedLookupCondition = createObjectCache<Ability, RecordLookupCondition>(1)
+const cachedLookupCondition = createObjectCache<Ability, RecordLookupCondition>(2)
 
 /**
  * Like `buildVisibleResultsCondition`, for a query that reads only some results, such as the breaches of one year. The
  * condition never lists all the records that the user may read, whose number grows every year.
+ * @param ruleIds limits the condition to these rules
  */
-export const buildRecordLookupCondition = (db: Reader, deps: RuleCatalogueDeps, ability: Ability) =>
-  cachedLookupCondition(ability, `${currentRuleCatalogue(deps).stamp}`, () => {
+export const buildRecordLookupCondition = (
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  ruleIds?: readonly string[],
+) =>
+  cachedLookupCondition(ability, `${currentRuleCatalogue(deps).stamp} ${ruleIds}`, () => {
     const subjects = listRuleSubjects(deps.modules).map(({subject}) => subject.name)
-    const visible = buildVisibleResultsCondition(db, deps, ability, subjects)
+    const counts = ruleIds && new Map(ruleIds.map((id) => [id, 0]))
+    const visible = buildVisibleResultsCondition(db, deps, ability, subjects, counts)
     const {text, values} = compileSqlCondition(db, preventIndexUse(visible))
     return new RecordLookupCondition(text, values)
   })

@@ -34,9 +34,11 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const known = resolveComplianceYear(requested, reach)
   const year = known.source === 'standing' ? {...known, asOf: asOf ?? today} : known
   const visible = buildRecordLookupCondition(deps.db, deps, ability)
+  const hasHistory = year.source !== 'none' && year.source !== 'checked'
   const read = {
     ...(await loadYearBreaches(deps.db, visible, year.year, year.asOf, year.source)),
     counts: await countYearResults(deps, ability, year),
+    spans: hasHistory ? await countBreachesByDateRange(deps.db, deps, ability, fiscalYearStart(year.year)) : [],
   }
   const reading = buildResultViewContext(deps, ability, ctx.state.lang, known.asOf)
   const figures = year.source === 'none' ? null : await loadVisibleStatementFigures(deps, ability, known)
@@ -74,11 +76,10 @@ async function countYearResults(deps: Deps, ability: Ability, {asOf, source}: Co
     : countResultsOnDate(deps.db, deps, ability, asOf, source)
 }
 
-type YearBreaches = Omit<ComplianceYearData, 'counts'>
+type YearBreaches = Omit<ComplianceYearData, 'counts' | 'spans'>
 
 const noBreaches: YearBreaches = {
   breaches: [],
-  spans: [],
   begun: {counts: [], rows: []},
   mended: {counts: [], rows: []},
 }
@@ -100,7 +101,6 @@ const loadYearBreaches = cached(
     const days: [string, string] = [fiscalYearStart(year), asOf]
     return {
       breaches: source === 'kept' ? await listBreachesOnDate(db, visible, asOf, source, maxYearListRows) : [],
-      spans: await countBreachesByDateRange(db, visible, fiscalYearStart(year)),
       begun: await loadNewBreaches(db, visible, days, maxYearListRows),
       mended: await loadResolvedBreaches(db, visible, days, maxYearListRows),
     }

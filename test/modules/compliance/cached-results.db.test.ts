@@ -2,14 +2,21 @@ import test from 'ava'
 import {cached, insertMany, SqlCondition} from '#core'
 import {seedExampleProvince} from '#example'
 import {demoPeople} from '#example/people.ts'
-import {newId} from '#lib'
+import {newId, pluckIds} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
+import {countBreachesByDateRange} from '#modules/compliance/cards.store.ts'
 import {countVisibleCurrentResults, loadCachedResultCounts} from '#modules/compliance/current-counts.store.ts'
 import {ensureBreachForecastStored} from '#modules/compliance/forecast/make-forecast.ts'
+import {saveChangedRuleResults} from '#modules/compliance/result.store.ts'
 import {type ResultCount, resultNeedsAction} from '#modules/compliance/result.ts'
 import {countVisibleResults} from '#modules/compliance/result-counts.store.ts'
+import {listResults} from '#modules/compliance/result-list.store.ts'
 import {countStatementResults} from '#modules/compliance/statement/statement.store.ts'
-import {countOpenProblems, countVisibleUrgentResults} from '#modules/compliance/urgent-counts.store.ts'
+import {
+  countOpenProblems,
+  countVisibleUrgentResults,
+  listOpenBreaches,
+} from '#modules/compliance/urgent-counts.store.ts'
 import {buildRecordLookupCondition, buildVisibleResultsCondition} from '#modules/compliance/visible-results.store.ts'
 import {loadActorByUsername} from '#services/accounts'
 import {fiscalYearOf} from '#thai'
@@ -114,4 +121,59 @@ test('counts of many results leave out the records that a user may not read, and
   }
   t.is(seesRule.size, 2, 'only some users may read the record with many results')
   t.is(subjectsOfRule.size, 2)
+})
+
+test('the trend and the list of breaches match the results that each user may see', async (t) => {
+  const deps = await createSeededTestDeps(t, seedExampleProvince)
+  const {db} = deps
+  const breaches = db.selectFrom('ruleResult').where('outcome', '=', 'breached').where('missed', 'is', null)
+  // Users who may see more than 500 results get the counts of officials from the counts that all users share.
+  const first = await breaches.selectAll().where('subject', '=', 'official').executeTakeFirstOrThrow()
+  const many = Array.from({length: 501}, (_, at) => ({
+    ...first,
+    id: newId(),
+    occurrence: String(at),
+    asOf: `2026-12-0${1 + (at % 3)}`,
+  }))
+  const other = await breaches.selectAll().where('subject', '<>', 'official').executeTakeFirstOrThrow()
+  const resolved = {added: [], differing: new Map(), gone: [first.id, other.id]}
+  await db.transaction().execute(async (writer) => {
+    await insertMany(writer, 'ruleResult', many)
+    await saveChangedRuleResults(writer, resolved, {asOf: deps.clock.today(), now: deps.clock.now()})
+  })
+  const after = '2000-01-01'
+  const seesMany = new Set<boolean>()
+  const seesEnded = new Set<boolean>()
+  for (const {account} of demoPeople) {
+    const ability = await deps.abilityOf(await loadActorByUsername(deps, account))
+    const visible = buildVisibleResultsCondition(db, deps, ability)
+    const current = await breaches.select('asOf').where(visible).execute()
+    const ended = await db
+      .selectFrom('ruleResultPast as ruleResult')
+      .select(['asOf', 'endedOn'])
+      .where('outcome', '=', 'breached')
+      .where('missed', 'is', null)
+      .where(visible)
+      .execute()
+    const spans = await countBreachesByDateRange(db, deps, ability, after)
+    t.deepEqual(
+      spans.flatMap(({asOf, endedOn, count}) => Array(Number(count)).fill(`${asOf} ${endedOn}`)).sort(),
+      [...current.map(({asOf}) => `${asOf} null`), ...ended.map(({asOf, endedOn}) => `${asOf} ${endedOn}`)].sort(),
+      account,
+    )
+    const {counts} = await countOpenProblems(db, deps, ability)
+    for (const missed of ['yes', 'no'] as const) {
+      const filter = {outcome: 'breached', missed, progress: 'open'} as const
+      const expected = await listResults(db, visible, filter, {from: null, limit: 1000})
+      t.deepEqual(
+        pluckIds(await listOpenBreaches(db, deps, ability, {counts, missed, limit: 1000})),
+        pluckIds(expected),
+        account,
+      )
+    }
+    seesMany.add(current.length > 500)
+    seesEnded.add(ended.length > 0)
+  }
+  t.is(seesMany.size, 2, 'only some users see the many breaches')
+  t.is(seesEnded.size, 2, 'only some users see an ended breach')
 })
