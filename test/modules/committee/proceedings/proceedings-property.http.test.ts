@@ -157,11 +157,12 @@ test('a meeting has the same minutes whether it was recorded live or typed later
     fc.asyncProperty(meetings, async (meeting) => {
       const live = await recordLive(t, meeting)
       const minutes = withoutIds(await live.minutes())
-      const later = await typeLater(t, meeting)
-      assert.deepEqual(withoutIds(await later.minutes()), minutes)
-      // Submitting the page of a live meeting unchanged must not change its minutes either.
+      // Submitting the page of a live meeting unchanged must not change its minutes.
       await createProceedingsFormActions(t, live).record({})
       assert.deepEqual(withoutIds(await live.minutes()), minutes)
+      // On a database server, setting up the second office deletes the first one.
+      const later = await typeLater(t, meeting)
+      assert.deepEqual(withoutIds(await later.minutes()), minutes)
     }),
     {numRuns: 8, endOnFailure: true},
   )
