@@ -17,6 +17,7 @@ import {
   withEvents,
 } from '#core'
 import {notFound} from '#lib'
+import {hasLeftService} from '#modules/performance'
 import {approvalSubmitterPermissions} from '#services/approvals'
 import {
   type DutyKind,
@@ -48,7 +49,7 @@ export const formatDutyYearName = (
 
 /**
  * The duty year entity. `edit` allows opening and closing a year and assigning its items. `answer` allows working on an
- * item, which the item's owner may also do.
+ * item, which the item's owner may also do until they leave the service.
  */
 export const duties = entity('duty', {
   subject: dutySubject,
@@ -59,7 +60,7 @@ export const duties = entity('duty', {
     label: 'duty.one',
     messages: 'duty',
     href: dutyPath,
-    abilities({allow, provinces, actor}) {
+    abilities({allow, provinces, actor, tied}) {
       for (const subject of [dutySubject, dutyItemSubject] as const) {
         allow('read', subject, {unitId: {$in: provinces(...provinceStaffRoles)}})
         for (const kind of dutyKinds)
@@ -77,7 +78,8 @@ export const duties = entity('duty', {
           matter,
           unitId: {$in: provinces(...editorRolesByDutyKind.ethics)},
         })
-      if (actor.accountId) allow(['read', 'answer'], dutyItemSubject, {ownerId: actor.accountId})
+      if (actor.accountId && !hasLeftService(tied))
+        allow(['read', 'answer'], dutyItemSubject, {ownerId: actor.accountId})
     },
   },
 })

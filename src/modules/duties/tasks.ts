@@ -1,14 +1,15 @@
 // The tasks for duty items. Owners see their open items, and the year's editors see the items that are late or have no
 // owner.
-import {type Caller, canSome, type Deps} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import {type BriefingContribution, literalMessage} from '#services/briefing'
 import {buildSummaryTask, type Task, type TaskLoader} from '#services/tasks'
 import {dutyItemPath, dutyItemSubject} from './duty.ts'
 import {hasOpenDutyItems, listLateOrUnownedItems, listOpenItemsByAccount} from './item/summary.store.ts'
 import {lateDutyItemsPath} from './tabs.ts'
 
-export const dutyItemTasks: TaskLoader = async ({db}, {actor}) => {
+export const dutyItemTasks: TaskLoader = async ({db}, {actor, ability}) => {
   if (!(await hasOpenDutyItems(db, {ownerId: actor.accountId}))) return []
+  if (!can(ability, 'answer', dutyItemSubject, {ownerId: actor.accountId})) return []
   return (await listOpenItemsByAccount(db, {accountId: actor.accountId})).map(
     ({id, code, title, kind, fiscalYear, dueOn}) => ({
       label: {key: 'dutyItem.task', values: {code}},

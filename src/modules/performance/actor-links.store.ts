@@ -28,9 +28,12 @@ declare module '#core' {
 const outOfService = 'performance.out-of-service'
 const leftBehind = 'performance.left-behind'
 
+/** Whether the personnel register shows that the user has left the service. */
+export const hasLeftService = (tied: Abilities['tied']): boolean => tied(outOfService).length > 0
+
 /** Returns the user's official ID, or null if the user has none or has left the service. */
 export const getServingOfficialId = ({actor, tied}: Pick<Abilities, 'actor' | 'tied'>): string | null =>
-  tied(outOfService).length > 0 ? null : actor.officialId
+  hasLeftService(tied) ? null : actor.officialId
 
 /**
  * Builds a permission condition that ends a superior's access to scored appraisals once the superior has moved to

@@ -40,7 +40,7 @@ import {completeFullyReleasedRounds, createAppraisalScoreImportHandler} from './
 import {loadLateAnnouncementWarnings} from './round/announcement-warnings.ts'
 import {appraisalRoundApprovalKindName, appraisalsPath, roundSubject} from './round/round.ts'
 
-export {getServingOfficialId} from './actor-links.store.ts'
+export {getServingOfficialId, hasLeftService} from './actor-links.store.ts'
 export {
   hasDestroyedRound,
   loadSuperiorsLookup,

@@ -2,6 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
 import {resolveMonthDayInFiscalYear} from '#modules/duties/list/list.ts'
+import {sessionCookie} from '#services/accounts'
+import {openSession} from '#services/accounts/session/session.store.ts'
 import type {GeneratedReportBlock} from '#services/live-pages'
 import {addDays, fiscalYearOf} from '#thai'
 import type {Client, TestResponse} from '../../support/app.ts'
@@ -9,6 +11,8 @@ import {onceOf} from '../../support/database.ts'
 import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
+import {setUpDepartures} from '../../support/personnel/departures.ts'
+import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {countQueries} from '../../support/queries.ts'
 import {submitWithReason} from '../../support/retype.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
@@ -262,6 +266,27 @@ test('an item is a task for its owner, and is listed for the responsible role if
   ])
   const {months} = await pageOf(hr, '/duties/calendar')
   t.deepEqual([months.length, months[1].due[0].label], [12, 'ก แผน'])
+})
+
+test('an owner who has left the service can no longer read or answer an item, and has no task for it', async (t) => {
+  const {deps, hr, nobody, agency, duty} = await office(t)
+  const officialId = await insertTestOfficial(deps, agency)
+  const {id, address} = await duty.item('ข')
+  const {accountId} = await createTestPerson(deps, {officialId})
+  await hr.postJson(`${duty.address}/owners`, {items: [id], ownerId: accountId})
+  async function signInAndWork(url: string) {
+    const session = {accountId, now: deps.clock.now(), address: '127.0.0.1', agent: 'test'}
+    const owner = nobody.as(`${sessionCookie}=${await openSession(deps.db, session)}`)
+    return {
+      hasTask: (await owner.get('/')).text.includes(address),
+      read: (await owner.get(address)).status,
+      answer: (await owner.postJson(`${address}/link`, {...link, url})).status,
+    }
+  }
+  t.deepEqual(await signInAndWork('https://www.example.org/before'), {hasTask: true, read: 200, answer: 200})
+  const {leave} = await setUpDepartures(t, {deps}, nobody)
+  await leave(officialId, '10/1/2570')
+  t.deepEqual(await signInAndWork('https://www.example.org/after'), {hasTask: false, read: 404, answer: 404})
 })
 
 test('a year’s page runs as many queries for 500 items as for two, and pages the items', async (t) => {
