@@ -3,7 +3,7 @@ import type {Page} from 'playwright-core'
 import {createPasswordAccount, testAccountPassword} from '../services/accounts/office.ts'
 import {postAcceptedForm, setUpMeetingForToday} from '../support/committee/meetings.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
-import {setUpBrowserApp} from './support.ts'
+import {setUpBrowserApp, warnsBeforeLeaving} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
 
@@ -156,3 +156,20 @@ test.serial(
     t.true(await page.locator('#room-people').isVisible())
   },
 )
+
+test.serial('a form that comes back with an error still warns before it is left, until it is saved', async (t) => {
+  const {page} = await secretaryAt(t, ({meeting}) => `${meeting}/items/new`)
+  const submit = () => Promise.all([page.waitForEvent('load'), save(page)])
+  t.false(await warnsBeforeLeaving(page))
+  await proposal(page).fill('ข้อเสนอที่ต้องไม่หาย')
+  for (const attempt of ['first', 'second']) {
+    await submit()
+    await page.locator('.form-errors').waitFor()
+    t.true(await warnsBeforeLeaving(page), `after the ${attempt} error`)
+  }
+  await title(page).fill('เรื่องที่แก้แล้ว')
+  await page.locator('[name=part]').last().check()
+  await submit()
+  await page.getByRole('heading', {name: /เรื่องที่แก้แล้ว/}).waitFor()
+  t.false(await warnsBeforeLeaving(page))
+})

@@ -136,3 +136,7 @@ async function open({seed = exampleProvince, demo = true, ...more}: BrowserAppOp
     },
   }
 }
+
+/** Whether the page would make the browser ask before it is left. */
+export const warnsBeforeLeaving = (page: Page) =>
+  page.evaluate(`!dispatchEvent(new Event('beforeunload', {cancelable: true}))`)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Locator, Page} from 'playwright-core'
-import {setUpBrowserApp} from './support.ts'
+import {setUpBrowserApp, warnsBeforeLeaving} from './support.ts'
 
 const house = setUpBrowserApp()
 const phone = {viewport: {width: 375, height: 760}, hasTouch: true, isMobile: true}
@@ -101,6 +101,7 @@ test.serial(
     await page.goto(link)
     await days.fill('3')
     await press('[name=find]')
+    t.true(await warnsBeforeLeaving(page))
     await days.fill('4')
     await page.goto(link)
     t.is(await days.inputValue(), '4')

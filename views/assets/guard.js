@@ -1,7 +1,14 @@
 // Warns before the user leaves a form with unsaved changes. Marks a submitted form as busy and prevents a second
 // submission.
 const forms = '.shell form.form[method="post"]'
-let changed = false
+/** Tells the next page that a form with changes was submitted. The value is the method of the request. */
+const submittedChanges = 'submitted-changes'
+const method = sessionStorage.getItem(submittedChanges)
+sessionStorage.removeItem(submittedChanges)
+
+// The changes are still unsaved if the form comes back with an error, or from a GET button that reloads it.
+const hasComeBack = method === 'get' || (method === 'post' && 'formPage' in pageData)
+let changed = hasComeBack && document.querySelector(forms) !== null
 
 document.addEventListener('input', ({target}) => {
   if (target.closest(forms)) changed = true
@@ -19,6 +26,7 @@ function release() {
 
 document.addEventListener('submit', ({target, submitter}) => {
   if (target.method !== 'post') return
+  if (changed) sessionStorage.setItem(submittedChanges, submitter?.formMethod === 'get' ? 'get' : 'post')
   changed = false
   setTimeout(() => {
     submitter?.setAttribute('aria-busy', 'true')
