@@ -106,3 +106,14 @@ test.serial('a form draft belongs to one record only, and is cleared once the fo
   await page.goto(`${origin}${meeting}/items/new`)
   t.is(await proposal.inputValue(), '')
 })
+
+test.serial('on a phone, the link to the next agenda item shows its whole label', async (t) => {
+  const {secretary, items} = await setUpMeetingForToday(t, {
+    items: [agendaItemInput(), agendaItemInput({title: 'สอง'}), agendaItemInput({title: 'สาม', secrecy: 'secret'})],
+  })
+  const page = await house().holding(secretary.cookie ?? '', {viewport: {width: 375, height: 740}})
+  for (const lang of ['th', 'en']) {
+    await page.goto(`${secretary.url}${items[1]}?lang=${lang}`)
+    t.true(await page.locator('.item-turn [rel=next]').evaluate((link) => link.scrollWidth <= link.clientWidth), lang)
+  }
+})
