@@ -78,8 +78,7 @@ export type PdfStampTexts = Record<string, string>
  * that the pages would look different when merged into a larger PDF.
  */
 export type PdfInspectionResult =
-  | {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array}
-  | {outcome: 'encrypted' | 'broken' | 'unfaithful'}
+  {outcome: 'pages'; pages: number; text: string; flat?: Uint8Array} | {outcome: 'encrypted' | 'broken' | 'unfaithful'}
 
 /** The size of an A4 page in points. */
 export const a4 = {width: 595.28, height: 841.89}

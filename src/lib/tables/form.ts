@@ -10,17 +10,7 @@ import type {ImportAnswerChoice} from './reading.ts'
  * text, which the other non-date types reject.
  */
 export type ImportColumnKind =
-  | 'text'
-  | 'term'
-  | 'lines'
-  | 'any'
-  | 'code'
-  | 'number'
-  | 'money'
-  | 'day'
-  | 'nationalId'
-  | 'phone'
-  | 'email'
+  'text' | 'term' | 'lines' | 'any' | 'code' | 'number' | 'money' | 'day' | 'nationalId' | 'phone' | 'email'
 
 export type CellValueError = {problem: Message; hint: Message | null}
 

@@ -32,8 +32,7 @@ export type DocumentNumberAndYear = {number: number; year: number}
  * government's correspondence system).
  */
 export type RegisterNumberRequest =
-  | {manner: 'next'}
-  | {manner: 'reserved' | 'back-filled' | 'external'; number: number; reason: string | null}
+  {manner: 'next'} | {manner: 'reserved' | 'back-filled' | 'external'; number: number; reason: string | null}
 
 export type RegisterKey = {provinceId: string; code: string}
 

@@ -35,12 +35,7 @@ type FormattedStringSetting = {kind: 'switch' | 'time' | 'day' | 'bands'; defaul
 type RolesSetting = {kind: 'roles'; default: Role[]}
 type ModulesSetting = {kind: 'modules'; default: OptionalModule[]}
 export type SettingDefinition =
-  | RolesSetting
-  | ModulesSetting
-  | NumberSetting
-  | TextSetting
-  | ListSetting
-  | FormattedStringSetting
+  RolesSetting | ModulesSetting | NumberSetting | TextSetting | ListSetting | FormattedStringSetting
 
 /** All settings by key. Their texts are the messages `setting.known.<key>`: label, help, and a unit for numbers. */
 export const knownSettings = {

@@ -14,7 +14,7 @@ const papers = (confidential: boolean): Module => ({
       label: 'file.title',
       readable: (db, ability) => {
         const [rule] = ability.rulesFor('read', 'Paper')
-        const id = (rule?.conditions as {id: string}).id
+        const id = (rule!.conditions as {id: string}).id
         return db.selectFrom('account').select('id').where('id', '=', id)
       },
       ...(confidential ? {confidential} : {}),

@@ -26,13 +26,7 @@ export type NonRecordRemovalCause = (typeof nonRecordRemovalCauses)[number]
  * `release`, `recorded`, `renewed` and `lapsed` raise no alert.
  */
 export type RemovalCause =
-  | NonRecordRemovalCause
-  | 'withdrawn'
-  | 'exempted'
-  | 'redated'
-  | 'recorded'
-  | 'renewed'
-  | 'lapsed'
+  NonRecordRemovalCause | 'withdrawn' | 'exempted' | 'redated' | 'recorded' | 'renewed' | 'lapsed'
 
 /**
  * A log entry for a breach that is no longer reported. `changedBy` is the account that last changed the record, rule or

@@ -15,14 +15,7 @@ type Recorded = {id: string; recordedAt: string; recordedByName: string}
  * that the agency returned the referral as outside its remit; it then becomes `passed-on` or `ended`.
  */
 export type ReferralState =
-  | 'proposed'
-  | 'returned'
-  | 'sent'
-  | 'answered'
-  | 'not-ours'
-  | 'checked'
-  | 'passed-on'
-  | 'ended'
+  'proposed' | 'returned' | 'sent' | 'answered' | 'not-ours' | 'checked' | 'passed-on' | 'ended'
 
 export type ReferralTable = Recorded & {
   /** The ID of the province. */
@@ -84,16 +77,7 @@ export type ReferralTable = Recorded & {
 
 /** The types of referral entry that users record through a form. */
 export type ReferralEntryTypeName =
-  | 'receipt'
-  | 'progress'
-  | 'answer'
-  | 'not-ours'
-  | 'accepted'
-  | 'more'
-  | 'reminded'
-  | 'ended'
-  | 'disclosed'
-  | 'revealed'
+  'receipt' | 'progress' | 'answer' | 'not-ours' | 'accepted' | 'more' | 'reminded' | 'ended' | 'disclosed' | 'revealed'
 
 export type ReferralEntryTable = Recorded & {
   linkId: string

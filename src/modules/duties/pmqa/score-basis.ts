@@ -12,8 +12,7 @@ import {isChecklistUnconfirmed} from '../list/warning.ts'
  * the office's own file, or was confirmed in an earlier release.
  */
 export type PmqaScoreSource =
-  | {kind: 'typed' | 'unconfirmed'}
-  | {kind: 'confirmed'; source: string; name: string | null; day: Day | null}
+  {kind: 'typed' | 'unconfirmed'} | {kind: 'confirmed'; source: string; name: string | null; day: Day | null}
 
 /**
  * Determines how a year's PMQA (public management quality) score is obtained: typed in by hand, or calculated from a

@@ -18,12 +18,7 @@ export const civilServant = 'ข้าราชการ'
  * serves. `outside-act` means that the accused's staff category has its own disciplinary rules.
  */
 type AuthorityHolder =
-  | 'governor'
-  | 'other-governor'
-  | 'director-general'
-  | 'permanent-secretary'
-  | 'minister'
-  | 'outside-act'
+  'governor' | 'other-governor' | 'director-general' | 'permanent-secretary' | 'minister' | 'outside-act'
 
 export type DisciplinaryAuthority = {
   /**

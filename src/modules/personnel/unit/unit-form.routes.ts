@@ -158,7 +158,7 @@ export function unitFormRoutes(router: Routes, deps: Deps): void {
     created: true,
   })
   // Importing the province's units from a table is the first step of a new installation.
-  router.get(`${unitsPath}/import/example.csv`, sendExample)
+  router.get(`${unitsPath}/import/example.csv`, (ctx) => sendExample(ctx))
   form('import', {
     path: `${unitsPath}/import`,
     load: requireImport,

@@ -32,9 +32,7 @@ export type PersonalDataCopyPermission = {subjects: string[]; by: string; isHis?
  * downloads the copy personally.
  */
 export type PersonalDataCopyInclusionRule =
-  | (typeof dataCopyExclusionReasons)[number]
-  | 'himself'
-  | PersonalDataCopyPermission
+  (typeof dataCopyExclusionReasons)[number] | 'himself' | PersonalDataCopyPermission
 
 const selfOnly = 'himself'
 const inFile = {subjects: ['OfficialDocument'], by: 'officialId'}

@@ -13,13 +13,7 @@ export type RecordedByColumns = {recordedAt: string; recordedByName: string}
  * governor. A self-assessment goes from `scoring` straight to `concluded`.
  */
 export type AssessmentState =
-  | 'preparing'
-  | 'scoring'
-  | 'answering'
-  | 'finalising'
-  | 'concluded'
-  | 'proposed'
-  | 'reported'
+  'preparing' | 'scoring' | 'answering' | 'finalising' | 'concluded' | 'proposed' | 'reported'
 
 /**
  * A quality assessment of the audit unit. `kind` is 'self' for the yearly self-assessment, or else a type from

@@ -7,16 +7,7 @@ export const signOnSteps = ['discovery', 'return', 'token', 'check', 'claims'] a
 export type SignOnStep = (typeof signOnSteps)[number]
 
 type FaultReason =
-  | 'down'
-  | 'denied'
-  | 'client'
-  | 'code'
-  | 'clock'
-  | 'signature'
-  | 'issuer'
-  | 'audience'
-  | 'nonce'
-  | 'unreadable'
+  'down' | 'denied' | 'client' | 'code' | 'clock' | 'signature' | 'issuer' | 'audience' | 'nonce' | 'unreadable'
 
 /**
  * A failure in the exchange with the identity provider. `detail` is an error code for the administrator, and contains

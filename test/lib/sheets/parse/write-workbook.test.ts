@@ -99,8 +99,8 @@ test('an error in the row source fails the workbook, and abandoning the stream c
 
 test('a text longer than the cell limit is truncated with an ellipsis', async (t) => {
   const {rows} = await parseSheet(await writeWorkbook({sheet: 'a', headings: ['ก'], rows: [['ก'.repeat(40_000)]]}))
-  t.is((rows[1]?.cells[0] as string).length, 32_767)
-  t.true((rows[1]?.cells[0] as string).endsWith('…'))
+  t.is(String(rows[1]?.cells[0]).length, 32_767)
+  t.true(String(rows[1]?.cells[0]).endsWith('…'))
 })
 
 test('column indexes are converted to spreadsheet letters, from A to AAA', (t) => {

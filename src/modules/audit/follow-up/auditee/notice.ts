@@ -11,13 +11,7 @@ export const agencyRequestPath = (id: string): string => `${agencyAuditsPath}/re
 export const agencyFindingPath = (id: string): string => `${agencyAuditsPath}/findings/${id}`
 
 export type AuditStatusForAgency =
-  | 'notified'
-  | 'audited'
-  | 'response'
-  | 'reported'
-  | 'follow-up'
-  | 'ended'
-  | 'cancelled'
+  'notified' | 'audited' | 'response' | 'reported' | 'follow-up' | 'ended' | 'cancelled'
 
 const states = {
   planned: 'notified',
