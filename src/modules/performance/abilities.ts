@@ -22,7 +22,8 @@ declare module '#core' {
       | 'calibrate'
     AppraisalGrievance: 'read' | 'edit' | 'withdraw'
     UnitAssessor: 'read' | 'edit'
-    AppraisalResult: 'read'
+    /** `inspect` adds the history from before the result was passed on. */
+    AppraisalResult: 'read' | 'inspect'
     AppraisalShare: 'read' | 'transcribe' | 'assess' | 'self-assess'
     AppraisalScreening: 'read' | 'opine' | 'edit'
   }

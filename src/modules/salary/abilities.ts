@@ -4,7 +4,8 @@ declare module '#core' {
   interface Permissions {
     SalaryTable: 'read' | 'edit'
     SalaryRound: 'read' | 'edit'
-    SalaryLine: 'read' | 'edit'
+    /** `inspect` adds the line's history, which shows how the increase was drafted. */
+    SalaryLine: 'read' | 'inspect' | 'edit'
   }
 }
 
@@ -20,6 +21,7 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     if (has('hr-head', 'hr-officer')) allow(['read', 'edit'], subject, {unitId: {$in: units('hr-head', 'hr-officer')}})
     if (has('governor')) allow('read', subject, {unitId: {$in: units('governor')}})
   }
+  allow('inspect', 'SalaryLine', {unitId: {$in: units('hr-head', 'hr-officer', 'governor')}})
   if (has('hr-head', 'hr-officer')) allow('read', 'Reading', {subject: 'SalaryRound'})
   if (has('committee-member'))
     allow('read', 'SalaryRound', {committeeId: {$in: units('committee-member')}, state: 'open'})

@@ -229,7 +229,9 @@ export async function removeFile(tx: Tx, id: string, reason?: string): Promise<v
   await deleteFiles(tx.db, [id])
   const {subject, subjectId, unitId} = file
   const because = reason === undefined ? {} : {reason}
-  tx.record({type: 'files.file.removed', subject, subjectId, unitId, before: buildFileEventPayload(file), ...because})
+  // A replaced version may be a draft, whose name must not reach later readers. The event of its replacement names it.
+  const before = file.replacedBy ? {mediaType: file.mediaType, size: file.size} : buildFileEventPayload(file)
+  tx.record({type: 'files.file.removed', subject, subjectId, unitId, before, ...because})
 }
 
 /** Deletes expired files and records an audit event for each. */

@@ -1,6 +1,7 @@
 import type {Deps, RecordKind} from '#core'
 import {recordKinds} from '#core'
 import {notFound} from '#lib'
+import {listDraftFileIds} from '#services/history'
 import type {Ctx, Routes} from '#web'
 import {readFileName} from './file.actions.ts'
 import {fileById, isFileRecordReadable} from './file.store.ts'
@@ -31,5 +32,7 @@ async function readableFile(ctx: Ctx, deps: Deps): Promise<{file: FileTable; kin
   const readable = (kind?.filesReadable ?? kind?.readable)?.(deps.db, ctx.state.caller.ability)
   if (!file || !kind || !readable || !(await isFileRecordReadable(deps.db, file.id, readable))) throw notFound()
   if (await kind.hidesFiles?.(deps, ctx.state.caller.ability, file.subjectId, file.id)) throw notFound()
+  if (file.replacedBy && (await listDraftFileIds(deps.db, ctx.state.caller, kind, file)).includes(file.id))
+    throw notFound()
   return {file, kind}
 }

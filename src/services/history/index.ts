@@ -14,6 +14,7 @@ export {
   loadDisclosedNames,
   type RowWithAccessLevel,
 } from './disclosure.store.ts'
+export {buildDraftCondition, listDraftFileIds, precedesRelease, type TrailReader} from './drafts.store.ts'
 export {filesEncryptedAfterEventCondition} from './file-names.store.ts'
 export {parseBeforeCursor, toEventFilter} from './filter.ts'
 export {loadReadableRecordSets, selectReadableIds} from './readable-records.store.ts'

@@ -1,7 +1,7 @@
 // The history of one record for its own page.
+
 import {
   type Ability,
-  type Caller,
   type Deps,
   formatTrailActor,
   type RecordKind,
@@ -13,6 +13,7 @@ import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
 import {withQuery} from '#web'
 import {type AuditFieldChange, getVisibleReason, listVisibleChanges, loadReferencedNames} from './changes.ts'
+import type {TrailReader} from './drafts.store.ts'
 import {removeWithheldFileNames} from './file-names.store.ts'
 import {selectReadableIds} from './readable-records.store.ts'
 import {describeEventType} from './text.ts'
@@ -45,7 +46,7 @@ export const getEventTone = (type: string) =>
  */
 export async function loadTimeline(
   deps: Pick<Deps, 'db' | 'modules'>,
-  {ability}: Pick<Caller, 'ability'>,
+  {actor, ability}: TrailReader,
   subject: string,
   subjectId: string,
   lang: Lang,
@@ -55,7 +56,7 @@ export async function loadTimeline(
   const {routine = []} = kind ?? {}
   const eventsOf = cachedEvents(ability, subject, () => {
     const readable = selectReadableIds(deps.db, ability, kind)
-    return readable && createRecordEventsQuery(ability, subject, readable, routine)
+    return kind && readable ? createRecordEventsQuery({actor, ability}, {subject, kind, readable}, routine) : null
   })
   if (!kind || !eventsOf) return {events: [], all: null}
   const found = await eventsOf(deps.db, subjectId)
@@ -80,15 +81,15 @@ const maxRemovedRecordEvents = 500
  */
 export async function loadRemovedRecordTimeline(
   deps: Pick<Deps, 'db' | 'modules'>,
-  {ability}: Pick<Caller, 'ability'>,
+  {actor, ability}: TrailReader,
   {subject, id, readAs}: {subject: string; id: string; readAs: string},
   lang: Lang,
 ): Promise<TimelineEvent[]> {
   const kind = recordKinds(deps).get(subject)
   const readable = selectReadableIds(deps.db, ability, recordKinds(deps).get(readAs))
   if (!kind || !readable) return []
-  const found = await createRecordEventsQuery(ability, subject, readable, [], maxRemovedRecordEvents)(deps.db, id)
-  return formatTimelineEvents(deps, ability, kind, found, lang)
+  const eventsOf = createRecordEventsQuery({actor, ability}, {subject, kind, readable}, [], maxRemovedRecordEvents)
+  return formatTimelineEvents(deps, ability, kind, await eventsOf(deps.db, id), lang)
 }
 
 async function formatTimelineEvents(

@@ -1,4 +1,5 @@
 // Finds the newest audit events that a reader may see, without scanning the whole trail.
+
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
@@ -12,6 +13,7 @@ import {
   visible,
 } from '#core'
 import {once, readJson} from '#lib'
+import {excludeDraftEvents, type TrailReader} from './drafts.store.ts'
 import {parseEventPayload, wasFileEncryptedLaterColumn} from './file-names.store.ts'
 import {type ReadableRecordSet, selectReadableIds} from './readable-records.store.ts'
 import {accessEventTypes} from './text.ts'
@@ -33,6 +35,12 @@ const restrictAccessEvents = (ability: Ability): Expression<SqlBool> =>
         or ${visible(ability, 'author', 'Decision', 'decision')})) then 1
     else 0 end) = 1`
 
+/** The condition for the events of readable records that the reader may see. */
+const restrictEvents = (reader: TrailReader, kinds: readonly Pick<ReadableRecordSet, 'subject' | 'kind'>[]) =>
+  sql<SqlBool>`${restrictAccessEvents(reader.ability)} and ${excludeDraftEvents(reader, kinds)}`
+
+type ReadableRecords = Omit<ReadableRecordSet, 'few'>
+
 /** Limits events to one account, one type, or a period; `from` and `until` are instants, `until` not included. */
 export type EventFilter = {
   accountId?: string | undefined
@@ -50,7 +58,7 @@ type Events = SelectQueryBuilder<Database, 'event', object>
  */
 export async function listReadableEvents(
   db: Reader,
-  ability: Ability,
+  reader: TrailReader,
   reached: ReadableRecordSet[],
   filter: EventFilter,
   before: string | null,
@@ -58,7 +66,8 @@ export async function listReadableEvents(
 ): Promise<EventTable[]> {
   const few = reached.flatMap(({subject, few}) => (few && few.length > 0 ? [{subject, ids: few}] : []))
   const many = reached.filter((each) => each.few === null)
-  const events = selectFilteredEvents(db, filter, before).where(restrictAccessEvents(ability))
+  const withRecords = reached.filter((each) => each.few?.length !== 0)
+  const events = selectFilteredEvents(db, filter, before).where(restrictEvents(reader, withRecords))
   const ofFew = few.length > 0 ? await listEventsByRecords(events, filter, few, limit) : []
   if (many.length === 0) return ofFew
   // If the first query already filled the page, limit the second query to events newer than the page's last one. Older
@@ -79,7 +88,7 @@ const newestPages = 4
  */
 export async function findPageOfRecentEvents(
   db: Reader,
-  ability: Ability,
+  reader: TrailReader,
   kinds: ReadonlyMap<string, RecordKind>,
   filter: EventFilter,
   before: string | null,
@@ -96,13 +105,14 @@ export async function findPageOfRecentEvents(
     .groupBy('subject')
     .execute()
   const reached = bySubject.flatMap((each) => {
-    const readable = selectReadableIds(db, ability, kinds.get(each.subject))
-    return readable ? {...each, readable} : []
+    const kind = kinds.get(each.subject)
+    const readable = selectReadableIds(db, reader.ability, kind)
+    return kind && readable ? {...each, kind, readable} : []
   })
   if (reached.reduce((sum, {count}) => sum + Number(count), 0) < limit) return null
   const [oldest = ''] = reached.map((each) => each.oldest).sort()
   const found = await scanEventsBackwards(
-    events.where('event.id', '>=', oldest).where(restrictAccessEvents(ability)),
+    events.where('event.id', '>=', oldest).where(restrictEvents(reader, reached)),
     reached,
     limit,
   )
@@ -190,15 +200,15 @@ function scanEventsBackwards(
 }
 
 /** An event with its payload, if its record is readable. */
-export async function findReadableEvent(db: Reader, ability: Ability, id: string, readable: Expression<string>) {
+export async function findReadableEvent(db: Reader, reader: TrailReader, id: string, records: ReadableRecords) {
   const row = await db
     .selectFrom('event')
     .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
     .selectAll('event')
     .select(['eventPayload.body', wasFileEncryptedLaterColumn])
     .where('event.id', '=', id)
-    .where(subqueryHasId(readable, sql.ref('event.subjectId')))
-    .where(restrictAccessEvents(ability))
+    .where(subqueryHasId(records.readable, sql.ref('event.subjectId')))
+    .where(restrictEvents(reader, [records]))
     .executeTakeFirst()
   if (!row) return null
   const {body, isSealed, ...event} = row
@@ -229,9 +239,8 @@ export const maxRecordEvents = 21
  * omitted.
  */
 export function createRecordEventsQuery(
-  ability: Ability,
-  subject: string,
-  readable: Expression<string>,
+  reader: TrailReader,
+  records: ReadableRecords,
   excludedTypes: string[],
   maxEvents = maxRecordEvents,
 ) {
@@ -241,10 +250,10 @@ export function createRecordEventsQuery(
       .leftJoin('eventPayload', 'eventPayload.eventId', 'event.id')
       .selectAll('event')
       .select(['eventPayload.body', wasFileEncryptedLaterColumn])
-      .where('event.subject', '=', subject)
+      .where('event.subject', '=', records.subject)
       .where('event.subjectId', '=', id)
-      .where(subqueryHasId(readable, id))
-      .where(restrictAccessEvents(ability))
+      .where(subqueryHasId(records.readable, id))
+      .where(restrictEvents(reader, [records]))
       .$if(excludedTypes.length > 0, (query) => query.where('event.type', 'not in', excludedTypes))
       .orderBy('event.id', 'desc')
       .limit(sql.lit(maxEvents)),

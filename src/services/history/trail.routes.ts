@@ -49,8 +49,8 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   // the newest events would rarely fill a page.
   const readsMuch = caller.actor.grants.length > 0 && filter.subject === null && filter.id === null
   const found =
-    (readsMuch && (await findPageOfRecentEvents(deps.db, caller.ability, kinds, ...page))) ||
-    (await listReadableEvents(deps.db, caller.ability, await loadFilteredRecordSets(deps, ctx, filter), ...page))
+    (readsMuch && (await findPageOfRecentEvents(deps.db, caller, kinds, ...page))) ||
+    (await listReadableEvents(deps.db, caller, await loadFilteredRecordSets(deps, ctx, filter), ...page))
   const events = found.slice(0, pageSize)
   const names = await loadEventRecordNames(deps, kinds, events, ctx)
   const storyInstants = deps.config.demo ? await readDemoEventTimes(deps.db, events) : null
@@ -120,9 +120,10 @@ async function showEvent(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
   const id = String(ctx.params.id)
   const kinds = recordKinds(deps)
-  const kind = kinds.get((await findEventRecordType(deps.db, id))?.subject ?? '')
+  const subject = (await findEventRecordType(deps.db, id))?.subject ?? ''
+  const kind = kinds.get(subject)
   const readable = selectReadableIds(deps.db, caller.ability, kind)
-  const found = readable && (await findReadableEvent(deps.db, caller.ability, id, readable))
+  const found = kind && readable && (await findReadableEvent(deps.db, caller, id, {subject, kind, readable}))
   if (!kind || !found) throw notFound()
   await removeWithheldFileNames(deps, caller.ability, kind, [found])
   const {event, payload} = found

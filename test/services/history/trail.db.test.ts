@@ -18,7 +18,7 @@ async function seen(deps: Deps, {caller}: TestPerson, size = 1000) {
   const reached = await loadReadableRecordSets(deps, caller.ability)
   const found: {id: string; subject: string; subjectId: string}[] = []
   for (let before: string | null = null; ; ) {
-    const some = await listReadableEvents(deps.db, caller.ability, reached, {}, before, size)
+    const some = await listReadableEvents(deps.db, caller, reached, {}, before, size)
     found.push(...some)
     const last = some.at(-1)
     if (!last || some.length < size) return found
@@ -69,7 +69,7 @@ test('the shortcut that scans only the newest events returns the same page as th
   ])
   const all = await seen(deps, reader)
   const pageAt = (at: number) =>
-    findPageOfRecentEvents(deps.db, reader.caller.ability, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
+    findPageOfRecentEvents(deps.db, reader.caller, recordKinds(deps), {}, all[at - 1]?.id ?? null, 3)
   for (const at of [0, 2, 6]) t.deepEqual(await pageAt(at), all.slice(at, at + 3))
   t.is(await pageAt(3), null)
 })
@@ -84,7 +84,7 @@ test('filtering by a rare event type uses an index instead of scanning the trail
   for (let round = 0; round < 5; round++) await recordFakeEvents(deps, reader, many)
   const reached = await loadReadableRecordSets(deps, reader.caller.ability)
   const watched = watchQueryPlans(deps.db)
-  const events = await listReadableEvents(watched.db, reader.caller.ability, reached, {type}, null, 50)
+  const events = await listReadableEvents(watched.db, reader.caller, reached, {type}, null, 50)
   t.deepEqual(
     events.map(({subjectId}) => subjectId),
     [many[1], many[0], note],
@@ -124,7 +124,7 @@ test('the number of queries for a trail page does not grow with the number of re
     })
     await listReadableEvents(
       db,
-      reader.caller.ability,
+      reader.caller,
       await loadReadableRecordSets({...deps, db}, reader.caller.ability),
       {},
       null,

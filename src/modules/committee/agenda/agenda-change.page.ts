@@ -18,7 +18,7 @@ export async function buildAgendaChangesNotice(
   itemId?: string,
 ) {
   if (row.state !== 'called' || actor.accountId === null || !can(ability, 'answer', meetingSubject, row)) return null
-  const changes = await listUnseenAgendaChanges(deps.db, ability, actor.accountId, row.id)
+  const changes = await listUnseenAgendaChanges(deps.db, {ability, actor}, actor.accountId, row.id)
   const latest = changes.at(-1)
   if (!latest || (itemId && !changes.some((change) => change.itemId === itemId))) return null
   const items = changes.map((change) => {

@@ -1,7 +1,31 @@
-import {type Ability, cachedQuery, insertMany, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {type Expression, type SqlBool, sql} from 'kysely'
+import {cachedQuery, compileSqlCondition, insertMany, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import type {TrailReader} from '#services/history'
+import {precedesItemAccess} from '../drafts.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
+import type {AgendaChangeTable} from './tables.ts'
 
-const selectUnseenChanges = (db: Reader, readable: SqlCondition, accountId: string) =>
+/** The condition that the reader may read a change's item, and already could when the change was made. */
+const isChangeReadable = (reader: TrailReader) =>
+  sql<SqlBool>`(${visible(reader.ability, 'read', agendaItemSubject, 'agendaItem')}
+    and not (${precedesItemAccess(reader, sql.ref('agendaChange.id'))}))`
+
+/** Lists the readable changes that were made to an agenda after the meeting notice was sent, newest first. */
+export const listVisibleAgendaChanges = (
+  db: Reader,
+  reader: TrailReader,
+  meetingId: string,
+): Promise<AgendaChangeTable[]> =>
+  db
+    .selectFrom('agendaChange')
+    .innerJoin('agendaItem', 'agendaItem.id', 'agendaChange.itemId')
+    .selectAll('agendaChange')
+    .where('agendaChange.meetingId', '=', meetingId)
+    .where(isChangeReadable(reader))
+    .orderBy('agendaChange.id', 'desc')
+    .execute()
+
+const selectUnseenChanges = (db: Reader, readable: Expression<SqlBool>, accountId: string) =>
   db
     .selectFrom('meeting')
     .innerJoin('agendaChange', 'agendaChange.meetingId', 'meeting.id')
@@ -19,10 +43,8 @@ const selectUnseenChanges = (db: Reader, readable: SqlCondition, accountId: stri
  * Lists the changes made to a meeting's agenda after the meeting notice was sent, oldest first. Includes only changes
  * that the user may read and has not acknowledged.
  */
-export const listUnseenAgendaChanges = (db: Reader, ability: Ability, accountId: string, meetingId: string) =>
-  selectUnseenChanges(db, visible(ability, 'read', agendaItemSubject, 'agendaItem'), accountId)
-    .where('meeting.id', '=', meetingId)
-    .execute()
+export const listUnseenAgendaChanges = (db: Reader, reader: TrailReader, accountId: string, meetingId: string) =>
+  selectUnseenChanges(db, isChangeReadable(reader), accountId).where('meeting.id', '=', meetingId).execute()
 
 type UpcomingParams = {readable: SqlCondition; answers: SqlCondition; accountId: string; today: string}
 
@@ -35,10 +57,10 @@ const upcomingChangesQuery = cachedQuery((db: Reader, {readable, answers, accoun
 )
 
 /** Lists the unacknowledged agenda changes of all upcoming meetings in which the user has a seat. */
-export const listUpcomingAgendaChanges = (db: Reader, ability: Ability, accountId: string, today: string) =>
+export const listUpcomingAgendaChanges = (db: Reader, reader: TrailReader, accountId: string, today: string) =>
   upcomingChangesQuery(db, {
-    readable: visible(ability, 'read', agendaItemSubject, 'agendaItem'),
-    answers: visible(ability, 'answer', 'Meeting', 'meeting'),
+    readable: compileSqlCondition(db, isChangeReadable(reader)),
+    answers: visible(reader.ability, 'answer', 'Meeting', 'meeting'),
     accountId,
     today,
   })

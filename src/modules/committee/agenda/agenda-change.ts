@@ -18,7 +18,7 @@ export const changedAgendaItemPath = ({itemId, meetingId}: AgendaChangeTable): s
 
 /** Builds one task on the Today page for each changed agenda item, describing its latest change. */
 export const agendaChangeTasks: TaskLoader = async ({db, clock}, {ability, actor}) => {
-  const changes = await listUpcomingAgendaChanges(db, ability, actor.accountId, clock.today())
+  const changes = await listUpcomingAgendaChanges(db, {ability, actor}, actor.accountId, clock.today())
   // If an item was added and then given attachments before the member saw either change, the member is told that the
   // item is new, not that it has new attachments.
   const displayKind = (change: AgendaChangeTable) =>
@@ -44,7 +44,7 @@ export async function acknowledgeAgendaChanges(tx: Tx, meetingId: string, upTo: 
   const {accountId} = tx.actor
   await meetings.lockForUpdate(tx, meetingId, 'answer', null)
   if (accountId === null) throw forbidden()
-  const changes = await listUnseenAgendaChanges(tx.db, tx.ability, accountId, meetingId)
+  const changes = await listUnseenAgendaChanges(tx.db, tx, accountId, meetingId)
   await markAgendaChangesSeen(
     tx.db,
     accountId,

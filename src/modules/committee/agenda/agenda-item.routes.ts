@@ -178,7 +178,7 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     item,
     keepers,
     note: note ? (decryptItemNote(deps.keys, note) ?? reader.t('agenda.note.lost')) : null,
-    papers: await buildEnclosureModels(deps, item, sitting.numbers.get(item.id), reader.t),
+    papers: await buildEnclosureModels(deps, item, sitting.numbers.get(item.id), reader),
     minutes: (await loadMinutesLinks(deps.db, caller.ability, [item])).get(item.id) ?? null,
     pageLabels: await loadPackPageLabels(deps.db, row.id),
     changes: await buildAgendaChangesNotice(deps, row, reader, item.id),

@@ -2,12 +2,13 @@ import {sql} from 'kysely'
 import {type Ability, can, entity, insertMany, type Reader, visible, type Writer} from '#core'
 import {newId} from '#lib'
 import type {AffectedPerson} from '#services/agenda-offers'
+import {agendaItemDraftEvents} from '../drafts.store.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
 import type {AgendaItemTable, ItemPartyTable} from '../tables.ts'
 import {agendaItemSubject} from './agenda-item.ts'
 import type {AgendaChangeTable} from './tables.ts'
 
-/** Fields in an item's history that only its editors may see. The rest of the history is visible to all its readers. */
+/** Fields in an item's history that only its editors may see. */
 const editorOnlyFields = new Set(['discussion', 'parties', 'copies'])
 
 export const agendaItems = entity('agendaItem', {
@@ -19,6 +20,7 @@ export const agendaItems = entity('agendaItem', {
     messages: 'agenda',
     table: 'agenda_item',
     confidential: true,
+    draftEvents: agendaItemDraftEvents,
     fields: (ability, {subjectId, unitId}) => {
       const canEdit = can(ability, 'edit', agendaItemSubject, {id: subjectId, unitId})
       return (field) => canEdit || !editorOnlyFields.has(field)
@@ -162,24 +164,6 @@ export async function setAgendaItemParties(
 
 export const insertAgendaChange = (db: Writer, row: AgendaChangeTable) =>
   db.insertInto('agendaChange').values(row).execute()
-
-/**
- * Lists the changes made to an agenda after the meeting notice was sent, newest first. Includes only items that the
- * user may read.
- */
-export const listVisibleAgendaChanges = (
-  db: Reader,
-  ability: Ability,
-  meetingId: string,
-): Promise<AgendaChangeTable[]> =>
-  db
-    .selectFrom('agendaChange')
-    .innerJoin('agendaItem', 'agendaItem.id', 'agendaChange.itemId')
-    .selectAll('agendaChange')
-    .where('agendaChange.meetingId', '=', meetingId)
-    .where(visible(ability, 'read', 'AgendaItem', 'agendaItem'))
-    .orderBy('agendaChange.id', 'desc')
-    .execute()
 
 export async function countAgendaChanges(db: Reader, meetingId: string): Promise<number> {
   return (await db.selectFrom('agendaChange').select('id').where('meetingId', '=', meetingId).execute()).length

@@ -1,5 +1,6 @@
 // An item's enclosures as its page shows them, with the versions that they replaced.
-import type {Deps, Translate} from '#core'
+
+import {type Deps, recordKinds} from '#core'
 import {
   filesOfRecord,
   listEarlierFileVersions,
@@ -8,6 +9,8 @@ import {
   readFileDisplayTitle,
   toFileView,
 } from '#services/files'
+import {listDraftFileIds} from '#services/history'
+import type {PageViewerContextWithActor} from '#web'
 import {loadPackPageLabels} from '../pack/pack.store.ts'
 import {formatPageRange} from '../pack/pack.ts'
 import type {AgendaItemTable} from '../tables.ts'
@@ -18,10 +21,14 @@ export async function buildEnclosureModels(
   deps: Deps,
   item: AgendaItemTable,
   number: string | undefined,
-  t: Translate,
+  reader: PageViewerContextWithActor,
 ) {
+  const {t} = reader
   const all = await filesOfRecord(deps.db, agendaItemSubject, item.id)
   const files = listLatestFileVersions(all)
+  const record = {subject: agendaItemSubject, subjectId: item.id}
+  const kind = recordKinds(deps).get(agendaItemSubject)
+  const drafts = all.length > files.length ? await listDraftFileIds(deps.db, reader, kind, record) : []
   const renditions = await loadRenditions(deps.db, files)
   const labels = getPageLabelsUnlessWithdrawn(item, await loadPackPageLabels(deps.db, item.meetingId))
   return files.map((file, at) => {
@@ -47,7 +54,9 @@ export async function buildEnclosureModels(
       picture,
       notShown: pdf || picture ? null : t(`pack.notShown.${outcome}`),
       converted: pdf && outcome === 'converted' ? t('pack.converted') : null,
-      earlier: listEarlierFileVersions(all, file).map((each) => toFileView(deps, each, t)),
+      earlier: listEarlierFileVersions(all, file)
+        .filter(({id}) => !drafts.includes(id))
+        .map((each) => toFileView(deps, each, t)),
     }
   })
 }

@@ -3,7 +3,8 @@
 import type {Deps, Reader} from '#core'
 import {filesOfRecords, listLatestFileVersions, readFileDisplayTitle, toFileView} from '#services/files'
 import type {PageViewerContextWithActor} from '#web'
-import {listAgendaItemPositions, listVisibleAgendaChanges, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
+import {listVisibleAgendaChanges} from '../agenda/agenda-change.store.ts'
+import {listAgendaItemPositions, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {agendaItemSubject, numberAgendaItems} from '../agenda/agenda-item.ts'
 import {loadMinutesLinks} from '../agenda/minutes-link.store.ts'
 import {listItemRecusals} from '../agenda/recusal.store.ts'
@@ -58,7 +59,7 @@ export async function loadFullMeetingData(
   return {
     ...sitting,
     replies: await listMeetingReplies(deps.db, row.id),
-    changes: await listVisibleAgendaChanges(deps.db, reader.ability, row.id),
+    changes: await listVisibleAgendaChanges(deps.db, reader, row.id),
     minutesLinks: await loadMinutesLinks(deps.db, reader.ability, sitting.items),
     files: listLatestFileVersions(await filesOfRecords(deps.db, agendaItemSubject, ids)).map((file) => ({
       ...toFileView(deps, file, reader.t),

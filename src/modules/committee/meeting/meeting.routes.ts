@@ -1,4 +1,5 @@
 // The pages of meetings, the forms that plan, call, postpone and cancel one, and a member's reply.
+
 import {canSome, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound, readJson} from '#lib'
 import {
@@ -19,6 +20,7 @@ import {
   formGroup,
   getPageViewerContext,
   loadRecordPanels,
+  parseQueryParams,
   type Routes,
   redirectAfterChange,
   show,
@@ -28,6 +30,7 @@ import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {buildEnclosureProblemsNotice, listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
 import {listUnreturnedCopies} from '../agenda/item-copy.store.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
+import {listItemIdsReceivedAfterEdition} from '../drafts.store.ts'
 import {listMinutesToConfirm, visibleMinutes} from '../minutes/minutes.store.ts'
 import {deferUndecidedItems} from '../room/room.actions.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
@@ -352,7 +355,9 @@ async function showPrintableAgenda(ctx: Ctx, deps: Deps): Promise<void> {
   const reader = getPageViewerContext(ctx, deps)
   const items = await listVisibleAgendaItems(deps.db, reader.ability, row.id)
   const leftOut = canEditMeeting(row, reader) ? await findRestrictedItemIds(deps.db, row) : new Set<string>()
-  const seen = new Set(items.map(({id}) => id)).difference(leftOut)
+  const edition = Number(parseQueryParams(ctx).edition)
+  const unreceived = edition ? await listItemIdsReceivedAfterEdition(deps.db, reader, row.id, edition) : []
+  const seen = new Set(items.map(({id}) => id)).difference(leftOut).difference(new Set(unreceived))
   const since = leftOut.size > 0 ? [{text: reader.t('room.agendaForAll'), href: null}] : []
   await showIssuedDocument(ctx, deps, agendaTemplate, row.id, {...(await loadAgendaViewOptions(deps.db, seen)), since})
 }

@@ -13,6 +13,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
+import {meetingDraftEvents} from '../drafts.store.ts'
 import type {CommitteeTable, MeetingReplyTable, MeetingTable} from '../tables.ts'
 import {meetingPath, meetingSubject} from './meeting.ts'
 
@@ -59,6 +60,7 @@ export const meetings = entity('meeting', {
     table: 'meeting',
     href: meetingPath,
     routine: ['committee.meeting.arrived', 'committee.meeting.left'],
+    draftEvents: meetingDraftEvents,
     ...meetingSecrecy,
   },
   as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},

@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import {type Ability, cachedQuery, entity, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import {listMinutesConfirmationItems, visibleAgendaItemIds} from '../agenda/agenda-item.store.ts'
+import {minutesDraftEvents} from '../drafts.store.ts'
 import type {BallotTable} from '../resolution/tables.ts'
 import type {AgendaItemTable, MeetingTable, MinutesTable, ResolutionTaskTable} from '../tables.ts'
 import {minutesSubject, noCorrectionsRemark} from './minutes.ts'
@@ -12,7 +13,7 @@ export const minutesEntity = entity('minutes', {
   subject: minutesSubject,
   event,
   name: minutesNames,
-  page: {label: 'minutes.one', messages: 'minutes', table: 'minutes'},
+  page: {label: 'minutes.one', messages: 'minutes', table: 'minutes', draftEvents: minutesDraftEvents},
   as: {sentOn: 'day', documentHash: 'contentHash'},
   // These columns are not logged in the audit trail. The event's type already gives the status, and `document` would
   // repeat the entire text of the minutes.

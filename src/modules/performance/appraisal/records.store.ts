@@ -1,8 +1,10 @@
 // The entity definitions of appraisals and their related rows, which record an audit trail event with each write.
+
 import {entity, type Reader, withEvents} from '#core'
 import {formatWeight} from '../decimal.ts'
 import {loadOfficialAndUnitNames} from './appraisal.store.ts'
 import {appraisalFormPath, appraisalResultSubject, appraisalSubject, grievanceSubject} from './appraisal.ts'
+import {appraisalFormDraftEvents, appraisalResultDraftEvents} from './drafts.store.ts'
 
 /** Creates a name loader for a table whose records are named after the official or unit that they concern. */
 export const createAppraisalNameLoader =
@@ -33,7 +35,7 @@ const superiors = ['assessorId', 'assessorOffice', 'reviewerId', 'reviewerOffice
 export const appraisalForms = entity('appraisal', {
   ...sharedEntityOptions,
   subject: appraisalSubject,
-  page: {label: 'appraisal.one', href: appraisalFormPath},
+  page: {label: 'appraisal.one', href: appraisalFormPath, draftEvents: appraisalFormDraftEvents},
   as: {acknowledgedOn: 'day'},
   // Scores are not logged here, because the official can read this history before the result is released.
   unlogged: [
@@ -53,7 +55,7 @@ export const appraisalForms = entity('appraisal', {
 export const appraisalResultEntity = entity('appraisal', {
   ...sharedEntityOptions,
   subject: appraisalResultSubject,
-  page: {label: 'appraisal.result', href: appraisalFormPath},
+  page: {label: 'appraisal.result', href: appraisalFormPath, draftEvents: appraisalResultDraftEvents},
   say: {...scores, score: formatWeight},
   unlogged: [...copiedColumns, ...weights, ...superiors, 'state', 'scoredAt'],
 })

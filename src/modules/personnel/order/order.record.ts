@@ -1,5 +1,6 @@
-import {canSome, type DefineAbilities, type RecordKind, type Role} from '#core'
+import {canSome, type DefineAbilities, type RecordKind, type Role, visible} from '#core'
 import {approvalSubmitterPermissions} from '#services/approvals'
+import {buildDraftCondition, precedesRelease} from '#services/history'
 import {orderShowsRestrictedPay} from './hidden-pay.ts'
 import {draftableOrderIds, orders} from './order.store.ts'
 import {orderApprovalKindName, orderLinePath, orderPath} from './order.ts'
@@ -42,6 +43,12 @@ export const orderAbilities: DefineAbilities = ({actor, allow, has, provinces}) 
 export const orderRecords: Record<string, RecordKind> = {
   Order: {
     ...(orders.record.Order as RecordKind),
+    draftEvents: ({ability}) =>
+      buildDraftCondition(
+        'personnelOrder',
+        visible(ability, 'draft', 'Order', 'personnelOrder'),
+        precedesRelease('Order', ['personnel.order.issued']),
+      ),
     hidesFiles: orderShowsRestrictedPay,
     concernsPerson: async (...args) => (await import('./signer.actions.ts')).orderConcernsPerson(...args),
   },

@@ -1,3 +1,4 @@
+import {sql} from 'kysely'
 import {
   type Ability,
   columnContains,
@@ -9,6 +10,7 @@ import {
   visible,
   type Writer,
 } from '#core'
+import {buildDraftCondition} from '#services/history'
 import {fullName} from '#thai'
 import {formatHundredthsAsDecimal} from '../increase.ts'
 import {salaryLinePath} from '../round/round.ts'
@@ -36,7 +38,14 @@ export const salaryLines = entity('salaryLine', {
         fullName(row),
       ]),
     ),
-  page: {label: 'salaryLine.one', messages: 'salaryLine', href: salaryLinePath},
+  page: {
+    label: 'salaryLine.one',
+    messages: 'salaryLine',
+    href: salaryLinePath,
+    // Every change of a line prepares an order or its amendment, so the official reads none of them.
+    draftEvents: ({ability}) =>
+      buildDraftCondition('salaryLine', visible(ability, 'inspect', 'SalaryLine', 'salaryLine'), sql`1 = 1`),
+  },
   say: {ownPercent: formatHundredthsAsDecimal},
   unlogged: [
     ...(['roundId', 'poolId', 'officialId', 'edition', 'state', 'recorded', 'reasons', 'payroll', 'salary'] as const),

@@ -3,6 +3,7 @@ import {type Ability, cachedQuery, entity, lockRow, type Reader, type SqlConditi
 import type {Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {FindingTable} from '../../tables.ts'
+import {responseDraftEvents} from './answer/answer.drafts.store.ts'
 import {responseSummaryColumns} from './answer/answer.store.ts'
 import type {FindingResponseSummary} from './answer/answer.ts'
 import {findingPath} from './finding.ts'
@@ -12,7 +13,13 @@ export const findings = entity('finding', {
   event: 'audit.finding',
   seenBy: 'inspect',
   name: 'title',
-  page: {label: 'finding.record', messages: 'finding', table: 'finding', href: findingPath},
+  page: {
+    label: 'finding.record',
+    messages: 'finding',
+    table: 'finding',
+    href: findingPath,
+    draftEvents: responseDraftEvents,
+  },
   as: {
     damage: 'damageAmount',
     wronglyPaid: 'wronglyPaidAmount',

@@ -1,5 +1,6 @@
 import {canSome, type RecordKind} from '#core'
 import {agencyFindingPath} from '../../auditee/notice.ts'
+import {responseFileDraftEvents} from '../answer/answer.drafts.store.ts'
 import {selectReadableResponseIds} from '../answer/answer.store.ts'
 import {responseFilesSubject} from '../answer/answer.ts'
 import {selectInspectableEditionIds} from '../edition/edition.store.ts'
@@ -31,6 +32,7 @@ export const followUpRecords: Record<string, RecordKind> = {
   [responseFilesSubject]: {
     label: 'answer.files',
     readable: (db, ability) => (canSome(ability, 'read', 'Finding') ? selectReadableResponseIds(db, ability) : null),
+    draftEvents: responseFileDraftEvents,
     confidential: true,
   },
   [progressReportFilesSubject]: {

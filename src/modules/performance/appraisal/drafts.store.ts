@@ -1,0 +1,32 @@
+// Decides which events of an appraisal are from before it reached a reviewer, or before its official was told the
+// result.
+import {type SqlBool, sql} from 'kysely'
+import {visible} from '#core'
+import {buildDraftCondition, precedesRelease, type TrailReader} from '#services/history'
+import {roundSubject} from '../round/round.ts'
+import {appraisalResultSubject} from './appraisal.ts'
+
+const precedesReview = () =>
+  precedesRelease(appraisalResultSubject, ['performance.appraisal.scored', 'performance.appraisal.recorded-from-paper'])
+
+/** Results are told in batches, whose events belong to the round. */
+const precedesTelling = () =>
+  precedesRelease(
+    roundSubject,
+    ['results-told', 'scores-recorded', 'screening-recorded'].map((verb) => `performance.appraisal-round.${verb}`),
+    'appraisal.roundId',
+  )
+
+const isOwn = ({actor}: TrailReader) => sql<SqlBool>`appraisal.official_id = ${actor.officialId}`
+const readsDrafts = ({ability}: TrailReader) => visible(ability, 'inspect', appraisalResultSubject, 'appraisal')
+
+/** The official works on the form with the appraiser from the start. A reviewer receives the form once it is scored. */
+export const appraisalFormDraftEvents = (reader: TrailReader) =>
+  buildDraftCondition('appraisal', sql`${isOwn(reader)} or ${readsDrafts(reader)}`, precedesReview())
+
+export const appraisalResultDraftEvents = (reader: TrailReader) =>
+  buildDraftCondition(
+    'appraisal',
+    readsDrafts(reader),
+    sql`case when ${isOwn(reader)} then ${precedesTelling()} else ${precedesReview()} end`,
+  )

@@ -1,0 +1,156 @@
+// A reader sees no version from before a record was released to that reader. Every kind of record that is drafted in
+// private has a story here, after which the reader's pages, history, JSON, search and files are read.
+import test from 'ava'
+import {modules} from '#app/modules.ts'
+import {type DefineAbilities, type Deps, recordKinds} from '#core'
+import {buildAbility, grantProvinceKey} from '#core/permissions/ability.ts'
+import {anonymousActor, roles} from '#core/permissions/actor.ts'
+import {runJobs} from '#services/jobs'
+import type {Client} from '../../support/app.ts'
+import {
+  annualPlanStories,
+  assessmentStories,
+  auditNoticeStories,
+  charterStories,
+  findingStories,
+} from '../../support/drafts/audit.ts'
+import {
+  agendaItemStories,
+  meetingStories,
+  minutesStories,
+  setUpDraftAgendaItem,
+} from '../../support/drafts/committee.ts'
+import {giftPolicyStories, referralStories} from '../../support/drafts/letters.ts'
+import {
+  appraisalRoundStories,
+  appraisalStories,
+  orderStories,
+  salaryLineStories,
+} from '../../support/drafts/personnel.ts'
+import {deletedText, releasedText, type Story} from '../../support/drafts/story.ts'
+import {downloadBytes, downloadPdfPages} from '../../support/formats/pdf.ts'
+import {readWordXml} from '../../support/formats/word.ts'
+import {unescapeTemplateHtml} from '../../support/html.ts'
+import {quick} from '../../support/marks.ts'
+import {disablePermissionReplay} from '../../support/replay.ts'
+
+const storiesBySubject: Record<string, Record<string, Story>> = {
+  AgendaItem: agendaItemStories,
+  AnnualAuditPlan: annualPlanStories,
+  AppraisalResult: appraisalStories,
+  AppraisalRound: appraisalRoundStories,
+  AuditCharter: charterStories,
+  AuditNotice: auditNoticeStories,
+  Finding: findingStories,
+  GiftPolicy: giftPolicyStories,
+  Link: referralStories,
+  Meeting: meetingStories,
+  Minutes: minutesStories,
+  Order: orderStories,
+  QualityAssessment: assessmentStories,
+  SalaryLine: salaryLineStories,
+}
+
+/** The other records whose readers depend on their state, each with the reason why it needs no story. */
+const withoutStory: Record<string, string> = {
+  Appraisal: 'the same rows as AppraisalResult, whose stories read both',
+  OrderLine: 'its events are those of its order',
+  Docket: 'a complaint is evidence as it was received, and the governor checks how it was corrected',
+  Matter: 'a petition is evidence as it was received',
+  DocketDuty: 'an assignment, without content',
+  SalaryRound: 'the screening committee reads it while it is drafted, and not afterwards',
+}
+
+/** Lists the record types that some role may read only in certain states, or once a date is set. */
+function listSubjectsReadByState(): string[] {
+  const owners = [...modules, ...recordKinds({modules}).values()]
+  const definitions = owners.flatMap(({abilities}): DefineAbilities | [] => abilities ?? [])
+  const reach = new Map(['grant', grantProvinceKey('grant')].map((key) => [key, ['unit']]))
+  const rules = roles.flatMap((role) => {
+    const grants = [{id: 'grant', role, scopeKind: 'unit', scopeId: 'unit', from: '2020-01-01', to: null}]
+    const actor = {...anonymousActor, kind: 'account' as const, accountId: 'account', officialId: 'official', grants}
+    return buildAbility(definitions, actor, reach).rules
+  })
+  const byState = rules.filter(
+    ({action, conditions = {}}) =>
+      [action].flat().some((each) => each === 'read' || each === 'open') &&
+      Object.keys(conditions).some((column) => /^(state|issued)$|On$/.test(column)),
+  )
+  return [...new Set(byState.map(({subject}) => String(subject)))].sort()
+}
+
+async function readAddress(client: Client, path: string): Promise<string> {
+  const {status, headers, text} = await client.get(path)
+  if (status !== 200) return ''
+  const type = headers.get('content-type') ?? ''
+  const name = decodeURIComponent(headers.get('content-disposition') ?? '')
+  // The scans that the fixtures attach are not whole PDFs.
+  if (type.includes('pdf')) return name + (text.length > 500 ? (await downloadPdfPages(client, path)).join() : '')
+  if (type.includes('wordprocessingml')) return name + (await readWordXml(await downloadBytes(client, path)))
+  return name + text + (type.includes('html') ? (await client.getJson(path)).text : '')
+}
+
+/** Reads everything that could show a version of the record, and returns the text of each address. */
+async function readEverything({db}: Deps, client: Client, pages: string[]): Promise<Map<string, string>> {
+  const events = await db.selectFrom('eventPayload').select('eventId').where('body', 'like', '%ประโยคที่%').execute()
+  const files = await db.selectFrom('file').select('id').execute()
+  const decisions = await db.selectFrom('decision').select('id').execute()
+  const paths = new Set([
+    ...pages,
+    '/',
+    '/trail',
+    ...events.map(({eventId}) => `/trail/${eventId}`),
+    ...files.map(({id}) => `/files/${id}`),
+    ...decisions.map(({id}) => `/decisions/${id}`),
+  ])
+  const texts = new Map<string, string>()
+  for (const path of paths) {
+    const text = await readAddress(client, path)
+    texts.set(path, text)
+    if (pages.some((page) => path.startsWith(page)))
+      for (const [, href = ''] of unescapeTemplateHtml(text).matchAll(/"(\/[^"#\s\\]+)[#"]/g))
+        if (pages.some((page) => href.startsWith(page)) && !/lang=|digits=/.test(href)) paths.add(href)
+  }
+  return texts
+}
+
+const listAddressesWith = (texts: Map<string, string>, text: string) =>
+  [...texts].flatMap(([path, found]) => (found.includes(text) ? path : []))
+
+const search = async (client: Client, text: string): Promise<unknown[]> =>
+  (await client.getJson(`/search?q=${encodeURIComponent(text)}`)).json().groups
+
+test('every record that is read only in certain states has a story of its release, or a reason for having none', (t) => {
+  const listed = [...Object.keys(storiesBySubject), ...Object.keys(withoutStory)]
+  // An assessment is released by the appointment of its reader, which no condition on its columns shows.
+  t.deepEqual([...listSubjectsReadByState(), 'QualityAssessment'].sort(), listed.sort())
+})
+
+for (const [title, story] of Object.values(storiesBySubject).flatMap(Object.entries<Story>))
+  test(`the reader finds no deleted text in ${title}`, async (t) => {
+    const {deps, reader, author, pages} = await story(t)
+    disablePermissionReplay(deps)
+    await runJobs(deps)
+    const texts = await readEverything(deps, reader, pages)
+    t.notDeepEqual(listAddressesWith(texts, releasedText), [], 'the reader sees the released text')
+    t.deepEqual(listAddressesWith(texts, deletedText), [])
+    t.deepEqual(await search(reader, deletedText), [])
+    if (author) t.notDeepEqual(listAddressesWith(await readEverything(deps, author, []), deletedText), [], 'author')
+  })
+
+quick(test)(
+  'a member reads what was changed in an item after the notice, but not what was changed before',
+  async (t) => {
+    for (const isAfterNotice of [true, false]) {
+      const {deps, member, item, deleteText, sendNotice} = await setUpDraftAgendaItem(t)
+      for (const step of isAfterNotice ? [sendNotice, deleteText] : [deleteText, sendNotice]) await step()
+      await runJobs(deps)
+      const {history, papers} = (await member.client.getJson(item)).json()
+      const {items} = (await member.client.getJson(`/trail?subject=AgendaItem&id=${item.slice(-26)}`)).json()
+      t.is(JSON.stringify(history).includes(`${deletedText} → ${releasedText}`), isAfterNotice)
+      t.is(items.length, history.length)
+      t.is(papers[0].earlier.length, isAfterNotice ? 1 : 0)
+      t.not((await search(member.client, releasedText)).length, 0)
+    }
+  },
+)
