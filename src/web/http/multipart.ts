@@ -13,6 +13,7 @@ import {buildDiskFullRefusal} from './temporary-uploads.ts'
  * message can name them.
  */
 const maxParsedFiles = 100
+const maxFields = 500
 
 type UploadName = Omit<Upload, 'content'>
 
@@ -21,6 +22,10 @@ const formatFileNames = (files: readonly UploadName[]) =>
     .slice(0, 5)
     .map(({name}) => name)
     .join(', ')
+
+const unreadableRefusal = () => new Refusal('bad-request', {key: 'refusal.bodyMultipart'})
+
+const tooManyFieldsRefusal = () => new Refusal('too-large', {key: 'refusal.tooManyFields', values: {most: maxFields}})
 
 function tooManyFilesRefusal(beyond: readonly UploadName[]): Refusal {
   const message = {key: 'refusal.tooManyFiles', values: {most: maxFilesPerForm, names: formatFileNames(beyond)}}
@@ -63,10 +68,12 @@ export function readMultipart(
       reject(refusal)
       for (const stream of streams) stream.destroy()
     }
-    const broken = () => stop(new Refusal('bad-request', {key: 'refusal.bodyMultipart'}))
-    const parser = createParser(ctx, megabytes, stop)
+    const broken = () => stop(unreadableRefusal())
+    const parser = createParser(ctx, megabytes)
     if (ctx.req.destroyed) return broken()
     ctx.req.once('close', () => ctx.req.readableEnded || broken())
+    // The wait ends with the connection, even if the parser has received the whole body and never finishes.
+    ctx.res.once('close', broken)
     // A form may have several files, so reject by Content-Length only if it exceeds their combined limit.
     if (ctx.request.length > (maxFilesPerForm + 1) * megabytes * 1024 * 1024)
       return stop(buildTooLargeRefusal(megabytes))
@@ -96,6 +103,8 @@ export function readMultipart(
       else stream.resume()
     })
     parser.on('filesLimit', () => stop(tooManyFilesRefusal(beyond)))
+    // The parser skips everything beyond these limits, so the form would be saved without its end.
+    for (const limit of ['fieldsLimit', 'partsLimit']) parser.on(limit, () => stop(tooManyFieldsRefusal()))
     parser.on('finish', async () => {
       const uploads = (await Promise.all(receiving)).filter((upload) => upload !== null)
       const unread =
@@ -111,14 +120,15 @@ export function readMultipart(
   })
 }
 
-function createParser(ctx: Context, megabytes: number, stop: (refusal: unknown) => void) {
+/** @throws Refusal bad-request if the content type is not that of a form, or names no boundary */
+function createParser(ctx: Context, megabytes: number) {
   try {
     const limits = {
       fileSize: megabytes * 1024 * 1024,
       files: maxParsedFiles,
-      fields: 500,
+      fields: maxFields,
       fieldSize: maxTextBodyBytes,
-      parts: 600,
+      parts: maxFields + maxParsedFiles,
     }
     return new Busboy({
       headers: ctx.req.headers as {'content-type': string},
@@ -126,8 +136,7 @@ function createParser(ctx: Context, megabytes: number, stop: (refusal: unknown) 
       isPartAFile: (_f, _t, name) => name !== undefined,
     })
   } catch {
-    const refusal = new Refusal('bad-request', {key: 'refusal.bodyMultipart'})
-    stop(refusal)
-    throw refusal
+    ctx.req.resume()
+    throw unreadableRefusal()
   }
 }

@@ -204,6 +204,21 @@ test('an interrupted upload stores nothing, and the recording can be uploaded ag
   t.is(cutShort.status, 400)
 })
 
+test('a public upload with more than 600 parts and no closing line is refused', async (t) => {
+  const {deps, report} = await setUpComplaintPortal(t)
+  const {visitor} = await report()
+  for (const part of ['Content-Disposition: form-data; name="words"', 'Content-Type: text/plain']) {
+    const {status} = await fetch(visitor.url + files, {
+      method: 'POST',
+      headers: {origin: visitor.url, cookie: visitor.cookie ?? '', 'content-type': 'multipart/form-data; boundary=b'},
+      body: `--b\r\n${part}\r\n\r\ntext\r\n`.repeat(602),
+    })
+    t.is(status, 413)
+  }
+  t.is((await visitor.get(follow)).status, 200)
+  t.deepEqual(await deps.db.selectFrom('file').select('id').execute(), [])
+})
+
 test('the number of concurrent public uploads is limited', async (t) => {
   const {report} = await setUpComplaintPortal(t)
   const travelling = []
