@@ -17,7 +17,7 @@ import {camelCasePlugin, withSnakeCase} from './camel-case.ts'
 import type {Database, Reader, Writer} from './database.ts'
 import {type LockableRow, replicateRowLocks} from './mysql/cluster.ts'
 import {createMysqlDialect, isGaleraCluster} from './mysql/dialect.ts'
-import {isHostUnavailableError} from './mysql/errors.ts'
+import {isHostUnavailableError, PoolTimeoutError} from './mysql/errors.ts'
 import {withoutQueryTimeout} from './mysql/host.ts'
 import {rawQuery, rawQueryRunnerByDatabase} from './raw-query.ts'
 import {type connectSqlite, createSqliteDialect} from './sqlite/dialect.ts'
@@ -99,6 +99,7 @@ export const isDiskFullError = (error: unknown): boolean => {
 /** Whether the error means that the database is unreachable, possibly only for a short time. */
 export const isDatabaseUnavailable = (error: unknown): boolean => {
   const {errcode, message} = asDriverError(error)
+  if (error instanceof PoolTimeoutError) return true
   return isHostUnavailableError(error) || errcode === 14 || errcode === 10 || message === 'Pool is closed.'
 }
 

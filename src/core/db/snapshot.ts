@@ -23,18 +23,22 @@ async function inServerSnapshot<T>(
     .execute(async (connection) => {
       await sql`set session transaction isolation level repeatable read`.execute(connection)
       await sql`start transaction with consistent snapshot, read only`.execute(connection)
-      try {
-        return await act(
-          (table) =>
-            connection
-              .selectFrom(table as 'event')
-              .selectAll()
-              .stream() as AsyncIterable<RawRow>,
-        )
-      } finally {
+      async function endSnapshot(): Promise<void> {
         await sql`commit`.execute(connection)
         await sql`set session transaction isolation level read committed`.execute(connection)
       }
+      const rowsOf = (table: string) =>
+        connection
+          .selectFrom(table as 'event')
+          .selectAll()
+          .stream() as AsyncIterable<RawRow>
+      const result = await act(rowsOf).catch(async (error: unknown) => {
+        // The connection may be closed by now, and that error must not hide the first one.
+        await endSnapshot().catch(() => {})
+        throw error
+      })
+      await endSnapshot()
+      return result
     })
 }
 

@@ -1,6 +1,6 @@
 // Explains job failures to the administrator without the raw error text, which could quote a record that the
 // administrator may not read.
-import type {Translate} from '#core'
+import {isDatabaseUnavailable, type Translate} from '#core'
 import {type Message, readJson} from '#lib'
 import type {JobTable} from './tables.ts'
 
@@ -26,7 +26,7 @@ const causeByErrorCode: Record<string, string> = {
 export function describeErrorCause(error: unknown): Message {
   const {name = 'Error', code = name, syscall, path} = (error ?? {}) as Partial<NodeJS.ErrnoException>
   return {
-    key: `job.cause.${causeByErrorCode[code] ?? 'other'}`,
+    key: `job.cause.${causeByErrorCode[code] ?? (isDatabaseUnavailable(error) ? 'database' : 'other')}`,
     values: {what: syscall && path ? `${code} ${path}` : code},
   }
 }

@@ -4,6 +4,7 @@ import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
 import {cachedQuery, type Database, isDuplicateKeyError, type Reader, retryOnLockConflict, type Writer} from '#core'
 import {addMs, type Message, maxBackwardClockJumpMs, newId} from '#lib'
+import type {JobError} from './cause.ts'
 import type {JobResult, ScheduleJobInput} from './job.ts'
 import type {JobTable} from './tables.ts'
 
@@ -84,7 +85,7 @@ type Db = Kysely<Database>
 
 /**
  * Claims the next job of these types that is due, or that another worker abandoned (its lease has expired). Returns
- * null if there is no such job.
+ * null if there is no such job. An abandoned attempt is recorded as failed, because its own worker could not record it.
  */
 export async function claimNextJob(
   db: Db,
@@ -96,10 +97,11 @@ export async function claimNextJob(
     const [next] = await nextJob(db, {kinds, now: lease.now})
     if (!next) return null
     const attempts = next.attempts + 1
+    const failure = next.state === 'running' && {error: JSON.stringify(buildAbandonedError(next.id))}
     const {numUpdatedRows} = await retryOnLockConflict(() =>
       db
         .updateTable('job')
-        .set({state: 'running', leasedBy: lease.holder, leaseUntil: lease.until, attempts, slot: null})
+        .set({state: 'running', leasedBy: lease.holder, leaseUntil: lease.until, attempts, slot: null, ...failure})
         .where('id', '=', next.id)
         // Claim the job if it is unchanged since it was read, or if this worker already holds it. The second case
         // arises on a retry, when the first update was committed but the database node failed before confirming it.
@@ -111,6 +113,12 @@ export async function claimNextJob(
     if (numUpdatedRows === 1n) return {...next, attempts}
   }
 }
+
+const buildAbandonedError = (id: string): JobError => ({
+  key: 'job.error.fault',
+  values: {id},
+  cause: {key: 'job.cause.abandoned'},
+})
 
 const nextJob = cachedQuery((db: Reader, {kinds, now}: {kinds: string[]; now: string}) =>
   db

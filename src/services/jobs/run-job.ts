@@ -1,5 +1,13 @@
 // Claims one job, runs it and records its success, failure or retry.
-import {type Caller, type Deps, listEnabledModules, retryOnLockConflict, systemActor} from '#core'
+import {setTimeout as pause} from 'node:timers/promises'
+import {
+  type Caller,
+  type Deps,
+  isDatabaseUnavailable,
+  listEnabledModules,
+  retryOnLockConflict,
+  systemActor,
+} from '#core'
 import {addMs, getTrustedTimeAfterJump, hasClockJumped, type Message, Refusal, readJson} from '#lib'
 import {findAccountActor} from '#services/accounts'
 import {describeErrorCause, type JobError} from './cause.ts'
@@ -51,7 +59,26 @@ async function run(deps: Deps, job: ClaimedJob, lease: JobLease, runner: JobRunn
     else await retryOnLockConflict(() => requeueJob(deps.db, lease, deps.clock.now(), lease.attempts - 1))
   } catch (error) {
     await hold.release()
-    await handleJobError(deps, lease, error)
+    if (!isPostponed(error) && !(error instanceof Refusal)) deps.log.error({err: error, job: lease.id})
+    await retryWhileDatabaseAway(worker, () => storeJobError(deps, lease, error))
+  }
+}
+
+const reconnectMs = 500
+
+/**
+ * Runs `act` again until a restarted database is back, for as long as a lease lasts. After that time the job counts as
+ * abandoned, and is claimed again.
+ */
+async function retryWhileDatabaseAway({leaseMs, closing}: JobWorker, act: () => Promise<void>): Promise<void> {
+  const until = performance.now() + leaseMs
+  for (;;) {
+    try {
+      return await act()
+    } catch (error) {
+      if (!isDatabaseUnavailable(error) || closing.aborted || performance.now() > until) throw error
+      await pause(reconnectMs)
+    }
   }
 }
 
@@ -81,15 +108,16 @@ const concludeWith =
 
 const busyMs = 10_000
 
-async function handleJobError(deps: Deps, lease: JobLease, error: unknown): Promise<void> {
-  // The database was busy with another writer, or the clock has jumped, so this attempt does not count.
-  if (hasClockJumped() || (error instanceof Refusal && error.kind === 'busy')) {
+/** Whether an attempt does not count, because the database was busy with another writer or the clock has jumped. */
+const isPostponed = (error: unknown): boolean => hasClockJumped() || (error instanceof Refusal && error.kind === 'busy')
+
+async function storeJobError(deps: Deps, lease: JobLease, error: unknown): Promise<void> {
+  if (isPostponed(error)) {
     const soon = getTrustedTimeAfterJump() ?? addMs(deps.clock.now(), busyMs)
     await retryOnLockConflict(() => requeueJob(deps.db, lease, soon, lease.attempts - 1))
     return
   }
   if (error instanceof Refusal) return fail(deps, lease, error.reason)
-  deps.log.error({err: error, job: lease.id})
   const fault: JobError = {key: 'job.error.fault', values: {id: lease.id}, cause: describeErrorCause(error)}
   if (lease.attempts >= maxJobAttempts) return fail(deps, lease, fault)
   const again = addMs(deps.clock.now(), jobRetryDelayMs(lease.attempts))

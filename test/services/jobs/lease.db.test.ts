@@ -1,9 +1,17 @@
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
 import test, {type ExecutionContext} from 'ava'
-import {type Deps, openDatabase, transact} from '#core'
+import {type Deps, openDatabase, transact, translator} from '#core'
 import {newId} from '#lib'
-import {type JobRunner, jobs, runJobs, scheduleJob, scheduleNightlyJobsNow, startJobs} from '#services/jobs'
+import {
+  formatJobFailure,
+  type JobRunner,
+  jobs,
+  runJobs,
+  scheduleJob,
+  scheduleNightlyJobsNow,
+  startJobs,
+} from '#services/jobs'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
 
@@ -73,6 +81,19 @@ test('a job whose process died is taken over only after its lease has expired', 
   t.deepEqual(await runJobs(deps), [])
   t.deepEqual(await runJobs(inAnHour(deps)), [{id, kind}])
   t.like(await jobRow(deps, id), {state: 'done', attempts: 2})
+})
+
+test('while an abandoned job runs again, the administrator is told that its previous attempt was interrupted', async (t) => {
+  const deps: Deps = await withRunner(t, async (_, {id}) => ({
+    cause: formatJobFailure(await jobRow(deps, id), translator('en')),
+  }))
+  const id = await scheduleJob(deps.db, {kind})
+  const leaseUntil = new Date(Date.now() - 1000).toISOString()
+  await deps.db.updateTable('job').set({state: 'running', leasedBy: id, leaseUntil, attempts: 1}).execute()
+  await runJobs(deps)
+  const {result, error} = await jobRow(deps, id)
+  t.regex(String(result), /previous attempt was interrupted/)
+  t.is(error, null)
 })
 
 test('a job that was interrupted three times fails with an interruption error, without another attempt', async (t) => {

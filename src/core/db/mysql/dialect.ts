@@ -41,6 +41,9 @@ async function createHost(
   }
   const pool = createPool({...options, connectionLimit: 20})
   const spare = createPool({...options, connectionLimit: 1, queueLimit: 2})
+  // The driver listens only for a connection's first error, so a second one would end the process. Each statement
+  // receives its own error.
+  for (const each of [pool, spare]) each.on('connection', (connection) => connection.on('error', () => {}))
   const name = socketPath || `${address.host}:${address.port}`
   return {name, servers, pool, spare, awayUntil: 0, waiting: new Set(), isWatched: false, hasFailed: false}
 }

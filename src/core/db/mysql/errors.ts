@@ -21,6 +21,12 @@ export const isHostUnavailableError = (error: unknown): boolean => {
 export const databaseTimeoutError = (message = 'the database does not answer', cause?: unknown) =>
   Object.assign(new Error(message, {cause}), {code: 'ETIMEDOUT'})
 
+/** All connections to the host stayed in use for too long. */
+export class PoolTimeoutError extends Error {
+  readonly code = 'POOL_TIMEOUT'
+  override message = 'no connection to the database became free'
+}
+
 const urls = 'DATABASE_URL and MIGRATION_DATABASE_URL'
 
 const advice: Record<string, string> = {

@@ -1,8 +1,9 @@
 // Manages the connections to one database host and monitors its health.
+import type {Duplex, Readable} from 'node:stream'
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Pool, PoolConnection} from 'mysql2'
 import {isReusableStatement} from '../cached-texts.ts'
-import {databaseTimeoutError, isHostUnavailableError, withConnectionAdvice} from './errors.ts'
+import {databaseTimeoutError, isHostUnavailableError, PoolTimeoutError, withConnectionAdvice} from './errors.ts'
 
 /** The hosts listed in one database URL, with their shared state. */
 export type DatabaseServers = {hosts: DatabaseHost[]; isCluster: boolean; answeredAt: number}
@@ -23,6 +24,8 @@ export type DatabaseHost = {
 
 /** The query timeout. Only migrations need longer. */
 const queryTimeoutMs = 30_000
+/** How long to wait for a free connection. It exceeds the query timeout, after which stuck queries free theirs. */
+const poolTimeoutMs = 2 * queryTimeoutMs
 const avoidHostMs = 10_000
 /** A connection that was idle this long is pinged before it is used. */
 const pingAfterIdleMs = 5000
@@ -121,6 +124,15 @@ async function monitorHost(host: DatabaseHost): Promise<void> {
 
 export type HostConnection = {host: DatabaseHost; connection: PoolConnection}
 
+/**
+ * Closes a connection at once. The driver's `destroy` only ends the sending side, so the socket would stay open for as
+ * long as the server is silent or has more rows to send.
+ */
+function closeConnection(connection: PoolConnection): void {
+  connection.destroy()
+  ;(connection as PoolConnection & {stream: Duplex}).stream.destroy()
+}
+
 const usedAt = new WeakMap<PoolConnection, number>()
 
 /** Sends a statement. Frequent ones are prepared, so that the server parses and plans them once and not every time. */
@@ -139,8 +151,40 @@ export async function sendStatement(
   try {
     return await awaitHostResponse(host, answer, timeoutSuspensions > 0 && limit === queryTimeoutMs ? null : limit)
   } catch (error) {
-    if (isHostUnavailableError(error)) connection.destroy()
+    if (isHostUnavailableError(error)) closeConnection(connection)
     throw error
+  }
+}
+
+/**
+ * Sends a query and yields its rows as they arrive. The query timeout applies to each wait for a row. Unless all rows
+ * are read, the connection is closed, because its next statement would have to wait for the remaining rows.
+ */
+export async function* streamRows({host, connection}: HostConnection, text: string, values: []): AsyncGenerator {
+  let stream: Readable | undefined
+  let failure: Error | undefined
+  let isComplete = false
+  // The driver reports a lost connection to the connection only, and never ends the query's stream.
+  function fail(error: Error): void {
+    failure ??= error
+    stream?.destroy(error)
+  }
+  connection.on('error', fail)
+  try {
+    const query = connection.query(text, values)
+    if (failure) throw failure
+    stream = query.stream()
+    const rows = stream[Symbol.asyncIterator]()
+    for (;;) {
+      // A row that has already arrived needs no timer.
+      const row = await (stream.readableLength > 0 ? rows.next() : awaitHostResponse(host, rows.next(), queryTimeoutMs))
+      if (row.done) break
+      yield row.value
+    }
+    isComplete = true
+  } finally {
+    connection.off('error', fail)
+    if (!isComplete) closeConnection(connection)
   }
 }
 
@@ -167,22 +211,31 @@ async function setUp(line: HostConnection): Promise<void> {
   await sendStatement(line, 'set session wsrep_sync_wait=7')
 }
 
+/**
+ * Waits for a pool's connection. Outside a cluster, a timeout does not count against the host, because a busy server is
+ * no reason to write to another one.
+ */
+function awaitFreeConnection(host: DatabaseHost, coming: Promise<PoolConnection>): Promise<PoolConnection> {
+  if (host.servers.isCluster) return awaitHostResponse(host, coming, queryTimeoutMs)
+  const {promise, resolve, reject} = Promise.withResolvers<PoolConnection>()
+  const timer = setTimeout(() => reject(new PoolTimeoutError()), poolTimeoutMs)
+  coming.then(resolve, reject)
+  return awaitHostResponse(host, promise, null).finally(() => clearTimeout(timer))
+}
+
 /** Takes a connection from the host's pool. A new connection is initialised, and a long-idle one is pinged first. */
 export async function connectToHost(host: DatabaseHost): Promise<HostConnection> {
   const coming = new Promise<PoolConnection>((resolve, reject) =>
     host.pool.getConnection((error, connection) => (error ? reject(error) : resolve(connection))),
   )
   try {
-    const line = {
-      host,
-      connection: await awaitHostResponse(host, coming, host.servers.isCluster ? queryTimeoutMs : null),
-    }
+    const line = {host, connection: await awaitFreeConnection(host, coming)}
     const used = usedAt.get(line.connection)
     if (used === undefined) await setUp(line)
     else if (Date.now() - used >= pingAfterIdleMs) await sendStatement(line, 'do 1', [], pingTimeoutMs)
     return line
   } catch (error) {
-    coming.then((connection) => connection.destroy()).catch(() => {})
+    coming.then(closeConnection).catch(() => {})
     throw withConnectionAdvice(error, host.name)
   }
 }

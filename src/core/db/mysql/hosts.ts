@@ -3,7 +3,14 @@
 import {setTimeout as pause} from 'node:timers/promises'
 import type {MysqlPool, MysqlPoolConnection} from 'kysely'
 import {databaseTimeoutError, isHostUnavailableError, markIfTransient, retryDuringFailover} from './errors.ts'
-import {connectToHost, type DatabaseServers, type HostConnection, rankHostByHealth, sendStatement} from './host.ts'
+import {
+  connectToHost,
+  type DatabaseServers,
+  type HostConnection,
+  rankHostByHealth,
+  sendStatement,
+  streamRows,
+} from './host.ts'
 
 async function connectToBestHost(servers: DatabaseServers): Promise<HostConnection> {
   let failure: unknown
@@ -51,8 +58,8 @@ function withFailover(servers: DatabaseServers, first: HostConnection): MysqlPoo
   function query(text: string, values: [], callback?: (error: unknown, result?: unknown) => void) {
     const mayMove = isFresh && changesNothing.test(text)
     isFresh = false
-    // Without a callback, the rows are streamed.
-    if (!callback) return line.connection.query(text, values)
+    // Without a callback, Kysely calls `stream` and iterates over its result.
+    if (!callback) return {stream: () => streamRows(line, text, values)}
     const sent = mayMove ? retryDuringFailover(() => send(text, values, true)) : send(text, values, false)
     return sent.then((result) => callback(null, result), callback)
   }
