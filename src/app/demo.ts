@@ -8,6 +8,7 @@ import {type Config, ConfigError, type Deps, readConfig} from '#core'
 import {systemClock} from '#lib'
 import {calculateDemoFingerprint, prepareFolderOnce, removeRecursively, resetDemoData} from './demo-copy.ts'
 import {getServerUrl, startHttpServer} from './listen.ts'
+import {exitOnUncaughtError} from './log.ts'
 import {createDemoProgressApp, type DemoProgress} from './preparing.routes.ts'
 import {loadEnvironment, runOrExit} from './start.ts'
 
@@ -31,6 +32,7 @@ const isDev = options.dev === true
 
 let progress: DemoProgress = {step: 'database', percent: 0}
 
+exitOnUncaughtError()
 await runOrExit(start, {showsStack: isDev})
 if (isDev) {
   // `dev.ts` asks for a restart by closing the channel. Unlike a signal, that works on Windows and cuts no migration short.

@@ -1,9 +1,9 @@
-import {pino, stdSerializers} from 'pino'
 import {type Config, type Deps, type Module, openDatabase, type Reader} from '#core'
 import {type Clock, fixedDateClock, readKeys, systemClock} from '#lib'
 import {listDisabledModules} from '#services/settings'
 import {createRenderer} from '#web'
 import {createEnabledModuleAbilities} from './abilities.ts'
+import {createLog} from './log.ts'
 
 /** Opens the database and creates the other dependencies. Close them with `deps.db.destroy()`. */
 export function createDeps(
@@ -18,7 +18,7 @@ export function createDeps(
     config,
     ...base,
     keys: own.keys ?? readKeys(config.secretFile),
-    log: own.log ?? pino({level: config.logLevel, serializers: {err: withoutStatement}}),
+    log: own.log ?? createLog(config.logLevel),
     render: createRenderer(),
     listeners: [],
     officeLaw: {changes: [], today: clock.today()},
@@ -27,14 +27,4 @@ export function createDeps(
   for (const {listeners = []} of modules)
     deps.listeners.push(...(typeof listeners === 'function' ? listeners(deps) : listeners))
   return deps
-}
-
-/** Serialises an error without its SQL statement and values, so that names and ids are not logged. */
-function withoutStatement(error: Error) {
-  const {
-    sql: _sql,
-    sqlMessage: _message,
-    ...serialised
-  } = stdSerializers.err(error) as unknown as Record<string, unknown>
-  return serialised
 }

@@ -8,11 +8,13 @@ import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {startTrustedTimePolling} from '#services/health'
 import {createApp} from './app.ts'
 import {createDeps} from './deps.ts'
+import {exitOnUncaughtError} from './log.ts'
 import {modules} from './modules.ts'
 import {warmUp} from './warm-up.ts'
 
 const {createServer} = process.getBuiltinModule('node:http')
 
+exitOnUncaughtError()
 // Ignore the signals that Ctrl+C and systemd send to all processes. A worker exits when its IPC channel closes, which
 // also happens if the main process is killed.
 for (const signal of ['SIGTERM', 'SIGINT']) process.on(signal, () => {})
