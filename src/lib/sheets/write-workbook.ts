@@ -1,6 +1,5 @@
 // Writes an .xlsx workbook with one sheet as a stream, so that only the current chunk of rows is in memory.
-import {Readable} from 'node:stream'
-import {ZipFile} from 'yazl'
+import {streamZip} from '#lib/zip'
 import {buildWorksheetOpeningXml, buildXlsxBoilerplateParts} from './workbook-frame.ts'
 import {buildXlsxRowXml, cellStyleIds, columnName, type ExportCellValue} from './written-cell.ts'
 
@@ -25,20 +24,10 @@ export const writeWorkbook = async (workbook: Workbook): Promise<Uint8Array> =>
   Buffer.concat(await Array.fromAsync(streamWorkbook(workbook)))
 
 /** Streams a workbook as `.xlsx`. The headings are bold and frozen in row 1, and the data starts in row 2. */
-export async function* streamWorkbook(workbook: Workbook): AsyncGenerator<Uint8Array> {
-  const zip = new ZipFile()
-  const pieces = zip.outputStream as Readable
-  const sheet = Readable.from(sheetPieces(workbook), {highWaterMark: 1})
-  sheet.on('error', (error) => pieces.destroy(error))
-  for (const [name, xml] of buildXlsxBoilerplateParts(workbook.sheet))
-    zip.addBuffer(Buffer.from(xml), name, fixedTimestamp)
-  zip.addReadStream(sheet, 'xl/worksheets/sheet1.xml', fixedTimestamp)
-  zip.end()
-  try {
-    yield* pieces
-  } finally {
-    sheet.destroy()
-  }
+export function streamWorkbook(workbook: Workbook): AsyncGenerator<Uint8Array> {
+  const frame = buildXlsxBoilerplateParts(workbook.sheet).map(([name, xml]) => ({name, content: Buffer.from(xml)}))
+  const parts = [...frame, {name: 'xl/worksheets/sheet1.xml', content: sheetPieces(workbook)}]
+  return streamZip(parts.map((part) => ({...part, options: fixedTimestamp})))
 }
 
 async function* sheetPieces(workbook: Workbook): AsyncGenerator<Buffer> {

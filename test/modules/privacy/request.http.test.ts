@@ -1,6 +1,8 @@
+import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
 import {transact, translator} from '#core'
-import {fixedDateClock, newId} from '#lib'
+import {fixedDateClock, newId, Refusal} from '#lib'
+import {buildPersonalDataCopy, zipPersonalDataCopy} from '#modules/privacy/copy/copy.ts'
 import {yearlyPrivacyReport} from '#modules/privacy/live.store.ts'
 import {submitOwnDataRequest} from '#modules/privacy/request/request.actions.ts'
 import {requestRuleSubject} from '#modules/privacy/rule-subject.store.ts'
@@ -81,6 +83,22 @@ quick(test)(
     t.is((await later.get(`${pagePath}/copy`)).status, 409)
   },
 )
+
+test('an attachment that cannot be read fails the download of the data copy, even if nobody is reading yet', async (t) => {
+  const {accused: he, deps, bySystem} = await setUpDataProtectionOffice(t)
+  const {officialId} = he
+  const {unitId} = await deps.db
+    .selectFrom('official')
+    .select('unitId')
+    .where('id', '=', officialId)
+    .executeTakeFirstOrThrow()
+  const caller = await bySystem(async (tx) => tx.caller)
+  const {model} = await buildPersonalDataCopy(deps, caller, {officialId, unitId, applicant: 'ก', back: '/'})
+  const zip = await zipPersonalDataCopy(deps, {model, files: [{id: newId(), name: 'หาย.pdf'}]})
+  // A response waits like this behind an earlier response on its connection.
+  await pause(100)
+  await t.throwsAsync(zip.toArray(), {instanceOf: Refusal})
+})
 
 test('a decoration nomination appears without HR’s reasons in the data copy, whether the official or the head of HR opens it', async (t) => {
   const {accused: he, guardian, head, grant, deps} = await setUpDataProtectionOffice(t)

@@ -2,8 +2,8 @@
 // attachments.
 
 import {Readable} from 'node:stream'
-import {ZipFile} from 'yazl'
 import {anonymousActor, type Caller, type Deps, translator} from '#core'
+import {streamZip} from '#lib/zip'
 import {buildOfficeWordFile, emptyLayoutModel, parseDocumentHtml} from '#services/documents'
 import {formatFileSize, readFileName, streamFileContent} from '#services/files'
 import type {GeneratedReportBlock} from '#services/live-pages'
@@ -72,21 +72,21 @@ export async function buildPersonalDataCopy(
   return {model, files}
 }
 
+type PersonalDataCopy = Awaited<ReturnType<typeof buildPersonalDataCopy>>
+
 /**
  * Streams a ZIP archive of the Word document and the attachments. Attachments are read into memory one chunk at a time.
  */
 export async function zipPersonalDataCopy(
   deps: Deps,
-  {model, files}: Awaited<ReturnType<typeof buildPersonalDataCopy>>,
+  {model, files}: {model: PersonalDataCopy['model']; files: readonly {id: string; name: string}[]},
 ): Promise<Readable> {
-  const zip = new ZipFile()
-  const pieces = zip.outputStream as Readable
   const sheet = parseDocumentHtml(deps.render(privacyDocumentView, {...model, ...emptyLayoutModel}, 'th'))
-  zip.addBuffer(Buffer.from(await buildOfficeWordFile(deps, sheet, model.title)), `${model.title}.docx`)
-  for (const {id, name} of files) {
-    const content = Readable.from(streamFileContent(deps, id)).on('error', (error) => pieces.destroy(error))
-    zip.addReadStream(content, name.replace(/[\\/:]/g, '-'), {compress: false})
-  }
-  zip.end()
-  return pieces
+  const content = Buffer.from(await buildOfficeWordFile(deps, sheet, model.title))
+  const attachments = files.map(({id, name}) => ({
+    name: name.replace(/[\\/:]/g, '-'),
+    content: streamFileContent(deps, id),
+    options: {compress: false},
+  }))
+  return Readable.from(streamZip([{name: `${model.title}.docx`, content}, ...attachments]))
 }
