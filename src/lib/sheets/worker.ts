@@ -19,6 +19,9 @@ type WorkerLimits = {
   handed?: ArrayBuffer[]
 }
 
+/** No task is silent for this long unless it hangs, and a task that hangs would hold up all later tasks. */
+const defaultMaxSilentMs = 15 * 60_000
+
 let last: Promise<unknown> = Promise.resolve()
 
 /**
@@ -42,7 +45,14 @@ function run<Input, Piece, Result>(
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void,
-  {maxMs, maxSilentMs, maxMb = sheetLimits.workerMemoryMb, maxBufferMb, idleMs, handed = []}: WorkerLimits,
+  {
+    maxMs,
+    maxSilentMs = defaultMaxSilentMs,
+    maxMb = sheetLimits.workerMemoryMb,
+    maxBufferMb,
+    idleMs,
+    handed = [],
+  }: WorkerLimits,
 ): Promise<Result> {
   const waiting = takeIdle(module)
   waiting?.postMessage(input, handed)
@@ -52,11 +62,18 @@ function run<Input, Piece, Result>(
   const {promise, resolve, reject} = Promise.withResolvers<Result>()
   const giveUp = () => reject(outOfMemory())
   const timer = maxMs === undefined ? undefined : setTimeout(giveUp, maxMs)
-  const silence = maxSilentMs === undefined ? undefined : setTimeout(giveUp, maxSilentMs)
+  const silence = setTimeout(giveUp, maxSilentMs)
   const watch = maxBufferMb === undefined ? undefined : watchBuffers(worker, maxBufferMb, giveUp)
+  function receive(piece: Piece): void {
+    try {
+      onPiece(piece)
+    } catch (error) {
+      reject(error)
+    }
+  }
   worker.on('message', (answer: WorkerMessage<Piece, Result>) => {
-    silence?.refresh()
-    if ('piece' in answer) onPiece(answer.piece)
+    silence.refresh()
+    if ('piece' in answer) receive(answer.piece)
     else if ('result' in answer) {
       hasAnswered = true
       resolve(answer.result)

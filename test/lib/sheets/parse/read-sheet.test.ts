@@ -1,3 +1,4 @@
+import {mock} from 'node:test'
 import test from 'ava'
 import {readSheets, runInWorker} from '#lib/sheets'
 import {slow} from '../../../support/marks.ts'
@@ -31,10 +32,30 @@ test('a spreadsheet over 64 MB is rejected before it is copied to the worker thr
   t.like(error, {kind: 'too-large', reason: {key: 'sheet.fileTooLarge', values: {mb: 64}}})
 })
 
+const toModule = (source: string) => new URL(`data:text/javascript,${encodeURIComponent(source)}`)
+
+test('a worker task that never answers is ended without a limit of its own, and the next task still runs', async (t) => {
+  t.timeout(60_000, 'the task was not ended')
+  mock.timers.enable({apis: ['setTimeout']})
+  const endless = runInWorker(toModule('setInterval(() => {}, 1000)'), null)
+  await new Promise(setImmediate)
+  mock.timers.runAll()
+  mock.timers.reset()
+  t.like(await t.throwsAsync(endless), {kind: 'too-large'})
+  t.is((await readSheets(Buffer.from('a,b\n'))).length, 1)
+})
+
+test('an error in the receiver of a worker’s messages fails that task, and not the process', async (t) => {
+  const sender = toModule("import {parentPort} from 'node:worker_threads'; parentPort.postMessage({piece: 1})")
+  const receive = () => {
+    throw new Error('not expected')
+  }
+  await t.throwsAsync(runInWorker(sender, null, receive), {message: 'not expected'})
+})
+
 slow(test)('a worker task that exceeds the memory limit is rejected, and the next task still runs', async (t) => {
   const greedy = 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0))'
-  const module = new URL(`data:text/javascript,${encodeURIComponent(greedy)}`)
-  const error = await t.throwsAsync(runInWorker(module, null))
+  const error = await t.throwsAsync(runInWorker(toModule(greedy), null))
   t.like(error, {kind: 'too-large', reason: {key: 'sheet.memory'}})
   t.is((await readSheets(Buffer.from('a,b\n'))).length, 1)
 })
