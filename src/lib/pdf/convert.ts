@@ -1,5 +1,6 @@
 // Turns an office file into a PDF with LibreOffice, in a process and a folder of its own.
-import {spawn} from 'node:child_process'
+import {type ChildProcess, spawn, spawnSync} from 'node:child_process'
+import {rmSync} from 'node:fs'
 import {mkdir, mkdtemp, readFile, rm, writeFile} from 'node:fs/promises'
 import {tmpdir} from 'node:os'
 import {join, parse} from 'node:path'
@@ -110,12 +111,23 @@ export const listMissingLibreOfficeComponents = (command: string): Promise<strin
 type Files = Record<string, string | Uint8Array>
 const listComponents = (files: Files) => Object.keys(files).map((name) => parse(name).name)
 
+const removalOptions = {recursive: true, force: true, maxRetries: 3}
+
 /**
  * Converts files in a temporary folder. Returns the PDFs keyed by LibreOffice component, or null if LibreOffice was
  * killed.
  */
 async function convertFiles(command: string, files: Files, filter?: string): Promise<Map<string, Buffer> | null> {
   const folder = await mkdtemp(join(tmpdir(), 'mukda-convert-'))
+  // The folder holds the document unencrypted, so it is also removed if Mukda exits during the conversion.
+  function removeAtExit(): void {
+    try {
+      rmSync(folder, removalOptions)
+    } catch {
+      // An error here would skip the other exit listeners, one of which flushes the log.
+    }
+  }
+  process.once('exit', removeAtExit)
   try {
     await mkdir(join(folder, 'profile', 'user'), {recursive: true})
     await writeFile(join(folder, 'profile', 'user', 'registrymodifications.xcu'), libreOfficeProfileXml)
@@ -131,7 +143,7 @@ async function convertFiles(command: string, files: Files, filter?: string): Pro
     }
     return printed
   } finally {
-    await rm(folder, {recursive: true, force: true, maxRetries: 3})
+    await rm(folder, removalOptions).finally(() => process.off('exit', removeAtExit))
   }
 }
 
@@ -146,19 +158,30 @@ function run(command: string, options: string[], folder: string): Promise<boolea
   const child = isWindows
     ? spawn(command, options, how)
     : spawn('/bin/sh', ['-c', `ulimit -d ${maxMemoryKilobytes}; exec "$0" "$@"`, command, ...options], how)
+  const kill = () => killWithChildren(child)
+  // LibreOffice would outlive Mukda, and with it the time limit. It is killed first, before its folder is removed.
+  process.prependOnceListener('exit', kill)
   let isLate = false
   const timer = setTimeout(() => {
     isLate = true
-    // The command starts LibreOffice as a child process, so kill the whole process group.
-    try {
-      if (isWindows)
-        spawn('taskkill', ['/pid', String(child.pid), '/t', '/f'], {stdio: 'ignore'}).on('error', () => child.kill())
-      else process.kill(-Number(child.pid), 'SIGKILL')
-    } catch {
-      // The process has already exited.
-    }
+    kill()
   }, pdfLimits.secondsEach * 1000)
   const {promise, resolve} = Promise.withResolvers<boolean>()
   child.on('error', () => resolve(false)).on('exit', (code) => resolve(isLate || code === null || code > 128))
-  return promise.finally(() => clearTimeout(timer))
+  return promise.finally(() => {
+    clearTimeout(timer)
+    process.off('exit', kill)
+  })
+}
+
+/** Kills a command together with LibreOffice, which the command starts as a child process. */
+function killWithChildren(child: ChildProcess): void {
+  try {
+    if (!isWindows) process.kill(-Number(child.pid), 'SIGKILL')
+    // The call is synchronous, because it must also work while Mukda exits.
+    else if (spawnSync('taskkill', ['/pid', String(child.pid), '/t', '/f'], {stdio: 'ignore', timeout: 5000}).error)
+      child.kill()
+  } catch {
+    // The process has already exited.
+  }
 }
