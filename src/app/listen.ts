@@ -12,12 +12,19 @@ const {createServer} = process.getBuiltinModule('node:http')
  */
 const requestTimeout = 20 * 60_000
 
+/**
+ * A connection on which nothing moves for this long is closed. Otherwise a client that stops reading would keep its
+ * download in memory for ever.
+ */
+const idleTimeout = 20 * 60_000
+
 export async function startHttpServer({tls, port, host}: Config, handler: RequestListener): Promise<Server> {
   const server = tls
     ? process
         .getBuiltinModule('node:https')
         .createServer({cert: readFileSync(tls.cert), key: readFileSync(tls.key), requestTimeout}, handler)
     : createServer({requestTimeout}, handler)
+  server.timeout = idleTimeout
   await once(server.listen(port, host), 'listening')
   return server
 }

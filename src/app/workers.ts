@@ -13,6 +13,9 @@ const {Agent, request} = process.getBuiltinModule('node:http')
 
 const restartMs = 5000
 
+/** A worker ends itself within ten seconds of being told to stop, unless it hangs. It is killed after this time. */
+const killAfterMs = 15_000
+
 /**
  * With this many processes or more, the main process leaves all user sessions to the workers. It has enough to do in
  * forwarding every request.
@@ -61,11 +64,15 @@ export function createWorkerPool(deps: Deps) {
     start: () => workers.forEach(start),
     async stop(): Promise<void> {
       isStopping = true
-      await Promise.all(
-        workers.map(({child}) => child?.connected && new Promise((ended) => child.once('exit', ended).disconnect())),
-      )
+      await Promise.all(workers.map(({child}) => child?.connected && stopWorker(child)))
     },
   }
+}
+
+async function stopWorker(child: ChildProcess): Promise<void> {
+  const timer = setTimeout(() => child.kill('SIGKILL'), killAfterMs)
+  await new Promise((ended) => child.once('exit', ended).disconnect())
+  clearTimeout(timer)
 }
 
 const agent = new Agent({keepAlive: true})

@@ -1,6 +1,7 @@
 import {once} from 'node:events'
 import {Agent} from 'node:http'
 import type {AddressInfo} from 'node:net'
+import {mock} from 'node:test'
 import {setTimeout as pause} from 'node:timers/promises'
 import {crc32} from 'node:zlib'
 import test from 'ava'
@@ -11,9 +12,9 @@ import {modules} from '#app/modules.ts'
 import {createWorkerPool} from '#app/workers.ts'
 import {readConfig} from '#core'
 import {createTestClient} from '../support/client.ts'
-import {freshDatabaseUrl, onServer} from '../support/database.ts'
-import {tempFolder} from '../support/folder.ts'
-import {quick} from '../support/marks.ts'
+import {freshDatabaseUrl, onceOf, onServer} from '../support/database.ts'
+import {isWindows, tempFolder} from '../support/folder.ts'
+import {quick, slow} from '../support/marks.ts'
 import {createTestPerson} from '../support/people.ts'
 
 quick(test)('PROCESSES defaults to 1, and a higher value requires a database server', (t) => {
@@ -78,3 +79,25 @@ onServer(test)(
     t.deepEqual(noted, [{address: '127.0.0.1'}], 'written before the end, with the true sender')
   },
 )
+
+// Windows has no signal that suspends a process.
+if (!isWindows)
+  slow(onceOf(test))('a worker process that hangs is killed when the server shuts down', async (t) => {
+    t.timeout(60_000, 'the shutdown has not ended')
+    const config = readConfig({DATA_DIR: tempFolder(t), DATABASE_URL: await freshDatabaseUrl(), LOG_LEVEL: 'silent'})
+    const ready = Promise.withResolvers<number>()
+    const log = pino({}, {write: (line) => ready.resolve(JSON.parse(line).worker)})
+    const deps = createDeps({...config, processes: 2}, modules, {log})
+    t.teardown(() => deps.db.destroy())
+    const workers = createWorkerPool(deps)
+    workers.start()
+    const worker = await ready.promise
+    process.kill(worker, 'SIGSTOP')
+    t.teardown(() => void (t.passed || process.kill(worker, 'SIGKILL')))
+    mock.timers.enable({apis: ['setTimeout']})
+    const stopped = workers.stop()
+    mock.timers.runAll()
+    mock.timers.reset()
+    await stopped
+    t.throws(() => process.kill(worker, 0))
+  })

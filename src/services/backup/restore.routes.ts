@@ -23,6 +23,8 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
       return {...buildPublicFormView(t('backup.restore.title'), shown, t), status: shown.state.status, ...links}
     },
     async handle(_, input, {ctx}) {
+      // A large restore may take longer than the server lets a connection be idle.
+      ctx.req.setTimeout(0)
       const {restoreDuringSetup} = await import('./first-restore.ts')
       return restoreDuringSetup(deps, ctx.state.caller, input)
     },
