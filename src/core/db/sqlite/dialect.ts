@@ -23,6 +23,12 @@ import {createStatementCache, readRowsAsArrays, type SqliteHandle} from './state
 
 const settings = `PRAGMA foreign_keys = ON; PRAGMA synchronous = FULL; PRAGMA cache_size = -${defaultPageCacheKb};`
 
+/**
+ * The size to which the write-ahead log is cut back at the first write after a checkpoint. Without a limit, the file
+ * keeps the size of the largest transaction. Everyday work needs about 4 MB, and stays below the limit.
+ */
+const maxIdleLogBytes = 16 * 1024 ** 2
+
 /** Opens a SQLite connection. Tests pass `openDatabase` a replacement whose connections stay open after `destroy`. */
 export function connectSqlite(file: string, pragmas: string): SqliteHandle {
   const db = new DatabaseSync(file)
@@ -75,7 +81,10 @@ export function createSqliteDialect(
   open = connectSqlite,
 ): {dialect: Dialect; read: RawCommittedSqlReader} {
   // `secure_delete` overwrites deleted data, so that a destroyed record cannot be recovered from the file.
-  const writer = open(file, 'PRAGMA journal_mode = WAL; PRAGMA secure_delete = ON;')
+  const writer = open(
+    file,
+    `PRAGMA journal_mode = WAL; PRAGMA journal_size_limit = ${maxIdleLogBytes}; PRAGMA secure_delete = ON;`,
+  )
   const reader = open(file, 'PRAGMA query_only = ON; PRAGMA busy_timeout = 50;')
   const reads = createCommittedDataReader(file, reader)
   const dialect: Dialect = {
