@@ -1,5 +1,5 @@
 // Writes a file under a temporary name and renames it when it is complete, so that a failure damages no earlier file.
-import {readdir, rename, rm, stat, writeFile} from 'node:fs/promises'
+import {readdir, rename, rm, stat, utimes, writeFile} from 'node:fs/promises'
 import {dirname, join} from 'node:path'
 import {dayMs} from './clock.ts'
 import {newId} from './ids.ts'
@@ -51,31 +51,41 @@ async function reserveFreePath(pathFor: (number: number) => string): Promise<str
 
 const temporaryName = /^\.mukda-[0-9A-Z]{26}\.unfinished$/
 
+/** A temporary file is touched this often while in use, because verifying a large backup writes nothing for minutes. */
+const touchIntervalMs = 5000
+
 /**
  * Runs `use` with a unique temporary path next to `file`, and removes it afterwards. It is unique because two processes
  * may write the same file at once.
  */
 async function withTemporaryFile<T>(file: string, use: Write<T>): Promise<T> {
   const folder = dirname(file)
-  await removeAbandonedFiles(folder)
+  await removeAbandonedFiles(folder, dayMs)
   const temporaryFile = join(folder, `.mukda-${newId()}.unfinished`)
+  const touch = () => utimes(temporaryFile, new Date(), new Date()).catch(() => {})
+  const timer = setInterval(touch, touchIntervalMs).unref()
   try {
     return await use(temporaryFile)
   } finally {
+    clearInterval(timer)
     await rm(temporaryFile, {force: true})
   }
 }
 
 /**
- * Removes temporary files left by a crash. Files modified within the last day are kept, because they may still be in
- * use.
+ * Removes the temporary files that no process has touched for half a minute. Use it only when their room is needed,
+ * because the write of a process that has merely stalled then fails.
  */
-async function removeAbandonedFiles(folder: string): Promise<void> {
+export const removeIdleTemporaryFiles = (folder: string): Promise<void> =>
+  removeAbandonedFiles(folder, 6 * touchIntervalMs)
+
+/** Removes temporary files left by a crash: those last modified more than `idleMs` ago, or as far in the future. */
+async function removeAbandonedFiles(folder: string, idleMs: number): Promise<void> {
   const names = await readdir(folder).catch(() => [])
   for (const name of names.filter((each) => temporaryName.test(each))) {
     const file = join(folder, name)
     try {
-      if (Date.now() - (await stat(file)).mtimeMs > dayMs) await rm(file)
+      if (Math.abs(Date.now() - (await stat(file)).mtimeMs) > idleMs) await rm(file)
     } catch {
       // Ignore a failure to delete an old temporary file. It may belong to another user or have just been renamed, and
       // neither should stop the current write.

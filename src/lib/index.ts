@@ -2,7 +2,7 @@
 
 import './polyfills.ts'
 
-export {createNumberedFile, replaceFile} from './atomic-file.ts'
+export {createNumberedFile, removeIdleTemporaryFiles, replaceFile} from './atomic-file.ts'
 export {createObjectCache} from './cache.ts'
 export {
   addMs,

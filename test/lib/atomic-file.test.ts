@@ -1,8 +1,10 @@
-import {readdirSync, readFileSync, utimesSync, writeFileSync} from 'node:fs'
+import {readdirSync, readFileSync, statSync, utimesSync, writeFileSync} from 'node:fs'
 import {writeFile} from 'node:fs/promises'
 import {join} from 'node:path'
+import {mock} from 'node:test'
+import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
-import {createNumberedFile, newId, replaceFile} from '#lib'
+import {createNumberedFile, newId, removeIdleTemporaryFiles, replaceFile} from '#lib'
 import {tempFolder} from '../support/folder.ts'
 
 test('a file is replaced only by a complete write, and a failed write leaves the old file and no temporary file', async (t) => {
@@ -35,4 +37,18 @@ test('only Mukda’s own stale temporary files are deleted', async (t) => {
   for (const name of [abandoned, 'other.unfinished']) utimesSync(join(folder, name), 1, 1)
   await replaceFile(join(folder, 'file'), (path) => writeFile(path, 'new'))
   t.deepEqual(readdirSync(folder).sort(), [inUse, 'file', 'other.unfinished'])
+})
+
+test('a temporary file that is only being read does not count as idle', async (t) => {
+  const folder = tempFolder(t)
+  mock.timers.enable({apis: ['setInterval']})
+  t.teardown(() => mock.timers.reset())
+  await replaceFile(join(folder, 'file'), async (path) => {
+    writeFileSync(path, 'new')
+    utimesSync(path, 1, 1)
+    mock.timers.tick(10_000)
+    for (let attempt = 0; attempt < 500 && statSync(path).mtimeMs === 1000; attempt++) await pause(10)
+    await removeIdleTemporaryFiles(folder)
+  })
+  t.deepEqual(readdirSync(folder), ['file'])
 })
