@@ -71,7 +71,8 @@ export async function upgradeDatabase(config: Config, db: Deps['db'], options: O
     const keys = options.keys ?? readKeys(config.secretFile)
     if (confirmed) await assertKeysMatchDatabase(db, keys, config.secretFile)
     print(t('upgrade.copying'))
-    const file = await backUpBeforeUpgrade({config, db, keys, clock: systemClock()}, createBackupProgressPrinter(lang))
+    const onProgress = createBackupProgressPrinter(lang)
+    const file = await backUpBeforeUpgrade({config, db, keys, clock: systemClock()}, onProgress, lang)
     print(t('upgrade.copy', {file, guide: 'docs/operating/operating.md'}))
   }
   const done = await migrate(db, undefined, {

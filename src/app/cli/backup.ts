@@ -1,7 +1,7 @@
 import {existsSync} from 'node:fs'
 import {type Deps, isRestoring, openDatabase, readConfig, redactDatabaseUrl} from '#core'
 import {hasAnyAccount} from '#services/accounts'
-import {classifyRestoreError, isEarlierBackup, makeBackup, recordBackup, restoreBackup} from '#services/backup'
+import {backUpToFile, classifyRestoreError, isEarlierBackup, recordBackup, restoreBackup} from '#services/backup'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
 import {createBackupProgressPrinter, createMigrationProgressPrinter} from '../prepare.ts'
@@ -19,7 +19,7 @@ async function writeBackup(deps: Deps, file: string) {
   await assertFileMayBeOverwritten(file, () => isEarlierBackup(deps, file), 'cli.notReplaced.backup')
   if (!(await hasAnyAccount(deps.db)))
     printError(t('backup.noAccounts', {database: redactDatabaseUrl(deps.config.databaseUrl)}))
-  return makeBackup(deps, file, createBackupProgressPrinter(lang))
+  return backUpToFile(deps, file, createBackupProgressPrinter(lang))
 }
 
 export const backupCommand: Command = {

@@ -1,7 +1,7 @@
 // Writes the whole database, including attachments, to one backup file, and verifies the file by reading it back.
 
 import {mkdir} from 'node:fs/promises'
-import {join, resolve} from 'node:path'
+import {dirname, join, resolve} from 'node:path'
 import {
   type Deps,
   databaseSize,
@@ -12,6 +12,13 @@ import {
 } from '#core'
 import {createNumberedFile, isRootFolder, type Keys, replaceFile} from '#lib'
 import {totalAttachmentBytes} from './backup.store.ts'
+import {
+  ensureRoomForBackup,
+  fitsWhenCompressed,
+  isNoSpaceCode,
+  NoRoomForBackupError,
+  type RoomMaker,
+} from './free-space.ts'
 import type {BackupProgressListener} from './progress.ts'
 import {DamagedBackupError, readEncryptedBackup, writeEncryptedBackup} from './sealed-file.ts'
 
@@ -38,29 +45,69 @@ export const decodeBackupValue = (value: unknown): unknown =>
 
 type BackupDeps = Pick<Deps, 'db' | 'keys' | 'clock'>
 
-/** Writes a backup to a path. An existing file is overwritten, so check it with `isEarlierBackup` first. */
+/**
+ * Writes a backup to a path. An existing file is overwritten, so check it with `isEarlierBackup` first.
+ * @throws NoRoomForBackupError
+ */
 export async function makeBackup(
   deps: BackupDeps,
   path: string,
   onProgress?: BackupProgressListener,
+  makeRoom?: RoomMaker,
 ): Promise<BackupResult> {
   const file = resolve(path)
-  return {file, ...(await replaceFile(file, (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress)))}
+  const folder = dirname(file)
+  return refuseIfDiskFills(folder, async () => {
+    await ensureRoom(deps, folder, makeRoom)
+    return {file, ...(await replaceFile(file, (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress)))}
+  })
 }
 
-/** Writes a backup under the first free name in a folder, and creates the folder if necessary. */
-export async function addBackupToFolder(
+/**
+ * Writes a backup under the first free name in a folder, and creates the folder if necessary.
+ * @throws NoRoomForBackupError
+ */
+export function addBackupToFolder(
   deps: BackupDeps,
   folder: string,
   nameFor: (number: number) => string,
   onProgress?: BackupProgressListener,
+  makeRoom?: RoomMaker,
 ): Promise<BackupResult> {
-  if (!isRootFolder(folder)) await mkdir(folder, {recursive: true, mode: 0o700})
-  return createNumberedFile(
-    (number) => join(folder, nameFor(number)),
-    (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress),
-  )
+  return refuseIfDiskFills(folder, async () => {
+    if (!isRootFolder(folder)) await mkdir(folder, {recursive: true, mode: 0o700})
+    await ensureRoom(deps, folder, makeRoom)
+    return createNumberedFile(
+      (number) => join(folder, nameFor(number)),
+      (temporaryFile) => writeAndVerify(deps, temporaryFile, onProgress),
+    )
+  })
 }
+
+/** Reports a failed write like a failed space check, which cannot foresee a quota or another program's files. */
+const refuseIfDiskFills = <T>(folder: string, write: () => Promise<T>): Promise<T> =>
+  write().catch((error: NodeJS.ErrnoException) => {
+    throw isNoSpaceCode(error.code) ? new NoRoomForBackupError(folder) : error
+  })
+
+/** Checks the free space. If it is scarce, the backup is measured by compressing the data without writing it. */
+function ensureRoom({db, clock}: BackupDeps, folder: string, makeRoom?: RoomMaker): Promise<void> {
+  async function fits(bytes: number): Promise<boolean> {
+    const tables = await listTablesToBackUp(db)
+    const head: BackupHeader = {madeAt: clock.now(), migrations: await listAppliedMigrations(db)}
+    async function* texts(rowsOf: (table: string) => AsyncIterable<RawRow>) {
+      yield JSON.stringify(head)
+      for (const table of tables)
+        for await (const piece of splitIntoChunks(table, rowsOf(table))) yield JSON.stringify(piece)
+    }
+    return withConsistentSnapshot(db, (rowsOf) => fitsWhenCompressed(texts(rowsOf), bytes))
+  }
+  return ensureRoomForBackup(db, folder, fits, makeRoom)
+}
+
+/** `trusted_time` is excluded, because its stored clock reading would make a later restore look like a clock jump. */
+const listTablesToBackUp = async (db: Deps['db']): Promise<string[]> =>
+  (await readSchemaLines(db)).map((line) => line.split(' ')[0] ?? '').filter((table) => table !== 'trusted_time')
 
 /**
  * Writes a consistent snapshot of the database to a file and verifies it.
@@ -73,10 +120,7 @@ async function writeAndVerify(
 ): Promise<Omit<BackupResult, 'file'>> {
   const madeAt = clock.now()
   const counted = {records: 0, attachments: 0}
-  // `trusted_time` is excluded, because its stored clock reading would make a later restore look like a clock jump.
-  const tables = (await readSchemaLines(db))
-    .map((line) => line.split(' ')[0] ?? '')
-    .filter((table) => table !== 'trusted_time')
+  const tables = await listTablesToBackUp(db)
   const head: BackupHeader = {madeAt, migrations: await listAppliedMigrations(db)}
   const reportPiece = onProgress && (await createWritingReporter(db, onProgress))
   async function* texts(rowsOf: (table: string) => AsyncIterable<RawRow>) {

@@ -10,23 +10,23 @@ import {DamagedBackupError, isBackupEncryptedWith, readEncryptedBackup} from './
 type Installation = Pick<Deps, 'db' | 'keys'>
 
 /**
- * Lists the daily backups in a folder that this installation made. A file counts only if the audit trail records its
- * name and size, and it is encrypted with this installation's key. Checking the key alone is not enough, because
- * another installation may use a copy of the same key file.
+ * Lists the daily backups in a folder that this installation made, newest first by the audit trail. A file counts only
+ * if the trail records its name and size, and it is encrypted with this installation's key. Checking the key alone is
+ * not enough, because another installation may use a copy of the same key file.
  */
 export async function listBackupsOfThisInstallation({db, keys}: Installation, folder: string): Promise<string[]> {
-  // The folder may have moved since, even from Windows. `win32.basename` accepts both kinds of separator.
-  const recorded = new Set(
-    (await listRecordedBackupFiles(db)).map(({file, bytes}) => `${win32.basename(file)} ${bytes}`),
-  )
-  async function isOwn(name: string): Promise<boolean> {
+  const ownSizes = new Map<string, number>()
+  for (const name of (await readdir(folder)).filter(dateOfBackup)) {
     const file = join(folder, name)
-    return recorded.has(`${name} ${(await stat(file)).size}`) && isBackupEncryptedWith(file, keys)
+    const found = await stat(file).catch(() => null)
+    if (found && (await isBackupEncryptedWith(file, keys).catch(() => false))) ownSizes.set(name, found.size)
   }
-  const names: string[] = []
-  for (const name of await readdir(folder))
-    if (dateOfBackup(name) && (await isOwn(name).catch(() => false))) names.push(name)
-  return names
+  const names = (await listRecordedBackupFiles(db)).flatMap(({file, bytes}) => {
+    // The folder may have moved since, even from Windows. `win32.basename` accepts both kinds of separator.
+    const name = win32.basename(file)
+    return ownSizes.get(name) === bytes ? name : []
+  })
+  return [...new Set(names)]
 }
 
 /**

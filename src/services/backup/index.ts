@@ -19,7 +19,10 @@ export {
   listRecordedBackupFiles,
 } from './backup.store.ts'
 export {makeBackup} from './backup.ts'
-export {isEarlierBackup} from './existing-files.ts'
+export {backUpToFile} from './backup-to-file.ts'
+export {isEarlierBackup, listBackupsOfThisInstallation} from './existing-files.ts'
+export {readBackupRetention} from './expired-backups.ts'
+export {estimateBackupBytes, isNoSpaceCode} from './free-space.ts'
 export {type BackupProgressListener, formatBackupProgress} from './progress.ts'
 export {classifyRestoreError, restoreBackup} from './restore.ts'
 export {backUpBeforeUpgrade} from './upgrade-copy.ts'

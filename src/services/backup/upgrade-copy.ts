@@ -2,9 +2,12 @@
 import {hash} from 'node:crypto'
 import {readdir} from 'node:fs/promises'
 import {join} from 'node:path'
-import {type Deps, listAppliedMigrations} from '#core'
+import {type Deps, listAppliedMigrations, translator} from '#core'
+import {Refusal} from '#lib'
+import type {Lang} from '#thai'
 import {readTrailFingerprint} from './backup.store.ts'
 import {addBackupToFolder, checkBackup} from './backup.ts'
+import {createExpiredBackupRemover} from './expired-backups.ts'
 import type {BackupProgressListener} from './progress.ts'
 import {backupNumberSuffix} from './retention.ts'
 
@@ -18,6 +21,7 @@ import {backupNumberSuffix} from './retention.ts'
 export async function backUpBeforeUpgrade(
   deps: Pick<Deps, 'config' | 'db' | 'keys' | 'clock'>,
   onProgress?: BackupProgressListener,
+  lang: Lang = 'en',
 ): Promise<string> {
   const {config, db, keys} = deps
   const seen = await listAppliedMigrations(db)
@@ -34,9 +38,10 @@ export async function backUpBeforeUpgrade(
   const reasons: string[] = []
   for (const folder of folders)
     try {
-      return (await addBackupToFolder(deps, folder, nameFor, onProgress)).file
+      return (await addBackupToFolder(deps, folder, nameFor, onProgress, createExpiredBackupRemover(deps))).file
     } catch (error) {
-      reasons.push(`${folder}: ${(error as Error).message}`)
+      if (error instanceof Refusal) reasons.push(translator(lang)(error.reason.key, error.reason.values))
+      else reasons.push(`${folder}: ${(error as Error).message}`)
     }
   throw new Error(reasons.join('; '))
 }

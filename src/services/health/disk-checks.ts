@@ -1,10 +1,10 @@
 // Checks the disks that hold the data and the backups.
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
-import {type Deps, databaseSize, embeddedDatabaseFile, findLocalDatabaseDataFolder} from '#core'
-import {listRecordedBackupFiles} from '#services/backup'
+import {type Deps, embeddedDatabaseFile, findLocalDatabaseDataFolder, translator} from '#core'
+import {estimateBackupBytes, isNoSpaceCode, listBackupsOfThisInstallation, readBackupRetention} from '#services/backup'
 import {buildHealthResult, type HealthCheck} from './check.ts'
-import {findFolderProblem} from './folders.ts'
+import {findWriteErrorCode} from './folders.ts'
 
 const gigabyte = 1024 ** 3
 const minFreeBytes = gigabyte
@@ -21,27 +21,39 @@ export const checkDataDisk: HealthCheck = async ({config: {dataDir: folder}}) =>
   return buildHealthResult(ok, ok ? 'health.disk.ok' : 'health.disk.low', {gigabytes: inGigabytes(free), folder})
 }
 
-/** Checks that the backup disk has room for two more backups, and that it is not the database's disk. */
+/**
+ * Checks that the backup disk has room for two more backups. Warns if it will lack that room once it holds all the
+ * backups that the settings keep, and if it is the database's disk.
+ */
 export const checkBackupDisk: HealthCheck = async (deps, lang) => {
   const folder = deps.config.backupDir
+  const errorCode = folder && (await findWriteErrorCode(folder))
+  const isFull = isNoSpaceCode(errorCode)
   // `checkLastBackup` already reports an unset or unwritable folder. Querying a network share that hangs would block
   // this check.
-  if (folder === null || (await findFolderProblem('BACKUP_DIR', folder, lang)))
+  if (folder === null || (errorCode && !isFull))
     return {...buildHealthResult(true, 'health.backupDisk.unchecked'), caveat: 'unchecked'}
   const disk = await findDisk(folder)
-  const free = await freeBytes(disk.path)
-  const needed = minFreeBytes + 2 * (await estimateBackupBytes(deps))
+  const free = isFull ? 0 : await freeBytes(disk.path)
+  const backupBytes = await estimateBackupBytes(deps.db)
+  const needed = minFreeBytes + 2 * backupBytes
   const values = {folder, gigabytes: inGigabytes(free), needed: inGigabytes(needed), setting: 'BACKUP_DIR'}
   if (free < needed) return buildHealthResult(false, 'health.backupDisk.low', values)
-  const databasePath = embeddedDatabaseFile(deps.config.databaseUrl) ?? (await findLocalDatabaseDataFolder(deps.db))
-  if (databasePath && (await findDisk(databasePath)).device === disk.device)
-    return {...buildHealthResult(true, 'health.backupDisk.shared', values), caveat: 'warning'}
+  const t = translator(lang)
+  const warnings: string[] = []
+  const {days, months} = await readBackupRetention(deps)
+  const existing = disk.path === folder ? await listBackupsOfThisInstallation(deps, folder) : []
+  const neededLater = needed + (days + months - existing.length) * backupBytes
+  if (free < neededLater)
+    warnings.push(t('health.backupDisk.filling', {...values, needed: inGigabytes(neededLater), kept: days + months}))
+  if (await holdsDatabase(deps, disk.device)) warnings.push(t('health.backupDisk.shared', values))
+  if (warnings.length > 0) return {ok: true, caveat: 'warning', message: warnings.join(' · ')}
   return buildHealthResult(true, 'health.disk.ok', values)
 }
 
-async function estimateBackupBytes({db}: Deps): Promise<number> {
-  const [last] = await listRecordedBackupFiles(db, 1)
-  return (last ?? (await databaseSize(db))).bytes
+async function holdsDatabase({config, db}: Deps, device: number): Promise<boolean> {
+  const path = embeddedDatabaseFile(config.databaseUrl) ?? (await findLocalDatabaseDataFolder(db))
+  return path !== null && (await findDisk(path)).device === device
 }
 
 /** Finds the file system of a path, or of its nearest existing ancestor if the path does not exist yet. */

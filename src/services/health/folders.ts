@@ -38,8 +38,8 @@ const writeTimeoutMs = 5000
  */
 const pendingWriteTests = new Map<string, Promise<string | null>>()
 
-/** Why a folder cannot be written to; null if it can. */
-export async function findFolderProblem(setting: string, folder: string, lang: Lang): Promise<string | null> {
+/** Tries to write to a folder, and returns the error code, or null if the write succeeded. */
+export function findWriteErrorCode(folder: string): Promise<string | null> {
   const attempt = pendingWriteTests.getOrInsertComputed(folder, () =>
     tryWriting(folder)
       .then(
@@ -48,7 +48,12 @@ export async function findFolderProblem(setting: string, folder: string, lang: L
       )
       .finally(() => pendingWriteTests.delete(folder)),
   )
-  const code = await Promise.race([attempt, pause(writeTimeoutMs, 'ETIMEDOUT', {ref: false})])
+  return Promise.race([attempt, pause(writeTimeoutMs, 'ETIMEDOUT', {ref: false})])
+}
+
+/** Why a folder cannot be written to; null if it can. */
+export async function findFolderProblem(setting: string, folder: string, lang: Lang): Promise<string | null> {
+  const code = await findWriteErrorCode(folder)
   if (code === null) return null
   const t = translator(lang)
   const {key, values} = describeErrorCause({code})
