@@ -211,7 +211,7 @@ withSecondDisk('a backup to another disk that is full deletes no expired backups
   await keep(1)
   const other = mkdtempSync('/dev/shm/mukda-')
   t.teardown(() => rmSync(other, {recursive: true}))
-  simulateSmallDisk(t, other).leaveFree(0)
+  simulateSmallDisk(t, other).leaveFree(1000)
   await t.throwsAsync(backUpToFile(deps, join(other, 'own.backup')), {instanceOf: Refusal})
   t.deepEqual(files(), [1, 2].map(backupOf))
 })
