@@ -7,7 +7,7 @@ import {settingKeys} from '#services/settings/setting.ts'
 
 const missing = (file: string, names: readonly string[]) =>
   names.filter((name) => !readText(file).includes(`\`${name}`))
-const releasesIn = (file: string) => readText(file).match(/(?<=^## ).*/gm)
+const releasesIn = (file: string) => readText(file).match(/(?<=^## )\d.*/gm)
 
 for (const folder of ['docs/operating', 'docs/th'])
   test(`the operators' pages in ${folder} name every nightly job, setting and command`, (t) => {
