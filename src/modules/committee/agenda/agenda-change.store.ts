@@ -1,5 +1,15 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
-import {cachedQuery, compileSqlCondition, insertMany, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {
+  type Ability,
+  cachedQuery,
+  compileSqlCondition,
+  insertMany,
+  type Reader,
+  type SqlCondition,
+  visible,
+  type Writer,
+} from '#core'
+import {createObjectCache} from '#lib'
 import type {TrailReader} from '#services/history'
 import {precedesItemAccess} from '../drafts.store.ts'
 import {agendaItemSubject} from './agenda-item.ts'
@@ -56,10 +66,12 @@ const upcomingChangesQuery = cachedQuery((db: Reader, {readable, answers, accoun
     .where(answers),
 )
 
+const cachedCondition = createObjectCache<Ability, SqlCondition>(1)
+
 /** Lists the unacknowledged agenda changes of all upcoming meetings in which the user has a seat. */
 export const listUpcomingAgendaChanges = (db: Reader, reader: TrailReader, accountId: string, today: string) =>
   upcomingChangesQuery(db, {
-    readable: compileSqlCondition(db, isChangeReadable(reader)),
+    readable: cachedCondition(reader.ability, '', () => compileSqlCondition(db, isChangeReadable(reader))),
     answers: visible(reader.ability, 'answer', 'Meeting', 'meeting'),
     accountId,
     today,
