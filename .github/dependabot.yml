@@ -8,7 +8,7 @@ updates:
     cooldown:
       default-days: 7
     groups:
-      # The bundled Node.js must have the same version on every platform.
+      # Each platform takes the newest version of its own package, so the versions of the bundled Node.js may differ.
       node:
         patterns: ['node-bin-*', 'node-darwin-*', 'node-linux-*', 'node-win-*', '@types/node']
       minor-updates:

@@ -26,7 +26,7 @@ case $MUKDA_NODE in
 esac
 
 for bundled in "$modules"/node-*64/bin/node; do
-  [ -x "$bundled" ] && exec "$bundled" "$@"
+  { "$bundled" -v; } </dev/null >/dev/null 2>&1 && exec "$bundled" "$@"
 done
-echo 'Mukda needs Node.js 24.7 or later. Install it, or run `npm ci`, which brings one along.' >&2
+echo 'Install a full build of Node.js 24.7 or later, because the one that comes with Mukda is missing or cannot start on this computer.' >&2
 exit 1

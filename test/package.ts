@@ -15,7 +15,8 @@ const folder = tempFolder()
 const root = join(import.meta.dirname, '..')
 const office = join(folder, 'office')
 mkdirSync(office)
-const run = (program: string, args: string[], cwd = office) => execFileSync(program, args, {cwd, encoding: 'utf8'})
+const run = (program: string, args: string[], cwd = office, env = process.env) =>
+  execFileSync(program, args, {cwd, env, encoding: 'utf8'})
 
 const quietly = ['--silent', '--no-audit', '--no-fund', '--prefer-offline']
 
@@ -29,14 +30,16 @@ for (const name of ['src', 'migrations', 'rules', 'views', 'docs']) {
   mkdirSync(join(small, name))
   writeFileSync(join(small, name, 'main.ts'), "process.stdout.write('built' as string)")
 }
+// The stub has no bundled Node.js.
+const withThisNode = {...process.env, MUKDA_NODE: process.execPath}
 const address = `git+${pathToFileURL(createGitSnapshot(small))}`
 for (const command of ['install', 'ci']) {
-  run('npm', [command, ...quietly], small)
+  run('npm', [command, ...quietly], small, withThisNode)
   equal(existsSync(join(small, 'dist')), false, `npm ${command} in a clone builds nothing`)
 }
 const fromGit = tempFolder()
 writeFileSync(join(fromGit, 'package.json'), '{}')
-run('npm', ['install', ...quietly, address], fromGit)
+run('npm', ['install', ...quietly, address], fromGit, withThisNode)
 equal(run(process.execPath, ['node_modules/mukda/dist/src/main.js'], fromGit), 'built')
 
 // Removes any earlier build, which would mask a failure of `npm pack` to build.

@@ -26,7 +26,7 @@ function clone(attributes = ''): string {
   // Simulate `npm ci` by linking to this checkout's packages.
   mkdirSync(join(cwd, 'node_modules/.bin'), {recursive: true})
   for (const each of globSync('node_modules/*', {cwd: root})) symlinkSync(join(root, each), join(cwd, each), 'junction')
-  execSync('npm run prepare', {cwd, env})
+  execSync('npm run postinstall', {cwd, env})
   return cwd
 }
 
