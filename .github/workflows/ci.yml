@@ -23,6 +23,23 @@ jobs:
       - run: npm ci
       - run: npm run check
 
+  audit:
+    runs-on: ubuntu-latest
+    timeout-minutes: 5
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-node@v5
+        with: {node-version: 20}
+      - run: npm audit
+
+  docker:
+    runs-on: ubuntu-latest
+    timeout-minutes: 20
+    steps:
+      - uses: actions/checkout@v5
+      - run: docker build -f deploy/Dockerfile -t mukda .
+      - run: docker run --rm mukda mukda --help
+
   tests:
     runs-on: ubuntu-latest
     # the tests use Debian's MariaDB, Galera and Chromium, and keep their databases in /dev/shm
@@ -36,6 +53,8 @@ jobs:
         shard: [1, 2, 3, 4]
     steps:
       - uses: actions/checkout@v5
+        # test/app/upgrade.db.test.ts runs earlier releases from the history
+        with: {fetch-depth: 0}
       - name: Let Git clone a checkout that belongs to the runner's user
         run: git config --global --add safe.directory '*'
       - uses: mamba-org/setup-micromamba@v2

@@ -10,10 +10,10 @@ import {summariseDatabase} from '../support/contents.ts'
 import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
 import {exampleEncryptionKeys} from '../support/example.ts'
 import {isWindows, tempFolder} from '../support/folder.ts'
-import {git} from '../support/git.ts'
 import {withInterruptedMigration} from '../support/interruption.ts'
 import {openReleasedDatabase} from '../support/released.ts'
-import type {ReleasedFormat} from '../support/released-formats.ts'
+import {type ReleasedFormat, releasedFormats} from '../support/released-formats.ts'
+import {loadReleasedRules} from '../support/released-rules.ts'
 import {isMysqlTestRun} from '../support/servers/mariadb.ts'
 
 async function urlOf(db: Deps['db']): Promise<string> {
@@ -46,17 +46,24 @@ async function oldInstallation(t: ExecutionContext, format: ReleasedFormat) {
   return {db, ...installation(t, await urlOf(db))}
 }
 
-/**
- * Extracts the release at `commit` into a temporary folder and returns that folder. Returns null on Windows, or if the
- * clone lacks the commit.
- */
-function release(t: ExecutionContext, commit: string): string | null {
-  if (isWindows || spawnSync('git', ['cat-file', '-e', commit]).status !== 0) return null
+/** Extracts the release at `commit` into a temporary folder and returns that folder. */
+function extractRelease(t: ExecutionContext, commit: string): string {
   const cwd = tempFolder(t)
-  git('.', 'archive', '-o', join(cwd, 'all.tar'), commit, 'package.json', 'src', 'migrations', 'rules', 'views')
+  const paths = ['package.json', 'src', 'migrations', 'rules', 'views']
+  // Git needs the user's own settings here, because they may allow a checkout that belongs to another user.
+  execFileSync('git', ['archive', '-o', join(cwd, 'all.tar'), commit, ...paths])
   execFileSync('tar', ['xf', 'all.tar'], {cwd})
   symlinkSync(resolve('node_modules'), join(cwd, 'node_modules'))
   return cwd
+}
+
+/** Returns why the release at `commit` is not tested here, or null if it is tested. */
+function findReasonToSkipRelease(commit: string): string | null {
+  if (isWindows) return 'it needs a Unix'
+  // The hosted workflow fetches the whole history, so a missing release must fail there. `CI` does not show this,
+  // because `.ci/run` sets it too and may run on a copy without history.
+  if (process.env.GITHUB_ACTIONS === 'true') return null
+  return spawnSync('git', ['cat-file', '-e', commit]).status === 0 ? null : `this copy lacks commit ${commit}`
 }
 
 const once = onceOf(test)
@@ -80,7 +87,7 @@ once(
 )
 
 test.serial(
-  'a resumed upgrade keeps its first pre-upgrade backup, and the previous release can restore that backup',
+  'a resumed upgrade keeps its first pre-upgrade backup, which can be restored without upgrading',
   async (t) => {
     const {db, run, copies, folder} = await oldInstallation(t, 3)
     const before = await summariseDatabase(db)
@@ -94,15 +101,37 @@ test.serial(
     t.regex(err, /Upgrading 1\/\d+ 0150.*Upgrade complete/s)
     t.deepEqual(copies(), [copy])
 
-    // No earlier release supported MySQL.
-    const old = isMysqlTestRun ? null : release(t, '27743b3f')
     const back = {DATABASE_URL: await emptyDatabaseUrl()}
-    t.like(await (old ? run(['restore', copy], back, old) : run(['restore', copy, '--no-upgrade'], back)), {code: 0})
+    t.like(await run(['restore', copy, '--no-upgrade'], back), {code: 0})
     const restored = openDatabase(back.DATABASE_URL)
     t.teardown(() => restored.destroy())
     t.deepEqual(await summariseDatabase(restored), before)
   },
 )
+
+// Rolling back is tested from format 3 on. The releases before format 4 did not support MySQL.
+for (const format of releasedFormats.filter((each) => each >= (isMysqlTestRun ? 4 : 3))) {
+  const {commit} = loadReleasedRules(format)
+  const title = `the release of format ${format} restores the backup that this version makes of its data`
+  const reason = findReasonToSkipRelease(commit)
+  if (reason) test.serial.skip(`${title} (skipped: ${reason})`, () => {})
+  else
+    test.serial(title, async (t) => {
+      const release = extractRelease(t, commit)
+      const {db, run, copies, folder} = await oldInstallation(t, format)
+      const before = await summariseDatabase(db)
+      // The newest format gets no pre-upgrade backup until a migration follows it.
+      const ordinary = join(folder, 'ordinary.backup')
+      const isOutdated = (await pendingMigrations(db)).length > 0
+      t.like(await run(isOutdated ? ['migrate'] : ['backup', ordinary]), {code: 0})
+      const back = {DATABASE_URL: await emptyDatabaseUrl()}
+      const {code, err} = await run(['restore', copies()[0] ?? ordinary], back, release)
+      t.is(code, 0, err)
+      const restored = openDatabase(back.DATABASE_URL)
+      t.teardown(() => restored.destroy())
+      t.deepEqual(await summariseDatabase(restored), before)
+    })
+}
 
 once(
   'if the pre-upgrade backup fails, the upgrade stops and reports the cause, unless --no-copy is passed',
