@@ -15,9 +15,19 @@ function installNodeLauncher() {
   renameSync(`${folder}/node.new`, `${folder}/node`)
 }
 
+/** Fails if the launcher finds no Node.js for an ordinary command. The launcher prints the advice itself. */
+function checkNodeLauncher() {
+  const env = {...process.env, npm_lifecycle_event: ''}
+  process.exitCode = spawnSync(`${folder}/node`, ['-e', '0'], {stdio: 'inherit', env}).status ?? 1
+}
+
 const isClone = existsSync('src')
-if (isClone && process.platform !== 'win32' && existsSync(folder)) {
-  installNodeLauncher()
-  // The launcher prints the advice itself if it finds no Node.js.
-  process.exitCode = spawnSync(`${folder}/node`, ['-e', '0'], {stdio: 'inherit'}).status ?? 1
-} else requireSuitableNode()
+const usesLauncher = isClone && process.platform !== 'win32' && existsSync(folder)
+if (usesLauncher) installNodeLauncher()
+
+// `npx` runs this script before its first command. If the script failed, `npx` would hide the advice and leave a broken
+// entry in its cache, so the command itself gives the advice.
+if (process.env.npm_command !== 'exec') {
+  if (usesLauncher) checkNodeLauncher()
+  else requireSuitableNode()
+}

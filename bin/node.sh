@@ -28,5 +28,9 @@ esac
 for bundled in "$modules"/node-*64/bin/node; do
   { "$bundled" -v; } </dev/null >/dev/null 2>&1 && exec "$bundled" "$@"
 done
+# The scripts of the installation work on any Node.js, so npm's own can run them.
+case $npm_lifecycle_event in
+  postinstall | prepare) [ -x "$npm_node_execpath" ] && exec "$npm_node_execpath" "$@" ;;
+esac
 echo 'Install a full build of Node.js 24.7 or later, because the one that comes with Mukda is missing or cannot start on this computer.' >&2
 exit 1

@@ -77,7 +77,7 @@ function createInstallation(t: ExecutionContext, layout: Layout, bundled: string
   }
   const scripts: Record<string, string> = manifest.scripts
   const events = layout === 'clone' ? ['postinstall', 'prepare'] : ['postinstall']
-  const installCommand = events.map((event) => `(${scripts[event] ?? ':'})`).join(' && ')
+  const installCommand = events.map((event) => `(export npm_lifecycle_event=${event}; ${scripts[event]})`).join(' && ')
   return {link, systemFolder, addNode, run, installCommand}
 }
 
@@ -124,6 +124,8 @@ for (const layout of ['clone', 'package'] as const) {
       t.deepEqual(run(installCommand), refused)
       t.deepEqual(run(npxMukda), refused)
       t.deepEqual(run(installCommand), refused, 'a second attempt')
+      // Before its first command, `npx` runs the scripts again. It would hide their advice if they failed.
+      t.deepEqual(run(installCommand, {env: {npm_command: 'exec'}}), succeeded())
     })
   }
 
