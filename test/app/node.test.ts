@@ -2,8 +2,8 @@ import {spawnSync} from 'node:child_process'
 import {cpSync, globSync, mkdirSync, readFileSync, symlinkSync, writeFileSync} from 'node:fs'
 import {dirname, join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
-import lock from '../../package-lock.json' with {type: 'json'}
 import manifest from '../../package.json' with {type: 'json'}
+import lock from '../../package-lock.json' with {type: 'json'}
 import {isWindows, tempFolder} from '../support/folder.ts'
 import {slow} from '../support/marks.ts'
 
