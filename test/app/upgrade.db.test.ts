@@ -119,6 +119,8 @@ for (const format of releasedFormats.filter((each) => each >= (isMysqlTestRun ? 
     test.serial(title, async (t) => {
       const release = extractRelease(t, commit)
       const {db, run, copies, folder} = await oldInstallation(t, format)
+      // A real installation has registered its keys at its first start.
+      await registerOrVerifyKeys(db, exampleEncryptionKeys, '')
       const before = await summariseDatabase(db)
       // The newest format gets no pre-upgrade backup until a migration follows it.
       const ordinary = join(folder, 'ordinary.backup')
