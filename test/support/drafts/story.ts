@@ -10,7 +10,7 @@ import {prefilledValues} from '../personnel/official-form.ts'
 export const deletedText = 'ประโยคที่ลบออกแล้ว'
 export const releasedText = 'ประโยคที่ส่งออกไป'
 
-export type ReleasedRecord = {
+type ReleasedRecord = {
   deps: Deps
   /** The person to whom the record was released. */
   reader: Client
