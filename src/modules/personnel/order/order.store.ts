@@ -192,6 +192,15 @@ export async function officialsByIds(db: Reader, ids: string[]): Promise<Map<str
 export const insertOrderLines = (db: Writer, rows: OrderLineTable[]): Promise<void> =>
   insertMany(db, 'personnelOrderLine', rows)
 
+/** Moves up the lines after a removed line, because their places are printed as the row numbers of the annex. */
+export const closeOrderLineGap = (db: Writer, {orderId, place}: OrderLineTable) =>
+  db
+    .updateTable('personnelOrderLine')
+    .set((set) => ({place: set('place', '-', 1)}))
+    .where('orderId', '=', orderId)
+    .where('place', '>', place)
+    .execute()
+
 export const listOrderLines = (db: Reader, orderId: string): Promise<OrderLineTable[]> =>
   db.selectFrom('personnelOrderLine').selectAll().where('orderId', '=', orderId).orderBy('place').execute()
 

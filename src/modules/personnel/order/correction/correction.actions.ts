@@ -29,7 +29,15 @@ import {
 import type {OrderLineInput} from '../line/line.ts'
 import {assertPlausibleOrderLine} from '../line/line.warnings.ts'
 import {isOrderAboutActor} from '../order.actions.ts'
-import {listOrderLines, officialsByIds, orderById, orderLines, orders, setOrderLinesAppliedAt} from '../order.store.ts'
+import {
+  closeOrderLineGap,
+  listOrderLines,
+  officialsByIds,
+  orderById,
+  orderLines,
+  orders,
+  setOrderLinesAppliedAt,
+} from '../order.store.ts'
 import {
   applyOrdersJob,
   formatOrderNumber,
@@ -251,8 +259,10 @@ export async function correctOrderLine(
   if (line && row) {
     if (!hasChangedFields(line, row)) throw nothingChangedRefusal()
     await orderLines.change(tx, line, row, 'line-changed', {...more, after: {officialId: line.officialId}})
-  } else if (line) await orderLines.remove(tx, line, 'line-removed', more)
-  else if (row) await orderLines.add(tx, row, 'line-added', more, row.id)
+  } else if (line) {
+    await orderLines.remove(tx, line, 'line-removed', more)
+    await closeOrderLineGap(tx.db, line)
+  } else if (row) await orderLines.add(tx, row, 'line-added', more, row.id)
   await orders.update(tx, order, {heldUp: null})
   const wrong = line ? [line] : []
   const right = row ? [row] : []

@@ -8,7 +8,7 @@ import {loadVisibleUnitsById} from '../../unit/unit.store.ts'
 import {type ActingOrderLineInput, buildActingOrderLine} from '../acting/acting.ts'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
 import {lockDraftOrder} from '../order.actions.ts'
-import {listOrderLines, officialsByIds, orderLines, resolveOrderAction} from '../order.store.ts'
+import {closeOrderLineGap, listOrderLines, officialsByIds, orderLines, resolveOrderAction} from '../order.store.ts'
 import {isCrossProvinceMove, type OrderAction, type OrderKind, orderPath, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {fillOrderLinesFromPositions, linkOrderLinesToPositions} from './line.posts.store.ts'
@@ -187,4 +187,5 @@ export async function removeOrderLine(tx: Tx, orderId: string, lineId: string): 
   const line = orNotFound((await listOrderLines(tx.db, orderId)).find(({id}) => id === lineId))
   if (line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
   await orderLines.remove(tx, line, 'line-removed', {unitId: order.unitId})
+  await closeOrderLineGap(tx.db, line)
 }

@@ -4,6 +4,7 @@ import {issueRegisterNumber, orderRegisterCode, parseDocumentNumber} from '#serv
 import {consoleCaller} from '../../../../support/console.ts'
 import {quick} from '../../../../support/marks.ts'
 import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
+import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
 
 quick(test)(
   'the part after the last slash of a document number is read as its year, if it is a plausible year',
@@ -42,4 +43,26 @@ test('automatic order numbering continues after the numbers of orders that the p
   t.deepEqual(await next(orderRegisterCode), {number: 1313, year: 2570})
   t.is((await next('certificate')).number, 1)
   for (const number of ['1312', '1313']) t.is((await record({issuer: 'จังหวัดมุกดาหาร', number})).status, 422)
+})
+
+test('the people in an order are numbered without a gap after one is removed from its draft or by a correction', async (t) => {
+  const {deps, hr, treasury, draft, page, send, enforce} = await setUpPersonnelOrderOffice(t)
+  const other = await draft({number: '1'}, {toSalary: '26000'})
+  const order = await draft({number: '2'})
+  for (const nth of [2, 3]) {
+    const {id} = await insertOfficialFromForm(deps, nth, treasury)
+    for (const path of [other, order])
+      t.is((await hr.post(`${path}/lines`, {officialId: id, toSalary: '26000'})).status, 303)
+  }
+  const [first, second, third] = (await page(order)).lines
+  t.is((await hr.post(`${order}/lines/${first.id}/removal`)).status, 303)
+  t.like((await page(order)).lines, [
+    {id: second.id, place: 1},
+    {id: third.id, place: 2},
+  ])
+  const recorded = (await page(other)).lines
+  t.like(recorded, [{place: 1}, {place: 2}, {place: 3}])
+  t.is(await enforce(other), 303)
+  t.is((await send(`${other}/correction/lines/${recorded[1].id}/removal`, {reason: 'ไม่มีในคำสั่ง'})).status, 303)
+  t.like((await page(other)).lines, [{place: 1}, {id: recorded[2].id, place: 2}])
 })
