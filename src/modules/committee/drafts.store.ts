@@ -1,4 +1,4 @@
-// Decides which versions of a meeting, an agenda item or minutes are from before a member received that record.
+// Decides which versions of a committee's records are from before a member received them.
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {type Actor, type Reader, visible} from '#core'
 import {pluckIds} from '#lib'
@@ -49,13 +49,16 @@ const editsItem = ({ability}: TrailReader) => visible(ability, 'edit', agendaIte
  */
 export function precedesItemAccess(reader: TrailReader, moment: Expression<string>): Expression<SqlBool> {
   const {accountId, officialId} = reader.actor
-  const wasRecused = sql`(exists (select 1 from recusal where recusal.item_id = agenda_item.id
-      and recusal.lifted_at is not null and recusal.person_id in (${officialId}, ${accountId}))
-    or exists (select 1 from keeper_recusal where keeper_recusal.item_id = agenda_item.id
-      and keeper_recusal.lifted_at is not null and keeper_recusal.account_id = ${accountId}))`
-  const lifting = ['committee.agenda-item.recusal-lifted']
+  // The event of a lifting does not identify the member, so the time tells which liftings precede the reader's own.
+  const precedesOwnLifting = sql`exists (select 1 from event as later
+    where later.subject = ${agendaItemSubject} and later.subject_id = agenda_item.id and later.id > ${moment}
+    and coalesce(later.type, '') = 'committee.agenda-item.recusal-lifted'
+    and (exists (select 1 from recusal where recusal.item_id = later.subject_id
+        and recusal.lifted_at >= later.at and recusal.person_id in (${officialId}, ${accountId}))
+      or exists (select 1 from keeper_recusal where keeper_recusal.item_id = later.subject_id
+        and keeper_recusal.lifted_at >= later.at and keeper_recusal.account_id = ${accountId})))`
   return sql<SqlBool>`case
-    when ${wasRecused} and ${precedesRelease(agendaItemSubject, lifting, 'agendaItem.id', moment)} then 1
+    when ${precedesOwnLifting} then 1
     when ${editsItem(reader)} then 0
     when ${precedesMembership(reader.actor, 'agendaItem', moment)} then 1 else 0 end = 1`
 }
@@ -75,6 +78,11 @@ export function agendaItemDraftEvents(reader: TrailReader): Expression<SqlBool> 
     precedesAccess,
   )
 }
+
+/** A resolution is open from the start to the readers of its item. */
+export const resolutionDraftEvents = (reader: TrailReader) =>
+  sql<SqlBool>`exists (select 1 from resolution join agenda_item on agenda_item.id = resolution.item_id
+    where resolution.id = event.subject_id and ${precedesItemAccess(reader, eventId)})`
 
 /**
  * Lists the items that a superseded edition of a meeting's agenda must leave out, because the edition is older than the

@@ -32,16 +32,10 @@ export const buildDraftCondition = (
  * Builds the condition that one of the event types `releases` follows the event, in the history of the record whose ID
  * is in `column`. A record that was taken back and released again therefore counts from its latest release. `coalesce`
  * keeps the database from scanning all events of a type.
- * @param moment another ID to compare in place of the event's, because all IDs are ordered by time
  */
-export const precedesRelease = (
-  subject: string,
-  releases: string[],
-  column = 'event.subjectId',
-  moment: Expression<string> = sql.ref('event.id'),
-): Expression<SqlBool> =>
+export const precedesRelease = (subject: string, releases: string[], column = 'event.subjectId'): Expression<SqlBool> =>
   sql<SqlBool>`exists (select 1 from event as later
-    where later.subject = ${subject} and later.subject_id = ${sql.ref(column)} and later.id > ${moment}
+    where later.subject = ${subject} and later.subject_id = ${sql.ref(column)} and later.id > event.id
     and coalesce(later.type, '') in (${sql.join(releases)}))`
 
 /** Builds the condition that leaves out the drafts of these record types. Everybody sees their own events. */

@@ -1,5 +1,6 @@
 // A reader sees no version from before a record was released to that reader. Every kind of record that is drafted in
 // private has a story here, after which the reader's pages, history, JSON, search and files are read.
+
 import test from 'ava'
 import {modules} from '#app/modules.ts'
 import {type DefineAbilities, type Deps, recordKinds} from '#core'
@@ -18,6 +19,7 @@ import {
   agendaItemStories,
   meetingStories,
   minutesStories,
+  resolutionStories,
   setUpDraftAgendaItem,
 } from '../../support/drafts/committee.ts'
 import {giftPolicyStories, referralStories} from '../../support/drafts/letters.ts'
@@ -27,12 +29,14 @@ import {
   orderStories,
   salaryLineStories,
 } from '../../support/drafts/personnel.ts'
-import {deletedText, releasedText, type Story} from '../../support/drafts/story.ts'
+import {changeForm, deletedText, releasedText, type Story} from '../../support/drafts/story.ts'
 import {downloadBytes, downloadPdfPages} from '../../support/formats/pdf.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
+import {loadOfficialAppraisal} from '../../support/performance/appraisals.ts'
 import {disablePermissionReplay} from '../../support/replay.ts'
+import {setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 
 const storiesBySubject: Record<string, Record<string, Story>> = {
   AgendaItem: agendaItemStories,
@@ -48,6 +52,7 @@ const storiesBySubject: Record<string, Record<string, Story>> = {
   Minutes: minutesStories,
   Order: orderStories,
   QualityAssessment: assessmentStories,
+  Resolution: resolutionStories,
   SalaryLine: salaryLineStories,
 }
 
@@ -122,8 +127,8 @@ const search = async (client: Client, text: string): Promise<unknown[]> =>
 
 test('every record that is read only in certain states has a story of its release, or a reason for having none', (t) => {
   const listed = [...Object.keys(storiesBySubject), ...Object.keys(withoutStory)]
-  // An assessment is released by the appointment of its reader, which no condition on its columns shows.
-  t.deepEqual([...listSubjectsReadByState(), 'QualityAssessment'].sort(), listed.sort())
+  // Assessments and resolutions are released by the appointment of their reader, which no column shows.
+  t.deepEqual([...listSubjectsReadByState(), 'QualityAssessment', 'Resolution'].sort(), listed.sort())
 })
 
 for (const [title, story] of Object.values(storiesBySubject).flatMap(Object.entries<Story>))
@@ -154,3 +159,31 @@ quick(test)(
     }
   },
 )
+
+test('a member keeps the history since the lifting of their own recusal when another recusal is lifted', async (t) => {
+  const {secretary, members, member, item, deleteText, sendNotice} = await setUpDraftAgendaItem(t)
+  async function recuseAndLift(name = '') {
+    for (const parties of [name, '']) await changeForm(t, secretary, `${item}/edit`, {parties})
+  }
+  await sendNotice()
+  await recuseAndLift(member.name)
+  await deleteText()
+  await recuseAndLift(members[1]?.name)
+  t.true((await member.client.get(item)).text.includes(`${deletedText} → ${releasedText}`))
+  t.false((await members[1]?.client.get(item))?.text.includes(`${deletedText} → ${releasedText}`))
+})
+
+test('an official keeps the correction of a told result when a colleague’s score is recorded later', async (t) => {
+  const {deps, hr, people, score} = await setUpSalaryRoundOffice(t)
+  await score(['เอก ทดสอบ,90'])
+  const {id} = await deps.db
+    .selectFrom('officialEntry')
+    .select('id')
+    .where('kind', '=', 'appraisal')
+    .executeTakeFirstOrThrow()
+  const correction = `/personnel/officials/${people.เอก.id}/entries/appraisal/${id}/correction`
+  await changeForm(t, hr, correction, {appraisalScore: '91', reason: releasedText})
+  await score(['วีระ ขยันยิ่ง,80'])
+  const {address} = await loadOfficialAppraisal(deps, people.เอก.id)
+  t.true((await people.เอก.client.get(address)).text.includes(releasedText))
+})

@@ -105,6 +105,19 @@ export const meetingStories: Record<string, Story> = {
   },
 }
 
+export const resolutionStories: Record<string, Story> = {
+  async 'a resolution that was reworded before the member joined the committee'(t) {
+    const {deps, nobody, committeeId, unitId, secretary, meeting, items, post} = await setUpMeetingWithManualClock(t)
+    const [item = ''] = items
+    for (const path of [meeting, item]) await post(`${path}/opening`)
+    await post(`${item}/resolution`, {way: 'assent', text: deletedText})
+    const {version} = await deps.db.selectFrom('agendaItem').select('version').executeTakeFirstOrThrow()
+    await post(`${item}/vote`, {way: 'assent', text: releasedText, reason: 'พิมพ์ผิด', version: String(version)})
+    const {client} = await seatTestMember(deps, nobody, {committeeId, unitId, name: 'นายมา ทีหลัง', capacity: 'elected'})
+    return {deps, reader: client, author: secretary, pages: [item]}
+  },
+}
+
 export const minutesStories: Record<string, Story> = {
   async 'minutes that were sent to the members'(t) {
     const {deps, secretary, members, meeting, items, post} = await setUpMeetingWithManualClock(t)

@@ -358,7 +358,10 @@ async function showPrintableAgenda(ctx: Ctx, deps: Deps): Promise<void> {
   const edition = Number(parseQueryParams(ctx).edition)
   const unreceived = edition ? await listItemIdsReceivedAfterEdition(deps.db, reader, row.id, edition) : []
   const seen = new Set(items.map(({id}) => id)).difference(leftOut).difference(new Set(unreceived))
-  const since = leftOut.size > 0 ? [{text: reader.t('room.agendaForAll'), href: null}] : []
+  const since = [
+    ...(leftOut.size > 0 ? ['room.agendaForAll'] : []),
+    ...(unreceived.length > 0 ? ['room.agendaBeforeAccess'] : []),
+  ].map((key) => ({text: reader.t(key), href: null}))
   await showIssuedDocument(ctx, deps, agendaTemplate, row.id, {...(await loadAgendaViewOptions(deps.db, seen)), since})
 }
 

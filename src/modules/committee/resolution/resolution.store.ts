@@ -11,6 +11,7 @@ import {
   type Writer,
   withEvents,
 } from '#core'
+import {resolutionDraftEvents} from '../drafts.store.ts'
 import type {ResolutionTable, ResolutionTaskTable} from '../tables.ts'
 import {resolutionPath, resolutionSubject} from './resolution.ts'
 import type {BallotTable} from './tables.ts'
@@ -30,6 +31,7 @@ export const resolutions = entity('resolution', {
     messages: 'resolution',
     table: 'resolution',
     href: resolutionPath,
+    draftEvents: resolutionDraftEvents,
     // The history and attachments contain the answers to tasks, so reading them requires the `follow` permission.
     readable: (db, ability) =>
       canSome(ability, 'read', resolutionSubject)

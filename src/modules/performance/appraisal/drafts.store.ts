@@ -17,6 +17,12 @@ const precedesTelling = () =>
     'appraisal.roundId',
   )
 
+/** Only a result that was told can be corrected in the personnel file. The round gets an event in the same transaction. */
+const isCorrectionInFile = () =>
+  sql<SqlBool>`exists (select 1 from event as same
+    where same.subject = ${roundSubject} and same.subject_id = appraisal.round_id and same.id > event.id
+    and same.at = event.at and coalesce(same.type, '') = 'performance.appraisal-round.scores-corrected')`
+
 const isOwn = ({actor}: TrailReader) => sql<SqlBool>`appraisal.official_id = ${actor.officialId}`
 const readsDrafts = ({ability}: TrailReader) => visible(ability, 'inspect', appraisalResultSubject, 'appraisal')
 
@@ -28,5 +34,6 @@ export const appraisalResultDraftEvents = (reader: TrailReader) =>
   buildDraftCondition(
     'appraisal',
     readsDrafts(reader),
-    sql`case when ${isOwn(reader)} then ${precedesTelling()} else ${precedesReview()} end`,
+    sql`case when ${isOwn(reader)} then ${precedesTelling()} and not ${isCorrectionInFile()}
+      else ${precedesReview()} end`,
   )
