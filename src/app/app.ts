@@ -74,6 +74,13 @@ export function createApp(
   app.use(requireSignIn())
   app.use(fileLimitMiddleware(deps))
   app.use(pagesMiddleware(deps))
-  app.on('error', (err) => deps.log.error({err}))
+  app.on('error', (err) => deps.log[hasClientLeft(err) ? 'debug' : 'error']({err}))
   return app
 }
+
+/**
+ * Whether an error only means that the client closed its connection during an upload or download. The database driver
+ * uses the same codes, but marks its errors as `fatal`.
+ */
+const hasClientLeft = ({code = '', fatal}: {code?: string; fatal?: boolean}): boolean =>
+  !fatal && /^(ECONNRESET|EPIPE|ERR_STREAM_PREMATURE_CLOSE|HPE_INVALID_EOF_STATE)$/.test(code)

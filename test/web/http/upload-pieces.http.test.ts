@@ -10,6 +10,7 @@ import {setImmediate as nextTurn} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {createApp} from '#app/app.ts'
+import {createLog} from '#app/log.ts'
 import {modules} from '#app/modules.ts'
 import {type Module, translator} from '#core'
 import {fileChunkSize, newId} from '#lib'
@@ -80,10 +81,13 @@ async function serveUploadForm(t: ExecutionContext) {
   t.timeout(120_000, 'the handler of a request has not ended')
   const deps = await testDeps(t, {modules: [...modules, trial]})
   deps.config = {...deps.config, dataDir: tempFolder(t)}
+  const loggedErrors: string[] = []
+  deps.log = createLog('error', {write: (line) => void loggedErrors.push(line)})
   const folder = join(deps.config.dataDir, 'uploads')
   const handles = watchFileHandles(t, folder)
   const {cookie} = await createTestPerson(deps, {roles: []})
-  const answer = createApp(deps, {watchesRestore: false, countsTasks: false}).callback()
+  const app = createApp(deps, {watchesRestore: false, countsTasks: false})
+  const answer = app.callback()
   const server = createServer()
   t.teardown(() => void server.close().closeAllConnections())
   await nextEvent(server.listen(0, '127.0.0.1'), 'listening')
@@ -131,7 +135,7 @@ async function serveUploadForm(t: ExecutionContext) {
   }
 
   const listLeftovers = () => [...(existsSync(folder) ? readdirSync(folder) : []), ...handles.filter(({fd}) => fd >= 0)]
-  return {send, readStoredTexts, listLeftovers, handles}
+  return {send, readStoredTexts, listLeftovers, handles, app, loggedErrors}
 }
 
 const statusOf = (response: string) => Number(response.split(' ', 2)[1])
@@ -210,3 +214,12 @@ quick(once)(
     t.true(handles.length > 0)
   },
 )
+
+once('an upload that its sender breaks off is not logged as an error, but a lost database connection is', async (t) => {
+  const {send, app, loggedErrors} = await serveUploadForm(t)
+  const body = buildForm(newId(), ['x'.repeat(5000)])
+  for (const isReset of [false, true]) await send(body, {dropAt: 2500, isReset})
+  t.deepEqual(loggedErrors, [])
+  app.emit('error', Object.assign(new Error('read ECONNRESET'), {code: 'ECONNRESET', fatal: true}))
+  t.is(loggedErrors.length, 1)
+})
