@@ -25,6 +25,8 @@ const keys = {field: key, index: key, file: key}
 async function smallBackup(folder: string) {
   const db = openDatabase(`sqlite:${join(folder, 'office.db')}`)
   await migrate(db, (await pendingMigrations(db)).slice(0, 1))
+  // A backup's space check adds up the sizes of the attachments.
+  await sql`create table file (size integer)`.execute(db)
   for (const name of ['one', 'other'])
     await sql`create table ${sql.id(name)} as select 'ก"' id, 1.5 n, x'00ff' content union select 'b', 2, null`.execute(
       db,
