@@ -31,13 +31,14 @@ export const runBackupJob: JobRunner = async (deps, {caller, progress}) => {
   const onProgress: BackupProgressListener = (current) =>
     progress((current.step === 'writing' ? 0 : 0.5) + current.fraction / 2, backupStepMessage(current))
   // This does not wait for the space check to fail, because that check cannot see a quota.
-  await deleteExpiredBeforeBackup(deps, backupDir)
+  const lastIntact = await deleteExpiredBeforeBackup(deps, backupDir)
   const nameFor = (number: number) => dailyBackupName(today, number)
   const made = await addBackupToFolder(deps, backupDir, nameFor, onProgress).catch((error) => {
     if (!(error instanceof NoRoomForBackupError)) throw error
     deps.log.error({folder: backupDir}, 'there is not enough free space for the backup')
     // Messages under `job.error` are shown to every administrator, and not only to the person who started the job.
-    throw new Refusal('conflict', {key: 'job.error.noRoomForBackup', values: {folder: backupDir}})
+    const key = lastIntact ? 'job.error.noRoomAndDamagedBackup' : 'job.error.noRoomForBackup'
+    throw new Refusal('conflict', {key, values: {folder: backupDir, file: lastIntact ?? ''}})
   })
   await recordBackup(deps, caller, made)
   await deleteExpiredAfterBackup(deps, backupDir)

@@ -36,24 +36,29 @@ export async function deleteExpiredAfterBackup(deps: RetentionDeps, folder: stri
  * Deletes expired backups before a backup that may still fail. The newest intact backup stays even if it has expired,
  * and nothing is deleted if none is intact. The coming backup is not counted, so repeated failures expire no more.
  * Never throws, because the backup must be tried in any case.
+ * @returns the name of the newest intact backup, if a later one could not be read
  */
-export async function deleteExpiredBeforeBackup(deps: RetentionDeps, folder: string): Promise<void> {
+export async function deleteExpiredBeforeBackup(deps: RetentionDeps, folder: string): Promise<string | null> {
   try {
     const {all, expired} = await listBackups(deps, folder)
-    if (expired.length === 0) return
+    if (expired.length === 0) return null
     const intact = await findNewestIntactBackup(deps, folder, all)
     const unneeded = intact ? expired.filter((name) => name !== intact) : []
     await deleteFiles(deps, folder, unneeded)
+    return intact === all.find((name) => isDatedByToday(deps, name)) ? null : intact
   } catch (err) {
     // The first backup creates the folder.
     if ((err as NodeJS.ErrnoException).code !== 'ENOENT') deps.log?.warn({err}, 'old backups were not listed')
+    return null
   }
 }
 
+const isDatedByToday = ({clock}: RetentionDeps, name: string) => (dateOfBackup(name) ?? '') <= clock.today()
+
 /** Reads backups, newest first, until one is intact. Skips those dated after today, whose real age is unknown. */
-async function findNewestIntactBackup({keys, clock}: RetentionDeps, folder: string, names: string[]) {
-  for (const name of names.filter((each) => (dateOfBackup(each) ?? '') <= clock.today()))
-    if (await checkBackup(join(folder, name), keys).catch(() => null)) return name
+async function findNewestIntactBackup(deps: RetentionDeps, folder: string, names: string[]) {
+  for (const name of names.filter((each) => isDatedByToday(deps, each)))
+    if (await checkBackup(join(folder, name), deps.keys).catch(() => null)) return name
   return null
 }
 

@@ -94,20 +94,23 @@ onceOf(test)('on a full disk, following the health page’s advice makes the bac
 })
 
 onceOf(test)('nights that keep failing delete the expired backups and no others', async (t) => {
-  const {disk, runNight, keep, files} = await officeWithBackups(t, 1, 2, 3, 4)
+  const {disk, runNight, keep, files, check} = await officeWithBackups(t, 1, 2, 3, 4)
   await keep(3)
   disk.leaveFree(-100_000)
-  for (const day of [5, 6, 7, 8]) await runNight(day)
+  await runNight(5)
+  t.regex((await check('backup')).message, /Free up space, or lower/)
+  for (const day of [6, 7, 8]) await runNight(day)
   t.deepEqual(files(), [2, 3, 4].map(backupOf))
 })
 
 onceOf(test)('the newest intact backup stays until a new backup succeeds, even if it has expired', async (t) => {
-  const {disk, runNight, keep, damage, files} = await officeWithBackups(t, 1, 2, 3, 4)
+  const {disk, runNight, keep, damage, files, check} = await officeWithBackups(t, 1, 2, 3, 4)
   await keep(1)
   for (const day of [3, 4]) damage(day)
   disk.leaveFree(-200_000)
   for (const day of [5, 6]) await runNight(day)
   t.deepEqual(files(), [2, 4].map(backupOf))
+  t.true((await check('backup')).message.includes(`Keep ${backupOf(2)}, because the later backups are damaged`))
   disk.leaveFree(gigabyte)
   await runNight(7)
   t.deepEqual(files(), [backupOf(7)])
