@@ -211,3 +211,27 @@ quick(test)(
     t.is((await governor.client.get(`${made}/edit`)).status, 403)
   },
 )
+
+test('withdrawing a draft leaves no gap in the numbers of findings, unless a later number has been issued', async (t) => {
+  const {deps, auditor, add, rowOf} = await setUpAuditInFieldwork(t)
+  const numbersOf = (...paths: string[]) => Array.fromAsync(paths, async (path) => (await rowOf(path)).number)
+  const withdraw = async (path: string) =>
+    postAndAssertAccepted(t, auditor, `${path}/withdrawal`, {
+      reason: 'ซ้ำ',
+      version: String((await rowOf(path)).version),
+    })
+  const [first, second, third, fourth] = [await add(), await add(), await add(), await add()]
+  await withdraw(second)
+  t.deepEqual(await numbersOf(first, third, fourth), [1, 2, 3])
+  await withdraw(fourth)
+  const fifth = await add()
+  t.deepEqual(await numbersOf(first, third, fifth), [1, 2, 3])
+  const issued = {state: 'issued', issuedOn: '2027-01-10'} as const
+  await deps.db
+    .updateTable('finding')
+    .set(issued)
+    .where('id', '=', (await rowOf(fifth)).id)
+    .execute()
+  await withdraw(first)
+  t.deepEqual(await numbersOf(third, fifth), [2, 3])
+})

@@ -16,6 +16,7 @@ import {
   findings,
   listEngagementFindings,
   lockEngagementFindings,
+  lockLaterFindings,
   nextFindingNumber,
 } from '../finding.store.ts'
 import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
@@ -109,10 +110,18 @@ export async function changeFinding(tx: Tx, id: string, input: FindingInput): Pr
   if (row.seriousNotedOn === null && seriousNotedOn !== null) recordSeriousNoted(tx, row, seriousNotedOn)
 }
 
-/** Withdraws a draft with a reason. The record is kept. */
+/**
+ * Withdraws a draft with a reason. The record is kept. The later findings move up, so that the report has no gap, unless
+ * one of their numbers has already left the audit unit.
+ */
 export const draftFindingWithdrawal = findings.withdrawal({
   lock: async (tx, id, version) => (await lockDraftFinding(tx, id, version)).row,
-  apply: (tx, row, {reason}: ReasonOnlyInput) => findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason}),
+  async apply(tx, row, {reason}: ReasonOnlyInput) {
+    await findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
+    const later = await lockLaterFindings(tx.db, row)
+    if (later.some(({issuedOn, seriousReportedOn}) => issuedOn !== null || seriousReportedOn !== null)) return
+    for (const each of later) await findings.change(tx, each, {number: each.number - 1})
+  },
 })
 
 /**
