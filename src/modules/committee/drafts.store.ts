@@ -48,10 +48,13 @@ const editsItem = ({ability}: TrailReader) => visible(ability, 'edit', agendaIte
  * personally got access to the row `agenda_item`: by joining the committee, or because a recusal was lifted.
  */
 export function precedesItemAccess(reader: TrailReader, moment: Expression<string>): Expression<SqlBool> {
+  // A save that lifts a recusal may go on to change the resolution, and that event holds the earlier wording.
+  const isSameSave = moment === eventId ? sql`later.at = event.at and later.id < event.id` : sql`1 = 0`
   const {accountId, officialId} = reader.actor
   // The event of a lifting does not identify the member, so the time tells which liftings precede the reader's own.
   const precedesOwnLifting = sql`exists (select 1 from event as later
-    where later.subject = ${agendaItemSubject} and later.subject_id = agenda_item.id and later.id > ${moment}
+    where later.subject = ${agendaItemSubject} and later.subject_id = agenda_item.id
+    and (later.id > ${moment} or ${isSameSave})
     and coalesce(later.type, '') = 'committee.agenda-item.recusal-lifted'
     and (exists (select 1 from recusal where recusal.item_id = later.subject_id
         and recusal.lifted_at >= later.at and recusal.person_id in (${officialId}, ${accountId}))

@@ -10,7 +10,7 @@ declare module '#core' {
     /**
      * For a record that is drafted in private and released later: builds the SQL condition that the row `event` is from
      * before the record was released to this reader. The reader then sees neither that event nor a file version that
-     * was replaced at that time. The condition may use the event's `id`, `subject_id` and `type`.
+     * was replaced at that time. The condition may use the event's `id`, `at`, `subject_id` and `type`.
      */
     draftEvents?(reader: TrailReader): Expression<SqlBool>
   }
@@ -61,7 +61,7 @@ export async function listDraftFileIds(
   if (!kind?.draftEvents) return []
   // IDs are ordered by time, so the ID of the replacing file can stand for the event of the replacement.
   const {rows} = await sql<{fileId: string}>`select file_id from (
-      select id as file_id, replaced_by as id, subject_id, 'files.file.replaced' as type from file
+      select id as file_id, replaced_by as id, null as at, subject_id, 'files.file.replaced' as type from file
       where subject = ${subject} and subject_id = ${subjectId} and replaced_by is not null
     ) as event where ${kind.draftEvents(reader)}`.execute(db)
   return rows.map(({fileId}) => fileId)

@@ -86,6 +86,7 @@ function listSubjectsReadByState(): string[] {
 
 async function readAddress(client: Client, path: string): Promise<string> {
   const {status, headers, text} = await client.get(path)
+  if (status >= 500) throw new Error(`${path} answers ${status}`)
   if (status !== 200) return ''
   const type = headers.get('content-type') ?? ''
   const name = decodeURIComponent(headers.get('content-disposition') ?? '')

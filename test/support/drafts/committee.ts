@@ -10,6 +10,7 @@ import {
   seatTestMember,
   setUpCommitteeWithMembers,
 } from '../committee/meetings.ts'
+import {absentFromItemInput, proceedingsRowInput, setUpUnrecordedPastMeeting} from '../committee/proceedings.ts'
 import {changeForm, deletedText, findNamedFileId, releasedText, type Story, uploadNamedFile} from './story.ts'
 
 /** Returns the fields that give every enclosure of an item the released text as its title. */
@@ -106,6 +107,19 @@ export const meetingStories: Record<string, Story> = {
 }
 
 export const resolutionStories: Record<string, Story> = {
+  async 'a resolution that was reworded in the save that ended the member’s recusal'(t) {
+    const {deps, secretary, members, items, plain, record} = await setUpUnrecordedPastMeeting(t)
+    const [item = ''] = items
+    const member = members[5] as Member
+    const resolve = (text: string, away: string) => ({
+      ...proceedingsRowInput(item, {outcome: 'resolved', text}),
+      ...absentFromItemInput(item, member, away),
+    })
+    await record({...plain, ...resolve(deletedText, 'kin')})
+    t.is((await member.client.get(item)).status, 404)
+    await record({...resolve(releasedText, ''), reason: 'บันทึกผิด'})
+    return {deps, reader: member.client, author: secretary, pages: [item]}
+  },
   async 'a resolution that was reworded before the member joined the committee'(t) {
     const {deps, nobody, committeeId, unitId, secretary, meeting, items, post} = await setUpMeetingWithManualClock(t)
     const [item = ''] = items

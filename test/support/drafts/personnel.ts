@@ -1,4 +1,5 @@
 // Stories of the orders, appraisals and salary increases that HR and appraisers draft.
+
 import type {ExecutionContext} from 'ava'
 import {postAcceptedForm} from '../committee/meetings.ts'
 import {
@@ -9,6 +10,7 @@ import {
   setUpAppraisalOffice,
   uniformLevelsInput,
 } from '../performance/appraisals.ts'
+import {sendWithScan} from '../performance/paper-rounds.ts'
 import {setUpPersonnelOrderOffice} from '../personnel/hr-desk.ts'
 import {ratesWithinBudget, setUpSalaryRoundOffice} from '../salary/salary.ts'
 import {changeForm, deletedText, releasedText, type Story} from './story.ts'
@@ -39,7 +41,7 @@ async function setUpRewordedAppraisal(t: ExecutionContext) {
   const review = () => postWithCurrentVersion(t, office.governor, `${address}/review`, {agrees: 'yes'})
   await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   await score({...uniformLevelsInput('2'), finished: '', comment: deletedText})
-  return {...office, round, share, score, review, released: {deps, author: head.client, pages: [address]}}
+  return {...office, round, address, share, score, review, released: {deps, author: head.client, pages: [address]}}
 }
 
 export const appraisalStories: Record<string, Story> = {
@@ -55,6 +57,19 @@ export const appraisalStories: Record<string, Story> = {
     await score({...uniformLevelsInput('4'), comment: releasedText})
     await review()
     await postAcceptedForm(t, hr, `${round}/results`)
+    return {...released, reader: official.client}
+  },
+  async 'an appraisal whose total from paper replaced the appraiser’s scoring'(t) {
+    const {hr, official, round, address, score, released} = await setUpRewordedAppraisal(t)
+    await changeForm(t, official.client, `${address}/development/new`, {
+      need: releasedText,
+      way: 'อบรม',
+      period: 'พ.ค.',
+    })
+    await score({...uniformLevelsInput('2'), comment: deletedText})
+    const file = {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from('ชื่อ-สกุล,คะแนนรวม\nวีระ ขยันยิ่ง,90')}
+    const {location} = await hr.upload(`${round}/paper-scores`, {}, file)
+    t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {doneOn: '5/4/2570'})).status, 303)
     return {...released, reader: official.client}
   },
 }

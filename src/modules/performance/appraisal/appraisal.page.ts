@@ -5,6 +5,7 @@ import {confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import {appraisalSteps, getAppraisalStepDueDate, getPendingAppraisalStep} from '../calibration/step.ts'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, formatAppraisalRoundName, roundPath} from '../round/round.ts'
+import {canSeeAppraisalLevels} from './appraisal.abilities.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {
   appraisalFormPath,
@@ -93,7 +94,8 @@ export function appraisalPage(read: AppraisalPageData, reader: PageViewerContext
   const canSeeResult = can(ability, 'read', appraisalResultSubject, form)
   const develops = may('develop')
   const day = (of: string) => formatDay(of, lang, 'long')
-  const cards = shares.map((share) => buildAppraisalSegmentCard(share, shares.length, read, canSeeResult, reader))
+  const canSeeLevels = canSeeAppraisalLevels(ability, form)
+  const cards = shares.map((share) => buildAppraisalSegmentCard(share, shares.length, read, canSeeLevels, reader))
   return {
     ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
     status: isImportedAppraisal(form)

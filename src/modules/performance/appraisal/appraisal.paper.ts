@@ -7,7 +7,7 @@ import {formatWeight} from '../decimal.ts'
 import {formatAppraisalPeriod} from '../round/round.paper.ts'
 import {getRoundScheme} from '../round/round.ts'
 import {type AppraisalContent, getAppraisalReviewerName} from './appraisal.page.ts'
-import {appraisalFormPath, appraisalResultSubject} from './appraisal.ts'
+import {appraisalFormPath, appraisalResultSubject, isImportedAppraisal} from './appraisal.ts'
 import {formatAppraisalScore, formatSuperiorName} from './share-card.page.ts'
 import type {AppraisalItemTable, AppraisalSegmentTable} from './tables.ts'
 
@@ -22,6 +22,8 @@ export function appraisalDocument(
 ) {
   const {t} = thai
   const canSeeResult = can(ability, 'read', appraisalResultSubject, form)
+  // Levels that a total from paper has replaced would not add up to that total.
+  const printsLevels = canSeeResult && !isImportedAppraisal(form)
   const round = {...form, number: form.roundNumber}
   const about = getRoundScheme(form).about.th
   const name = fullName(form)
@@ -51,8 +53,8 @@ export function appraisalDocument(
         shares.length > 1
           ? t('appraisal.paper.share', {from: share.startsOn, to: share.endsOn, days: share.days})
           : null,
-      parts: buildItemTables(share, items, canSeeResult),
-      comment: canSeeResult ? share.comment : null,
+      parts: buildItemTables(share, items, printsLevels),
+      comment: printsLevels ? share.comment : null,
     })),
     summary: [
       {part: 'ผลสัมฤทธิ์ของงาน', weight: formatWeight(form.resultsWeight), score: form.resultsScore},

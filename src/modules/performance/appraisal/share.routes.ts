@@ -4,6 +4,7 @@ import {fullName} from '#thai'
 import {type Ctx, formGroup, getPageViewerContext, type PageViewerContext, pageHead, type Routes, show} from '#web'
 import {buildFieldError} from '#web/fields'
 import {translateFormTexts} from '../forms.ts'
+import {canSeeAppraisalLevels} from './appraisal.abilities.ts'
 import {buildAppraisalCrumbs} from './appraisal.page.ts'
 import {
   appraisalById,
@@ -11,13 +12,7 @@ import {
   listAppraisalItems,
   loadOfficialAndUnitNames,
 } from './appraisal.store.ts'
-import {
-  appraisalFormPath,
-  appraisalResultSubject,
-  appraisalSegmentPath,
-  appraisalSegmentSubject,
-  appraisalSubject,
-} from './appraisal.ts'
+import {appraisalFormPath, appraisalSegmentPath, appraisalSegmentSubject, appraisalSubject} from './appraisal.ts'
 import {loadReportedIndicatorLevels} from './forms.store.ts'
 import {
   type AppraisalSegmentRef,
@@ -60,8 +55,7 @@ function sharePage(
   const {ability} = reader
   // An appraiser always sees the scores of the segment that they appraise. Other users see the scores only if they may
   // read the appraisal's result.
-  const canSeeScores =
-    can(ability, 'assess', appraisalSegmentSubject, share) || can(ability, 'read', appraisalResultSubject, form)
+  const canSeeScores = can(ability, 'assess', appraisalSegmentSubject, share) || canSeeAppraisalLevels(ability, form)
   const card = buildAppraisalSegmentCard(share, 2, {form, items, names}, canSeeScores, reader)
   return {
     ...pageHead(fullName(form), ...buildAppraisalCrumbs(form, reader)),
