@@ -134,7 +134,7 @@ export const countUrgentFindings = async (db: Reader, ability: Ability) => {
 export const lockEngagementFindings = (
   db: Writer,
   engagementId: string,
-  state: FindingTable['state'],
+  state?: FindingTable['state'],
 ): Promise<FindingTable[]> =>
   lockRow(
     db,
@@ -142,25 +142,17 @@ export const lockEngagementFindings = (
       .selectFrom('finding')
       .selectAll()
       .where('engagementId', '=', engagementId)
-      .where('state', '=', state)
+      .where((where) => where.and(state ? {state} : {}))
       .orderBy('number')
       .orderBy('id'),
   ).execute()
 
-/** Selects the findings that hold a number of an engagement. A withdrawn draft has given up its number. */
-const selectNumberedFindings = (db: Writer, engagementId: string | null) =>
-  db
-    .selectFrom('finding')
-    .where('engagementId', '=', engagementId)
-    .where((where) => where.or([where('state', '<>', 'withdrawn'), where('issuedOn', 'is not', null)]))
-
-export const lockLaterFindings = (db: Writer, {engagementId, number}: FindingTable): Promise<FindingTable[]> =>
-  lockRow(db, selectNumberedFindings(db, engagementId).selectAll().where('number', '>', number)).execute()
-
 /** Returns the next finding number of an engagement. The engagement must be locked. */
 export async function nextFindingNumber(db: Writer, engagementId: string): Promise<number> {
-  const {last} = await selectNumberedFindings(db, engagementId)
+  const {last} = await db
+    .selectFrom('finding')
     .select(({fn}) => fn.max('number').as('last'))
+    .where('engagementId', '=', engagementId)
     .executeTakeFirstOrThrow()
   return (last ?? 0) + 1
 }

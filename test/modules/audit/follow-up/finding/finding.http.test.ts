@@ -222,10 +222,10 @@ test('withdrawing a draft leaves no gap in the numbers of findings, unless a lat
     })
   const [first, second, third, fourth] = [await add(), await add(), await add(), await add()]
   await withdraw(second)
-  t.deepEqual(await numbersOf(first, third, fourth), [1, 2, 3])
+  t.deepEqual(await numbersOf(first, third, fourth, second), [1, 2, 3, 4])
   await withdraw(fourth)
   const fifth = await add()
-  t.deepEqual(await numbersOf(first, third, fifth), [1, 2, 3])
+  t.deepEqual(await numbersOf(first, third, fifth, fourth, second), [1, 2, 3, 4, 5])
   const issued = {state: 'issued', issuedOn: '2027-01-10'} as const
   await deps.db
     .updateTable('finding')

@@ -16,7 +16,6 @@ import {
   findings,
   listEngagementFindings,
   lockEngagementFindings,
-  lockLaterFindings,
   nextFindingNumber,
 } from '../finding.store.ts'
 import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
@@ -24,6 +23,7 @@ import {listCitableWorkingPapers, listCitedPaperIds, setCitedWorkingPapers} from
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {validateEarlierFindingReference} from '../repeat.store.ts'
 import {isHighestSeverity, loadSeverityLevels} from '../severity.ts'
+import {renumberDraftFindings} from './numbering.actions.ts'
 
 /**
  * Locks and returns an engagement, checking that the user may draft findings in it.
@@ -63,6 +63,7 @@ export async function addFinding(tx: Tx, engagementId: string, input: FindingInp
   const id = await findings.add(tx, 'draft', row, 'drafted', {after: cited})
   await cite(tx, {...row, id}, papers)
   if (seriousNotedOn) recordSeriousNoted(tx, {id, unitId}, seriousNotedOn)
+  await renumberDraftFindings(tx, engagementId)
   return id
 }
 
@@ -110,17 +111,12 @@ export async function changeFinding(tx: Tx, id: string, input: FindingInput): Pr
   if (row.seriousNotedOn === null && seriousNotedOn !== null) recordSeriousNoted(tx, row, seriousNotedOn)
 }
 
-/**
- * Withdraws a draft with a reason. The record is kept. The later findings move up, so that the report has no gap, unless
- * one of their numbers has already left the audit unit.
- */
+/** Withdraws a draft with a reason. The record is kept. */
 export const draftFindingWithdrawal = findings.withdrawal({
   lock: async (tx, id, version) => (await lockDraftFinding(tx, id, version)).row,
   async apply(tx, row, {reason}: ReasonOnlyInput) {
     await findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
-    const later = await lockLaterFindings(tx.db, row)
-    if (later.some(({issuedOn, seriousReportedOn}) => issuedOn !== null || seriousReportedOn !== null)) return
-    for (const each of later) await findings.change(tx, each, {number: each.number - 1})
+    await renumberDraftFindings(tx, row.engagementId ?? '')
   },
 })
 
