@@ -6,6 +6,7 @@ import {modules} from '#app/modules.ts'
 import {type DefineAbilities, type Deps, recordKinds} from '#core'
 import {buildAbility, grantProvinceKey} from '#core/permissions/ability.ts'
 import {anonymousActor, roles} from '#core/permissions/actor.ts'
+import {findAppraisalWithDevelopmentNeeds} from '#modules/development/plan/plan.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {
@@ -28,13 +29,15 @@ import {
   appraisalStories,
   orderStories,
   salaryLineStories,
+  setUpRewordedAppraisal,
 } from '../../support/drafts/personnel.ts'
 import {changeForm, deletedText, releasedText, type Story} from '../../support/drafts/story.ts'
 import {downloadBytes, downloadPdfPages} from '../../support/formats/pdf.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../../support/html.ts'
 import {quick} from '../../support/marks.ts'
-import {loadOfficialAppraisal} from '../../support/performance/appraisals.ts'
+import {createTestPerson} from '../../support/people.ts'
+import {loadOfficialAppraisal, provinceName, uniformLevelsInput} from '../../support/performance/appraisals.ts'
 import {disablePermissionReplay} from '../../support/replay.ts'
 import {setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 
@@ -187,4 +190,24 @@ test('an official keeps the correction of a told result when a colleague’s sco
   await score(['วีระ ขยันยิ่ง,80'])
   const {address} = await loadOfficialAppraisal(deps, people.เอก.id)
   t.true((await people.เอก.client.get(address)).text.includes(releasedText))
+})
+
+test('a low level becomes a development need when the result is told, but not when a total from paper replaces it', async (t) => {
+  const needs: number[] = []
+  for (const release of ['tell', 'importTotal'] as const) {
+    const {address, score, released, ...office} = await setUpRewordedAppraisal(t)
+    await score(uniformLevelsInput('1'))
+    await office[release]()
+    const {ability} = (await createTestPerson(released.deps, {roles: ['hr-head'], unitId: office.id(provinceName)}))
+      .caller
+    const found = await findAppraisalWithDevelopmentNeeds(
+      released.deps.db,
+      ability,
+      'id',
+      address.slice(-26),
+      '2027-04-05',
+    )
+    needs.push(found?.needs.length ?? -1)
+  }
+  t.deepEqual(needs, [8, 0])
 })

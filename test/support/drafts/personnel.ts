@@ -32,16 +32,24 @@ export const orderStories: Record<string, Story> = {
 }
 
 /** Sets up an appraisal whose appraiser saved a comment and changed it before finishing. The governor reviews it. */
-async function setUpRewordedAppraisal(t: ExecutionContext) {
+export async function setUpRewordedAppraisal(t: ExecutionContext) {
   const office = await setUpAppraisalOffice(t)
-  const {deps, head, official} = office
+  const {deps, hr, head, official} = office
   const round = await openTestAppraisalRound(t, office)
   const {share, address} = await loadOfficialAppraisal(deps, official.id)
   const score = (fields: Record<string, string>) => postWithCurrentVersion(t, head.client, `${share()}/scores`, fields)
-  const review = () => postWithCurrentVersion(t, office.governor, `${address}/review`, {agrees: 'yes'})
+  async function tell() {
+    await postWithCurrentVersion(t, office.governor, `${address}/review`, {agrees: 'yes'})
+    await postAcceptedForm(t, hr, `${round}/results`)
+  }
+  async function importTotal() {
+    const file = {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from('ชื่อ-สกุล,คะแนนรวม\nวีระ ขยันยิ่ง,90')}
+    const {location} = await hr.upload(`${round}/paper-scores`, {}, file)
+    t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {doneOn: '5/4/2570'})).status, 303)
+  }
   await postWithCurrentVersion(t, head.client, `${share()}/indicators`, {...appraisalIndicatorInput, agreed: 'yes'})
   await score({...uniformLevelsInput('2'), finished: '', comment: deletedText})
-  return {...office, round, address, share, score, review, released: {deps, author: head.client, pages: [address]}}
+  return {...office, address, share, score, tell, importTotal, released: {deps, author: head.client, pages: [address]}}
 }
 
 export const appraisalStories: Record<string, Story> = {
@@ -51,25 +59,22 @@ export const appraisalStories: Record<string, Story> = {
     return {...released, reader: governor}
   },
   async 'an appraisal that was scored twice before its official was told'(t) {
-    const {hr, head, official, round, share, score, review, released} = await setUpRewordedAppraisal(t)
+    const {head, official, share, score, tell, released} = await setUpRewordedAppraisal(t)
     await score({...uniformLevelsInput('2'), comment: deletedText})
     await postAcceptedForm(t, head.client, `${share()}/reopening`)
     await score({...uniformLevelsInput('4'), comment: releasedText})
-    await review()
-    await postAcceptedForm(t, hr, `${round}/results`)
+    await tell()
     return {...released, reader: official.client}
   },
   async 'an appraisal whose total from paper replaced the appraiser’s scoring'(t) {
-    const {hr, official, round, address, score, released} = await setUpRewordedAppraisal(t)
+    const {official, address, score, importTotal, released} = await setUpRewordedAppraisal(t)
     await changeForm(t, official.client, `${address}/development/new`, {
       need: releasedText,
       way: 'อบรม',
       period: 'พ.ค.',
     })
     await score({...uniformLevelsInput('2'), comment: deletedText})
-    const file = {field: 'file', name: 'คะแนน.csv', bytes: Buffer.from('ชื่อ-สกุล,คะแนนรวม\nวีระ ขยันยิ่ง,90')}
-    const {location} = await hr.upload(`${round}/paper-scores`, {}, file)
-    t.is((await sendWithScan(hr, location?.replace(/\?.*/, '') ?? '', {doneOn: '5/4/2570'})).status, 303)
+    await importTotal()
     return {...released, reader: official.client}
   },
 }

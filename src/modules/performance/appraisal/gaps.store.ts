@@ -35,6 +35,8 @@ export const selectCompetencyGaps = (forms: ReleasedAppraisalsQuery, minLevel: n
     .innerJoin('appraisalShare', 'appraisalShare.appraisalId', 'appraisal.id')
     .innerJoin('appraisalItem', 'appraisalItem.shareId', 'appraisalShare.id')
     .where('appraisalItem.kind', '=', 'competency')
+    // A total from paper has replaced the levels, which were never told. Nobody acknowledges such a result in Mukda.
+    .where((is) => is.or([is('appraisal.state', '=', 'told'), is('appraisal.acknowledgedOn', 'is not', null)]))
     .where(({not, exists, selectFrom}) =>
       not(
         exists(
