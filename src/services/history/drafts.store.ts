@@ -13,6 +13,8 @@ declare module '#core' {
      * was replaced at that time. The condition may use the event's `id`, `at`, `subject_id` and `type`.
      */
     draftEvents?(reader: TrailReader): Expression<SqlBool>
+    /** Removes, from the rows of an official's copy of their personal data, the drafts that released records still hold. */
+    removeDraftValues?(rowsByTable: Map<string, Record<string, unknown>[]>): void
   }
 }
 

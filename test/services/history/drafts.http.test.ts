@@ -1,5 +1,5 @@
 // A reader sees no version from before a record was released to that reader. Every kind of record that is drafted in
-// private has a story here, after which the reader's pages, history, JSON, search and files are read.
+// private has a story here, after which the reader's pages, history, JSON, search, files and personal data are read.
 
 import test from 'ava'
 import {modules} from '#app/modules.ts'
@@ -7,6 +7,7 @@ import {type DefineAbilities, type Deps, recordKinds} from '#core'
 import {buildAbility, grantProvinceKey} from '#core/permissions/ability.ts'
 import {anonymousActor, roles} from '#core/permissions/actor.ts'
 import {findAppraisalWithDevelopmentNeeds} from '#modules/development/plan/plan.store.ts'
+import {loadPersonalDataRows} from '#modules/privacy/copy/copy.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
 import {
@@ -123,6 +124,17 @@ async function readEverything({db}: Deps, client: Client, pages: string[]): Prom
   return texts
 }
 
+/** Reads the rows of the copy of personal data that each official with an account could ask for. */
+async function readPersonalDataCopies(deps: Deps): Promise<string> {
+  const accounts = await deps.db.selectFrom('account').select(['id', 'officialId']).execute()
+  const copies = await Array.fromAsync(accounts, async ({id, officialId}) => {
+    if (officialId === null) return []
+    const his = await deps.abilityOf({...anonymousActor, kind: 'account', accountId: id, officialId})
+    return loadPersonalDataRows(deps, {officialId, accountIds: [id], his, bearer: null})
+  })
+  return JSON.stringify(copies)
+}
+
 const listAddressesWith = (texts: Map<string, string>, text: string) =>
   [...texts].flatMap(([path, found]) => (found.includes(text) ? path : []))
 
@@ -144,6 +156,7 @@ for (const [title, story] of Object.values(storiesBySubject).flatMap(Object.entr
     t.notDeepEqual(listAddressesWith(texts, releasedText), [], 'the reader sees the released text')
     t.deepEqual(listAddressesWith(texts, deletedText), [])
     t.deepEqual(await search(reader, deletedText), [])
+    t.false((await readPersonalDataCopies(deps)).includes(deletedText), 'copy of personal data')
     if (author) t.notDeepEqual(listAddressesWith(await readEverything(deps, author, []), deletedText), [], 'author')
   })
 
@@ -192,11 +205,11 @@ test('an official keeps the correction of a told result when a colleague’s sco
   t.true((await people.เอก.client.get(address)).text.includes(releasedText))
 })
 
-test('a low level becomes a development need when the result is told, but not when a total from paper replaces it', async (t) => {
+test('the levels give development needs and appear in the personal data when told, but not when a total from paper replaces them', async (t) => {
   const needs: number[] = []
   for (const release of ['tell', 'importTotal'] as const) {
     const {address, score, released, ...office} = await setUpRewordedAppraisal(t)
-    await score(uniformLevelsInput('1'))
+    await score({...uniformLevelsInput('1'), comment: releasedText})
     await office[release]()
     const {ability} = (await createTestPerson(released.deps, {roles: ['hr-head'], unitId: office.id(provinceName)}))
       .caller
@@ -207,6 +220,7 @@ test('a low level becomes a development need when the result is told, but not wh
       address.slice(-26),
       '2027-04-05',
     )
+    t.is((await readPersonalDataCopies(released.deps)).includes(releasedText), release === 'tell')
     needs.push(found?.needs.length ?? -1)
   }
   t.deepEqual(needs, [8, 0])

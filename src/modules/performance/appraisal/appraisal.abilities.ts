@@ -1,8 +1,6 @@
 import type {Abilities, ConditionSource, DefineAbilities, Office} from '#core'
-import {type Ability, can} from '#core'
 import {excludeFormerUnitRecords, getServingOfficialId} from '../actor-links.store.ts'
-import {appraisalResultSubject, isImportedAppraisal} from './appraisal.ts'
-import type {AppraisalRoundState, AppraisalState, AppraisalTable} from './tables.ts'
+import type {AppraisalRoundState, AppraisalState} from './tables.ts'
 
 const publicStates: AppraisalRoundState[] = ['announced', 'open', 'told', 'destroyed']
 const afterScoring: AppraisalState[] = ['scored', 'forwarded', 'reviewed', 'told', 'acknowledged']
@@ -84,10 +82,3 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   allow('grieve', 'Appraisal', {...own, state: {$in: resultReleasedAppraisalStates}})
   allow(['read', 'withdraw'], 'AppraisalGrievance', own)
 }
-
-/**
- * Whether the user may see the appraiser's levels and comment. Once a total from paper has replaced them, they are a
- * draft that was never released.
- */
-export const canSeeAppraisalLevels = (ability: Ability, form: AppraisalTable): boolean =>
-  can(ability, isImportedAppraisal(form) ? 'inspect' : 'read', appraisalResultSubject, form)

@@ -5,7 +5,6 @@ import {confirmButton, fact, type PageViewerContext, pageHead} from '#web'
 import {appraisalSteps, getAppraisalStepDueDate, getPendingAppraisalStep} from '../calibration/step.ts'
 import {formatWeight} from '../decimal.ts'
 import {appraisalsPath, formatAppraisalRoundName, roundPath} from '../round/round.ts'
-import {canSeeAppraisalLevels} from './appraisal.abilities.ts'
 import type {AppraisalRow} from './appraisal.store.ts'
 import {
   appraisalFormPath,
@@ -16,6 +15,7 @@ import {
   isImportedAppraisal,
   listReversibleAppraisalSteps,
 } from './appraisal.ts'
+import {canSeeAppraisalLevels} from './replaced-scoring.ts'
 import {
   buildAppraisalSegmentCard,
   formatAppraisalScore,
@@ -125,7 +125,7 @@ export function appraisalPage(read: AppraisalPageData, reader: PageViewerContext
     pending: canSeeResult || form.state === 'under-way' ? null : t('appraisal.notTold'),
     next: cards.flatMap(({ways: links}) => links).find(({main}) => main) ?? null,
     shares: cards,
-    reviews: canSeeResult
+    reviews: canSeeLevels
       ? reviews.map((each) => ({
           who: getAppraisalReviewerName(each, read, reader),
           note: each.onPaper === 1 ? t('appraisal.review.recordedBy', {name: each.recordedByName}) : null,

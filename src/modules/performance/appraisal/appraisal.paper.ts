@@ -62,7 +62,7 @@ export function appraisalDocument(
       {part: 'คะแนนรวม', weight: '100', score: form.score},
     ].map((row) => ({...row, score: (canSeeResult && formatAppraisalScore(row.score)) || empty})),
     grade: canSeeResult ? form.grade : null,
-    reviews: canSeeResult
+    reviews: printsLevels
       ? reviews.map((review) =>
           t(`appraisal.paper.${review.agrees === 1 ? 'agrees' : 'differs'}`, {
             who: getAppraisalReviewerName(review, {form, names}, thai),

@@ -5,6 +5,7 @@ import {formatWeight} from '../decimal.ts'
 import {loadOfficialAndUnitNames} from './appraisal.store.ts'
 import {appraisalFormPath, appraisalResultSubject, appraisalSubject, grievanceSubject} from './appraisal.ts'
 import {appraisalFormDraftEvents, appraisalResultDraftEvents} from './drafts.store.ts'
+import {removeReplacedScoring} from './replaced-scoring.ts'
 
 /** Creates a name loader for a table whose records are named after the official or unit that they concern. */
 export const createAppraisalNameLoader =
@@ -55,7 +56,12 @@ export const appraisalForms = entity('appraisal', {
 export const appraisalResultEntity = entity('appraisal', {
   ...sharedEntityOptions,
   subject: appraisalResultSubject,
-  page: {label: 'appraisal.result', href: appraisalFormPath, draftEvents: appraisalResultDraftEvents},
+  page: {
+    label: 'appraisal.result',
+    href: appraisalFormPath,
+    draftEvents: appraisalResultDraftEvents,
+    removeDraftValues: removeReplacedScoring,
+  },
   say: {...scores, score: formatWeight},
   unlogged: [...copiedColumns, ...weights, ...superiors, 'state', 'scoredAt'],
 })

@@ -4,7 +4,6 @@ import {fullName} from '#thai'
 import {type Ctx, formGroup, getPageViewerContext, type PageViewerContext, pageHead, type Routes, show} from '#web'
 import {buildFieldError} from '#web/fields'
 import {translateFormTexts} from '../forms.ts'
-import {canSeeAppraisalLevels} from './appraisal.abilities.ts'
 import {buildAppraisalCrumbs} from './appraisal.page.ts'
 import {
   appraisalById,
@@ -14,6 +13,7 @@ import {
 } from './appraisal.store.ts'
 import {appraisalFormPath, appraisalSegmentPath, appraisalSegmentSubject, appraisalSubject} from './appraisal.ts'
 import {loadReportedIndicatorLevels} from './forms.store.ts'
+import {canSeeAppraisalLevels} from './replaced-scoring.ts'
 import {
   type AppraisalSegmentRef,
   reopenAppraisalSegment,

@@ -136,7 +136,9 @@ export async function loadPersonalDataRows(
     const rows = (await loadCurrentRows(deps, it, among)).map((row) => ({...pickPeriod(parentOf(row)), ...row}))
     found.set(it, rows)
   }
-  return tables.flatMap((it) => (found.get(it)?.length ? [{...it, rows: found.get(it) ?? []}] : []))
+  const rowsByTable = new Map([...found].map(([{table}, rows]) => [table, rows]))
+  for (const kind of recordKinds(deps).values()) kind.removeDraftValues?.(rowsByTable)
+  return tables.map((it) => ({...it, rows: rowsByTable.get(it.table) ?? []})).filter(({rows}) => rows.length > 0)
 }
 
 /** Lists the attachments of `rows` that both the official and the user collecting the copy may open. */
