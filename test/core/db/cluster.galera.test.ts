@@ -214,7 +214,7 @@ test('when choosing a cluster node, a node that was recently slow is preferred t
   const [failed, late] = [host(0), host(Number.POSITIVE_INFINITY)]
   servers.hosts.push(failed, late)
   const query = (_text: string, _values: unknown, answer: () => void) => setTimeout(answer, 10_000).unref()
-  const line = {host: failed, connection: {query, destroy() {}}} as unknown as HostConnection
+  const line = {host: failed, connection: {query, destroy() {}, stream: {destroy() {}}}} as unknown as HostConnection
   await t.throwsAsync(sendStatement(line, 'select 1'), {code: 'ETIMEDOUT'})
   t.true(rankHostByHealth(late) < rankHostByHealth(failed))
 })
