@@ -30,6 +30,9 @@ async function createHost(
     ...address,
     ...(ssl && {ssl}),
     ...(socketPath ? {socketPath} : ssl && {stream: () => openSocketWithHost(address)}),
+    // Without TLS, MySQL's default sign-in needs the server's public key, which the driver no longer fetches by default.
+    // Somebody who could substitute that key could already read all data on such a connection.
+    allowPublicKeyRetrieval: true,
     charset: 'UTF8MB4_BIN',
     timezone: 'Z',
     dateStrings: true,
