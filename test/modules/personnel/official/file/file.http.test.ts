@@ -109,7 +109,7 @@ const signs = {
   salary: ['25,470', '2547000'],
   contact: ['081-234-5678'],
   service: ['1 ต.ค. 2591', '2048-10-01', 'ปริญญาตรี'],
-  conduct: ['2027-01-04', 'ขาดราชการตั้งแต่'],
+  conduct: ['2026-12-21', 'ขาดราชการตั้งแต่'],
 }
 type Group = keyof typeof signs
 
@@ -129,7 +129,7 @@ const sees: [role: Role | 'himself', groups: Group[]][] = [
 for (const [role, groups] of sees) {
   test(`the reader ${role} sees only these parts of an official's file: ${groups.join(', ') || 'who holds which post'}`, async (t) => {
     const at = await register(t)
-    await at.deps.db.updateTable('official').set({absentSince: '2027-01-04', absenceExcused: 0}).execute()
+    await at.deps.db.updateTable('official').set({absentSince: '2026-12-21', absenceExcused: 0}).execute()
     const client = role === 'himself' ? await at.as(null, null, at.here.id) : await at.as(role, at.provinceId)
     const html = await client.get(file(at.here.id))
     const json = await client.getJson(file(at.here.id))
