@@ -27,6 +27,6 @@ test('a download is closed when its client stays connected but has stopped readi
   const client = connect((server.address() as AddressInfo).port, '127.0.0.1').on('error', () => {})
   t.teardown(() => void client.destroy())
   client.write('GET / HTTP/1.1\r\nHost: localhost\r\n\r\n')
-  await Promise.all([once(server, 'request'), closed.promise])
-  t.pass()
+  const [[request]] = await Promise.all([once(server, 'request'), closed.promise])
+  t.deepEqual({server: request.socket.destroyed, client: client.destroyed}, {server: true, client: false})
 })
