@@ -3,8 +3,8 @@
 // Usage: `node bench/arranged-lists.ts [prefix of a list's path]`
 import {sql} from 'kysely'
 import {type Client, serve} from '../test/support/app.ts'
-import {sortableListCases} from '../test/support/arranged-lists.ts'
 import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
+import {sortableListCases} from '../test/support/pages/arranged-lists.ts'
 import {signedInClient} from '../test/support/people.ts'
 import {copiedRowIdSql, copyOfficials, copyRows} from './copy-rows.ts'
 import {reportBenchmark} from './ratio.ts'

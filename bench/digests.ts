@@ -10,7 +10,7 @@ import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
 import {createTestPerson, signedInClient} from '../test/support/people.ts'
 import {testEmailAddress} from '../test/support/services/notices.ts'
 import {setConfirmedEmail} from '../test/support/services/smtp.ts'
-import {taskSourceForAllUsers} from '../test/support/tasks.ts'
+import {taskSourceForAllUsers} from '../test/support/services/tasks.ts'
 import {startBenchMailServer} from './mail-server.ts'
 import {measureMedianTimes, reportBenchmark} from './ratio.ts'
 

@@ -12,8 +12,8 @@ import {type DocketListName, parseDocketListQuery} from '#modules/integrity/dock
 import {syncDocketAccess} from '#modules/integrity/docket/watch/watch.ts'
 import {findAccountActor} from '#services/accounts'
 import {addDays} from '#thai'
-import {setUpComplaintCaseOffice, type TestOfficialClient} from '../test/support/integrity/dockets.ts'
-import {countQueries} from '../test/support/queries.ts'
+import {countQueries} from '../test/support/databases/queries.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../test/support/modules/integrity/dockets.ts'
 import {updateStatistics} from './copy-rows.ts'
 import {median, reportBenchmark} from './ratio.ts'
 

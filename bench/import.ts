@@ -7,7 +7,7 @@ import {sql} from 'kysely'
 import {withDeps} from '#app/cli/command.ts'
 import {openDatabase, transact} from '#core'
 import {importOfficials, parseUnitsCsv, seedUnits} from '#modules/personnel'
-import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
+import {startTestDatabaseServer} from '../test/support/databases/servers/mariadb.ts'
 import {officialsWorkbook} from './officials-generator.ts'
 import {median, reportDuration, reportMemory, startFlags} from './ratio.ts'
 

@@ -4,7 +4,7 @@
 import {fork} from 'node:child_process'
 import {once} from 'node:events'
 import {fileURLToPath} from 'node:url'
-import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
+import {startTestDatabaseServer} from '../test/support/databases/servers/mariadb.ts'
 import {type DatabaseFiller, type FilledDatabase, onServer, withEmbeddedBenchDatabase} from './databases.ts'
 import {generateLoad} from './officials-list/load.ts'
 import {fillBenchRegister} from './officials-list/rows.ts'

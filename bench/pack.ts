@@ -4,14 +4,14 @@ import {equal} from 'node:assert/strict'
 import {PDFDocument} from '@cantoo/pdf-lib'
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../test/support/app.ts'
+import {buildPdfUpload, downloadBytes} from '../test/support/formats/pdf.ts'
 import {
   agendaItemInput,
   postAcceptedForm,
   seatTestMember,
   setUpCommitteeWithMembers,
-} from '../test/support/committee/meetings.ts'
-import {attachItemEnclosures} from '../test/support/committee/packs.ts'
-import {buildPdfUpload, downloadBytes} from '../test/support/formats/pdf.ts'
+} from '../test/support/modules/committee/meetings.ts'
+import {attachItemEnclosures} from '../test/support/modules/committee/packs.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []

@@ -3,7 +3,7 @@
 import {spawnSync} from 'node:child_process'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
-import {startTestDatabaseServer} from '../test/support/servers/mariadb.ts'
+import {startTestDatabaseServer} from '../test/support/databases/servers/mariadb.ts'
 
 const measures = [
   'start',

@@ -7,8 +7,8 @@ import {newId} from '#lib'
 import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
 import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
 import {consoleCaller} from '../test/support/console.ts'
-import {fakeNationalId} from '../test/support/personnel/personnel-file.ts'
-import {energyOfficeName, ratesWithinBudget, setUpSalaryRoundOffice} from '../test/support/salary/salary.ts'
+import {fakeNationalId} from '../test/support/modules/personnel/personnel-file.ts'
+import {energyOfficeName, ratesWithinBudget, setUpSalaryRoundOffice} from '../test/support/modules/salary/salary.ts'
 import {median, reportBenchmark, reportDuration} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []

@@ -2,13 +2,13 @@
 // the agencies.
 import {equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {postAndAssertAccepted, readPageJson} from '../test/support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../test/support/modules/audit/audit-plans.ts'
 import {
   acceptScheduleInput,
   auditorRelativeInput,
   scheduleProposal2571Path,
   setUpUnscheduledAuditPlan,
-} from '../test/support/audit/schedule.ts'
+} from '../test/support/modules/audit/schedule.ts'
 import {reportBenchmark} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []

@@ -7,8 +7,8 @@ import {migrate, openDatabase} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {depsWithDatabase} from '../../test/support/app.ts'
+import {loadPrebuiltExampleDatabase} from '../../test/support/example/example-image.ts'
 import {exampleEncryptionKeys} from '../../test/support/example.ts'
-import {loadPrebuiltExampleDatabase} from '../../test/support/example-image.ts'
 import {copyOfficials} from '../copy-rows.ts'
 
 const [url = '', folder, officials] = process.argv.slice(2)

@@ -5,9 +5,9 @@ import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {sql} from 'kysely'
 import {awaitPendingAccessLogWrites} from '#core'
-import {simulationStartDay} from '../../test/simulation/office.ts'
-import {SimulationRun} from '../../test/simulation/play.ts'
-import {stories} from '../../test/simulation/stories/all.ts'
+import {simulationStartDay} from '../../test/tools/simulation/office.ts'
+import {SimulationRun} from '../../test/tools/simulation/play.ts'
+import {stories} from '../../test/tools/simulation/stories/all.ts'
 import {comparedYears, lastDayOfHistory} from './offices.ts'
 
 const [folder = ''] = process.argv.slice(2)

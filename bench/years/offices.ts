@@ -4,7 +4,7 @@ import {cpSync, existsSync, renameSync, rmSync} from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
 import {readKeys} from '#lib'
-import {addDays, dayInFiscalYear} from '../../test/simulation/model/days.ts'
+import {addDays, dayInFiscalYear} from '../../test/tools/simulation/model/days.ts'
 import {enlargeOffice} from './enlarge.ts'
 import {type BenchOffice, runProgram} from './program.ts'
 

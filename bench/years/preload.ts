@@ -1,7 +1,7 @@
 // Preloaded into each measured process. It moves the clock to the office's day, and reports what the process used.
 import {writeSync} from 'node:fs'
 import {isMainThread} from 'node:worker_threads'
-import {advanceClockSeconds} from '../../test/simulation/clock.ts'
+import {advanceClockSeconds} from '../../test/tools/simulation/clock.ts'
 import {peakMegabytes} from '../people/usage.ts'
 
 advanceClockSeconds(Number(process.env.BENCH_CLOCK_SHIFT_SECONDS))

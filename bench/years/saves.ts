@@ -1,8 +1,8 @@
 // Measures everyday saves, each with the page that follows it and the rule checks that it causes.
 import {setTimeout as pause} from 'node:timers/promises'
-import {formatDateForInput} from '../../test/simulation/model/days.ts'
 import type {TestResponse} from '../../test/support/client.ts'
-import {prefilledValues} from '../../test/support/personnel/official-form.ts'
+import {prefilledValues} from '../../test/support/modules/personnel/official-form.ts'
+import {formatDateForInput} from '../../test/tools/simulation/model/days.ts'
 import {median} from '../ratio.ts'
 import type {MeasuredRole, OfficeServer} from './server.ts'
 

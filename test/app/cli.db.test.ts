@@ -7,9 +7,9 @@ import {readKeys} from '#lib'
 import {addDays, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {dropTrailTriggers, recordTestEvents} from '../services/seals/support.ts'
 import {depsWithDatabase} from '../support/app.ts'
-import {setUpCommandLineRunner} from '../support/command-line.ts'
 import {onceOf} from '../support/database.ts'
-import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/modules/personnel/personnel-file.ts'
+import {setUpCommandLineRunner} from '../support/system/command-line.ts'
 
 /** Runs a test on one database only, because a command's output does not depend on the database. */
 const once = onceOf(test)

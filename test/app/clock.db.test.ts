@@ -18,14 +18,16 @@ import {bangkokDay} from '#thai'
 import {depsWithDatabase} from '../support/app.ts'
 import {createTestClient} from '../support/client.ts'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
-import {tempFolder} from '../support/folder.ts'
+import {insertOfficialFromForm} from '../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../support/modules/personnel/province.ts'
 import {createTestPerson} from '../support/people.ts'
-import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../support/personnel/province.ts'
+import {tempFolder} from '../support/system/folder.ts'
 
-const preloads = ['src/quick-start.js', 'test/support/moved-clock.ts'].map((file) => `--import=${pathToFileURL(file)}`)
+const preloads = ['src/quick-start.js', 'test/support/system/moved-clock.ts'].map(
+  (file) => `--import=${pathToFileURL(file)}`,
+)
 const password = 'a long walk by the Mekong'
 const instantIn = (days: number) => new Date(Date.now() + days * dayMs).toISOString()
 const dayIn = (days: number) => bangkokDay(instantIn(days))

@@ -9,7 +9,6 @@ import {join, resolve} from 'node:path'
 import {setTimeout as pause} from 'node:timers/promises'
 import test, {type ExecutionContext} from 'ava'
 import {createTestClient} from '../support/client.ts'
-import {slow} from '../support/marks.ts'
 
 /** Source code of the reduced example module, which blocks its thread while a file named `hold` exists. */
 const example = `
@@ -65,55 +64,49 @@ function start(t: ExecutionContext, root: string, program: 'demo' | 'dev', env: 
   return {output, ended, stop, next, client}
 }
 
-slow(test)(
-  'the demo responds on the same port during and after preparation, even after failed or interrupted starts',
-  async (t) => {
-    const root = copyOfProgram(t)
-    const failed = start(t, root, 'demo', {FAILS_ON: '2027-01-15'})
-    t.deepEqual(await failed.ended, [1, null])
-    t.regex(failed.output.stderr, /cannot start:\n {2}- no such story/)
-    writeFileSync(join(root, 'hold'), '')
-    const interrupted = start(t, root, 'demo')
-    await interrupted.next(/1\/1 province/)
-    await interrupted.stop()
+test('the demo responds on the same port during and after preparation, even after failed or interrupted starts', async (t) => {
+  const root = copyOfProgram(t)
+  const failed = start(t, root, 'demo', {FAILS_ON: '2027-01-15'})
+  t.deepEqual(await failed.ended, [1, null])
+  t.regex(failed.output.stderr, /cannot start:\n {2}- no such story/)
+  writeFileSync(join(root, 'hold'), '')
+  const interrupted = start(t, root, 'demo')
+  await interrupted.next(/1\/1 province/)
+  await interrupted.stop()
 
-    const demo = start(t, root, 'demo')
-    const client = await demo.client('stderr')
-    while ((await client.getJson('/')).json().step !== 'province') await pause(20)
-    t.notRegex(demo.output.stdout, /http:/)
-    const second = start(t, root, 'demo', {PORT: new URL(client.url).port})
-    await second.ended
-    t.regex(second.output.stderr, /is in use/)
-    t.is(second.output.stdout, '')
-    rmSync(join(root, 'hold'))
-    while ((await client.get('/health')).status === 503) await pause(5)
-    t.is(await demo.next(/(?<=Mukda: )http:\S+/), client.url)
-    t.not((await client.getJson('/demo/people')).json().length, 0)
-  },
-)
+  const demo = start(t, root, 'demo')
+  const client = await demo.client('stderr')
+  while ((await client.getJson('/')).json().step !== 'province') await pause(20)
+  t.notRegex(demo.output.stdout, /http:/)
+  const second = start(t, root, 'demo', {PORT: new URL(client.url).port})
+  await second.ended
+  t.regex(second.output.stderr, /is in use/)
+  t.is(second.output.stdout, '')
+  rmSync(join(root, 'hold'))
+  while ((await client.get('/health')).status === 503) await pause(5)
+  t.is(await demo.next(/(?<=Mukda: )http:\S+/), client.url)
+  t.not((await client.getJson('/demo/people')).json().length, 0)
+})
 
-slow(test)(
-  'the dev server starts when the example fails for today’s date, survives a syntax error and keeps users signed in',
-  async (t) => {
-    const root = copyOfProgram(t)
-    const save = (file: string, text: string) => {
-      writeFileSync(join(root, 'saved'), text)
-      renameSync(join(root, 'saved'), join(root, file))
-    }
-    const dev = start(t, root, 'dev', {TODAY: '2031-10-01', FAILS_ON: '2031-10-01'})
-    t.is(await dev.next(/catching up|Mukda: http/), 'catching up')
-    const {headers} = await (await dev.client()).post('/demo/sign-in', {account: 'admin'})
-    const cookie = /mukda_session=[^;]+/.exec(headers.get('Set-Cookie') ?? '')?.[0] ?? null
+test('the dev server starts when the example fails for today’s date, survives a syntax error and keeps users signed in', async (t) => {
+  const root = copyOfProgram(t)
+  const save = (file: string, text: string) => {
+    writeFileSync(join(root, 'saved'), text)
+    renameSync(join(root, 'saved'), join(root, file))
+  }
+  const dev = start(t, root, 'dev', {TODAY: '2031-10-01', FAILS_ON: '2031-10-01'})
+  t.is(await dev.next(/catching up|Mukda: http/), 'catching up')
+  const {headers} = await (await dev.client()).post('/demo/sign-in', {account: 'admin'})
+  const cookie = /mukda_session=[^;]+/.exec(headers.get('Set-Cookie') ?? '')?.[0] ?? null
 
-    const source = readFileSync('src/app/home.ts', 'utf8')
-    save('src/app/home.ts', `${source}\nconst = (`)
-    await dev.next(/home\.ts:\d+.*Waiting for a change/s, 'stderr')
-    save('src/app/home.ts', source)
-    t.is(await dev.next(/catching up|Mukda: http/), 'Mukda: http')
-    await dev.client()
-    save('views/partials/brand.hbs', 'edited')
-    const page = await (await dev.client()).as(cookie).get('/account')
-    t.is(page.status, 200)
-    t.regex(page.text, /edited/)
-  },
-)
+  const source = readFileSync('src/app/home.ts', 'utf8')
+  save('src/app/home.ts', `${source}\nconst = (`)
+  await dev.next(/home\.ts:\d+.*Waiting for a change/s, 'stderr')
+  save('src/app/home.ts', source)
+  t.is(await dev.next(/catching up|Mukda: http/), 'Mukda: http')
+  await dev.client()
+  save('views/partials/brand.hbs', 'edited')
+  const page = await (await dev.client()).as(cookie).get('/account')
+  t.is(page.status, 200)
+  t.regex(page.text, /edited/)
+})

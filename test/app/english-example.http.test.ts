@@ -6,7 +6,6 @@ import {formatDay} from '#thai'
 import {listTours, tourStepPath} from '#web'
 import {serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
-import {slow} from '../support/marks.ts'
 import {signedInClient} from '../support/people.ts'
 
 const maxThaiPercent = 5
@@ -27,27 +26,24 @@ async function englishDemo(t: ExecutionContext) {
   return {deps, as: (account: string) => signedInClient(deps, nobody, account)}
 }
 
-slow(test)(
-  'every tour step’s page has the linked anchor, and at most 5 % Thai letters outside official documents',
-  async (t) => {
-    const {deps, as} = await englishDemo(t)
-    for (const {account, steps} of listTours(deps)) {
-      const client = await as(account)
-      for (const [at, {name}] of steps.entries()) {
-        const {location} = await client.get(tourStepPath(account, at + 1))
-        const [path = '', fragment] = (location ?? '').split('#')
-        const {status, text} = await client.get(path)
-        const step = `${account} ${name}`
-        t.is(status, 200, step)
-        t.true(thaiPercent(text) <= maxThaiPercent, `${step}: ${thaiPercent(text).toFixed(1)} % Thai`)
-        if (fragment) t.true(text.includes(`id="${fragment}"`), `${step}: #${fragment}`)
-        if (text.match(officialDocument)) t.regex(text, /Official document, in Thai: [A-Z]/, step)
-      }
+test('every tour step’s page has the linked anchor, and at most 5 % Thai letters outside official documents', async (t) => {
+  const {deps, as} = await englishDemo(t)
+  for (const {account, steps} of listTours(deps)) {
+    const client = await as(account)
+    for (const [at, {name}] of steps.entries()) {
+      const {location} = await client.get(tourStepPath(account, at + 1))
+      const [path = '', fragment] = (location ?? '').split('#')
+      const {status, text} = await client.get(path)
+      const step = `${account} ${name}`
+      t.is(status, 200, step)
+      t.true(thaiPercent(text) <= maxThaiPercent, `${step}: ${thaiPercent(text).toFixed(1)} % Thai`)
+      if (fragment) t.true(text.includes(`id="${fragment}"`), `${step}: #${fragment}`)
+      if (text.match(officialDocument)) t.regex(text, /Official document, in Thai: [A-Z]/, step)
     }
-  },
-)
+  }
+})
 
-slow(test)('an English search finds an audit by its title and a unit by its English name', async (t) => {
+test('an English search finds an audit by its title and a unit by its English name', async (t) => {
   const client = await (await englishDemo(t)).as('chief-auditor')
   const link = async (query: string, path: string) =>
     new RegExp(`<a [^>]*href="${path}/\\w+"[^>]*>.*?</a>`, 's').exec(
@@ -57,7 +53,7 @@ slow(test)('an English search finds an audit by its title and a unit by its Engl
   t.regex(await link('Treasury', '/personnel/units'), /Mukdahan Treasury Office/)
 })
 
-slow(test)('the history of the report that awaits the governor shows the date on which it was proposed', async (t) => {
+test('the history of the report that awaits the governor shows the date on which it was proposed', async (t) => {
   const {deps, as} = await englishDemo(t)
   const {id, proposedOn} = await deps.db
     .selectFrom('decision')
@@ -70,7 +66,7 @@ slow(test)('the history of the report that awaits the governor shows the date on
   t.true(history.includes(formatDay(proposedOn, 'en', 'short')), history)
 })
 
-slow(test)('the audit trail list and the event page show an example event’s fictional date', async (t) => {
+test('the audit trail list and the event page show an example event’s fictional date', async (t) => {
   const {deps, as} = await englishDemo(t)
   const {id, subjectId, at, body} = await deps.db
     .selectFrom('event')
@@ -89,34 +85,28 @@ slow(test)('the audit trail list and the event page show an example event’s fi
   }
 })
 
-slow(test)(
-  'in the English demo, an external assessment’s history shows no edit that changes its preparation steps from Thai to English',
-  async (t) => {
-    const client = await (await englishDemo(t)).as('chief-auditor')
-    const {location} = await client.get(tourStepPath('chief-auditor', 8))
-    const {text} = await client.get(location ?? '')
-    t.regex(text, /Agree terms/)
-    t.notRegex(text, /\p{Script=Thai} → [A-Z]/u)
-  },
-)
+test('in the English demo, an external assessment’s history shows no edit that changes its preparation steps from Thai to English', async (t) => {
+  const client = await (await englishDemo(t)).as('chief-auditor')
+  const {location} = await client.get(tourStepPath('chief-auditor', 8))
+  const {text} = await client.get(location ?? '')
+  t.regex(text, /Agree terms/)
+  t.notRegex(text, /\p{Script=Thai} → [A-Z]/u)
+})
 
-slow(test)(
-  'each example finding about late delivery refers to a construction stage that its audit actually sampled',
-  async (t) => {
-    const {deps} = await englishDemo(t)
-    const rows = await deps.db
-      .selectFrom('finding')
-      .innerJoin('workingPaper', 'workingPaper.engagementId', 'finding.engagementId')
-      .select(['finding.conditionFound', 'workingPaper.sample'])
-      .where('finding.conditionFound', 'like', 'Stage %')
-      .where('workingPaper.reference', '=', 'A-2')
-      .execute()
-    t.is(rows.length, 2)
-    for (const {conditionFound, sample} of rows) {
-      const isSampled = parseStoredSample(sample)?.drawn.some(({number}) =>
-        conditionFound?.startsWith(`Stage ${number} `),
-      )
-      t.true(isSampled, conditionFound ?? '')
-    }
-  },
-)
+test('each example finding about late delivery refers to a construction stage that its audit actually sampled', async (t) => {
+  const {deps} = await englishDemo(t)
+  const rows = await deps.db
+    .selectFrom('finding')
+    .innerJoin('workingPaper', 'workingPaper.engagementId', 'finding.engagementId')
+    .select(['finding.conditionFound', 'workingPaper.sample'])
+    .where('finding.conditionFound', 'like', 'Stage %')
+    .where('workingPaper.reference', '=', 'A-2')
+    .execute()
+  t.is(rows.length, 2)
+  for (const {conditionFound, sample} of rows) {
+    const isSampled = parseStoredSample(sample)?.drawn.some(({number}) =>
+      conditionFound?.startsWith(`Stage ${number} `),
+    )
+    t.true(isSampled, conditionFound ?? '')
+  }
+})

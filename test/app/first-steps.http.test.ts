@@ -1,10 +1,10 @@
 import test from 'ava'
 import {listBuiltInHolidayYears} from '#thai'
 import type {Client} from '../support/app.ts'
-import {insertTestCommittee, insertTestMember} from '../support/committee/committees.ts'
-import {setUpEmptyInstallation} from '../support/new-office.ts'
-import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {countQueries} from '../support/queries.ts'
+import {countQueries} from '../support/databases/queries.ts'
+import {insertTestCommittee, insertTestMember} from '../support/modules/committee/committees.ts'
+import {insertTestOfficial} from '../support/modules/personnel/officials.ts'
+import {setUpEmptyInstallation} from '../support/services/new-office.ts'
 
 type Step = {href: string; isDone: boolean}
 const stepsOf = async (client: Client): Promise<Step[]> =>

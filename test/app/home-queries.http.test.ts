@@ -2,9 +2,9 @@ import test from 'ava'
 import {watchCacheEntries} from '#core/db/cache.ts'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
+import {countQueries} from '../support/databases/queries.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
-import {countQueries} from '../support/queries.ts'
 
 // This limit is strict because most users have no role. One extra query on their Today page adds more load than ten on
 // an auditor's.

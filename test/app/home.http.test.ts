@@ -4,9 +4,9 @@ import type {Module} from '#core'
 import {settings} from '#services/settings'
 import type {Task, TaskLoader, TaskTone} from '#services/tasks'
 import {serve, testDeps} from '../support/app.ts'
+import {setUpPersonnelOrderOffice} from '../support/modules/personnel/hr-desk.ts'
 import {createTestPerson} from '../support/people.ts'
-import {setUpPersonnelOrderOffice} from '../support/personnel/hr-desk.ts'
-import {taskSourceForAllUsers} from '../support/tasks.ts'
+import {taskSourceForAllUsers} from '../support/services/tasks.ts'
 
 const task = (tone: TaskTone, count: number | null, href: string): Task => ({
   label: {key: 'home.title'},

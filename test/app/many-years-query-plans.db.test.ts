@@ -7,7 +7,7 @@ import {loadHalfYearLeave} from '#modules/personnel'
 import {isFileViewRecorded} from '#modules/personnel/official/official-records.store.ts'
 import {testDeps} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
-import {watchQueryPlans} from '../support/query-plans.ts'
+import {watchQueryPlans} from '../support/databases/query-plans.ts'
 
 const ids = Array.from({length: 50}, () => newId())
 

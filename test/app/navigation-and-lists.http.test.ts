@@ -3,9 +3,9 @@ import test from 'ava'
 import {demoPeople} from '#example/people.ts'
 import {serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
+import {downloadWorkbookAsCsv} from '../support/modules/integrity/traces.ts'
 import {signedInClient} from '../support/people.ts'
 import {buildSearchUrl, searchResultUrls} from '../support/services/search.ts'
-import {downloadWorkbookAsCsv} from '../support/traces.ts'
 
 test('an inbox that is empty for the user is left out of the menu', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)

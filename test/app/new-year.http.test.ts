@@ -1,12 +1,12 @@
 import test from 'ava'
 import type {FormModel} from '#web'
 import {type Client, serve} from '../support/app.ts'
-import {setUpAuditOffice} from '../support/audit/audit-office.ts'
-import {writeFixtureInTransaction} from '../support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
+import {setUpAuditOffice} from '../support/modules/audit/audit-office.ts'
+import {writeFixtureInTransaction} from '../support/modules/audit/findings.ts'
+import {setUpAgreementResultsOffice} from '../support/modules/performance/period-results.ts'
+import {prefilledValues} from '../support/modules/personnel/official-form.ts'
 import {signedInClient} from '../support/people.ts'
-import {setUpAgreementResultsOffice} from '../support/performance/period-results.ts'
-import {prefilledValues} from '../support/personnel/official-form.ts'
 
 type Row = {name: string; state: string; href: string}
 

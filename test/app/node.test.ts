@@ -4,8 +4,7 @@ import {dirname, join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
 import manifest from '../../package.json' with {type: 'json'}
 import lock from '../../package-lock.json' with {type: 'json'}
-import {isWindows, tempFolder} from '../support/folder.ts'
-import {slow} from '../support/marks.ts'
+import {isWindows, tempFolder} from '../support/system/folder.ts'
 
 const advice =
   'Install a full build of Node.js 24.7 or later, because the one that comes with Mukda is missing or cannot start on this computer.\n'
@@ -88,7 +87,7 @@ const refused = {status: 1, stdout: '', stderr: advice}
 
 /** Skips a test on Windows, because the stand-ins for Node.js are shell scripts. */
 const withShell = isWindows ? test.serial.skip : test
-const slowWithShell = isWindows ? test.serial.skip : slow(test)
+const slowWithShell = isWindows ? test.serial.skip : test
 
 withShell('the installed Node.js is used if it is suitable, and the bundled Node.js otherwise', (t) => {
   const {link, systemFolder, addNode, run, installCommand} = createInstallation(t, 'clone', workingBundle, suitableNode)

@@ -2,9 +2,9 @@
 import {cpSync, readdirSync, readFileSync} from 'node:fs'
 import {join, resolve} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
-import {setUpCommandLineRunner} from '../support/command-line.ts'
 import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
-import {tempFolder} from '../support/folder.ts'
+import {setUpCommandLineRunner} from '../support/system/command-line.ts'
+import {tempFolder} from '../support/system/folder.ts'
 
 const historyCommands = [['backup'], ['trail', 'seal'], ['trail', 'export']]
 const allCommands = [...historyCommands, ['export', 'officials']]

@@ -1,9 +1,9 @@
 // Tests the administrator's setup checklist, the standard units, and the default scope of each role.
 import test from 'ava'
 import type {Client} from '../support/app.ts'
-import {setUpEmptyInstallation} from '../support/new-office.ts'
+import {insertTestOfficial} from '../support/modules/personnel/officials.ts'
 import {createTestPerson} from '../support/people.ts'
-import {insertTestOfficial} from '../support/personnel/officials.ts'
+import {setUpEmptyInstallation} from '../support/services/new-office.ts'
 
 type Step = {place: number; href: string; isDone: boolean}
 const stepsOf = async (client: Client): Promise<Step[]> =>

@@ -2,7 +2,7 @@ import test from 'ava'
 import {serve} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {signedInClient} from '../support/people.ts'
-import {findTodayTaskLinkingTo} from '../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../support/services/tasks.ts'
 
 type Row = {href: string; items?: Row[]}
 

@@ -8,9 +8,9 @@ import {audienceWithPermission, defineTaskSource, type Task} from '#services/tas
 import {listPage, type NavEntry, redirectAfterChange, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
+import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson, signedInClient} from '../support/people.ts'
-import {seedTestUnits} from '../support/personnel/units.ts'
-import {taskSourceForAllUsers} from '../support/tasks.ts'
+import {taskSourceForAllUsers} from '../support/services/tasks.ts'
 
 const label = {key: 'home.title'}
 const count = (href: string, more: Partial<Task> = {}): Task => ({label, count: 1, href, ...more})

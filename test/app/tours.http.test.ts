@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
-import {listHtmlValidationErrors} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/pages/html.ts'
 import {createTestPerson, signedInClient} from '../support/people.ts'
 
 type Card = {account: string; start: string; steps: string[]}

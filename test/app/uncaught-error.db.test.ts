@@ -8,10 +8,9 @@ import {pathToFileURL} from 'node:url'
 import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
-import {tempFolder} from '../support/folder.ts'
-import {slow} from '../support/marks.ts'
+import {tempFolder} from '../support/system/folder.ts'
 
-const slowOnce = slow(onceOf(test))
+const slowOnce = onceOf(test)
 
 /** It adds no listener for messages, because the first listener would take the configuration that a worker waits for. */
 const failOnRequest = `process.stdin.on('data', (bytes) => {

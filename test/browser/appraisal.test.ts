@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {setUpAppraisalScreeningCommittee} from '../support/integrity/screening.ts'
-import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../support/performance/appraisals.ts'
+import {setUpAppraisalScreeningCommittee} from '../support/modules/integrity/screening.ts'
+import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../support/modules/performance/appraisals.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 

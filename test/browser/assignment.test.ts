@@ -1,5 +1,9 @@
 import test from 'ava'
-import {resolutionTaskInput, setUpMeetingWithResolution, treasuryOfficeName} from '../support/committee/assignments.ts'
+import {
+  resolutionTaskInput,
+  setUpMeetingWithResolution,
+  treasuryOfficeName,
+} from '../support/modules/committee/assignments.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
 

@@ -2,7 +2,7 @@
 import {type IncomingMessage, Server} from 'node:http'
 import {registerCompletionHandler} from 'ava'
 import type {Browser, Locator} from 'playwright-core'
-import {launchChromium} from '../support/chromium.ts'
+import {launchChromium} from '../support/system/chromium.ts'
 
 let launched: Promise<Browser> | undefined
 

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
+import {recordedOrderInput} from '../support/modules/personnel/hr-desk.ts'
+import {insertOfficialFromForm} from '../support/modules/personnel/official-form.ts'
+import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
-import {recordedOrderInput} from '../support/personnel/hr-desk.ts'
-import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
-import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 

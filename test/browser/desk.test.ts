@@ -4,7 +4,7 @@ import {loadPetitioner} from '#modules/damrongtham/matter/matter.store.ts'
 import {sessionCookie} from '#services/accounts'
 import {hashReceiptCode} from '#services/portal'
 import type {Client} from '../support/app.ts'
-import {setUpDamrongthamCentre} from '../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../support/modules/damrongtham/centre.ts'
 import {getSharedBrowser} from './browser.ts'
 
 const entry = '/damrongtham/matters/new'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Client} from '../support/app.ts'
-import {setUpOfficeWithReviewedAppraisal, teamworkCompetency} from '../support/development/development.ts'
+import {setUpOfficeWithReviewedAppraisal, teamworkCompetency} from '../support/modules/development/development.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 

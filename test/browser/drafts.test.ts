@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {createPasswordAccount, testAccountPassword} from '../services/accounts/office.ts'
-import {postAcceptedForm, setUpMeetingForToday} from '../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../support/modules/committee/meetings.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp, warnsBeforeLeaving} from './support.ts'
 

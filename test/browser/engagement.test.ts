@@ -1,6 +1,6 @@
 import test from 'ava'
-import {engagementLifecycleStages, setUpEngagementWithUsers} from '../support/audit/engagement-walk.ts'
-import {markFirstOfEachNewElementType} from '../support/html.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../support/modules/audit/engagement-walk.ts'
+import {markFirstOfEachNewElementType} from '../support/pages/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {listHtmlValidationErrors, markFirstOfEachNewElementType} from '../support/html.ts'
+import {listHtmlValidationErrors, markFirstOfEachNewElementType} from '../support/pages/html.ts'
 import {findAxeViolations} from './checks.ts'
 import {desktopScreen, phoneScreen, renderAndFindOverflow} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'

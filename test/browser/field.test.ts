@@ -1,6 +1,6 @@
 import test from 'ava'
 import {sessionCookie} from '#services/accounts'
-import {setUpDamrongthamCentre} from '../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../support/modules/damrongtham/centre.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {getSharedBrowser} from './browser.ts'
 import {findHorizontalOverflow} from './checks.ts'

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {setUpMeetingWithEnclosures} from '../support/committee/packs.ts'
-import {firefoxPath, launchFirefox} from '../support/firefox.ts'
+import {setUpMeetingWithEnclosures} from '../support/modules/committee/packs.ts'
+import {firefoxPath, launchFirefox} from '../support/system/firefox.ts'
 
 const testIfFirefoxInstalled = firefoxPath ? test.serial : test.serial.skip
 

@@ -8,10 +8,10 @@ import {
   readSampleSpreadsheet,
   writeThirdPartyWorkbook,
 } from '../support/formats/table-forms.ts'
-import {listHtmlValidationErrors} from '../support/html.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../support/pages/html.ts'
 import {createTestPerson} from '../support/people.ts'
-import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../support/personnel/province.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {xlsxMimeType} from './user-actions.ts'

@@ -1,8 +1,8 @@
 import test from 'ava'
+import {insertOfficialFromForm} from '../support/modules/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../support/modules/personnel/personnel-file.ts'
+import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
-import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
-import {fakeNationalId, treasuryOfficeName} from '../support/personnel/personnel-file.ts'
-import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 
 let cookie = ''

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Locator, Page} from 'playwright-core'
-import {sortableListCases} from '../support/arranged-lists.ts'
+import {sortableListCases} from '../support/pages/arranged-lists.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpEngagementWithRiskMatrix} from '../support/audit/matrices.ts'
+import {setUpEngagementWithRiskMatrix} from '../support/modules/audit/matrices.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

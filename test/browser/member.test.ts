@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
-import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../support/committee/meetings.ts'
-import {setUpUpcomingMeeting} from '../support/committee/member-acts.ts'
+import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../support/modules/committee/meetings.ts'
+import {setUpUpcomingMeeting} from '../support/modules/committee/member-acts.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
-import {listHtmlValidationErrors} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/pages/html.ts'
 import {createUserWithPassword, generateTotpCode, mfaTestPassword} from '../support/services/mfa.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'

@@ -8,22 +8,22 @@ import {exampleUnitsCsvUrl} from '#modules/personnel'
 import {getInitialSetupCode} from '#services/accounts'
 import {startJobs} from '#services/jobs'
 import {optionalModules} from '#services/settings'
-import {paperApprovalInput} from '../support/audit/audit-paper.ts'
+import {paperApprovalInput} from '../support/modules/audit/audit-paper.ts'
+import {
+  buildPersonnelWorkbook,
+  type PersonnelWorkbookRow,
+  personnelWorkbookRow,
+} from '../support/modules/personnel/personnel-file.ts'
+import {sampleFileBytes} from '../support/services/files.ts'
 import {
   earlierFindingCsvLines,
   findingImportCsvHeader,
   pastFieldworkStartInput,
   planItemCsvLines,
-} from '../support/moving-in/audit.ts'
-import {committeeMembersCsv} from '../support/moving-in/committee.ts'
-import {indicatorsCsv} from '../support/moving-in/yearly.ts'
-import {yasothonSetupInput} from '../support/new-office.ts'
-import {
-  buildPersonnelWorkbook,
-  type PersonnelWorkbookRow,
-  personnelWorkbookRow,
-} from '../support/personnel/personnel-file.ts'
-import {sampleFileBytes} from '../support/services/files.ts'
+} from '../support/services/moving-in/audit.ts'
+import {committeeMembersCsv} from '../support/services/moving-in/committee.ts'
+import {indicatorsCsv} from '../support/services/moving-in/yearly.ts'
+import {yasothonSetupInput} from '../support/services/new-office.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, followLinkTo, setFieldValue} from './typing.ts'
 import {xlsxMimeType} from './user-actions.ts'

@@ -1,6 +1,6 @@
 // Makes Chromium behave like the oldest supported browsers, as far as removing features can.
 import type {Page} from 'playwright-core'
-import {globalKey, isUnsupported, listSubfeatures} from '../support/compatibility/supported-browsers.ts'
+import {globalKey, isUnsupported, listSubfeatures} from '../support/pages/compatibility/supported-browsers.ts'
 
 /** The globals and members that a supported browser lacks according to MDN, as `[owner]` or `[owner, member]`. */
 const missingApis = ['api', 'javascript.builtins'].flatMap((area) =>

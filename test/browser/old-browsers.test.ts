@@ -1,7 +1,7 @@
 import {drawObject, PDFDocument, scale} from '@cantoo/pdf-lib'
 import test, {type ExecutionContext} from 'ava'
 import type {BrowserContextOptions, Page} from 'playwright-core'
-import {attachItemEnclosures, setUpMeetingWithEnclosures} from '../support/committee/packs.ts'
+import {attachItemEnclosures, setUpMeetingWithEnclosures} from '../support/modules/committee/packs.ts'
 import {setUpDocumentArchive} from '../support/services/issued.ts'
 import {rewriteResponses, simulateOldBrowser} from './old-browser.ts'
 import {setUpBrowserApp} from './support.ts'

@@ -1,9 +1,9 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {readWordPart} from '../support/formats/word.ts'
+import {insertOfficialFromForm} from '../support/modules/personnel/official-form.ts'
+import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
-import {insertOfficialFromForm} from '../support/personnel/official-form.ts'
-import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {mainHeading, textboxByLabel} from './user-actions.ts'
 

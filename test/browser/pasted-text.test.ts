@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpFindingResponses} from '../support/answers.ts'
+import {setUpFindingResponses} from '../support/modules/audit/answers.ts'
 import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

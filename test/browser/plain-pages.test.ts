@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Page, Response} from 'playwright-core'
-import {listHtmlValidationErrors} from '../support/html.ts'
+import {listHtmlValidationErrors} from '../support/pages/html.ts'
 import {findAxeViolations, findHorizontalOverflow, listLoadedFonts} from './checks.ts'
 import {findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'

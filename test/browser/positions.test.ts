@@ -6,8 +6,8 @@ import {
   positionImportHeadings,
 } from '#modules/personnel/position/position-import.ts'
 import {startJobs} from '#services/jobs'
+import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
-import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {xlsxMimeType} from './user-actions.ts'
 

@@ -2,13 +2,13 @@ import {execFileSync} from 'node:child_process'
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {thaiDigits} from '#thai'
-import {findInstalledProgram} from '../support/installed.ts'
 import {
   buildLongDocuments,
   extractSortedNumbers,
   lacksBodyText,
   numberWrappingTestDocument,
-} from '../support/long-papers.ts'
+} from '../support/formats/long-papers.ts'
+import {findInstalledProgram} from '../support/system/installed.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp()

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
+import {insertTestOfficial} from '../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
-import {insertTestOfficial} from '../support/personnel/officials.ts'
-import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {clickMenuEntry, openTab, textboxByLabel} from './user-actions.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {agendaItemInput} from '../support/committee/meetings.ts'
-import {proceedingsRowInput, setUpUnrecordedPastMeeting} from '../support/committee/proceedings.ts'
+import {agendaItemInput} from '../support/modules/committee/meetings.ts'
+import {proceedingsRowInput, setUpUnrecordedPastMeeting} from '../support/modules/committee/proceedings.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

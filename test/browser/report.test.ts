@@ -1,7 +1,7 @@
 import test from 'ava'
 import {seedProvince} from '#example/province.ts'
-import {buildM4aWithMetadata} from '../support/files-with-metadata.ts'
-import {listHtmlValidationErrors} from '../support/html.ts'
+import {buildM4aWithMetadata} from '../support/formats/files-with-metadata.ts'
+import {listHtmlValidationErrors} from '../support/pages/html.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

@@ -3,7 +3,7 @@ import type {Page} from 'playwright-core'
 import {createBackdatedRunner} from '#example/acting.ts'
 import {listOpenAuditUnits} from '#modules/audit'
 import {copyUniverseFromLastYear} from '#modules/audit/planning/universe/auditable.actions.ts'
-import {insertManyAuditables} from '../support/audit/auditables.ts'
+import {insertManyAuditables} from '../support/modules/audit/auditables.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Page} from 'playwright-core'
 import {translator} from '#core'
-import {postAndAssertAccepted, readPageJson} from '../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../support/modules/audit/audit-plans.ts'
 import {
   acceptScheduleInput,
   schedule2571Path,
   scheduleProposal2571Path,
   setUpUnscheduledAuditPlan,
   setUpUnscheduledEngagement,
-} from '../support/audit/schedule.ts'
+} from '../support/modules/audit/schedule.ts'
 import {desktopScreen, findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpAuditInFieldwork} from '../support/audit/findings.ts'
+import {setUpAuditInFieldwork} from '../support/modules/audit/findings.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 

@@ -1,6 +1,6 @@
 import test from 'ava'
+import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
-import {seedTestUnits} from '../support/personnel/units.ts'
 import {setUpBrowserApp} from './support.ts'
 import {textboxByLabel} from './user-actions.ts'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpAuditOffice} from '../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../support/modules/audit/audit-office.ts'
 import {setUpBrowserApp} from './support.ts'
 import {clickMenuEntry} from './user-actions.ts'
 

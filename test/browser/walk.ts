@@ -2,7 +2,7 @@
 import type {APIRequestContext} from 'playwright-core'
 import type {Deps} from '#core'
 import {buildPublicRouter, listPortals, loadModuleRoutes, loadPortalRoutes} from '#web'
-import {unescapeTemplateHtml} from '../support/html.ts'
+import {unescapeTemplateHtml} from '../support/pages/html.ts'
 
 /** A crawled page. `pattern` is the matching route, with `?` appended if the URL has a query string. */
 export type CrawledPage = {address: string; pattern: string; status: number; html: string}

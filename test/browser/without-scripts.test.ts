@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/personnel/personnel-file.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../support/modules/personnel/personnel-file.ts'
 import {findAxeViolations} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
 import {openActionsMenu, textboxByLabel, xlsxMimeType} from './user-actions.ts'

@@ -5,7 +5,7 @@ import {mock} from 'node:test'
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
 import {createNumberedFile, newId, removeIdleTemporaryFiles, replaceFile} from '#lib'
-import {tempFolder} from '../support/folder.ts'
+import {tempFolder} from '../support/system/folder.ts'
 
 test('a file is replaced only by a complete write, and a failed write leaves the old file and no temporary file', async (t) => {
   const folder = tempFolder(t)

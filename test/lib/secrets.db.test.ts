@@ -5,21 +5,17 @@ import test from 'ava'
 import {registerOrVerifyKeys} from '#core'
 import {blindIndex, decryptFieldText, encryptFieldText, readKeys} from '#lib'
 import {freshDatabase} from '../support/database.ts'
-import {isWindows, tempFolder} from '../support/folder.ts'
-import {quick} from '../support/marks.ts'
+import {isWindows, tempFolder} from '../support/system/folder.ts'
 
-quick(test)(
-  'the key file is created once, is readable only by its owner, and gives the same keys when read again',
-  (t) => {
-    const folder = tempFolder(t)
-    const file = join(folder, 'own', 'secret')
-    const made = readKeys(file)
-    if (!isWindows) t.is(statSync(file).mode & 0o777, 0o600)
-    t.deepEqual(readKeys(file), made)
-    writeFileSync(file, readFileSync(file, 'utf8').slice(10))
-    t.throws(() => readKeys(file), {message: /put back the file/})
-  },
-)
+test('the key file is created once, is readable only by its owner, and gives the same keys when read again', (t) => {
+  const folder = tempFolder(t)
+  const file = join(folder, 'own', 'secret')
+  const made = readKeys(file)
+  if (!isWindows) t.is(statSync(file).mode & 0o777, 0o600)
+  t.deepEqual(readKeys(file), made)
+  writeFileSync(file, readFileSync(file, 'utf8').slice(10))
+  t.throws(() => readKeys(file), {message: /put back the file/})
+})
 
 test('the encryption key check fails if the keys differ from those first used with the database', async (t) => {
   const db = await freshDatabase(t)
@@ -30,7 +26,7 @@ test('the encryption key check fails if the keys differ from those first used wi
   await t.throwsAsync(registerOrVerifyKeys(db, keys(), 'secret'), {message: /holds other keys/})
 })
 
-quick(test)('an encrypted value decrypts only with the same key and field name, and only if it is unaltered', (t) => {
+test('an encrypted value decrypts only with the same key and field name, and only if it is unaltered', (t) => {
   const key = {field: randomBytes(32)}
   const sealed = encryptFieldText(key, 'official.nationalId', '1234567890121')
   t.is(decryptFieldText(key, 'official.nationalId', sealed), '1234567890121')
@@ -40,7 +36,7 @@ quick(test)('an encrypted value decrypts only with the same key and field name, 
   t.throws(() => decryptFieldText(key, 'official.nationalId', `${sealed.slice(0, -2)}AA`))
 })
 
-quick(test)('a blind index is deterministic, and depends on both the key and the field name', (t) => {
+test('a blind index is deterministic, and depends on both the key and the field name', (t) => {
   const index = randomBytes(32)
   t.is(blindIndex({index}, 'id', '1'), blindIndex({index}, 'id', '1'))
   t.not(blindIndex({index}, 'id', '1'), blindIndex({index}, 'other', '1'))

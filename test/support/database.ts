@@ -6,10 +6,9 @@ import type {ExecutionContext, TestFn} from 'ava'
 import {type Kysely, sql} from 'kysely'
 import {type Database, migrate, openDatabase} from '#core'
 import {newId} from '#lib'
-import {removeFolder} from './folder.ts'
-import {withTestMark} from './marks.ts'
-import {assertRunningInDatabaseTestFile} from './parts.ts'
-import {borrowDatabase, closeIdleDatabases} from './reused-database.ts'
+import {assertRunningInDatabaseTestFile} from '../runner/parts.ts'
+import {borrowDatabase, closeIdleDatabases} from './databases/reused-database.ts'
+import {removeFolder} from './system/folder.ts'
 
 /**
  * The `mysql://` URL of the test database server, without a database name. If the test runner has not set the URL,
@@ -23,20 +22,8 @@ const urlOf = (name: string): string => `${server}/${name}${socket ? `?socketPat
 /** Declares a test that runs only on SQLite, because its result is the same on every database. */
 export const onceOf = (test: TestFn): TestFn => (server ? () => {} : test.serial) as TestFn
 
-/**
- * Declares a test that runs on SQLite and in the main MariaDB tests, because the databases may treat its values
- * differently.
- */
-export const onBoth = (test: TestFn): TestFn => withTestMark('server', test.serial)
-
-/** Declares a test that runs only on a database server, as one of the main MariaDB tests. */
-export const onServer = (test: TestFn): TestFn => withTestMark('server', server ? test : () => {})
-
-/**
- * Returns the number of runs for a property test. A database server is slower and gets a fifth of `count`, which is
- * enough to show that it behaves like SQLite.
- */
-export const getPropertyTestRunCount = (count: number): number => (server ? Math.ceil(count / 5) : count)
+/** Declares a test that runs only on a database server. Its file is named `*.server.db.test.ts`. */
+export const onServer = (test: TestFn): TestFn => (server ? test : () => {}) as TestFn
 
 const folder = mkdtempSync(join(existsSync('/dev/shm') ? '/dev/shm' : tmpdir(), 'mukda-test-'))
 process.on('exit', () => {

@@ -6,9 +6,9 @@ import {seedExampleProvince} from '#example'
 import {seedProvince} from '#example/province.ts'
 import {depsWithDatabase} from './app.ts'
 import {freshDatabaseUrl} from './database.ts'
-import {loadPrebuiltExampleDatabase} from './example-image.ts'
-import {copyFileIntoServer} from './servers/copy-into-server.ts'
-import type {TrailGaps} from './trail-gaps.ts'
+import {copyFileIntoServer} from './databases/servers/copy-into-server.ts'
+import {loadPrebuiltExampleDatabase} from './example/example-image.ts'
+import type {TrailGaps} from './history/trail-gaps.ts'
 
 export type DatabaseSeeder = (deps: Deps) => Promise<void>
 

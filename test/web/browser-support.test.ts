@@ -2,16 +2,15 @@ import test from 'ava'
 import {readText} from '#lib'
 import {listServedFiles} from '#web/rendering/assets.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
-import {compatibilityExceptions} from '../support/compatibility/exceptions.ts'
-import {findUnsupportedApis, findUnsupportedSyntax} from '../support/compatibility/script-features.ts'
-import {findUnsupportedStyles} from '../support/compatibility/style-features.ts'
+import {compatibilityExceptions} from '../support/pages/compatibility/exceptions.ts'
+import {findUnsupportedApis, findUnsupportedSyntax} from '../support/pages/compatibility/script-features.ts'
+import {findUnsupportedStyles} from '../support/pages/compatibility/style-features.ts'
 import {
   browserNames,
   hasFeature,
   isUnsupported,
   supportedBrowsers,
-} from '../support/compatibility/supported-browsers.ts'
-import {slow} from '../support/marks.ts'
+} from '../support/pages/compatibility/supported-browsers.ts'
 
 const served = listServedFiles().map(({name, body}) => ({name, text: body.toString()}))
 const scripts = served.filter(({name}) => /\.m?js$/.test(name))
@@ -36,7 +35,7 @@ function compareWithExceptions(files: typeof served, findUnsupported: (text: str
   ]
 }
 
-slow(test)('every served script, libraries included, has only syntax that all supported browsers parse', async (t) => {
+test('every served script, libraries included, has only syntax that all supported browsers parse', async (t) => {
   t.timeout(180_000)
   t.true(
     ['mukda.js', 'htmx.js', 'entry.worker.js', 'pdfjs.mjs'].every((name) => scripts.some((it) => it.name === name)),
@@ -75,7 +74,7 @@ test('the views use only the listed elements and attributes that a supported bro
   ])
 })
 
-slow(test)('the syntax check reports a lookbehind, a static block and the v flag', async (t) => {
+test('the syntax check reports a lookbehind, a static block and the v flag', async (t) => {
   for (const source of ['x(/(?<=a)b/)', 'class A { static { x() } }', 'x(/[a]/v)'])
     t.is((await findUnsupportedSyntax(source)).length, 1, source)
   t.deepEqual(await findUnsupportedSyntax('class A { static #a = b?.c ?? /\\p{M}/u }'), [])

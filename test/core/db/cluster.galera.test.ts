@@ -15,12 +15,12 @@ import {
   rankHostByHealth,
   sendStatement,
 } from '../../../src/core/db/mysql/host.ts'
-import {runSoakTest} from '../../soak/soak.ts'
 import {depsWithDatabase} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {onceOf} from '../../support/database.ts'
+import {type Cluster, hasGalera, startGaleraCluster} from '../../support/databases/servers/galera.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {type Cluster, hasGalera, startGaleraCluster} from '../../support/servers/galera.ts'
+import {runSoakTest} from '../../tools/soak/soak.ts'
 
 const test = (hasGalera ? onceOf(anyTest) : anyTest.serial.skip) as TestFn
 

@@ -6,12 +6,12 @@ import {setTimeout as pause} from 'node:timers/promises'
 import anyTest, {type TestFn} from 'ava'
 import {sql} from 'kysely'
 import {openDatabase} from '#core'
-import {findInstalledProgram} from '../../support/installed.ts'
 import {
   singleNodeClusterOptions,
   startTestDatabaseServer,
   type TestDatabaseServer,
-} from '../../support/servers/mariadb.ts'
+} from '../../support/databases/servers/mariadb.ts'
+import {findInstalledProgram} from '../../support/system/installed.ts'
 
 const test = (findInstalledProgram('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn
 

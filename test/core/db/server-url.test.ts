@@ -3,8 +3,8 @@ import {join} from 'node:path'
 import test from 'ava'
 import {ConfigError, readConfig, redactDatabaseUrl} from '#core'
 import {parseServerUrl} from '#core/db/mysql/url.ts'
-import {tempFolder} from '../../support/folder.ts'
-import {loopbackCertificate} from '../../support/servers/certificate.ts'
+import {loopbackCertificate} from '../../support/databases/servers/certificate.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 const url = 'mysql://mukda:geheim@127.0.0.1/mukda'
 const sslOf = (options: string) => parseServerUrl(`${url}?${options}`).ssl

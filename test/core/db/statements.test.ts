@@ -5,7 +5,7 @@ import {sql} from 'kysely'
 import {openDatabase} from '#core'
 import {createSharedReadTransaction} from '#core/db/sqlite/shared-view.ts'
 import {createStatementCache} from '#core/db/sqlite/statements.ts'
-import {tempFolder} from '../../support/folder.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 test('when the statement cache is full, the least recently used statements are closed', (t) => {
   const statement = createStatementCache(new DatabaseSync(':memory:'), 20)

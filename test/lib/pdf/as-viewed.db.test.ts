@@ -7,10 +7,9 @@ import {removeLayersFromContentStream} from '#lib/pdf/layers.ts'
 import {loadPdf} from '#lib/pdf/load.ts'
 import {getPdfEntry, readPdfString} from '#lib/pdf/objects.ts'
 import {createPdfKitDocument, finishPdfDocument, paginateBlocks} from '#lib/pdf/typeset.ts'
-import {isWindows} from '../../support/folder.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
-import {findInstalledProgram} from '../../support/installed.ts'
-import {quick} from '../../support/marks.ts'
+import {isWindows} from '../../support/system/folder.ts'
+import {findInstalledProgram} from '../../support/system/installed.ts'
 
 const examined = (...files: Uint8Array[]) =>
   examineFilesForCombinedPdf(files.map((bytes) => ({kind: 'pdf', bytes: new Uint8Array(bytes)})))
@@ -99,7 +98,7 @@ test('a PDF with only an owner password can be merged, including its encrypted s
   t.is((await extractPdfPages(await bound(...files))).length, files.length)
 })
 
-quick(test)('an encrypted stream without a declared length is not truncated, whatever its last byte', async (t) => {
+test('an encrypted stream without a declared length is not truncated, whatever its last byte', async (t) => {
   const sheet = createPdfKitDocument({ownerPassword: 'owner', compress: false})
   // Create 1,000 streams, so that some end in a carriage return after encryption. That happens to about one in 256.
   for (let count = 0; count < 1000; count += 1) sheet.ref({}).end(Buffer.from('the end'))
@@ -111,48 +110,45 @@ quick(test)('an encrypted stream without a declared length is not truncated, wha
   t.is(context.enumerateIndirectObjects().filter(([, object]) => readPdfString(object) === 'the end').length, 1000)
 })
 
-quick(test)(
-  'a filled PDF form shows its values even if their appearance streams are missing, blank or outdated',
-  async (t) => {
-    const {add, form, save} = await draft()
-    const states = {N: {Yes: form(line('ticked', 9), {BBox: [0, 0, 200, 30]})}}
-    const placed = (fields: object[]) =>
-      fields.map((field, at) => ({
-        Subtype: 'Widget',
-        Rect: [150, 690 - at * 40, 350, 720 - at * 40],
-        MK: {BC: [0]},
-        ...field,
-      }))
-    const annotations = placed([
-      {FT: 'Tx', V: text('ค่าน้ำ ๑,๒๕๐ บาท'), Q: 2},
-      {Parent: add({FT: 'Tx', V: text('inherited')})},
-      {FT: 'Tx', V: text('fresh'), AP: {N: form(line('stale', 9))}},
-      {FT: 'Tx', V: text('first\rsecond'), Ff: 1 << 12},
-      {FT: 'Tx', V: text('pin'), Ff: 1 << 13},
-      {FT: 'Tx', V: text('49000'), Ff: 1 << 24, MaxLen: 5},
-      {FT: 'Tx', V: text('hidden'), F: 2},
-      {FT: 'Ch', V: text('49'), Opt: [[text('49'), text('มุกดาหาร')]]},
-      {FT: 'Btn', V: 'Yes'},
-      {FT: 'Btn', V: 'Off'},
-      {FT: 'Btn', V: 'Yes', AS: 'Off', AP: states},
-      {FT: 'Btn', V: 'Off', AS: 'Yes', AP: states},
-    ])
-    const stale = await save({annotations, catalog: {AcroForm: {Fields: [], NeedAppearances: true}}})
-    const other = await draft()
-    const stored = await other.save({
-      annotations: placed([
-        {FT: 'Tx', V: text('filled'), AP: {N: other.form('/Tx BMC EMC')}},
-        {FT: 'Tx', V: text('1250'), AP: {N: other.form(line('1,250.00', 9), {BBox: [0, 0, 200, 30]})}},
-        {Subtype: 'FreeText', Contents: text('โปรดแก้ไข'), DA: PDFString.of('/Helv 14 Tf 1 0 0 rg')},
-      ]),
-    })
-    t.like(await examined(stale, stored), [{outcome: 'pages'}, {outcome: 'pages'}])
-    t.deepEqual(
-      (await extractPdfPages(await bound(stale, stored))).map((page) => page.replace(/\s/g, '')),
-      ['Amount:ค่าน้ำ๑,๒๕๐บาทinheritedfreshfirstsecond***49000มุกดาหาร✔ticked', 'Amount:filled1,250.00โปรดแก้ไข'],
-    )
-  },
-)
+test('a filled PDF form shows its values even if their appearance streams are missing, blank or outdated', async (t) => {
+  const {add, form, save} = await draft()
+  const states = {N: {Yes: form(line('ticked', 9), {BBox: [0, 0, 200, 30]})}}
+  const placed = (fields: object[]) =>
+    fields.map((field, at) => ({
+      Subtype: 'Widget',
+      Rect: [150, 690 - at * 40, 350, 720 - at * 40],
+      MK: {BC: [0]},
+      ...field,
+    }))
+  const annotations = placed([
+    {FT: 'Tx', V: text('ค่าน้ำ ๑,๒๕๐ บาท'), Q: 2},
+    {Parent: add({FT: 'Tx', V: text('inherited')})},
+    {FT: 'Tx', V: text('fresh'), AP: {N: form(line('stale', 9))}},
+    {FT: 'Tx', V: text('first\rsecond'), Ff: 1 << 12},
+    {FT: 'Tx', V: text('pin'), Ff: 1 << 13},
+    {FT: 'Tx', V: text('49000'), Ff: 1 << 24, MaxLen: 5},
+    {FT: 'Tx', V: text('hidden'), F: 2},
+    {FT: 'Ch', V: text('49'), Opt: [[text('49'), text('มุกดาหาร')]]},
+    {FT: 'Btn', V: 'Yes'},
+    {FT: 'Btn', V: 'Off'},
+    {FT: 'Btn', V: 'Yes', AS: 'Off', AP: states},
+    {FT: 'Btn', V: 'Off', AS: 'Yes', AP: states},
+  ])
+  const stale = await save({annotations, catalog: {AcroForm: {Fields: [], NeedAppearances: true}}})
+  const other = await draft()
+  const stored = await other.save({
+    annotations: placed([
+      {FT: 'Tx', V: text('filled'), AP: {N: other.form('/Tx BMC EMC')}},
+      {FT: 'Tx', V: text('1250'), AP: {N: other.form(line('1,250.00', 9), {BBox: [0, 0, 200, 30]})}},
+      {Subtype: 'FreeText', Contents: text('โปรดแก้ไข'), DA: PDFString.of('/Helv 14 Tf 1 0 0 rg')},
+    ]),
+  })
+  t.like(await examined(stale, stored), [{outcome: 'pages'}, {outcome: 'pages'}])
+  t.deepEqual(
+    (await extractPdfPages(await bound(stale, stored))).map((page) => page.replace(/\s/g, '')),
+    ['Amount:ค่าน้ำ๑,๒๕๐บาทinheritedfreshfirstsecond***49000มุกดาหาร✔ticked', 'Amount:filled1,250.00โปรดแก้ไข'],
+  )
+})
 
 withPoppler(
   'highlights, ink and shapes without an appearance stream are drawn as a PDF viewer draws them',
@@ -228,44 +224,38 @@ withPoppler('encrypted PDFs and PDFs with hidden layers look the same after merg
   await looksAlike(t, [...(await lockedFiles(t)), await layered('A'), await layered('B')], 0.02)
 })
 
-quick(test)(
-  'when a hidden PDF layer is removed, its end marker (EMC) is ignored inside strings, comments and images, and content outside the layer is preserved',
-  (t) => {
-    const hidden = new Set(['L 1'])
-    const piece = fc.constantFrom(
-      'BT (word EMC \\) (EMC)) Tj ET',
-      'BT[(word)-3<454d43>]TJ 1 2(word)" ET',
-      '% EMC (\nq',
-      '/Span<</ActualText(word)/A true>>BDC EMC',
-      'BI /W 9 ID (EI \xff EMC word\nEI',
-      '/word Do',
-    )
-    const pieces = fc.array(piece).map((all) => ['q', ...all].join(' '))
-    fc.assert(
-      fc.property(pieces, pieces, (inside, outside) => {
-        const {content, movesText} = removeLayersFromContentStream(
-          `${outside} /OC /L#201 BDC ${inside} EMC ${outside}`,
-          hidden,
-        )
-        t.true(content.startsWith(outside) && content.endsWith(outside) && !movesText)
-        t.notRegex(content.slice(outside.length, -outside.length), /word/)
-      }),
-      {seed: 1},
-    )
-    t.true(removeLayersFromContentStream('BT /OC /L#201 BDC (a) Tj EMC (b) Tj ET', hidden).movesText)
-  },
-)
+test('when a hidden PDF layer is removed, its end marker (EMC) is ignored inside strings, comments and images, and content outside the layer is preserved', (t) => {
+  const hidden = new Set(['L 1'])
+  const piece = fc.constantFrom(
+    'BT (word EMC \\) (EMC)) Tj ET',
+    'BT[(word)-3<454d43>]TJ 1 2(word)" ET',
+    '% EMC (\nq',
+    '/Span<</ActualText(word)/A true>>BDC EMC',
+    'BI /W 9 ID (EI \xff EMC word\nEI',
+    '/word Do',
+  )
+  const pieces = fc.array(piece).map((all) => ['q', ...all].join(' '))
+  fc.assert(
+    fc.property(pieces, pieces, (inside, outside) => {
+      const {content, movesText} = removeLayersFromContentStream(
+        `${outside} /OC /L#201 BDC ${inside} EMC ${outside}`,
+        hidden,
+      )
+      t.true(content.startsWith(outside) && content.endsWith(outside) && !movesText)
+      t.notRegex(content.slice(outside.length, -outside.length), /word/)
+    }),
+    {seed: 1},
+  )
+  t.true(removeLayersFromContentStream('BT /OC /L#201 BDC (a) Tj EMC (b) Tj ET', hidden).movesText)
+})
 
-quick(test)(
-  'symbols missing from the Sarabun font are drawn with a fallback font, and a character missing from every font is shown as its code point',
-  async (t) => {
-    const blocks = [{style: 'heading', text: '✓ ● ➢ \uf0fc \uf0b7 ✔\ufe0f ✅ 中'} as const]
-    const [page = ''] = await extractPdfPages(
-      await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}),
-    )
-    t.regex(page.replace(/\s/g, ''), /^✓●➢✓•✔☑\[U\+4E2D\]①.*☒/)
-  },
-)
+test('symbols missing from the Sarabun font are drawn with a fallback font, and a character missing from every font is shown as its code point', async (t) => {
+  const blocks = [{style: 'heading', text: '✓ ● ➢ \uf0fc \uf0b7 ✔\ufe0f ✅ 中'} as const]
+  const [page = ''] = await extractPdfPages(
+    await book([{id: 'a', content: {blocks}, footer: '①', stamp: 's'}], [], {s: '☒'}),
+  )
+  t.regex(page.replace(/\s/g, ''), /^✓●➢✓•✔☑\[U\+4E2D\]①.*☒/)
+})
 
 test('a pasted table keeps its columns, never splits a number, and repeats its header on every page', async (t) => {
   const head = ['รายการ', 'หมายเหตุ', 'บาท']

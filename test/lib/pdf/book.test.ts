@@ -12,7 +12,6 @@ import {
 } from '#lib/pdf'
 import {createPdfKitDocument, measureTextWidth, wrapPdfText} from '#lib/pdf/typeset.ts'
 import {buildTestPdf, extractPdfPages} from '../../support/formats/pdf.ts'
-import {slow} from '../../support/marks.ts'
 
 const asPdf = (bytes: Uint8Array) => ({kind: 'pdf', bytes: new Uint8Array(bytes)}) as const
 const bookOf = (sections: PdfSection[]): CombinedPdfDefinition => ({
@@ -50,7 +49,7 @@ test('Thai text is extracted from a PDF unchanged, and encrypted or corrupt file
   ])
 })
 
-slow(test)('a PDF that exceeds the memory limit is reported as broken, and the next file is still read', async (t) => {
+test('a PDF that exceeds the memory limit is reported as broken, and the next file is still read', async (t) => {
   const large = await PDFDocument.create()
   const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
   large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))

@@ -4,11 +4,10 @@ import {existsSync, readdirSync, writeFileSync} from 'node:fs'
 import {type AddressInfo, createServer} from 'node:net'
 import {join} from 'node:path'
 import test from 'ava'
-import {isWindows, tempFolder} from '../../support/folder.ts'
-import {slow} from '../../support/marks.ts'
+import {isWindows, tempFolder} from '../../support/system/folder.ts'
 
 // The program that takes the place of LibreOffice is a shell script.
-const unlessWindows = isWindows ? test.skip : slow(test)
+const unlessWindows = isWindows ? test.skip : test
 
 unlessWindows('when Mukda exits during a conversion, LibreOffice is ended and the document is removed', async (t) => {
   t.timeout(60_000, 'LibreOffice is still running')

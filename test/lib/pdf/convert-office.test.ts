@@ -7,7 +7,6 @@ import {allFileKinds, detectFileKind} from '#lib/file-kinds'
 import {convertToPdf, listMissingLibreOfficeComponents} from '#lib/pdf'
 import {toLibreOfficeFormat} from '#lib/pdf/convert-formats.ts'
 import {prepareForConversion} from '#lib/pdf/convert-source.ts'
-import {tempFolder} from '../../support/folder.ts'
 import {
   buildOneColumnWorkbook,
   buildTestWordFile,
@@ -18,6 +17,7 @@ import {
 } from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 async function converted(bytes: Buffer, extension: string) {
   const known = await detectFileKind(`file.${extension}`, bytes, allFileKinds)

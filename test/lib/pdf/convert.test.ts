@@ -9,7 +9,6 @@ import {CFB} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
 import {convertToPdf} from '#lib/pdf'
 import {libreOfficeProfileXml} from '#lib/pdf/convert-profile.ts'
-import {tempFolder} from '../../support/folder.ts'
 import {
   buildBlackSquarePng,
   buildOdfContentXml,
@@ -31,6 +30,7 @@ import {saveWithLibreOffice} from '../../support/formats/office.ts'
 import {extractPdfPages} from '../../support/formats/pdf.ts'
 import {testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 const linkedWidth = 37
 const hasPicture = (pdf: Buffer | string, width: number) =>

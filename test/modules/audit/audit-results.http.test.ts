@@ -1,10 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
-import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {type AuditUnitIds, insertTestEngagement, insertTestFinding} from '../../support/compliance/rule-subjects.ts'
-import {externalFindingInput} from '../../support/external-findings.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {externalFindingInput} from '../../support/modules/audit/external-findings.ts'
+import {
+  type AuditUnitIds,
+  insertTestEngagement,
+  insertTestFinding,
+} from '../../support/modules/compliance/rule-subjects.ts'
 
 type Item = {outcome: string; sentence: string | null; rule: {id: string}; record: {id: string; label: string}}
 

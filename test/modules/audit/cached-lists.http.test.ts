@@ -1,7 +1,12 @@
 import test from 'ava'
-import {idFromPath, planItemInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
-import {createExternalPeer} from '../../support/audit/working-papers.ts'
+import {
+  idFromPath,
+  planItemInput,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../support/modules/audit/audit-plans.ts'
+import {setUpOpenedEngagement} from '../../support/modules/audit/engagements.ts'
+import {createExternalPeer} from '../../support/modules/audit/working-papers.ts'
 
 test('the cached list of engagements is separate for each user, and is refreshed after a change', async (t) => {
   const {chief, auditor, governor, deps, plan, agency, auditors, engagement} = await setUpOpenedEngagement(t)

@@ -1,13 +1,15 @@
 import test from 'ava'
-import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {onceOf} from '../../support/database.ts'
+import {watchForAuditTrailGaps} from '../../support/history/trail-gaps.ts'
+import {listWithdrawalLinks, resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {
   paperApprovalInput,
   readActionsSignedOnPaper,
   sampleScanUpload,
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
-} from '../../support/audit/audit-paper.ts'
+} from '../../support/modules/audit/audit-paper.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
@@ -16,18 +18,16 @@ import {
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
-} from '../../support/audit/audit-plans.ts'
+} from '../../support/modules/audit/audit-plans.ts'
 import {
   engagementLifecycleStages,
   loadEngagementState,
   setUpEngagementWithUsers,
-} from '../../support/audit/engagement-walk.ts'
-import {setUpAuditInFieldwork} from '../../support/audit/findings.ts'
-import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {setUpWorkingPaperOffice} from '../../support/audit/working-papers.ts'
-import {onceOf} from '../../support/database.ts'
-import {enterExistingAuditWork} from '../../support/moving-in/audit.ts'
-import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
+} from '../../support/modules/audit/engagement-walk.ts'
+import {setUpAuditInFieldwork} from '../../support/modules/audit/findings.ts'
+import {setUpAuditedAgency} from '../../support/modules/audit/follow-up.ts'
+import {setUpWorkingPaperOffice} from '../../support/modules/audit/working-papers.ts'
+import {enterExistingAuditWork} from '../../support/services/moving-in/audit.ts'
 
 test('a follow-up that is not the last one entered can be withdrawn, after a preview of the effects', async (t) => {
   const {auditor, contact, issued, rowOf} = await setUpAuditedAgency(t)

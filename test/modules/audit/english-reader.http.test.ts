@@ -2,11 +2,11 @@
 // decision.
 import {read as readWorkbook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {postAndAssertAccepted, readPageJson, returnForRevisionInput} from '../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
-import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {setUpEngagementReadyForReport, writeAndSubmitReport} from '../../support/audit/reports.ts'
-import {externalFindingInput} from '../../support/external-findings.ts'
+import {postAndAssertAccepted, readPageJson, returnForRevisionInput} from '../../support/modules/audit/audit-plans.ts'
+import {externalFindingInput} from '../../support/modules/audit/external-findings.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
+import {setUpAuditedAgency} from '../../support/modules/audit/follow-up.ts'
+import {setUpEngagementReadyForReport, writeAndSubmitReport} from '../../support/modules/audit/reports.ts'
 
 test('the English export of findings adds translated agency names and severities, and the file can be imported again', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)

@@ -1,22 +1,22 @@
 import test from 'ava'
-import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {onceOf} from '../../support/database.ts'
+import {watchForAuditTrailGaps} from '../../support/history/trail-gaps.ts'
+import {resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../support/audit/audit-plans.ts'
-import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
+} from '../../support/modules/audit/audit-plans.ts'
+import {auditableInput, riskScoreInput} from '../../support/modules/audit/auditables.ts'
 import {
   engagementLifecycleStages,
   loadEngagementState,
   setUpEngagementWithUsers,
-} from '../../support/audit/engagement-walk.ts'
-import {setUpApprovedPlan} from '../../support/audit/engagements.ts'
-import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {onceOf} from '../../support/database.ts'
-import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
+} from '../../support/modules/audit/engagement-walk.ts'
+import {setUpApprovedPlan} from '../../support/modules/audit/engagements.ts'
+import {setUpAuditedAgency} from '../../support/modules/audit/follow-up.ts'
 
 onceOf(test)(
   'risk scores, the audit universe and the planning criteria can be corrected after approval without changing the signed plan',

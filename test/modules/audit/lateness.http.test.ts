@@ -1,26 +1,26 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {addDays} from '#thai'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {submitWithScan} from '../../support/audit/audit-paper.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {submitWithScan} from '../../support/modules/audit/audit-paper.ts'
 import {
   approveInput,
   idFromPath,
   planItemInput,
   postAndAssertAccepted,
   readPageJson,
-} from '../../support/audit/audit-plans.ts'
+} from '../../support/modules/audit/audit-plans.ts'
 import {
   buildChiefAuditorContext,
   evidenceUploads,
   importFindings,
   verificationInput,
-} from '../../support/audit/duties.ts'
-import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
-import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../support/audit/findings.ts'
-import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {setUpEngagementReadyForReport} from '../../support/audit/reports.ts'
+} from '../../support/modules/audit/duties.ts'
+import {setUpOpenedEngagement} from '../../support/modules/audit/engagements.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
+import {setUpAuditedAgency} from '../../support/modules/audit/follow-up.ts'
+import {setUpEngagementReadyForReport} from '../../support/modules/audit/reports.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 const results = (deps: Deps, name: string) =>
   checkAndListRuleResults({deps}, `comptroller-general/${name}`, {full: true})

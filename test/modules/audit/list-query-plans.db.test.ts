@@ -3,9 +3,9 @@ import {newId} from '#lib'
 import {listEngagementFiscalYears, listEngagements} from '#modules/audit/fieldwork/engagement/engagement-list.store.ts'
 import {listWorkingPapers} from '#modules/audit/fieldwork/paper/paper-list.store.ts'
 import {listBoardFindings} from '#modules/audit/follow-up/finding/board/board.store.ts'
-import {idFromPath} from '../../support/audit/audit-plans.ts'
-import {setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
-import {watchQueryPlans} from '../../support/query-plans.ts'
+import {watchQueryPlans} from '../../support/databases/query-plans.ts'
+import {idFromPath} from '../../support/modules/audit/audit-plans.ts'
+import {setUpEngagementWithUsers} from '../../support/modules/audit/engagement-walk.ts'
 
 test('the queries of long audit lists read an index in sort order, and sort at most one page of rows', async (t) => {
   const {deps, people, engagement} = await setUpEngagementWithUsers(t)

@@ -1,6 +1,6 @@
 import test from 'ava'
 import duties from '../../../src/modules/audit/planning/universe/office-duties.json' with {type: 'json'}
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -8,9 +8,8 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../support/audit/audit-plans.ts'
-import {auditableInput} from '../../support/audit/auditables.ts'
-import {quick} from '../../support/marks.ts'
+} from '../../support/modules/audit/audit-plans.ts'
+import {auditableInput} from '../../support/modules/audit/auditables.ts'
 
 const page = '/audit/universe/duties'
 
@@ -111,7 +110,7 @@ test('the name field of an auditable area suggests the Provincial Office’s dut
   t.regex(text, /<datalist id="f-name-list">.*<option value="งานรัฐพิธี ราชพิธี">/)
 })
 
-quick(test)('every predefined duty is unique and is a valid name for an auditable area', (t) => {
+test('every predefined duty is unique and is a valid name for an auditable area', (t) => {
   const all = duties.groups.flatMap((group) => group.duties)
   t.true(all.every((name) => name === name.trim() && name.length <= 240))
   t.is(new Set(all).size, all.length)

@@ -1,13 +1,13 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {paperApprovalInput, setUpAuditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
+import {paperApprovalInput, setUpAuditUnitWithDraftPlan} from '../../support/modules/audit/audit-paper.ts'
 import {
   approveInput,
   planItemInput,
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../support/audit/audit-plans.ts'
+} from '../../support/modules/audit/audit-plans.ts'
 
 type Office = Awaited<ReturnType<typeof setUpAuditPlanning>>
 

@@ -1,8 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {signedOriginalPath} from '#services/documents'
-import {setUpFindingResponses} from '../../support/answers.ts'
-import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {readWordXml} from '../../support/formats/word.ts'
+import {setUpFindingResponses} from '../../support/modules/audit/answers.ts'
+import {resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   approveInput,
@@ -12,16 +13,15 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../support/audit/audit-plans.ts'
+} from '../../support/modules/audit/audit-plans.ts'
 import {
   engagementLifecycleStages,
   setUpEngagementWithUsers,
   submitLinkedForm,
   today,
-} from '../../support/audit/engagement-walk.ts'
-import {editWordingAndAssertAccess, findWordingEditorLink} from '../../support/audit/rewording.ts'
-import {readWordXml} from '../../support/formats/word.ts'
-import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+} from '../../support/modules/audit/engagement-walk.ts'
+import {editWordingAndAssertAccess, findWordingEditorLink} from '../../support/modules/audit/rewording.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
 import {recordSignedCopy} from '../../support/services/signed-copies.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'

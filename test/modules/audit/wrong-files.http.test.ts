@@ -1,9 +1,9 @@
 import test from 'ava'
-import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {sampleScanUpload, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {findingResponseInput, setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {workingPaperInput} from '../../support/audit/working-papers.ts'
+import {listWithdrawalLinks, resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {sampleScanUpload, submitWithScan} from '../../support/modules/audit/audit-paper.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../support/modules/audit/follow-up.ts'
+import {workingPaperInput} from '../../support/modules/audit/working-papers.ts'
 
 const files = [{...sampleScanUpload, field: 'files'}]
 

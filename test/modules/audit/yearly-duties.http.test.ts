@@ -2,15 +2,19 @@ import test from 'ava'
 import type {Deps} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {loadOfficeWideStatementFigures} from '#modules/compliance/statement/figures.ts'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {approveCharter, enterPastAssessment, setUpAuditUnitForYearlyDuties} from '../../support/audit/yearly-duties.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {recordOrderAndPutInForce} from '../../support/personnel/leaving.ts'
-import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/quality/assessors.ts'
-import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {
+  approveCharter,
+  enterPastAssessment,
+  setUpAuditUnitForYearlyDuties,
+} from '../../support/modules/audit/yearly-duties.ts'
+import {recordOrderAndPutInForce} from '../../support/modules/personnel/leaving.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
+import {assessorAppointmentInput, assessorInput, assessorsUrl} from '../../support/modules/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/modules/quality/quality.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 const ethics = 'comptroller-general/code-of-ethics-acknowledged'
 const training = 'internal-auditors/auditor-training-hours'

@@ -5,7 +5,7 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../support/committee/meetings.ts'
+} from '../../support/modules/committee/meetings.ts'
 
 test('if the quorum is lost while an agenda item is being discussed, the item can be deferred but not decided', async (t) => {
   const {

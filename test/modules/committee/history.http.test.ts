@@ -5,7 +5,7 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../support/committee/meetings.ts'
+} from '../../support/modules/committee/meetings.ts'
 
 type Change = {label: string; before: string | null; after: string | null}
 

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {checkAndListRuleResults} from '../../duties/scenarios.ts'
-import {setUpEmptyCommittee} from '../../support/committee/appointments.ts'
-import {setUpMeetingWithManualClock} from '../../support/committee/meeting-room.ts'
-import {agendaItemInput} from '../../support/committee/meetings.ts'
+import {setUpEmptyCommittee} from '../../support/modules/committee/appointments.ts'
+import {setUpMeetingWithManualClock} from '../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput} from '../../support/modules/committee/meetings.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
+import {checkAndListRuleResults} from '../../sweeps/duties/scenarios.ts'
 
 test('dissolving a committee keeps the breach for a seat that was not filled in time, and drops the duty to fill a seat that was not yet overdue', async (t) => {
   const office = await setUpEmptyCommittee(t)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../support/modules/committee/meetings.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 

@@ -1,11 +1,10 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {approveMinutesWithCorrections} from '../../support/committee/meeting-room.ts'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../support/committee/meetings.ts'
-import {quick} from '../../support/marks.ts'
-import {listBrokenPages} from '../../support/page-faults.ts'
+import {approveMinutesWithCorrections} from '../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../support/modules/committee/meetings.ts'
+import {listBrokenPages} from '../../support/pages/page-faults.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {disablePermissionReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 
 /** Lists the URLs of all pages and downloads that could reveal an agenda item, including searches for `word`. */
 const wherever = (meeting: string, word: string) => [
@@ -28,41 +27,38 @@ const wherever = (meeting: string, word: string) => [
   '/compliance/results/export.xlsx',
 ]
 
-quick(test)(
-  'a party to an item sees no trace of it on any page, even after the resolution and the compliance check',
-  async (t) => {
-    const secret = 'ย้ายปิติไปต่างอำเภอ'
-    const {
-      deps,
-      meeting,
-      secretary,
-      members,
-      items: [item = ''],
-    } = await setUpMeetingForToday(t, {
-      items: [agendaItemInput({title: secret, parties: 'นายปิติ ยินดี'})],
-    })
-    await postAcceptedForm(t, secretary, `${meeting}/opening`)
-    await postAcceptedForm(t, secretary, `${item}/opening`)
-    await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
-    await postAcceptedForm(t, secretary, `${meeting}/ending`)
-    await runComplianceCheck(deps, {full: true})
-    const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
-    await postAcceptedForm(t, secretary, `${meeting}/minutes`)
-    await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
-    const [chair, , , concerned] = members
-    t.deepEqual(await listBrokenPages([secretary], wherever(meeting, 'ปิติ')), [])
-    t.is((await concerned?.client.get(meeting))?.status, 200)
-    for (const path of wherever(meeting, 'ปิติ'))
-      for (const answer of [await concerned?.client.get(path), await concerned?.client.getJson(path)])
-        t.false(answer?.text.includes(secret), path)
-    for (const path of [item, `/resolutions/${resolution.id}`, `/trail?subject=Resolution&id=${resolution.id}`]) {
-      const answer = await concerned?.client.get(path)
-      t.true(answer?.status === 404 || !answer?.text.includes(secret), path)
-    }
-    t.regex((await chair?.client.get('/compliance/results'))?.text ?? '', new RegExp(secret), 'the others read it')
-    t.is((await chair?.client.get(`/resolutions/${resolution.id}`))?.location, item)
-  },
-)
+test('a party to an item sees no trace of it on any page, even after the resolution and the compliance check', async (t) => {
+  const secret = 'ย้ายปิติไปต่างอำเภอ'
+  const {
+    deps,
+    meeting,
+    secretary,
+    members,
+    items: [item = ''],
+  } = await setUpMeetingForToday(t, {
+    items: [agendaItemInput({title: secret, parties: 'นายปิติ ยินดี'})],
+  })
+  await postAcceptedForm(t, secretary, `${meeting}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/opening`)
+  await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '4', against: '1', text: secret})
+  await postAcceptedForm(t, secretary, `${meeting}/ending`)
+  await runComplianceCheck(deps, {full: true})
+  const resolution = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
+  await postAcceptedForm(t, secretary, `${meeting}/minutes`)
+  await postAcceptedForm(t, secretary, `${meeting}/minutes/sending`)
+  const [chair, , , concerned] = members
+  t.deepEqual(await listBrokenPages([secretary], wherever(meeting, 'ปิติ')), [])
+  t.is((await concerned?.client.get(meeting))?.status, 200)
+  for (const path of wherever(meeting, 'ปิติ'))
+    for (const answer of [await concerned?.client.get(path), await concerned?.client.getJson(path)])
+      t.false(answer?.text.includes(secret), path)
+  for (const path of [item, `/resolutions/${resolution.id}`, `/trail?subject=Resolution&id=${resolution.id}`]) {
+    const answer = await concerned?.client.get(path)
+    t.true(answer?.status === 404 || !answer?.text.includes(secret), path)
+  }
+  t.regex((await chair?.client.get('/compliance/results'))?.text ?? '', new RegExp(secret), 'the others read it')
+  t.is((await chair?.client.get(`/resolutions/${resolution.id}`))?.location, item)
+})
 
 test('the projector and the shared agenda hide items that are secret or have a recusal, whoever is signed in', async (t) => {
   const hidden = {title: 'ห้ามเผยชื่อ', background: 'ห้ามเผยที่มา', proposal: 'ห้ามเผยข้อเสนอ'}

@@ -17,7 +17,7 @@ import {
   snapshotFacts,
 } from '#modules/compliance/recheck-date.ts'
 import {addDays, buildDefaultHolidayCalendar, type Day, daysBetween, fiscalYearEnd, fiscalYearOf} from '#thai'
-import {allRuleSubjects} from '../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../support/modules/compliance/subjects.ts'
 
 const calendar = buildDefaultHolidayCalendar()
 const asOf = '2026-11-15'

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {addDays} from '#thai'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {rows as centre} from '../../duties/rows/centre.ts'
-import {rows as findings} from '../../duties/rows/findings.ts'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {submitWithScan} from '../../support/audit/audit-paper.ts'
+import {submitWithScan} from '../../support/modules/audit/audit-paper.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
+import {rows as centre} from '../../sweeps/duties/rows/centre.ts'
+import {rows as findings} from '../../sweeps/duties/rows/findings.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 const followUp = {rule: 'comptroller-general/finding-followed-up', days: 60}
 const report = {rule: 'state-audit/demand-reported', days: 60}

@@ -5,7 +5,6 @@ import {compliance, runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {collectTasks} from '#services/tasks'
 import {serve, testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
@@ -71,7 +70,7 @@ test('the menu links to compliance only for users who may see other people’s r
   t.false(await shows({officialId: official}))
 })
 
-quick(test)('every authority and parameter in the rule library has a label in both languages', (t) => {
+test('every authority and parameter in the rule library has a label in both languages', (t) => {
   for (const lang of langs) {
     const say = translator(lang)
     for (const rule of loadBuiltInRuleCatalogue({modules}).rules.values()) {

@@ -7,9 +7,9 @@ import {
 } from '#modules/compliance/statement/figures.ts'
 import {sumResultsByStatementColumn} from '#modules/compliance/statement/statement.ts'
 import {serve} from '../../support/app.ts'
-import {submitWithScan} from '../../support/audit/audit-paper.ts'
-import {extractErrorText} from '../../support/committee/meetings.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+import {submitWithScan} from '../../support/modules/audit/audit-paper.ts'
+import {extractErrorText} from '../../support/modules/committee/meetings.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
 import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
 import {changeOfficial, depsWithToday} from './support.ts'
 

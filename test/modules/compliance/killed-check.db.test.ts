@@ -10,7 +10,7 @@ import {readKeys} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {depsWithDatabase, testDay} from '../../support/app.ts'
 import {freshDatabaseUrl, onceOf} from '../../support/database.ts'
-import {isWindows, tempFolder} from '../../support/folder.ts'
+import {isWindows, tempFolder} from '../../support/system/folder.ts'
 import {changeOfficial, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const cli = fileURLToPath(new URL('../../../src/cli.ts', import.meta.url))

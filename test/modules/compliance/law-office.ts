@@ -1,10 +1,10 @@
 import type {ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {extractErrorText} from '../../support/committee/meetings.ts'
+import {extractErrorText} from '../../support/modules/committee/meetings.ts'
+import {sendWithScan} from '../../support/modules/performance/paper-rounds.ts'
+import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {prefilledValues} from '../../support/personnel/official-form.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 export const absenceRuleId = 'civil-service/absence-over-15-days'

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {compliancePaths} from '#modules/compliance/addresses.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
 import {changeOfficial} from './support.ts'
 

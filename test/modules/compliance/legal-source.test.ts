@@ -5,7 +5,7 @@ import {langs, translator} from '#core'
 import {readText} from '#lib'
 import {describeLegalFacts} from '#modules/compliance/legal-source/legal-source.page.ts'
 import {getBuiltInLegalFacts, loadLegalFacts} from '#modules/compliance/legal-source/legal-source.ts'
-import {tempFolder} from '../../support/folder.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 /**
  * Prefixes of strings that have the form of a legal reference code (such as DP-03) but are something else: encodings

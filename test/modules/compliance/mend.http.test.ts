@@ -5,7 +5,7 @@ import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
-import {disablePermissionReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 
 const readers = [
   'governor',

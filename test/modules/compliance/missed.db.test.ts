@@ -6,18 +6,17 @@ import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {runJobs} from '#services/jobs'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {
   formatsBeforeMigration0145,
   openReleasedDatabase,
   slowProvinceWideJobNames,
   upgradeTestDatabase,
-} from '../../support/released.ts'
+} from '../../support/releases/released.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
 import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
 const breach = 'ไม่เป็นไปตามเกณฑ์'
@@ -100,14 +99,14 @@ test('the workbook, checks of earlier dates and a result’s history also mark d
   t.like((await hr.getJson(item.href)).json(), {outcome: 'met', history: [{outcome: 'breached', missed: true}]})
 })
 
-quick(test)('the command line reports the failure of a good-practice rule with the outcome "missed"', async (t) => {
+test('the command line reports the failure of a good-practice rule with the outcome "missed"', async (t) => {
   const facts = {agencyReceivedOn: '2027-01-01', agencyReportedOn: null}
   const question = {rule: 'interior/agency-reports-in-15-days', asOf: '2027-01-17', facts}
   const {output} = await runEvaluateRuleCommand(loadBuiltInRuleCatalogue({modules}), question, ({key}) => key)
   t.like(output, {outcome: 'breached', missed: true})
 })
 
-quick(test)('citations have the clause, certainty and start date that their sources support', (t) => {
+test('citations have the clause, certainty and start date that their sources support', (t) => {
   const {rules} = loadBuiltInRuleCatalogue({modules})
   const citation = (id: string) => rules.get(id)?.citation
   for (const rule of rules.values()) if (rule.id.startsWith('interior/')) t.not(rule.citation.certainty, 'confirmed')

@@ -4,7 +4,6 @@ import {resolveParameterPeriods} from '#modules/compliance/office-parameter.ts'
 import type {OfficeParameterTable} from '#modules/compliance/tables.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
@@ -35,24 +34,21 @@ const said = (from: string, to: string | null, value: string | null, version: nu
   version,
 })
 
-quick(test)(
-  'where the periods of a parameter’s values overlap, the most recently entered value applies, and older values apply outside its period',
-  (t) => {
-    const rows = [
-      said('2027-01-01', null, '8', 1),
-      said('2027-03-01', '2027-03-31', '7', 2),
-      said('2027-06-01', null, null, 3),
-    ]
-    t.deepEqual(
-      resolveParameterPeriods(rows).map(({value, from, to}) => [value, from, to]),
-      [
-        [8, '2027-01-01', '2027-02-28'],
-        [7, '2027-03-01', '2027-03-31'],
-        [8, '2027-04-01', '2027-05-31'],
-      ],
-    )
-  },
-)
+test('where the periods of a parameter’s values overlap, the most recently entered value applies, and older values apply outside its period', (t) => {
+  const rows = [
+    said('2027-01-01', null, '8', 1),
+    said('2027-03-01', '2027-03-31', '7', 2),
+    said('2027-06-01', null, null, 3),
+  ]
+  t.deepEqual(
+    resolveParameterPeriods(rows).map(({value, from, to}) => [value, from, to]),
+    [
+      [8, '2027-01-01', '2027-02-28'],
+      [7, '2027-03-01', '2027-03-31'],
+      [8, '2027-04-01', '2027-05-31'],
+    ],
+  )
+})
 
 test('an office-defined value applies from its start date, and a probation that began earlier keeps the old value', async (t) => {
   const {deps, treasury, client, keeper} = await office(t)

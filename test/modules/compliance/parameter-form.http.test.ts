@@ -1,8 +1,8 @@
 import test from 'ava'
-import {parseHtmlForms} from '../../compare/html.ts'
 import {serve, testDeps} from '../../support/app.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
+import {parseHtmlForms} from '../../tools/compare/html.ts'
 
 const path = '/compliance/rules/prime-minister/complaint-answered-in-15-days/numbers'
 

@@ -16,10 +16,10 @@ import {holidayCalendar} from '#services/settings'
 import {generatedHeadings, generateOfficials} from '../../../bench/officials-generator.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 const breached = async ({db}: Deps) =>
   (await db.selectFrom('ruleResult').select('ruleId').distinct().where('outcome', '=', 'breached').execute()).map(

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {assertOpensForm, createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {rows} from '../../duties/rows/performance.ts'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
 import type {Client} from '../../support/app.ts'
-import {setUpEmployeeWageRound} from '../../support/salary/ordered-round.ts'
+import {setUpEmployeeWageRound} from '../../support/modules/salary/ordered-round.ts'
+import {assertOpensForm, createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
+import {rows} from '../../sweeps/duties/rows/performance.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 const readResult = async (reader: Client, id?: string) => (await reader.getJson(`/compliance/results/${id}`)).json()
 

@@ -3,7 +3,7 @@ import {listRuleComparisons} from '#core/rules'
 import {loadCatalogue} from '#core/rules/engine'
 import {type ConditionText, describeCondition} from '#modules/compliance/text.ts'
 import {buildTestCatalogue, minimalOutcomeMessages} from '../../core/rules/engine/matter.ts'
-import {allRuleSubjects} from '../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../support/modules/compliance/subjects.ts'
 
 test('a condition that uses `dayBefore` is described in Thai and English', (t) => {
   const requires = {

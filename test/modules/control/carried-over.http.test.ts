@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {
   agencyNames,
   controlComponentsInput,
@@ -7,7 +7,7 @@ import {
   readControlSection,
   setUpInternalControlOffice,
   submitControlForm,
-} from '../../support/control/control.ts'
+} from '../../support/modules/control/control.ts'
 
 const [treasury = '', land = '', fishery = ''] = agencyNames
 

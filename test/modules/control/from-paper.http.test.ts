@@ -1,18 +1,18 @@
 import test, {type ExecutionContext} from 'ava'
 import {reportRuleSubject} from '#modules/control/rule-subject.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {onceOf} from '../../support/database.ts'
+import {watchForAuditTrailGaps} from '../../support/history/trail-gaps.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {
   controlRowInput,
   readControlPage,
   readControlSection,
   setUpInternalControlOffice,
   submitControlForm,
-} from '../../support/control/control.ts'
-import {onceOf} from '../../support/database.ts'
-import {readLastActionSignedOnPaper, sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+} from '../../support/modules/control/control.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../support/modules/performance/paper-rounds.ts'
+import {confirmAsSecondPerson} from '../../support/modules/personnel/comparison.ts'
 import {createPaperSignatureActions} from '../../support/services/pen.ts'
-import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
 
 const paper = {doneOn: '20/11/2569', paperNumber: 'มห 0003/55', signer: 'นายสมชาย ใจดี'}
 const reason = 'พิมพ์ผิด'

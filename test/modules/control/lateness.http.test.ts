@@ -1,7 +1,7 @@
 import test from 'ava'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {plannedRiskInput, setUpRiskPlanForPaperSigning} from '../../support/control/paper-year.ts'
-import {readLastActionSignedOnPaper, sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {plannedRiskInput, setUpRiskPlanForPaperSigning} from '../../support/modules/control/paper-year.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../support/modules/performance/paper-rounds.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 test('for a control report signed on paper, the rule that requires all forms stays undecided until the forms are recorded', async (t) => {
   const office = await setUpRiskPlanForPaperSigning(t)

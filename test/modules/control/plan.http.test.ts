@@ -2,8 +2,12 @@ import test from 'ava'
 import {can, type Role} from '#core'
 import {findRootUnitId} from '#modules/compliance'
 import {yearlyRiskPlanDuty} from '#modules/control/rule-subject.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {readControlSection, setUpInternalControlOffice, submitControlForm} from '../../support/control/control.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {
+  readControlSection,
+  setUpInternalControlOffice,
+  submitControlForm,
+} from '../../support/modules/control/control.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const risk = {

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {sampleScanUpload} from '../../support/audit/audit-paper.ts'
-import {readControlPage, setUpInternalControlOffice, submitControlForm} from '../../support/control/control.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {sampleScanUpload} from '../../support/modules/audit/audit-paper.ts'
+import {readControlPage, setUpInternalControlOffice, submitControlForm} from '../../support/modules/control/control.ts'
 
 test('the auditors’ review (form Por Kor 6) shows the entered date, which must be between the agencies’ submissions and the approval request', async (t) => {
   const {call, send, secretary, auditor, chief} = await setUpInternalControlOffice(

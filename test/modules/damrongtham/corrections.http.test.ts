@@ -4,17 +4,17 @@ import type {ReferralEntryTypeName} from '#modules/damrongtham/link/tables.ts'
 import {loadMattersForRuleCheck} from '#modules/damrongtham/notification/notification.store.ts'
 import {countMatters} from '#modules/damrongtham/report/report.store.ts'
 import {yearReportPeriod} from '#modules/damrongtham/report/report.ts'
-import {samplePetitioner} from '../../support/damrongtham/centre.ts'
+import {samplePetitioner} from '../../support/modules/damrongtham/centre.ts'
 import {
   centreCorrectionReason,
   listRejectedCorrectionFields,
   postCorrectionJson,
   submitAndConfirm,
-} from '../../support/damrongtham/centre-corrections.ts'
-import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
+} from '../../support/modules/damrongtham/centre-corrections.ts'
+import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 async function office(t: ExecutionContext) {
   const centre = await setUpReferralOffice(t)

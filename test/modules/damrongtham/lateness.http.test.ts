@@ -1,16 +1,16 @@
 import test from 'ava'
 import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
-import type {RuleScenario} from '../../duties/row.ts'
-import {checkAndListRuleResults} from '../../duties/scenarios.ts'
-import {submitAndConfirm} from '../../support/damrongtham/centre-corrections.ts'
-import {loadServiceCounterTaskDeadlines} from '../../support/damrongtham/counter.ts'
+import {submitAndConfirm} from '../../support/modules/damrongtham/centre-corrections.ts'
+import {loadServiceCounterTaskDeadlines} from '../../support/modules/damrongtham/counter.ts'
 import {
   consumerComplaintInput,
   setUpConsumerDispute,
   setUpPermitApplication,
   setUpSentReferralLetter,
   setUpTriagedPetition,
-} from '../../support/damrongtham/duties.ts'
+} from '../../support/modules/damrongtham/duties.ts'
+import type {RuleScenario} from '../../sweeps/duties/row.ts'
+import {checkAndListRuleResults} from '../../sweeps/duties/scenarios.ts'
 
 const reminderRule = 'interior/silent-agency-reminded'
 const noticeRule = 'consumer-protection/consumer-told-four-things'

@@ -6,11 +6,15 @@ import {petitionerNotifications} from '#modules/damrongtham/notification/notific
 import {readFileName, readWholeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {up} from '../../../migrations/0094-protect-petitioners.ts'
-import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
-import {buildJpegWithMetadata, buildPdfWithMetadata, metadataAuthorName} from '../../support/files-with-metadata.ts'
-import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
-import {toUpload} from '../../support/uploads.ts'
+import {
+  buildJpegWithMetadata,
+  buildPdfWithMetadata,
+  metadataAuthorName,
+} from '../../support/formats/files-with-metadata.ts'
+import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
+import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
+import {toUpload} from '../../support/services/uploads.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
 

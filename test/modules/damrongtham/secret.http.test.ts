@@ -1,10 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import type {Client} from '../../support/app.ts'
-import {referralLetterInput, setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {namedPetitionerInput, setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
-import {buildJpegWithMetadata, buildPdfWithMetadata, metadataAuthorName} from '../../support/files-with-metadata.ts'
-import {listInvalidFields} from '../../support/integrity/dockets.ts'
+import {
+  buildJpegWithMetadata,
+  buildPdfWithMetadata,
+  metadataAuthorName,
+} from '../../support/formats/files-with-metadata.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {namedPetitionerInput, setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
+import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 
 const kham = {name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045', email: null}
 const commented = {

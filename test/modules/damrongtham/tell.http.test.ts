@@ -1,13 +1,13 @@
 import test from 'ava'
-import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../support/modules/damrongtham/centre.ts'
 import {
   anonymousPetitionInput,
   namedPetitionerInput,
   setUpCentreWithPortal,
   setUpPetitionPortals,
-} from '../../support/damrongtham/petitions.ts'
-import {dumpDatabaseJson} from '../../support/integrity/complaints.ts'
-import {listInvalidFields} from '../../support/integrity/dockets.ts'
+} from '../../support/modules/damrongtham/petitions.ts'
+import {dumpDatabaseJson} from '../../support/modules/integrity/complaints.ts'
+import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 
 test('the public page returns 404 until it is enabled', async (t) => {
   const {nobody} = await setUpDamrongthamCentre(t)

@@ -2,9 +2,9 @@ import test from 'ava'
 import {applyDemoMatterSteps} from '#example/damrongtham/matter-progress.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {consoleCaller} from '../../support/console.ts'
-import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {setUpCentreWithPortal} from '../../support/damrongtham/petitions.ts'
-import {listInvalidFields} from '../../support/integrity/dockets.ts'
+import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {setUpCentreWithPortal} from '../../support/modules/damrongtham/petitions.ts'
+import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 
 const ours = {end: 'ours', nature: 'complaint', topic: 'ที่ทำกิน'}
 const ofOfficials = 'การใช้อำนาจของเจ้าหน้าที่รัฐ'

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {courseInput, developmentRootPath} from '../../support/development/development.ts'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
-import {submitWithReason} from '../../support/retype.ts'
+import {courseInput, developmentRootPath} from '../../support/modules/development/development.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {submitWithReason} from '../../support/pages/retype.ts'
 
 test('the annual development plan counts as done on its approval date', async (t) => {
   const {deps, hr, year} = await setUpYearlyDutiesOffice(t)

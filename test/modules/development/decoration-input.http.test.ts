@@ -1,6 +1,6 @@
 import test from 'ava'
 import {serviceMedal} from '#modules/personnel'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
 import {uploadAndPreview, uploadCsvLines} from '../../support/services/sent-tables.ts'
 
 const importPath = '/duties/decorations/import'

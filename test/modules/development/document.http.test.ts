@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {findPlanCompletionDate} from '#modules/development/year/year.store.ts'
 import {serviceMedal} from '#modules/personnel'
-import {submitWithScan} from '../../support/audit/audit-paper.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {courseInput, developmentRootPath} from '../../support/development/development.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+import {submitWithScan} from '../../support/modules/audit/audit-paper.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {courseInput, developmentRootPath} from '../../support/modules/development/development.ts'
+import {isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const paper = {doneOn: '20/11/2569', signer: 'นายอดีต ผู้ว่า', paperNumber: 'มห 0017/5'}

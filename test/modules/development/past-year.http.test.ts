@@ -4,13 +4,13 @@ import {newId} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {countDevelopmentNeeds} from '#modules/development/year/year.store.ts'
 import {atWorkStatus, leftServiceStatus} from '#modules/personnel'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {
   courseInput,
   developmentRootPath,
   setUpOfficeWithReviewedAppraisal,
-} from '../../support/development/development.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+} from '../../support/modules/development/development.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
 
 async function retire({db, clock}: Deps, officialId: string, goneOn: string) {
   const row = {officialId, pending: 0, recordedAt: clock.now()}

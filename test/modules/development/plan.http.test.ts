@@ -3,16 +3,14 @@ import {can} from '#core'
 import {individualPlanSubject, syncSuperiorsJob} from '#modules/development/plan/plan.ts'
 import {scheduleJob} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {
   courseInput,
   developmentRootPath,
   readDevelopmentPage,
   setUpOfficeWithReviewedAppraisal,
   teamworkCompetency,
-} from '../../support/development/development.ts'
-import {quick} from '../../support/marks.ts'
-import {createTestPerson} from '../../support/people.ts'
+} from '../../support/modules/development/development.ts'
 import {
   cultureOfficeName,
   moveOfficialToUnit,
@@ -21,8 +19,9 @@ import {
   runJobsOrFail,
   setUpAppraisalOffice,
   treasuryOfficeName,
-} from '../../support/performance/appraisals.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const activity = {
   need: teamworkCompetency,
@@ -87,26 +86,23 @@ test('a competency gap is hidden until the appraisal result is released; then it
   t.notRegex(paper, /การทำงานเป็นทีม|ตารางคำนวณ/)
 })
 
-quick(test)(
-  'an individual plan is visible to its official, their superiors and HR, and moves with the official to a new superior',
-  async (t) => {
-    const {deps, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
-    const opens = async (...clients: Client[]) => {
-      const answers = clients.flatMap((client) => [client.get(plan), client.get(`${plan}/print`)])
-      return [...new Set((await Promise.all(answers)).map(({status}) => status))]
-    }
-    t.deepEqual(await opens(official.client, head.client, governor, hr), [200])
-    t.deepEqual(await opens(colleague.client, otherHead.client, clerk, admin), [404])
-    t.deepEqual((await readDevelopmentPage(colleague.client, `${developmentRootPath}/plans`)).items, [])
-    t.is((await governor.get(`${plan}/activities/new`)).status, 403)
-    const {signers} = await readDevelopmentPage(hr, `${plan}/print`)
-    await moveOfficialToUnit(deps, official.id, id(cultureOfficeName), '2027-04-05')
-    await scheduleJob(deps.db, {kind: syncSuperiorsJob})
-    await runJobsOrFail(t, deps)
-    t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
-    t.deepEqual((await readDevelopmentPage(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
-  },
-)
+test('an individual plan is visible to its official, their superiors and HR, and moves with the official to a new superior', async (t) => {
+  const {deps, plan, id, hr, governor, head, official, colleague, otherHead, clerk, admin} = await agreedPlan(t)
+  const opens = async (...clients: Client[]) => {
+    const answers = clients.flatMap((client) => [client.get(plan), client.get(`${plan}/print`)])
+    return [...new Set((await Promise.all(answers)).map(({status}) => status))]
+  }
+  t.deepEqual(await opens(official.client, head.client, governor, hr), [200])
+  t.deepEqual(await opens(colleague.client, otherHead.client, clerk, admin), [404])
+  t.deepEqual((await readDevelopmentPage(colleague.client, `${developmentRootPath}/plans`)).items, [])
+  t.is((await governor.get(`${plan}/activities/new`)).status, 403)
+  const {signers} = await readDevelopmentPage(hr, `${plan}/print`)
+  await moveOfficialToUnit(deps, official.id, id(cultureOfficeName), '2027-04-05')
+  await scheduleJob(deps.db, {kind: syncSuperiorsJob})
+  await runJobsOrFail(t, deps)
+  t.deepEqual([await opens(head.client), await opens(otherHead.client)], [[404], [200]])
+  t.deepEqual((await readDevelopmentPage(hr, `${plan}/print`)).signers, signers, 'who agreed stays on the paper')
+})
 
 test('changing a plan requires both parties to agree again, and agreeing to a stale version gets a conflict', async (t) => {
   const {plan, first, head, official, hr} = await agreedPlan(t)

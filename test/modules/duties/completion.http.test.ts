@@ -5,12 +5,12 @@ import {loadChecklist} from '#modules/duties/list/list.ts'
 import {openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {bangkokDay} from '#thai'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {readControlSection, setUpInternalControlOffice} from '../../support/control/control.ts'
-import {courseInput, developmentRootPath} from '../../support/development/development.ts'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {readControlSection, setUpInternalControlOffice} from '../../support/modules/control/control.ts'
+import {courseInput, developmentRootPath} from '../../support/modules/development/development.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
 
 /**
  * Returns the completion dates of the completed items in one year's checklist of an annual duty, keyed by item code.

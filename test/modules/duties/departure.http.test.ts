@@ -1,8 +1,8 @@
 import test from 'ava'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {loadModuleResponsibilities, setRetirementDate} from '../../support/modules/personnel/leaving.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {loadModuleResponsibilities, setRetirementDate} from '../../support/personnel/leaving.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 test('a retiring official cannot be assigned an item due after retirement, and their open items pass to a successor', async (t) => {
   const {deps, agency, hr, head, year} = await setUpYearlyDutiesOffice(t)

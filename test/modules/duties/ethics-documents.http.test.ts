@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {editDocumentWordingPath} from '#services/documents/paths.ts'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {readFormModel, readPmqaPanel} from '../../support/duties/pmqa.ts'
-import {postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {readFormModel, readPmqaPanel} from '../../support/modules/duties/pmqa.ts'
+import {postExpectingRedirect} from '../../support/modules/performance/agreements.ts'
+import {sendWithScan} from '../../support/modules/performance/paper-rounds.ts'
 
 async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
   const office = await setUpYearlyDutiesOffice(t)

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
 const responsible = 'กลุ่มงานบริหารทรัพยากรบุคคล'

@@ -6,10 +6,9 @@ import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {yearlyDutyRuleSubjects} from '#modules/duties/office-year.ts'
 import type {Client} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {quick} from '../../support/marks.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {setRecordsBeginDate} from '../../support/services/live.ts'
 
 const activity = {kind: 'training', title: 'อบรมจริยธรรม', heldOn: '9/3/2569', staff: '40', citizens: '0'}
@@ -122,7 +121,7 @@ test('an ethics breach requires a valid disciplinary measure and appears in the 
   t.regex(await report(), /ตักเตือน<\/td><td[^>]*>ไม่มี</)
 })
 
-quick(onceOf(test))(
+onceOf(test)(
   'the ethics committee for local staff has at most twelve members, and seats of a former type are still shown',
   (t) => {
     const kind = committeeRequirementsOn('ethics', '2027-01-15')

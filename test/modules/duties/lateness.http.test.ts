@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {postDisclosureLink} from '../../support/duties/openness.ts'
-import {setUpPmqaYear} from '../../support/duties/pmqa.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {postDisclosureLink} from '../../support/modules/duties/openness.ts'
+import {setUpPmqaYear} from '../../support/modules/duties/pmqa.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 const reason = 'บันทึกภายหลัง'
 

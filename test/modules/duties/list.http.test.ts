@@ -3,9 +3,9 @@ import {translator} from '#core'
 import {listDutyItems} from '#modules/duties'
 import {dutyKinds, editorRolesByDutyKind} from '#modules/duties/duty.ts'
 import type {Client, TestResponse} from '../../support/app.ts'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
-import {postDisclosureLink} from '../../support/duties/openness.ts'
-import {readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {postDisclosureLink} from '../../support/modules/duties/openness.ts'
+import {readPmqaPanel, setUpPmqaYear} from '../../support/modules/duties/pmqa.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {generateLivePage} from '#modules/duties/evidence/live.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
-import {pmqaAnswerTexts, readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
+import {pmqaAnswerTexts, readPmqaPanel, setUpPmqaYear} from '../../support/modules/duties/pmqa.ts'
 
 async function unconfirmedYear(t: ExecutionContext) {
   const office = await setUpPmqaYear(t, 2570, {isConfirmed: false})

@@ -8,12 +8,11 @@ import {pmqaPageLimits, pmqaProfileParts} from '#modules/duties/pmqa/pmqa.ts'
 import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
 import {formatDay} from '#thai'
 import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
-import {pmqaAnswerTexts, readFormModel, readPmqaPanel, setUpPmqaYear} from '../../support/duties/pmqa.ts'
 import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
-import {postExpectingRedirect} from '../../support/performance/agreements.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {pmqaAnswerTexts, readFormModel, readPmqaPanel, setUpPmqaYear} from '../../support/modules/duties/pmqa.ts'
+import {postExpectingRedirect} from '../../support/modules/performance/agreements.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 
 type Office = Awaited<ReturnType<typeof setUpPmqaYear>>
@@ -93,30 +92,27 @@ test('all validation errors of an answer are shown at once', async (t) => {
   for (const name of Object.keys(pmqaAnswerTexts)) t.true(text.includes(`id="f-${name}-error"`), name)
 })
 
-quick(test)(
-  'a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage',
-  async (t) => {
-    const office = await setUpPmqaYear(t)
-    const {deps, province, hr, year, step, post, answer, decide} = office
-    const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
-    const stands = async () => (await readPmqaPanel(hr, year.address)).stage
-    const live = () => generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
-    const {address: path} = await answer('1.1', all)
-    t.is(await refused('submission', {submittedOn: today(office)}), 409)
-    await step('review')
-    t.is((await post(hr, `${path}/pmqa/answer`, pmqaAnswerTexts)).status, 409)
-    await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
-    t.deepEqual([await stands(), await live()], ['drafting', null])
-    await submitted(office)
-    t.deepEqual((await live())?.[0]?.table?.rows.at(-2), ['คะแนนรวม', '17.86'])
-    t.is(await refused('submission', {submittedOn: '1/1/2560'}), 422)
-    t.is(await refused('assessor', {assessedOn: today(office), 'score-1': '500.01'}), 422)
-    await step('assessor', {assessedOn: today(office), 'score-1': '280', 'score-2': '๒๘๐'})
-    t.is(await stands(), 'assessed')
-    t.like(await factsOf(office), {overall: 20, meanOfCategories: 20, itemsIncomplete: 29, itemsScoredPastGate: 0})
-    t.is(await refused('amendment', {reason: 'แก้'}), 409)
-  },
-)
+test('a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage', async (t) => {
+  const office = await setUpPmqaYear(t)
+  const {deps, province, hr, year, step, post, answer, decide} = office
+  const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
+  const stands = async () => (await readPmqaPanel(hr, year.address)).stage
+  const live = () => generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
+  const {address: path} = await answer('1.1', all)
+  t.is(await refused('submission', {submittedOn: today(office)}), 409)
+  await step('review')
+  t.is((await post(hr, `${path}/pmqa/answer`, pmqaAnswerTexts)).status, 409)
+  await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
+  t.deepEqual([await stands(), await live()], ['drafting', null])
+  await submitted(office)
+  t.deepEqual((await live())?.[0]?.table?.rows.at(-2), ['คะแนนรวม', '17.86'])
+  t.is(await refused('submission', {submittedOn: '1/1/2560'}), 422)
+  t.is(await refused('assessor', {assessedOn: today(office), 'score-1': '500.01'}), 422)
+  await step('assessor', {assessedOn: today(office), 'score-1': '280', 'score-2': '๒๘๐'})
+  t.is(await stands(), 'assessed')
+  t.like(await factsOf(office), {overall: 20, meanOfCategories: 20, itemsIncomplete: 29, itemsScoredPastGate: 0})
+  t.is(await refused('amendment', {reason: 'แก้'}), 409)
+})
 
 test('the approval request and the printout state the source of the shipped check points', async (t) => {
   const {deps, hr, governor, step, answer} = await setUpPmqaYear(t, 2570, {isConfirmed: false})

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {Refusal} from '#lib'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
-import {setUpDepartures} from '../../support/personnel/departures.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {setUpComplaintCaseOffice} from '../../support/modules/integrity/dockets.ts'
+import {setUpDepartures} from '../../support/modules/personnel/departures.ts'
 
 test('only the case manager can reassign a case’s officer and custodian, and not to the accused', async (t) => {
   const office = await setUpComplaintCaseOffice(t)

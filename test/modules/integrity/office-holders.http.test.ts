@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {signedScanUpload} from '../../support/moving-in/case.ts'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {signedScanUpload} from '../../support/services/moving-in/case.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 const governor = 'เกรียง ใจดี'
 const deputy = 'รอบคอบ ใจดี'

@@ -3,8 +3,8 @@ import test, {type ExecutionContext} from 'ava'
 import {fixedDateClock} from '#lib'
 import {docketStepPath, newStepPath} from '#modules/integrity/docket/docket.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
-import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {listInvalidFields} from '../../support/integrity/dockets.ts'
+import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
+import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 import {
   appealRulingInput,
   offenceInput,

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {docketCorrectionReason} from '../../support/integrity/docket-corrections.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../support/integrity/dockets.ts'
+import {docketCorrectionReason} from '../../support/modules/integrity/docket-corrections.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../support/modules/integrity/dockets.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {salaryReductionInput, setUpDisciplinaryDecisionOffice} from '../../support/services/disciplinary-decisions.ts'
 

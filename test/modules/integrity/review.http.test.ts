@@ -1,9 +1,9 @@
 // Tests that a second person reviews what a case manager does alone, even when the case concerns the chief auditor.
 import test, {type ExecutionContext} from 'ava'
-import {readPageJson} from '../../support/audit/audit-plans.ts'
-import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/integrity/small-case.ts'
-import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
-import {setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
+import {readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/modules/integrity/small-case.ts'
+import {confirmAsSecondPerson} from '../../support/modules/personnel/comparison.ts'
+import {setUpHrOfficeForPaperEntry} from '../../support/modules/personnel/hr-papers.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function withCase(t: ExecutionContext, against: 'auditor' | 'clerk' | 'governor') {

@@ -2,8 +2,8 @@ import test from 'ava'
 import {can} from '#core'
 import {newId} from '#lib'
 import {buildAccountActor} from '#services/accounts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 test('a case’s approval request is hidden from users barred by account or personnel file, and from its submitter once they are no longer assigned', async (t) => {

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {findCurrentEntry, findEntryIdsWrittenByOrders} from '#modules/personnel/entry/entry.store.ts'
 import {nextOrderNumber} from '#services/registers'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
 
 for (const isChanged of [false, true])
   test(`the upgrade rewrites a salary deduction’s file entry from its order, with amount and months${isChanged ? ', though a clerk changed it' : ''}`, async (t) => {

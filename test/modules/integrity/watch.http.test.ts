@@ -6,9 +6,14 @@ import {revokeGrant} from '#services/accounts/role-grant/role-grant.actions.ts'
 import {runJobs} from '#services/jobs'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {Client} from '../../support/app.ts'
-import {setUpComplaintCaseOffice, type TestOfficialClient} from '../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../../support/modules/integrity/dockets.ts'
+import {
+  findDocketFormUrl,
+  scheduleDocketGuardJob,
+  setCurrentDay,
+  takeOverAccount,
+} from '../../support/modules/integrity/secrecy.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {findDocketFormUrl, scheduleDocketGuardJob, setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
 import {createCookieBrowser, startTestIdentityProvider} from '../../support/services/provider.ts'
 
 const reason = {reason: 'โทรสอบถามเจ้าตัวแล้ว'}

@@ -1,8 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {readWordPart} from '../../support/formats/word.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
-import {sendWithScan} from '../../support/performance/paper-rounds.ts'
+import {postExpectingRedirect, readAgreementPage} from '../../support/modules/performance/agreements.ts'
+import {sendWithScan} from '../../support/modules/performance/paper-rounds.ts'
 import {
   agreementDashboardUrl,
   caseCountIndicatorInput,
@@ -13,7 +12,8 @@ import {
   postResultsGrid,
   previewResultsImport,
   setUpAgreementResultsOffice,
-} from '../../support/performance/period-results.ts'
+} from '../../support/modules/performance/period-results.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 
 /**
  * Sets up a province whose only performance indicator is assigned to two agencies. The agencies have reported results

@@ -1,7 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
-import {createTestPerson} from '../../support/people.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/modules/integrity/screening.ts'
 import {
   loadOfficialAppraisal,
   openTestAppraisalRound,
@@ -11,7 +10,8 @@ import {
   setUpAppraisalOffice,
   treasuryOfficeName,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const reason = 'บันทึกผิด'
 const day = '5/4/2570'

@@ -1,9 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
 import type {Client} from '../../support/app.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {clientForAccountId, createTestPerson} from '../../support/people.ts'
-import {agreementIndicatorInputs, setUpAgreementOffice} from '../../support/performance/agreements.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {agreementIndicatorInputs, setUpAgreementOffice} from '../../support/modules/performance/agreements.ts'
 import {
   appraisalIndicatorInput,
   cultureOfficeName,
@@ -13,11 +12,12 @@ import {
   setUpAppraisalOffice,
   treasuryOfficeName,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
-import {buildTestResponsibilityHolder, setUpDepartures} from '../../support/personnel/departures.ts'
-import {recordOrderAndPutInForce} from '../../support/personnel/leaving.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {submitWithOverrides} from '../../support/salary/salary.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {buildTestResponsibilityHolder, setUpDepartures} from '../../support/modules/personnel/departures.ts'
+import {recordOrderAndPutInForce} from '../../support/modules/personnel/leaving.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {submitWithOverrides} from '../../support/modules/salary/salary.ts'
+import {clientForAccountId, createTestPerson} from '../../support/people.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 /** Sets up an appraisal round whose period has ended. Today is 5 April 2570. */

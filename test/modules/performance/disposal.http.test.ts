@@ -5,11 +5,9 @@ import {roundAnnouncementTemplate} from '#modules/performance/round/announcement
 import {scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {testDeps} from '../../support/app.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {onceOf} from '../../support/database.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
-import {createTestPerson} from '../../support/people.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {setUpAppraisalScreeningCommittee} from '../../support/modules/integrity/screening.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -20,14 +18,16 @@ import {
   setUpAppraisalOffice,
   treasuryOfficeName,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
-import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../support/modules/privacy/disposals.ts'
 import {
   findColumnsMatching,
   findRowsContaining,
   findTablesContaining,
   tablesOfMatchingRows,
-} from '../../support/privacy/remains.ts'
+} from '../../support/modules/privacy/remains.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const word = 'ควายเผือก'
 const day = '5/4/2570'

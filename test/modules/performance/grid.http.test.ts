@@ -1,13 +1,13 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {postExpectingRedirect, readAgreementPage} from '../../support/performance/agreements.ts'
+import {postExpectingRedirect, readAgreementPage} from '../../support/modules/performance/agreements.ts'
 import {
   caseCountIndicatorInput,
   indicatorFormulaInput,
   postResultsGrid,
   setUpAgreementResultsOffice,
-} from '../../support/performance/period-results.ts'
+} from '../../support/modules/performance/period-results.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 const errorsIn = ({text}: {text: string}) => (text.match(/class="field-error/g) ?? []).length

@@ -1,12 +1,12 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
+import {scoreAndReviewAppraisal} from '../../support/modules/integrity/screening.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   setUpAgreementOffice,
-} from '../../support/performance/agreements.ts'
-import {openTestAppraisalRound, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
+} from '../../support/modules/performance/agreements.ts'
+import {openTestAppraisalRound, setUpAppraisalOffice} from '../../support/modules/performance/appraisals.ts'
 
 async function toldIn(deps: Deps, subject: string) {
   const rows = await deps.db

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {enterExistingAgreement} from '../../support/moving-in/yearly.ts'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
+import {enterExistingAgreement} from '../../support/services/moving-in/yearly.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 test('in a new installation, the head of HR can enter an already signed agreement with five form submissions, and then correct its signing date', async (t) => {
   const {deps, as, start, addUnits} = await setUpEmptyInstallation(t, {today: '2027-01-25'})

@@ -4,8 +4,8 @@ import {
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../support/performance/agreements.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+} from '../../support/modules/performance/agreements.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const whole = {...agreementIndicatorInputs[0], weight: '100'}

@@ -1,5 +1,9 @@
 import test from 'ava'
-import {postExpectingRedirect, readAgreementPage, setUpAgreementOffice} from '../../support/performance/agreements.ts'
+import {
+  postExpectingRedirect,
+  readAgreementPage,
+  setUpAgreementOffice,
+} from '../../support/modules/performance/agreements.ts'
 
 test('an agreement shows its agency’s new name only if the renaming took effect by the end of its fiscal year', async (t) => {
   const {deps, hr, unitId, drafted} = await setUpAgreementOffice(t)

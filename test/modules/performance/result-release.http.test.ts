@@ -1,10 +1,9 @@
 import test from 'ava'
 import {formatCellAsText, writeWorkbook} from '#lib/sheets'
 import {roundsPath} from '#modules/salary/round/round.ts'
-import {checkAndListRuleResults} from '../../duties/scenarios.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/integrity/screening.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../support/modules/integrity/screening.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -12,8 +11,9 @@ import {
   postWithCurrentVersion,
   setUpAppraisalOffice,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
-import {readPageModel, submitWithOverrides} from '../../support/salary/salary.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {readPageModel, submitWithOverrides} from '../../support/modules/salary/salary.ts'
+import {checkAndListRuleResults} from '../../sweeps/duties/scenarios.ts'
 
 test('a round in which only some results were announced shows how many officials were notified, and can be given a screening committee', async (t) => {
   const office = await setUpAppraisalOffice(t)

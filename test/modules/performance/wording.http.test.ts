@@ -2,19 +2,19 @@ import test from 'ava'
 import {agreementApproval} from '#modules/performance/agreement/agreement.paper.ts'
 import {roundApproval} from '#modules/performance/round/round.paper.ts'
 import {changeSettings} from '#services/settings'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
-import {scoreAndReviewAppraisal} from '../../support/integrity/screening.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
+import {scoreAndReviewAppraisal} from '../../support/modules/integrity/screening.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   setUpAgreementOffice,
-} from '../../support/performance/agreements.ts'
+} from '../../support/modules/performance/agreements.ts'
 import {
   openTestAppraisalRound,
   postWithCurrentVersion,
   provinceName,
   setUpAppraisalOffice,
-} from '../../support/performance/appraisals.ts'
+} from '../../support/modules/performance/appraisals.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../support/services/form-wording.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'

@@ -2,8 +2,8 @@ import test from 'ava'
 import {sqlTrue} from '#core'
 import {newId} from '#lib'
 import {mayHaveDirected, streamCareers} from '#modules/personnel'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {postOfficialCorrection} from '../../support/modules/personnel/official-form.ts'
 
 test('careers leave out former officials and earlier salaries unless the caller needs them', async (t) => {
   const {deps, hr, official} = await setUpPersonnelOrderOffice(t)

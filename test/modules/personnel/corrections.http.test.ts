@@ -1,8 +1,8 @@
 import test from 'ava'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
-import {insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
-import {positionInput} from '../../support/personnel/positions.ts'
-import {submitWithReason} from '../../support/retype.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {insertOfficialFromForm, postOfficialCorrection} from '../../support/modules/personnel/official-form.ts'
+import {positionInput} from '../../support/modules/personnel/positions.ts'
+import {submitWithReason} from '../../support/pages/retype.ts'
 
 test('changes to a unit can be redated or withdrawn, the latest first', async (t) => {
   const {hr, as, treasury, page} = await setUpPersonnelOrderOffice(t)

@@ -4,10 +4,9 @@ import {formatHighestEducation} from '#modules/personnel/entry/education.ts'
 import {testDay} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
 import {parseSheet} from '../../support/formats/sheet.ts'
-import {quick} from '../../support/marks.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection, readCorrectionFormValues} from '../../support/personnel/official-form.ts'
-import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {postOfficialCorrection, readCorrectionFormValues} from '../../support/modules/personnel/official-form.ts'
+import {fakeNationalId} from '../../support/modules/personnel/personnel-file.ts'
 
 const master = {educationLevel: 'master', degree: 'รป.ม.', institution: 'มหาวิทยาลัยขอนแก่น', validFrom: '1/6/2569'}
 
@@ -71,41 +70,35 @@ test('the printed record falls back to the education field when the file has no 
 
 const degree = (educationLevel: string) => ({details: {educationLevel, degree: 'ก'}})
 
-quick(test)(
-  'a recorded degree replaces the free-text education only if that text is recognised as a lower level',
-  (t) => {
-    const cases: [string | null, string][] = [
-      [null, 'ปริญญาตรี ก'],
-      ['ปวส.', 'ปริญญาตรี ก'],
-      ['ม.6', 'ปริญญาตรี ก'],
-      ['ต่ำกว่าปริญญาตรี', 'ปริญญาตรี ก'],
-      ['ป.ตรี', 'ป.ตรี'],
-      ['ศศ.บ. ม.ขอนแก่น', 'ศศ.บ. ม.ขอนแก่น'],
-      ['รป.ม.', 'รป.ม.'],
-      ['ปรัชญาดุษฎีบัณฑิต', 'ปรัชญาดุษฎีบัณฑิต'],
-      ['MBA', 'ปริญญาตรี ก / MBA'],
-    ]
-    for (const [typed, expected] of cases)
-      t.is(formatHighestEducation(typed, [degree('bachelor'), degree('diploma')]), expected)
-    t.is(formatHighestEducation('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
-  },
-)
+test('a recorded degree replaces the free-text education only if that text is recognised as a lower level', (t) => {
+  const cases: [string | null, string][] = [
+    [null, 'ปริญญาตรี ก'],
+    ['ปวส.', 'ปริญญาตรี ก'],
+    ['ม.6', 'ปริญญาตรี ก'],
+    ['ต่ำกว่าปริญญาตรี', 'ปริญญาตรี ก'],
+    ['ป.ตรี', 'ป.ตรี'],
+    ['ศศ.บ. ม.ขอนแก่น', 'ศศ.บ. ม.ขอนแก่น'],
+    ['รป.ม.', 'รป.ม.'],
+    ['ปรัชญาดุษฎีบัณฑิต', 'ปรัชญาดุษฎีบัณฑิต'],
+    ['MBA', 'ปริญญาตรี ก / MBA'],
+  ]
+  for (const [typed, expected] of cases)
+    t.is(formatHighestEducation(typed, [degree('bachelor'), degree('diploma')]), expected)
+  t.is(formatHighestEducation('ศศ.บ. ม.ขอนแก่น', [degree('master')]), 'ปริญญาโท ก')
+})
 
-quick(test)(
-  'for any free-text education, combining it with a degree is idempotent and stays within 255 characters',
-  (t) => {
-    const pieces = ['ปริญญา', 'โท', 'ตรี', 'ป.', 'ม.', 'บ.', ' ', '6', 'บัณฑิต', 'ปวช.', 'x', '(', 'ก'.repeat(120)]
-    let seed = 98
-    const pick = <T>(list: readonly T[]) => {
-      seed = (seed * 48_271) % 2_147_483_647
-      return list[seed % list.length] as T
-    }
-    for (let run = 0; run < 300; run++) {
-      const typed = Array.from({length: 4}, () => pick(pieces)).join('')
-      const degrees = [degree(pick(['primary', 'secondary', 'vocational', 'diploma', 'bachelor', 'master', 'doctor']))]
-      const education = formatHighestEducation(typed.slice(0, 255), degrees) ?? ''
-      t.true(education.length <= 255)
-      t.is(formatHighestEducation(education, degrees), education)
-    }
-  },
-)
+test('for any free-text education, combining it with a degree is idempotent and stays within 255 characters', (t) => {
+  const pieces = ['ปริญญา', 'โท', 'ตรี', 'ป.', 'ม.', 'บ.', ' ', '6', 'บัณฑิต', 'ปวช.', 'x', '(', 'ก'.repeat(120)]
+  let seed = 98
+  const pick = <T>(list: readonly T[]) => {
+    seed = (seed * 48_271) % 2_147_483_647
+    return list[seed % list.length] as T
+  }
+  for (let run = 0; run < 300; run++) {
+    const typed = Array.from({length: 4}, () => pick(pieces)).join('')
+    const degrees = [degree(pick(['primary', 'secondary', 'vocational', 'diploma', 'bachelor', 'master', 'doctor']))]
+    const education = formatHighestEducation(typed.slice(0, 255), degrees) ?? ''
+    t.true(education.length <= 255)
+    t.is(formatHighestEducation(education, degrees), education)
+  }
+})

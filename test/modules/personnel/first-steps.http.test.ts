@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
 
 test('a new installation lists each remaining setup step for the administrator until the step is done', async (t) => {
   const deps = await testDeps(t)

@@ -5,7 +5,6 @@ import {importOfficials} from '#modules/personnel'
 import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {testDay, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {createTestPerson} from '../../support/people.ts'
 import {
   allWorkbookFields,
   buildPersonnelWorkbook,
@@ -13,8 +12,9 @@ import {
   type PersonnelWorkbookRow,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
+} from '../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../support/people.ts'
 
 const example = readFileSync(new URL('../../../src/example/data/officials-mukdahan.xlsx', import.meta.url))
 

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../support/app.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {insertOfficialFromForm} from '../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {buildNamedPdfUpload, isTextStoredUnencrypted} from '../../support/services/stored-files.ts'
 
 async function register(t: ExecutionContext) {

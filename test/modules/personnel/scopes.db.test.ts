@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {newId} from '#lib'
 import {personnel} from '#modules/personnel'
 import {testDeps} from '../../support/app.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 
 const provincialOffice = 'สำนักงานจังหวัดมุกดาหาร'
 const auditUnit = 'หน่วยงานตรวจสอบภายใน'

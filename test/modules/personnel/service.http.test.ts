@@ -9,9 +9,12 @@ import {decorationOfficialsFilter} from '#modules/development/decoration/list.ts
 import {adjustStartForServiceBreaks, type Career, streamCareers} from '#modules/personnel'
 import {listServiceBreaks} from '#modules/personnel/official/tenure/index.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {quick} from '../../support/marks.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
-import {type Fields, insertOfficialFromForm, postOfficialCorrection} from '../../support/personnel/official-form.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {
+  type Fields,
+  insertOfficialFromForm,
+  postOfficialCorrection,
+} from '../../support/modules/personnel/official-form.ts'
 
 const left = 'พ้นจากราชการ'
 const atWork = 'ปฏิบัติราชการ'
@@ -100,34 +103,29 @@ test('eligibility for a decoration excludes a break from years of service and ye
   t.regex(checkRoyalOrderEligibility({...returned, enteredOn: '2010-01-01'}, terms).decoration ?? '', /ต\.ม\./)
 })
 
-quick(test)(
-  'each period out of service after the first appointment is a break, which postpones the date from which years of service are counted',
-  (t) => {
-    const statuses = [
-      [null, left],
-      ['2000-01-01', atWork],
-      ['2003-01-01', 'พักราชการ'],
-      ['2004-01-01', left],
-      ['2004-01-01', atWork],
-      ['2005-03-01', left],
-      ['2005-06-01', left],
-      ['2006-03-11', atWork],
-      ['2010-01-01', left],
-      ['2012-01-01', atWork],
-    ] as const
-    const breaks = listServiceBreaks(
-      '2000-01-01',
-      statuses.map(([validFrom, status]) => ({validFrom, status})),
-    )
-    t.deepEqual(breaks, [
-      {from: '2005-03-01', backOn: '2006-03-11'},
-      {from: '2010-01-01', backOn: '2012-01-01'},
-    ])
-    t.deepEqual(
-      ['2000-01-01', '2006-03-11', '2011-01-01', '2012-01-01'].map((since) =>
-        adjustStartForServiceBreaks(since, breaks),
-      ),
-      ['2003-01-11', '2008-03-11', '2012-01-01', '2012-01-01'],
-    )
-  },
-)
+test('each period out of service after the first appointment is a break, which postpones the date from which years of service are counted', (t) => {
+  const statuses = [
+    [null, left],
+    ['2000-01-01', atWork],
+    ['2003-01-01', 'พักราชการ'],
+    ['2004-01-01', left],
+    ['2004-01-01', atWork],
+    ['2005-03-01', left],
+    ['2005-06-01', left],
+    ['2006-03-11', atWork],
+    ['2010-01-01', left],
+    ['2012-01-01', atWork],
+  ] as const
+  const breaks = listServiceBreaks(
+    '2000-01-01',
+    statuses.map(([validFrom, status]) => ({validFrom, status})),
+  )
+  t.deepEqual(breaks, [
+    {from: '2005-03-01', backOn: '2006-03-11'},
+    {from: '2010-01-01', backOn: '2012-01-01'},
+  ])
+  t.deepEqual(
+    ['2000-01-01', '2006-03-11', '2011-01-01', '2012-01-01'].map((since) => adjustStartForServiceBreaks(since, breaks)),
+    ['2003-01-11', '2008-03-11', '2012-01-01', '2012-01-01'],
+  )
+})

@@ -5,16 +5,19 @@ import {findUnusualOfficialValues} from '#modules/personnel/official/unusual.ts'
 import {hashRequestContent, parseDecisionContent} from '#services/approvals'
 import type {Client, TestResponse} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
   postOfficialCorrection,
   prefilledValues,
-} from '../../support/personnel/official-form.ts'
-import {buildPersonnelWorkbook, fakeNationalId, personnelWorkbookRow} from '../../support/personnel/personnel-file.ts'
+} from '../../support/modules/personnel/official-form.ts'
+import {
+  buildPersonnelWorkbook,
+  fakeNationalId,
+  personnelWorkbookRow,
+} from '../../support/modules/personnel/personnel-file.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 
 const aboveCeiling = /218,100 บาท สูงกว่าขั้นสูงของประเภทวิชาการ ระดับชำนาญการ คือ 58,390 บาท/
 const confirmed = {unusualConfirmed: 'yes'}
@@ -28,25 +31,22 @@ async function approve(governor: Client, paper: string) {
   return governor.post(action, {...prefilledValues(form), outcome: 'approve'})
 }
 
-quick(test)(
-  'for an API client, a salary is unusual if it exceeds the ceiling, or is at least doubled or halved',
-  (t) => {
-    const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
-      ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
-    const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
-      findUnusualOfficialValues(before, after, '2027-01-10', false)
-        .map(({message}) => message.key.split('.').at(-1))
-        .join()
-    t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
-    t.is(keys(null, paid(58_391, 'ชำนาญการ')), 'aboveCeiling')
-    t.is(keys(paid(60_000, 'ชำนาญการ'), paid(60_000, 'ชำนาญการ')), '', 'what stays is not asked again')
-    t.is(keys(paid(60_000), paid(60_000, 'ชำนาญการ')), 'aboveCeiling')
-    t.deepEqual(
-      [10_000, 10_001, 39_999, 40_000].map((baht) => keys(paid(20_000), paid(baht))),
-      ['farFromBefore', '', '', 'farFromBefore'],
-    )
-  },
-)
+test('for an API client, a salary is unusual if it exceeds the ceiling, or is at least doubled or halved', (t) => {
+  const paid = (baht: number, positionLevel: 'ชำนาญการ' | null = null) =>
+    ({positionTitle: null, positionType: 'วิชาการ', positionLevel, salary: baht * 100}) as const
+  const keys = (before: ReturnType<typeof paid> | null, after: ReturnType<typeof paid>) =>
+    findUnusualOfficialValues(before, after, '2027-01-10', false)
+      .map(({message}) => message.key.split('.').at(-1))
+      .join()
+  t.is(keys(null, paid(58_390, 'ชำนาญการ')), '')
+  t.is(keys(null, paid(58_391, 'ชำนาญการ')), 'aboveCeiling')
+  t.is(keys(paid(60_000, 'ชำนาญการ'), paid(60_000, 'ชำนาญการ')), '', 'what stays is not asked again')
+  t.is(keys(paid(60_000), paid(60_000, 'ชำนาญการ')), 'aboveCeiling')
+  t.deepEqual(
+    [10_000, 10_001, 39_999, 40_000].map((baht) => keys(paid(20_000), paid(baht))),
+    ['farFromBefore', '', '', 'farFromBefore'],
+  )
+})
 
 test('raising a salary from 21,180 to 218,100 by order needs confirmation, and the governor sees both amounts with the warning', async (t) => {
   const {deps, hr, as, treasury, page} = await setUpPersonnelOrderOffice(t)

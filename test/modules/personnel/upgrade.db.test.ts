@@ -2,7 +2,7 @@ import test from 'ava'
 import {positionNumberSortKey} from '#modules/personnel/position/position.ts'
 import {serve} from '../../support/app.ts'
 import {signedInClient} from '../../support/people.ts'
-import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
 
 for (const format of formatsBeforeMigration0145)
   test(`an upgrade from database format ${format} derives officials’ education from their degrees, and links officials to positions by number`, async (t) => {

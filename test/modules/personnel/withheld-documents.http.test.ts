@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 
 test('a superior can read an education entry, but only readers of the whole file can open its diploma', async (t) => {

@@ -3,14 +3,13 @@ import {translator} from '#core'
 import {readText} from '#lib'
 import {findProcessingActivityForTable, hasPersonIdColumn} from '#modules/privacy/activity/activity.tables.ts'
 import {processingActivitiesReport} from '#modules/privacy/live.store.ts'
-import {listInvalidFields} from '../../support/integrity/dockets.ts'
-import {quick} from '../../support/marks.ts'
-import {extractMainHtml, locationHeader, setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
+import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
+import {extractMainHtml, locationHeader, setUpDataProtectionOffice} from '../../support/modules/privacy/privacy.ts'
 
 const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
 
-quick(test)('every table that references an official or an account belongs to a processing activity', (t) => {
+test('every table that references an official or an account belongs to a processing activity', (t) => {
   const tables = readText('migrations/tables.txt')
     .trim()
     .split('\n')

@@ -6,8 +6,8 @@ import {verifyTrail} from '#services/seals'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {createRecordDisposalActions} from '../../support/modules/privacy/disposals.ts'
 import {signedInClient} from '../../support/people.ts'
-import {createRecordDisposalActions} from '../../support/privacy/disposals.ts'
 
 onceOf(test)(
   'records of every type can be destroyed one type after another, and affected statistics warn that destroyed records are missing',

@@ -5,17 +5,16 @@ import {runJobs} from '#services/jobs'
 import {addDays, bangkokDateTime, bangkokDay, formatDay} from '#thai'
 import type {Client} from '../../support/app.ts'
 import {readWordPart} from '../../support/formats/word.ts'
-import {listInvalidFields} from '../../support/integrity/dockets.ts'
-import {quick} from '../../support/marks.ts'
+import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 import {
   dataBreachesUrl,
   extractMainHtml,
   locationHeader,
   setUpDataProtectionOffice,
-} from '../../support/privacy/privacy.ts'
-import {submitWithReason} from '../../support/retype.ts'
+} from '../../support/modules/privacy/privacy.ts'
+import {submitWithReason} from '../../support/pages/retype.ts'
 import {listStoredFileIds, samplePngUpload} from '../../support/services/attachments.ts'
-import {findTodayTaskLinkingTo} from '../../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../../support/services/tasks.ts'
 
 const known = {title: 'อีเมลผิดผู้รับ', knownOn: '4/1/2570', knownTime: '๑๔.๓๐ น.', kinds: 'confidentiality', risk: 'some'}
 const whole = {
@@ -27,7 +26,7 @@ const whole = {
   measures: 'เรียกคืนแล้ว',
 }
 
-quick(test)('the 72-hour deadline for reporting a data breach ends three days later at the same Bangkok time', (t) => {
+test('the 72-hour deadline for reporting a data breach ends three days later at the same Bangkok time', (t) => {
   const holds = fc.property(fc.integer({min: 0, max: 1_000_000}), (minutes) => {
     const at = new Date(Date.UTC(2027, 0, 1, 0, minutes)).toISOString()
     t.is(bangkokDateTime(addHoursToInstant(at, 72)), addDays(bangkokDay(at), 3) + bangkokDateTime(at).slice(10))

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {dataRequestsUrl, locationHeader, setUpDataProtectionOffice} from '../../support/privacy/privacy.ts'
-import {submitWithReason} from '../../support/retype.ts'
+import {dataRequestsUrl, locationHeader, setUpDataProtectionOffice} from '../../support/modules/privacy/privacy.ts'
+import {submitWithReason} from '../../support/pages/retype.ts'
 import {listStoredFileIds, samplePngUpload} from '../../support/services/attachments.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 

@@ -16,16 +16,15 @@ import {verifyTrail} from '#services/seals'
 import {addDays} from '#thai'
 import shipped from '../../../rules/parameters/retention.json' with {type: 'json'}
 import {serve} from '../../support/app.ts'
-import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {setUpPetitionPortals} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
-import {listBrokenPages} from '../../support/page-faults.ts'
+import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../support/modules/privacy/disposals.ts'
+import {findTablesContaining} from '../../support/modules/privacy/remains.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {listBrokenPages} from '../../support/pages/page-faults.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
-import {createRecordDisposalActions, privacyRootPath} from '../../support/privacy/disposals.ts'
-import {findTablesContaining} from '../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {createPaperSignatureActions} from '../../support/services/pen.ts'
 
@@ -45,7 +44,7 @@ async function office(t: ExecutionContext, closedMatters = 0) {
   return {...made, ...createRecordDisposalActions(t, made.deps, made), dpo, matters, ids: matters.map(({id}) => id)}
 }
 
-quick(test)('a record expires on the day after its retention period ends, including around 29 February', (t) => {
+test('a record expires on the day after its retention period ends, including around 29 February', (t) => {
   const holds = fc.property(
     fc.nat(1500),
     fc.integer({min: 10, max: 13}),

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {setUpPendingDataBreach} from '../../support/privacy/duties.ts'
+import {setUpPendingDataBreach} from '../../support/modules/privacy/duties.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 test('a complete, timely data breach notice stays on time after a later supplement, and the 72-hour check asks for a missing completion date', async (t) => {
   const breach = await setUpPendingDataBreach(t, 'supplement')

@@ -7,10 +7,10 @@ import {insertTrafficEntries} from '#modules/privacy/traffic/traffic.store.ts'
 import {wallClockDate} from '#modules/privacy/traffic/traffic.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {addDays, bangkokInstant} from '#thai'
-import {setUpCentreWithPortal} from '../../support/damrongtham/petitions.ts'
+import {setUpCentreWithPortal} from '../../support/modules/damrongtham/petitions.ts'
+import {createRecordDisposalActions} from '../../support/modules/privacy/disposals.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {createRecordDisposalActions} from '../../support/privacy/disposals.ts'
-import {disablePermissionReplay} from '../../support/replay.ts'
+import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 
 async function office(t: ExecutionContext) {
   const made = await setUpCentreWithPortal(t)

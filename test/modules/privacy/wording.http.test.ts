@@ -1,13 +1,13 @@
 import test from 'ava'
-import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {addedLetterSentence, createLetterEditingActions} from '../../support/damrongtham/rewording.ts'
-import {privacyRootPath} from '../../support/privacy/disposals.ts'
+import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {addedLetterSentence, createLetterEditingActions} from '../../support/modules/damrongtham/rewording.ts'
+import {privacyRootPath} from '../../support/modules/privacy/disposals.ts'
 import {
   dataBreachesUrl,
   dataRequestsUrl,
   locationHeader,
   setUpDataProtectionOffice,
-} from '../../support/privacy/privacy.ts'
+} from '../../support/modules/privacy/privacy.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 

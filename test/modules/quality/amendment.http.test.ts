@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
-import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {onceOf} from '../../support/database.ts'
+import {watchForAuditTrailGaps} from '../../support/history/trail-gaps.ts'
+import {resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
-} from '../../support/audit/audit-plans.ts'
-import {onceOf} from '../../support/database.ts'
+} from '../../support/modules/audit/audit-plans.ts'
 import {
   submitAllPracticeScores,
   submitAssessmentConclusion,
   submitPracticeForm,
-} from '../../support/quality/assessments.ts'
-import {setUpStartedPeerAssessment} from '../../support/quality/quality.ts'
-import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
+} from '../../support/modules/quality/assessments.ts'
+import {setUpStartedPeerAssessment} from '../../support/modules/quality/quality.ts'
 
 async function report(
   t: ExecutionContext,

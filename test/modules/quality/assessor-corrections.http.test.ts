@@ -1,7 +1,7 @@
 import test from 'ava'
-import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {readPageJson} from '../../support/audit/audit-plans.ts'
-import {setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
+import {resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {setUpAssessmentWithAssessor} from '../../support/modules/quality/assessors.ts'
 
 test('an assessor entered by mistake is withdrawn from the team, loses access, and can then be removed from the register', async (t) => {
   const {deps, chief, auditor, outsider, assessment} = await setUpAssessmentWithAssessor(t)

@@ -4,29 +4,29 @@ import {newId} from '#lib'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {findAccountActor, sessionCookie} from '#services/accounts'
 import {openSession} from '#services/accounts/session/session.store.ts'
-import {accessByRoute} from '../../support/addresses.ts'
-import {setUpFindingResponses} from '../../support/answers.ts'
 import {depsWithDatabase, serve} from '../../support/app.ts'
+import {onceOf} from '../../support/database.ts'
+import {setUpFindingResponses} from '../../support/modules/audit/answers.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../support/audit/audit-plans.ts'
-import {setUpOpenedEngagement} from '../../support/audit/engagements.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
-import {insertTestLedger} from '../../support/audit/ledgers.ts'
-import {workingPaperInput} from '../../support/audit/working-papers.ts'
-import {insertTestFinding} from '../../support/compliance/rule-subjects.ts'
-import {onceOf} from '../../support/database.ts'
+} from '../../support/modules/audit/audit-plans.ts'
+import {setUpOpenedEngagement} from '../../support/modules/audit/engagements.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
+import {insertTestLedger} from '../../support/modules/audit/ledgers.ts'
+import {workingPaperInput} from '../../support/modules/audit/working-papers.ts'
+import {insertTestFinding} from '../../support/modules/compliance/rule-subjects.ts'
 import {
   assessorAppointmentInput,
   assessorInput,
   assessorsUrl,
   engagementSampleInput,
   setUpAssessmentWithAssessor,
-} from '../../support/quality/assessors.ts'
-import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
+} from '../../support/modules/quality/assessors.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/modules/quality/quality.ts'
+import {accessByRoute} from '../../support/permissions/addresses.ts'
 
 /** Matches the routes that an assessor may use on their own assessment. */
 const ofAssessment =

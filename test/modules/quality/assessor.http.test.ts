@@ -1,15 +1,19 @@
 import test from 'ava'
-import {extractFormErrors, idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {quick} from '../../support/marks.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../support/modules/audit/audit-plans.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
 import {
   assessorAppointmentInput,
   assessorInput,
   assessorsUrl,
   setUpAssessmentWithAssessor,
   setUpUnitUnderAssessment,
-} from '../../support/quality/assessors.ts'
+} from '../../support/modules/quality/assessors.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('an assessor is registered with a declaration of independence, and only the chief auditor maintains the register', async (t) => {
@@ -124,7 +128,7 @@ test('each record that an assessor opens is recorded in the trail once a day, vi
   t.is((await readPageJson(outsider, views)).items.length, 0)
 })
 
-quick(test)('an assessor’s notes are hidden from the audit unit and from other assessors', async (t) => {
+test('an assessor’s notes are hidden from the audit unit and from other assessors', async (t) => {
   const {chief, governor, outsider, assessment, staff, register, choose, accountNameOf} =
     await setUpAssessmentWithAssessor(t)
   const notes = `${assessment}/notes`

@@ -1,12 +1,12 @@
 import test from 'ava'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
-import {insertTestEngagement} from '../../support/compliance/rule-subjects.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
+import {insertTestEngagement} from '../../support/modules/compliance/rule-subjects.ts'
 import {
   engagementSampleInput,
   setUpAssessmentWithAssessor,
   setUpUnitUnderAssessment,
-} from '../../support/quality/assessors.ts'
+} from '../../support/modules/quality/assessors.ts'
 
 const idsOf = (page: {items: {id: string}[]}) => page.items.map(({id}) => id).sort()
 

@@ -1,14 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
-import {listWithdrawalLinks, resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {submitWithTextFile} from '../../support/external-findings.ts'
-import {setRetirementDate} from '../../support/personnel/leaving.ts'
+import {listWithdrawalLinks, resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {submitWithTextFile} from '../../support/modules/audit/external-findings.ts'
+import {setRetirementDate} from '../../support/modules/personnel/leaving.ts'
 import {
   submitAllPracticeScores,
   submitAssessmentConclusion,
   submitPracticeForm,
-} from '../../support/quality/assessments.ts'
+} from '../../support/modules/quality/assessments.ts'
 
 const assessments = '/audit/quality/assessments'
 

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
-import {readControlPage, submitControlForm} from '../../support/control/control.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {postAndAssertAccepted} from '../../support/modules/audit/audit-plans.ts'
+import {readControlPage, submitControlForm} from '../../support/modules/control/control.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/modules/quality/quality.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 
 test('a past assessment can be entered with only its overall result, counts as complete, and is listed as recorded later', async (t) => {
   const {deps, chief, auditor} = await setUpAuditOffice(t, {today: '2027-01-25'})

@@ -1,10 +1,10 @@
 import test from 'ava'
-import {fetchPageText} from '../../support/answers.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
-import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/quality/quality.ts'
+import {fetchPageText} from '../../support/modules/audit/answers.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../support/modules/quality/quality.ts'
 
 const page = '/audit/quality'
 type Step = {name: string; badge: {tone: string}}

@@ -3,10 +3,10 @@ import test, {type ExecutionContext} from 'ava'
 import type {Deps} from '#core'
 import {fixedDateClock, newId} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
+import {countQueries} from '../../support/databases/queries.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
 import {signedInClient} from '../../support/people.ts'
-import {countQueries} from '../../support/queries.ts'
 
 const closing: (() => unknown)[] = []
 let house: {deps: Deps; chief: Client; governor: Client}

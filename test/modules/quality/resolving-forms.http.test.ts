@@ -4,12 +4,12 @@ import {
   findFormToFixExternalAssessmentBreach,
   findFormToFixQualityReportBreach,
 } from '#modules/quality/resolving-forms.ts'
-import {assertOpensForm} from '../../duties/linked-form.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {acknowledgeDecisionInput, idFromPath, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
-import {enterPastAssessment} from '../../support/audit/yearly-duties.ts'
-import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
-import {assessorInput, assessorsUrl, setUpAssessmentWithAssessor} from '../../support/quality/assessors.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {acknowledgeDecisionInput, idFromPath, postAndAssertAccepted} from '../../support/modules/audit/audit-plans.ts'
+import {enterPastAssessment} from '../../support/modules/audit/yearly-duties.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
+import {assessorInput, assessorsUrl, setUpAssessmentWithAssessor} from '../../support/modules/quality/assessors.ts'
+import {assertOpensForm} from '../../sweeps/duties/linked-form.ts'
 
 const createContext = ({deps, chief, unit}: Awaited<ReturnType<typeof setUpAuditOffice>>) => ({
   deps,

@@ -2,26 +2,26 @@ import test, {type ExecutionContext} from 'ava'
 import {assessmentApprovalKind} from '#modules/quality/assessment/assessment.paper.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
 import {documentCell, numericCell, parseDecisionContent, parseNamesAtSubmission} from '#services/approvals'
-import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../support/audit/audit-plans.ts'
-import {submitWithTextFile} from '../../support/external-findings.ts'
-import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+} from '../../support/modules/audit/audit-plans.ts'
+import {submitWithTextFile} from '../../support/modules/audit/external-findings.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
 import {
   assessorAppointmentInput,
   setUpAssessmentWithAssessor,
   setUpUnitUnderAssessment,
-} from '../../support/quality/assessors.ts'
+} from '../../support/modules/quality/assessors.ts'
 import {
   externalAssessmentInput,
   externalAssessmentsUrl,
   setUpStartedPeerAssessment,
-} from '../../support/quality/quality.ts'
+} from '../../support/modules/quality/quality.ts'
 
 const assessments = '/audit/quality/assessments'
 const newReport = `${externalAssessmentsUrl}/received-report`

@@ -1,20 +1,20 @@
 import test from 'ava'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
-} from '../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
+} from '../../support/modules/audit/audit-plans.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
 import {
   buildPracticeScoresInput,
   submitAllPracticeScores,
   submitAssessmentConclusion,
   submitPracticeForm,
-} from '../../support/quality/assessments.ts'
-import {findTodayTaskLinkingTo} from '../../support/tasks.ts'
+} from '../../support/modules/quality/assessments.ts'
+import {findTodayTaskLinkingTo} from '../../support/services/tasks.ts'
 
 const assessments = '/audit/quality/assessments'
 

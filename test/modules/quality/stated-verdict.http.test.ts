@@ -1,32 +1,32 @@
 import test from 'ava'
 import {handoverPath} from '#modules/personnel/handover/handover.ts'
 import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {resubmitForm} from '../../support/audit/audit-corrections.ts'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import {onceOf} from '../../support/database.ts'
+import {watchForAuditTrailGaps} from '../../support/history/trail-gaps.ts'
+import {resubmitForm} from '../../support/modules/audit/audit-corrections.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../support/audit/audit-plans.ts'
-import {onceOf} from '../../support/database.ts'
-import {submitWithTextFile} from '../../support/external-findings.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/quality/assessments.ts'
+} from '../../support/modules/audit/audit-plans.ts'
+import {submitWithTextFile} from '../../support/modules/audit/external-findings.ts'
+import {submitAllPracticeScores, submitAssessmentConclusion} from '../../support/modules/quality/assessments.ts'
 import {
   assessorAppointmentInput,
   setUpAssessmentWithAssessor,
   setUpUnitUnderAssessment,
-} from '../../support/quality/assessors.ts'
+} from '../../support/modules/quality/assessors.ts'
 import {
   externalAssessmentInput,
   externalAssessmentsUrl,
   setUpStartedPeerAssessment,
-} from '../../support/quality/quality.ts'
+} from '../../support/modules/quality/quality.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {sampleScanUpload} from '../../support/services/pen-office.ts'
-import {watchForAuditTrailGaps} from '../../support/trail-gaps.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
 
 const assessments = '/audit/quality/assessments'
 const newReport = `${externalAssessmentsUrl}/received-report`

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {migrate} from '#core'
 import {newId} from '#lib'
-import {openReleasedDatabase} from '../../support/released.ts'
-import {listFormatsBeforeMigration} from '../../support/released-formats.ts'
+import {openReleasedDatabase} from '../../support/releases/released.ts'
+import {listFormatsBeforeMigration} from '../../support/releases/released-formats.ts'
 
 const departures = [
   {verbs: ['assessor-ended', 'concluded'], hasConcluded: true, staysAuthor: 1},

@@ -3,9 +3,9 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import {addDays, formatMonth} from '#thai'
-import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
-import {runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
-import {energyOfficeName, readPageModel} from '../../support/salary/salary.ts'
+import {runJobsOrFail, treasuryOfficeName} from '../../support/modules/performance/appraisals.ts'
+import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
+import {energyOfficeName, readPageModel} from '../../support/modules/salary/salary.ts'
 
 const papers = ['february', 'promotion', 'winterIllness', 'move', 'july', 'summerIllness'] as const
 const steps = ['04', '04', '04', '10', '10', '10', 'amend'] as const

@@ -6,7 +6,7 @@ import {
   salaryRoundsTestPath,
   setUpSalaryRoundOffice,
   submitWithOverrides,
-} from '../../support/salary/salary.ts'
+} from '../../support/modules/salary/salary.ts'
 
 test('a salary base or maximum wage with a missing digit needs confirmation', async (t) => {
   const {hr} = await setUpSalaryRoundOffice(t)

@@ -1,9 +1,12 @@
 import test from 'ava'
-import {createFormSubmitterForLink} from '../../duties/linked-form.ts'
-import {checkAndListRuleResults, setToday} from '../../duties/scenarios.ts'
-import {runJobsOrFail} from '../../support/performance/appraisals.ts'
-import {type SalaryRoundWithIssuedOrders, setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
-import {readPageModel} from '../../support/salary/salary.ts'
+import {runJobsOrFail} from '../../support/modules/performance/appraisals.ts'
+import {
+  type SalaryRoundWithIssuedOrders,
+  setUpSalaryRoundWithIssuedOrders,
+} from '../../support/modules/salary/ordered-round.ts'
+import {readPageModel} from '../../support/modules/salary/salary.ts'
+import {createFormSubmitterForLink} from '../../sweeps/duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 
 const eligibility = async ({deps, lineId}: SalaryRoundWithIssuedOrders, options?: {full: true}) =>
   (await checkAndListRuleResults({deps, subjectId: lineId}, 'civil-service/pay-rise-eligibility', options))[0]

@@ -1,16 +1,15 @@
 import test from 'ava'
-import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
-import {quick} from '../../support/marks.ts'
-import {runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
-import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
+import {extractErrorText, postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {runJobsOrFail, treasuryOfficeName} from '../../support/modules/performance/appraisals.ts'
+import {recordedOrderInput} from '../../support/modules/personnel/hr-desk.ts'
+import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
 import {
   energyOfficeName,
   readPageModel,
   setUpSalaryRoundOffice,
   submitWithOverrides,
-} from '../../support/salary/salary.ts'
+} from '../../support/modules/salary/salary.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 
 const approve = {outcome: 'approve', version: '1'}
 
@@ -45,35 +44,32 @@ test('changed source data blocks submitting, signing and issuing a round’s ord
   t.deepEqual((await readPageModel(hr, salaryAmendmentsUrl)).items, [])
 })
 
-quick(test)(
-  'an order signed on paper is applied as signed, and a task asks for its amendment with arrears by month',
-  async (t) => {
-    const office = await setUpSalaryAmendmentOffice(t)
-    const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
-    const {round, order, row} = await draft('04')
-    const request = await save(`${order}/proposal`)
-    await ordered(people.เอก.id, 'salary', '15/2/2570', {toSalary: '28500'})
-    await signOnPaper(request)
-    t.is((await hr.post(`${order}/update`, {})).status, 409, 'ink is not thrown away')
-    await save(`${order}/issue`)
-    await runJobsOrFail(t, deps)
-    t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
-    t.is(await salaryOf(people.เอก.id), 2_849_000)
-    t.regex(await text('/'), /ผลที่ต้องแก้ไข 1 รายการ/)
-    t.deepEqual(await listHtmlValidationErrors((await hr.get(salaryAmendmentsUrl)).text), [])
-    t.is((await hr.post(salaryAmendmentsUrl, {remark: 'ไม่เลือกใคร'})).status, 422)
-    const amending = await amend()
-    t.is(await salaryOf(people.เอก.id), 2_899_000)
-    for (const path of [`${amending}/print`, `${(await row('เอก')).href}/print`]) {
-      t.regex(await text(path), /ตกเบิก 4,000 บาท/)
-      t.regex(await text(path), /ก\.พ\. \d+ ตกเบิก 250 บาท, มี\.ค\. \d+ ตกเบิก 500 บาท/)
-    }
-    const paid = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === 'นายเอก ทดสอบ')
-    t.like(paid, {เงินเดือนใหม่: 28_990, ตกเบิกตามคำสั่งเลื่อน: (28_490 - 28_500) * 8, ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000})
-    t.notRegex(await text('/'), /ผลที่ต้องแก้ไข/)
-    t.notRegex(await text(`${amending}/print`, await office.as({roles: ['deputy-governor']})), /\d บาท|28,990/)
-  },
-)
+test('an order signed on paper is applied as signed, and a task asks for its amendment with arrears by month', async (t) => {
+  const office = await setUpSalaryAmendmentOffice(t)
+  const {deps, hr, people, draft, ordered, signOnPaper, save, text, salaryOf, amend, payerList} = office
+  const {round, order, row} = await draft('04')
+  const request = await save(`${order}/proposal`)
+  await ordered(people.เอก.id, 'salary', '15/2/2570', {toSalary: '28500'})
+  await signOnPaper(request)
+  t.is((await hr.post(`${order}/update`, {})).status, 409, 'ink is not thrown away')
+  await save(`${order}/issue`)
+  await runJobsOrFail(t, deps)
+  t.regex(await text(`${order}/print`), /นายเอก ทดสอบ.* 28,000 .* 28,490 /)
+  t.is(await salaryOf(people.เอก.id), 2_849_000)
+  t.regex(await text('/'), /ผลที่ต้องแก้ไข 1 รายการ/)
+  t.deepEqual(await listHtmlValidationErrors((await hr.get(salaryAmendmentsUrl)).text), [])
+  t.is((await hr.post(salaryAmendmentsUrl, {remark: 'ไม่เลือกใคร'})).status, 422)
+  const amending = await amend()
+  t.is(await salaryOf(people.เอก.id), 2_899_000)
+  for (const path of [`${amending}/print`, `${(await row('เอก')).href}/print`]) {
+    t.regex(await text(path), /ตกเบิก 4,000 บาท/)
+    t.regex(await text(path), /ก\.พ\. \d+ ตกเบิก 250 บาท, มี\.ค\. \d+ ตกเบิก 500 บาท/)
+  }
+  const paid = (await payerList(`${round}/payer.xlsx`)).find((each) => each.ชื่อและนามสกุล === 'นายเอก ทดสอบ')
+  t.like(paid, {เงินเดือนใหม่: 28_990, ตกเบิกตามคำสั่งเลื่อน: (28_490 - 28_500) * 8, ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000})
+  t.notRegex(await text('/'), /ผลที่ต้องแก้ไข/)
+  t.notRegex(await text(`${amending}/print`, await office.as({roles: ['deputy-governor']})), /\d บาท|28,990/)
+})
 
 test('a manually drafted order whose source salary changed after signing needs confirmation to issue, and prints the signed salary', async (t) => {
   const {hr, governor, people, ordered, save, text} = await setUpSalaryAmendmentOffice(t)

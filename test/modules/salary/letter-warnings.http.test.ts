@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
+import {setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
 import {fetchPrintedDocumentText} from '../../support/services/wording.ts'
 
 test('printed salary notification letters warn the signer if an official’s increase needs amending', async (t) => {

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Client} from '../../support/app.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
-import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
-import {openTestAppraisalRound, setUpAppraisalOffice} from '../../support/performance/appraisals.ts'
-import {recordedOrderInput} from '../../support/personnel/hr-desk.ts'
-import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
-import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {openTestAppraisalRound, setUpAppraisalOffice} from '../../support/modules/performance/appraisals.ts'
+import {recordedOrderInput} from '../../support/modules/personnel/hr-desk.ts'
+import {postOfficialCorrection} from '../../support/modules/personnel/official-form.ts'
+import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
+import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../support/modules/salary/salary.ts'
 
 const move = async (hr: Client, {id}: {id: string}, statusSince: string, status = 'รับราชการที่อื่น') =>
   (await postOfficialCorrection(hr, id, {status, statusManner: 'change', statusSince})).status

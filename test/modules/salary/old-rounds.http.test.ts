@@ -4,9 +4,9 @@ import {newId} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {loadOfficialFactsForRound} from '#modules/salary/line/read-records.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {runNightlyJobOnOldRecords} from '../../support/nightly-rotation.ts'
-import {prefilledValues} from '../../support/personnel/official-form.ts'
-import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
+import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
+import {setUpSalaryRoundWithIssuedOrders} from '../../support/modules/salary/ordered-round.ts'
+import {runNightlyJobOnOldRecords} from '../../support/services/nightly-rotation.ts'
 
 async function setUpCheckedRound(t: ExecutionContext) {
   const office = await setUpSalaryRoundWithIssuedOrders(t)

@@ -2,24 +2,24 @@
 // imported, screened or corrected.
 import test, {type ExecutionContext} from 'ava'
 import {scheduleJob} from '#services/jobs'
-import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
+import {extractErrorText, postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
   postWithCurrentVersion,
   runJobsOrFail,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
-import {sendWithScan} from '../../support/performance/paper-rounds.ts'
-import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {sendWithScan} from '../../support/modules/performance/paper-rounds.ts'
+import {salaryAmendmentsUrl} from '../../support/modules/salary/late-papers.ts'
+import {setUpSalaryRoundWithIssuedOrders} from '../../support/modules/salary/ordered-round.ts'
 import {
   readPageModel,
   salaryRoundsTestPath,
   setUpSalaryRoundOffice,
   submitWithOverrides,
-} from '../../support/salary/salary.ts'
+} from '../../support/modules/salary/salary.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 type Office = Awaited<ReturnType<typeof setUpSalaryRoundOffice>>

@@ -1,7 +1,7 @@
 // Tests the payment lists sent to the office that pays salaries. The amounts on all the lists must add up to exactly
 // what each official is owed. The arrears cover eight months, April to November.
 import test, {type ExecutionContext} from 'ava'
-import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
+import {setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
 
 async function april(t: ExecutionContext, name = 'เอก') {
   const office = await setUpSalaryAmendmentOffice(t)

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {
   energyOfficeName,
   readPageModel,
   setUpSalaryRoundOffice,
   submitWithOverrides,
-} from '../../support/salary/salary.ts'
+} from '../../support/modules/salary/salary.ts'
 
 /**
  * Sets up a salary budget pool and has the system propose its increase percentages. The pool has the five example

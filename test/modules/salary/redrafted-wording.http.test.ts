@@ -1,6 +1,6 @@
 import test from 'ava'
 import {editDocumentWordingPath} from '#services/documents'
-import {setUpSalaryAmendmentOffice} from '../../support/late-papers.ts'
+import {setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
 import {fetchPrintedDocumentText, submitEditedWording} from '../../support/services/wording.ts'
 
 test('a redrafted salary order keeps the edited wording of the order and its memorandum', async (t) => {

@@ -1,13 +1,12 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {verifyTrail} from '#services/seals'
-import {extractErrorText} from '../../support/committee/meetings.ts'
-import {testRecordedByColumns} from '../../support/compliance/rule-subjects.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {moveOfficialToUnit, runJobsOrFail, treasuryOfficeName} from '../../support/performance/appraisals.ts'
-import {insertTestLeave} from '../../support/personnel/leave.ts'
-import {prefilledValues} from '../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {extractErrorText} from '../../support/modules/committee/meetings.ts'
+import {testRecordedByColumns} from '../../support/modules/compliance/rule-subjects.ts'
+import {moveOfficialToUnit, runJobsOrFail, treasuryOfficeName} from '../../support/modules/performance/appraisals.ts'
+import {insertTestLeave} from '../../support/modules/personnel/leave.ts'
+import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {
   energyOfficeName,
   ratesWithinBudget,
@@ -15,7 +14,8 @@ import {
   salaryRoundsTestPath,
   setUpSalaryRoundOffice,
   submitWithOverrides,
-} from '../../support/salary/salary.ts'
+} from '../../support/modules/salary/salary.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 
 test('a salary round cannot start until HR has confirmed a salary table in force, and cannot start twice', async (t) => {
   const {hr, confirmTable, begin} = await setUpSalaryRoundOffice(t)

@@ -1,15 +1,15 @@
 import test from 'ava'
 import type {Client} from '../../support/app.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
   postWithCurrentVersion,
   runJobsOrFail,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {energyOfficeName, readPageModel, setUpSalaryRoundOffice} from '../../support/modules/salary/salary.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const upload = (client: Client, round: string, ...rows: string[]) =>

@@ -1,7 +1,6 @@
 // Tests that a score typed or imported in a salary round is also stored as the official's performance appraisal result.
 import test, {type ExecutionContext} from 'ava'
-import {extractErrorText, postAcceptedForm} from '../../support/committee/meetings.ts'
-import {salaryAmendmentsUrl} from '../../support/late-papers.ts'
+import {extractErrorText, postAcceptedForm} from '../../support/modules/committee/meetings.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -9,9 +8,10 @@ import {
   runJobsOrFail,
   treasuryOfficeName,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
-import {setUpSalaryRoundWithIssuedOrders} from '../../support/salary/ordered-round.ts'
-import {readPageModel, setUpSalaryRoundOffice, submitWithOverrides} from '../../support/salary/salary.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {salaryAmendmentsUrl} from '../../support/modules/salary/late-papers.ts'
+import {setUpSalaryRoundWithIssuedOrders} from '../../support/modules/salary/ordered-round.ts'
+import {readPageModel, setUpSalaryRoundOffice, submitWithOverrides} from '../../support/modules/salary/salary.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const screening = {screenedOn: '10/5/2570', screening: 'เห็นชอบ'}

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {listSalaryResultsToAmend} from '#modules/salary/amendment/amendment.ts'
 import {serve} from '../../support/app.ts'
-import {postAcceptedForm} from '../../support/committee/meetings.ts'
+import {postAcceptedForm} from '../../support/modules/committee/meetings.ts'
+import {readPageModel, salaryRoundsTestPath} from '../../support/modules/salary/salary.ts'
 import {signedInClient} from '../../support/people.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
-import {readPageModel, salaryRoundsTestPath} from '../../support/salary/salary.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
 
 test('after an upgrade, a round with one order for all departments needs no amendment but can still be amended', async (t) => {
   const deps = await upgradeTestDatabase(await openReleasedDatabase(t, 3))

@@ -15,7 +15,6 @@ import {abilities} from '#services/accounts/abilities.ts'
 import {accountRecordKinds} from '#services/accounts/records.ts'
 import {grantsInForce} from '#services/accounts/role-grant/role-grant.store.ts'
 import {testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {insertStandaloneUnit} from './office.ts'
 
@@ -39,32 +38,29 @@ test('an administrator has permissions for accounts and settings, but none for o
   t.true(can(caller.ability, 'change', 'Setting', {}))
 })
 
-quick(test)(
-  'no role allows users to assign a role to themselves, or to confirm an assignment that they made or received',
-  (t) => {
-    const mayForOthers = new Set<string>()
-    for (const role of roles) {
-      const ability = buildAbility([abilities], grantOf(role), new Map())
-      t.false(can(ability, 'grant', 'RoleGrant', {accountId: 'me'}), role)
-      const waiting = {
-        awaitsSecond: 1,
-        confirmedAt: null,
-        revokedAt: null,
-        role,
-        accountId: 'other',
-        grantedBy: 'third',
-      }
-      t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, accountId: 'me'}), role)
-      t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, grantedBy: 'me'}), role)
-      t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, awaitsSecond: 0}), role)
-      if (can(ability, 'grant', 'RoleGrant', {accountId: 'other'})) mayForOthers.add('grant')
-      if (can(ability, 'confirm', 'RoleGrant', waiting)) mayForOthers.add('confirm')
+test('no role allows users to assign a role to themselves, or to confirm an assignment that they made or received', (t) => {
+  const mayForOthers = new Set<string>()
+  for (const role of roles) {
+    const ability = buildAbility([abilities], grantOf(role), new Map())
+    t.false(can(ability, 'grant', 'RoleGrant', {accountId: 'me'}), role)
+    const waiting = {
+      awaitsSecond: 1,
+      confirmedAt: null,
+      revokedAt: null,
+      role,
+      accountId: 'other',
+      grantedBy: 'third',
     }
-    t.is(mayForOthers.size, 2)
-  },
-)
+    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, accountId: 'me'}), role)
+    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, grantedBy: 'me'}), role)
+    t.false(can(ability, 'confirm', 'RoleGrant', {...waiting, awaitsSecond: 0}), role)
+    if (can(ability, 'grant', 'RoleGrant', {accountId: 'other'})) mayForOthers.add('grant')
+    if (can(ability, 'confirm', 'RoleGrant', waiting)) mayForOthers.add('confirm')
+  }
+  t.is(mayForOthers.size, 2)
+})
 
-quick(test)('the ban on self-assignment applies even when another module allows assigning the role', (t) => {
+test('the ban on self-assignment applies even when another module allows assigning the role', (t) => {
   const everything = modules.flatMap((module) => module.abilities ?? [])
   const guest = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: 'e', unitId: 'unit'}
   const givers = roles.filter((role) => {
@@ -75,7 +71,7 @@ quick(test)('the ban on self-assignment applies even when another module allows 
   t.true(givers.includes('chief-auditor'))
 })
 
-quick(test)('only oversight officers and holders of the same role may confirm a role assignment', (t) => {
+test('only oversight officers and holders of the same role may confirm a role assignment', (t) => {
   for (const holder of roles)
     for (const role of ['auditor', 'hr-head', 'governor'] as const) {
       const ability = buildAbility([abilities], grantOf(holder), new Map())

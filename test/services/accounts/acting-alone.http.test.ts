@@ -6,10 +6,10 @@ import {createPasswordLink, grantRole} from '#services/accounts'
 import {createMandateByOrder} from '#services/mandates'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {consoleCaller} from '../../support/console.ts'
+import {insertOfficialFromForm} from '../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function newOffice(t: ExecutionContext) {

@@ -3,8 +3,8 @@ import {transact} from '#core'
 import {newId} from '#lib'
 import {grantRecordScopedRole} from '#services/accounts'
 import {testDeps} from '../../support/app.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 test('a user who may assign a record-scoped role to others cannot assign it to themselves', async (t) => {
   const deps = await testDeps(t)

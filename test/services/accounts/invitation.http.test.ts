@@ -1,10 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {generateAccountName} from '#services/accounts/invitation/invitation.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
 
 const path = '/accounts/from-register'
 const password = {password: 'ข้าวเหนียวริมโขง 2570', passwordAgain: 'ข้าวเหนียวริมโขง 2570'}
@@ -146,10 +145,7 @@ test('invitations are emailed to ordinary officials who have an email address, a
   t.is((await deps.db.selectFrom('mail').select('id').execute()).length, 1)
 })
 
-quick(test)(
-  'a generated username is always unique, and falls back to a numbered name if the email address is unusable',
-  (t) => {
-    t.is(generateAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
-    t.is(generateAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
-  },
-)
+test('a generated username is always unique, and falls back to a numbered name if the email address is unusable', (t) => {
+  t.is(generateAccountName('saraban@a.example', new Set(['saraban', 'saraban2'])), 'saraban3')
+  t.is(generateAccountName('มาลี@a.example', new Set(['user1'])), 'user2')
+})

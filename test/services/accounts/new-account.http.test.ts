@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../support/app.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 async function office(t: ExecutionContext) {

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, transact} from '#core'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 async function office(t: ExecutionContext) {
   const {deps, nobody, admin, addUnits} = await setUpEmptyInstallation(t)

@@ -10,15 +10,14 @@ import {tryDecryptNationalId} from '#modules/personnel'
 import {curlExample, powerQueryExample} from '#services/api/examples.ts'
 import {findRequiredTokenArea, isRouteOpenToTokens} from '#services/api/token-access.ts'
 import {findRoutePattern, loadModuleRoutes} from '#web'
-import {accessByRoute, isAccountAllowed} from '../../support/addresses.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {isWindows} from '../../support/folder.ts'
-import {findInstalledProgram} from '../../support/installed.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
+import {accessByRoute, isAccountAllowed} from '../../support/permissions/addresses.ts'
 import {createApiClient} from '../../support/services/tokens.ts'
+import {isWindows} from '../../support/system/folder.ts'
+import {findInstalledProgram} from '../../support/system/installed.ts'
 
 const once = onceOf(test)
 
@@ -215,7 +214,7 @@ once(
 
 const manual = readText('docs/developing/api.md')
 
-quick(once)('the API manual contains the same curl and Power Query examples as the API page', (t) => {
+once('the API manual contains the same curl and Power Query examples as the API page', (t) => {
   t.true(manual.includes(curlExample('$MUKDA_URL')))
   t.true(manual.includes(powerQueryExample('https://mukda.example.go.th')))
 })

@@ -6,16 +6,15 @@ import {createApiToken} from '#services/api'
 import {allRoutes} from '#services/api/description.ts'
 import {maxTokenNameLength, maxTokensPerAccount} from '#services/api/token.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {consoleCaller} from '../../support/console.ts'
-import {samplePetitioner} from '../../support/damrongtham/centre.ts'
-import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
-import {listInvalidFields} from '../../support/integrity/dockets.ts'
-import {quick} from '../../support/marks.ts'
+import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
+import {samplePetitioner} from '../../support/modules/damrongtham/centre.ts'
+import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
+import {setCurrentDay, takeOverAccount} from '../../support/modules/integrity/secrecy.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
-import {setCurrentDay, takeOverAccount} from '../../support/secrecy.ts'
 import {generateTotpCode, setUpTwoFactorAuthOffice} from '../../support/services/mfa.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 import {apiClientWithToken, createApiClient, defaultTokenInput} from '../../support/services/tokens.ts'
@@ -108,7 +107,7 @@ once(
   },
 )
 
-quick(once)('the longest owner and token names together fit the trail’s 255-character actor name', (t) => {
+once('the longest owner and token names together fit the trail’s 255-character actor name', (t) => {
   t.is(
     formatActorNameForAuditTrail({name: 'ก'.repeat(255), token: {id: newId(), name: 'ข'.repeat(maxTokenNameLength)}})
       .length,

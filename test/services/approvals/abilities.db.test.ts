@@ -20,8 +20,8 @@ import {insertDecision, insertDecisionSteps} from '#services/approvals/decision.
 import {buildDecisionStep} from '#services/approvals/steps.ts'
 import type {DecisionStepTable} from '#services/approvals/tables.ts'
 import {testDeps} from '../../support/app.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
 
 const matters = ['audit-charter', 'purchase']
 const amount = fc.option(fc.constantFrom(0, 1, 500, 501), {nil: null})

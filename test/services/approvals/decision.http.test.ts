@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../support/audit/audit-office.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 
 async function proposed(t: ExecutionContext, route = 'governor') {
   const office = await setUpAuditOffice(t)

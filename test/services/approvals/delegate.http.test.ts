@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   type ApprovalOffice,
   loadLastSignatureLines,

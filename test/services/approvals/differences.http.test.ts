@@ -2,9 +2,9 @@ import test, {type ExecutionContext} from 'ava'
 import {transact} from '#core'
 import {loadApprovalKinds, submitForApproval} from '#services/approvals'
 import type {TestResponse} from '../../support/app.ts'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
-import {planItemInput, postAndAssertAccepted, setUpAuditPlanning} from '../../support/audit/audit-plans.ts'
-import {confirmAsSecondPerson} from '../../support/personnel/comparison.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
+import {planItemInput, postAndAssertAccepted, setUpAuditPlanning} from '../../support/modules/audit/audit-plans.ts'
+import {confirmAsSecondPerson} from '../../support/modules/personnel/comparison.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {
   loadCurrentCaller,

@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
-import {replaceAccountRoles} from '../../support/people.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   setUpAgreementOffice,
-} from '../../support/performance/agreements.ts'
-import {postOfficialCorrection} from '../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+} from '../../support/modules/performance/agreements.ts'
+import {postOfficialCorrection} from '../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {replaceAccountRoles} from '../../support/people.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
 
 type Office = Awaited<ReturnType<typeof setUpAgreementOffice>>

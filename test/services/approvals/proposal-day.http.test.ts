@@ -1,15 +1,15 @@
 import test from 'ava'
-import {setToday} from '../../duties/scenarios.ts'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   planItemInput,
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
   setUpAuditPlanning,
-} from '../../support/audit/audit-plans.ts'
-import {setUpEngagementReadyForReport} from '../../support/audit/reports.ts'
+} from '../../support/modules/audit/audit-plans.ts'
+import {setUpEngagementReadyForReport} from '../../support/modules/audit/reports.ts'
 import {postPaperSignature, setUpApprovalOffice} from '../../support/services/paper-office.ts'
+import {setToday} from '../../sweeps/duties/scenarios.ts'
 
 const reason = 'เสนอเป็นกระดาษไปก่อน'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {newId} from '#lib'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
-import {countQueries} from '../../support/queries.ts'
+import {countQueries} from '../../support/databases/queries.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {readApprovalPage, setUpApprovalOffice, signRequestOnScreen} from '../../support/services/paper-office.ts'
 
 const idOf = (paper: string) => paper.split('/').at(-1) ?? ''

@@ -7,17 +7,16 @@ import {listEligibleSigners} from '#services/approvals/paper-signers.ts'
 import {runJobs} from '#services/jobs'
 import {formatDay} from '#thai'
 import {absenceRulePath, setUpComplianceOffice} from '../../modules/compliance/law-office.ts'
-import {setUpFindingResponses} from '../../support/answers.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {sampleScanUpload, setUpAuditUnitWithDraftPlan, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {instructionDecisionInput, postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
-import {extractErrorText} from '../../support/committee/meetings.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {quick} from '../../support/marks.ts'
+import {setUpFindingResponses} from '../../support/modules/audit/answers.ts'
+import {sampleScanUpload, setUpAuditUnitWithDraftPlan, submitWithScan} from '../../support/modules/audit/audit-paper.ts'
+import {instructionDecisionInput, postAndAssertAccepted} from '../../support/modules/audit/audit-plans.ts'
+import {extractErrorText} from '../../support/modules/committee/meetings.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
+import {extractFieldError, setUpHrOfficeForPaperEntry} from '../../support/modules/personnel/hr-papers.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {clientForAccountId} from '../../support/people.ts'
-import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {extractFieldError, setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
 
 /** Sets up an office with a pending approval request of the document type `matter`. */
 type Office = (t: ExecutionContext, matter: string) => Promise<Deps>
@@ -129,7 +128,7 @@ const offices: Record<string, Office> = {
 /** The document types that concern a specific person. The others concern only the office that submits them. */
 const aboutSomebody = ['discipline', 'performance-agreement', 'personnel-order', 'rule-exception']
 
-quick(test)('every document type has a setup in this file’s table of paper-signature tests', async (t) => {
+test('every document type has a setup in this file’s table of paper-signature tests', async (t) => {
   const kinds = await loadApprovalKinds((await testDeps(t)).modules)
   t.deepEqual([...kinds.keys()].sort(), Object.keys(offices).sort())
 })

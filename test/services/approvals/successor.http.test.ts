@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Role, recordKinds, translator} from '#core'
 import {approvalResponsibilities} from '#services/approvals/responsibilities.ts'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {replaceAccountRoles} from '../../support/people.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
 import {loadCurrentCaller, readApprovalPage, signRequestOnScreen} from '../../support/services/paper-office.ts'
 import {requestIdFromPath, sampleScanUpload, setUpPaperSigningOffice} from '../../support/services/pen-office.ts'
 

@@ -2,23 +2,23 @@ import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {FormModel} from '#web'
 import type {TestResponse} from '../../support/app.ts'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   paperApprovalInput,
   readActionsSignedOnPaper,
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
-} from '../../support/audit/audit-paper.ts'
-import {planItemInput, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {auditableInput, riskScoreInput} from '../../support/audit/auditables.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
+} from '../../support/modules/audit/audit-paper.ts'
+import {planItemInput, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {auditableInput, riskScoreInput} from '../../support/modules/audit/auditables.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../support/performance/agreements.ts'
-import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
+} from '../../support/modules/performance/agreements.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {signRequestOnScreen} from '../../support/services/paper-office.ts'
 

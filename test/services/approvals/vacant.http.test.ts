@@ -1,6 +1,6 @@
 import test from 'ava'
 import {Refusal} from '#lib'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
 import {
   type ApprovalOffice,
   readApprovalPage,

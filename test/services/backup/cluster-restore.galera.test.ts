@@ -7,9 +7,9 @@ import {restoreBackup} from '#services/backup'
 import {makeBackup} from '#services/backup/backup.ts'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {tempFolder} from '../../support/folder.ts'
-import {findInstalledProgram} from '../../support/installed.ts'
-import {singleNodeClusterOptions, startTestDatabaseServer} from '../../support/servers/mariadb.ts'
+import {singleNodeClusterOptions, startTestDatabaseServer} from '../../support/databases/servers/mariadb.ts'
+import {tempFolder} from '../../support/system/folder.ts'
+import {findInstalledProgram} from '../../support/system/installed.ts'
 
 const test = findInstalledProgram('mariadbd') ? onceOf(anyTest) : (anyTest.serial.skip as TestFn)
 

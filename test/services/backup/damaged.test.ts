@@ -4,7 +4,7 @@ import {Readable} from 'node:stream'
 import test, {type ExecutionContext} from 'ava'
 import {checkBackup} from '#services/backup/backup.ts'
 import {DamagedBackupError, writeEncryptedBackup} from '#services/backup/sealed-file.ts'
-import {tempFolder} from '../../support/folder.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 const key = Buffer.alloc(32, 1)
 const keys = {field: key, index: key, file: key}

@@ -11,10 +11,10 @@ import {backupJobName} from '#services/backup'
 import {runHealthChecks} from '#services/health'
 import {type JobRunner, runJobs, scheduleJob} from '#services/jobs'
 import {depsWithDatabase, serve} from '../../support/app.ts'
-import {tempFolder} from '../../support/folder.ts'
-import {findInstalledProgram} from '../../support/installed.ts'
+import {startTestDatabaseServer} from '../../support/databases/servers/mariadb.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {startTestDatabaseServer} from '../../support/servers/mariadb.ts'
+import {tempFolder} from '../../support/system/folder.ts'
+import {findInstalledProgram} from '../../support/system/installed.ts'
 
 const test = (findInstalledProgram('mariadbd') ? anyTest.serial : anyTest.serial.skip) as TestFn
 

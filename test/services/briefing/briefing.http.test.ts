@@ -6,14 +6,13 @@ import {type BriefingContribution, literalMessage} from '#services/briefing'
 import {briefingSections, fitBriefingToPage} from '#services/briefing/briefing.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {insertTestCommittee} from '../../support/committee/committees.ts'
-import {postAcceptedForm, seatTestMember, setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
-import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
-import {setUpReferralOffice} from '../../support/damrongtham/links.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
-import {quick} from '../../support/marks.ts'
+import {insertTestCommittee} from '../../support/modules/committee/committees.ts'
+import {postAcceptedForm, seatTestMember, setUpCommitteeWithMembers} from '../../support/modules/committee/meetings.ts'
+import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
+import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 
@@ -48,7 +47,7 @@ onceOf(test)(
 
 const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
 
-quick(onceOf(test))('a briefing section whose items all fit has no line about further items', (t) => {
+onceOf(test)('a briefing section whose items all fit has no line about further items', (t) => {
   t.deepEqual(
     fitBriefingToPage(full, translator('th')).map(({rest}) => rest),
     [null, null, null, null],

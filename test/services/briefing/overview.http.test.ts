@@ -8,9 +8,9 @@ import {
   insertProvinceOrAgency,
 } from '../../modules/compliance/support.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
+import {setUpDamrongthamCentre} from '../../support/modules/damrongtham/centre.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
 
 async function cardsOf(client: Client, path = '/overview'): Promise<Record<string, OverviewCard>> {

@@ -7,20 +7,20 @@ import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {changeSettings} from '#services/settings'
 import type {Client} from '../../support/app.ts'
-import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../support/audit/engagement-walk.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
+import {readWordPart, readWordXml} from '../../support/formats/word.ts'
+import {listUnlabelledEventFields} from '../../support/history/readable.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../support/modules/audit/engagement-walk.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
 import {
   agendaItemInput,
   extractErrorText,
   postAcceptedForm,
   setUpMeetingForToday,
-} from '../../support/committee/meetings.ts'
-import {samplePetitioner} from '../../support/damrongtham/centre.ts'
-import {referralLetterInput, setUpReferralOffice} from '../../support/damrongtham/links.ts'
-import {readWordPart, readWordXml} from '../../support/formats/word.ts'
+} from '../../support/modules/committee/meetings.ts'
+import {samplePetitioner} from '../../support/modules/damrongtham/centre.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
+import {postWithCurrentVersion} from '../../support/modules/performance/appraisals.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {postWithCurrentVersion} from '../../support/performance/appraisals.ts'
-import {listUnlabelledEventFields} from '../../support/readable.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {
   advanceClockMinutes,

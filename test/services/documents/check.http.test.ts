@@ -3,10 +3,10 @@ import {buildQrCodeDataUrl} from '#lib'
 import {wipeDataAttachedToRecords} from '#services/disposal'
 import {changeSettings} from '#services/settings'
 import {redactPathForLog} from '../../../src/web/http/request.ts'
-import {writeFixtureInTransaction} from '../../support/audit/findings.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
 import {readWordPart, readWordXml, renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
-import {unescapeTemplateHtml} from '../../support/html.ts'
+import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
+import {unescapeTemplateHtml} from '../../support/pages/html.ts'
 import {buildLetterheadHtml, setUpDocumentArchive} from '../../support/services/issued.ts'
 
 const letter = `${buildLetterheadHtml('มห 0017/9')}<p>ให้ย้ายสมชาย</p>`

@@ -2,13 +2,13 @@ import test from 'ava'
 import {parseDocumentHtml, serialiseDocumentHtml} from '#services/documents'
 import {withThaiDigits} from '#services/documents/digits.ts'
 import {buildWordFile} from '#services/documents/word/word.ts'
-import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {
   buildLongDocuments,
   extractSortedNumbers,
   lacksBodyText,
   numberWrappingTestDocument,
-} from '../../support/long-papers.ts'
+} from '../../support/formats/long-papers.ts'
+import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 
 const sheet = (inside: string) => parseDocumentHtml(`<main class="sheet">${inside}</main>`)
 

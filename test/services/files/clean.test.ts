@@ -7,8 +7,8 @@ import {readWholeContent} from '#lib'
 import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {stripUploadMetadata} from '#services/files'
 import {stripFileMetadata} from '#services/files/clean/index.ts'
-import * as made from '../../support/files-with-metadata.ts'
-import {toUpload} from '../../support/uploads.ts'
+import * as made from '../../support/formats/files-with-metadata.ts'
+import {toUpload} from '../../support/services/uploads.ts'
 
 const {metadataAuthorName} = made
 

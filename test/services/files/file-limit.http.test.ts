@@ -1,10 +1,9 @@
 import test from 'ava'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {serve} from '../../support/app.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
 import {onceOf} from '../../support/database.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const evidence = '/audit/quality/standards/7.2/evidence/new'
@@ -20,7 +19,7 @@ test('an attachment field shows the office’s size limit before a file is chose
   t.is(textOf((await chief.client.get(`${evidence}?lang=en`)).text), 'Up to 10 MB per file and 20 files at a time')
 })
 
-quick(test)('only the shared partial contains a file input, so every file input shows its limit', (t) => {
+test('only the shared partial contains a file input, so every file input shows its limit', (t) => {
   const views = [...readViews(viewsFolder)].filter(([, source]) => source.includes('type="file"'))
   t.deepEqual(
     views.map(([name]) => name),

@@ -7,7 +7,7 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {testDeps} from '../../support/app.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
-import {toUpload} from '../../support/uploads.ts'
+import {toUpload} from '../../support/services/uploads.ts'
 
 const text = (megabytes: number) => Buffer.alloc(megabytes * 1024 * 1024, 'ก')
 

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import type {Client} from '../../support/app.ts'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 type Item = {href: string; under: string; cells: {text: string}[]}
 

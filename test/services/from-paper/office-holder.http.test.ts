@@ -1,5 +1,5 @@
 import test from 'ava'
-import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {setUpFourAccountOffice} from '../../support/services/four-accounts.ts'
 import {createCommitteeOfOfficeHolders, draftPlan, submitAcceptedWithScan} from '../../support/services/paper-acts.ts'
 

@@ -3,12 +3,16 @@ import {translator} from '#core'
 import {newId} from '#lib'
 import {roundPublicationPrintPath, salaryLinePath} from '#modules/salary/round/round.ts'
 import {runJobs} from '#services/jobs'
-import {extractErrorText} from '../../support/committee/meetings.ts'
+import {extractErrorText} from '../../support/modules/committee/meetings.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
+import {
+  extractFieldError,
+  provinceIssuerInput,
+  setUpHrOfficeForPaperEntry,
+} from '../../support/modules/personnel/hr-papers.ts'
+import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
+import {salaryRoundsTestPath} from '../../support/modules/salary/salary.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {extractFieldError, provinceIssuerInput, setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
-import {prefilledValues} from '../../support/personnel/official-form.ts'
-import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 const concerned = translator('th')('paperRecord.signer.concerned')

@@ -2,17 +2,16 @@ import test from 'ava'
 import {translator} from '#core'
 import {leavePath} from '#modules/personnel/leave/leave.ts'
 import {type TestResponse, testDeps} from '../../support/app.ts'
-import {extractErrorText} from '../../support/committee/meetings.ts'
-import {quick} from '../../support/marks.ts'
-import {readLastActionSignedOnPaper} from '../../support/performance/paper-rounds.ts'
-import {isAwaitingVerification} from '../../support/personnel/comparison.ts'
+import {extractErrorText} from '../../support/modules/committee/meetings.ts'
+import {readLastActionSignedOnPaper} from '../../support/modules/performance/paper-rounds.ts'
+import {isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
 import {
   extractFieldError,
   type HrPaperOffice,
   provinceIssuerInput,
   setUpHrOfficeForPaperEntry,
-} from '../../support/personnel/hr-papers.ts'
-import {insertTestLeave} from '../../support/personnel/leave.ts'
+} from '../../support/modules/personnel/hr-papers.ts'
+import {insertTestLeave} from '../../support/modules/personnel/leave.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 
 type Who = 'governor' | 'treasurer' | 'clerk'
@@ -199,7 +198,7 @@ const rows: Record<string, Row> = {
 /** Actions whose forms have no signer field, because the record already names the superior. */
 const withoutSigner = ['appraisal-reviewed', 'individual-plan-signed', 'own-increase-answered']
 
-quick(test)('every HR action recorded from paper has a signer test case, or has no signer field', async (t) => {
+test('every HR action recorded from paper has a signer test case, or has no signer field', async (t) => {
   const ofHr = (await testDeps(t)).modules.filter(({name}) =>
     ['personnel', 'performance', 'salary', 'development'].includes(name),
   )

@@ -2,10 +2,9 @@ import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {testDeps} from '../../support/app.ts'
-import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
-import {auditSignerCases} from '../../support/audit/audit-signers.ts'
-import {riskResultInput} from '../../support/control/paper-year.ts'
-import {quick} from '../../support/marks.ts'
+import {postAndAssertAccepted} from '../../support/modules/audit/audit-plans.ts'
+import {auditSignerCases} from '../../support/modules/audit/audit-signers.ts'
+import {riskResultInput} from '../../support/modules/control/paper-year.ts'
 import {
   createCommitteeOfOfficeHolders,
   createControlReportAndRiskPlan,
@@ -202,7 +201,7 @@ const withoutSigner = [
  */
 const elsewhere = ['personnel', 'performance', 'salary', 'development', 'decision']
 
-quick(test)('every action recorded from paper has a signer test case, or has no signer', async (t) => {
+test('every action recorded from paper has a signer test case, or has no signer', async (t) => {
   const modules = (await testDeps(t)).modules.filter(({name}) => !elsewhere.includes(name))
   const declared = modules.flatMap(({paperActs = {}}) => Object.keys(paperActs))
   t.deepEqual(declared.sort(), [...new Set(rows.map(({act}) => act)), ...withoutSigner].sort())

@@ -8,22 +8,26 @@ import {loadApprovalKinds} from '#services/approvals'
 import {runJobs} from '#services/jobs'
 import {changeOfficial} from '../../modules/compliance/support.ts'
 import {type Client, type TestResponse, testDeps} from '../../support/app.ts'
-import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../support/audit/audit-paper.ts'
-import {extractFormErrors, idFromPath, postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {auditSignerCases} from '../../support/audit/audit-signers.ts'
-import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/integrity/small-case.ts'
-import {quick} from '../../support/marks.ts'
-import {replaceAccountRoles} from '../../support/people.ts'
+import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../support/modules/audit/audit-paper.ts'
+import {
+  extractFormErrors,
+  idFromPath,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../support/modules/audit/audit-plans.ts'
+import {auditSignerCases} from '../../support/modules/audit/audit-signers.ts'
+import {dismissComplaintInput, openComplaintInMinimalOffice} from '../../support/modules/integrity/small-case.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
   postWithCurrentVersion,
   runJobsOrFail,
   uniformLevelsInput,
-} from '../../support/performance/appraisals.ts'
-import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/personnel/comparison.ts'
-import {type HrPaperOffice, setUpHrOfficeForPaperEntry} from '../../support/personnel/hr-papers.ts'
-import {salaryRoundsTestPath} from '../../support/salary/salary.ts'
+} from '../../support/modules/performance/appraisals.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
+import {type HrPaperOffice, setUpHrOfficeForPaperEntry} from '../../support/modules/personnel/hr-papers.ts'
+import {salaryRoundsTestPath} from '../../support/modules/salary/salary.ts'
+import {replaceAccountRoles} from '../../support/people.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {
   createAuditInFieldwork,
@@ -394,20 +398,17 @@ for (const {kind, about, second, type} of rows)
     await confirmAsSecondPerson(client, sent)
   })
 
-quick(test)(
-  'every approval type that can require a second person’s verification has a test case for a minimal office with four accounts',
-  async (t) => {
-    const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
-    // Two approval types need no test case. `service-link` (a petition's referral) cannot be entered by a person whom
-    // the petition concerns, because they cannot open it. `risk-report` has a conflict-of-interest check (`stake`) only
-    // because it shares code with the risk plan.
-    const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
-    t.deepEqual(
-      kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),
-      [],
-    )
-  },
-)
+test('every approval type that can require a second person’s verification has a test case for a minimal office with four accounts', async (t) => {
+  const kinds = [...(await loadApprovalKinds((await testDeps(t)).modules))]
+  // Two approval types need no test case. `service-link` (a petition's referral) cannot be entered by a person whom
+  // the petition concerns, because they cannot open it. `risk-report` has a conflict-of-interest check (`stake`) only
+  // because it shares code with the risk plan.
+  const covered = ['service-link', 'risk-report', ...rows.map(({kind}) => kind)]
+  t.deepEqual(
+    kinds.flatMap(([name, {stake}]) => (stake && !covered.includes(name) ? name : [])),
+    [],
+  )
+})
 
 test('a pending entry that no longer needs a second person can still be confirmed, and then raises no alert', async (t) => {
   const office = await setUpHrOfficeForPaperEntry(t)

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {migrate} from '#core'
 import {up} from '../../../migrations/0147-paper-signers.ts'
-import {openReleasedDatabase} from '../../support/released.ts'
-import {releasedFormats} from '../../support/released-formats.ts'
+import {openReleasedDatabase} from '../../support/releases/released.ts'
+import {releasedFormats} from '../../support/releases/released-formats.ts'
 
 for (const format of releasedFormats)
   test(`format ${format}: the upgrade creates exactly one paper record for each handwritten signature, with the signer’s name`, async (t) => {

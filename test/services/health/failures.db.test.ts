@@ -6,8 +6,8 @@ import {Refusal} from '#lib'
 import {listFolderProblems, runHealthChecks} from '#services/health'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {tempFolder} from '../../support/folder.ts'
 import {createTestPerson} from '../../support/people.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -2,7 +2,6 @@ import test, {type ExecutionContext} from 'ava'
 import {readConfig} from '#core'
 import {scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const token = 'sixteen-letters-and-more'
@@ -30,7 +29,7 @@ test('metrics require the metrics token, which gives access to no other page', a
   t.is((await client.get('/accounts', asPrometheus)).status, 303)
 })
 
-quick(test)('a `METRICS_TOKEN` that is too short is rejected, and the error does not reveal its value', (t) => {
+test('a `METRICS_TOKEN` that is too short is rejected, and the error does not reveal its value', (t) => {
   t.throws(() => readConfig({METRICS_TOKEN: 'short'}), {message: /^METRICS_TOKEN="…" is not a secret/})
 })
 

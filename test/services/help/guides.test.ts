@@ -13,7 +13,7 @@ import {guideNames, loadManualPage, type ManualPage} from '#services/help/manual
 import {nightlyJobKinds} from '#services/jobs/job.ts'
 import {settingKeys} from '#services/settings/setting.ts'
 import type {Lang} from '#thai'
-import {accessByRoute} from '../../support/addresses.ts'
+import {accessByRoute} from '../../support/permissions/addresses.ts'
 
 const all = (text: string, pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found)
 const textOf = ({file}: ManualPage) => readText(`docs/${file}`)

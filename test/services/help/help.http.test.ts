@@ -5,8 +5,7 @@ import {headingToAnchor, loadManualPage, manualFiles, manualFileUrl} from '#serv
 import {renderManualHtml} from '#services/help/markdown.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {listHtmlValidationErrors, unescapeTemplateHtml} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
+import {listHtmlValidationErrors, unescapeTemplateHtml} from '../../support/pages/html.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const once = onceOf(test)
@@ -103,12 +102,12 @@ once('the help routes serve no file from outside the manual’s folder', async (
     t.is((await client.get(`/help/${path}`)).status, 404, path)
 })
 
-quick(test)('raw HTML in the manual is escaped, and a link to a source file is rendered as plain text', (t) => {
+test('raw HTML in the manual is escaped, and a link to a source file is rendered as plain text', (t) => {
   const html = renderManualHtml(loadManualPage('help/hr', 'th')!, '<b>a</b> [b](../../../LICENSE) [c](../install.md#d)')
   t.is(html, '<p>&lt;b&gt;a&lt;/b&gt; b <a href="/help/reference/install#d">c</a></p>\n')
 })
 
-quick(test)('a heading anchor keeps Thai vowel and tone marks, and contains no URL delimiters', (t) => {
+test('a heading anchor keeps Thai vowel and tone marks, and contains no URL delimiters', (t) => {
   t.is(headingToAnchor('Call ก.ธ.จ. ที่นี่?'), 'call-กธจ-ที่นี่')
   fc.assert(fc.property(fc.string({unit: 'grapheme'}), (text) => !/[\s"#%&<>?/]/.test(headingToAnchor(text))))
 })

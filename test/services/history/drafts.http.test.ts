@@ -10,37 +10,36 @@ import {findAppraisalWithDevelopmentNeeds} from '#modules/development/plan/plan.
 import {loadPersonalDataRows} from '#modules/privacy/copy/copy.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../support/app.ts'
+import {downloadBytes, downloadPdfPages} from '../../support/formats/pdf.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {
   annualPlanStories,
   assessmentStories,
   auditNoticeStories,
   charterStories,
   findingStories,
-} from '../../support/drafts/audit.ts'
+} from '../../support/history/drafts/audit.ts'
 import {
   agendaItemStories,
   meetingStories,
   minutesStories,
   resolutionStories,
   setUpDraftAgendaItem,
-} from '../../support/drafts/committee.ts'
-import {giftPolicyStories, referralStories} from '../../support/drafts/letters.ts'
+} from '../../support/history/drafts/committee.ts'
+import {giftPolicyStories, referralStories} from '../../support/history/drafts/letters.ts'
 import {
   appraisalRoundStories,
   appraisalStories,
   orderStories,
   salaryLineStories,
   setUpRewordedAppraisal,
-} from '../../support/drafts/personnel.ts'
-import {changeForm, deletedText, releasedText, type Story} from '../../support/drafts/story.ts'
-import {downloadBytes, downloadPdfPages} from '../../support/formats/pdf.ts'
-import {readWordXml} from '../../support/formats/word.ts'
-import {unescapeTemplateHtml} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
+} from '../../support/history/drafts/personnel.ts'
+import {changeForm, deletedText, releasedText, type Story} from '../../support/history/drafts/story.ts'
+import {loadOfficialAppraisal, provinceName, uniformLevelsInput} from '../../support/modules/performance/appraisals.ts'
+import {setUpSalaryRoundOffice} from '../../support/modules/salary/salary.ts'
+import {unescapeTemplateHtml} from '../../support/pages/html.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {loadOfficialAppraisal, provinceName, uniformLevelsInput} from '../../support/performance/appraisals.ts'
-import {disablePermissionReplay} from '../../support/replay.ts'
-import {setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
+import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 
 const storiesBySubject: Record<string, Record<string, Story>> = {
   AgendaItem: agendaItemStories,
@@ -160,22 +159,19 @@ for (const [title, story] of Object.values(storiesBySubject).flatMap(Object.entr
     if (author) t.notDeepEqual(listAddressesWith(await readEverything(deps, author, []), deletedText), [], 'author')
   })
 
-quick(test)(
-  'a member reads what was changed in an item after the notice, but not what was changed before',
-  async (t) => {
-    for (const isAfterNotice of [true, false]) {
-      const {deps, member, item, deleteText, sendNotice} = await setUpDraftAgendaItem(t)
-      for (const step of isAfterNotice ? [sendNotice, deleteText] : [deleteText, sendNotice]) await step()
-      await runJobs(deps)
-      const {history, papers} = (await member.client.getJson(item)).json()
-      const {items} = (await member.client.getJson(`/trail?subject=AgendaItem&id=${item.slice(-26)}`)).json()
-      t.is(JSON.stringify(history).includes(`${deletedText} → ${releasedText}`), isAfterNotice)
-      t.is(items.length, history.length)
-      t.is(papers[0].earlier.length, isAfterNotice ? 1 : 0)
-      t.not((await search(member.client, releasedText)).length, 0)
-    }
-  },
-)
+test('a member reads what was changed in an item after the notice, but not what was changed before', async (t) => {
+  for (const isAfterNotice of [true, false]) {
+    const {deps, member, item, deleteText, sendNotice} = await setUpDraftAgendaItem(t)
+    for (const step of isAfterNotice ? [sendNotice, deleteText] : [deleteText, sendNotice]) await step()
+    await runJobs(deps)
+    const {history, papers} = (await member.client.getJson(item)).json()
+    const {items} = (await member.client.getJson(`/trail?subject=AgendaItem&id=${item.slice(-26)}`)).json()
+    t.is(JSON.stringify(history).includes(`${deletedText} → ${releasedText}`), isAfterNotice)
+    t.is(items.length, history.length)
+    t.is(papers[0].earlier.length, isAfterNotice ? 1 : 0)
+    t.not((await search(member.client, releasedText)).length, 0)
+  }
+})
 
 test('a member keeps the history since the lifting of their own recusal when another recusal is lifted', async (t) => {
   const {secretary, members, member, item, deleteText, sendNotice} = await setUpDraftAgendaItem(t)

@@ -3,11 +3,10 @@ import {can, type Role, readMessageAreas, recordKinds, roles, transact} from '#c
 import {accessEventTypes} from '#services/history/text.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {quick} from '../../support/marks.ts'
+import {insertOfficialFromForm} from '../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
 import {postPaperSignature, setUpApprovalOffice} from '../../support/services/paper-office.ts'
 import {readRecordTrail} from '../../support/services/stored-files.ts'
 
@@ -70,18 +69,15 @@ onceOf(test)(
   },
 )
 
-quick(test)(
-  'every event type whose label mentions viewing, downloading, exporting or revealing is classified as an access event',
-  (t) => {
-    const flat = (tree: unknown, path: string): string[][] =>
-      typeof tree === 'string'
-        ? [[path, tree]]
-        : Object.entries(tree as object).flatMap(([name, more]) => flat(more, path ? `${path}.${name}` : name))
-    const readings = flat(readMessageAreas('en').event, '').filter(([, text = '']) =>
-      /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text),
-    )
-    t.true(readings.length > 20)
-    const missed = readings.filter(([type = '']) => !accessEventTypes().includes(type))
-    t.deepEqual(missed, [])
-  },
-)
+test('every event type whose label mentions viewing, downloading, exporting or revealing is classified as an access event', (t) => {
+  const flat = (tree: unknown, path: string): string[][] =>
+    typeof tree === 'string'
+      ? [[path, tree]]
+      : Object.entries(tree as object).flatMap(([name, more]) => flat(more, path ? `${path}.${name}` : name))
+  const readings = flat(readMessageAreas('en').event, '').filter(([, text = '']) =>
+    /\b(viewed|looked at|downloaded|exported|revealed)\b/i.test(text),
+  )
+  t.true(readings.length > 20)
+  const missed = readings.filter(([type = '']) => !accessEventTypes().includes(type))
+  t.deepEqual(missed, [])
+})

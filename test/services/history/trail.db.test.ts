@@ -4,9 +4,8 @@ import {newId} from '#lib'
 import {listReadableEvents, loadReadableRecordSets} from '#services/history'
 import {findPageOfRecentEvents, minIdAtInstant} from '#services/history/trail-list.store.ts'
 import {testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
+import {watchQueryPlans} from '../../support/databases/query-plans.ts'
 import {createTestPerson, type TestPerson} from '../../support/people.ts'
-import {watchQueryPlans} from '../../support/query-plans.ts'
 import {fakeRecordsModule, insertFakeRecords, recordFakeEvents} from '../../support/services/papers.ts'
 
 const open = async (t: ExecutionContext) => {
@@ -138,7 +137,7 @@ test('the number of queries for a trail page does not grow with the number of re
   t.is(await asked(), before)
 })
 
-quick(test)('the lowest id for a timestamp sorts before every id generated later', (t) => {
+test('the lowest id for a timestamp sorts before every id generated later', (t) => {
   const before = new Date(Date.now() - 1).toISOString()
   const id = newId()
   t.true(minIdAtInstant(before) <= id)

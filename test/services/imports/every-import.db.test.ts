@@ -9,24 +9,27 @@ import {leaveTotalsPath} from '#modules/personnel'
 import {findUploadedTable} from '#services/imports'
 import {runJobs} from '#services/jobs'
 import {type Client, testDeps} from '../../support/app.ts'
-import {setUpEngagementWithLedger} from '../../support/audit/analysis.ts'
-import {setUpAuditUnitWithDraftPlan} from '../../support/audit/audit-paper.ts'
-import {setUpWorkingPaperWithSampleTests} from '../../support/audit/tick-sheets.ts'
-import {setUpCommitteeWithMembers} from '../../support/committee/meetings.ts'
-import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {onceOf} from '../../support/database.ts'
-import {setUpYearlyDutiesOffice} from '../../support/duties/duties.ts'
 import {readCleanTable} from '../../support/formats/table-forms.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {quick} from '../../support/marks.ts'
-import {earlierFindingCsvLines, findingImportCsvHeader, planItemCsvLines} from '../../support/moving-in/audit.ts'
+import {setUpEngagementWithLedger} from '../../support/modules/audit/analysis.ts'
+import {setUpAuditUnitWithDraftPlan} from '../../support/modules/audit/audit-paper.ts'
+import {setUpWorkingPaperWithSampleTests} from '../../support/modules/audit/tick-sheets.ts'
+import {setUpCommitteeWithMembers} from '../../support/modules/committee/meetings.ts'
+import {setUpDamrongthamCentre} from '../../support/modules/damrongtham/centre.ts'
+import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
+import {setUpAgreementOffice} from '../../support/modules/performance/agreements.ts'
+import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
+import {setUpOfficeForLeaveTests} from '../../support/modules/personnel/leave.ts'
+import {fakeNationalId} from '../../support/modules/personnel/personnel-file.ts'
+import {setUpSalaryRoundOffice} from '../../support/modules/salary/salary.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {callerForTestAccount} from '../../support/people.ts'
-import {setUpAgreementOffice} from '../../support/performance/agreements.ts'
-import {setUpPersonnelOrderOffice} from '../../support/personnel/hr-desk.ts'
-import {setUpOfficeForLeaveTests} from '../../support/personnel/leave.ts'
-import {fakeNationalId} from '../../support/personnel/personnel-file.ts'
-import {setUpSalaryRoundOffice} from '../../support/salary/salary.ts'
 import {importTestExpectations} from '../../support/services/import-facts.ts'
+import {
+  earlierFindingCsvLines,
+  findingImportCsvHeader,
+  planItemCsvLines,
+} from '../../support/services/moving-in/audit.ts'
 import {
   followToImportPreview,
   setUpTableImportOffice,
@@ -221,7 +224,7 @@ test('an additional recommendation for a previously imported finding is imported
   t.deepEqual((await uploadAndPreview(client, path, more)).rows, {known: [2, 3, 4]})
 })
 
-quick(once)('every registered import has a sample upload in this test file', async (t) => {
+once('every registered import has a sample upload in this test file', async (t) => {
   const kinds = (await testDeps(t)).modules.flatMap(({imports = {}}) => Object.keys(imports))
   t.deepEqual(Object.keys(samples).sort(), kinds.sort())
   t.deepEqual(Object.keys(importTestExpectations).sort(), kinds)

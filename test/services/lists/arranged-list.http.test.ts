@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {postAndAssertAccepted, readPageJson} from '../../support/audit/audit-plans.ts'
-import {setUpAuditedAgency} from '../../support/audit/follow-up.ts'
-import {externalFindingInput} from '../../support/external-findings.ts'
-import {downloadWorkbookAsCsv} from '../../support/traces.ts'
+import {postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
+import {externalFindingInput} from '../../support/modules/audit/external-findings.ts'
+import {setUpAuditedAgency} from '../../support/modules/audit/follow-up.ts'
+import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
 
 type Link = {label: string; href: string}
 const list = '/audit/findings'

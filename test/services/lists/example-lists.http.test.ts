@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {sumCounts} from '#lib'
 import {type Client, serve} from '../../support/app.ts'
-import {sortableListCases} from '../../support/arranged-lists.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
+import {sortableListCases} from '../../support/pages/arranged-lists.ts'
 import {signedInClient} from '../../support/people.ts'
-import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
 type Link = {label: string; href: string}
 type Count = Link & {count: number}

@@ -5,15 +5,15 @@ import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/dra
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {type Client, serve, testDeps} from '../../support/app.ts'
-import {setUpMeetingWithResolution} from '../../support/committee/assignments.ts'
-import {setUpDamrongthamCentre} from '../../support/damrongtham/centre.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {setUpMeetingWithResolution} from '../../support/modules/committee/assignments.ts'
+import {setUpDamrongthamCentre} from '../../support/modules/damrongtham/centre.ts'
+import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
+import {insertOfficialFromForm} from '../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
-import {insertOfficialFromForm} from '../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
-import {downloadWorkbookAsCsv} from '../../support/traces.ts'
 
 type Link = {href: string}
 type Count = {label: string; count: number}

@@ -13,9 +13,9 @@ import {claimMail, listDueMail} from '#services/mail/outbox.store.ts'
 import {startMailSender} from '#services/mail/send-loop.ts'
 import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
-import {tempFolder} from '../../support/folder.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {advanceClockMinutes, setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 const once = onceOf(test)
 const day = 24 * 60

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {translator} from '#core'
 import {responsibilities} from '#services/mandates/responsibilities.ts'
-import type {TestPersonWithClient} from '../../support/audit/audit-office.ts'
-import {listHtmlValidationErrors} from '../../support/html.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
-import {submitWithReason} from '../../support/retype.ts'
+import type {TestPersonWithClient} from '../../support/modules/audit/audit-office.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {submitWithReason} from '../../support/pages/retype.ts'
 import {sampleFileBytes} from '../../support/services/files.ts'
 import {
   type ApprovalOffice,

@@ -4,10 +4,9 @@
 import test from 'ava'
 import {defaultNoticePreferences, selectItemsToNotify} from '#services/notifications/notice.ts'
 import {serve} from '../../support/app.ts'
-import {setUpMeetingForToday} from '../../support/committee/meetings.ts'
-import {setUpSubcommitteeOffice} from '../../support/committee/subcommittee.ts'
 import {onceOf} from '../../support/database.ts'
-import {quick} from '../../support/marks.ts'
+import {setUpMeetingForToday} from '../../support/modules/committee/meetings.ts'
+import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
 import {createTestPerson} from '../../support/people.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 
@@ -31,7 +30,7 @@ test('the administrator does not see failed emails about a disciplinary case tha
   t.true(mails.some(({rcpt}) => rcpt === testEmailAddress(secretary.accountId)))
 })
 
-quick(onceOf(test))(
+onceOf(test)(
   'a user’s first notification email is marked secret if a secret task triggered it, although it summarises all tasks',
   (t) => {
     const one = {label: 'x', href: '/', day: null, when: null, count: 1, latest: ''}

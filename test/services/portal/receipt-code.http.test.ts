@@ -1,9 +1,9 @@
 import test from 'ava'
 import {hashReceiptCode} from '#services/portal'
 import {changeSetting} from '#services/settings'
-import {setUpCentreWithPortal} from '../../support/damrongtham/petitions.ts'
 import {onceOf} from '../../support/database.ts'
-import {complaintInput} from '../../support/integrity/complaints.ts'
+import {setUpCentreWithPortal} from '../../support/modules/damrongtham/petitions.ts'
+import {complaintInput} from '../../support/modules/integrity/complaints.ts'
 import {createCookieBrowser} from '../../support/services/provider.ts'
 
 const once = onceOf(test)

@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 async function withEntry(t: ExecutionContext) {
   const {deps, as, addUnits} = await setUpEmptyInstallation(t)

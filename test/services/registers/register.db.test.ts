@@ -4,9 +4,9 @@ import {Refusal} from '#lib'
 import {issueRegisterNumber, type RegisterNumberRequest, recordExternalDocumentNumber} from '#services/registers'
 import type {Day} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
+import {submitWithReason} from '../../support/pages/retype.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
-import {submitWithReason} from '../../support/retype.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -17,7 +17,7 @@ import {
 } from '#services/seals/seal.ts'
 import {cleanLines, thaiDigits} from '#thai'
 import {onceOf} from '../../support/database.ts'
-import {tempFolder} from '../../support/folder.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 const {sealsIn} = await import(new URL('../../../bin/verify-trail.mjs', import.meta.url).href)
 

@@ -1,11 +1,11 @@
 // Units, abbreviations, working papers and misspelt names in the search.
 import test from 'ava'
-import {setUpFindingResponses} from '../../support/answers.ts'
 import type {Client} from '../../support/app.ts'
-import {setUpAuditOffice} from '../../support/audit/audit-office.ts'
-import {postAndAssertAccepted} from '../../support/audit/audit-plans.ts'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
-import {insertTestOfficial} from '../../support/personnel/officials.ts'
+import {setUpFindingResponses} from '../../support/modules/audit/answers.ts'
+import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
+import {postAndAssertAccepted} from '../../support/modules/audit/audit-plans.ts'
+import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 import {buildSearchUrl, runSearchIndexJob, searchResultUrls} from '../../support/services/search.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'

@@ -5,7 +5,7 @@ import {readSetting, requireLetterNumberPrefix} from '#services/settings'
 import {knownSettings} from '#services/settings/setting.ts'
 import {up} from '../../../migrations/0111-former-defaults.ts'
 import {testDay, testDeps} from '../../support/app.ts'
-import {formatsBeforeMigration0145, openReleasedDatabase} from '../../support/released.ts'
+import {formatsBeforeMigration0145, openReleasedDatabase} from '../../support/releases/released.ts'
 
 test('a new installation has no Mukdahan-specific defaults, and cannot number a letter until its prefix is set', async (t) => {
   const {db} = await testDeps(t)

@@ -8,7 +8,6 @@ import {mergeHolidayChanges, parseHolidayYear} from '#services/settings/holiday.
 import {buildDefaultHolidayCalendar, isWorkingDay, listBuiltInHolidays} from '#thai'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const songkran = '2027-04-13'
@@ -83,7 +82,7 @@ test('a whole year of holidays entered by the office replaces the built-in holid
   t.true((await holidayCalendar(deps.db)).covers('2037-06-01'))
 })
 
-quick(test)('each invalid line in a year’s holiday list is reported with its line number', (t) => {
+test('each invalid line in a year’s holiday list is reported with its line number', (t) => {
   const {days, problems} = parseHolidayYear(
     '1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี',
     2571,
@@ -102,7 +101,7 @@ quick(test)('each invalid line in a year’s holiday list is reported with its l
   )
 })
 
-quick(test)('a holiday name that is too long is rejected, not truncated', (t) => {
+test('a holiday name that is too long is rejected, not truncated', (t) => {
   const {days, problems} = parseHolidayYear(`1/1/2571 ${'ก'.repeat(201)}`, 2571)
   t.deepEqual([days, problems.map(({message}) => message.key)], [[], ['setting.holiday.line.tooLong']])
 })
@@ -115,15 +114,12 @@ test('adding a holiday on a date that is already a holiday is rejected', async (
   t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')
 })
 
-quick(test)(
-  'a year’s unconfirmed built-in holidays are marked as doubtful until the office enters its own holiday list for that year',
-  (t) => {
-    const doubtful = (years: number[]) =>
-      mergeHolidayChanges(listBuiltInHolidays(), {latest: new Map(), years: new Set(years)}).filter(
-        (line) => line.certainty === 'doubtful',
-      )
-    t.true(doubtful([]).length > 0)
-    t.true(doubtful([]).every(({day}) => day.startsWith('2027')))
-    t.is(doubtful([2027]).length, 0)
-  },
-)
+test('a year’s unconfirmed built-in holidays are marked as doubtful until the office enters its own holiday list for that year', (t) => {
+  const doubtful = (years: number[]) =>
+    mergeHolidayChanges(listBuiltInHolidays(), {latest: new Map(), years: new Set(years)}).filter(
+      (line) => line.certainty === 'doubtful',
+    )
+  t.true(doubtful([]).length > 0)
+  t.true(doubtful([]).every(({day}) => day.startsWith('2027')))
+  t.is(doubtful([2027]).length, 0)
+})

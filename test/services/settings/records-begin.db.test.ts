@@ -3,24 +3,18 @@ import fc from 'fast-check'
 import {inferRecordKeepingStartDate} from '#services/settings/records-begin.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
+import {seedTestUnits} from '../../support/modules/personnel/units.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
-import {seedTestUnits} from '../../support/personnel/units.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../support/services/live.ts'
 
-quick(test)(
-  'the inferred start of record-keeping is the month of the oldest record, ignoring an outlier more than a year older than the next record',
-  (t) => {
-    t.is(inferRecordKeepingStartDate([]), null)
-    t.is(inferRecordKeepingStartDate(['2026-11-20']), '2026-11-01')
-    t.is(inferRecordKeepingStartDate(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
-    const days = fc.array(fc.nat(4000), {minLength: 1}).map((all) => all.map((after) => addDays('2016-01-01', after)))
-    fc.assert(
-      fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === inferRecordKeepingStartDate(all))),
-    )
-  },
-)
+test('the inferred start of record-keeping is the month of the oldest record, ignoring an outlier more than a year older than the next record', (t) => {
+  t.is(inferRecordKeepingStartDate([]), null)
+  t.is(inferRecordKeepingStartDate(['2026-11-20']), '2026-11-01')
+  t.is(inferRecordKeepingStartDate(['2026-12-05', '2016-01-15', '2026-03-31']), '2026-03-01')
+  const days = fc.array(fc.nat(4000), {minLength: 1}).map((all) => all.map((after) => addDays('2016-01-01', after)))
+  fc.assert(fc.property(days, (all) => all.some((day) => `${day.slice(0, 8)}01` === inferRecordKeepingStartDate(all))))
+})
 
 test.serial(
   'a report for a year before record-keeping began says “unknown”, and says “none” once the start date is moved back',

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
 import {listSettingVersions, type SettingKey} from '#services/settings'
-import {setUpEmptyInstallation} from '../../support/new-office.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
+import {setUpEmptyInstallation} from '../../support/services/new-office.ts'
 
 async function staffedOffice(t: ExecutionContext) {
   const {deps, admin, as, start, addUnits} = await setUpEmptyInstallation(t)

@@ -5,7 +5,7 @@ import {collectTasks, type Task} from '#services/tasks'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {unescapeTemplateHtml} from '../../support/html.ts'
+import {unescapeTemplateHtml} from '../../support/pages/html.ts'
 import {clientForAccountId} from '../../support/people.ts'
 
 /** The smallest page size of any list. */

@@ -3,8 +3,8 @@ import {execFileSync} from 'node:child_process'
 import {extractText} from 'unpdf'
 import {createPdfKitDocument, drawTextLine, finishPdfDocument} from '#lib/pdf/typeset.ts'
 import type {Client} from '../app.ts'
-import {isWindows} from '../folder.ts'
-import {findInstalledProgram} from '../installed.ts'
+import {isWindows} from '../system/folder.ts'
+import {findInstalledProgram} from '../system/installed.ts'
 
 /** Builds a PDF with one page for each text. */
 export function buildTestPdf(texts: readonly string[], options: PDFKit.PDFDocumentOptions = {}): Promise<Buffer> {

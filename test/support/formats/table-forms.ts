@@ -5,9 +5,9 @@ import {type Cell, formatCellAsText, isDateCell, type MergedRange, type Row, typ
 import {parseSheets} from '#lib/sheets/parse'
 import {daysBetween, thaiDigits} from '#thai'
 
-/** Reads one of the sample spreadsheets in `test/forms`. */
+/** Reads one of the sample spreadsheets in `test/sample-tables`. */
 export const readSampleSpreadsheet = (name: string): Buffer =>
-  readFileSync(new URL(`../../forms/${name}`, import.meta.url))
+  readFileSync(new URL(`../../sample-tables/${name}`, import.meta.url))
 
 export type TableHeadingsAndRows = {headings: string[]; rows: Cell[][]}
 

@@ -7,8 +7,7 @@ import {pathToFileURL} from 'node:url'
 import type {TestFn} from 'ava'
 import {openZipParts} from '#lib/sheets/parse/zip-parts.ts'
 import {onceOf} from '../database.ts'
-import {findInstalledProgram} from '../installed.ts'
-import {slow} from '../marks.ts'
+import {findInstalledProgram} from '../system/installed.ts'
 
 /** The text of one part of a Word file. */
 export async function readWordPart(file: Uint8Array, name: string): Promise<string> {
@@ -21,11 +20,11 @@ export const readWordXml = (file: Uint8Array): Promise<string> => readWordPart(f
 const convertible = findInstalledProgram('soffice') !== undefined && findInstalledProgram('pdftotext') !== undefined
 
 /**
- * Declares a test that calls `renderWordPages`. It runs once in `npm run test:all`, and only if LibreOffice is
+ * Declares a test that calls `renderWordPages`. It belongs in a `.slow` file, and runs only if LibreOffice is
  * installed.
  */
 export const testIfLibreOfficeInstalled = (test: TestFn): TestFn =>
-  slow(convertible ? onceOf(test) : (test.serial.skip as unknown as TestFn))
+  convertible ? onceOf(test) : (test.serial.skip as unknown as TestFn)
 
 /**
  * Returns the text of each page of each Word file, as LibreOffice lays it out. All files are converted in one call,

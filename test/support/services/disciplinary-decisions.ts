@@ -3,7 +3,7 @@ import type {Penalty} from '#modules/committee'
 import type {DocketStepDetails} from '#modules/integrity/docket/details.ts'
 import {officialPath} from '#modules/personnel'
 import type {Client} from '../app.ts'
-import {setUpComplaintCaseOffice, type TestOfficialClient} from '../integrity/dockets.ts'
+import {setUpComplaintCaseOffice, type TestOfficialClient} from '../modules/integrity/dockets.ts'
 
 export const offenceInput = {section: 'มาตรา 85 (1)', words: 'เรียกรับเงินจากผู้รับจ้างก่อนเบิกจ่าย'}
 export const salaryDeductionInput = {

@@ -2,9 +2,9 @@ import type {ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {demo as nameOffice} from '#example/settings.ts'
 import {serve, testDeps} from '../app.ts'
+import {insertTestOfficial} from '../modules/personnel/officials.ts'
+import {insertExampleUnits} from '../modules/personnel/province.ts'
 import {createTestPerson} from '../people.ts'
-import {insertTestOfficial} from '../personnel/officials.ts'
-import {insertExampleUnits} from '../personnel/province.ts'
 
 /**
  * Sets up the smallest possible office on 25 January 2570, with accounts for an administrator, HR, an auditor and a

@@ -2,10 +2,10 @@
 // minimal office with four accounts, and stops just before the signed document is entered.
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {sampleScanUpload, submitWithScan} from '../audit/audit-paper.ts'
-import {extractFormErrors, idFromPath, planItemInput, postAndAssertAccepted} from '../audit/audit-plans.ts'
-import {buildCsvUploads, findingImportCsvHeader, pastFieldworkStartInput} from '../moving-in/audit.ts'
+import {sampleScanUpload, submitWithScan} from '../modules/audit/audit-paper.ts'
+import {extractFormErrors, idFromPath, planItemInput, postAndAssertAccepted} from '../modules/audit/audit-plans.ts'
 import type {FourAccountOffice} from './four-accounts.ts'
+import {buildCsvUploads, findingImportCsvHeader, pastFieldworkStartInput} from './moving-in/audit.ts'
 
 export const today = '25/1/2570'
 

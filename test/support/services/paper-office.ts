@@ -7,8 +7,8 @@ import {submitForApproval} from '#services/approvals'
 import {confirmMandate, recordMandate} from '#services/mandates'
 import type {NewMandate} from '#services/mandates/mandate.fields.ts'
 import type {TestResponse} from '../app.ts'
-import {setUpAuditOffice, type TestPersonWithClient} from '../audit/audit-office.ts'
-import {createFakePurchases} from '../audit/purchases.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../modules/audit/audit-office.ts'
+import {createFakePurchases} from '../modules/audit/purchases.ts'
 import {sampleFileBytes} from './files.ts'
 
 type Proposed = {by?: TestPersonWithClient; route?: string; matter?: string; unit?: string; amount?: number | null}

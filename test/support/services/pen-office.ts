@@ -1,7 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {TestResponse} from '../app.ts'
-import type {TestPersonWithClient} from '../audit/audit-office.ts'
-import {insertTestOfficial} from '../personnel/officials.ts'
+import type {TestPersonWithClient} from '../modules/audit/audit-office.ts'
+import {insertTestOfficial} from '../modules/personnel/officials.ts'
 import {sampleFileBytes} from './files.ts'
 import {setUpApprovalOffice} from './paper-office.ts'
 

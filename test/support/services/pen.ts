@@ -1,6 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import type {Client} from '../app.ts'
-import {confirmAsSecondPerson} from '../personnel/comparison.ts'
+import {confirmAsSecondPerson} from '../modules/personnel/comparison.ts'
 import {sampleFileBytes} from './files.ts'
 
 /**

@@ -12,8 +12,8 @@ import {
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../formats/table-forms.ts'
+import {insertExampleUnits} from '../modules/personnel/province.ts'
 import {createTestPerson} from '../people.ts'
-import {insertExampleUnits} from '../personnel/province.ts'
 
 type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
 type Seen = {reading: {action: string; form: {version: number}; questions: SentTablesQuery[]}}

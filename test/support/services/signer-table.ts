@@ -2,9 +2,9 @@
 import type {ExecutionContext, TestFn} from 'ava'
 import {translator} from '#core'
 import type {Client} from '../app.ts'
-import {sampleScanUpload} from '../audit/audit-paper.ts'
-import {extractFormErrors} from '../audit/audit-plans.ts'
-import {confirmAsSecondPerson, isAwaitingVerification} from '../personnel/comparison.ts'
+import {sampleScanUpload} from '../modules/audit/audit-paper.ts'
+import {extractFormErrors} from '../modules/audit/audit-plans.ts'
+import {confirmAsSecondPerson, isAwaitingVerification} from '../modules/personnel/comparison.ts'
 import {type FourAccountOffice, setUpFourAccountOffice} from './four-accounts.ts'
 
 type Named = {name: string}

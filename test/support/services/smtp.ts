@@ -9,7 +9,7 @@ import {type ParsedMail, simpleParser} from 'mailparser'
 import {SMTPServer, type SMTPServerOptions} from 'smtp-server'
 import type {Deps, MailConfig} from '#core'
 import {sendDueMail} from '#services/mail'
-import {loopbackCertificate} from '../servers/certificate.ts'
+import {loopbackCertificate} from '../databases/servers/certificate.ts'
 
 /** An email that the test server received. `rcpt` is the envelope recipient, and `links` are the URLs in its text. */
 export type ReceivedMail = ParsedMail & {rcpt: string; links: string[]; secure: boolean}

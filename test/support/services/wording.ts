@@ -1,5 +1,5 @@
 import type {Client} from '../client.ts'
-import {unescapeTemplateHtml} from '../html.ts'
+import {unescapeTemplateHtml} from '../pages/html.ts'
 
 /** The text with which the wording editor opens. */
 export const readEditorWording = async (client: Client, editor: string): Promise<string> =>

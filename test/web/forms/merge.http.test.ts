@@ -6,8 +6,8 @@ import {field, formGroup} from '#web'
 import {optionalText} from '#web/fields'
 import {type Client, serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
+import {prefilledValues} from '../../support/modules/personnel/official-form.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {prefilledValues} from '../../support/personnel/official-form.ts'
 
 const once = onceOf(test)
 

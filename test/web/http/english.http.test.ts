@@ -3,7 +3,6 @@ import {createRenderer} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
 import {copyViewsWithExtraTemplates} from './sample.ts'
 
@@ -19,22 +18,16 @@ const render = createRenderer(
 )
 const model = {level, count: 0, rows: [{label: level, value: level}]}
 
-quick(test)(
-  'stored Thai terms, such as position levels, are translated on an English page and left unchanged on a Thai page',
-  (t) => {
-    t.regex(render('sample/shown', model, 'en'), /^<td data-label="Professional">Professional 0<\/td>.*Professional/)
-    t.notRegex(render('sample/shown', model, 'th'), /Professional/)
-  },
-)
+test('stored Thai terms, such as position levels, are translated on an English page and left unchanged on a Thai page', (t) => {
+  t.regex(render('sample/shown', model, 'en'), /^<td data-label="Professional">Professional 0<\/td>.*Professional/)
+  t.notRegex(render('sample/shown', model, 'th'), /Professional/)
+})
 
-quick(test)(
-  'an English page does not translate form values, user text, field help, documents or imported data',
-  (t) => {
-    for (const view of ['sample/kept', 'sample/import']) t.is(render(view, model, 'en'), render(view, model, 'th'))
-  },
-)
+test('an English page does not translate form values, user text, field help, documents or imported data', (t) => {
+  for (const view of ['sample/kept', 'sample/import']) t.is(render(view, model, 'en'), render(view, model, 'th'))
+})
 
-quick(test)('markup next to a translated term is still escaped', (t) => {
+test('markup next to a translated term is still escaped', (t) => {
   t.true(render('sample/shown', {...model, level: `<b>${level}`}, 'en').includes('>&lt;b&gt;Professional'))
 })
 

@@ -2,7 +2,7 @@ import {readdirSync, readFileSync} from 'node:fs'
 import test from 'ava'
 import {langs} from '#core'
 import {createRenderer} from '#web'
-import {listHtmlValidationErrors} from '../../support/html.ts'
+import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {allPartialsTemplate, buildSampleLayoutModel, copyViewsWithExtraTemplates, samplePageModel} from './sample.ts'
 
 const render = createRenderer(

@@ -4,7 +4,6 @@ import test from 'ava'
 import {appendFieldValue} from '#web/http/body-limits.ts'
 import {resolveClientAddress} from '#web/http/request.ts'
 import {serve, testDeps} from '../../support/app.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
 
 const policy =
@@ -36,7 +35,7 @@ test('a POST from another site or a null origin is rejected before its body is r
   t.is((await client.post('/account', {lang: 'en'}, {'sec-fetch-site': 'same-origin'})).status, 303)
 })
 
-quick(test)('HTTP methods other than GET and POST are rejected', async (t) => {
+test('HTTP methods other than GET and POST are rejected', async (t) => {
   const client = await serve(t, await testDeps(t))
   const response = await fetch(`${client.url}/sign-in`, {
     method: 'DELETE',
@@ -69,17 +68,14 @@ test('file uploads require a signed-in user, and a body above the size limit is 
   t.is(next.status, 400, 'the same connection serves the next request')
 })
 
-quick(test)(
-  'a repeated form field is appended in place, because copying would let a small request block the server for minutes',
-  (t) => {
-    const fields: Parameters<typeof appendFieldValue>[0] = Object.create(null)
-    for (const value of ['1', '2']) appendFieldValue(fields, 'a', value)
-    const before = fields.a
-    appendFieldValue(fields, 'a', '3')
-    t.is(fields.a, before)
-    t.deepEqual(fields.a, ['1', '2', '3'])
-  },
-)
+test('a repeated form field is appended in place, because copying would let a small request block the server for minutes', (t) => {
+  const fields: Parameters<typeof appendFieldValue>[0] = Object.create(null)
+  for (const value of ['1', '2']) appendFieldValue(fields, 'a', value)
+  const before = fields.a
+  appendFieldValue(fields, 'a', '3')
+  t.is(fields.a, before)
+  t.deepEqual(fields.a, ['1', '2', '3'])
+})
 
 test('a body with 500,000 fields is parsed quickly', async (t) => {
   const deps = await testDeps(t)
@@ -102,7 +98,7 @@ test('the demo serves direct requests and rejects requests forwarded by a proxy'
   t.is((await client.get('/sign-in', {'x-forwarded-for': '10.0.0.1'})).status, 403)
 })
 
-quick(test)('X-Forwarded-For is used only if it comes from a configured trusted proxy', (t) => {
+test('X-Forwarded-For is used only if it comes from a configured trusted proxy', (t) => {
   const trusting = {trustedProxies: ['10.0.0.1', '10.0.0.2']}
   t.is(resolveClientAddress({trustedProxies: []}, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
   t.is(resolveClientAddress(trusting, '10.0.0.1', '198.51.100.1'), '198.51.100.1')
@@ -111,7 +107,7 @@ quick(test)('X-Forwarded-For is used only if it comes from a configured trusted 
   t.is(resolveClientAddress(trusting, '203.0.113.7', '198.51.100.1'), '203.0.113.7')
 })
 
-quick(test)('a port added by a proxy is stripped from the client’s IP address', (t) => {
+test('a port added by a proxy is stripped from the client’s IP address', (t) => {
   const sender = (forwarded: string) =>
     resolveClientAddress({trustedProxies: ['10.0.0.1', '10.0.0.2:443']}, '10.0.0.1', forwarded)
   for (const each of ['198.51.100.1:50123', '198.51.100.1:1, 10.0.0.2:2', '[::ffff:198.51.100.1]:3'])

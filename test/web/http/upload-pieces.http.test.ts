@@ -18,9 +18,8 @@ import {attachUploads, filesOfRecord, readWholeFile} from '#services/files'
 import {field, formGroup} from '#web'
 import {testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {tempFolder} from '../../support/folder.ts'
-import {quick} from '../../support/marks.ts'
 import {createTestPerson} from '../../support/people.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 const once = onceOf(test)
 const path = '/trial/files'
@@ -187,33 +186,30 @@ const places = fc.oneof(
   fc.nat(5).map((bytes) => (length: number) => length - bytes),
 )
 
-quick(once)(
-  'however an upload is cut or dropped, it is saved whole or not at all, and leaves nothing open',
-  async (t) => {
-    const {send, readStoredTexts, listLeftovers, handles} = await serveUploadForm(t)
-    const property = fc.asyncProperty(
-      fc.array(fileTexts, {minLength: 1, maxLength: 3}),
-      fc.array(places, {maxLength: 8}),
-      fc.option(places, {freq: 2}),
-      fc.boolean(),
-      async (contents, cutPlaces, dropPlace, isReset) => {
-        const paper = newId()
-        const texts = contents.map((text, at) => at + text)
-        const body = buildForm(paper, texts)
-        const cuts = cutPlaces.map((place) => place(body.length))
-        const dropAt = dropPlace?.(body.length)
-        const response = await send(body, dropAt === undefined ? {cuts} : {cuts, dropAt, isReset})
-        const stored = await readStoredTexts(paper)
-        if (dropAt === undefined && statusOf(response) !== 303) throw new Error(`answered ${statusOf(response)}`)
-        const isWhole = stored.length === texts.length && stored.every((text, at) => text === texts[at])
-        if (!isWhole && (dropAt === undefined || stored.length > 0)) throw new Error('not saved whole')
-        if (listLeftovers().length > 0) throw new Error('a temporary file or its handle remains')
-      },
-    )
-    await fc.assert(property, {numRuns: 40, endOnFailure: true})
-    t.true(handles.length > 0)
-  },
-)
+once('however an upload is cut or dropped, it is saved whole or not at all, and leaves nothing open', async (t) => {
+  const {send, readStoredTexts, listLeftovers, handles} = await serveUploadForm(t)
+  const property = fc.asyncProperty(
+    fc.array(fileTexts, {minLength: 1, maxLength: 3}),
+    fc.array(places, {maxLength: 8}),
+    fc.option(places, {freq: 2}),
+    fc.boolean(),
+    async (contents, cutPlaces, dropPlace, isReset) => {
+      const paper = newId()
+      const texts = contents.map((text, at) => at + text)
+      const body = buildForm(paper, texts)
+      const cuts = cutPlaces.map((place) => place(body.length))
+      const dropAt = dropPlace?.(body.length)
+      const response = await send(body, dropAt === undefined ? {cuts} : {cuts, dropAt, isReset})
+      const stored = await readStoredTexts(paper)
+      if (dropAt === undefined && statusOf(response) !== 303) throw new Error(`answered ${statusOf(response)}`)
+      const isWhole = stored.length === texts.length && stored.every((text, at) => text === texts[at])
+      if (!isWhole && (dropAt === undefined || stored.length > 0)) throw new Error('not saved whole')
+      if (listLeftovers().length > 0) throw new Error('a temporary file or its handle remains')
+    },
+  )
+  await fc.assert(property, {numRuns: 40, endOnFailure: true})
+  t.true(handles.length > 0)
+})
 
 once('an upload that its sender breaks off is not logged as an error, but a lost database connection is', async (t) => {
   const {send, app, loggedErrors} = await serveUploadForm(t)

@@ -21,8 +21,8 @@ import {attachUploads, filesOfRecord, readWholeFile, stripUploadMetadata} from '
 import {field, formGroup, type Upload} from '#web'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {tempFolder} from '../../support/folder.ts'
 import {createTestPerson} from '../../support/people.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 const once = onceOf(test)
 const path = '/trial/files'

@@ -6,9 +6,9 @@ import test from 'ava'
 import {newId} from '#lib'
 import {serve, testDeps} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
-import {tempFolder} from '../../support/folder.ts'
+import {insertExampleUnits} from '../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertExampleUnits} from '../../support/personnel/province.ts'
+import {tempFolder} from '../../support/system/folder.ts'
 
 test('a language chosen in the page header lasts for the visit, until the account’s language is changed', async (t) => {
   const deps = await testDeps(t)

@@ -2,28 +2,24 @@ import test from 'ava'
 import {buildYearSelector} from '#web/rendering/year-choice.ts'
 import {serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {quick} from '../../support/marks.ts'
 import {signedInClient} from '../../support/people.ts'
 
 const linksOf = (labels: string[], shown: string) =>
   labels.map((label) => ({label, href: label, current: label === shown}))
 
-quick(test)(
-  'the year picker’s arrows link to the nearest available years, and its menu appears only if the arrows do not cover all years',
-  (t) => {
-    t.like(buildYearSelector(linksOf(['ปี 2566', 'ปี 2571', 'ปี 2568', 'ปี 2570'], 'ปี 2570')), {
-      shown: '2570',
-      previous: {href: 'ปี 2568'},
-      next: {href: 'ปี 2571'},
-      menu: [{label: '2571'}, {label: '2570', current: true}, {label: '2568'}, {label: '2566'}],
-    })
-    const beside = buildYearSelector([{year: 2569, href: 'before'}], 2570)
-    t.like(beside, {shown: '2570', previous: {href: 'before'}, next: null, menu: {length: 0}})
-    const all = ['ทุกปี', '2570']
-    t.like(buildYearSelector(linksOf(all, 'ทุกปี')), {shown: 'ทุกปี', isYear: false, previous: null, menu: {length: 2}})
-    t.like(buildYearSelector(linksOf(all, '2570')), {next: null, menu: [{label: 'ทุกปี'}, {label: '2570'}]})
-  },
-)
+test('the year picker’s arrows link to the nearest available years, and its menu appears only if the arrows do not cover all years', (t) => {
+  t.like(buildYearSelector(linksOf(['ปี 2566', 'ปี 2571', 'ปี 2568', 'ปี 2570'], 'ปี 2570')), {
+    shown: '2570',
+    previous: {href: 'ปี 2568'},
+    next: {href: 'ปี 2571'},
+    menu: [{label: '2571'}, {label: '2570', current: true}, {label: '2568'}, {label: '2566'}],
+  })
+  const beside = buildYearSelector([{year: 2569, href: 'before'}], 2570)
+  t.like(beside, {shown: '2570', previous: {href: 'before'}, next: null, menu: {length: 0}})
+  const all = ['ทุกปี', '2570']
+  t.like(buildYearSelector(linksOf(all, 'ทุกปี')), {shown: 'ทุกปี', isYear: false, previous: null, menu: {length: 2}})
+  t.like(buildYearSelector(linksOf(all, '2570')), {next: null, menu: [{label: 'ทุกปี'}, {label: '2570'}]})
+})
 
 const pages = {
   'chief-auditor': [

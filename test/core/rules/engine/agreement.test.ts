@@ -9,7 +9,7 @@ import {
   parseSubjectFacts,
 } from '#core/rules/engine'
 import {evaluateWithJsonRulesEngine} from '#core/rules/engine/evaluate.ts'
-import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../../support/modules/compliance/subjects.ts'
 import {
   arbitraryCompleteFacts,
   arbitraryPartialFacts,

@@ -5,7 +5,7 @@ import {CatalogueError} from '#core/rules'
 import {formatCatalogueProblems} from '#core/rules/catalogue-problem.ts'
 import {loadCatalogue} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
-import {tempFolder} from '../../../support/folder.ts'
+import {tempFolder} from '../../../support/system/folder.ts'
 import {
   buildTestRuleFiles,
   type Json,

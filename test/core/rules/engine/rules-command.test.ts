@@ -9,7 +9,7 @@ import {
 } from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import type {Message} from '#lib'
-import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../../support/modules/compliance/subjects.ts'
 import {buildTestRuleFiles, testRuleSubject, validRule, validRuleCases} from './matter.ts'
 
 const shipped = loadCatalogue('rules', allRuleSubjects)

@@ -3,7 +3,7 @@ import {loadCatalogue, runRuleCases} from '#core/rules/engine'
 import {readCatalogue} from '#core/rules/engine/catalogue.ts'
 import {readText} from '#lib'
 import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
-import {allRuleSubjects} from '../../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../../support/modules/compliance/subjects.ts'
 import {buildTestRuleFiles, type Json, testRuleSubject} from './matter.ts'
 
 const shipped = 'rules'

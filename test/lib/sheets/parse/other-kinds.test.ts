@@ -4,7 +4,6 @@ import * as fc from 'fast-check'
 import {Refusal} from '#lib'
 import {detectSheetKind, readSheets, sheetLimits, sheetMediaTypes} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
-import {slow} from '../../../support/marks.ts'
 import {buildOdsFile, buildXml2003Workbook, encodeWindows874} from './other-formats.ts'
 
 const written = (sheet: WorkSheet, bookType: BookType): Buffer =>
@@ -51,19 +50,16 @@ for (const kind of ['xls', 'xlsb'] as const) {
   })
 }
 
-slow(test)(
-  'an .xls or .xlsb file is rejected if it exceeds the size limit, exceeds the parsing time limit or is truncated',
-  async (t) => {
-    const sheet = utils.aoa_to_sheet(Array.from({length: 500}, (_, at) => [at]))
-    const file = written(sheet, 'xls')
-    await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryBytes: 100}), {message: /binaryTooLarge/})
-    await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryMs: 1}), {message: /binaryUnread/})
-    await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
-    await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {
-      message: /binaryUnread/,
-    })
-  },
-)
+test('an .xls or .xlsb file is rejected if it exceeds the size limit, exceeds the parsing time limit or is truncated', async (t) => {
+  const sheet = utils.aoa_to_sheet(Array.from({length: 500}, (_, at) => [at]))
+  const file = written(sheet, 'xls')
+  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryBytes: 100}), {message: /binaryTooLarge/})
+  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryMs: 1}), {message: /binaryUnread/})
+  await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
+  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {
+    message: /binaryUnread/,
+  })
+})
 
 const cell = (attributes: string, text: string) =>
   `<table:table-cell ${attributes}><text:p>${text}</text:p></table:table-cell>`

@@ -4,7 +4,6 @@ import * as fc from 'fast-check'
 import {type Cell, type SheetLimits, sheetLimits} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
 import {buildTestZip} from '../../../support/formats/zip.ts'
-import {slow} from '../../../support/marks.ts'
 import {buildRawWorkbook, type RawWorkbook} from './raw-workbook.ts'
 
 const parseWorkbook = async (bytes: Uint8Array, most: SheetLimits) =>
@@ -183,7 +182,7 @@ test('a ZIP bomb is rejected during decompression, whatever size it declares', a
   t.is(told?.message, 'too-large: sheet.inflatesTooFar')
 })
 
-slow(test)('an extremely long string is rejected before it exhausts the memory', async (t) => {
+test('an extremely long string is rejected before it exhausts the memory', async (t) => {
   const endless = await buildRawWorkbook({
     sheets: [{rows: `<row r="1"><c r="A1" t="inlineStr"><is><t>${'ก'.repeat(9_000_000)}</t></is></c></row>`}],
   })

@@ -1,7 +1,6 @@
 import {mock} from 'node:test'
 import test from 'ava'
 import {readSheets, runInWorker} from '#lib/sheets'
-import {slow} from '../../../support/marks.ts'
 import {buildRawWorkbook} from './raw-workbook.ts'
 
 test('a sheet parsed in the worker thread is returned complete and in order', async (t) => {
@@ -53,7 +52,7 @@ test('an error in the receiver of a worker’s messages fails that task, and not
   await t.throwsAsync(runInWorker(sender, null, receive), {message: 'not expected'})
 })
 
-slow(test)('a worker task that exceeds the memory limit is rejected, and the next task still runs', async (t) => {
+test('a worker task that exceeds the memory limit is rejected, and the next task still runs', async (t) => {
   const greedy = 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0))'
   const error = await t.throwsAsync(runInWorker(toModule(greedy), null))
   t.like(error, {kind: 'too-large', reason: {key: 'sheet.memory'}})

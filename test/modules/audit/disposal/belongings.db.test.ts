@@ -8,10 +8,10 @@ import {verifyTrail} from '#services/seals'
 import {serve, testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
-import {listBrokenPages} from '../../../support/page-faults.ts'
+import {createRecordDisposalActions, privacyRootPath} from '../../../support/modules/privacy/disposals.ts'
+import {dumpRowsByTable} from '../../../support/modules/privacy/remains.ts'
+import {listBrokenPages} from '../../../support/pages/page-faults.ts'
 import {signedInClient} from '../../../support/people.ts'
-import {createRecordDisposalActions, privacyRootPath} from '../../../support/privacy/disposals.ts'
-import {dumpRowsByTable} from '../../../support/privacy/remains.ts'
 
 const inSql = (name: string) => name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`)
 const going = engagementDependentTables.map(({table}) => inSql(table))

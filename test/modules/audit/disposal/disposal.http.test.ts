@@ -6,24 +6,24 @@ import {recordDistribution} from '#modules/audit/fieldwork/report/distribution.a
 import {runJobs, scheduleJob} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {loadModuleRoutes} from '#web'
-import {buildTextUpload} from '../../../support/answers.ts'
-import {auditRetentionExpiredOn, setUpAuditDisposals} from '../../../support/audit/audit-disposals.ts'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
+import {buildTextUpload} from '../../../support/modules/audit/answers.ts'
+import {auditRetentionExpiredOn, setUpAuditDisposals} from '../../../support/modules/audit/audit-disposals.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
 import {
   engagementLifecycleStages,
   setUpEngagementWithUsers,
   submitLinkedForm,
   today,
-} from '../../../support/audit/engagement-walk.ts'
-import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
-import {setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
-import {insertTestLedger} from '../../../support/audit/ledgers.ts'
-import {createEngagementInState, workingPaperInput} from '../../../support/audit/working-papers.ts'
-import {submitTortStep} from '../../../support/external-findings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {privacyRootPath} from '../../../support/privacy/disposals.ts'
-import {dumpRowsByTable, findTablesContaining} from '../../../support/privacy/remains.ts'
-import {engagementSampleInput, setUpAssessmentWithAssessor} from '../../../support/quality/assessors.ts'
+} from '../../../support/modules/audit/engagement-walk.ts'
+import {submitTortStep} from '../../../support/modules/audit/external-findings.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/modules/audit/findings.ts'
+import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
+import {insertTestLedger} from '../../../support/modules/audit/ledgers.ts'
+import {createEngagementInState, workingPaperInput} from '../../../support/modules/audit/working-papers.ts'
+import {privacyRootPath} from '../../../support/modules/privacy/disposals.ts'
+import {dumpRowsByTable, findTablesContaining} from '../../../support/modules/privacy/remains.ts'
+import {engagementSampleInput, setUpAssessmentWithAssessor} from '../../../support/modules/quality/assessors.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {workbookWithLayouts} from '../../../support/services/sent-tables.ts'
 
 const word = 'ควายเผือก'

@@ -7,10 +7,10 @@ import {
   sampleScanUpload,
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
-} from '../../../support/audit/audit-paper.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {auditableInput, riskScoreInput} from '../../../support/audit/auditables.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+} from '../../../support/modules/audit/audit-paper.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {auditableInput, riskScoreInput} from '../../../support/modules/audit/auditables.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
 
 const paper = {...paperApprovalInput, riskAssessedOn: '20/8/2569'}
 const published = {publishedOn: '28/9/2569', publishedLetter: 'ยส 0017.5/ว 42'}

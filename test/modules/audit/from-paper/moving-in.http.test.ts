@@ -1,14 +1,18 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
 import {
   readActionsSignedOnPaper,
   setUpAuditUnitWithDraftPlan,
   submitWithScan,
-} from '../../../support/audit/audit-paper.ts'
-import {buildCsvUploads, enterExistingAuditWork, findingImportCsvHeader} from '../../../support/moving-in/audit.ts'
-import {setUpEmptyInstallation} from '../../../support/new-office.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/audit/audit-paper.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {
+  buildCsvUploads,
+  enterExistingAuditWork,
+  findingImportCsvHeader,
+} from '../../../support/services/moving-in/audit.ts'
+import {setUpEmptyInstallation} from '../../../support/services/new-office.ts'
 import {searchResultUrls} from '../../../support/services/search.ts'
 
 const agency = 'สำนักงานคลังจังหวัดมุกดาหาร'

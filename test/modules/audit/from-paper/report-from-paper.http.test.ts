@@ -2,16 +2,16 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {auditResultsLivePage} from '#modules/audit/follow-up/annual-report/live.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
-import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../../support/audit/audit-paper.ts'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
+import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
+import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../../support/modules/audit/audit-paper.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/modules/audit/findings.ts'
 import {
   type EngagementReadyForReport,
   setUpEngagementReadyForReport,
   writeAndSubmitReport,
-} from '../../../support/audit/reports.ts'
-import {enterExistingAuditWork, pastFieldworkStartInput} from '../../../support/moving-in/audit.ts'
+} from '../../../support/modules/audit/reports.ts'
+import {enterExistingAuditWork, pastFieldworkStartInput} from '../../../support/services/moving-in/audit.ts'
 
 const reason = 'พิมพ์ผิด'
 const noted = {doneOn: '21/12/2569', signer: 'นายสมชาย ใจดี', paperNumber: 'ยส 0017.5/61'}

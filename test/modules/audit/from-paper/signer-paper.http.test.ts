@@ -2,8 +2,8 @@
 import test from 'ava'
 import {engagementReportApproval} from '#modules/audit/fieldwork/report/report.paper.ts'
 import {findingEditionApproval} from '#modules/audit/follow-up/finding/edition/edition.paper.ts'
-import {disagreeingResponse, setUpFindingResponses} from '../../../support/answers.ts'
-import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
+import {disagreeingResponse, setUpFindingResponses} from '../../../support/modules/audit/answers.ts'
+import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
 import {
   approveInput,
   idFromPath,
@@ -12,14 +12,14 @@ import {
   readPageJson,
   returnForRevisionInput,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
-import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../support/audit/engagement-walk.ts'
-import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
-import {editWordingAndAssertAccess} from '../../../support/audit/rewording.ts'
-import {auditorRelativeInput, setUpUnscheduledEngagement} from '../../../support/audit/schedule.ts'
-import {setUpWorkingPaperOffice} from '../../../support/audit/working-papers.ts'
-import {recordOrderAndPutInForce, setRetirementDate} from '../../../support/personnel/leaving.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../support/modules/audit/engagement-walk.ts'
+import {setUpOpenedEngagement} from '../../../support/modules/audit/engagements.ts'
+import {editWordingAndAssertAccess} from '../../../support/modules/audit/rewording.ts'
+import {auditorRelativeInput, setUpUnscheduledEngagement} from '../../../support/modules/audit/schedule.ts'
+import {setUpWorkingPaperOffice} from '../../../support/modules/audit/working-papers.ts'
+import {recordOrderAndPutInForce, setRetirementDate} from '../../../support/modules/personnel/leaving.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const today = '15/1/2570'

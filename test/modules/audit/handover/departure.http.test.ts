@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
 import {listTeamMembersFromDate} from '#modules/audit/planning/schedule/slot.store.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
@@ -10,9 +10,9 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
-import {readEngagementBlockers, setUpApprovedPlan} from '../../../support/audit/engagements.ts'
-import {procedureInput} from '../../../support/audit/programmes.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
+import {readEngagementBlockers, setUpApprovedPlan} from '../../../support/modules/audit/engagements.ts'
+import {procedureInput} from '../../../support/modules/audit/programmes.ts'
 import {
   acceptScheduleInput,
   auditorRelativeInput,
@@ -21,15 +21,15 @@ import {
   scheduleProposal2571Path,
   scheduleSlotInput,
   setUpUnscheduledEngagement,
-} from '../../../support/audit/schedule.ts'
-import {setUpWorkingPaperOffice} from '../../../support/audit/working-papers.ts'
+} from '../../../support/modules/audit/schedule.ts'
+import {setUpWorkingPaperOffice} from '../../../support/modules/audit/working-papers.ts'
 import {
   loadModuleResponsibilities,
   recordOrderAndPutInForce,
   setRetirementDate,
-} from '../../../support/personnel/leaving.ts'
-import {postOfficialCorrection, prefilledValues} from '../../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/personnel/leaving.ts'
+import {postOfficialCorrection, prefilledValues} from '../../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 
 const textOf = async (who: TestPersonWithClient, path: string) => (await who.client.get(path)).text
 const reassign = /มอบหมายผู้รับงานแทนผู้ตรวจสอบที่พ้นจากหน่วย/

@@ -2,7 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
 import {
   approveInput,
   idFromPath,
@@ -11,7 +11,7 @@ import {
   readPageJson,
   returnForRevisionInput,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
 
 const reason = 'ตั้งปีงบประมาณผิด'
 

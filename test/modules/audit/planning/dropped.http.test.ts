@@ -1,7 +1,7 @@
 import test from 'ava'
-import {readActionsSignedOnPaper} from '../../../support/audit/audit-paper.ts'
-import {postAndAssertAccepted} from '../../../support/audit/audit-plans.ts'
-import {confirmAsSecondPerson} from '../../../support/personnel/comparison.ts'
+import {readActionsSignedOnPaper} from '../../../support/modules/audit/audit-paper.ts'
+import {postAndAssertAccepted} from '../../../support/modules/audit/audit-plans.ts'
+import {confirmAsSecondPerson} from '../../../support/modules/personnel/comparison.ts'
 import {readOpenAlertTexts} from '../../../support/services/alerts.ts'
 import {setUpFourAccountOffice} from '../../../support/services/four-accounts.ts'
 import {

@@ -4,11 +4,11 @@ import {engagements} from '#modules/audit/fieldwork/engagement/engagement.store.
 import type {EngagementTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {annualReports} from '#modules/audit/follow-up/annual-report/annual-report.store.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
-import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
-import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {setUpOpenedEngagement} from '../../../support/modules/audit/engagements.ts'
+import {setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../support/modules/audit/findings.ts'
+import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/modules/compliance/rule-outcome.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 const noted = {kind: 'obstruction', particulars: 'ไม่ส่งเอกสาร', arisesOn: '1/12/2569'}
 

@@ -1,13 +1,13 @@
 import test from 'ava'
+import {countQueries} from '../../../support/databases/queries.ts'
 import {
   planItemInput,
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
-import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../support/audit/auditables.ts'
-import {countQueries} from '../../../support/queries.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
+import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../support/modules/audit/auditables.ts'
 
 const universe = '/audit/universe'
 

@@ -8,9 +8,9 @@ import {annualAuditPlans, visiblePlans} from '#modules/audit/planning/plan/annua
 import {riskAssessments} from '#modules/audit/planning/risk/risk-assessment.store.ts'
 import {auditables} from '#modules/audit/planning/universe/auditable.store.ts'
 import {testDeps} from '../../../support/app.ts'
-import {insertManyAuditables} from '../../../support/audit/auditables.ts'
+import {insertManyAuditables} from '../../../support/modules/audit/auditables.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 const states = ['draft', 'proposed', 'approved', 'rejected', 'superseded'] as const
 const published = [null, '2027-01-15']

@@ -3,7 +3,7 @@ import type {Deps} from '#core'
 import {fixedDateClock} from '#lib'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -12,8 +12,8 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
-import {auditableInput, riskScoreInput} from '../../../support/audit/auditables.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
+import {auditableInput, riskScoreInput} from '../../../support/modules/audit/auditables.ts'
 
 type Line = {outcome: string; said: string; rule: {title: string}; mend: {href: string} | null}
 type Panels = {panels: {model: {lines: Line[]}}[]}

@@ -7,9 +7,9 @@ import {
   planItemInput,
   postAndAssertAccepted,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
-import {auditableInput, riskScoreInput} from '../../../support/audit/auditables.ts'
-import {listBrokenPages} from '../../../support/page-faults.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
+import {auditableInput, riskScoreInput} from '../../../support/modules/audit/auditables.ts'
+import {listBrokenPages} from '../../../support/pages/page-faults.ts'
 
 /** A marker that is put into every text that only the audit unit and the governor may see. */
 const secret = 'ความลับ'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {setUpAuditOffice} from '../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
@@ -8,8 +8,8 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
-import {auditableInput} from '../../../support/audit/auditables.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
+import {auditableInput} from '../../../support/modules/audit/auditables.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const land = 'สำนักงานที่ดินจังหวัดมุกดาหาร'

@@ -1,11 +1,11 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {setUpAuditUnitWithDraftPlan} from '../../../support/audit/audit-paper.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {setUpWorkingPaperOffice} from '../../../support/audit/working-papers.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {setUpEmptyInstallation} from '../../../support/new-office.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {setUpAuditUnitWithDraftPlan} from '../../../support/modules/audit/audit-paper.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {setUpWorkingPaperOffice} from '../../../support/modules/audit/working-papers.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {setUpEmptyInstallation} from '../../../support/services/new-office.ts'
 
 test('in a new office, audit forms link to their missing prerequisites before anything is typed', async (t) => {
   const {deps, as, addUnits} = await setUpEmptyInstallation(t)

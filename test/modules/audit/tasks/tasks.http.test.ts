@@ -4,14 +4,17 @@ import {todayPage} from '#app/today.page.ts'
 import {anonymousActor, translator} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
-import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../support/audit/findings.ts'
-import {findingResponseInput, setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
 import {onceOf} from '../../../support/database.ts'
-import {externalFindingInput, readFormVersion, submitTortStep} from '../../../support/external-findings.ts'
-import {quick} from '../../../support/marks.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {
+  externalFindingInput,
+  readFormVersion,
+  submitTortStep,
+} from '../../../support/modules/audit/external-findings.ts'
+import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../support/modules/audit/findings.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 
 type Group = {id: string; items: {label: string; note: string | null}[]}
 
@@ -127,7 +130,7 @@ test('a reply owed to an external body is a task for all auditors; a tort case i
   t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ติดตามความรับผิดทางละเมิด: ถนน'], []])
 })
 
-quick(onceOf(test))('every task appears on Today exactly once, whatever its due date', (t) => {
+onceOf(test)('every task appears on Today exactly once, whatever its due date', (t) => {
   const today = '2027-01-15'
   const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
   fc.assert(

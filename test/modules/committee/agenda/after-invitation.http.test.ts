@@ -3,9 +3,13 @@ import {
   resolutionTaskInput,
   setUpMeetingWithResolution,
   treasuryOfficeName,
-} from '../../../support/committee/assignments.ts'
-import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/assignments.ts'
+import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
+import {
+  agendaItemInput,
+  postAcceptedForm,
+  setUpCommitteeWithMembers,
+} from '../../../support/modules/committee/meetings.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const link = 'https://meet.example/j/123?pwd=secret'

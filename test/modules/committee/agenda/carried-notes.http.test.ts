@@ -1,6 +1,6 @@
 import test from 'ava'
-import {type Member, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {readPanelModel} from '../../../support/committee/member-acts.ts'
+import {type Member, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {readPanelModel} from '../../../support/modules/committee/member-acts.ts'
 
 test('private notes and open questions move with a deferred item and return if the meeting is reopened, except for recused members', async (t) => {
   const {deps, secretary, committeeId, meeting, items, members} = await setUpMeetingForToday(t)

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 const confirms = (number: number) => `รับรองรายงานการประชุม ครั้งที่ ${number}/2570`
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Client} from '../../../support/app.ts'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 /** The on-screen notice that lists the members who have not returned their numbered copy of a secret document. */
 async function copiesOut(secretary: Client, meeting: string): Promise<{items: {text: string}[]}[]> {

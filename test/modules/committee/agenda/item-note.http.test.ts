@@ -1,5 +1,5 @@
 import test from 'ava'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 test('a member’s private note is hidden from everyone else, on pages and in the audit trail', async (t) => {
   const wording = 'ถามเรื่องงบประมาณก่อนลงมติ'

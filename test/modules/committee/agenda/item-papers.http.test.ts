@@ -7,7 +7,7 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {buildNamedPdfUpload, isTextStoredUnencrypted, readRecordTrail} from '../../../support/services/stored-files.ts'
 

@@ -1,14 +1,14 @@
 import test from 'ava'
+import {buildPdfUpload, downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
   treasuryOfficeName,
-} from '../../../support/committee/assignments.ts'
-import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {readPanelModel} from '../../../support/committee/member-acts.ts'
-import {buildPdfUpload, downloadPdfPages} from '../../../support/formats/pdf.ts'
+} from '../../../support/modules/committee/assignments.ts'
+import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput, postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {readPanelModel} from '../../../support/modules/committee/member-acts.ts'
 
 test('correcting a task’s deadline updates an unedited draft letter about the task, and adds a warning to letters that cannot be updated', async (t) => {
   const {deps, secretary, head, give} = await setUpMeetingWithResolution(t)

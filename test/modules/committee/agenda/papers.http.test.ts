@@ -2,9 +2,8 @@ import test from 'ava'
 import {buildMeetingHeading} from '#modules/committee/meeting/agenda.paper.ts'
 import {wordMediaType} from '#services/documents'
 import type {Client} from '../../../support/app.ts'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {quick} from '../../../support/marks.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 test('the attendance sheet has a signature line for each invited member or their substitute', async (t) => {
   const {secretary, members, meeting} = await setUpMeetingForToday(t, {there: 0, kind: 'working-group', items: []})
@@ -34,7 +33,7 @@ test('the invitation letter is generated for the secretary, and shows its number
   t.is((await members[0]?.client.get(letter))?.status, 403)
 })
 
-quick(test)('a document’s heading states whether the meeting is in a room or online', (t) => {
+test('a document’s heading states whether the meeting is in a room or online', (t) => {
   const held = {number: 1, year: 2570, heldOn: '2027-01-25', startsAt: '09:30', electronic: 0}
   t.is(buildMeetingHeading({...held, place: 'ห้องประชุมแก้วมุกดา'}).where, 'ณ ห้องประชุมแก้วมุกดา')
   t.is(buildMeetingHeading({...held, place: null, electronic: 1}).where, 'ผ่านสื่ออิเล็กทรอนิกส์')

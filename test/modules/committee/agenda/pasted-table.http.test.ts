@@ -1,7 +1,7 @@
 import test from 'ava'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 test('a pasted table keeps its columns from the item to the minutes, and a recused member sees none of it', async (t) => {
   const table = 'อำเภอ\tงบลงทุน\tตรวจแล้ว\nดอนตาล\t1,250\t\uf0fc\n<b>หว้านใหญ่\t\t'

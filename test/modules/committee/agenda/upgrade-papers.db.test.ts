@@ -13,7 +13,7 @@ import {
   openReleasedDatabase,
   slowProvinceWideJobNames,
   upgradeTestDatabase,
-} from '../../../support/released.ts'
+} from '../../../support/releases/released.ts'
 import {buildNamedPdfUpload, isTextStoredUnencrypted} from '../../../support/services/stored-files.ts'
 
 /** Stores a file unencrypted, as the released version did. */

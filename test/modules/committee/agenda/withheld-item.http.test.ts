@@ -1,5 +1,5 @@
 import test from 'ava'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 test('a recused member sees a notice that an agenda item is withheld, but not the item’s title, on the agenda and in the minutes', async (t) => {
   const title = 'ย้ายนายปิติไปต่างอำเภอ'

@@ -1,15 +1,15 @@
 import test from 'ava'
+import {downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {
   isLinkedFromTodayPage,
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
   treasuryOfficeName,
-} from '../../../support/committee/assignments.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {downloadPdfPages} from '../../../support/formats/pdf.ts'
+} from '../../../support/modules/committee/assignments.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../../support/services/notices.ts'
 

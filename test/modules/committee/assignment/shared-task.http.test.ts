@@ -4,8 +4,8 @@ import {
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
   treasuryOfficeName,
-} from '../../../support/committee/assignments.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/assignments.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 const who = 'ทุกส่วนราชการ'

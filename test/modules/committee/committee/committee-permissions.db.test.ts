@@ -4,10 +4,10 @@ import {newId} from '#lib'
 import {committees, visibleCommittees} from '#modules/committee/committee/committee.store.ts'
 import {searchSeatCandidates} from '#modules/committee/committee/member-record.store.ts'
 import {testDeps} from '../../../support/app.ts'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'หน่วยงานตรวจสอบภายใน', 'สำนักงานคลังจังหวัดมุกดาหาร']
 

@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
-import {isLinkedFromTodayPage, setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
-import {insertTestMember} from '../../../support/committee/committees.ts'
+import {isLinkedFromTodayPage, setUpMeetingWithResolution} from '../../../support/modules/committee/assignments.ts'
+import {insertTestMember} from '../../../support/modules/committee/committees.ts'
+import {runJobsOrFail} from '../../../support/modules/performance/appraisals.ts'
+import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/modules/personnel/departures.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {clientForAccountId, createTestPerson} from '../../../support/people.ts'
-import {runJobsOrFail} from '../../../support/performance/appraisals.ts'
-import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/personnel/departures.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 async function officeWithLeaver(t: ExecutionContext, item: Record<string, string> = {}) {
   const office = await setUpMeetingWithResolution(t, item)

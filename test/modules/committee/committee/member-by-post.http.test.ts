@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../support/app.ts'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 async function office(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {setUpCommitteeWithMembers} from '../../../support/modules/committee/meetings.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 const headings = 'ชื่อ-สกุล,ตำแหน่งในคณะ'

@@ -6,13 +6,13 @@ import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {createMandateByOrder} from '#services/mandates'
 import type {MandateFromOrderInput} from '#services/mandates/mandate-by-order.ts'
 import {testDeps} from '../../../support/app.ts'
-import {insertTestCommittee, insertTestMember} from '../../../support/committee/committees.ts'
 import {consoleCaller} from '../../../support/console.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {insertTestCommittee, insertTestMember} from '../../../support/modules/committee/committees.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {positionInput} from '../../../support/modules/personnel/positions.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {positionInput} from '../../../support/personnel/positions.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
-import {countQueries} from '../../../support/queries.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

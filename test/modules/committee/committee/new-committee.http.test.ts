@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {setUpEmptyInstallation} from '../../../support/new-office.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {setUpEmptyInstallation} from '../../../support/services/new-office.ts'
 
 test('an office without a committee is prompted to add one, and composition rules stay undecided until a member is entered', async (t) => {
   const {deps, as, addUnits} = await setUpEmptyInstallation(t)

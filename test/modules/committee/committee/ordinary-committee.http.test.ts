@@ -4,7 +4,7 @@ import {
   postAcceptedForm,
   seatTestMember,
   setUpCommitteeWithMembers,
-} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 

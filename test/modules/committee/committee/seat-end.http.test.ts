@@ -1,7 +1,11 @@
 import test from 'ava'
 import {loadPresentOrExcusedMembers} from '#modules/committee/meeting/meeting-facts.store.ts'
-import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {isTextOnTodayPage, readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {
+  isTextOnTodayPage,
+  readPanelModel,
+  setUpUpcomingMeeting,
+} from '../../../support/modules/committee/member-acts.ts'
 import {createCalendarLink, fetchCalendarFeed} from '../../../support/services/calendars.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../../support/services/smtp.ts'
 

@@ -12,7 +12,6 @@ import {
   type SeatTerm,
 } from '#modules/committee/committee/seat-status.ts'
 import {testDeps} from '../../../support/app.ts'
-import {quick} from '../../../support/marks.ts'
 
 let last = 0
 
@@ -25,14 +24,14 @@ function seat(more: Partial<SeatTerm> = {}): SeatTerm {
 
 const kind = committeeRequirementsOn('ocsc-subcommittee', '2027-01-15')
 
-quick(test)('a three-year term ends the day before the third anniversary of its start date', (t) => {
+test('a three-year term ends the day before the third anniversary of its start date', (t) => {
   t.is(calculateTermEndDate('2024-05-01', 3), '2027-04-30')
   t.is(calculateTermYears(seat()), 3)
   t.is(calculateTermYears(seat({toDay: '2027-05-01'})), 3, 'the first day need not be counted')
   t.true(calculateTermYears(seat({toDay: '2027-05-02'})) > 3)
 })
 
-quick(test)('a seat left before its term ends is vacant until it is filled or the term ends', (t) => {
+test('a seat left before its term ends is vacant until it is filled or the term ends', (t) => {
   const left = seat({endedOn: '2026-12-16'})
   t.like(listSeatVacancies([left], '2026-12-16')[0], {since: '2026-12-16', daysLeft: 136})
   t.deepEqual(listSeatVacancies([left], '2026-12-15'), [])
@@ -42,14 +41,14 @@ quick(test)('a seat left before its term ends is vacant until it is filled or th
   t.deepEqual(listSeatVacancies([left], '2027-05-01'), [])
 })
 
-quick(test)('a vacancy warning has a legal due date, unless fewer than 180 days of the term remain', async (t) => {
+test('a vacancy warning has a legal due date, unless fewer than 180 days of the term remain', async (t) => {
   const law = await loadTermRules(await testDeps(t))
   const warn = (endedOn: string) => listSeatWarnings([seat({endedOn})], law, '2026-12-01')[0]
   t.like(warn('2026-11-02'), {about: 'vacancy', optional: false, dueOn: '2026-12-02'})
   t.like(warn('2026-11-03'), {about: 'vacancy', optional: true, dueOn: null})
 })
 
-quick(test)('a member who stays on after their term causes a warning until a successor is appointed', async (t) => {
+test('a member who stays on after their term causes a warning until a successor is appointed', async (t) => {
   const law = await loadTermRules(await testDeps(t))
   const held = seat({fromDay: '2023-11-01', toDay: '2026-10-31'})
   t.deepEqual(findLastEndedTerm([held], '2026-10-31'), {endedOn: null, renewedOn: null})
@@ -60,7 +59,7 @@ quick(test)('a member who stays on after their term causes a warning until a suc
   t.deepEqual(listSeatWarnings([followed], law, '2027-01-15'), [])
 })
 
-quick(test)('terms count as consecutive only if one person holds them without a gap', (t) => {
+test('terms count as consecutive only if one person holds them without a gap', (t) => {
   const first = seat({name: 'ก', fromDay: '2021-05-01', toDay: '2024-04-30', endedOn: '2024-05-01'})
   const second = seat({name: 'ก'})
   t.is(countConsecutiveTerms(second, [first, second]), 2)
@@ -68,7 +67,7 @@ quick(test)('terms count as consecutive only if one person holds them without a 
   t.is(countConsecutiveTerms(second, [{...first, name: 'ข'}, second]), 1)
 })
 
-quick(test)('the committee type’s seat limits and term length match the parameters of the compliance rules', (t) => {
+test('the committee type’s seat limits and term length match the parameters of the compliance rules', (t) => {
   const rule = JSON.parse(readFileSync('rules/civil-service/subcommittee-composition.json', 'utf8'))
   const {leastExperts, mostExperts, leastOfficials, mostOfficials} = rule.versions.at(-1).parameters
   const seats = Object.fromEntries(kind.seats.map(({capacity, least, most}) => [capacity, [least, most]]))

@@ -6,9 +6,8 @@ import {
   extractErrorText,
   postAcceptedForm,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {quick} from '../../../support/marks.ts'
+} from '../../../support/modules/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
 const text = (html: string) =>
@@ -95,7 +94,7 @@ test('a meeting’s record can be corrected with a reason, even after the minute
   t.is((await secretary.post(record, {...real, came})).status, 409)
 })
 
-quick(test)('correcting a meeting’s start and end times keeps its events in order and within those times', (t) => {
+test('correcting a meeting’s start and end times keeps its events in order and within those times', (t) => {
   const at = fc.integer({min: 0, max: 10_000}).map((minutes) => new Date(minutes * 60_000).toISOString())
   const span = fc.tuple(at, at).map((pair) => {
     const [from = '', to = ''] = pair.toSorted()

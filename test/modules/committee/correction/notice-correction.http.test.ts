@@ -1,6 +1,6 @@
 import test from 'ava'
-import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {submitWithOverrides} from '../../../support/salary/salary.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {submitWithOverrides} from '../../../support/modules/salary/salary.ts'
 
 test('correcting the venue after the invitation asks members who had replied to reply again', async (t) => {
   const {secretary, members, meeting} = await setUpMeetingForToday(t, {members: 2, there: 0, items: []})

@@ -5,8 +5,8 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
-import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
+} from '../../../support/modules/committee/meetings.ts'
+import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const reason = 'บันทึกผิด'

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
-import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
+import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
 
 test('a disciplinary case that was mistakenly recorded as deferred or merely acknowledged can be reopened and given a resolution', async (t) => {
   const {reported, meeting, secretary} = await setUpSubcommitteeOffice(t)

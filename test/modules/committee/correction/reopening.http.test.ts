@@ -4,8 +4,8 @@ import {
   extractErrorText,
   postAcceptedForm,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
-import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
+} from '../../../support/modules/committee/meetings.ts'
+import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
 
 const reason = 'กดผิด'
 

@@ -3,8 +3,8 @@ import {
   resolutionTaskInput,
   setUpMeetingWithResolution,
   toTaskCorrectionPath,
-} from '../../../support/committee/assignments.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/assignments.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 
 const notice = {letter: 'มห 0017/ว 13', sentOn: '15/1/2570', announcedBefore: 'yes', version: '1'}
 

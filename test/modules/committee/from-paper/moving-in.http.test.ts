@@ -1,9 +1,9 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
-import {committeeMembersCsv, enterExistingCommittee} from '../../../support/moving-in/committee.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {setUpCommitteeWithMembers} from '../../../support/modules/committee/meetings.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {committeeMembersCsv, enterExistingCommittee} from '../../../support/services/moving-in/committee.ts'
 
 test('an existing committee can be entered with its members, last meeting and next meeting without causing a breach', async (t) => {
   const {deps, unitId, secretary} = await setUpCommitteeWithMembers(t, {members: 0, today: '2027-01-25'})

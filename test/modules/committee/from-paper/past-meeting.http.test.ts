@@ -1,9 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {verifyTrail} from '#services/seals'
-import {extractErrorText, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
+import {
+  extractErrorText,
+  postAcceptedForm,
+  setUpCommitteeWithMembers,
+} from '../../../support/modules/committee/meetings.ts'
+import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const minutes = {

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/modules/committee/meetings.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 test('a draft invitation warns its signer only if it is too late to give members the required advance notice', async (t) => {

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {wordMediaType} from '#services/documents'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {countQueries} from '../../../support/queries.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 test('every page and form of a meeting is valid HTML in both languages, before, during and after it', async (t) => {
   const items = [agendaItemInput({parties: 'ปิติ ยินดี', secrecy: 'secret'}), agendaItemInput({title: 'เรื่องที่สอง'})]

@@ -5,7 +5,7 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/meetings.ts'
 
 const planned = {startsAt: '09.30', place: 'ห้องประชุมแก้วมุกดา', number: ''}
 

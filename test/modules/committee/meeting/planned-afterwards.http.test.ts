@@ -1,10 +1,10 @@
 import test from 'ava'
-import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {agendaItemInput, postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {
   createProceedingsFormActions,
   proceedingsRowInput,
   setUpUnrecordedPastMeeting,
-} from '../../../support/committee/proceedings.ts'
+} from '../../../support/modules/committee/proceedings.ts'
 
 const place = {startsAt: '09:30', place: 'ห้องประชุมแก้วมุกดา'}
 

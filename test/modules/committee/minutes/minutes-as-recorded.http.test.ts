@@ -1,7 +1,11 @@
 import test from 'ava'
-import {motionText, setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
+import {motionText, setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
+import {
+  agendaItemInput,
+  postAcceptedForm,
+  setUpCommitteeWithMembers,
+} from '../../../support/modules/committee/meetings.ts'
 
 const decision = 'ไม่อนุมัติให้ย้ายนายดำ และให้ทบทวน'
 const lost = {way: 'show', for: '2', against: '4'}

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {resolutionRuleSubject} from '#modules/committee/resolution/resolution.rule-subject.ts'
+import {readWordXml} from '../../../support/formats/word.ts'
 import {
   approveMinutesWithCorrections,
   motionText,
   setUpMeetingWithManualClock,
-} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput} from '../../../support/committee/meetings.ts'
-import {readWordXml} from '../../../support/formats/word.ts'
+} from '../../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput} from '../../../support/modules/committee/meetings.ts'
 import {startTestMailServer} from '../../../support/services/smtp.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 

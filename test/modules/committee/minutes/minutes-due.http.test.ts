@@ -1,7 +1,7 @@
 import test from 'ava'
 import {meetingRuleSubject} from '#modules/committee/meeting/meeting.rule-subject.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 test('minutes are due at the next meeting, so they are not overdue when their own meeting ends', async (t) => {
   const {deps, committeeId, meeting, secretary} = await setUpMeetingForToday(t, {there: 5})

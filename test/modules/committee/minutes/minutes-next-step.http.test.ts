@@ -1,6 +1,6 @@
 import test from 'ava'
-import {approveMinutesWithCorrections} from '../../../support/committee/meeting-room.ts'
-import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
+import {approveMinutesWithCorrections} from '../../../support/modules/committee/meeting-room.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 test('after minutes are sent to the members, their page explains what to do next until a later meeting can confirm them', async (t) => {
   const {secretary, members, meeting, committeeId} = await setUpMeetingForToday(t, {items: []})

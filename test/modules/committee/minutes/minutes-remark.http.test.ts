@@ -1,6 +1,6 @@
 import test from 'ava'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {disablePermissionReplay} from '../../../support/replay.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {disablePermissionReplay} from '../../../support/permissions/replay.ts'
 
 test('a comment on minutes stays on the secretary’s Today page until it is answered', async (t) => {
   const {secretary, members, meeting} = await setUpMeetingForToday(t, {items: []})

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {setUpAuditedAgency} from '../../../support/audit/follow-up.ts'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/modules/committee/meetings.ts'
+import {insertTestAgreement, insertTestIndicator} from '../../../support/modules/performance/agreement-rows.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestAgreement, insertTestIndicator} from '../../../support/performance/agreement-rows.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 
 const meetingOf = (committeeId: string) => ({
   committeeId,

@@ -1,8 +1,8 @@
 import test from 'ava'
 import type {Client} from '../../../support/app.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {isTextOnTodayPage, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {isTextOnTodayPage, setUpUpcomingMeeting} from '../../../support/modules/committee/member-acts.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
 const news = 'ดูผลของเรื่องที่ท่านเสนอ'

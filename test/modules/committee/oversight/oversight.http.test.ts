@@ -2,8 +2,12 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {assignedLetterPath} from '#modules/committee/assignment/assignment.ts'
 import {verifyTrail} from '#services/seals'
-import {extractErrorText, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {
+  extractErrorText,
+  postAcceptedForm,
+  setUpCommitteeWithMembers,
+} from '../../../support/modules/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {addedWordingSentencePattern, addSentenceViaWordingEditor} from '../../../support/services/form-wording.ts'

@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {signedOriginalPath} from '#services/documents'
-import {setUpMeetingWithResolution} from '../../../support/committee/assignments.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {setUpMeetingWithResolution} from '../../../support/modules/committee/assignments.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const agency = 'แขวงทางหลวงชนบทมุกดาหาร'

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {type Member, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/committee/meetings.ts'
+import {type Member, postAcceptedForm, setUpCommitteeWithMembers} from '../../../support/modules/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 

@@ -5,9 +5,6 @@ import type {Deps} from '#core'
 import {runHealthChecks} from '#services/health'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {attachItemEnclosures, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
-import {isWindows, tempFolder} from '../../../support/folder.ts'
 import {buildOdtWithLinkedBackground} from '../../../support/formats/linked-files.ts'
 import {
   buildOneColumnWorkbook,
@@ -16,6 +13,9 @@ import {
 } from '../../../support/formats/office.ts'
 import {buildTestPdf, downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
+import {agendaItemInput, postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {attachItemEnclosures, setUpMeetingWithEnclosures} from '../../../support/modules/committee/packs.ts'
+import {isWindows, tempFolder} from '../../../support/system/folder.ts'
 
 const withShell = isWindows ? test.skip : test
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()

@@ -4,16 +4,20 @@ import {getDocumentProxy} from 'unpdf'
 import {loadPackPageLabels, replacePackRevisions} from '#modules/committee/pack/pack.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
+import {buildPdfUpload, downloadBytes, downloadPdfPages, extractPdfPages} from '../../../support/formats/pdf.ts'
 import {
   agendaItemInput,
   postAcceptedForm,
   seatTestMember,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
-import {attachItemEnclosures, secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
-import {buildPdfUpload, downloadBytes, downloadPdfPages, extractPdfPages} from '../../../support/formats/pdf.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+} from '../../../support/modules/committee/meetings.ts'
+import {
+  attachItemEnclosures,
+  secretItemPattern,
+  setUpMeetingWithEnclosures,
+} from '../../../support/modules/committee/packs.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/releases/released.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()

@@ -3,16 +3,15 @@ import fc from 'fast-check'
 import {thaiDigits} from '#thai'
 import {parseEnteredPageNumber} from '../../../../src/modules/committee/agenda/pack-page.ts'
 import type {Client} from '../../../support/app.ts'
+import {buildPdfUpload, downloadPdfPages} from '../../../support/formats/pdf.ts'
 import {
   agendaItemInput,
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
-import {secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
-import {lastPathSegment, setPackPageLabels} from '../../../support/committee/page-labels.ts'
-import {buildPdfUpload, downloadPdfPages} from '../../../support/formats/pdf.ts'
-import {quick} from '../../../support/marks.ts'
+} from '../../../support/modules/committee/meetings.ts'
+import {secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/modules/committee/packs.ts'
+import {lastPathSegment, setPackPageLabels} from '../../../support/modules/committee/page-labels.ts'
 import {buildSearchUrl, runSearchIndexJob, searchResultUrls} from '../../../support/services/search.ts'
 
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
@@ -39,7 +38,7 @@ async function numbered(t: ExecutionContext) {
   return {...office, paper, secretPaper}
 }
 
-quick(test)('a page number is parsed with Thai or Arabic digits, a prefix or a letter suffix', (t) => {
+test('a page number is parsed with Thai or Arabic digits, a prefix or a letter suffix', (t) => {
   const ways = fc.tuple(
     fc.constantFrom('', 'หน้า ', 'P. ', '0'),
     fc.integer({min: 1, max: 9999}),

@@ -3,8 +3,6 @@ import {Document, Packer, Paragraph} from 'docx'
 import {getDocumentProxy} from 'unpdf'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {attachItemEnclosures, secretItemPattern, setUpMeetingWithEnclosures} from '../../../support/committee/packs.ts'
 import {onceOf} from '../../../support/database.ts'
 import {
   buildPdfUpload,
@@ -15,6 +13,12 @@ import {
   extractPdfPages,
 } from '../../../support/formats/pdf.ts'
 import {testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
+import {agendaItemInput, postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {
+  attachItemEnclosures,
+  secretItemPattern,
+  setUpMeetingWithEnclosures,
+} from '../../../support/modules/committee/packs.ts'
 import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'

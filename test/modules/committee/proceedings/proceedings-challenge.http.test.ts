@@ -1,6 +1,6 @@
 import test from 'ava'
-import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput} from '../../../support/committee/meetings.ts'
+import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput} from '../../../support/modules/committee/meetings.ts'
 import {
   absentFromItemInput,
   createProceedingsFormActions,
@@ -8,7 +8,7 @@ import {
   proceedingsRowInput,
   readProceedingsDefaults,
   setUpUnrecordedPastMeeting,
-} from '../../../support/committee/proceedings.ts'
+} from '../../../support/modules/committee/proceedings.ts'
 
 const ballot = (item: string | undefined, member: {id: string} | undefined, votes: string, index = 0) => ({
   [`challenged-${extractIdFromPathEnd(item ?? '')}-${index}`]: member?.id ?? '',

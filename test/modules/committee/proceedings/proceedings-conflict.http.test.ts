@@ -4,7 +4,7 @@ import {
   proceedingsRowInput,
   readProceedingsDefaults,
   setUpUnrecordedPastMeeting,
-} from '../../../support/committee/proceedings.ts'
+} from '../../../support/modules/committee/proceedings.ts'
 
 const hiddenValue = (html: string, name: string) => new RegExp(`name="${name}" value="([^"]*)"`).exec(html)?.[1] ?? ''
 

@@ -2,8 +2,8 @@
 import assert from 'node:assert/strict'
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
-import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput} from '../../../support/committee/meetings.ts'
+import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput} from '../../../support/modules/committee/meetings.ts'
 import {
   absentFromItemInput,
   createProceedingsFormActions,
@@ -11,7 +11,7 @@ import {
   proceedingsRowInput,
   readProceedingsDefaults,
   setUpUnrecordedPastMeeting,
-} from '../../../support/committee/proceedings.ts'
+} from '../../../support/modules/committee/proceedings.ts'
 
 const agenda = ['3', '3', '4', '4', '5'].map((part, index) => agendaItemInput({part, title: `เรื่อง ${index + 1}`}))
 const positions = [...agenda.keys()]

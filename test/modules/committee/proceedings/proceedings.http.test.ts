@@ -1,6 +1,6 @@
 import test from 'ava'
-import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
+import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput, postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {
   absentFromItemInput,
   createProceedingsFormActions,
@@ -8,8 +8,8 @@ import {
   proceedingsRowInput,
   readProceedingsDefaults,
   setUpUnrecordedPastMeeting,
-} from '../../../support/committee/proceedings.ts'
-import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+} from '../../../support/modules/committee/proceedings.ts'
+import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
 
 const nextMeeting = {heldOn: '15/2/2570', startsAt: '09:30', place: 'ห้อง 1'}
 const errorsIn = (html: string) => [...html.matchAll(/<li><a href="#f-([a-zA-Z]+)/g)].map(([, name]) => name)

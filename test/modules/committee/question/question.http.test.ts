@@ -1,9 +1,13 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
-import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {isTextOnTodayPage, readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
+import {
+  isTextOnTodayPage,
+  readPanelModel,
+  setUpUpcomingMeeting,
+} from '../../../support/modules/committee/member-acts.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 const toAnswer = 'ตอบข้อซักถามของกรรมการ'
 const toRead = 'อ่านคำตอบข้อซักถามของท่าน'

@@ -5,7 +5,7 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/meetings.ts'
 
 const tableOf = (...rows: string[]) => ({
   field: 'file',

@@ -4,7 +4,7 @@ import {
   extractErrorText,
   postAcceptedForm,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/meetings.ts'
 
 test('a letter to a party or a task’s assignee quotes the resolution verbatim, and gets its document number when it is sent', async (t) => {
   const {

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {setUpMeetingWithManualClock} from '../../../support/committee/meeting-room.ts'
-import {agendaItemInput} from '../../../support/committee/meetings.ts'
 import {buildPdfUpload} from '../../../support/formats/pdf.ts'
+import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
+import {agendaItemInput} from '../../../support/modules/committee/meetings.ts'
 
 const three = ['หนึ่ง', 'สอง', 'สาม'].map((title) => agendaItemInput({title}))
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import type {Client} from '../../../support/app.ts'
-import {agendaItemInput, postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {readPanelModel, setUpUpcomingMeeting} from '../../../support/committee/member-acts.ts'
+import {agendaItemInput, postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {readPanelModel, setUpUpcomingMeeting} from '../../../support/modules/committee/member-acts.ts'
 
 const retractionOn = async (client: Client, meeting: string): Promise<string> =>
   (await readPanelModel(client, meeting, '_declarations')).declarations[0].retract.action

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {extractErrorText, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
+import {extractErrorText, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 const reason = 'ยังไม่มีข้อมูลเพียงพอ'
 

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
+import {postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 
 type Shown = {name: string; badge: {label: string}; times: string[]}
 

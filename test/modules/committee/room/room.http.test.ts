@@ -5,7 +5,7 @@ import {
   postAcceptedForm,
   setUpCommitteeWithMembers,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
+} from '../../../support/modules/committee/meetings.ts'
 
 test('a recusal changes the quorum only for its item, and a lost quorum blocks the vote', async (t) => {
   const items = [agendaItemInput({parties: 'ปิติ ยินดี'}), agendaItemInput({title: 'เรื่องอื่น'})]

@@ -1,9 +1,8 @@
 import test from 'ava'
 import {classifyTaskTimeliness} from '#modules/committee/statistics/statistics.ts'
-import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/committee/meetings.ts'
-import {quick} from '../../../support/marks.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../support/modules/committee/meetings.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {countQueries} from '../../../support/queries.ts'
 
 type Row = {name: string; cells: {text: string; value: number | null}[]}
 
@@ -81,7 +80,7 @@ test('a committee’s annual statistics show attendance, items considered and wh
   t.is(queries.count(), asked, 'as many questions whatever happened')
 })
 
-quick(test)('a task is on time on its due date, and overdue from the next day', (t) => {
+test('a task is on time on its due date, and overdue from the next day', (t) => {
   const dueOn = '2027-01-15'
   t.is(classifyTaskTimeliness({dueOn, doneOn: '2027-01-15'}, '2027-03-01'), 'inTime')
   t.is(classifyTaskTimeliness({dueOn, doneOn: '2027-01-16'}, '2027-03-01'), 'late')

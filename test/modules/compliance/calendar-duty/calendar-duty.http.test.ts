@@ -11,14 +11,14 @@ import {
   planItemInput,
   postAndAssertAccepted,
   setUpAuditPlanning,
-} from '../../../support/audit/audit-plans.ts'
-import {setUpEmptyInstallation} from '../../../support/new-office.ts'
+} from '../../../support/modules/audit/audit-plans.ts'
 import {
   energyOfficeName,
   salaryRoundsTestPath,
   setUpSalaryRoundOffice,
   submitWithOverrides,
-} from '../../../support/salary/salary.ts'
+} from '../../../support/modules/salary/salary.ts'
+import {setUpEmptyInstallation} from '../../../support/services/new-office.ts'
 
 const planRule = 'annual-plan-approved-in-september'
 

@@ -11,8 +11,8 @@ import {runJobs} from '#services/jobs'
 import {depsWithDatabase, serve} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {emptyDatabaseUrl, onceOf} from '../../../support/database.ts'
-import {tempFolder} from '../../../support/folder.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
+import {tempFolder} from '../../../support/system/folder.ts'
 import {absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
 
 const shorter = {'number-days': '7', fromDay: '14/1/2570', reason: 'ตามหนังสือเวียน', title: 'ขาดเกิน 7 วัน', titleEn: ''}

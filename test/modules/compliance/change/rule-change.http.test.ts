@@ -29,9 +29,8 @@ import {prepareComplianceCheck} from '#modules/compliance/check.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {extractErrorText} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {quick} from '../../../support/marks.ts'
+import {extractErrorText} from '../../../support/modules/committee/meetings.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {absenceRuleId, absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertProvinceOrAgency} from '../support.ts'
 
@@ -45,33 +44,30 @@ const shorter = {
 }
 const shipped = loadBuiltInRuleCatalogue({modules})
 
-quick(test)(
-  'a parameter change is previewed, applies from its date once approved, and leaves earlier dates unchanged',
-  async (t) => {
-    const {deps, hr, model, save, approve, outcome} = await setUpComplianceOffice(t)
-    const change = await save(`${absenceRulePath}/numbers`, shorter)
-    t.is((await hr.post(`${change}/proposal`, {route: 'governor'})).status, 409, 'its impact is not known yet')
-    await runJobs(deps)
-    t.like((await model(change)).impact, {
-      items: [{label: 'นายหายไป ทดสอบ', outcomeBefore: 'not-applicable', outcomeAfter: 'breached'}],
-    })
-    t.is(await outcome(), 'not-applicable')
-    await approve(change)
-    t.like(await runComplianceCheck(deps), {outcomes: {breached: 1}, missed: 0})
-    t.is((await runComplianceCheck(deps, {asOf: '2027-01-13'})).outcomes.breached, 0)
-    t.like(await model(absenceRulePath), {
-      title: shorter.title,
-      casesHold: true,
-      versions: [{from: '2027-01-14'}, {to: '2027-01-13'}],
-    })
-    for (const path of [change, absenceRulePath, changes])
-      t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
-    const another = {...deps, officeLaw: {changes: [], today: ''}}
-    await refreshOfficeRuleChanges(another)
-    const {number} = await loadRuleDeadlines(another, deps.db, {}, {days: {rule: absenceRuleId, name: 'days'}})
-    t.deepEqual([number('days', '2027-01-13'), number('days', '2027-01-14')], [15, 7])
-  },
-)
+test('a parameter change is previewed, applies from its date once approved, and leaves earlier dates unchanged', async (t) => {
+  const {deps, hr, model, save, approve, outcome} = await setUpComplianceOffice(t)
+  const change = await save(`${absenceRulePath}/numbers`, shorter)
+  t.is((await hr.post(`${change}/proposal`, {route: 'governor'})).status, 409, 'its impact is not known yet')
+  await runJobs(deps)
+  t.like((await model(change)).impact, {
+    items: [{label: 'นายหายไป ทดสอบ', outcomeBefore: 'not-applicable', outcomeAfter: 'breached'}],
+  })
+  t.is(await outcome(), 'not-applicable')
+  await approve(change)
+  t.like(await runComplianceCheck(deps), {outcomes: {breached: 1}, missed: 0})
+  t.is((await runComplianceCheck(deps, {asOf: '2027-01-13'})).outcomes.breached, 0)
+  t.like(await model(absenceRulePath), {
+    title: shorter.title,
+    casesHold: true,
+    versions: [{from: '2027-01-14'}, {to: '2027-01-13'}],
+  })
+  for (const path of [change, absenceRulePath, changes])
+    t.deepEqual(await listHtmlValidationErrors((await hr.get(path)).text), [])
+  const another = {...deps, officeLaw: {changes: [], today: ''}}
+  await refreshOfficeRuleChanges(another)
+  const {number} = await loadRuleDeadlines(another, deps.db, {}, {days: {rule: absenceRuleId, name: 'days'}})
+  t.deepEqual([number('days', '2027-01-13'), number('days', '2027-01-14')], [15, 7])
+})
 
 test('only the responsible role can draft a rule change, the drafter cannot approve it, and its impact preview hides results that the user may not read', async (t) => {
   const {deps, as, model, save, province} = await setUpComplianceOffice(t)
@@ -283,7 +279,7 @@ test('every rule template produces a valid rule for every record field that can 
       }
 })
 
-quick(test)('every parameter of every shipped rule can be set to both ends of its range', (t) => {
+test('every parameter of every shipped rule can be set to both ends of its range', (t) => {
   for (const {id, title, remedy, versions} of shipped.rules.values())
     for (const end of ['min', 'max'] as const) {
       const old = Object.entries(latestNumericParameters({versions}))
@@ -370,21 +366,18 @@ test('an earlier result keeps the citation that was in force on its date', async
   t.regex(await page(), /ข้อใหม่/)
 })
 
-quick(test)(
-  'every rule about a past event has a date that selects the rule’s version, so that later rule changes do not affect closed records',
-  (t) => {
-    const ofThePresent = ['official', 'committee', 'auditor', 'audit-charter', 'audit-unit', 'traffic-log']
-    const undated = [...shipped.rules.values()].filter(
-      ({subject, versions}) =>
-        !ofThePresent.includes(subject.name) &&
-        versions.some(({onDay, dueOn, nextOn}) => onDay === null && dueOn.length + nextOn.length === 0),
-    )
-    t.deepEqual(
-      undated.map(({id}) => id),
-      [],
-    )
-  },
-)
+test('every rule about a past event has a date that selects the rule’s version, so that later rule changes do not affect closed records', (t) => {
+  const ofThePresent = ['official', 'committee', 'auditor', 'audit-charter', 'audit-unit', 'traffic-log']
+  const undated = [...shipped.rules.values()].filter(
+    ({subject, versions}) =>
+      !ofThePresent.includes(subject.name) &&
+      versions.some(({onDay, dueOn, nextOn}) => onDay === null && dueOn.length + nextOn.length === 0),
+  )
+  t.deepEqual(
+    undated.map(({id}) => id),
+    [],
+  )
+})
 
 test('the impact of a draft is recalculated on request', async (t) => {
   const {deps, hr, model, save} = await setUpComplianceOffice(t)

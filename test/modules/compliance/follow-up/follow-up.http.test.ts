@@ -5,19 +5,18 @@ import {findAssignmentCompletionDate} from '#modules/compliance/follow-up/follow
 import {findOfficialOfResult, isSecretResult} from '#modules/compliance/follow-up/record.store.ts'
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../../support/app.ts'
-import {setUpAuditInFieldwork} from '../../../support/audit/findings.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {quick} from '../../../support/marks.ts'
+import {setUpAuditInFieldwork} from '../../../support/modules/audit/findings.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {describeChangedPages, snapshotAllPages} from '../../../support/modules/integrity/traces.ts'
+import {confirmAsSecondPerson} from '../../../support/modules/personnel/comparison.ts'
+import {loadModuleResponsibilities} from '../../../support/modules/personnel/leaving.ts'
+import {findTablesContaining} from '../../../support/modules/privacy/remains.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {callerForTestAccount, createTestPerson} from '../../../support/people.ts'
-import {confirmAsSecondPerson} from '../../../support/personnel/comparison.ts'
-import {loadModuleResponsibilities} from '../../../support/personnel/leaving.ts'
-import {findTablesContaining} from '../../../support/privacy/remains.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {describeChangedPages, snapshotAllPages} from '../../../support/traces.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial} from '../support.ts'
 
 const retirement = 'civil-service/retirement-date'
@@ -88,18 +87,12 @@ test('an assigned duty that is not yet overdue stays on the assignee’s Today p
   t.false(await isOnToday(officer, path))
 })
 
-quick(test)(
-  'an assignment to perform a recurring duty that is not in breach is finished only when the duty’s next due date moves, and is not reopened later',
-  (t) => {
-    const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01', dueOn: null, urgency: 3} as const
-    const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01', dueOn: null, urgency: -1} as const
-    t.is(findAssignmentCompletionDate([met, met, breached]), null)
-    t.is(
-      findAssignmentCompletionDate([met, {...met, nextOn: '2028-02-01', asOf: '2027-01-20'}, breached]),
-      '2027-01-20',
-    )
-  },
-)
+test('an assignment to perform a recurring duty that is not in breach is finished only when the duty’s next due date moves, and is not reopened later', (t) => {
+  const met = {outcome: 'met', nextOn: '2027-02-01', asOf: '2027-01-01', dueOn: null, urgency: 3} as const
+  const breached = {outcome: 'breached', nextOn: null, asOf: '2028-03-01', dueOn: null, urgency: -1} as const
+  t.is(findAssignmentCompletionDate([met, met, breached]), null)
+  t.is(findAssignmentCompletionDate([met, {...met, nextOn: '2028-02-01', asOf: '2027-01-20'}, breached]), '2027-01-20')
+})
 
 test('only responsible staff and leaders can assign a result, and only to someone who may read it', async (t) => {
   const {head, governor, official, colleague, path} = await office(t)

@@ -20,7 +20,7 @@ import {addDays} from '#thai'
 import {testDeps} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {absenceRuleId, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from '../support.ts'
 

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from '../support.ts'
 

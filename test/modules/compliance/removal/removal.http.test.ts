@@ -2,17 +2,17 @@ import test, {type ExecutionContext} from 'ava'
 import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import type {StatementLine} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
-import {createFormSubmitterForLink} from '../../../duties/linked-form.ts'
 import {type Client, serve} from '../../../support/app.ts'
-import {extractErrorText} from '../../../support/committee/meetings.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
-import {createTestPerson} from '../../../support/people.ts'
+import {extractErrorText} from '../../../support/modules/committee/meetings.ts'
 import {
   insertOfficialFromForm,
   postOfficialCorrection,
   prefilledValues,
-} from '../../../support/personnel/official-form.ts'
+} from '../../../support/modules/personnel/official-form.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
+import {createFormSubmitterForLink} from '../../../sweeps/duties/linked-form.ts'
 import {absenceRulePath, setUpComplianceOffice} from '../law-office.ts'
 import {changeOfficial, depsWithoutRule, depsWithToday, insertCompliantOfficial} from '../support.ts'
 

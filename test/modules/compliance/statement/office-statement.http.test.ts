@@ -5,21 +5,21 @@ import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {loadOfficeWideStatementFigures} from '#modules/compliance/statement/figures.ts'
 import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
 import {runJobs} from '#services/jobs'
-import {documentToPlainText, extractDocumentHtml} from '../../../documents/text.ts'
 import {type Client, serve} from '../../../support/app.ts'
-import {sampleScanUpload, submitWithScan} from '../../../support/audit/audit-paper.ts'
+import {downloadBytes} from '../../../support/formats/pdf.ts'
+import {readWordXml} from '../../../support/formats/word.ts'
+import {sampleScanUpload, submitWithScan} from '../../../support/modules/audit/audit-paper.ts'
 import {
   agendaItemInput,
   extractErrorText,
   postAcceptedForm,
   setUpMeetingForToday,
-} from '../../../support/committee/meetings.ts'
-import {downloadBytes} from '../../../support/formats/pdf.ts'
-import {readWordXml} from '../../../support/formats/word.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
-import {downloadWorkbookAsCsv} from '../../../support/traces.ts'
+} from '../../../support/modules/committee/meetings.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {downloadWorkbookAsCsv} from '../../../support/modules/integrity/traces.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {documentToPlainText, extractDocumentHtml} from '../../../tools/documents/text.ts'
 import {changeOfficial, depsWithToday} from '../support.ts'
 
 const year = '/compliance/years/2570'

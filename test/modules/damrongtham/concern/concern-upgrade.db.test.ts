@@ -1,7 +1,7 @@
 import test from 'ava'
 import {serve} from '../../../support/app.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/releases/released.ts'
 
 test('the upgrade hides existing matters from the people they mention, and existing handovers keep their first receipt date', async (t) => {
   const db = await openReleasedDatabase(t, 2)

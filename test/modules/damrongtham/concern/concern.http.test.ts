@@ -5,9 +5,8 @@ import {runComplianceCheck} from '#modules/compliance'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
-import {setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
-import {quick} from '../../../support/marks.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
+import {setUpPetitionPortals} from '../../../support/modules/damrongtham/petitions.ts'
 import {createTestPerson} from '../../../support/people.ts'
 
 const entry = '/damrongtham/matters/new'
@@ -56,27 +55,24 @@ async function office(t: ExecutionContext) {
   return {...centre, ...petitions, enter, called, standIn, propose, sign, statuses, errors}
 }
 
-quick(test)(
-  'a matter about the governor is hidden from the governor but readable by the Chief of the Provincial Office',
-  async (t) => {
-    const {deps, enter, officer, chief, governor, statuses} = await office(t)
-    await governor.get('/')
-    const matter = await enter({named: ['governor']})
-    const attachment = {field: 'files', name: 'โอน.txt', bytes: Buffer.from('200')}
-    await officer.upload(`${matter.address}/noting`, {words: 'มีใบโอน'}, attachment)
-    const file = (await officer.getJson(matter.address)).json().notes[0].files[0].href
-    await runComplianceCheck(deps, {full: true})
-    await runJobs(deps)
-    for (const address of [matter.address, file]) t.deepEqual(await statuses(address, governor, chief), [404, 200])
-    const lists = ['/damrongtham', '/damrongtham/matters', '/damrongtham/matters?q=1/2570', '/search?q=ผู้รับเหมา']
-    const history = `/trail?subject=Matter&subjectId=${matter.id}`
-    t.regex((await chief.get(history)).text, /ปิดกั้นผู้เกี่ยวข้องไม่ให้เข้าถึงเรื่อง/)
-    t.notRegex((await governor.get(history)).text, /1\/2570|ผู้ที่ไม่มีสิทธิ์เห็นเรื่อง/)
-    for (const page of lists) t.true((await chief.get(encodeURI(page))).text.includes(matter.id), page)
-    for (const page of [...lists, '/trail', '/', '/monday', '/compliance/results'])
-      t.false((await governor.get(encodeURI(page))).text.includes(matter.id), page)
-  },
-)
+test('a matter about the governor is hidden from the governor but readable by the Chief of the Provincial Office', async (t) => {
+  const {deps, enter, officer, chief, governor, statuses} = await office(t)
+  await governor.get('/')
+  const matter = await enter({named: ['governor']})
+  const attachment = {field: 'files', name: 'โอน.txt', bytes: Buffer.from('200')}
+  await officer.upload(`${matter.address}/noting`, {words: 'มีใบโอน'}, attachment)
+  const file = (await officer.getJson(matter.address)).json().notes[0].files[0].href
+  await runComplianceCheck(deps, {full: true})
+  await runJobs(deps)
+  for (const address of [matter.address, file]) t.deepEqual(await statuses(address, governor, chief), [404, 200])
+  const lists = ['/damrongtham', '/damrongtham/matters', '/damrongtham/matters?q=1/2570', '/search?q=ผู้รับเหมา']
+  const history = `/trail?subject=Matter&subjectId=${matter.id}`
+  t.regex((await chief.get(history)).text, /ปิดกั้นผู้เกี่ยวข้องไม่ให้เข้าถึงเรื่อง/)
+  t.notRegex((await governor.get(history)).text, /1\/2570|ผู้ที่ไม่มีสิทธิ์เห็นเรื่อง/)
+  for (const page of lists) t.true((await chief.get(encodeURI(page))).text.includes(matter.id), page)
+  for (const page of [...lists, '/trail', '/', '/monday', '/compliance/results'])
+    t.false((await governor.get(encodeURI(page))).text.includes(matter.id), page)
+})
 
 test('until staff record whom a petition is about, it is hidden from everyone whom its text mentions', async (t) => {
   const {enter, called, take, officer, chief, governor, statuses} = await office(t)

@@ -4,11 +4,11 @@ import {runComplianceCheck} from '#modules/compliance'
 import {consumerNotices} from '#modules/damrongtham/consumer/consumer.ts'
 import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
 import type {PetitionerIdentity} from '#modules/damrongtham/matter/petitioner.ts'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {loadServiceCounterTaskDeadlines, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {loadServiceCounterTaskDeadlines, serveCentreOfficeOnDate} from '../../../support/modules/damrongtham/counter.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 
 const sheet = {
   firmName: 'ร้านโขงการไฟฟ้า',

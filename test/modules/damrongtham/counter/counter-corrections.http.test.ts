@@ -9,8 +9,8 @@ import {
   listRejectedCorrectionFields,
   postCorrectionJson,
   submitAndConfirm,
-} from '../../../support/damrongtham/centre-corrections.ts'
-import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
+} from '../../../support/modules/damrongtham/centre-corrections.ts'
+import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 
 const ofDispute = {
   sheet: {firmName: 'ร้านโขง', goods: 'ตู้เย็น', damage: 'ไม่เย็น', wish: 'ขอเงินคืน'},

@@ -2,8 +2,7 @@ import test from 'ava'
 import {newId} from '#lib'
 import {calculateOfflineReceiptDate} from '#modules/damrongtham/entry/entry.ts'
 import {newReceiptCode} from '#services/portal'
-import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {quick} from '../../../support/marks.ts'
+import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
 
 const entry = '/damrongtham/matters/new'
 const least = {what: 'ไฟถนนดับทั้งสาย', channel: 'มาด้วยตนเอง', nature: 'complaint', petitionerKind: 'person'}
@@ -54,7 +53,7 @@ test('resubmitting the entry form registers the petition only once, even from an
   t.true((await officer.post(`${back}/receipt`, {code: sent.code})).text.includes(sent.code))
 })
 
-quick(test)('a matter entered before midnight and submitted after midnight keeps its entry date', (t) => {
+test('a matter entered before midnight and submitted after midnight keeps its entry date', (t) => {
   const at = {now: '2027-01-14T17:10:00.000Z', today: '2027-01-15'}
   t.deepEqual(
     [calculateOfflineReceiptDate(at, 600), calculateOfflineReceiptDate(at, 601)],

@@ -3,14 +3,13 @@ import {can} from '#core'
 import {parseCoordinates} from '#modules/damrongtham/field/visit.ts'
 import {docketPath} from '#modules/integrity/docket/docket.ts'
 import type {Client} from '../../../support/app.ts'
-import {insertTestCommittee, insertTestMember} from '../../../support/committee/committees.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
 import {readWordXml} from '../../../support/formats/word.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {quick} from '../../../support/marks.ts'
+import {insertTestCommittee, insertTestMember} from '../../../support/modules/committee/committees.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {buildNamedPdfUpload, isTextStoredUnencrypted} from '../../../support/services/stored-files.ts'
 
@@ -22,14 +21,11 @@ type Page = {
 }
 const visitsIn = (page: Page) => page.sections.main.flatMap(({model}) => model.visits ?? [])
 
-quick(test)(
-  'coordinates are parsed in the formats that phones use, and rejected if latitude and longitude are swapped',
-  (t) => {
-    for (const typed of ['16.5453,104.7235', '๑๖.๕๔๕๓ ๑๐๔.๗๒๓๕', '(16.5453° N, 104.7235° E)'])
-      t.is(parseCoordinates(typed), '16.545300, 104.723500')
-    for (const typed of ['104.7235, 16.5453', '16.5', '16.5, 181.0', 'ข้างวัด']) t.is(parseCoordinates(typed), null)
-  },
-)
+test('coordinates are parsed in the formats that phones use, and rejected if latitude and longitude are swapped', (t) => {
+  for (const typed of ['16.5453,104.7235', '๑๖.๕๔๕๓ ๑๐๔.๗๒๓๕', '(16.5453° N, 104.7235° E)'])
+    t.is(parseCoordinates(typed), '16.545300, 104.723500')
+  for (const typed of ['104.7235, 16.5453', '16.5', '16.5, 181.0', 'ข้างวัด']) t.is(parseCoordinates(typed), null)
+})
 
 test('a site visit is recorded with pictures, corrected and printed, and a stale second tab cannot overwrite it', async (t) => {
   const {deps, officer, governor, contact, matter} = await setUpDamrongthamCentre(t)

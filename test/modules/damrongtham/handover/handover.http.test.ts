@@ -7,9 +7,9 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, type NewStep, writeStep} from '#modules/integrity/step/step-write.ts'
 import {addDays} from '#thai'
 import type {Client} from '../../../support/app.ts'
-import {namedPetitionerInput, setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
-import {complaintInput, namedComplainantInput} from '../../../support/integrity/complaints.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+import {namedPetitionerInput, setUpPetitionPortals} from '../../../support/modules/damrongtham/petitions.ts'
+import {complaintInput, namedComplainantInput} from '../../../support/modules/integrity/complaints.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 
 const accusation = {
   ...namedPetitionerInput,

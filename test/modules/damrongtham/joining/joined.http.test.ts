@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
-import {setUpPetitionPortals} from '../../../support/damrongtham/petitions.ts'
+import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
+import {setUpPetitionPortals} from '../../../support/modules/damrongtham/petitions.ts'
 
 const kham = {petitionerKind: 'secret', name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045'}
 const bun = {petitionerKind: 'person', name: 'นายบุญมา แสงใส', what: 'นาของผมก็แห้ง'}

@@ -1,14 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import type {NewMatter} from '#modules/damrongtham/matter/matter.actions.ts'
-import {samplePetitioner} from '../../../support/damrongtham/centre.ts'
+import {buildJpegWithMetadata, metadataAuthorName} from '../../../support/formats/files-with-metadata.ts'
+import {samplePetitioner} from '../../../support/modules/damrongtham/centre.ts'
 import {
   listRejectedCorrectionFields,
   postCorrectionJson,
   submitAndConfirm,
-} from '../../../support/damrongtham/centre-corrections.ts'
-import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
-import {buildJpegWithMetadata, metadataAuthorName} from '../../../support/files-with-metadata.ts'
-import {quick} from '../../../support/marks.ts'
+} from '../../../support/modules/damrongtham/centre-corrections.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {startTestMailServer} from '../../../support/services/smtp.ts'
 
@@ -26,33 +25,30 @@ async function withPhoto(t: ExecutionContext, entry: Partial<NewMatter> = {}) {
   return {...office, smtp, matter, attach, chosen, mail}
 }
 
-quick(test)(
-  'an enclosed photo reaches the agency on its page, by email and in print, without its identifying metadata',
-  async (t) => {
-    const {matter, chosen, attach, officer, contact, as, land, mail, smtp} = await withPhoto(t)
-    await attach('บัตร.png', sampleFileBytes.png)
-    const link = await matter.proposed({...chosen, enclosures: 'แผนที่สังเขป'})
-    const [file, other] = (await link.page()).text.files
-    t.deepEqual([file.name, other], ['ไฟล์-1.jpg', undefined])
-    t.is((await contact.get(file.href)).status, 404, 'not before it is signed')
-    await link.sign()
-    t.true((await contact.get(link.address)).text.includes(file.href))
-    const {status, text} = await contact.get(file.href)
-    t.deepEqual([status, text.includes(metadataAuthorName)], [200, false])
-    t.is((await contact.get(`/files/${chosen.fileIds}`)).status, 404)
-    t.is((await (await as('centre-contact', land)).get(file.href)).status, 404)
-    const print = (await officer.get(`${link.address}/print`)).text
-    t.regex(print, /สิ่งที่ส่งมาด้วย.*แผนที่สังเขป.*รายการ/)
-    t.true(print.includes(file.href))
-    await mail(link)
-    t.is((await smtp.deliver())[0]?.attachments[1]?.filename, file.name)
+test('an enclosed photo reaches the agency on its page, by email and in print, without its identifying metadata', async (t) => {
+  const {matter, chosen, attach, officer, contact, as, land, mail, smtp} = await withPhoto(t)
+  await attach('บัตร.png', sampleFileBytes.png)
+  const link = await matter.proposed({...chosen, enclosures: 'แผนที่สังเขป'})
+  const [file, other] = (await link.page()).text.files
+  t.deepEqual([file.name, other], ['ไฟล์-1.jpg', undefined])
+  t.is((await contact.get(file.href)).status, 404, 'not before it is signed')
+  await link.sign()
+  t.true((await contact.get(link.address)).text.includes(file.href))
+  const {status, text} = await contact.get(file.href)
+  t.deepEqual([status, text.includes(metadataAuthorName)], [200, false])
+  t.is((await contact.get(`/files/${chosen.fileIds}`)).status, 404)
+  t.is((await (await as('centre-contact', land)).get(file.href)).status, 404)
+  const print = (await officer.get(`${link.address}/print`)).text
+  t.regex(print, /สิ่งที่ส่งมาด้วย.*แผนที่สังเขป.*รายการ/)
+  t.true(print.includes(file.href))
+  await mail(link)
+  t.is((await smtp.deliver())[0]?.attachments[1]?.filename, file.name)
 
-    await mail(link)
-    await link.act(officer, 'ended', {words: 'ส่งผิดหน่วยงาน'})
-    t.deepEqual(await smtp.deliver(), [])
-    t.is((await contact.get(file.href)).status, 404)
-  },
-)
+  await mail(link)
+  await link.act(officer, 'ended', {words: 'ส่งผิดหน่วยงาน'})
+  t.deepEqual(await smtp.deliver(), [])
+  t.is((await contact.get(file.href)).status, 404)
+})
 
 test('enclosures are rejected if they are unreviewed, cannot be sanitised, belong to another matter or name a secret petitioner', async (t) => {
   const {matter, chosen, attach, officer, district, sorted} = await withPhoto(t, {petitionerKind: 'secret'})

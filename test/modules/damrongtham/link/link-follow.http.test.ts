@@ -5,8 +5,7 @@ import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {runJobs} from '#services/jobs'
 import {calculateOfficialReceiptDate} from '#services/portal/office-hours.ts'
 import {addDays, buildHolidayCalendar, daysBetween} from '#thai'
-import {referralLetterInput, setUpReferralOffice} from '../../../support/damrongtham/links.ts'
-import {quick} from '../../../support/marks.ts'
+import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 
 const labels = {words: 'เป็นที่สาธารณประโยชน์'}
 
@@ -70,7 +69,7 @@ test('reminders missed while the server was down are issued afterwards, and an a
   t.is((await link.page()).entries[0].what, 'เตือนครั้งที่ 3')
 })
 
-quick(test)('each reminder follows the previous one by its configured interval', (t) => {
+test('each reminder follows the previous one by its configured interval', (t) => {
   const pauses = fc.array(fc.integer({min: 1, max: 90}), {minLength: 3, maxLength: 3})
   const holds = fc.property(fc.nat(3000), pauses, (offset, pauses) => {
     const from = addDays('2024-01-01', offset)

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {countQueries} from '../../../support/queries.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
 
 const list = '/damrongtham/matters'
 const numbers = (items: {number: string}[]) => items.map(({number}) => Number.parseInt(number, 10))

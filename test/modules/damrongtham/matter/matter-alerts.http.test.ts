@@ -1,6 +1,6 @@
 import test from 'ava'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {docketCorrectionReason, postDocketCorrection} from '../../../support/integrity/docket-corrections.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {docketCorrectionReason, postDocketCorrection} from '../../../support/modules/integrity/docket-corrections.ts'
 import {readOpenAlerts} from '../../../support/services/alerts.ts'
 
 test('redacting text and withdrawing a matter alert the centre’s superiors, except those whom the matter concerns', async (t) => {

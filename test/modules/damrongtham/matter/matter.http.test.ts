@@ -1,5 +1,5 @@
 import test from 'ava'
-import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
+import {samplePetitioner, setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
 
 test('matters are numbered within their fiscal year, even when registered concurrently', async (t) => {
   const {matter} = await setUpDamrongthamCentre(t)

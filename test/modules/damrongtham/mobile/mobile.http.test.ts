@@ -1,9 +1,9 @@
 import test from 'ava'
 import {newId} from '#lib'
 import {serviceCountFieldName} from '#modules/damrongtham/mobile/outing.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const mobile = '/damrongtham/mobile'

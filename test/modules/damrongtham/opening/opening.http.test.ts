@@ -2,13 +2,13 @@ import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {openMattersImportPath} from '#modules/damrongtham/opening/opening.ts'
 import {changeSettings} from '#services/settings'
+import {readCleanTable} from '../../../support/formats/table-forms.ts'
 import {
   listRejectedCorrectionFields,
   postCorrectionJson,
   submitAndConfirm,
-} from '../../../support/damrongtham/centre-corrections.ts'
-import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
-import {readCleanTable} from '../../../support/formats/table-forms.ts'
+} from '../../../support/modules/damrongtham/centre-corrections.ts'
+import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {workbookWithLayouts} from '../../../support/services/sent-tables.ts'
 
 const sent = {หน่วยงานที่ส่งต่อ: 'ที่ทำการปกครองอำเภอดอนตาล', เลขที่หนังสือส่ง: 'มห 0017.1/901', วันที่ส่งต่อ: '5/10/2569'}

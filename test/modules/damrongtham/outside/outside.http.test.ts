@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {formatCellAsText, readSheets} from '#lib/sheets'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
 
 const path = '/damrongtham/outside'
 

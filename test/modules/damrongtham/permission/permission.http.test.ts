@@ -4,10 +4,10 @@ import {seedPermitApplications} from '#example/damrongtham/permission.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {currentRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {manualsPath, permitRequestsPath} from '#modules/damrongtham/permission/permission.ts'
-import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
 import type {TestResponse} from '../../../support/app.ts'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {loadServiceCounterTaskDeadlines, serveCentreOfficeOnDate} from '../../../support/damrongtham/counter.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {loadServiceCounterTaskDeadlines, serveCentreOfficeOnDate} from '../../../support/modules/damrongtham/counter.ts'
+import {checkAndListRuleResults} from '../../../sweeps/duties/scenarios.ts'
 
 const manual = {
   title: 'ค้าของเก่า',

@@ -10,9 +10,9 @@ import {
   listRejectedCorrectionFields,
   postCorrectionJson,
   submitAndConfirm,
-} from '../../../support/damrongtham/centre-corrections.ts'
-import {setUpConsumerDispute} from '../../../support/damrongtham/duties.ts'
-import {setUpReferralOffice} from '../../../support/damrongtham/links.ts'
+} from '../../../support/modules/damrongtham/centre-corrections.ts'
+import {setUpConsumerDispute} from '../../../support/modules/damrongtham/duties.ts'
+import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 
 const reportPath = (month: string, end = '') => `/damrongtham/reports${end}?month=${month}`
 const handover = {category: 'duty', against: 'เจ้าหน้าที่'}

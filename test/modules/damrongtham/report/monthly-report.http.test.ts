@@ -1,7 +1,7 @@
 import test from 'ava'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/modules/compliance/rule-outcome.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
 const rule = 'interior/monthly-report-sent'

@@ -9,8 +9,7 @@ import type {MatterTable} from '#modules/damrongtham/matter/tables.ts'
 import {buildDistrictCounts, parseReportPeriod} from '#modules/damrongtham/report/report.ts'
 import {addDays} from '#thai'
 import {consoleCaller} from '../../../support/console.ts'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {quick} from '../../../support/marks.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
 
 async function office(t: ExecutionContext) {
   const centre = await setUpDamrongthamCentre(t)
@@ -110,7 +109,7 @@ test('handing a matter over to HR also removes its topic from past reports', asy
   t.deepEqual(await deps.db.selectFrom('matterStanding').select('topic').distinct().execute(), [{topic: null}])
 })
 
-quick(test)('an invalid or future period defaults to the current month', (t) => {
+test('an invalid or future period defaults to the current month', (t) => {
   for (const params of [{month: '2027-02'}, {month: '2026-13'}, {month: '0000-01'}, {year: '2571'}, {year: 'x'}])
     t.deepEqual(parseReportPeriod(params, '2027-01-15'), {
       year: 2570,
@@ -120,7 +119,7 @@ quick(test)('an invalid or future period defaults to the current month', (t) => 
     })
 })
 
-quick(test)('no suppressed small count can be derived from the chart’s totals', (t) => {
+test('no suppressed small count can be derived from the chart’s totals', (t) => {
   const places = ['ก', 'ข', 'ค'].map((district) => ({district, subdistricts: ['1', '2', '3']}))
   const counts = fc.array(fc.integer({min: 0, max: 9}), {minLength: 9, maxLength: 9})
   for (const some of fc.sample(counts, {seed: 30, numRuns: 300})) {

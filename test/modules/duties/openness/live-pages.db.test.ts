@@ -1,7 +1,7 @@
 import test from 'ava'
 import {changeSetting} from '#services/settings'
-import {setUpDamrongthamCentre} from '../../../support/damrongtham/centre.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+import {setUpDamrongthamCentre} from '../../../support/modules/damrongtham/centre.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 test('the structure, HR plan and HR report pages count the staff of their year and name no one', async (t) => {

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {setUpYearlyDutiesOffice} from '../../../support/duties/duties.ts'
-import {addAntiCorruptionMeasure} from '../../../support/duties/openness.ts'
+import {setUpYearlyDutiesOffice} from '../../../support/modules/duties/duties.ts'
+import {addAntiCorruptionMeasure} from '../../../support/modules/duties/openness.ts'
 import {readGeneratedReportLines} from '../../../support/services/live.ts'
 
 const done = {result: 'อบรมแล้ว 84 คน', spent: '40,500.50', doneOn: '10/1/2570'}

@@ -1,15 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {loadOpennessComplianceFacts} from '#modules/duties/openness/index.ts'
 import {serve, type TestResponse} from '../../../support/app.ts'
-import {setUpYearlyDutiesOffice} from '../../../support/duties/duties.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {setUpYearlyDutiesOffice} from '../../../support/modules/duties/duties.ts'
 import {
   addAntiCorruptionMeasure,
   initiallyReadyItemCodes,
   postDisclosureLink,
   publishReadyDisclosures,
-} from '../../../support/duties/openness.ts'
-import {quick} from '../../../support/marks.ts'
-import {countQueries} from '../../../support/queries.ts'
+} from '../../../support/modules/duties/openness.ts'
 
 const refusedAt = (answer: TestResponse) => Object.keys(answer.json().error?.fields ?? {})
 
@@ -141,24 +140,21 @@ test('compliance rules treat the gift report as published until it is withdrawn 
   t.deepEqual(Object.values(await loadOpennessComplianceFacts(deps.db, province, 2569)), [null, null, null])
 })
 
-quick(test)(
-  'the office can record an assessor’s score, its own explanation and the final score, none of which is public',
-  async (t) => {
-    const {hr, nobody, open} = await opened(t)
-    await publishReadyDisclosures(hr, open.address, ['O1', 'O16'])
-    const score = async (code: string, fields: object) =>
-      hr.postJson(`${(await open.item(code)).address}/disclosure/score`, fields)
-    t.deepEqual(refusedAt(await score('O1', {score: '101', finalScore: 'x'})), ['score', 'finalScore'])
-    await score('O1', {score: '0', remark: 'ไม่พบแผนผัง'})
-    t.is((await score('O1', {score: '50', version: 0})).status, 409)
-    await score('O1', {score: '0', explanation: 'อยู่ในตารางแรก', finalScore: '100', version: 1})
-    await score('O16', {score: '25'})
-    t.regex((await hr.get(open.address)).text, /62\.50/)
-    const [first] = (await hr.getJson(`${open.address}/disclosures`)).json().items
-    t.like(first, {under: `${hr.url}/open/2570/O1`, score: '0', finalScore: '100'})
-    t.notRegex((await nobody.getJson('/open/2570/O1')).text, /ตารางแรก|score/)
-  },
-)
+test('the office can record an assessor’s score, its own explanation and the final score, none of which is public', async (t) => {
+  const {hr, nobody, open} = await opened(t)
+  await publishReadyDisclosures(hr, open.address, ['O1', 'O16'])
+  const score = async (code: string, fields: object) =>
+    hr.postJson(`${(await open.item(code)).address}/disclosure/score`, fields)
+  t.deepEqual(refusedAt(await score('O1', {score: '101', finalScore: 'x'})), ['score', 'finalScore'])
+  await score('O1', {score: '0', remark: 'ไม่พบแผนผัง'})
+  t.is((await score('O1', {score: '50', version: 0})).status, 409)
+  await score('O1', {score: '0', explanation: 'อยู่ในตารางแรก', finalScore: '100', version: 1})
+  await score('O16', {score: '25'})
+  t.regex((await hr.get(open.address)).text, /62\.50/)
+  const [first] = (await hr.getJson(`${open.address}/disclosures`)).json().items
+  t.like(first, {under: `${hr.url}/open/2570/O1`, score: '0', finalScore: '100'})
+  t.notRegex((await nobody.getJson('/open/2570/O1')).text, /ตารางแรก|score/)
+})
 
 test('the query count does not grow with the number of published items', async (t) => {
   const {hr, open, deps} = await opened(t)

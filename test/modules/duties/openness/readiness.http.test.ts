@@ -1,10 +1,10 @@
 import test from 'ava'
 import {collectYearlyReportGenerators} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
-import {setUpYearlyDutiesOffice} from '../../../support/duties/duties.ts'
-import {publishReadyDisclosures} from '../../../support/duties/openness.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {setUpYearlyDutiesOffice} from '../../../support/modules/duties/duties.ts'
+import {publishReadyDisclosures} from '../../../support/modules/duties/openness.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 async function readPublication(hr: Client, yearPath: string) {

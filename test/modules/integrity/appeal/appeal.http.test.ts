@@ -3,8 +3,8 @@ import {fixedDateClock, newId} from '#lib'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {positionInput} from '../../../support/personnel/positions.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
+import {positionInput} from '../../../support/modules/personnel/positions.ts'
 import {
   appealRulingInput,
   offenceInput,

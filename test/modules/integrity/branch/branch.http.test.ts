@@ -14,8 +14,8 @@ import {
   provincialPositionInput,
   setUpComplaintScreeningOffice,
   stringifyDocketPanels,
-} from '../../../support/audit/triage.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
+} from '../../../support/modules/audit/triage.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
 
 type Office = Awaited<ReturnType<typeof setUpComplaintScreeningOffice>>
 

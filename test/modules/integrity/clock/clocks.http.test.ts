@@ -8,9 +8,8 @@ import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {calculateDeemedServiceDate} from '#modules/integrity/step/serving.ts'
 import {buildDefaultHolidayCalendar} from '#thai'
 import type {Client} from '../../../support/app.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {quick} from '../../../support/marks.ts'
-import {countQueries} from '../../../support/queries.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 
 type Shown = {name: string; lastDay: string; state: string; reference: string; way: {href: string} | null}
 
@@ -168,22 +167,16 @@ test('without a holiday table, an official’s deadline moves past the weekend a
   t.like(model.past, [{name: 'fileGrievance', lastDay: '2031-01-06', holiday: 'unknown', state: 'met'}])
 })
 
-quick(test)(
-  'an unexcused absence that began on 4 January breaches the 15-day rule on 19 January, but not on 18 January',
-  async (t) => {
-    const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
-    const on = (asOf: string) =>
-      evaluateRule(loadBuiltInRuleCatalogue({modules}), 'civil-service/absence-over-15-days', {
-        asOf,
-        facts,
-        calendar: buildDefaultHolidayCalendar(),
-      })
-    t.like(await Promise.all([on('2027-01-18'), on('2027-01-19')]), [
-      {outcome: 'not-applicable'},
-      {outcome: 'breached'},
-    ])
-  },
-)
+test('an unexcused absence that began on 4 January breaches the 15-day rule on 19 January, but not on 18 January', async (t) => {
+  const facts = {absentSince: '2027-01-04', absenceExcused: false, disciplinaryCaseOpenedOn: null}
+  const on = (asOf: string) =>
+    evaluateRule(loadBuiltInRuleCatalogue({modules}), 'civil-service/absence-over-15-days', {
+      asOf,
+      facts,
+      calendar: buildDefaultHolidayCalendar(),
+    })
+  t.like(await Promise.all([on('2027-01-18'), on('2027-01-19')]), [{outcome: 'not-applicable'}, {outcome: 'breached'}])
+})
 
 test('an inquiry into a retired official is due within a year of their leaving, and the death of one accused removes only that person’s deadlines', async (t) => {
   const {taken, accused, colleague} = await office(t)

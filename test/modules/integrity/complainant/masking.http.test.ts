@@ -1,8 +1,12 @@
 import test from 'ava'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {dumpDatabaseJson, namedComplainantInput, setUpComplaintPortal} from '../../../support/integrity/complaints.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {
+  dumpDatabaseJson,
+  namedComplainantInput,
+  setUpComplaintPortal,
+} from '../../../support/modules/integrity/complaints.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
 
 const telling = 'คนเดียวที่นั่งหน้าห้องการเงิน'
 

@@ -1,15 +1,15 @@
 import test from 'ava'
 import {wordMediaType} from '#services/documents'
 import type {Client} from '../../../support/app.ts'
-import {buildJpegWithMetadata, metadataAuthorName} from '../../../support/files-with-metadata.ts'
+import {buildJpegWithMetadata, metadataAuthorName} from '../../../support/formats/files-with-metadata.ts'
 import {
   complaintInput,
   dumpDatabaseJson,
   namedComplainantInput,
   setUpComplaintPortal,
-} from '../../../support/integrity/complaints.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+} from '../../../support/modules/integrity/complaints.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
 
 const entry = '/integrity/complaints/new'
 const byPost = {

@@ -2,16 +2,15 @@ import test, {type ExecutionContext} from 'ava'
 import {destroyDockets} from '#modules/integrity/disposal/disposable.store.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
+import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
 import {
   docketCorrectionReason,
   postDocketCorrection,
   previewDocketCorrection,
   readPrefilledFields,
-} from '../../../support/integrity/docket-corrections.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {chargeInput, setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
-import {signedScanUpload} from '../../../support/moving-in/case.ts'
+} from '../../../support/modules/integrity/docket-corrections.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {chargeInput, setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
 import {
   appealRulingInput,
   offenceInput,
@@ -20,6 +19,7 @@ import {
   setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../../support/services/disciplinary-decisions.ts'
+import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
 
 const ownMatter = async (accused: Client) => (await accused.getJson('/integrity/own')).json().matters[0]
 const dated = {onDay: '15/12/2569', letter: '2101/2569'}

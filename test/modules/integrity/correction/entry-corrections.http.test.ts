@@ -5,8 +5,8 @@ import {
   docketCorrectionReason,
   postDocketCorrection,
   previewDocketCorrection,
-} from '../../../support/integrity/docket-corrections.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+} from '../../../support/modules/integrity/docket-corrections.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {
   salaryReductionInput,
   setUpDisciplinaryDecisionOffice,

@@ -5,7 +5,7 @@ import {newId} from '#lib'
 import {type DocketAction, findReadableDocket, selectAccessibleDockets} from '#modules/integrity/docket/access.store.ts'
 import {caseManagerRoles} from '#modules/integrity/docket/docket.ts'
 import {testDay, testDeps} from '../../../support/app.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 
 const some = fc.constantFrom
 const accounts = [newId(), newId(), newId()]

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {docketPageSize} from '#modules/integrity/docket/list/list.ts'
 import type {Client} from '../../../support/app.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 
 const references = async (who: Client, path: string): Promise<string[]> =>
   (await who.getJson(path)).json().items.map(({reference}: {reference: string}) => reference)

@@ -2,13 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {type Role, roles} from '#core'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {changeSetting} from '#services/settings'
-import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
 import {onceOf} from '../../../support/database.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {chargeInput, inquiryReportInput} from '../../../support/integrity/inquiries.ts'
-import {disablePermissionReplay} from '../../../support/replay.ts'
-import {readOpenAlerts} from '../../../support/services/alerts.ts'
-import {sampleFileBytes} from '../../../support/services/files.ts'
+import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {chargeInput, inquiryReportInput} from '../../../support/modules/integrity/inquiries.ts'
 import {
   describeChangedPages,
   findExistenceLeaks,
@@ -17,8 +14,11 @@ import {
   type OutsiderClientsByName,
   type RowIdsByTable,
   snapshotAllPages,
-} from '../../../support/traces.ts'
-import {toUpload} from '../../../support/uploads.ts'
+} from '../../../support/modules/integrity/traces.ts'
+import {disablePermissionReplay} from '../../../support/permissions/replay.ts'
+import {readOpenAlerts} from '../../../support/services/alerts.ts'
+import {sampleFileBytes} from '../../../support/services/files.ts'
+import {toUpload} from '../../../support/services/uploads.ts'
 
 const once = onceOf(test)
 

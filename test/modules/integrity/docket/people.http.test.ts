@@ -1,14 +1,14 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {
   type DocketPage,
   findDocketFormUrl,
   findDocketPeoplePanel,
   scheduleDocketGuardJob,
   setCurrentDay,
-} from '../../../support/secrecy.ts'
+} from '../../../support/modules/integrity/secrecy.ts'
 
 const reason = {reason: 'ตามบันทึกของกลุ่มงาน'}
 const statusOf = async (who: Client, path: string) => (await who.get(path)).status

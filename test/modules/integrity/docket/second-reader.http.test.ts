@@ -5,10 +5,10 @@ import {insertGrantWithAuditEvent} from '#services/accounts/role-grant/role-gran
 import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {consoleCaller} from '../../../support/console.ts'
-import {setUpComplaintPortal} from '../../../support/integrity/complaints.ts'
-import {docketCorrectionReason} from '../../../support/integrity/docket-corrections.ts'
-import type {TestOfficialClient} from '../../../support/integrity/dockets.ts'
-import {disablePermissionReplay} from '../../../support/replay.ts'
+import {setUpComplaintPortal} from '../../../support/modules/integrity/complaints.ts'
+import {docketCorrectionReason} from '../../../support/modules/integrity/docket-corrections.ts'
+import type {TestOfficialClient} from '../../../support/modules/integrity/dockets.ts'
+import {disablePermissionReplay} from '../../../support/permissions/replay.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
 
 const promise = /ระบบจะส่งเรื่องให้ผู้ที่ไม่เกี่ยวข้องแทน/

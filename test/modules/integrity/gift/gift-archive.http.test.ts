@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {signedOriginalPath} from '#services/documents'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {signedScanUpload} from '../../../support/moving-in/case.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
+import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const original = {...signedScanUpload, field: 'scan'}

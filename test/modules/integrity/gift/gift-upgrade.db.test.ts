@@ -1,5 +1,5 @@
 import test from 'ava'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/releases/released.ts'
 
 // Uses database format 2, because format 1 has no gifts.
 test('the upgrade leaves existing gifts unchanged and makes their account optional', async (t) => {

@@ -7,14 +7,13 @@ import {wordMediaType} from '#services/documents'
 import {runJobs} from '#services/jobs'
 import {collectYearlyReportGenerators} from '#services/live-pages'
 import type {Client} from '../../../support/app.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {quick} from '../../../support/marks.ts'
-import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
 import {listStoredFileIds, samplePngUpload} from '../../../support/services/attachments.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
-import {findTodayTaskLinkingTo} from '../../../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
 import {depsWithToday} from '../../compliance/support.ts'
 
 const silk = {
@@ -177,36 +176,33 @@ test('no one rules on their own gift, and the governor’s report goes to the mi
   t.regex(JSON.stringify((await page()).history), /มห 0017\/1/)
 })
 
-quick(test)(
-  'an acting governor can rule on neither their own gift nor the governor’s, and a delegate can rule on none',
-  (t) => {
-    const decides = (kind: Mandate['kind']) => {
-      const mandate: Mandate = {
-        id: 'm',
-        kind,
-        office: 'governor',
-        position: '',
-        matters: null,
-        limit: null,
-        agencyIds: ['p'],
-      }
-      const reach = new Map([[grantProvinceKey(mandateAgencyKey(mandate, 'p')), ['p']]])
-      const actor = {
-        ...anonymousActor,
-        kind: 'account' as const,
-        accountId: 'he',
-        officialId: 'his',
-        mandates: [mandate],
-      }
-      const gift = {unitId: 'p', accountId: 'other', officialId: null, ofGovernor: 0}
-      return [gift, {...gift, accountId: 'he'}, {...gift, officialId: 'his'}, {...gift, ofGovernor: 1}].map((row) =>
-        can(buildAbility([giftAbilities], actor, reach), 'decide', 'Gift', row),
-      )
+test('an acting governor can rule on neither their own gift nor the governor’s, and a delegate can rule on none', (t) => {
+  const decides = (kind: Mandate['kind']) => {
+    const mandate: Mandate = {
+      id: 'm',
+      kind,
+      office: 'governor',
+      position: '',
+      matters: null,
+      limit: null,
+      agencyIds: ['p'],
     }
-    t.deepEqual(decides('acting-for'), [true, false, false, false])
-    t.deepEqual(decides('delegated'), [false, false, false, false])
-  },
-)
+    const reach = new Map([[grantProvinceKey(mandateAgencyKey(mandate, 'p')), ['p']]])
+    const actor = {
+      ...anonymousActor,
+      kind: 'account' as const,
+      accountId: 'he',
+      officialId: 'his',
+      mandates: [mandate],
+    }
+    const gift = {unitId: 'p', accountId: 'other', officialId: null, ofGovernor: 0}
+    return [gift, {...gift, accountId: 'he'}, {...gift, officialId: 'his'}, {...gift, ofGovernor: 1}].map((row) =>
+      can(buildAbility([giftAbilities], actor, reach), 'decide', 'Gift', row),
+    )
+  }
+  t.deepEqual(decides('acting-for'), [true, false, false, false])
+  t.deepEqual(decides('delegated'), [false, false, false, false])
+})
 
 test('only the reporter, the governor and HR can see a gift report, its attachment or its compliance result', async (t) => {
   const {deps, official, governor, officer, colleague, results, live} = await giftOffice(t)

@@ -2,7 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {newGrievancePath} from '#modules/integrity/grievance/grievance.ts'
 import type {Client} from '../../../support/app.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 
 const letter = {
   aggrieved: 'จำเลย สมมุติ',

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {inquiryReportInput, setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
+import {inquiryReportInput, setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
 
 const guilty = {...inquiryReportInput, guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}
 const innocent = {...inquiryReportInput, guilt1: 'none'}

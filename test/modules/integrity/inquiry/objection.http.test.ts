@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
-import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
-import {previewDocketCorrection} from '../../../support/integrity/docket-corrections.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {previewDocketCorrection} from '../../../support/modules/integrity/docket-corrections.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
+import {checkAndListRuleResults} from '../../../sweeps/duties/scenarios.ts'
 
 /**
  * Sets up an inquiry whose appointment order is mailed to the accused on 10 March 2570. The order is legally treated as

@@ -7,16 +7,15 @@ import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {setUpOpenedEngagement} from '../../../support/audit/engagements.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {quick} from '../../../support/marks.ts'
-import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
-import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+import {setUpOpenedEngagement} from '../../../support/modules/audit/engagements.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
+import {orderHeadingInput, orderLineInput} from '../../../support/modules/personnel/orders.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
 import {listStoredFileIds, samplePngUpload} from '../../../support/services/attachments.ts'
-import {findTodayTaskLinkingTo} from '../../../support/tasks.ts'
+import {findTodayTaskLinkingTo} from '../../../support/services/tasks.ts'
 
 const director = {toPositionTitle: 'ผู้อำนวยการกอง', toPositionType: 'อำนวยการ', toPositionLevel: 'ต้น'} as const
 const shares = {nature: 'shares', heldBy: 'spouse', party: 'บริษัท โขงทองก่อสร้าง จำกัด'}
@@ -51,17 +50,14 @@ async function orderOffice(t: ExecutionContext) {
   return {...office, order, listed, outcomes}
 }
 
-quick(test)(
-  'each line of the setting that lists positions with disclosure duties can match a position type, a type and level, or a job title',
-  (t) => {
-    const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
-    const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
-    t.deepEqual(
-      lines.filter((line) => isNaccDesignatedPosition(held, [line])),
-      lines.slice(0, 4),
-    )
-  },
-)
+test('each line of the setting that lists positions with disclosure duties can match a position type, a type and level, or a job title', (t) => {
+  const held = {post: 'รองผู้ว่าราชการจังหวัด บริหารต้น', positionType: 'บริหาร', positionLevel: 'ต้น'}
+  const lines = ['บริหาร', 'บริหาร ต้น', 'บริหารระดับต้น', 'รองผู้ว่า', 'บริหาร สูง', 'ผู้ว่าราชการจังหวัด']
+  t.deepEqual(
+    lines.filter((line) => isNaccDesignatedPosition(held, [line])),
+    lines.slice(0, 4),
+  )
+})
 
 test('appointment to a position with disclosure duties requires declaring interests, giving up shares and notifying the anti-corruption commission', async (t) => {
   const {deps, colleague, officer, chief, order, listed, outcomes} = await orderOffice(t)

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import type {DocketStepDetails, DocketStepName} from '#modules/integrity/docket/details.ts'
 import type {Client} from '../../../support/app.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {findDocketFormUrl, takeOverAccount} from '../../../support/secrecy.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {findDocketFormUrl, takeOverAccount} from '../../../support/modules/integrity/secrecy.ts'
 
 const own = '/integrity/own'
 const byHand = {way: 'hand', knownOn: '2027-01-15'} as const

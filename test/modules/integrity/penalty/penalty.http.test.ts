@@ -5,7 +5,7 @@ import {buildDisciplinaryCaseFacts} from '#modules/integrity/rule-subject/case-f
 import {docketStepApproval} from '#modules/integrity/step/proposal.ts'
 import {officialPath} from '#modules/personnel'
 import {orderPath, ordersPath} from '#modules/personnel/order/order.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
 import {
   offenceInput,
   reprimandInput,

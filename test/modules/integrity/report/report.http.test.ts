@@ -3,15 +3,15 @@ import {pino} from 'pino'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
 import {serve} from '../../../support/app.ts'
-import {buildM4aWithMetadata, metadataAuthorName} from '../../../support/files-with-metadata.ts'
+import {buildM4aWithMetadata, metadataAuthorName} from '../../../support/formats/files-with-metadata.ts'
 import {
   complaintInput,
   dumpDatabaseJson,
   namedComplainantInput,
   setUpComplaintPortal,
   startIncompleteUpload,
-} from '../../../support/integrity/complaints.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+} from '../../../support/modules/integrity/complaints.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 
 const follow = '/report/follow'
 const wording = '/report/follow/words'

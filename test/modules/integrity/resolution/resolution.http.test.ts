@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {setUpSubcommitteeOffice} from '../../../support/committee/subcommittee.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {setUpSubcommitteeOffice} from '../../../support/modules/committee/subcommittee.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
 const covering = {to: 'province', words: 'เห็นควรไล่ออก'}

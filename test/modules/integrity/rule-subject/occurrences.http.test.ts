@@ -1,6 +1,5 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {checkAndListRuleResults, setToday} from '../../../duties/scenarios.ts'
 import {
   buildHearingSteps,
   type CaseStep,
@@ -15,8 +14,9 @@ import {
   seriousGroundsSteps,
   seriousOffenceInquiryReportStep,
   setUpCaseSignedOnPaper,
-} from '../../../support/integrity/paper-case.ts'
+} from '../../../support/modules/integrity/paper-case.ts'
 import {reprimandInput, suspensionInput} from '../../../support/services/disciplinary-decisions.ts'
+import {checkAndListRuleResults, setToday} from '../../../sweeps/duties/scenarios.ts'
 
 const states = async (deps: Deps, rule: string) => (await checkAndListRuleResults({deps}, rule)).map(({state}) => state)
 const inquiry = [...seriousGroundsSteps, ...inquiryAppointmentSteps]

@@ -2,7 +2,7 @@ import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 
 type Line = {href: string; outcome: string; rule: {id: string}; record: {label: string; href: string}}
 

@@ -9,8 +9,8 @@ import {
   provincialPositionInput,
   setUpComplaintScreeningOffice,
   stringifyDocketPanels,
-} from '../../../support/audit/triage.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
+} from '../../../support/modules/audit/triage.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
 
 const text = 'ตรวจสอบแล้ว'
 const statesOn = (page: {accused: {state: string}[]}) => page.accused.map(({state}) => state)

@@ -8,11 +8,10 @@ import {
   docketCorrectionReason,
   postDocketCorrection,
   readPrefilledFields,
-} from '../../../support/integrity/docket-corrections.ts'
-import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
-import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/integrity/step-stories.ts'
-import {quick} from '../../../support/marks.ts'
-import {signedScanUpload, testSignerName} from '../../../support/moving-in/case.ts'
+} from '../../../support/modules/integrity/docket-corrections.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
+import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/modules/integrity/step-stories.ts'
+import {signedScanUpload, testSignerName} from '../../../support/services/moving-in/case.ts'
 
 const otherWay: Partial<Record<DocketStepName, string>> = {
   'taken-over': 'Its days are corrected with the receipt of the docket.',
@@ -21,7 +20,7 @@ const otherWay: Partial<Record<DocketStepName, string>> = {
   revoked: 'What a signed paper has revoked is issued or recorded again.',
 }
 
-quick(test)('every type of step is covered by a scenario or listed as having another means of correction', (t) => {
+test('every type of step is covered by a scenario or listed as having another means of correction', (t) => {
   const covered = new Set([
     ...Object.values(caseStepScenarios)
       .flat()
@@ -32,7 +31,7 @@ quick(test)('every type of step is covered by a scenario or listed as having ano
 })
 
 /** Puts the dismissal scenario in the quick test tier, because it is the module's main workflow. */
-const declarationFor = (story: string) => (story === 'dismissal' ? quick(test) : test)
+const declarationFor = (story: string) => (story === 'dismissal' ? test : test)
 
 for (const [name, story] of Object.entries(caseStepScenarios))
   declarationFor(name)(

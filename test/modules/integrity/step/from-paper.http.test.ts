@@ -1,10 +1,8 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
-import {enterExistingCase, signedScanUpload, testSignerName} from '../../../support/moving-in/case.ts'
-import {setUpEmptyInstallation} from '../../../support/new-office.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {
   offenceInput,
   salaryDeductionInput,
@@ -12,6 +10,8 @@ import {
   setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../../support/services/disciplinary-decisions.ts'
+import {enterExistingCase, signedScanUpload, testSignerName} from '../../../support/services/moving-in/case.ts'
+import {setUpEmptyInstallation} from '../../../support/services/new-office.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
 const dated = {onDay: '5/11/2569', letter: '2101/2569'}

@@ -3,10 +3,10 @@ import type {Deps} from '#core'
 import {newStepPath} from '#modules/integrity/docket/docket.ts'
 import {docketStepApproval} from '#modules/integrity/step/proposal.ts'
 import {changeSettings} from '#services/settings'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {onceOf} from '../../../support/database.ts'
-import {listInvalidFields} from '../../../support/integrity/dockets.ts'
-import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
 import {
   offenceInput,
   setUpDisciplinaryDecisionOffice,

@@ -7,8 +7,8 @@ import {parseDocumentHtml} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
 import {onceOf} from '../../../support/database.ts'
 import {renderWordPages, testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
 
 const once = onceOf(test)
 

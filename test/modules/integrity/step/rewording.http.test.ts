@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {findDocketStepKind} from '#modules/integrity/kinds.ts'
 import {editDocumentWordingPath, signedOriginalPath} from '#services/documents'
-import {insertTestCommittee} from '../../../support/committee/committees.ts'
 import {onceOf} from '../../../support/database.ts'
-import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
-import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {setUpDisciplinaryInquiryOffice} from '../../../support/integrity/inquiries.ts'
-import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/integrity/step-stories.ts'
-import {signedScanUpload} from '../../../support/moving-in/case.ts'
+import {insertTestCommittee} from '../../../support/modules/committee/committees.ts'
+import {readPrefilledFields} from '../../../support/modules/integrity/docket-corrections.ts'
+import {listInvalidFields, setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
+import {caseStepScenarios, resolveWildcardAnswers} from '../../../support/modules/integrity/step-stories.ts'
 import {
   salaryDeductionInput,
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
+import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
 import {fetchPrintedDocumentText, readEditorWording, submitEditedWording} from '../../../support/services/wording.ts'
 
 const once = onceOf(test)

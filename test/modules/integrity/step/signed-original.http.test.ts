@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {signedOriginalPath} from '#services/documents'
-import {readPrefilledFields} from '../../../support/integrity/docket-corrections.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {signedScanUpload} from '../../../support/moving-in/case.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+import {readPrefilledFields} from '../../../support/modules/integrity/docket-corrections.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
 import {
   salaryDeductionInput,
   setUpDisciplinaryDecisionOffice,
 } from '../../../support/services/disciplinary-decisions.ts'
+import {signedScanUpload} from '../../../support/services/moving-in/case.ts'
 import {fetchPrintedDocumentText} from '../../../support/services/wording.ts'
 
 const original = {...signedScanUpload, field: 'scan'}

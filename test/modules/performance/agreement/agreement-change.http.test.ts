@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {agreementFrameworks, type FrameworkVersion} from '#modules/performance/framework/framework.ts'
 import {verifyTrail} from '#services/seals'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
-import {postWithCurrentVersion} from '../../../support/performance/appraisals.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {postWithCurrentVersion} from '../../../support/modules/performance/appraisals.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
 /** A date shortly after the first half of fiscal year 2570. */

@@ -12,14 +12,14 @@ import {
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../support/formats/table-forms.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const once = onceOf(test)
 const csv = (...lines: string[]) => Buffer.from(lines.join('\n'))

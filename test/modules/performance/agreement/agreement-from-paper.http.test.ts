@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
 import {verifyTrail} from '#services/seals'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 

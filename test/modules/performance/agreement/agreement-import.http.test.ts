@@ -1,12 +1,12 @@
 import test from 'ava'
 import {writeWorkbook} from '#lib/sheets'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 const april = {today: '2027-04-05'}
 

@@ -1,12 +1,12 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
 test('an agency’s performance agreement drafted by HR comes into force after the agency head and then the governor sign it', async (t) => {

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {readLastActionSignedOnPaper} from '../../../support/performance/paper-rounds.ts'
-import {extractFieldError, setUpHrOfficeForPaperEntry} from '../../../support/personnel/hr-papers.ts'
+import {readLastActionSignedOnPaper} from '../../../support/modules/performance/paper-rounds.ts'
+import {extractFieldError, setUpHrOfficeForPaperEntry} from '../../../support/modules/personnel/hr-papers.ts'
 
 const reason = 'งบประมาณถูกปรับลด'
 const lowered = {target1: '50', target2: '55', target3: '60', target4: '65', target5: '70'}

@@ -1,12 +1,12 @@
 import test, {type ExecutionContext} from 'ava'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
-import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 const lowered = {
   ...agreementIndicatorInputs[0],

@@ -1,13 +1,13 @@
 import test from 'ava'
-import {postAndAssertAccepted} from '../../../support/audit/audit-plans.ts'
-import {setUpInternalControlOffice, submitControlForm} from '../../../support/control/control.ts'
+import {postAndAssertAccepted} from '../../../support/modules/audit/audit-plans.ts'
+import {setUpInternalControlOffice, submitControlForm} from '../../../support/modules/control/control.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
-import {externalAssessmentInput, externalAssessmentsUrl} from '../../../support/quality/quality.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {externalAssessmentInput, externalAssessmentsUrl} from '../../../support/modules/quality/quality.ts'
 import {createPaperSignatureActions} from '../../../support/services/pen.ts'
 
 const today = '2027-01-25'

@@ -3,8 +3,7 @@ import {type Deps, systemActor} from '#core'
 import {newId} from '#lib'
 import {syncAppraisalsJob} from '#modules/performance/appraisal/appraisal.ts'
 import {syncAppraisalsNightly} from '#modules/performance/appraisal/forms.actions.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {runNightlyJobOnOldRecords} from '../../../support/nightly-rotation.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {
   appraisalIndicatorInput,
   cultureOfficeName,
@@ -17,8 +16,9 @@ import {
   setUpAppraisalOffice,
   treasuryOfficeName,
   uniformLevelsInput,
-} from '../../../support/performance/appraisals.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/performance/appraisals.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {runNightlyJobOnOldRecords} from '../../../support/services/nightly-rotation.ts'
 
 /** Runs the nightly job that updates appraisals from the personnel register. */
 async function follow(deps: Deps) {

@@ -4,9 +4,9 @@ import {can, roles, visible} from '#core'
 import {newId} from '#lib'
 import type {AppraisalTable} from '#modules/performance/appraisal/tables.ts'
 import {testDeps} from '../../../support/app.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 const places = ['จังหวัดมุกดาหาร', 'สำนักงานจังหวัดมุกดาหาร', 'สำนักงานคลังจังหวัดมุกดาหาร']
 const states = ['under-way', 'scored', 'forwarded', 'reviewed', 'told', 'acknowledged'] as const

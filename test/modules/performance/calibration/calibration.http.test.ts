@@ -3,19 +3,22 @@ import {newId} from '#lib'
 import {readSheets} from '#lib/sheets'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {scoreAndReviewAppraisal, setUpAppraisalScreeningCommittee} from '../../../support/integrity/screening.ts'
-import {createTestPerson} from '../../../support/people.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {
+  scoreAndReviewAppraisal,
+  setUpAppraisalScreeningCommittee,
+} from '../../../support/modules/integrity/screening.ts'
 import {
   loadOfficialAppraisal,
   openTestAppraisalRound,
   postWithCurrentVersion,
   runJobsOrFail,
   setUpAppraisalOffice,
-} from '../../../support/performance/appraisals.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {countQueries} from '../../../support/queries.ts'
+} from '../../../support/modules/performance/appraisals.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const idOf = (address: string) => address.split('/').at(-1) ?? ''
 

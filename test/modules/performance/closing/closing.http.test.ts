@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
-import {setToday} from '../../../duties/scenarios.ts'
-import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
 import {readWordPart} from '../../../support/formats/word.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
-} from '../../../support/performance/agreements.ts'
-import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
 import {
   download,
   downloadWordText,
   fetchPageHtml,
   setUpAgreementResultsOffice,
-} from '../../../support/performance/period-results.ts'
+} from '../../../support/modules/performance/period-results.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
+import {setToday} from '../../../sweeps/duties/scenarios.ts'
 
 const reason = 'หลักฐานรองรับเพียงร้อยละ 80'
 const paper = {doneOn: '20/10/2570', signer: 'นายลงนาม ด้วยปากกา'}

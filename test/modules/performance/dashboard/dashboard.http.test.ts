@@ -2,16 +2,16 @@ import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {wordMediaType} from '#services/documents'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {
   insertTestAgreement,
   insertTestIndicator,
   insertTestIndicatorResult,
-} from '../../../support/performance/agreement-rows.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
-import {countQueries} from '../../../support/queries.ts'
+} from '../../../support/modules/performance/agreement-rows.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 /**
  * Sets up a provincial agreement with four indicators. The first is cascaded to the treasury, and the second to the

@@ -5,8 +5,11 @@ import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
-} from '../../../support/performance/agreements.ts'
-import {caseCountIndicatorInput, setUpAgreementResultsOffice} from '../../../support/performance/period-results.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {
+  caseCountIndicatorInput,
+  setUpAgreementResultsOffice,
+} from '../../../support/modules/performance/period-results.ts'
 import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../support/services/sent-tables.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'

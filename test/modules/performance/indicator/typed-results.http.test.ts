@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readWordPart} from '../../../support/formats/word.ts'
-import {postExpectingRedirect, readAgreementPage} from '../../../support/performance/agreements.ts'
+import {postExpectingRedirect, readAgreementPage} from '../../../support/modules/performance/agreements.ts'
 import {
   agreementDashboardUrl,
   download,
@@ -10,7 +10,7 @@ import {
   postResultsGrid,
   previewResultsImport,
   setUpAgreementResultsOffice,
-} from '../../../support/performance/period-results.ts'
+} from '../../../support/modules/performance/period-results.ts'
 
 const typed = {value1: '100', value2: '19', value3: 'yes'}
 

@@ -3,9 +3,7 @@ import {recordKinds} from '#core'
 import {tryDecryptNationalId} from '#modules/personnel'
 import {verifyTrail} from '#services/seals'
 import type {Client} from '../../../support/app.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {createTestPerson, replaceAccountRoles} from '../../../support/people.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {
   appraisalIndicatorInput,
   loadOfficialAppraisal,
@@ -14,13 +12,15 @@ import {
   runJobsOrFail,
   treasuryOfficeName,
   uniformLevelsInput,
-} from '../../../support/performance/appraisals.ts'
+} from '../../../support/modules/performance/appraisals.ts'
 import {
   readLastActionSignedOnPaper,
   sendWithScan,
   setUpAppraisalRoundOnPaper,
-} from '../../../support/performance/paper-rounds.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/performance/paper-rounds.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {createTestPerson, replaceAccountRoles} from '../../../support/people.ts'
 
 const told = {doneOn: '20/4/2570'}
 

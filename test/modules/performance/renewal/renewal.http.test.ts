@@ -1,14 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {countAgreementRenewals} from '#modules/performance'
-import type {TestPersonWithClient} from '../../../support/audit/audit-office.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
-} from '../../../support/performance/agreements.ts'
-import {sendWithScan} from '../../../support/performance/paper-rounds.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
 import {
   agreementDashboardUrl,
   caseCountIndicatorInput,
@@ -16,10 +15,11 @@ import {
   fetchPageHtml,
   postResultsGrid,
   setUpAgreementResultsOffice,
-} from '../../../support/performance/period-results.ts'
-import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/personnel/departures.ts'
-import {setRetirementDate} from '../../../support/personnel/leaving.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/performance/period-results.ts'
+import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/modules/personnel/departures.ts'
+import {setRetirementDate} from '../../../support/modules/personnel/leaving.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 
 const renewal = '/agreements/renewal?year=2571'

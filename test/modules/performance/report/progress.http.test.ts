@@ -1,13 +1,13 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
 import {
   agreementIndicatorInputs,
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {readApprovalPage, signRequestOnScreen} from '../../../support/services/paper-office.ts'
 

@@ -4,8 +4,8 @@ import {
   postExpectingRedirect,
   readAgreementPage,
   setUpAgreementOffice,
-} from '../../../support/performance/agreements.ts'
-import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/performance/paper-rounds.ts'
+} from '../../../support/modules/performance/agreements.ts'
+import {readLastActionSignedOnPaper, sendWithScan} from '../../../support/modules/performance/paper-rounds.ts'
 
 test('an agency’s report recorded from paper counts as submitted on the date of its letter, until it is reopened', async (t) => {
   const {deps, hr, head, drafted} = await setUpAgreementOffice(t, {today: '2027-04-20'})

@@ -1,7 +1,7 @@
 import test from 'ava'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {readAgreementPage} from '../../../support/performance/agreements.ts'
-import {postResultsGrid, setUpAgreementResultsOffice} from '../../../support/performance/period-results.ts'
+import {readAgreementPage} from '../../../support/modules/performance/agreements.ts'
+import {postResultsGrid, setUpAgreementResultsOffice} from '../../../support/modules/performance/period-results.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const complete = {value1: '82.37', value2: '22', value3: 'yes'}

@@ -1,13 +1,13 @@
 import test from 'ava'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {runJobsOrFail} from '../../../support/performance/appraisals.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {runJobsOrFail} from '../../../support/modules/performance/appraisals.ts'
 import {
   paperAnnouncementInput,
   readLastActionSignedOnPaper,
   sendWithScan,
   setUpAppraisalRoundOnPaper,
-} from '../../../support/performance/paper-rounds.ts'
+} from '../../../support/modules/performance/paper-rounds.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 test('a round that was announced on paper in time is never shown as late', async (t) => {
   const {hr, official, path, announce, row} = await setUpAppraisalRoundOnPaper(t)

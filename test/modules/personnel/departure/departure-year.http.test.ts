@@ -5,9 +5,9 @@ import {newId} from '#lib'
 import {retirementCountTasks} from '#modules/personnel/tasks.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {positionInput} from '../../../support/personnel/positions.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {positionInput} from '../../../support/modules/personnel/positions.ts'
 import {readGeneratedReportLines, setRecordsBeginDate} from '../../../support/services/live.ts'
 
 type Desk = Awaited<ReturnType<typeof setUpPersonnelOrderOffice>>

@@ -12,7 +12,7 @@ import {
   outOfServiceCondition,
   suspendedStatus,
 } from '#modules/personnel'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 
 const days = ['2026-10-01', '2026-10-02', '2026-10-03', '2026-10-04']
 

@@ -9,21 +9,21 @@ import type {Client} from '../../../support/app.ts'
 import {serve} from '../../../support/app.ts'
 import {onceOf} from '../../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../../support/example.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {createTestPerson, signedInClient} from '../../../support/people.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {
   loadOfficialAppraisal,
   openTestAppraisalRound,
   setUpAppraisalOffice,
-} from '../../../support/performance/appraisals.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
+} from '../../../support/modules/performance/appraisals.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
   postOfficialCorrection,
-} from '../../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+} from '../../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {createTestPerson, signedInClient} from '../../../support/people.ts'
 
 const officials = '/personnel/officials'
 const merger = (kept: string, other: string) => `${officials}/${kept}/merger/${other}`

@@ -6,15 +6,15 @@ import {orderApprovalKind} from '#modules/personnel/order/paper/paper.proposal.t
 import {consoleCaller} from '../../../support/console.ts'
 import {downloadBytes} from '../../../support/formats/pdf.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
   postOfficialCorrection,
   prefilledValues,
-} from '../../../support/personnel/official-form.ts'
-import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/personnel/personnel-file.ts'
+} from '../../../support/modules/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/modules/personnel/personnel-file.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 
 const officials = '/personnel/officials'
 const left = {status: 'พ้นจากราชการ', firstName: 'กลับมา'}

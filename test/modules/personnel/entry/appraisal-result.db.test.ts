@@ -3,10 +3,10 @@ import {transact} from '#core'
 import {recordAppraisalResults} from '#modules/personnel'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 test('a round’s results are recorded in personnel files only once, and a result changed by a grievance corrects the entry', async (t) => {
   const deps = await testDeps(t)

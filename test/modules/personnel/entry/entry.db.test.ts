@@ -12,11 +12,10 @@ import {addDays, type Day} from '#thai'
 import {field, parseFields} from '#web'
 import {testDay, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {getPropertyTestRunCount} from '../../../support/database.ts'
-import {quick} from '../../../support/marks.ts'
-import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 
 type Deed =
   | {do: 'add'; kind: 'training' | 'licence' | 'belonging'; from: number; to: number | null; word: number}
@@ -173,9 +172,6 @@ async function replay(t: ExecutionContext, each: Exclude<Deed, {do: 'pass'}>, at
   }
 }
 
-quick(test)(
-  '`endOfDay` returns midnight in Thai time, so that entries recorded in the evening belong to that day',
-  (t) => {
-    t.is(thaiEndOfDayTimestamp('2027-01-15'), '2027-01-15T17:00:00.000Z')
-  },
-)
+test('`endOfDay` returns midnight in Thai time, so that entries recorded in the evening belong to that day', (t) => {
+  t.is(thaiEndOfDayTimestamp('2027-01-15'), '2027-01-15T17:00:00.000Z')
+})

@@ -2,11 +2,11 @@ import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {entryKinds} from '#modules/personnel/entry/entry-kind.ts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)

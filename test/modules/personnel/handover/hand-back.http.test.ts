@@ -3,12 +3,12 @@ import {loadRecordEvents, translator} from '#core'
 import {listCommitteeMembersOn} from '#modules/committee/committee/member.store.ts'
 import {listGrantsHeldOn} from '#services/accounts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../../support/audit/audit-office.ts'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/audit/audit-plans.ts'
-import {setUpWorkHandoverOffice} from '../../../support/personnel/handover.ts'
-import {recordOrderAndPutInForce} from '../../../support/personnel/leaving.ts'
-import {prefilledValues} from '../../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {setUpWorkHandoverOffice} from '../../../support/modules/personnel/handover.ts'
+import {recordOrderAndPutInForce} from '../../../support/modules/personnel/leaving.ts'
+import {prefilledValues} from '../../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 
 async function choices(
   who: Pick<TestPersonWithClient, 'client'>,

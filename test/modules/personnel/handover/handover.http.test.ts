@@ -3,9 +3,9 @@ import {loadRecordEvents, translator} from '#core'
 import {conflict} from '#lib'
 import type {ResponsibilityKind} from '#services/handover'
 import {rowField} from '#web'
+import {setUpWorkHandoverOffice} from '../../../support/modules/personnel/handover.ts'
+import {insertOfficialFromForm, prefilledValues} from '../../../support/modules/personnel/official-form.ts'
 import {replaceAccountRoles} from '../../../support/people.ts'
-import {setUpWorkHandoverOffice} from '../../../support/personnel/handover.ts'
-import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
 
 const th = translator('th')
 const successor = 'มานะ ใจดี'

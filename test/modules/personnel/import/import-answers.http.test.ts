@@ -5,13 +5,13 @@ import {runJobs} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {applyTableLayouts, readCleanTable, writeThirdPartyWorkbook} from '../../../support/formats/table-forms.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
 const unknown = () =>

@@ -7,13 +7,13 @@ import {changeSetting} from '#services/settings'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {buildTestZip} from '../../../support/formats/zip.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 async function clerk(t: ExecutionContext): Promise<{deps: Deps; client: Client}> {
   const deps = await testDeps(t)

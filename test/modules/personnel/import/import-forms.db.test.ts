@@ -3,7 +3,7 @@ import {type ImportOptions, importOfficials} from '#modules/personnel'
 import {testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {readSampleSpreadsheet} from '../../../support/formats/table-forms.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 
 const expected: Record<string, object> = JSON.parse(readSampleSpreadsheet('expected.json').toString())
 

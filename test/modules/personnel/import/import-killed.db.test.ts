@@ -7,13 +7,13 @@ import {scheduleImportJob} from '#modules/personnel/import/import.actions.ts'
 import {runJobs} from '#services/jobs'
 import {depsWithDatabase, serve} from '../../../support/app.ts'
 import {freshDatabaseUrl} from '../../../support/database.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const many = 1100
 
@@ -33,7 +33,7 @@ async function sent(t: ExecutionContext) {
 
 /** Starts a child process that claims the job of type `kind`, and kills the process mid-job. */
 async function killedDoing(kind: string, address: string, {keys}: Deps): Promise<void> {
-  const program = fileURLToPath(new URL('../../../support/personnel/killed-import.ts', import.meta.url))
+  const program = fileURLToPath(new URL('../../../support/modules/personnel/killed-import.ts', import.meta.url))
   const told = [keys.field, keys.index, keys.file].map((key) => key.toString('base64url')).join(' ')
   const child = spawn(process.execPath, [program, address, told, kind], {stdio: ['ignore', 'pipe', 'inherit']})
   await once(child.stdout, 'data')

@@ -7,14 +7,13 @@ import {decryptNationalId} from '#modules/personnel/official/official-row.ts'
 import {runJobs} from '#services/jobs'
 import {testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {quick} from '../../../support/marks.ts'
 import {
   allWorkbookFields,
   buildPersonnelWorkbook,
   fakeNationalId,
   personnelWorkbookRow,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 
 /** The fields of an official that the files of this test change. */
 type ImportModelPayload = {
@@ -199,6 +198,6 @@ const ofImport = async (deps: Deps, which: number): Promise<[string, number]> =>
 
 const sorted = <V>(map: Map<number, V>) => [...map].sort(([one], [other]) => one - other)
 
-quick(test)('a generated national ID encodes the test person’s number, as the reference model assumes', (t) => {
+test('a generated national ID encodes the test person’s number, as the reference model assumes', (t) => {
   t.is(Number(fakeNationalId(3).slice(1, 12)), 3)
 })

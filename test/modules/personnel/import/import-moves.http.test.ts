@@ -6,13 +6,13 @@ import {runJobs} from '#services/jobs'
 import {changeSetting} from '#services/settings'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   type PersonnelWorkbookRow,
   personnelWorkbookRow,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const many = 51
 const book = (more: (at: number) => PersonnelWorkbookRow, count = many) =>

@@ -3,16 +3,16 @@ import {importOfficials} from '#modules/personnel'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
-import {createTestPerson} from '../../../support/people.ts'
-import {postOfficialCorrection} from '../../../support/personnel/official-form.ts'
+import {postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
 import {
   buildPersonnelWorkbook,
   fakeNationalId,
   type PersonnelWorkbookRow,
   personnelWorkbookRow,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 async function register(t: ExecutionContext, people = [personnelWorkbookRow(1)]) {
   const deps = await testDeps(t)

@@ -12,15 +12,15 @@ import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts
 import {type JobRun, runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {createTestPerson} from '../../../support/people.ts'
-import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
+import {orderHeadingInput, orderLineInput} from '../../../support/modules/personnel/orders.ts'
 import {
   buildPersonnelWorkbook,
   type PersonnelWorkbookRow,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const other = 'สำนักงานจังหวัดมุกดาหาร'
 

@@ -7,7 +7,6 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {createTestPerson} from '../../../support/people.ts'
 import {
   allWorkbookFields,
   buildPersonnelWorkbook,
@@ -15,8 +14,9 @@ import {
   type PersonnelWorkbookRow,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 type Office = {
   deps: Deps

@@ -4,7 +4,7 @@ import fc from 'fast-check'
 import {calculateHalfYearLeave, countHalfYearLeave} from '#modules/personnel/leave/half-year.store.ts'
 import type {LeaveTable, LeaveTotalTable} from '#modules/personnel/leave/tables.ts'
 import {addDays} from '#thai'
-import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../support/personnel/leave-rows.ts'
+import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../support/modules/personnel/leave-rows.ts'
 
 const half = {from: '2026-10-01', to: '2027-03-31'}
 const counted = (...leaves: LeaveTable[]) => countHalfYearLeave(leaves, weekdayCalendar, half)

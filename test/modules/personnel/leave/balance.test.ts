@@ -9,7 +9,7 @@ import {
 } from '#modules/personnel/leave/balance.ts'
 import type {LeaveLaw} from '#modules/personnel/leave/law.ts'
 import type {OfficialLeaveProfile} from '#modules/personnel/leave/person.ts'
-import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../support/personnel/leave-rows.ts'
+import {buildLeaveTotalRow, buildTestLeaveRow, weekdayCalendar} from '../../../support/modules/personnel/leave-rows.ts'
 
 const numbers: Record<string, Record<string, number>> = {
   sixMonths: {months: 6},

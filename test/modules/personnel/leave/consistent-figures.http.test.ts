@@ -10,14 +10,14 @@ import {
   officialLeavePath,
   officialLeaveTotalPath,
 } from '#modules/personnel/leave/leave.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {testRecordedByColumns} from '../../../support/compliance/rule-subjects.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {testRecordedByColumns} from '../../../support/modules/compliance/rule-subjects.ts'
+import {moveOfficialToUnit, runJobsOrFail} from '../../../support/modules/performance/appraisals.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {readPageModel, setUpSalaryRoundOffice, submitWithOverrides} from '../../../support/modules/salary/salary.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {moveOfficialToUnit, runJobsOrFail} from '../../../support/performance/appraisals.ts'
-import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {readPageModel, setUpSalaryRoundOffice, submitWithOverrides} from '../../../support/salary/salary.ts'
 
 const winter = '2026-10-01'
 const lastSummer = '2026-04-01'

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {leavePath, officialLeavePath} from '#modules/personnel/leave/leave.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/compliance/rule-outcome.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {evaluateRuleOnDays, readStoredRuleResult} from '../../../support/modules/compliance/rule-outcome.ts'
+import {extractFieldError} from '../../../support/modules/personnel/hr-papers.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {extractFieldError} from '../../../support/personnel/hr-papers.ts'
-import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
 
 const rule = 'interior/leave-within-delegation'
 

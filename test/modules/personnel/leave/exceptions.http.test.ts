@@ -1,6 +1,6 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
+import {setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
 
 const form = '/personnel/leave/new'
 

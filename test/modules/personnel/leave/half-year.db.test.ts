@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {loadHalfYearLeave} from '#modules/personnel'
-import {testRecordedByColumns} from '../../../support/compliance/rule-subjects.ts'
-import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {testRecordedByColumns} from '../../../support/modules/compliance/rule-subjects.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 
 const winter = {from: '2026-10-01', to: '2027-03-31'}
 const summer = {from: '2027-04-01', to: '2027-09-30'}

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import type {Client} from '../../../support/app.ts'
-import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 
 const flu = {kind: 'sick', from: '11/1/2570', to: '12/1/2570', reason: 'ไข้เลือดออก', contact: 'หอผู้ป่วยใน'}

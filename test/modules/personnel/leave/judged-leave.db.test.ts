@@ -2,8 +2,8 @@ import test from 'ava'
 import {pluckIds} from '#lib'
 import {leaveRuleSubject} from '#modules/personnel/leave/rule-subject.ts'
 import {addDays} from '#thai'
-import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 
 test('the compliance check gets the same data for finished leave whether it scans in batches or loads each leave by id', async (t) => {
   const {deps, treasury} = await setUpOfficeForLeaveTests(t)

@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {leavePath, leaveTotalsPath, officialLeavePath, officialLeaveTotalPath} from '#modules/personnel/leave/leave.ts'
-import {postAcceptedForm} from '../../../support/committee/meetings.ts'
-import {moveOfficialToUnit} from '../../../support/performance/appraisals.ts'
-import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
+import {moveOfficialToUnit} from '../../../support/modules/performance/appraisals.ts'
+import {insertTestLeave, setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {
   energyOfficeName,
   readPageModel,
   setUpSalaryRoundOffice,
   submitWithOverrides,
-} from '../../../support/salary/salary.ts'
+} from '../../../support/modules/salary/salary.ts'
 import {uploadAndPreview} from '../../../support/services/sent-tables.ts'
 
 const winter = '2026-10-01'

@@ -1,9 +1,9 @@
 import test from 'ava'
 import {leaveTotalsPath} from '#modules/personnel'
 import type {Client} from '../../../support/app.ts'
+import {setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {setUpOfficeForLeaveTests} from '../../../support/personnel/leave.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
 import {followToImportPreview, uploadAndPreview, uploadCsvLines} from '../../../support/services/sent-tables.ts'
 
 const winter = leaveTotalsPath('2026-10-01')

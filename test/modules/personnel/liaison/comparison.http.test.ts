@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {onceOf} from '../../../support/database.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
-import {insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
-import {fakeNationalId, treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {submitWithReason} from '../../../support/retype.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
+import {insertOfficialFromForm, postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {submitWithReason} from '../../../support/pages/retype.ts'
 
 const comparisons = '/personnel/liaison/comparisons'
 const toKey = '/personnel/liaison/keying/differences'

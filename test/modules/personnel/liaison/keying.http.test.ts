@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 
 const keying = '/personnel/liaison/keying'
 const letters = '/personnel/liaison/letters'

@@ -5,17 +5,17 @@ import {personnelFileMergePath} from '#modules/personnel/duplicate/former-file.t
 import {listRoleHolderIds} from '#services/accounts'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
-import {setUpComplaintCaseOffice} from '../../../support/integrity/dockets.ts'
-import {createTestPerson, signedInClient} from '../../../support/people.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
+import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
 import {
   insertOfficialFromForm,
   newOfficialInput,
   postOfficialCorrection,
-} from '../../../support/personnel/official-form.ts'
-import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/personnel/personnel-file.ts'
-import {positionInput} from '../../../support/personnel/positions.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
+} from '../../../support/modules/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../support/modules/personnel/personnel-file.ts'
+import {positionInput} from '../../../support/modules/personnel/positions.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
+import {createTestPerson, signedInClient} from '../../../support/people.ts'
 import {readOpenAlerts, readOpenAlertTexts} from '../../../support/services/alerts.ts'
 
 const left = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '15/1/2570'}

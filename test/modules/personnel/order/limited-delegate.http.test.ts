@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
 import {
   loadLastSignatureLines,
   postPaperSignature,

@@ -1,10 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {insertOfficialFromForm, prefilledValues} from '../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertOfficialFromForm, prefilledValues} from '../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 const inbox = '/personnel/correction-requests'
 const degree = {

@@ -1,10 +1,10 @@
 import test from 'ava'
 import type {Role} from '#core'
 import {serve, testDeps} from '../../../support/app.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 test('an official certifies their own file, and sees how many changes followed and who viewed it', async (t) => {
   const deps = await testDeps(t)

@@ -7,9 +7,9 @@ import {
 } from '#modules/personnel/position/position-import.ts'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../../support/app.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'

@@ -15,10 +15,10 @@ import {
   positions,
 } from '#modules/personnel/position/position.store.ts'
 import {testDeps} from '../../../support/app.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {positionInput} from '../../../support/modules/personnel/positions.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {positionInput} from '../../../support/personnel/positions.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'

@@ -5,18 +5,17 @@ import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {formatWithCommas, normaliseIdentifierNumber} from '#thai'
 import {serve, testDeps} from '../../../support/app.ts'
 import {readSampleSpreadsheet} from '../../../support/formats/table-forms.ts'
-import {quick} from '../../../support/marks.ts'
-import {createTestPerson} from '../../../support/people.ts'
-import {newOfficialInput} from '../../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
+import {newOfficialInput} from '../../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
 import {
   allWorkbookFields,
   buildPersonnelWorkbook,
   type PersonnelWorkbookRow,
   personnelWorkbookRow,
-} from '../../../support/personnel/personnel-file.ts'
-import {positionInput} from '../../../support/personnel/positions.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
+} from '../../../support/modules/personnel/personnel-file.ts'
+import {positionInput} from '../../../support/modules/personnel/positions.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
+import {createTestPerson} from '../../../support/people.ts'
 
 const office = 'สำนักงานจังหวัดมุกดาหาร'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
@@ -141,7 +140,7 @@ test('a position number written as 9,001 is read as 9001 in workbooks, forms and
     t.is((await hr.getJson(`/personnel/${list}?q=9,001`)).json().items.length, 1, list)
 })
 
-quick(test)('`normaliseIdentifierNumber` removes commas only if they are valid thousands separators', (t) => {
+test('`normaliseIdentifierNumber` removes commas only if they are valid thousands separators', (t) => {
   for (let number = 7; number < 1e9; number = number * 3 + 1)
     t.is(normaliseIdentifierNumber(`${formatWithCommas(number)}.00`), String(number))
   for (const other of ['12,13', '9,0011', '1234,567', '0,001', 'ก 9,001']) t.is(normaliseIdentifierNumber(other), other)

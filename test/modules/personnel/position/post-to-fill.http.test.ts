@@ -8,10 +8,10 @@ import {abolishPosition, createPosition, freezePosition} from '#modules/personne
 import {closeUnit, mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {positionInput} from '../../../support/modules/personnel/positions.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {positionInput} from '../../../support/personnel/positions.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'

@@ -1,12 +1,12 @@
 import test from 'ava'
 import type {Deps} from '#core'
 import {probationEvaluationPath, probationRuleId} from '#modules/personnel/probation/probation.ts'
-import {createFormSubmitterForLink} from '../../../duties/linked-form.ts'
-import {checkAndListRuleResults, setToday} from '../../../duties/scenarios.ts'
 import {serve} from '../../../support/app.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {setUpOfficeWithPersonnelFile} from '../../../support/modules/personnel/probation.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {setUpOfficeWithPersonnelFile} from '../../../support/personnel/probation.ts'
+import {createFormSubmitterForLink} from '../../../sweeps/duties/linked-form.ts'
+import {checkAndListRuleResults, setToday} from '../../../sweeps/duties/scenarios.ts'
 
 const overdue = {onProbationSince: '2026-06-01', probationEvaluations: '1'}
 const leaving = {status: 'พ้นจากราชการ', statusManner: 'change', statusSince: '2027-01-15'}

@@ -1,15 +1,19 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
-import {checkAndListRuleResults} from '../../../duties/scenarios.ts'
 import {serve, testDeps} from '../../../support/app.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {listHtmlValidationErrors} from '../../../support/html.ts'
+import {
+  type Fields,
+  insertOfficialFromForm,
+  postOfficialCorrection,
+} from '../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {type Fields, insertOfficialFromForm, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
-import {countQueries} from '../../../support/queries.ts'
+import {checkAndListRuleResults} from '../../../sweeps/duties/scenarios.ts'
 
 const path = '/personnel/officials/probations'
 const labour = 'สำนักงานแรงงานจังหวัดมุกดาหาร'

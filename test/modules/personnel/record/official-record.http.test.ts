@@ -8,12 +8,12 @@ import {wordMediaType} from '#services/documents'
 import type {JobRun} from '#services/jobs'
 import {type Client, serve, testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
+import {recordOrderAndPutInForce} from '../../../support/modules/personnel/leaving.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {recordOrderAndPutInForce} from '../../../support/personnel/leaving.ts'
-import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {retirementsPath} from '#modules/personnel/retirement/retirement-filter.ts'
-import {setUpPersonnelOrderOffice} from '../../../support/personnel/hr-desk.ts'
-import {insertOfficialFromForm} from '../../../support/personnel/official-form.ts'
+import {setUpPersonnelOrderOffice} from '../../../support/modules/personnel/hr-desk.ts'
+import {insertOfficialFromForm} from '../../../support/modules/personnel/official-form.ts'
 
 const born = {birthDate: '5/3/2510'}
 

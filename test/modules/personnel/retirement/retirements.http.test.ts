@@ -9,11 +9,10 @@ import {
 } from '#modules/personnel/retirement/retirement-filter.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../support/app.ts'
-import {quick} from '../../../support/marks.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
-import {countQueries} from '../../../support/queries.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 const province = 'จังหวัดมุกดาหาร'
@@ -38,7 +37,7 @@ async function register(t: ExecutionContext) {
 
 const names = (page: {items: {name: string}[]}) => page.items.map(({name}) => name)
 
-quick(test)('a retirement belongs to the fiscal year that contains the last day of service', (t) => {
+test('a retirement belongs to the fiscal year that contains the last day of service', (t) => {
   const {from, until} = retirementDateRange(2570)
   const within = (day: string) => day >= from && day < until
   t.true(within(calculateRetirementDate('1967-10-01', retirementAge)))
@@ -133,25 +132,22 @@ test('filters apply equally to the list, chart, printout and export, and only re
   t.regex((await head.get(`${path}/filters?kind=${encodeURIComponent('ข้าราชการ')}`)).text, /ตั้งแต่ปีงบประมาณ/)
 })
 
-quick(test)(
-  'officials born by 1 October retire on 1 October of the year in which they turn 60, and those born later retire a year later',
-  (t) => {
-    fc.assert(
-      fc.property(fc.integer({min: 0, max: 20_000}), (days) => {
-        const birthDate = addDays('1950-01-01', days)
-        const [year = 0, month = 0, day = 0] = birthDate.split('-').map(Number)
-        const early = month < 10 || (month === 10 && day === 1)
-        // Calculated independently: service ends on 30 September of the fiscal year in which the official completes 60
-        // years.
-        return (
-          retirementFiscalYear(calculateRetirementDate(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
-        )
-      }),
-    )
-    t.is(calculateRetirementDate('1967-10-01', retirementAge), '2027-10-01')
-    t.is(calculateRetirementDate('1967-10-02', retirementAge), '2028-10-01')
-  },
-)
+test('officials born by 1 October retire on 1 October of the year in which they turn 60, and those born later retire a year later', (t) => {
+  fc.assert(
+    fc.property(fc.integer({min: 0, max: 20_000}), (days) => {
+      const birthDate = addDays('1950-01-01', days)
+      const [year = 0, month = 0, day = 0] = birthDate.split('-').map(Number)
+      const early = month < 10 || (month === 10 && day === 1)
+      // Calculated independently: service ends on 30 September of the fiscal year in which the official completes 60
+      // years.
+      return (
+        retirementFiscalYear(calculateRetirementDate(birthDate, retirementAge)) === year + 60 + 543 + (early ? 0 : 1)
+      )
+    }),
+  )
+  t.is(calculateRetirementDate('1967-10-01', retirementAge), '2027-10-01')
+  t.is(calculateRetirementDate('1967-10-02', retirementAge), '2028-10-01')
+})
 
 test('the retirement list runs the same number of queries however many officials retire', async (t) => {
   const {sign, deps, treasuryId} = await register(t)

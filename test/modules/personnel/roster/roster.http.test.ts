@@ -10,9 +10,13 @@ import {addDays} from '#thai'
 import type {Client} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
 import {parseSheet} from '../../../support/formats/sheet.ts'
-import {newOfficialInput, postOfficialCorrection} from '../../../support/personnel/official-form.ts'
-import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
-import {listStatusOrHtmlErrors, rosterRowTexts, setUpStaffListOffice} from '../../../support/personnel/roster.ts'
+import {newOfficialInput, postOfficialCorrection} from '../../../support/modules/personnel/official-form.ts'
+import {fakeNationalId} from '../../../support/modules/personnel/personnel-file.ts'
+import {
+  listStatusOrHtmlErrors,
+  rosterRowTexts,
+  setUpStaffListOffice,
+} from '../../../support/modules/personnel/roster.ts'
 
 const lists = '/personnel/lists'
 const statistics = '/personnel/statistics'

@@ -1,5 +1,5 @@
 import test from 'ava'
-import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../support/personnel/roster.ts'
+import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../support/modules/personnel/roster.ts'
 
 const directory = '/personnel/directory'
 

@@ -9,9 +9,9 @@ import {collectUnitSubtree, type Unit, unitHierarchies} from '#modules/personnel
 import {parseFields} from '#web'
 import {testDeps} from '../../../support/app.ts'
 import {consoleCaller} from '../../../support/console.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../support/people.ts'
-import {insertTestOfficial} from '../../../support/personnel/officials.ts'
-import {seedTestUnits} from '../../../support/personnel/units.ts'
 
 const today = '2027-01-15'
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'

@@ -15,7 +15,7 @@ import {
   type TableHeadingsAndRows,
   tableLayouts,
 } from '../../../support/formats/table-forms.ts'
-import {fakeNationalId} from '../../../support/personnel/personnel-file.ts'
+import {fakeNationalId} from '../../../support/modules/personnel/personnel-file.ts'
 import {buildTestSheet, readTestOfficial, readTestRows, readTestSheets, today, workbookTestUnits} from './one-row.ts'
 
 const asked = ({table}: OfficialsWorkbookParseResult) => listUnansweredImportQuestions(table).map(({id}) => id)

@@ -6,8 +6,7 @@ import {buildPasskeyChallenge} from '#services/accounts/mfa/passkey.ts'
 import {thaiDigits} from '#thai'
 import {loadModuleRoutes} from '#web'
 import {onceOf} from '../../../support/database.ts'
-import {quick} from '../../../support/marks.ts'
-import {countQueries} from '../../../support/queries.ts'
+import {countQueries} from '../../../support/databases/queries.ts'
 import {
   createUserWithPassword,
   generateTotpCode,
@@ -19,7 +18,7 @@ import {
 
 const once = onceOf(test)
 
-quick(once)('authenticator codes match the test vectors of RFC 6238', (t) => {
+once('authenticator codes match the test vectors of RFC 6238', (t) => {
   const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'
   t.is(findTotpStep(key, '287082', '1970-01-01T00:00:59Z'), 1)
   t.is(findTotpStep(key, '005924', '2009-02-13T23:31:30Z'), 0x273ef07)
@@ -214,7 +213,7 @@ test('recovery codes still work after the installation’s keys are replaced', a
   t.is((await pass(who, who.codes[0] ?? '')).status, 303)
 })
 
-quick(once)(
+once(
   'passkeys are offered only on origins where browsers support them, and each authentication has its own challenge',
   (t) => {
     const keys = {field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)}

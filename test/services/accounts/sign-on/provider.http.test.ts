@@ -2,7 +2,6 @@ import test from 'ava'
 import {ConfigError, readConfig, translator} from '#core'
 import {oidcEnvVariables} from '#services/accounts/sign-on/trial.routes.ts'
 import {onceOf} from '../../../support/database.ts'
-import {quick} from '../../../support/marks.ts'
 import {clientSecret, type TestProvider} from '../../../support/services/provider.ts'
 import {setUpSignOnOffice} from './office.ts'
 
@@ -91,7 +90,7 @@ test('the trial sign-on shows each step, signs no one in, and reveals neither th
   t.notRegex((await browser().go('/sign-on')).text, /ThaiD/)
 })
 
-quick(once)(
+once(
   'ThaiD is recognised by name or issuer URL, and configuration errors name the variables without their values',
   (t) => {
     const read = (OIDC_ISSUER: string) =>
@@ -128,7 +127,7 @@ once(
   },
 )
 
-quick(once)('the prompt defaults to `select_account` for Google, and an invalid `OIDC_PROMPT` is reported', (t) => {
+once('the prompt defaults to `select_account` for Google, and an invalid `OIDC_PROMPT` is reported', (t) => {
   const read = (OIDC_ISSUER: string, OIDC_PROMPT = '') =>
     readConfig({OIDC_ISSUER, OIDC_PROMPT, OIDC_CLIENT_ID: 'a', OIDC_CLIENT_SECRET: 'b'}).provider?.prompt
   t.deepEqual(

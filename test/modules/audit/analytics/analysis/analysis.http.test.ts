@@ -4,14 +4,14 @@ import {runQueuedLedgerTests} from '#modules/audit/analytics/analysis/analysis.a
 import {listLedgerResults} from '#modules/audit/analytics/analysis/result.store.ts'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
-import {insertTestLedger} from '../../../../support/audit/ledgers.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
+import {insertTestLedger} from '../../../../support/modules/audit/ledgers.ts'
 import {
   createEngagementInState,
   createExternalPeer,
   forceEngagementState,
-} from '../../../../support/audit/working-papers.ts'
+} from '../../../../support/modules/audit/working-papers.ts'
 
 const payments = [
   {number: 'PV-1', day: '2026-03-02', party: '=ร้าน <b>หนึ่ง</b>', amount: 1_200_50},

@@ -1,7 +1,7 @@
 import test from 'ava'
 import {translator} from '#core'
 import {describeResultCoverage} from '#modules/audit/analytics/analysis/result.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../../../support/released.ts'
+import {openReleasedDatabase, upgradeTestDatabase} from '../../../../support/releases/released.ts'
 
 test('upgrading the database calculates how many rows each existing ledger test examined, without changing the test’s results', async (t) => {
   const db = await openReleasedDatabase(t, 2)

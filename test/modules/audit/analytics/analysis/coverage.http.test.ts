@@ -1,8 +1,8 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {runJobs} from '#services/jobs'
-import {fetchPageText} from '../../../../support/answers.ts'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
 
 /** Forty contracts as e-GP exports them. Only the first three have a date, and those dates are working days. */
 const contracts = Array.from({length: 40}, (_, at) => ({

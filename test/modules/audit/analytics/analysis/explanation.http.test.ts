@@ -8,11 +8,10 @@ import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import {createHitPacker, unpackHitLines} from '#modules/audit/analytics/analysis/packed-hits.ts'
 import {type LedgerKind, ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
-import {fetchPageText} from '../../../../support/answers.ts'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import {insertTestLedger, type TestLedgerRow} from '../../../../support/audit/ledgers.ts'
-import {forceEngagementState} from '../../../../support/audit/working-papers.ts'
-import {quick} from '../../../../support/marks.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
+import {insertTestLedger, type TestLedgerRow} from '../../../../support/modules/audit/ledgers.ts'
+import {forceEngagementState} from '../../../../support/modules/audit/working-papers.ts'
 import {fetchPrintedDocumentText} from '../../../../support/services/wording.ts'
 
 /** Sample payments. 7 March 2026 is a Saturday. */
@@ -210,20 +209,17 @@ test('exporting a truncated ledger test result from an older release either repr
   t.regex(String(changed[0]?.ที่มาของข้อมูล), /^ไฟล์นี้มีข้อมูลไม่ครบ/)
 })
 
-quick(test)(
-  'the row numbers of flagged items are unchanged after being encoded for storage and decoded again',
-  async (t) => {
-    const holds = fc.asyncProperty(
-      fc.array(fc.array(fc.integer({min: 1, max: 500_000}), {minLength: 1})),
-      async (hits) => {
-        const packer = createHitPacker()
-        for (const lines of hits) packer.add(lines)
-        t.deepEqual([...unpackHitLines(await packer.packed())], hits)
-      },
-    )
-    await fc.assert(holds, {numRuns: 30, seed: 46})
-  },
-)
+test('the row numbers of flagged items are unchanged after being encoded for storage and decoded again', async (t) => {
+  const holds = fc.asyncProperty(
+    fc.array(fc.array(fc.integer({min: 1, max: 500_000}), {minLength: 1})),
+    async (hits) => {
+      const packer = createHitPacker()
+      for (const lines of hits) packer.add(lines)
+      t.deepEqual([...unpackHitLines(await packer.packed())], hits)
+    },
+  )
+  await fc.assert(holds, {numRuns: 30, seed: 46})
+})
 
 test('a contract above its reference price stays on the priority list until an auditor explains it, and does not return when the test is rerun', async (t) => {
   const rows = [90_00, 110_00, 120_00].map((amount) => ({party: 'ร้าน', amount, referencePrice: 100_00}))

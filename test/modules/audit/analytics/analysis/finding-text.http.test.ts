@@ -1,9 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
-import {fetchPageText} from '../../../../support/answers.ts'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import {postAndAssertAccepted} from '../../../../support/audit/audit-plans.ts'
-import type {TestLedgerRow} from '../../../../support/audit/ledgers.ts'
 import {onceOf} from '../../../../support/database.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
+import {postAndAssertAccepted} from '../../../../support/modules/audit/audit-plans.ts'
+import type {TestLedgerRow} from '../../../../support/modules/audit/ledgers.ts'
 
 const contract = (project: number, amount: number, referencePrice: number) => ({
   reference: String(68_110_000_000 + project),

@@ -5,9 +5,8 @@ import {allocateNumericLedger} from '#modules/audit/analytics/analysis/book.ts'
 import {createDocumentNumberParser, tokeniseDocumentNumber} from '#modules/audit/analytics/analysis/document-number.ts'
 import {numberGapsTest} from '#modules/audit/analytics/analysis/numbers.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import type {TestLedgerRow} from '../../../../support/audit/ledgers.ts'
-import {quick} from '../../../../support/marks.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import type {TestLedgerRow} from '../../../../support/modules/audit/ledgers.ts'
 
 async function missingIn(numbers: string[]) {
   const book = allocateNumericLedger(numbers.length, ['series', 'serial'])
@@ -38,32 +37,26 @@ test('gap detection reports missing document numbers, and ignores line-item suff
   await fc.assert(holds, {numRuns: 100, seed: 46})
 })
 
-quick(test)(
-  'gap detection reports no false gap when a document has many line-item suffixes, or when only one document has any',
-  async (t) => {
-    t.deepEqual(await missingIn(['70011201-0', ...upTo(30).map((n) => `70011202-${n * 2}`), '70011203-1']), [])
-    t.deepEqual(await missingIn(['PV-10', 'PV-11', 'PV-12-1', 'PV-12-3', 'PV-13']), [])
-  },
-)
+test('gap detection reports no false gap when a document has many line-item suffixes, or when only one document has any', async (t) => {
+  t.deepEqual(await missingIn(['70011201-0', ...upTo(30).map((n) => `70011202-${n * 2}`), '70011203-1']), [])
+  t.deepEqual(await missingIn(['PV-10', 'PV-11', 'PV-12-1', 'PV-12-3', 'PV-13']), [])
+})
 
-quick(test)(
-  'gap detection checks the document numbers of each year, month and receipt book as an independent sequence',
-  async (t) => {
-    const writings: ((series: number, n: number) => string)[] = [
-      (series, n) => `${2568 + series}-000${n}`,
-      (series, n) => `${n}/${2568 + series}`,
-      (series, n) => `${n}/${68 + series}`,
-      (series, n) => `25690${series}-${n}`,
-      (series, n) => `PV690${series}-00${n}`,
-      (series, n) => `${n}/${series}`,
-      (series, n) => `เล่ม ${series} เลขที่ ${n}`,
-    ]
-    for (const write of writings) {
-      const numbers = [1, 2].flatMap((series) => upTo(8).map((n) => write(series, n)))
-      t.deepEqual(await missingIn(numbers.toSpliced(11, 1)), [1], numbers[0])
-    }
-  },
-)
+test('gap detection checks the document numbers of each year, month and receipt book as an independent sequence', async (t) => {
+  const writings: ((series: number, n: number) => string)[] = [
+    (series, n) => `${2568 + series}-000${n}`,
+    (series, n) => `${n}/${2568 + series}`,
+    (series, n) => `${n}/${68 + series}`,
+    (series, n) => `25690${series}-${n}`,
+    (series, n) => `PV690${series}-00${n}`,
+    (series, n) => `${n}/${series}`,
+    (series, n) => `เล่ม ${series} เลขที่ ${n}`,
+  ]
+  for (const write of writings) {
+    const numbers = [1, 2].flatMap((series) => upTo(8).map((n) => write(series, n)))
+    t.deepEqual(await missingIn(numbers.toSpliced(11, 1)), [1], numbers[0])
+  }
+})
 
 async function hitsIn(
   t: Parameters<typeof setUpEngagementWithLedger>[0],

@@ -2,8 +2,8 @@ import test from 'ava'
 import {ledgerResultsByIds, listLedgerResults} from '#modules/audit/analytics/analysis/result.store.ts'
 import {parseStoredHits} from '#modules/audit/analytics/analysis/result.ts'
 import {runJobs} from '#services/jobs'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import {generateLedgerWithAnomalies} from '../../../../support/audit/planted-ledger.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {generateLedgerWithAnomalies} from '../../../../support/modules/audit/planted-ledger.ts'
 
 test('among 20,000 payments with 21 kinds of planted error, every ledger test finds exactly the errors planted for it', async (t) => {
   const {rows, planted} = generateLedgerWithAnomalies()

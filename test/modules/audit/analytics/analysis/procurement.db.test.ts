@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
 import type {LedgerTestKind} from '#modules/audit/analytics/analysis/analysis.ts'
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
-import {insertTestLedger, type TestLedgerRow} from '../../../../support/audit/ledgers.ts'
-import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {insertTestLedger, type TestLedgerRow} from '../../../../support/modules/audit/ledgers.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
 
 const parameters = {limit: 500, least: 50, days: 7, share: 30, percent: 1, longest: 100, asOf: '2026-09-30'}
 

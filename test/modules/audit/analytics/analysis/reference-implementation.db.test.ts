@@ -12,9 +12,8 @@ import {
 import {runLedgerAnalyses} from '#modules/audit/analytics/analysis/outcome.ts'
 import type {LedgerKind} from '#modules/audit/analytics/ledger/ledger.ts'
 import {addDays} from '#thai'
-import {insertTestLedger, type TestLedgerRow} from '../../../../support/audit/ledgers.ts'
-import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
-import {quick} from '../../../../support/marks.ts'
+import {insertTestLedger, type TestLedgerRow} from '../../../../support/modules/audit/ledgers.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
 
 const maybe = <T>(value: fc.Arbitrary<T>) => fc.option(value, {freq: 12})
 const days = fc.nat(16).map((step) => addDays('2025-12-22', step))
@@ -154,7 +153,7 @@ test('every ledger test flags the same rows as its reference implementation, and
   t.is(hitOnce.size, 24)
 })
 
-quick(test)('ledger rows are sorted stably by keys of any size and sign', async (t) => {
+test('ledger rows are sorted stably by keys of any size and sign', async (t) => {
   const key = fc.option(fc.oneof(fc.integer({min: -3, max: 3}), fc.integer({min: -1e14, max: 1e14})), {nil: Number.NaN})
   const sorts = fc.asyncProperty(fc.array(fc.tuple(key, key), {size: 'medium'}), async (rows) => {
     const book = allocateNumericLedger(rows.length, ['amount', 'net'])
@@ -186,7 +185,7 @@ test('two different references with the same hash are not flagged as duplicates'
   )
 })
 
-quick(test)('the serial part of a document number is found in any position', (t) => {
+test('the serial part of a document number is found in any position', (t) => {
   const read = (...numbers: string[]) => {
     const found: string[] = []
     createDocumentNumberParser()(numbers.map(tokeniseDocumentNumber), (_, series, serial) =>

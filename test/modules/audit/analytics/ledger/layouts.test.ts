@@ -10,7 +10,7 @@ import {
   buildProcurementExportRow,
   egpHeadings2569,
   procurementExportHeadings2568,
-} from '../../../../support/audit/procurement.ts'
+} from '../../../../support/modules/audit/procurement.ts'
 
 type Line = string | Cell[]
 type Options = {kind?: LedgerKind; merges?: MergedRange[]; answers?: ImportAnswers; more?: Line[][]}

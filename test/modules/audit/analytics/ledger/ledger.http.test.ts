@@ -1,16 +1,16 @@
 import {hash} from 'node:crypto'
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
-import {buildProcurementExportRow, egpHeadings2569} from '../../../../support/audit/procurement.ts'
+import {onceOf} from '../../../../support/database.ts'
+import {answerImportQuestions} from '../../../../support/formats/table-answers.ts'
+import type {TableHeadingsAndRows} from '../../../../support/formats/table-forms.ts'
+import {buildProcurementExportRow, egpHeadings2569} from '../../../../support/modules/audit/procurement.ts'
 import {
   createEngagementInState,
   createExternalPeer,
   forceEngagementState,
   setUpWorkingPaperOffice,
-} from '../../../../support/audit/working-papers.ts'
-import {onceOf} from '../../../../support/database.ts'
-import {answerImportQuestions} from '../../../../support/formats/table-answers.ts'
-import type {TableHeadingsAndRows} from '../../../../support/formats/table-forms.ts'
+} from '../../../../support/modules/audit/working-papers.ts'
 import {replaceTableTexts, workbookWithLayouts} from '../../../../support/services/sent-tables.ts'
 
 const once = onceOf(test)

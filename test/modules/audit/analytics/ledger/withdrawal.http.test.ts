@@ -1,9 +1,9 @@
 import test from 'ava'
 import {transact} from '#core'
 import {queueAllLedgerTests} from '#modules/audit/analytics/analysis/analysis.actions.ts'
-import {fetchPageText} from '../../../../support/answers.ts'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import {forceEngagementState} from '../../../../support/audit/working-papers.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
+import {forceEngagementState} from '../../../../support/modules/audit/working-papers.ts'
 
 const rows = [1, 2].map((at) => ({number: `PV-${at}`, day: '2026-03-02', party: 'ร้าน', amount: 100_00}))
 const reason = 'ไฟล์ของ <b>ปีก่อน</b>'

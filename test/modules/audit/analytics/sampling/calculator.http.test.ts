@@ -1,6 +1,6 @@
 // The published values are quoted from the tests of the R package jfa (github.com/koenderks/jfa).
 import test from 'ava'
-import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
 
 test('the sampling calculator reproduces published sample sizes and upper error limits', async (t) => {
   const {client} = (await setUpAuditOffice(t)).auditor

@@ -1,17 +1,17 @@
 import test from 'ava'
 import {buildReportSamplingSection} from '#modules/audit/fieldwork/report/report-document.ts'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
 import {
   samplePayments,
   sampleTestSheetInput,
   setUpWorkingPaperWithSampleTests,
-} from '../../../../support/audit/tick-sheets.ts'
+} from '../../../../support/modules/audit/tick-sheets.ts'
 import {
   createExternalPeer,
   forceEngagementState,
   setUpWorkingPaperOffice,
   workingPaperInput,
-} from '../../../../support/audit/working-papers.ts'
+} from '../../../../support/modules/audit/working-papers.ts'
 
 const ok = {rest: 'yes'}
 const failed = {...ok, check2: 'fail', note: 'ไม่มี  ใบเสร็จ $&'}

@@ -1,6 +1,6 @@
 import {read as readBook, utils, write} from '@e965/xlsx'
 import test, {type ExecutionContext} from 'ava'
-import {sampleTestSheetInput, setUpWorkingPaperWithSampleTests} from '../../../../support/audit/tick-sheets.ts'
+import {sampleTestSheetInput, setUpWorkingPaperWithSampleTests} from '../../../../support/modules/audit/tick-sheets.ts'
 
 type Row = Record<string, string | number>
 const first = 'ข้อ 1 อนุมัติโดยผู้มีอำนาจ'

@@ -2,8 +2,8 @@ import test from 'ava'
 import {newId} from '#lib'
 import {archiveEarlierDocuments} from '#services/documents/archive-earlier.ts'
 import type {JobRun} from '#services/jobs'
-import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../../../support/console.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/modules/audit/engagement-walk.ts'
 
 const sheetOf = (html: string) => /<main[\s\S]*<\/main>/.exec(html)?.[0] ?? ''
 

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {hasAgencyHeadAccount} from '#modules/audit/follow-up/auditee/notice.store.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
-import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
+import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 
 const done = {words: 'เรียกใบสำคัญครบแล้ว', percent: '100'}
 

@@ -5,15 +5,15 @@ import {newId} from '#lib'
 import {engagementRuleSubject} from '#modules/audit/fieldwork/engagement/engagement.rule-subject.ts'
 import type {WorkingPaperTable} from '#modules/audit/fieldwork/engagement/tables.ts'
 import {testDeps} from '../../../../support/app.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
 import {
   type AuditUnitIds,
   insertTestEngagement,
   insertTestFinding,
   testRecordedByColumns,
-} from '../../../../support/compliance/rule-subjects.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
-import {countQueries} from '../../../../support/queries.ts'
+} from '../../../../support/modules/compliance/rule-subjects.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 
 async function auditUnit(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -1,10 +1,10 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {idFromPath, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/audit/engagement-walk.ts'
-import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
 import {onceOf} from '../../../../support/database.ts'
-import {countQueries} from '../../../../support/queries.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {idFromPath, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/modules/audit/engagement-walk.ts'
+import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 
 // Runs on the embedded database only. A database server may answer concurrent queries at different times, so the
 // queries that follow them are not batched and the count varies.

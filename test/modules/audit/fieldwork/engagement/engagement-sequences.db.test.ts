@@ -1,9 +1,11 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {addDays} from '#thai'
-import {getPropertyTestRunCount} from '../../../../support/database.ts'
-import {listViolatedInvariants, type ProcedureAuthors} from '../../../../support/sequence/invariants.ts'
-import {chooseOperationToAdvanceEngagement, chooseReworkOperation} from '../../../../support/sequence/next-operation.ts'
+import {listViolatedInvariants, type ProcedureAuthors} from '../../../../support/modules/audit/sequence/invariants.ts'
+import {
+  chooseOperationToAdvanceEngagement,
+  chooseReworkOperation,
+} from '../../../../support/modules/audit/sequence/next-operation.ts'
 import {
   attemptAsUser,
   loadEngagementSnapshot,
@@ -12,8 +14,13 @@ import {
   sequenceStartDate,
   setAbsentUsers,
   setUpRandomSequenceOffice,
-} from '../../../../support/sequence/office.ts'
-import {operationNames, sequenceOperations, trackProcedureAuthors} from '../../../../support/sequence/operations.ts'
+} from '../../../../support/modules/audit/sequence/office.ts'
+import {
+  operationNames,
+  sequenceOperations,
+  trackProcedureAuthors,
+} from '../../../../support/modules/audit/sequence/operations.ts'
+import {getPropertyTestRunCount} from '../../../../support/property-runs.ts'
 
 const step = fc.record({
   kind: fc.constantFrom(

@@ -4,9 +4,9 @@ import {
   planItemInput,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {readEngagementBlockers, setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
-import {setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {readEngagementBlockers, setUpOpenedEngagement} from '../../../../support/modules/audit/engagements.ts'
+import {setUpAuditInFieldwork} from '../../../../support/modules/audit/findings.ts'
 
 test('opening an item of the approved plan creates one engagement with the item’s objective, days and agency', async (t) => {
   const {chief, auditor, engagement} = await setUpOpenedEngagement(t)

@@ -2,11 +2,11 @@ import test from 'ava'
 import {transact} from '#core'
 import {createPosition} from '#modules/personnel/position/position.actions.ts'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
-import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/audit/engagement-walk.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {positionInput} from '../../../../support/personnel/positions.ts'
+import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
+import {engagementLifecycleStages, setUpEngagementWithUsers} from '../../../../support/modules/audit/engagement-walk.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {positionInput} from '../../../../support/modules/personnel/positions.ts'
 
 type Office = Pick<Awaited<ReturnType<typeof setUpAuditOffice>>, 'deps'>
 

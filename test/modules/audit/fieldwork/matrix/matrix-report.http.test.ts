@@ -3,17 +3,16 @@ import {loadBuiltInRiskControls} from '#modules/audit/fieldwork/matrix/library/l
 import {matrixTemplateFields} from '#modules/audit/fieldwork/matrix/matrix.fields.ts'
 import {pickMatrixRowContent} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import {parseFields} from '#web'
-import {fetchPageText} from '../../../../support/answers.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {readWordXml} from '../../../../support/formats/word.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {
   type EngagementOffice,
   engagementLifecycleStages,
   setUpEngagementWithUsers,
   submitLinkedForm,
-} from '../../../../support/audit/engagement-walk.ts'
-import {blankControlFieldsInput, matrixRowInput, readMatrixRows} from '../../../../support/audit/matrices.ts'
-import {readWordXml} from '../../../../support/formats/word.ts'
-import {quick} from '../../../../support/marks.ts'
+} from '../../../../support/modules/audit/engagement-walk.ts'
+import {blankControlFieldsInput, matrixRowInput, readMatrixRows} from '../../../../support/modules/audit/matrices.ts'
 
 const rows = [
   matrixRowInput({risk: 'เสี่ยงที่คุมได้', test: 'วิธีลับหนึ่ง'}),
@@ -116,16 +115,13 @@ test('a control test result must be reviewed again when its finding is withdrawn
   }
 })
 
-quick(test)(
-  'every starter entry of the risk and control library passes form validation unchanged, and cites no law',
-  (t) => {
-    const all = loadBuiltInRiskControls()
-    t.is(new Set(all.map(({id}) => id)).size, all.length)
-    t.is(new Set(all.map(({risk}) => risk)).size, all.length)
-    for (const each of all) {
-      t.deepEqual(pickMatrixRowContent(parseFields(matrixTemplateFields, each)), pickMatrixRowContent(each))
-      t.false(Object.values(pickMatrixRowContent(each)).includes(null), each.id)
-      t.notRegex(JSON.stringify(each), /พ\.ศ\.|มาตรา|พระราช|ข้อ \d/, each.id)
-    }
-  },
-)
+test('every starter entry of the risk and control library passes form validation unchanged, and cites no law', (t) => {
+  const all = loadBuiltInRiskControls()
+  t.is(new Set(all.map(({id}) => id)).size, all.length)
+  t.is(new Set(all.map(({risk}) => risk)).size, all.length)
+  for (const each of all) {
+    t.deepEqual(pickMatrixRowContent(parseFields(matrixTemplateFields, each)), pickMatrixRowContent(each))
+    t.false(Object.values(pickMatrixRowContent(each)).includes(null), each.id)
+    t.notRegex(JSON.stringify(each), /พ\.ศ\.|มาตรา|พระราช|ข้อ \d/, each.id)
+  }
+})

@@ -3,23 +3,23 @@ import {newId} from '#lib'
 import {loadAuditUnitWorkRecords} from '#modules/audit'
 import {maxMatrixRows} from '#modules/audit/fieldwork/matrix/matrix.ts'
 import type {TestResponse} from '../../../../support/app.ts'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
+import {onceOf} from '../../../../support/database.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {submitLinkedForm} from '../../../../support/modules/audit/engagement-walk.ts'
 import {
   blankControlFieldsInput,
   matrixRowInput,
   readMatrixRows,
   setUpEngagementWithRiskMatrix,
-} from '../../../../support/audit/matrices.ts'
+} from '../../../../support/modules/audit/matrices.ts'
 import {
   createPeerReviewer,
   openTestEngagement,
   procedureInput,
   writeEngagementFixture,
-} from '../../../../support/audit/programmes.ts'
-import {onceOf} from '../../../../support/database.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {countQueries} from '../../../../support/queries.ts'
+} from '../../../../support/modules/audit/programmes.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 
 const fieldsIn = (answer: TestResponse): string[] => Object.keys(answer.json().error.fields)
 

@@ -1,9 +1,8 @@
 import test from 'ava'
 import {formatHours, formatWorkDays} from '#modules/audit/planning/schedule/work-hours.ts'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
-import {auditMeetingInput, setUpEngagementWithTeam} from '../../../../support/audit/programmes.ts'
-import {quick} from '../../../../support/marks.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {setUpAuditInFieldwork} from '../../../../support/modules/audit/findings.ts'
+import {auditMeetingInput, setUpEngagementWithTeam} from '../../../../support/modules/audit/programmes.ts'
 
 test('opening and closing meetings are recorded and printed, and a concurrent edit gets a conflict', async (t) => {
   const {head, aide, address: path} = await setUpEngagementWithTeam(t)
@@ -74,7 +73,7 @@ test('a time entry older than thirty days cannot be removed', async (t) => {
   t.is((await aide.client.post(`${base}/${items[0].id}/removal`, {reason: 'ผิด'})).status, 409)
 })
 
-quick(test)('a duration in minutes is formatted as hours and as seven-hour days', (t) => {
+test('a duration in minutes is formatted as hours and as seven-hour days', (t) => {
   t.deepEqual([105, 420, 630].map(formatHours), ['1.75', '7', '10.5'])
   t.deepEqual([105, 420, 630].map(formatWorkDays), ['0.3', '1', '1.5'])
 })

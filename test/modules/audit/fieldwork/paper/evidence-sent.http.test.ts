@@ -5,14 +5,14 @@ import {
   disagreeingResponse,
   fetchPageText,
   setUpFindingResponses,
-} from '../../../../support/answers.ts'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {findingResponseInput} from '../../../../support/audit/follow-up.ts'
+} from '../../../../support/modules/audit/answers.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {findingResponseInput} from '../../../../support/modules/audit/follow-up.ts'
 import {
   createEngagementInState,
   createExternalPeer,
   workingPaperInput,
-} from '../../../../support/audit/working-papers.ts'
+} from '../../../../support/modules/audit/working-papers.ts'
 
 type Choice = {value: string; label: string}
 

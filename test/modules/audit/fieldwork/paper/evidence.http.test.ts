@@ -1,6 +1,6 @@
 import {request} from 'node:http'
 import test from 'ava'
-import {createExternalPeer, setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
+import {createExternalPeer, setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 const pdf = (text: string) => Buffer.concat([sampleFileBytes.pdf, Buffer.from(`% ${text}\n`)])

@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {can} from '#core'
 import {newId} from '#lib'
-import {accessByRoute} from '../../../../support/addresses.ts'
-import {resubmitForm} from '../../../../support/audit/audit-corrections.ts'
+import {onceOf} from '../../../../support/database.ts'
+import {resubmitForm} from '../../../../support/modules/audit/audit-corrections.ts'
 import {
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
-import {onceOf} from '../../../../support/database.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {setUpOpenedEngagement} from '../../../../support/modules/audit/engagements.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {accessByRoute} from '../../../../support/permissions/addresses.ts'
 
 const today = '15/1/2570'
 

@@ -1,7 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {readTable} from '#lib/tables'
 import {buildPopulationImportForm, populationFromTable} from '#modules/audit/fieldwork/paper/sample-params.ts'
-import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
 import {
@@ -11,7 +10,7 @@ import {
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../../support/formats/table-forms.ts'
-import {quick} from '../../../../support/marks.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
 
 const once = onceOf(test)
 const items = Array.from({length: 12}, (_, at) => `ฎ.${at + 1}/2570`)
@@ -59,18 +58,15 @@ once(
   },
 )
 
-quick(test)(
-  'title, total, signature and repeated header rows are excluded from the population in any combination',
-  (t) => {
-    const second = {headings: ['ผู้เบิก', ...register.headings], rows: register.rows.map((cells) => ['คลัง', ...cells])}
-    for (const forms of layoutCombinations) {
-      for (const table of [register, second]) t.deepEqual(linesOf(table, forms, 'เลขที่ฎีกา'), items, forms.join())
-      if (!forms.includes('counted')) t.deepEqual(linesOf(register, forms, ''), items, forms.join())
-    }
-  },
-)
+test('title, total, signature and repeated header rows are excluded from the population in any combination', (t) => {
+  const second = {headings: ['ผู้เบิก', ...register.headings], rows: register.rows.map((cells) => ['คลัง', ...cells])}
+  for (const forms of layoutCombinations) {
+    for (const table of [register, second]) t.deepEqual(linesOf(table, forms, 'เลขที่ฎีกา'), items, forms.join())
+    if (!forms.includes('counted')) t.deepEqual(linesOf(register, forms, ''), items, forms.join())
+  }
+})
 
-quick(test)('items that only look like notes or totals stay in the population', (t) => {
+test('items that only look like notes or totals stay in the population', (t) => {
   const odd = [
     '1',
     '#12',
@@ -94,17 +90,14 @@ quick(test)('items that only look like notes or totals stay in the population', 
   t.is(linesOf({...register, rows: [['#1'], ['(2) ค่าน้ำ'], ...register.rows]}, [], '')?.length, 14)
 })
 
-quick(test)(
-  'a single-column first sheet is used even if a wider sheet follows, and a warning names the other sheet',
-  (t) => {
-    const list = applyTableLayouts({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
-    const table = readTable([...list, ...applyTableLayouts(register, [])], buildPopulationImportForm(''), {
-      today: '2026-12-01',
-    })
-    t.is(populationFromTable(table, 'ก').source, 'ก · ฎีกา')
-    t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
-  },
-)
+test('a single-column first sheet is used even if a wider sheet follows, and a warning names the other sheet', (t) => {
+  const list = applyTableLayouts({headings: ['ฎีกา'], rows: items.map((item) => [item])}, [])
+  const table = readTable([...list, ...applyTableLayouts(register, [])], buildPopulationImportForm(''), {
+    today: '2026-12-01',
+  })
+  t.is(populationFromTable(table, 'ก').source, 'ก · ฎีกา')
+  t.like(table.reading.remarks, [{problem: {key: 'table.remark.otherSheet'}}])
+})
 
 test('if the workbook has no column with the requested name, the user is asked to choose one, and the choice is remembered for that name only', async (t) => {
   const {client, address, send, sample} = await desk(t)

@@ -1,7 +1,7 @@
 import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
-import {setUpWorkingPaperOffice} from '../../../../support/audit/working-papers.ts'
 import {uploadAsApiClient} from '../../../../support/formats/table-answers.ts'
+import {setUpWorkingPaperOffice} from '../../../../support/modules/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 const asked = {population: 'numbers', count: '500', lines: '', column: '', method: 'random', size: '10', seed: ''}

@@ -16,8 +16,8 @@ import {
   createExternalPeer,
   setUpWorkingPaperOffice,
   workingPaperInput,
-} from '../../../../support/audit/working-papers.ts'
-import {getPropertyTestRunCount} from '../../../../support/database.ts'
+} from '../../../../support/modules/audit/working-papers.ts'
+import {getPropertyTestRunCount} from '../../../../support/property-runs.ts'
 
 const days = ['2027-01-15', '2027-01-17', '2027-01-18', '2027-01-25']
 const verbs = ['edit', 'sample', 'sign', 'review', 'note', 'answer', 'clear', 'leave', 'return'] as const

@@ -1,14 +1,14 @@
 import test from 'ava'
 import {formatDay} from '#thai'
+import {countQueries} from '../../../../support/databases/queries.ts'
 import {
   createEngagementInState,
   createExternalPeer,
   forceEngagementState,
   setUpWorkingPaperOffice,
   workingPaperInput,
-} from '../../../../support/audit/working-papers.ts'
-import {countQueries} from '../../../../support/queries.ts'
-import {findTodayTaskLinkingTo} from '../../../../support/tasks.ts'
+} from '../../../../support/modules/audit/working-papers.ts'
+import {findTodayTaskLinkingTo} from '../../../../support/services/tasks.ts'
 
 test('a paper is written, signed by its preparer and reviewed by the other auditor', async (t) => {
   const {auditor, chief, papers, paper, sign, review, read} = await setUpWorkingPaperOffice(t)

@@ -2,16 +2,16 @@ import test from 'ava'
 import {newId} from '#lib'
 import {programmeSelfCheckItems} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {depsWithDatabase, serve} from '../../../../support/app.ts'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {
   createPeerReviewer,
   openTestEngagement,
   procedureInput,
   setUpEngagementWithTeam,
   writeEngagementFixture,
-} from '../../../../support/audit/programmes.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {countQueries} from '../../../../support/queries.ts'
+} from '../../../../support/modules/audit/programmes.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 
 type Item = {
   id: string

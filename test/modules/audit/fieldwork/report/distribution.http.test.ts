@@ -1,6 +1,6 @@
 import test from 'ava'
-import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/modules/audit/reports.ts'
 
 const sending = (more: Record<string, string | string[]> = {}) => ({
   recipients: [],

@@ -1,6 +1,6 @@
 import test from 'ava'
-import {setUpFindingResponses} from '../../../../support/answers.ts'
-import {readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {setUpFindingResponses} from '../../../../support/modules/audit/answers.ts'
+import {readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 
 test('an audit report can propose a corrective order for a finding even if the audited agency has since been merged into another', async (t) => {
   const {auditor, agency, id, report, several, merge} = await setUpFindingResponses(t)

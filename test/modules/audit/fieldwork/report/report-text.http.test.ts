@@ -1,17 +1,17 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {auditDocumentEmailSource} from '#modules/audit/fieldwork/report/distribution.mail.ts'
-import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.ts'
+import {readWordXml} from '../../../../support/formats/word.ts'
+import {fetchPageText, setUpFindingResponses} from '../../../../support/modules/audit/answers.ts'
 import {
   acknowledgeDecisionInput,
   instructionDecisionInput,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
-import {findingResponseInput} from '../../../../support/audit/follow-up.ts'
-import {insertTestLedger} from '../../../../support/audit/ledgers.ts'
-import {readWordXml} from '../../../../support/formats/word.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
+import {findingResponseInput} from '../../../../support/modules/audit/follow-up.ts'
+import {insertTestLedger} from '../../../../support/modules/audit/ledgers.ts'
 
 const pasted = (word: string) => `พบดังนี้\r\n๑.\t${word}\r\nฎีกา\tบาท\r\n<${word}>\t1,200.00\r\n`
 const laidOut = (word: string) =>

@@ -8,13 +8,13 @@ import {
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
-} from '../../../../support/audit/audit-plans.ts'
-import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {insertTestWorkingPaper, writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {
   type EngagementReadyForReport,
   setUpEngagementReadyForReport,
   writeAndSubmitReport,
-} from '../../../../support/audit/reports.ts'
+} from '../../../../support/modules/audit/reports.ts'
 
 const order = (agencyId: string, more: Record<string, string> = {}) => ({
   agencyId,

@@ -1,22 +1,22 @@
 import test, {type ExecutionContext} from 'ava'
 import type {EngagementState} from '#modules/audit/tables.ts'
 import type {FormModel} from '#web'
-import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
 import {
   engagementLifecycleStages,
   loadEngagementState,
   setUpEngagementWithUsers,
   submitLinkedForm,
   today,
-} from '../../../../support/audit/engagement-walk.ts'
-import {auditMeetingInput, procedureInput} from '../../../../support/audit/programmes.ts'
-import {workingPaperInput} from '../../../../support/audit/working-papers.ts'
+} from '../../../../support/modules/audit/engagement-walk.ts'
+import {auditMeetingInput, procedureInput} from '../../../../support/modules/audit/programmes.ts'
+import {workingPaperInput} from '../../../../support/modules/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {createApiClient} from '../../../../support/services/tokens.ts'
 

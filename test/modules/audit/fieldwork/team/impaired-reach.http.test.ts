@@ -1,11 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
 import {runJobs} from '#services/jobs'
-import {fetchPageText} from '../../../../support/answers.ts'
-import {setUpEngagementWithLedger} from '../../../../support/audit/analysis.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
-import {externalFindingInput, submitWithTextFile} from '../../../../support/external-findings.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
+import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {externalFindingInput, submitWithTextFile} from '../../../../support/modules/audit/external-findings.ts'
+import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 
 const others = '/audit/findings/others'
 

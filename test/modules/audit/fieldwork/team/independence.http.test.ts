@@ -6,10 +6,10 @@ import {runComplianceCheck} from '#modules/compliance'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
 import {type Client, serve, testDeps} from '../../../../support/app.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
-import {countQueries} from '../../../../support/queries.ts'
 
 const list = '/audit/auditors'
 

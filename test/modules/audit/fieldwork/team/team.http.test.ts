@@ -4,16 +4,16 @@ import {findVisibleEngagement} from '#modules/audit/fieldwork/engagement/engagem
 import {listImpairments} from '#modules/audit/fieldwork/team/impairment.store.ts'
 import {wordMediaType} from '#services/documents'
 import {verifyTrail} from '#services/seals'
+import {countQueries} from '../../../../support/databases/queries.ts'
 import {
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {readEngagementBlockers, setUpOpenedEngagement} from '../../../../support/audit/engagements.ts'
-import {procedureInput} from '../../../../support/audit/programmes.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {countQueries} from '../../../../support/queries.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {readEngagementBlockers, setUpOpenedEngagement} from '../../../../support/modules/audit/engagements.ts'
+import {procedureInput} from '../../../../support/modules/audit/programmes.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 
 const today = '15/1/2570'
 

@@ -1,15 +1,15 @@
 import test from 'ava'
 import {newId} from '#lib'
-import {pageText} from '../../../../support/audit/audit-figures.ts'
+import {pageText} from '../../../../support/modules/audit/audit-figures.ts'
 import {
   acknowledgeDecisionInput,
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
-} from '../../../../support/audit/audit-plans.ts'
-import {setUpApprovedPlan} from '../../../../support/audit/engagements.ts'
-import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
-import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {setUpApprovedPlan} from '../../../../support/modules/audit/engagements.ts'
+import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/modules/audit/reports.ts'
 import {insertCompliantOfficial} from '../../../compliance/support.ts'
 
 const words = (more: Record<string, string> = {}) => ({

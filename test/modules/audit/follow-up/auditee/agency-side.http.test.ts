@@ -1,9 +1,9 @@
 import {createConnection} from 'node:net'
 import {setTimeout as pause} from 'node:timers/promises'
 import test from 'ava'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {findingResponseInput, setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
-import {externalFindingInput} from '../../../../support/external-findings.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {externalFindingInput} from '../../../../support/modules/audit/external-findings.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 
 const ask = {what: 'ใบสำคัญเดือนตุลาคม\n\nทะเบียนคุมเงิน', letter: 'มห 0017.6/1', askedOn: '5/1/2570', dueOn: '10/1/2570'}
 

@@ -1,11 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {listWithdrawalLinks, resubmitForm} from '../../../../support/audit/audit-corrections.ts'
-import {pageText, readAuditFigures} from '../../../../support/audit/audit-figures.ts'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
-import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
-import {readFormVersion, submitTortStep, submitWithTextFile} from '../../../../support/external-findings.ts'
+import {listWithdrawalLinks, resubmitForm} from '../../../../support/modules/audit/audit-corrections.ts'
+import {pageText, readAuditFigures} from '../../../../support/modules/audit/audit-figures.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {
+  readFormVersion,
+  submitTortStep,
+  submitWithTextFile,
+} from '../../../../support/modules/audit/external-findings.ts'
+import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/modules/audit/reports.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 
 /** Sets up a finding with a response, a due date of 31 March, and 100,000 baht of damage to repay. */

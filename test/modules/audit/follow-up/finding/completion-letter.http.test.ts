@@ -4,9 +4,9 @@ import {
   readActionsSignedOnPaper,
   sampleScanUpload,
   setUpAuditUnitWithDraftPlan,
-} from '../../../../support/audit/audit-paper.ts'
-import {buildCsvUploads, findingImportCsvHeader} from '../../../../support/moving-in/audit.ts'
+} from '../../../../support/modules/audit/audit-paper.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
+import {buildCsvUploads, findingImportCsvHeader} from '../../../../support/services/moving-in/audit.ts'
 
 const signer = 'คลังจังหวัด'
 

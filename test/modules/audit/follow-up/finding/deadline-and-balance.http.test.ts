@@ -1,22 +1,22 @@
 import test, {type ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {listWithdrawalLinks, resubmitForm} from '../../../../support/audit/audit-corrections.ts'
-import {pageText} from '../../../../support/audit/audit-figures.ts'
+import {listWithdrawalLinks, resubmitForm} from '../../../../support/modules/audit/audit-corrections.ts'
+import {pageText} from '../../../../support/modules/audit/audit-figures.ts'
 import {
   acknowledgeDecisionInput,
   idFromPath,
   instructionDecisionInput,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
-import {setUpEngagementReadyForReport} from '../../../../support/audit/reports.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
 import {
   externalFindingInput,
   readFormVersion,
   submitTortStep,
   submitWithTextFile,
-} from '../../../../support/external-findings.ts'
+} from '../../../../support/modules/audit/external-findings.ts'
+import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
+import {setUpEngagementReadyForReport} from '../../../../support/modules/audit/reports.ts'
 import {readOpenAlertTexts} from '../../../../support/services/alerts.ts'
 import {createPaperSignatureActions} from '../../../../support/services/pen.ts'
 

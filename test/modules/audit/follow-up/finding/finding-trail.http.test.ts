@@ -1,5 +1,5 @@
 import test from 'ava'
-import {findingInput, setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
+import {findingInput, setUpAuditInFieldwork} from '../../../../support/modules/audit/findings.ts'
 
 /**
  * The form fields that this test does not expect in a finding's change history. They are either not columns of the

@@ -2,9 +2,12 @@ import test from 'ava'
 import {transact} from '#core'
 import {issueFindings} from '#modules/audit/follow-up/finding/draft/draft.actions.ts'
 import {startCorrectiveActions} from '#modules/audit/follow-up/finding/follow-up/follow-up.actions.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {findingInput, insertTestWorkingPaper, setUpAuditInFieldwork} from '../../../../support/audit/findings.ts'
-import {quick} from '../../../../support/marks.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {
+  findingInput,
+  insertTestWorkingPaper,
+  setUpAuditInFieldwork,
+} from '../../../../support/modules/audit/findings.ts'
 
 test('a draft finding may be incomplete and lists its missing parts; an issued finding can no longer be edited', async (t) => {
   const {deps, auditor, chief, address: path, agency, add, rowOf, engagement} = await setUpAuditInFieldwork(t)
@@ -177,40 +180,37 @@ test('an auditor can add and remove a draft finding’s attachment, and the audi
   t.is((await readPageJson(auditor, made)).files.length, 0)
 })
 
-quick(test)(
-  'the auditors’ pages, lists and events of a finding are hidden from other roles, both before and after it is issued',
-  async (t) => {
-    const {deps, chief, governor, staff, id, add, address: path, engagement} = await setUpAuditInFieldwork(t)
-    const made = await add({severity: 'ร้ายแรง'})
-    const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
-    const strangers = [
-      await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
-      await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency}),
-      await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),
-      await staff('deputy-governor', 'รองผู้ว่า'),
-      await staff('hr-head', 'ฝ่ายบุคคล'),
-      await staff('administrator', 'ผู้ดูแล'),
-      await staff(null, 'ข้าราชการ'),
-    ]
-    const places = ['', '/print', '/urgent-report/print', '/edit', '/withdrawal', '/urgent-report', '/files/new'].map(
-      (end) => made + end,
-    )
-    const everywhere = [...places, `${path}/findings`, `${path}/findings/new`, '/audit/findings/urgent']
-    const tried = async (when: string) => {
-      for (const {client} of strangers)
-        for (const place of everywhere)
-          for (const {status} of [await client.get(place), await client.getJson(place)])
-            t.is(status, 404, `${when} ${place}`)
-      for (const {client} of strangers)
-        t.notRegex((await client.get('/trail')).text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, `${when} trail`)
-    }
-    await tried('before')
-    await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-15'))
-    await tried('after')
-    for (const place of places.slice(0, 3)) t.is((await governor.client.get(place)).status, 200, place)
-    t.is((await governor.client.get(`${made}/edit`)).status, 403)
-  },
-)
+test('the auditors’ pages, lists and events of a finding are hidden from other roles, both before and after it is issued', async (t) => {
+  const {deps, chief, governor, staff, id, add, address: path, engagement} = await setUpAuditInFieldwork(t)
+  const made = await add({severity: 'ร้ายแรง'})
+  const agency = id('สำนักงานคลังจังหวัดมุกดาหาร')
+  const strangers = [
+    await staff('unit-head', 'คลังจังหวัด', {unitId: agency}),
+    await staff('auditee-contact', 'ผู้ประสานงาน', {unitId: agency}),
+    await staff('head-of-office', 'หัวหน้าสำนักงาน', {unitId: id('สำนักงานจังหวัดมุกดาหาร')}),
+    await staff('deputy-governor', 'รองผู้ว่า'),
+    await staff('hr-head', 'ฝ่ายบุคคล'),
+    await staff('administrator', 'ผู้ดูแล'),
+    await staff(null, 'ข้าราชการ'),
+  ]
+  const places = ['', '/print', '/urgent-report/print', '/edit', '/withdrawal', '/urgent-report', '/files/new'].map(
+    (end) => made + end,
+  )
+  const everywhere = [...places, `${path}/findings`, `${path}/findings/new`, '/audit/findings/urgent']
+  const tried = async (when: string) => {
+    for (const {client} of strangers)
+      for (const place of everywhere)
+        for (const {status} of [await client.get(place), await client.getJson(place)])
+          t.is(status, 404, `${when} ${place}`)
+    for (const {client} of strangers)
+      t.notRegex((await client.get('/trail')).text, /เบิกค่าเดินทางโดยไม่มีใบสำคัญ/, `${when} trail`)
+  }
+  await tried('before')
+  await transact(deps, chief.caller, async (tx) => issueFindings(tx, await engagement(), '2027-01-15'))
+  await tried('after')
+  for (const place of places.slice(0, 3)) t.is((await governor.client.get(place)).status, 200, place)
+  t.is((await governor.client.get(`${made}/edit`)).status, 403)
+})
 
 test('withdrawing a draft leaves no gap in the numbers of findings, unless a later number has been issued', async (t) => {
   const {deps, auditor, add, rowOf} = await setUpAuditInFieldwork(t)

@@ -1,14 +1,14 @@
 import {read as readWorkbook, write} from '@e965/xlsx'
 import test from 'ava'
-import {fetchPageText} from '../../../../support/answers.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
 import {
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
-import {externalFindingInput, submitWithTextFile} from '../../../../support/external-findings.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {externalFindingInput, submitWithTextFile} from '../../../../support/modules/audit/external-findings.ts'
+import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 import {followToImportPreview} from '../../../../support/services/sent-tables.ts'
 
 const others = '/audit/findings/others'

@@ -1,21 +1,21 @@
 import test, {type ExecutionContext} from 'ava'
 import {awaitPendingAccessLogWrites} from '#core'
-import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
+import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
 import {
   externalFindingInput,
   readFormVersion,
   submitTortStep,
   submitWithTextFile,
-} from '../../../../support/external-findings.ts'
-import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/personnel/leaving.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
+} from '../../../../support/modules/audit/external-findings.ts'
+import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
+import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/modules/personnel/leaving.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 import {isTextStoredUnencrypted} from '../../../../support/services/stored-files.ts'
 
 const persons = 'นายสมมุติ ต้องชดใช้'

@@ -1,8 +1,8 @@
 import test from 'ava'
-import {fetchPageText, setUpFindingResponses} from '../../../../support/answers.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {setUpAuditedAgency} from '../../../../support/audit/follow-up.ts'
-import {externalFindingInput, submitTortStep} from '../../../../support/external-findings.ts'
+import {fetchPageText, setUpFindingResponses} from '../../../../support/modules/audit/answers.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {externalFindingInput, submitTortStep} from '../../../../support/modules/audit/external-findings.ts'
+import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 
 test('refunds and tort payments are added together in the findings list and in the governor’s report', async (t) => {
   const {auditor, governor, agency} = await setUpAuditedAgency(t)

@@ -4,9 +4,9 @@ import {newId} from '#lib'
 import {listLongTermPlansCoveringYear} from '#modules/audit/planning/long-term-plan/long-term-audit-plan.store.ts'
 import {mergeUnit} from '#modules/personnel/unit/unit.actions.ts'
 import {verifyTrail} from '#services/seals'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {countQueries} from '../../../../support/queries.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 
 const list = '/audit/long-term-plans'
 const plan = {fromYear: '2571', toYear: '2575', strategy: 'มุ่งโครงการที่มีความเสี่ยงสูง\n\nตรวจทุกหน่วยงานอย่างน้อยหนึ่งครั้ง'}

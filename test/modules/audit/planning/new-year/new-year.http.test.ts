@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {loadPlanningProgress} from '#modules/audit/planning/new-year/new-year.store.ts'
 import {loadAnnualPlanFacts} from '#modules/audit/planning/plan/annual-audit-plan-facts.store.ts'
-import {readAuditFigures} from '../../../../support/audit/audit-figures.ts'
-import type {TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
+import {readAuditFigures} from '../../../../support/modules/audit/audit-figures.ts'
+import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -11,16 +11,20 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../../support/audit/audit-plans.ts'
-import {findingInput, setUpAuditInFieldwork, writeFixtureInTransaction} from '../../../../support/audit/findings.ts'
-import {procedureInput} from '../../../../support/audit/programmes.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {
+  findingInput,
+  setUpAuditInFieldwork,
+  writeFixtureInTransaction,
+} from '../../../../support/modules/audit/findings.ts'
+import {procedureInput} from '../../../../support/modules/audit/programmes.ts'
 import {
   acceptScheduleInput,
   schedule2571Path,
   scheduleSlotInput,
   setUpUnscheduledEngagement,
-} from '../../../../support/audit/schedule.ts'
-import {confirmAsSecondPerson} from '../../../../support/personnel/comparison.ts'
+} from '../../../../support/modules/audit/schedule.ts'
+import {confirmAsSecondPerson} from '../../../../support/modules/personnel/comparison.ts'
 import {setUpFourAccountOffice} from '../../../../support/services/four-accounts.ts'
 import {
   buildTreasuryPlanItemInput,

@@ -1,8 +1,8 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {verifyTrail} from '#services/seals'
-import {planItemInput, readPageJson, setUpAuditPlanning} from '../../../../support/audit/audit-plans.ts'
-import {riskScoreInput} from '../../../../support/audit/auditables.ts'
+import {planItemInput, readPageJson, setUpAuditPlanning} from '../../../../support/modules/audit/audit-plans.ts'
+import {riskScoreInput} from '../../../../support/modules/audit/auditables.ts'
 
 const year = '2571'
 

@@ -5,8 +5,8 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../../support/audit/audit-plans.ts'
-import {auditableInput} from '../../../../support/audit/auditables.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {auditableInput} from '../../../../support/modules/audit/auditables.ts'
 
 /** Sets up plans for two consecutive years. The second year's auditable areas are copied from the first. */
 async function twoYears(t: ExecutionContext) {

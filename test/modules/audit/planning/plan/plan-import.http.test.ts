@@ -1,5 +1,5 @@
 import test from 'ava'
-import {setUpAuditUnitWithDraftPlan} from '../../../../support/audit/audit-paper.ts'
+import {setUpAuditUnitWithDraftPlan} from '../../../../support/modules/audit/audit-paper.ts'
 import {uploadAndPreview} from '../../../../support/services/sent-tables.ts'
 
 test('a plan import parses periods, person-days and auditors from free text', async (t) => {

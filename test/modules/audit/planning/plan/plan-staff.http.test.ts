@@ -1,18 +1,18 @@
 import test from 'ava'
 import type {FormModel} from '#web'
-import {submitWithScan} from '../../../../support/audit/audit-paper.ts'
+import {submitWithScan} from '../../../../support/modules/audit/audit-paper.ts'
 import {
   approveInput,
   planItemInput,
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../../support/audit/audit-plans.ts'
-import {auditableInput} from '../../../../support/audit/auditables.ts'
-import {acceptScheduleInput} from '../../../../support/audit/schedule.ts'
-import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/personnel/leaving.ts'
-import {prefilledValues} from '../../../../support/personnel/official-form.ts'
-import {submitWithReason} from '../../../../support/retype.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {auditableInput} from '../../../../support/modules/audit/auditables.ts'
+import {acceptScheduleInput} from '../../../../support/modules/audit/schedule.ts'
+import {loadModuleResponsibilities, setRetirementDate} from '../../../../support/modules/personnel/leaving.ts'
+import {prefilledValues} from '../../../../support/modules/personnel/official-form.ts'
+import {submitWithReason} from '../../../../support/pages/retype.ts'
 import {setUpFourAccountOffice} from '../../../../support/services/four-accounts.ts'
 import {buildTreasuryPlanItemInput, submitAcceptedWithScan} from '../../../../support/services/paper-acts.ts'
 

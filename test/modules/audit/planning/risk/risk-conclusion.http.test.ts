@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {annualPlanApprovalKind} from '#modules/audit/planning/plan/annual-audit-plan.paper.ts'
 import {runComplianceCheck} from '#modules/compliance'
-import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
 import {
   approveInput,
   extractFormErrors,
@@ -10,8 +10,8 @@ import {
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../../support/audit/audit-plans.ts'
-import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/audit/auditables.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/modules/audit/auditables.ts'
 
 const risk = '/audit/risk'
 const conclusion = {year: '2572', summary: 'ภาพรวม'}

@@ -4,16 +4,16 @@ import {findings} from '#modules/audit/follow-up/finding/finding.store.ts'
 import {riskFactorKeys} from '#modules/audit/planning/plan/planning-basis.ts'
 import type {FindingTable} from '#modules/audit/tables.ts'
 import {verifyTrail} from '#services/seals'
-import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/audit/audit-office.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {setUpAuditOffice, type TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
   setUpAuditPlanning,
-} from '../../../../support/audit/audit-plans.ts'
-import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/audit/auditables.ts'
-import {countQueries} from '../../../../support/queries.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/modules/audit/auditables.ts'
 
 const grid = '/audit/risk/grid'
 const page = `${grid}?year=2571`

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
-import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/audit/auditables.ts'
+import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {auditableInput, insertManyAuditables, riskScoreInput} from '../../../../support/modules/audit/auditables.ts'
 
 const risk = '/audit/risk'
 const year = '2571'

@@ -1,6 +1,6 @@
 import test from 'ava'
 import type {Deps} from '#core'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
+import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 import {
   acceptScheduleInput,
   auditorRelativeInput,
@@ -9,7 +9,7 @@ import {
   scheduleSlotInput,
   setUpUnscheduledAuditPlan,
   setUpUnscheduledEngagement,
-} from '../../../../support/audit/schedule.ts'
+} from '../../../../support/modules/audit/schedule.ts'
 
 type Days = {officialId: string; fromDay: string; toDay: string; personDays: number}
 

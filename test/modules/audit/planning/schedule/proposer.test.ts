@@ -7,7 +7,7 @@ import {proposeSchedule} from '#modules/audit/planning/schedule/proposal/propose
 import {shortenAuditTitles} from '#modules/audit/planning/schedule/timeline/short-name.ts'
 import {countSpanWorkingDays} from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, buildHolidayCalendar} from '#thai'
-import {listScheduleViolations} from '../../../../support/audit/proposal-checker.ts'
+import {listScheduleViolations} from '../../../../support/modules/audit/proposal-checker.ts'
 
 const holidays = ['2027-10-13', '2027-10-25', '2027-12-06', '2027-12-10', '2027-12-31', '2028-01-03']
 const calendar = buildHolidayCalendar(

@@ -1,20 +1,20 @@
 import test, {type ExecutionContext} from 'ava'
-import {fetchPageText} from '../../../../support/answers.ts'
+import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
 import {
   extractFormErrors,
   idFromPath,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
-import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
-import {editWordingAndAssertAccess} from '../../../../support/audit/rewording.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {submitLinkedForm} from '../../../../support/modules/audit/engagement-walk.ts'
+import {editWordingAndAssertAccess} from '../../../../support/modules/audit/rewording.ts'
 import {
   acceptScheduleInput,
   schedule2571Path,
   scheduleProposal2571Path,
   scheduleSlotInput,
   setUpUnscheduledEngagement,
-} from '../../../../support/audit/schedule.ts'
+} from '../../../../support/modules/audit/schedule.ts'
 
 const november = (from: number, to: number, personDays = to - from + 1) => ({
   fromDay: `${from}/11/2570`,

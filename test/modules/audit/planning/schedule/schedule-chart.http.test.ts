@@ -1,13 +1,13 @@
 import test, {type ExecutionContext} from 'ava'
-import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {submitLinkedForm} from '../../../../support/audit/engagement-walk.ts'
+import {parseSheet} from '../../../../support/formats/sheet.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {submitLinkedForm} from '../../../../support/modules/audit/engagement-walk.ts'
 import {
   auditorRelativeInput,
   schedule2571Path,
   scheduleSlotInput,
   setUpUnscheduledEngagement,
-} from '../../../../support/audit/schedule.ts'
-import {parseSheet} from '../../../../support/formats/sheet.ts'
+} from '../../../../support/modules/audit/schedule.ts'
 
 const undoPath = '/audit/schedule/undo'
 

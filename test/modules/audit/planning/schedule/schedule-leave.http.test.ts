@@ -2,10 +2,14 @@ import test from 'ava'
 import {sql} from 'kysely'
 import {newId} from '#lib'
 import {listAuditorAbsences} from '#modules/audit/planning/schedule/schedule.store.ts'
-import {postAndAssertAccepted, readPageJson} from '../../../../support/audit/audit-plans.ts'
-import {schedule2571Path, setUpUnscheduledEngagement} from '../../../../support/audit/schedule.ts'
-import {insertTestLeave} from '../../../../support/personnel/leave.ts'
-import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../../../support/released.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
+import {schedule2571Path, setUpUnscheduledEngagement} from '../../../../support/modules/audit/schedule.ts'
+import {insertTestLeave} from '../../../../support/modules/personnel/leave.ts'
+import {
+  formatsBeforeMigration0145,
+  openReleasedDatabase,
+  upgradeTestDatabase,
+} from '../../../../support/releases/released.ts'
 
 const leaves = '/audit/schedule/leaves'
 const days = {fromDay: '1/11/2570', toDay: '2/11/2570'}

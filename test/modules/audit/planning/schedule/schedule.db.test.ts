@@ -18,8 +18,7 @@ import {
   personDaysByMonth,
 } from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, buildDefaultHolidayCalendar, daysBetween} from '#thai'
-import {setUpUnscheduledEngagement} from '../../../../support/audit/schedule.ts'
-import {quick} from '../../../../support/marks.ts'
+import {setUpUnscheduledEngagement} from '../../../../support/modules/audit/schedule.ts'
 
 const calendar = buildDefaultHolidayCalendar()
 const start = '2027-10-01'
@@ -35,7 +34,7 @@ const slotOf = ({fromDay, length, part}: {fromDay: string; length: number; part:
   personDays: Math.max(1, Math.round(part * length)),
 })
 
-quick(test)('distributing a total by weights preserves the total, and gives nothing to a zero weight', (t) => {
+test('distributing a total by weights preserves the total, and gives nothing to a zero weight', (t) => {
   fc.assert(
     fc.property(fc.nat(400), fc.array(fc.nat(31), {minLength: 1, maxLength: 14}), (total, weights) => {
       const parts = apportionByWeight(total, weights)
@@ -49,7 +48,7 @@ quick(test)('distributing a total by weights preserves the total, and gives noth
   )
 })
 
-quick(test)('a slot’s monthly person-days add up to the slot’s total', (t) => {
+test('a slot’s monthly person-days add up to the slot’s total', (t) => {
   fc.assert(
     fc.property(slot, (input) => {
       const own = slotOf(input)
@@ -62,55 +61,49 @@ quick(test)('a slot’s monthly person-days add up to the slot’s total', (t) =
   )
 })
 
-quick(test)('working days in overlapping periods are counted once', (t) => {
+test('working days in overlapping periods are counted once', (t) => {
   const span = {fromDay: '2027-11-01', toDay: '2027-11-05'}
   t.is(countDistinctWorkingDays([span, {fromDay: '2027-11-03', toDay: '2027-11-08'}, span], calendar), 6)
 })
 
-quick(test)(
-  'splitting a slot preserves its dates and person-days, and each part gets at least one person-day and no more than its length',
-  (t) => {
-    fc.assert(
-      fc.property(slot, fc.nat(58), (input, after) => {
-        const own = slotOf(input)
-        fc.pre(countSpanDays(own) > 1 && own.personDays > 1)
-        const onDay = addDays(own.fromDay, 1 + (after % (countSpanDays(own) - 1)))
-        const [first, second] = splitSlotPeriod(own, onDay, calendar)
-        t.is(first.fromDay, own.fromDay)
-        t.is(second.toDay, own.toDay)
-        t.is(daysBetween(first.toDay, second.fromDay), 1)
-        t.is(first.personDays + second.personDays, own.personDays)
-        for (const part of [first, second]) t.true(part.personDays >= 1 && part.personDays <= countSpanDays(part))
-      }),
-      {numRuns: 500},
-    )
-  },
-)
+test('splitting a slot preserves its dates and person-days, and each part gets at least one person-day and no more than its length', (t) => {
+  fc.assert(
+    fc.property(slot, fc.nat(58), (input, after) => {
+      const own = slotOf(input)
+      fc.pre(countSpanDays(own) > 1 && own.personDays > 1)
+      const onDay = addDays(own.fromDay, 1 + (after % (countSpanDays(own) - 1)))
+      const [first, second] = splitSlotPeriod(own, onDay, calendar)
+      t.is(first.fromDay, own.fromDay)
+      t.is(second.toDay, own.toDay)
+      t.is(daysBetween(first.toDay, second.fromDay), 1)
+      t.is(first.personDays + second.personDays, own.personDays)
+      for (const part of [first, second]) t.true(part.personDays >= 1 && part.personDays <= countSpanDays(part))
+    }),
+    {numRuns: 500},
+  )
+})
 
-quick(test)(
-  'a slot gets an overlap error or warning exactly when it overlaps another slot of the same auditor',
-  (t) => {
-    fc.assert(
-      fc.property(slot, slot, fc.boolean(), (one, other, same) => {
-        const there = {...slotOf(other), officialId: 'a', engagementId: same ? 'x' : 'y', title: 'อีกงาน'}
-        const placed = {...slotOf(one), officialId: 'a'}
-        const around = {
-          name: 'ก',
-          engagementId: 'x',
-          fiscalYear: 2571,
-          plannedMonths: null,
-          slots: [there],
-          leaves: [],
-          calendar,
-        }
-        const told = same
-          ? validateSlot(placed, around).some(({message}) => message.key === 'schedule.problem.placedAlready')
-          : listSlotWarnings(placed, around).some(({kind}) => kind === 'engagement')
-        t.is(told, intersectSpans(placed, there) !== null)
-      }),
-    )
-  },
-)
+test('a slot gets an overlap error or warning exactly when it overlaps another slot of the same auditor', (t) => {
+  fc.assert(
+    fc.property(slot, slot, fc.boolean(), (one, other, same) => {
+      const there = {...slotOf(other), officialId: 'a', engagementId: same ? 'x' : 'y', title: 'อีกงาน'}
+      const placed = {...slotOf(one), officialId: 'a'}
+      const around = {
+        name: 'ก',
+        engagementId: 'x',
+        fiscalYear: 2571,
+        plannedMonths: null,
+        slots: [there],
+        leaves: [],
+        calendar,
+      }
+      const told = same
+        ? validateSlot(placed, around).some(({message}) => message.key === 'schedule.problem.placedAlready')
+        : listSlotWarnings(placed, around).some(({kind}) => kind === 'engagement')
+      t.is(told, intersectSpans(placed, there) !== null)
+    }),
+  )
+})
 
 type Step =
   | {verb: 'place'; what: number; who: number; from: number; length: number; days: number; accept: boolean}

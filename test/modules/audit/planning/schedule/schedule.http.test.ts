@@ -1,19 +1,19 @@
 import test from 'ava'
-import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
   planItemInput,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../support/audit/audit-plans.ts'
+} from '../../../../support/modules/audit/audit-plans.ts'
 import {
   readScheduleSlots,
   schedule2571Path,
   scheduleSlotInput,
   setUpUnscheduledEngagement,
-} from '../../../../support/audit/schedule.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {countQueries} from '../../../../support/queries.ts'
+} from '../../../../support/modules/audit/schedule.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 
 test('scheduling an audit shows its person-days in the auditor’s months, and makes the first auditor the team lead', async (t) => {
   const {chief, head, other, place, engagement, governor} = await setUpUnscheduledEngagement(t)

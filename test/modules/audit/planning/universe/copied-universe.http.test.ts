@@ -1,6 +1,6 @@
 import test from 'ava'
 import {verifyTrail} from '#services/seals'
-import {postAndAssertAccepted, setUpAuditPlanning} from '../../../../support/audit/audit-plans.ts'
+import {postAndAssertAccepted, setUpAuditPlanning} from '../../../../support/modules/audit/audit-plans.ts'
 
 test('trail verification reports no missing events for a copied audit universe that has no scores yet', async (t) => {
   const {deps, chief} = await setUpAuditPlanning(t, {today: '2028-08-15'})

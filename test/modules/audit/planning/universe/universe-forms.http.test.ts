@@ -4,8 +4,6 @@ import {newId} from '#lib'
 import {readTable} from '#lib/tables'
 import {buildUniverseImportDefinition} from '#modules/audit/planning/universe/universe-reading.ts'
 import {buildUnitColumnAllowedValues, loadUnitDirectoryOnDate, toImportUnits} from '#modules/personnel'
-import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
-import {readPageJson} from '../../../../support/audit/audit-plans.ts'
 import {onceOf} from '../../../../support/database.ts'
 import {answerImportQuestions, layoutCombinations} from '../../../../support/formats/table-answers.ts'
 import {
@@ -16,6 +14,8 @@ import {
   tableLayouts,
   writeThirdPartyWorkbook,
 } from '../../../../support/formats/table-forms.ts'
+import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
+import {readPageJson} from '../../../../support/modules/audit/audit-plans.ts'
 
 const once = onceOf(test)
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'

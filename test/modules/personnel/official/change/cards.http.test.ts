@@ -1,15 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {listHtmlValidationErrors} from '../../../../support/html.ts'
-import {createTestPerson} from '../../../../support/people.ts'
 import {
   type Fields,
   insertOfficialFromForm,
   postOfficialCorrection,
   prefilledValues,
-} from '../../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
+} from '../../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../../support/pages/html.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 
 /** Sets up the province's head of HR and one official. */
 async function hrOffice(t: ExecutionContext, more: Fields = {}) {

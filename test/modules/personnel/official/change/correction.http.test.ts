@@ -4,17 +4,17 @@ import {fixedDateClock, newId} from '#lib'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {serve, testDeps} from '../../../../support/app.ts'
-import {listHtmlValidationErrors} from '../../../../support/html.ts'
-import {createTestPerson} from '../../../../support/people.ts'
 import {
   type Fields,
   insertOfficialFromForm,
   newOfficialInput,
   postOfficialCorrection,
   readCorrectionFormValues,
-} from '../../../../support/personnel/official-form.ts'
-import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
+} from '../../../../support/modules/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
+import {listHtmlValidationErrors} from '../../../../support/pages/html.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 
 /** Builds a new-official form with a unique surname for each `number`, to avoid the duplicate-name confirmation. */
 const filledForm = (number: number, unitId: string, more: Fields = {}) =>

@@ -12,9 +12,9 @@ import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 
 /**
  * One generated step of the test. Either a user changes or corrects part of an official's history, such as the salary,

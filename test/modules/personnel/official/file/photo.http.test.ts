@@ -1,13 +1,12 @@
 import test from 'ava'
 import {resolveOfficialSex} from '#modules/personnel/official/sex.ts'
 import {readWholeFile} from '#services/files'
-import {quick} from '../../../../support/marks.ts'
 import {
   newOfficialInput,
   postOfficialCorrection,
   readCorrectionFormValues,
-} from '../../../../support/personnel/official-form.ts'
-import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../../support/personnel/roster.ts'
+} from '../../../../support/modules/personnel/official-form.ts'
+import {listStatusOrHtmlErrors, setUpStaffListOffice} from '../../../../support/modules/personnel/roster.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 const officials = '/personnel/officials'
@@ -23,7 +22,7 @@ function pngWith(name: string, content: Buffer): Buffer {
 const photo = (bytes: Buffer) => ({field: 'photo', name: 'IMG_1.png', bytes})
 const scan = (name: string, bytes: Buffer) => ({field: 'document', name, bytes})
 
-quick(test)('sex is derived from a gendered title, and is never guessed from a rank', (t) => {
+test('sex is derived from a gendered title, and is never guessed from a rank', (t) => {
   const of = (title: string) => resolveOfficialSex({title, sex: null})
   t.deepEqual(['นาย', 'นาง', 'นางสาว', 'ว่าที่ร้อยตรีหญิง'].map(of), ['ชาย', 'หญิง', 'หญิง', 'หญิง'])
   t.deepEqual(['ว่าที่ร้อยตรี', 'พันตำรวจโท', 'ม.ล.', 'นาวาเอก'].map(of), [null, null, null, null])

@@ -5,10 +5,10 @@ import {applyDueChangesNightly} from '#modules/personnel/official/forthcoming/fo
 import {findAccountActor} from '#services/accounts'
 import type {JobRun} from '#services/jobs'
 import {createMandateByOrder} from '#services/mandates'
-import {setUpAuditOffice} from '../../../../support/audit/audit-office.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {postOfficialCorrection} from '../../../../support/personnel/official-form.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
+import {setUpAuditOffice} from '../../../../support/modules/audit/audit-office.ts'
+import {postOfficialCorrection} from '../../../../support/modules/personnel/official-form.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
 
 const treasury = 'สำนักงานคลังจังหวัดมุกดาหาร'
 

@@ -7,15 +7,15 @@ import {runJobs, scheduleJob} from '#services/jobs'
 import {createMandateByOrder} from '#services/mandates'
 import {serve} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {createTestPerson} from '../../../../support/people.ts'
-import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
 import {
   type Fields,
   insertOfficialFromForm,
   postOfficialCorrection,
   prefilledValues,
-} from '../../../../support/personnel/official-form.ts'
-import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../../support/personnel/personnel-file.ts'
+} from '../../../../support/modules/personnel/official-form.ts'
+import {buildPersonnelWorkbook, personnelWorkbookRow} from '../../../../support/modules/personnel/personnel-file.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 
 const october = '2027-10-01'
 const elsewhere = {status: 'รับราชการที่อื่น'}

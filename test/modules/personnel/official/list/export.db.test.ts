@@ -3,13 +3,13 @@ import {exportOfficials, importOfficials} from '#modules/personnel'
 import {testDay, testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
-import {createTestPerson} from '../../../../support/people.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
+} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../../support/people.ts'
 
 test('importing an export of the register changes nothing', async (t) => {
   const deps = await testDeps(t)

@@ -10,11 +10,11 @@ import {applyOrder} from '#modules/personnel/order/effect/effect.actions.ts'
 import {addOrderLine} from '#modules/personnel/order/line/line.actions.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {testDeps} from '../../../../support/app.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 async function register(t: ExecutionContext) {
   const deps = await testDeps(t)

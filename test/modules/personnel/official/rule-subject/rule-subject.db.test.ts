@@ -5,11 +5,11 @@ import {officialSubjectDefinition} from '#modules/personnel/official/rule-subjec
 import {calculateRetirementDate} from '#modules/personnel/retirement/retirement.ts'
 import {addDays} from '#thai'
 import {serve, testDeps} from '../../../../support/app.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {fakeNationalId, treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {fakeNationalId, treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
-import {countQueries} from '../../../../support/queries.ts'
 
 async function register(t: ExecutionContext, count: number) {
   const deps = await testDeps(t)

@@ -6,7 +6,7 @@ import {personnelTypes} from '#modules/personnel'
 import {officialSubjectDefinition} from '#modules/personnel/official/rule-subject/rule-subject.ts'
 import {calculateRetirementDate} from '#modules/personnel/retirement/retirement.ts'
 import {addDays, addYears, buildDefaultHolidayCalendar, fiscalYearOf} from '#thai'
-import {allRuleSubjects} from '../../../../support/compliance/subjects.ts'
+import {allRuleSubjects} from '../../../../support/modules/compliance/subjects.ts'
 
 const catalogue = loadCatalogue('rules', allRuleSubjects)
 const asOf = '2027-01-15'

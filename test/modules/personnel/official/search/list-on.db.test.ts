@@ -9,12 +9,12 @@ import {officialStatuses} from '#modules/personnel/official/official-status.ts'
 import {bucketsFor} from '#modules/personnel/official/search/bucket.store.ts'
 import {listPastOfficials} from '#modules/personnel/official/search/list.store.ts'
 import {testDay, testDeps} from '../../../../support/app.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {watchQueryPlans} from '../../../../support/databases/query-plans.ts'
+import {isMysqlTestRun} from '../../../../support/databases/servers/mariadb.ts'
+import {insertTestOfficial} from '../../../../support/modules/personnel/officials.ts'
+import {seedTestUnits} from '../../../../support/modules/personnel/units.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertTestOfficial} from '../../../../support/personnel/officials.ts'
-import {seedTestUnits} from '../../../../support/personnel/units.ts'
-import {countQueries} from '../../../../support/queries.ts'
-import {watchQueryPlans} from '../../../../support/query-plans.ts'
-import {isMysqlTestRun} from '../../../../support/servers/mariadb.ts'
 
 const names = ['สมชาย', 'สมศักดิ์', 'ไชยา', 'เกษม', 'กมล', 'นงนุช']
 const days = ['2015-10-01', '2018-04-01', '2020-10-01', '2023-04-01', '2026-10-01']

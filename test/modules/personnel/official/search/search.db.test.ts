@@ -12,10 +12,9 @@ import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {buildNormalisedSearchText, sortKey} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {quick} from '../../../../support/marks.ts'
-import {fakeNationalId} from '../../../../support/personnel/personnel-file.ts'
-import {seedTestUnits} from '../../../../support/personnel/units.ts'
-import {watchQueryPlans} from '../../../../support/query-plans.ts'
+import {watchQueryPlans} from '../../../../support/databases/query-plans.ts'
+import {fakeNationalId} from '../../../../support/modules/personnel/personnel-file.ts'
+import {seedTestUnits} from '../../../../support/modules/personnel/units.ts'
 
 const syllables = [
   'สม',
@@ -169,21 +168,18 @@ test('a search for part of a name does no full table scan', async (t) => {
   }
 })
 
-quick(test)(
-  'the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding',
-  (t) => {
-    const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
-    const ranges = names.sort().map((key) => extractNamePrefixFromBucket(calculateOfficialSearchBucket(key)))
-    t.deepEqual(
-      ranges,
-      ranges.toSorted((a, b) => a - b),
-    )
-    fc.assert(
-      fc.property(fc.uniqueArray(fc.nat(2 ** 29 - 1)), (some) => {
-        const buckets = Uint32Array.from(some).sort()
-        t.deepEqual(unpackBuckets([packBuckets(buckets)]), buckets)
-        t.deepEqual(unpackBuckets([packBuckets(buckets), packBuckets(buckets.slice(0, 5))]), buckets)
-      }),
-    )
-  },
-)
+test('the search index’s buckets of officials are in name order, and are unchanged by encoding and decoding', (t) => {
+  const names = fc.sample(person, {numRuns: 2000, seed: 3}).map(({firstName, surname}) => sortKey(firstName, surname))
+  const ranges = names.sort().map((key) => extractNamePrefixFromBucket(calculateOfficialSearchBucket(key)))
+  t.deepEqual(
+    ranges,
+    ranges.toSorted((a, b) => a - b),
+  )
+  fc.assert(
+    fc.property(fc.uniqueArray(fc.nat(2 ** 29 - 1)), (some) => {
+      const buckets = Uint32Array.from(some).sort()
+      t.deepEqual(unpackBuckets([packBuckets(buckets)]), buckets)
+      t.deepEqual(unpackBuckets([packBuckets(buckets), packBuckets(buckets.slice(0, 5))]), buckets)
+    }),
+  )
+})

@@ -5,7 +5,7 @@ import {mandatesInForce} from '#services/accounts/mandate/mandate.store.ts'
 import type {JobRun} from '#services/jobs'
 import {addDays, bangkokDay} from '#thai'
 import {consoleCaller} from '../../../../support/console.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 import {
   loadLastSignatureLines,
   postPaperSignature,

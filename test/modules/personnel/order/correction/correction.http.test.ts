@@ -2,8 +2,8 @@ import test, {type ExecutionContext} from 'ava'
 import {loadContractEntries} from '#modules/personnel/entry/entry.store.ts'
 import {loadOfficialDatedRows} from '#modules/personnel/official/official-file.store.ts'
 import {runJobs} from '#services/jobs'
-import {recordedOrderInput, setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
-import {type Fields, insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {recordedOrderInput, setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
+import {type Fields, insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 
 const reason = 'พิมพ์ผิดจากฉบับจริง'
 

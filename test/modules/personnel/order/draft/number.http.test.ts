@@ -2,19 +2,14 @@ import test from 'ava'
 import {transact} from '#core'
 import {issueRegisterNumber, orderRegisterCode, parseDocumentNumber} from '#services/registers'
 import {consoleCaller} from '../../../../support/console.ts'
-import {quick} from '../../../../support/marks.ts'
-import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 
-quick(test)(
-  'the part after the last slash of a document number is read as its year, if it is a plausible year',
-  (t) => {
-    for (const typed of ['๒๔๕/๒๕๗๐', 'ที่ 245 / 2570', '245/70', '245/2027'])
-      t.deepEqual(parseDocumentNumber(typed), {number: '245', year: 2570}, typed)
-    for (const number of ['245', '245/1', 'มท 0208/2027'])
-      t.deepEqual(parseDocumentNumber(number), {number, year: null})
-  },
-)
+test('the part after the last slash of a document number is read as its year, if it is a plausible year', (t) => {
+  for (const typed of ['๒๔๕/๒๕๗๐', 'ที่ 245 / 2570', '245/70', '245/2027'])
+    t.deepEqual(parseDocumentNumber(typed), {number: '245', year: 2570}, typed)
+  for (const number of ['245', '245/1', 'มท 0208/2027']) t.deepEqual(parseDocumentNumber(number), {number, year: null})
+})
 
 test('a recorded order’s number is normalised and must be unique, and a conflicting year is reported with the other errors', async (t) => {
   const {deps, draft, record, page} = await setUpPersonnelOrderOffice(t)

@@ -13,12 +13,11 @@ import {positionNumberSortKey} from '#modules/personnel/position/position.ts'
 import type {JobRun} from '#services/jobs'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {quick} from '../../../../support/marks.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)
@@ -354,6 +353,6 @@ test('an order can fill a position only if it is not frozen and any current occu
   t.is((await rowOf(deps, third.id)).positionNumber, '903')
 })
 
-quick(test)('the error for a blocked order is a `Refusal` of kind `conflict`', (t) => {
+test('the error for a blocked order is a `Refusal` of kind `conflict`', (t) => {
   t.is(new OrderBlockedError([]).kind, 'conflict')
 })

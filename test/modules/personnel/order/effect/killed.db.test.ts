@@ -11,11 +11,11 @@ import type {JobRun} from '#services/jobs'
 import {depsWithDatabase} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
 import {freshDatabaseUrl} from '../../../../support/database.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 test('a process killed while applying an order writes nothing, and the next run applies the order once', async (t) => {
   t.timeout(120_000)
@@ -43,7 +43,7 @@ test('a process killed while applying an order writes nothing, and the next run 
     told: (await db.selectFrom('event').select('id').where('type', '=', 'personnel.order.applied').execute()).length,
   })
   const before = {orders: ['in-force'], pay: [2_547_000, 2_547_000], rows: 2, told: 0}
-  const program = fileURLToPath(new URL('../../../../support/personnel/killed-order.ts', import.meta.url))
+  const program = fileURLToPath(new URL('../../../../support/modules/personnel/killed-order.ts', import.meta.url))
   const child = spawn(process.execPath, [program, url], {stdio: ['ignore', 'pipe', 'inherit']})
   await once(child.stdout, 'data')
   t.deepEqual(await seen(), before, 'written, and told to nobody')

@@ -21,16 +21,16 @@ import type {JobRun} from '#services/jobs'
 import {addDays, type Day} from '#thai'
 import {testDeps} from '../../../../support/app.ts'
 import {consoleCaller} from '../../../../support/console.ts'
-import {getPropertyTestRunCount} from '../../../../support/database.ts'
-import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm, newOfficialInput} from '../../../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
+import {insertOfficialFromForm, newOfficialInput} from '../../../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/modules/personnel/orders.ts'
 import {
   buildPersonnelWorkbook,
   personnelWorkbookRow,
   treasuryOfficeName,
-} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
+} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
+import {createTestPerson} from '../../../../support/people.ts'
+import {getPropertyTestRunCount} from '../../../../support/property-runs.ts'
 
 const begin: Day = '2027-01-15'
 const pays = [2_000_000, 2_547_000, 3_000_000, 3_500_000]

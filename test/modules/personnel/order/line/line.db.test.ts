@@ -4,20 +4,16 @@ import {draftOrderFromExternalOriginal} from '#modules/personnel/order/draft/dra
 import {addOrderLine, changeOrderLine, lastOrderLineNumber} from '#modules/personnel/order/line/line.actions.ts'
 import {listOrderLines} from '#modules/personnel/order/order.store.ts'
 import {testDeps} from '../../../../support/app.ts'
-import {quick} from '../../../../support/marks.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
-quick(test)(
-  '`lastOrderLineNumber` returns the highest line position, so that a line added after a removal gets an unused position',
-  (t) => {
-    t.is(lastOrderLineNumber([]), 0)
-    t.is(lastOrderLineNumber([{place: 2}, {place: 3}]), 3)
-  },
-)
+test('`lastOrderLineNumber` returns the highest line position, so that a line added after a removal gets an unused position', (t) => {
+  t.is(lastOrderLineNumber([]), 0)
+  t.is(lastOrderLineNumber([{place: 2}, {place: 3}]), 3)
+})
 
 test('an order’s history records the changed fields of a line, but not the salary', async (t) => {
   const deps = await testDeps(t)

@@ -2,10 +2,10 @@ import test, {type ExecutionContext} from 'ava'
 import {formatCellAsText} from '#lib/sheets'
 import {serve, testDeps} from '../../../../support/app.ts'
 import {parseSheet} from '../../../../support/formats/sheet.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 const paper = {
   issuer: 'กรมบัญชีกลาง',

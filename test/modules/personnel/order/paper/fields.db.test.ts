@@ -6,8 +6,8 @@ import {grantsMandate, type OrderAction, orderKinds, undoesAnotherOrder} from '#
 import {orderDocumentTemplate} from '#modules/personnel/order/paper/paper.page.ts'
 import type {OrderLineTable, OrderTable} from '#modules/personnel/order/tables.ts'
 import {emptyLayoutModel, parseDocumentHtml, redactModelPassages, serialiseDocumentHtml} from '#services/documents'
-import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
 
 /** The columns that the test below does not vary, grouped by reason. A new column must be varied or listed here. */
 const notPrinted = {

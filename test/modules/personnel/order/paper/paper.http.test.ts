@@ -3,10 +3,10 @@ import {orderApprovalKind} from '#modules/personnel/order/paper/paper.proposal.t
 import {hashRequestContent} from '#services/approvals'
 import {wordMediaType} from '#services/documents'
 import {serve, testDeps} from '../../../../support/app.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 
 async function house(t: ExecutionContext) {

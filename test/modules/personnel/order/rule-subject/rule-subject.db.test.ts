@@ -9,12 +9,12 @@ import type {NewOrderLine} from '#modules/personnel/order/line/line.ts'
 import {putRecordedOrderInForce} from '#modules/personnel/order/order.actions.ts'
 import {appointmentRuleSubject} from '#modules/personnel/order/rule-subject/rule-subject.ts'
 import {testDeps} from '../../../../support/app.ts'
+import {countQueries} from '../../../../support/databases/queries.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {orderHeadingInput, orderLineInput} from '../../../../support/modules/personnel/orders.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {orderHeadingInput, orderLineInput} from '../../../../support/personnel/orders.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
-import {countQueries} from '../../../../support/queries.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

@@ -3,10 +3,10 @@ import type {Role} from '#core'
 import {runJobs} from '#services/jobs'
 import type {Client} from '../../../../support/app.ts'
 import {serve, testDeps} from '../../../../support/app.ts'
+import {insertOfficialFromForm} from '../../../../support/modules/personnel/official-form.ts'
+import {treasuryOfficeName} from '../../../../support/modules/personnel/personnel-file.ts'
+import {insertExampleUnits} from '../../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../../support/people.ts'
-import {insertOfficialFromForm} from '../../../../support/personnel/official-form.ts'
-import {treasuryOfficeName} from '../../../../support/personnel/personnel-file.ts'
-import {insertExampleUnits} from '../../../../support/personnel/province.ts'
 
 async function house(t: ExecutionContext) {
   const deps = await testDeps(t)

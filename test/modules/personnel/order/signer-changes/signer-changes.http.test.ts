@@ -3,10 +3,14 @@ import {listDecisionSteps, listRecordDecisions} from '#services/approvals'
 import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {filesOfRecord} from '#services/files'
 import {runJobs} from '#services/jobs'
-import {listHtmlValidationErrors} from '../../../../support/html.ts'
-import {isAwaitingVerification} from '../../../../support/personnel/comparison.ts'
-import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
-import {type Fields, insertOfficialFromForm, prefilledValues} from '../../../../support/personnel/official-form.ts'
+import {isAwaitingVerification} from '../../../../support/modules/personnel/comparison.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
+import {
+  type Fields,
+  insertOfficialFromForm,
+  prefilledValues,
+} from '../../../../support/modules/personnel/official-form.ts'
+import {listHtmlValidationErrors} from '../../../../support/pages/html.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {fetchPrintedDocumentText} from '../../../../support/services/wording.ts'
 

@@ -1,8 +1,8 @@
 import test, {type ExecutionContext} from 'ava'
 import {loadValidEntriesByOfficial} from '#modules/personnel/entry/entry.store.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {setUpPersonnelOrderOffice} from '../../../../support/personnel/hr-desk.ts'
-import {positionInput} from '../../../../support/personnel/positions.ts'
+import {setUpPersonnelOrderOffice} from '../../../../support/modules/personnel/hr-desk.ts'
+import {positionInput} from '../../../../support/modules/personnel/positions.ts'
 
 const old = {department: 'กรมบัญชีกลาง', registerKeeper: 'กรมบัญชีกลาง', payer: 'กรมบัญชีกลาง'}
 const next = {ministry: 'กระทรวงมหาดไทย', department: 'กรมการปกครอง', registerKeeper: 'กองการเจ้าหน้าที่', payer: 'กองคลัง'}

@@ -1,20 +1,20 @@
 import test from 'ava'
 import {buildAuditUnitWorkSummary, loadAuditUnitWorkRecords} from '#modules/audit'
 import {findingConformanceChecks} from '#modules/quality/readiness/finding-collectors.ts'
+import {readWordXml} from '../../../../../support/formats/word.ts'
 import {
   buildTextUpload,
   disagreeingResponse,
   fetchPageText,
   setUpFindingResponses,
-} from '../../../../../support/answers.ts'
+} from '../../../../../support/modules/audit/answers.ts'
 import {
   acknowledgeDecisionInput,
   extractFormErrors,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../../support/audit/audit-plans.ts'
-import {findingResponseInput} from '../../../../../support/audit/follow-up.ts'
-import {readWordXml} from '../../../../../support/formats/word.ts'
+} from '../../../../../support/modules/audit/audit-plans.ts'
+import {findingResponseInput} from '../../../../../support/modules/audit/follow-up.ts'
 import {sampleFileBytes} from '../../../../../support/services/files.ts'
 
 const bare = (text: string) => text.replace(/<[^>]+>|[\s\u200b\u2060]/g, '')

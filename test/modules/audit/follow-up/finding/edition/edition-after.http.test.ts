@@ -1,12 +1,16 @@
 import test from 'ava'
-import {disagreeingResponse, fetchPageText, setUpFindingResponses} from '../../../../../support/answers.ts'
+import {
+  disagreeingResponse,
+  fetchPageText,
+  setUpFindingResponses,
+} from '../../../../../support/modules/audit/answers.ts'
 import {
   acknowledgeDecisionInput,
   approveInput,
   instructionDecisionInput,
   postAndAssertAccepted,
   readPageJson,
-} from '../../../../../support/audit/audit-plans.ts'
+} from '../../../../../support/modules/audit/audit-plans.ts'
 import {createPaperSignatureActions} from '../../../../../support/services/pen.ts'
 
 test('a finding withdrawn after the governor’s order is marked beside that order, and the withdrawal letter can be numbered', async (t) => {

@@ -2,7 +2,11 @@ import test from 'ava'
 import {loadAuditUnitWorkRecords} from '#modules/audit'
 import {calculateAnnualAuditFigures} from '#modules/audit/follow-up/annual-report/annual-report-figures.store.ts'
 import {findingRuleSubject} from '#modules/audit/follow-up/finding/rule-subject/rule-subject.ts'
-import {disagreeingResponse, fetchPageText, setUpFindingResponses} from '../../../../../support/answers.ts'
+import {
+  disagreeingResponse,
+  fetchPageText,
+  setUpFindingResponses,
+} from '../../../../../support/modules/audit/answers.ts'
 import {
   acknowledgeDecisionInput,
   approveInput,
@@ -10,10 +14,10 @@ import {
   postAndAssertAccepted,
   readPageJson,
   returnForRevisionInput,
-} from '../../../../../support/audit/audit-plans.ts'
-import {findingInput} from '../../../../../support/audit/findings.ts'
-import {findingResponseInput} from '../../../../../support/audit/follow-up.ts'
-import {insertTestOfficial} from '../../../../../support/personnel/officials.ts'
+} from '../../../../../support/modules/audit/audit-plans.ts'
+import {findingInput} from '../../../../../support/modules/audit/findings.ts'
+import {findingResponseInput} from '../../../../../support/modules/audit/follow-up.ts'
+import {insertTestOfficial} from '../../../../../support/modules/personnel/officials.ts'
 
 test('the auditee sees an amendment only after a second person issues it, together with the changes and the previous version', async (t) => {
   const office = await setUpFindingResponses(t)

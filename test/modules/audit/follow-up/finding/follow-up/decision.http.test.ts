@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
-import {postAndAssertAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
-import {setUpAuditedAgency} from '../../../../../support/audit/follow-up.ts'
+import {postAndAssertAccepted, readPageJson} from '../../../../../support/modules/audit/audit-plans.ts'
+import {setUpAuditedAgency} from '../../../../../support/modules/audit/follow-up.ts'
 
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}
 

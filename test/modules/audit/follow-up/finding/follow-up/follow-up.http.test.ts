@@ -2,10 +2,14 @@ import test from 'ava'
 import fc from 'fast-check'
 import {newId} from '#lib'
 import {runJobs} from '#services/jobs'
-import {extractFormErrors, postAndAssertAccepted, readPageJson} from '../../../../../support/audit/audit-plans.ts'
-import {writeFixtureInTransaction} from '../../../../../support/audit/findings.ts'
-import {findingResponseInput, setUpAuditedAgency} from '../../../../../support/audit/follow-up.ts'
-import {countQueries} from '../../../../../support/queries.ts'
+import {countQueries} from '../../../../../support/databases/queries.ts'
+import {
+  extractFormErrors,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../../support/modules/audit/audit-plans.ts'
+import {writeFixtureInTransaction} from '../../../../../support/modules/audit/findings.ts'
+import {findingResponseInput, setUpAuditedAgency} from '../../../../../support/modules/audit/follow-up.ts'
 
 const seen = {outcome: 'verified', onDay: '15/1/2570', words: 'ตรวจใบสำคัญครบ', returned: ''}
 const evidence = {field: 'files', name: 'หลักฐาน.txt', bytes: Buffer.from('ใบสำคัญ')}

@@ -4,13 +4,13 @@ import {newId} from '#lib'
 import {findingRuleSubject} from '#modules/audit/follow-up/finding/rule-subject/rule-subject.ts'
 import type {FollowUpKind} from '#modules/audit/follow-up/finding/tables.ts'
 import {testDeps} from '../../../../../support/app.ts'
+import {countQueries} from '../../../../../support/databases/queries.ts'
 import {
   type AuditUnitIds,
   insertTestFinding,
   testRecordedByColumns,
-} from '../../../../../support/compliance/rule-subjects.ts'
-import {insertExampleUnits} from '../../../../../support/personnel/province.ts'
-import {countQueries} from '../../../../../support/queries.ts'
+} from '../../../../../support/modules/compliance/rule-subjects.ts'
+import {insertExampleUnits} from '../../../../../support/modules/personnel/province.ts'
 
 async function auditUnit(t: ExecutionContext): Promise<{deps: Deps; place: AuditUnitIds}> {
   const deps = await testDeps(t)

@@ -1,0 +1,22 @@
+import {readFileSync} from 'node:fs'
+import test from 'ava'
+import {housekeepingTables} from '#core/transaction.ts'
+import {correctionRoutesByTable} from '../support/history/correctable.ts'
+import {accessByRoute} from '../support/permissions/addresses.ts'
+
+const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
+
+test('every table of office records has a form to correct or withdraw its rows, or a documented reason for having none', (t) => {
+  t.deepEqual(
+    tables.filter((table) => !(table in correctionRoutesByTable || housekeepingTables.has(table))),
+    [],
+  )
+})
+
+test('every entry in the list of corrections refers to an existing table and existing forms', (t) => {
+  const unknown = Object.entries(correctionRoutesByTable).flatMap(([table, way]) => [
+    ...(tables.includes(table) ? [] : [table]),
+    ...(Array.isArray(way) ? way.filter((path) => !(`POST ${path}` in accessByRoute)) : []),
+  ])
+  t.deepEqual(unknown, [])
+})

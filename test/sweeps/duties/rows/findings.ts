@@ -1,0 +1,134 @@
+import type {ExecutionContext} from 'ava'
+import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
+import {paperApprovalInput, sampleScanUpload, submitWithScan} from '../../../support/modules/audit/audit-paper.ts'
+import {postAndAssertAccepted} from '../../../support/modules/audit/audit-plans.ts'
+import {
+  buildChiefAuditorContext,
+  evidenceUploads,
+  importFindings,
+  treasuryOfficeName,
+  verificationInput,
+} from '../../../support/modules/audit/duties.ts'
+import {externalFindingInput} from '../../../support/modules/audit/external-findings.ts'
+import {setUpAuditInFieldwork} from '../../../support/modules/audit/findings.ts'
+import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
+import {auditMeetingInput} from '../../../support/modules/audit/programmes.ts'
+import type {RuleTestCases} from '../row.ts'
+
+/** A demand of the Auditor General that was received on 5 January 2027. */
+async function demand(t: ExecutionContext) {
+  const office = await setUpAuditOffice(t)
+  const fields = externalFindingInput(office.id(treasuryOfficeName), {
+    source: 'auditor-general',
+    receivedOn: '5/1/2570',
+    replyDueOn: '',
+  })
+  return {
+    ...buildChiefAuditorContext(t, office),
+    finding: await postAndAssertAccepted(t, office.chief, '/audit/findings/others', fields),
+  }
+}
+
+async function issuedFinding(t: ExecutionContext) {
+  const office = await setUpAuditedAgency(t)
+  await office.issued()
+  return buildChiefAuditorContext(t, office)
+}
+
+export const rows: RuleTestCases = {
+  deadlines: [
+    {
+      rule: 'comptroller-general/finding-followed-up',
+      secondDueOn: '2027-05-10',
+      async arrange(t) {
+        const {deps, chief, issued} = await setUpAuditedAgency(t)
+        await issued()
+        return {
+          deps,
+          owner: chief.client,
+          dueOn: '2027-03-11',
+          perform: (onDay, form) => form.send({onDay, words: 'โทรศัพท์ติดตาม'}),
+        }
+      },
+    },
+    {
+      rule: 'comptroller-general/finding-responded',
+      arrange: async (t) => ({
+        ...(await issuedFinding(t)),
+        dueOn: '2027-02-09',
+        perform: (doneOn, form) =>
+          form.send({...paperApprovalInput, doneOn, stance: 'agree', action: 'เรียกใบสำคัญ', actionDueOn: '31/3/2570'}, [
+            sampleScanUpload,
+          ]),
+      }),
+    },
+    {
+      rule: 'internal-auditors/agreed-action-on-time',
+      arrange: async (t) => ({
+        ...(await issuedFinding(t)),
+        dueOn: '2027-03-31',
+        perform: (day, form) => form.send(verificationInput(day), evidenceUploads),
+      }),
+    },
+    {
+      rule: 'state-audit/demand-completed',
+      arrange: async (t) => ({
+        ...(await demand(t)),
+        dueOn: '2027-09-02',
+        perform: (day, form) => form.send(verificationInput(day), evidenceUploads),
+      }),
+    },
+    {
+      rule: 'state-audit/demand-reported',
+      secondDueOn: '2027-05-05',
+      arrange: async (t) => ({
+        ...(await demand(t)),
+        dueOn: '2027-03-06',
+        perform: (sentOn, form) => form.send({sentOn, letter: 'มห 1/2'}),
+      }),
+    },
+  ],
+  breaches: [
+    {
+      rule: 'internal-auditors/finding-five-parts',
+      async arrange(t) {
+        const office = await setUpAuditOffice(t)
+        await importFindings(t, office, ['15/12/2569'])
+        const parts = {criteria: 'ระเบียบ', cause: 'ไม่ทราบระเบียบ', effect: 'ขาดหลักฐาน', owner: 'หัวหน้าฝ่าย'}
+        return {
+          ...buildChiefAuditorContext(t, office),
+          resolve: (form) => form.send({...parts, reason: 'เพิ่มตามรายงานเดิม'}),
+        }
+      },
+    },
+  ],
+  enforced: [
+    {
+      rules: ['internal-auditors/closure-verified'],
+      async prove(t) {
+        const {owner, form, finding} = await demand(t)
+        t.is((await owner.post(`${finding}/closure`, {words: 'ยุติ', version: '1'})).status, 409)
+        await form(`${finding}/verification`).send(verificationInput('15/1/2570'), evidenceUploads)
+        await form(`${finding}/closure`).send({words: 'ยุติ'})
+      },
+    },
+    {
+      rules: ['internal-auditors/finding-five-parts'],
+      async prove(t) {
+        const office = await setUpAuditInFieldwork(t, {state: 'draft-report', fieldworkEndedOn: '2027-01-10'})
+        const {owner, form} = buildChiefAuditorContext(t, office)
+        const finding = await office.add({cause: ''})
+        await postAndAssertAccepted(
+          t,
+          office.chief,
+          `${office.address}/meetings`,
+          auditMeetingInput({kind: 'closing', heldOn: '10/1/2570'}),
+        )
+        const draft = {onDay: '15/1/2570', letter: 'มห 1/3', responseDueOn: '14/2/2570'}
+        t.is((await submitWithScan(owner, `${office.address}/draft-report`, draft, [])).status, 409)
+        await form(`${finding}/edit`).send({cause: 'ไม่ทราบระเบียบ'})
+        await form(`${office.address}/draft-report`).send(draft)
+      },
+    },
+  ],
+}
