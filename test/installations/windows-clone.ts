@@ -75,13 +75,15 @@ async function readPages(origin: string, code: string): Promise<Map<string, stri
 }
 
 const hasCrlf = (cwd: string) =>
-  ['bin/node.sh', 'migrations/tables.txt', 'src/main.ts'].map((file) => readFileSync(join(cwd, file)).includes('\r\n'))
+  ['bin/node.sh', 'migrations/schema.sql', 'src/main.ts'].map((file) => readFileSync(join(cwd, file)).includes('\r\n'))
 
 const usual = clone()
 const expected = await startAndRead(usual)
 match([...expected.keys()].join(), /mukda\.\w+\.css/, 'assets are compared too')
 deepEqual(hasCrlf(usual), [false, false, false], '.gitattributes keeps LF')
-for (const file of globSync('{test/sample-tables/[0-9]*,test/releases/data/*,src/example/data/*.xlsx}', {cwd: root}))
+for (const file of globSync('{test/sample-tables/[0-9]*,test/releases/data/*,src/example/data/*.{xlsx,br}}', {
+  cwd: root,
+}))
   ok(readFileSync(join(usual, file)).equals(readFileSync(join(root, file))), `${file} is cloned byte for byte`)
 
 const converted = clone('* !eol')

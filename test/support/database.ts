@@ -1,7 +1,6 @@
-import {hash} from 'node:crypto'
-import {copyFileSync, existsSync, mkdtempSync, readdirSync, readFileSync, renameSync} from 'node:fs'
+import {copyFileSync, existsSync, mkdtempSync} from 'node:fs'
 import {tmpdir} from 'node:os'
-import {dirname, join} from 'node:path'
+import {join} from 'node:path'
 import type {ExecutionContext, TestFn} from 'ava'
 import {type Kysely, sql} from 'kysely'
 import {type Database, migrate, openDatabase} from '#core'
@@ -73,27 +72,14 @@ export async function freshDatabase(t: ExecutionContext): Promise<Kysely<Databas
   return db
 }
 
-/**
- * Returns the path of a migrated SQLite template file. The first test file that needs it builds it, and it is reused
- * until a migration changes.
- */
+/** Creates the empty SQLite file that this process copies for each new database. */
 async function migratedImage(): Promise<string> {
-  const migrations = new URL('../../migrations/', import.meta.url)
-  const texts = readdirSync(migrations).map((name) => readFileSync(new URL(name, migrations), 'utf8'))
-  const image = join(dirname(folder), `mukda-test-${hash('sha256', texts.join())}.db`)
-  if (existsSync(image)) return image
   const file = join(folder, 'image.db')
   const db = openDatabase(`sqlite:${file}`)
   await migrate(db)
   await sql`pragma wal_checkpoint(truncate)`.execute(db)
   await db.destroy()
-  try {
-    renameSync(file, image)
-  } catch (error) {
-    // Another process created the file first, and Windows cannot replace a file that is being read.
-    if (!existsSync(image)) throw error
-  }
-  return image
+  return file
 }
 
 let schema: Promise<string> | undefined

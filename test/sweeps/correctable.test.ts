@@ -1,10 +1,10 @@
-import {readFileSync} from 'node:fs'
 import test from 'ava'
+import {expectedSchemaLines} from '#core'
 import {housekeepingTables} from '#core/transaction.ts'
 import {correctionRoutesByTable} from '../support/history/correctable.ts'
 import {accessByRoute} from '../support/permissions/addresses.ts'
 
-const tables = readFileSync('migrations/tables.txt', 'utf8').match(/^\w+/gm) as string[]
+const tables = expectedSchemaLines().map((line) => line.split(' ')[0] ?? '')
 
 test('every table of office records has a form to correct or withdraw its rows, or a documented reason for having none', (t) => {
   t.deepEqual(

@@ -6,9 +6,11 @@ import {InsertQueryNode, type Kysely, type KyselyPlugin, sql} from 'kysely'
 import type {Migration} from 'kysely/migration'
 import {migrateAtomically} from './atomic-migration.ts'
 import type {Database} from './database.ts'
-import {explainTriggerPrivilegeError, isMissingTableError, withoutQueryTimeout} from './dialect.ts'
+import {explainTriggerPrivilegeError, isDatabaseServer, isMissingTableError, withoutQueryTimeout} from './dialect.ts'
 import {databaseVersion, validateDatabaseVersion} from './measure.ts'
 import {isRestoring, type RenewLease, withMigrationLease} from './migration-lease.ts'
+import {readSchemaLines} from './schema.ts'
+import {readSchemaFile} from './schema-file.ts'
 
 const folder = new URL('../../../migrations/', import.meta.url)
 
@@ -64,7 +66,9 @@ export async function runMigrations(
     await progress.before?.(pending.length)
     await sql`create table if not exists kysely_migration
       (name varchar(255) not null primary key, timestamp varchar(255) not null)`.execute(db)
+    const created = await createEmbeddedSchema(db, pending)
     for (const [at, name] of pending.entries()) {
+      if (created.includes(name)) continue
       await renew()
       progress.onStep?.(name, at + 1, pending.length)
       await runMigration(db, name).catch((error) => Promise.reject(withTriggerAdvice(error)))
@@ -72,6 +76,25 @@ export async function runMigrations(
   })
   return pending
 }
+
+/**
+ * Gives an empty embedded database its tables from `migrations/schema.sql`, which is much quicker than running the
+ * migrations. Does nothing unless every migration that the file stands for is wanted.
+ * @returns the migrations that need not run any more
+ */
+async function createEmbeddedSchema(db: Kysely<Database>, pending: readonly string[]): Promise<string[]> {
+  if (isDatabaseServer(db)) return []
+  const {migrations, statements} = readSchemaFile()
+  if (!migrations.every((name) => pending.includes(name)) || (await readSchemaLines(db)).length > 0) return []
+  await migrateAtomically(db.withoutPlugins(), async (tx) => {
+    for (const statement of statements) await sql.raw(statement).execute(tx)
+    for (const name of migrations) await recordMigration(tx, name)
+  })
+  return migrations
+}
+
+const recordMigration = (db: Kysely<Database>, name: string) =>
+  sql`insert into kysely_migration (name, timestamp) values (${name}, ${new Date().toISOString()})`.execute(db)
 
 /** Thrown for a database or backup from a later version of Mukda, which this version would damage. */
 export class NewerDataVersionError extends Error {}
@@ -124,7 +147,7 @@ async function runMigration(db: Kysely<Database>, name: string): Promise<void> {
   const {up}: Migration = await import(new URL(name + migrationExtension, folder).href)
   await migrateAtomically(db.withoutPlugins().withPlugin(replaceJobs), async (tx) => {
     await up(tx)
-    await sql`insert into kysely_migration (name, timestamp) values (${name}, ${new Date().toISOString()})`.execute(tx)
+    await recordMigration(tx, name)
   })
 }
 

@@ -13,8 +13,8 @@ import {
 } from './migration-lease.ts'
 import {type MigrationProgress, runMigrations} from './migrator.ts'
 import {readSchemaLines} from './schema.ts'
+import {expectedSchemaLines} from './schema-file.ts'
 import type {RawRow} from './snapshot.ts'
-import {expectedSchemaLines} from './table-columns.ts'
 import {retryOnLockConflict} from './try-again.ts'
 
 export class DatabaseNotEmptyError extends Error {}

@@ -4,7 +4,7 @@
 import {sql} from 'kysely'
 import type {Reader} from './database.ts'
 import {isDatabaseServer} from './dialect.ts'
-import {expectedSchemaLines} from './table-columns.ts'
+import {expectedSchemaLines, isDataTable} from './schema-file.ts'
 
 /** One line for each table: its name and its columns. Tables and columns are sorted alphabetically. */
 export async function readSchemaLines(db: Reader): Promise<string[]> {
@@ -15,7 +15,7 @@ export async function readSchemaLines(db: Reader): Promise<string[]> {
         from sqlite_master as those join pragma_table_info(those.name) as columns where those.type = 'table'`
   const {rows} = await query.execute(db)
   const tables = Map.groupBy(rows, ({t}) => t)
-  const own = [...tables.keys()].filter((name) => !/^(sqlite_|kysely_|migration_lease$|table_change$)/.test(name))
+  const own = [...tables.keys()].filter(isDataTable)
   return own.sort().map((name) => [name, ...(tables.get(name) ?? []).map(({c}) => c).sort()].join(' '))
 }
 

@@ -1,6 +1,6 @@
 // Which tables a statement reads or writes.
 import {once} from '#lib'
-import {expectedSchemaLines} from './table-columns.ts'
+import {expectedSchemaLines} from './schema-file.ts'
 
 /**
  * Tables that are never cached, because they change constantly or have large rows. Writes to them are not announced to

@@ -1,6 +1,5 @@
 import test from 'ava'
-import {translator} from '#core'
-import {readText} from '#lib'
+import {expectedSchemaLines, translator} from '#core'
 import {findProcessingActivityForTable, hasPersonIdColumn} from '#modules/privacy/activity/activity.tables.ts'
 import {processingActivitiesReport} from '#modules/privacy/live.store.ts'
 import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
@@ -10,10 +9,7 @@ const at = '/duties/privacy/activities'
 const completed = {purpose: 'จัดทำทะเบียน <b>', basis: 'public-task', recipients: 'ก.พ.', keeping: '10 ปี'}
 
 test('every table that references an official or an account belongs to a processing activity', (t) => {
-  const tables = readText('migrations/tables.txt')
-    .trim()
-    .split('\n')
-    .map((line) => line.split(' '))
+  const tables = expectedSchemaLines().map((line) => line.split(' '))
   const personal = tables.filter(hasPersonIdColumn).map(([name = '']) => name)
   t.true(personal.includes('official_salary') && personal.includes('session'))
   t.deepEqual(

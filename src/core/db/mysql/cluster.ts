@@ -14,7 +14,7 @@ import {type Clock, newId} from '#lib'
 import {inBatches} from '../batches.ts'
 import {camelCase, snakeCase} from '../camel-case.ts'
 import type {Database, Writer} from '../database.ts'
-import {columnsOfTable} from '../table-columns.ts'
+import {columnsOfTable} from '../schema-file.ts'
 import {isGaleraCluster} from './dialect.ts'
 import {databaseTimeoutError, retryDuringFailover} from './errors.ts'
 

@@ -1,6 +1,6 @@
-import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {modules} from '#app/modules.ts'
+import {expectedSchemaLines} from '#core'
 import {snakeCase} from '#core/db/camel-case.ts'
 import {columnsReferencingOfficials} from '#modules/personnel/duplicate/references.ts'
 
@@ -48,8 +48,7 @@ const people =
   'signer maker successor keeper holder officer leader responsible by'
 const personal = new RegExp(`(^|_)(${people.replaceAll(' ', '|')})(_ids?)?$|^(auditors|officers)$`)
 
-const columns = readFileSync('migrations/tables.txt', 'utf8')
-  .split(/\r?\n/)
+const columns = expectedSchemaLines()
   .map((line) => line.split(' '))
   .flatMap(([table, ...names]) =>
     names.map((name) => ({name, whole: `${table}.${name}`, as: [`${table}.*`, `*.${name}`]})),
