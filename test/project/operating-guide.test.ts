@@ -1,4 +1,3 @@
-import {readdirSync} from 'node:fs'
 import test from 'ava'
 import {commands} from '#app/cli/commands.ts'
 import {readText} from '#lib'
@@ -16,10 +15,10 @@ for (const folder of ['docs/operating', 'docs/th'])
     t.deepEqual(missing(`${folder}/commands.md`, Object.keys(commands)), [])
   })
 
-test('the package’s minor version equals the last migration number, and the version is first in both changelogs', (t) => {
+test('versions keep rising, and the package’s version is the newest release in both changelogs', (t) => {
   const {version} = JSON.parse(readText('package.json')) as {version: string}
-  const numbers = readdirSync('migrations').map((file) => Number.parseInt(file, 10) || 0)
-  t.is(Number(version.split('.')[1]), Math.max(...numbers))
-  t.is(releasesIn('CHANGELOG.md')?.[0], version)
-  t.deepEqual(releasesIn('docs/th/changelog.md'), releasesIn('CHANGELOG.md'))
+  const releases = releasesIn('CHANGELOG.md') ?? []
+  t.is(releases[0], version)
+  t.deepEqual(releases, [...new Set(releases)].sort(new Intl.Collator('en', {numeric: true}).compare).reverse())
+  t.deepEqual(releasesIn('docs/th/changelog.md'), releases)
 })
