@@ -1,4 +1,5 @@
-// Preparing the demo takes long, so its files are prepared once and copied at every start.
+// Keeps the demo's folder. Writing the example through the actions takes long, so its files are written once and copied
+// at every start.
 import {createHash} from 'node:crypto'
 import {copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, renameSync} from 'node:fs'
 import {rm} from 'node:fs/promises'
@@ -35,7 +36,7 @@ const maxRetries = 10
  * Removes a file or folder recursively. Avoids `rmSync`, which in some versions of Node.js 24 fails on Windows for
  * paths with Thai characters.
  */
-export const removeRecursively = (path: string) => rm(path, {recursive: true, force: true, maxRetries})
+const removeRecursively = (path: string) => rm(path, {recursive: true, force: true, maxRetries})
 
 async function rename(from: string, to: string): Promise<void> {
   for (let retries = 0; ; retries += 1) {
@@ -64,6 +65,12 @@ export async function prepareFolderOnce(folder: string, write: FolderWriter): Pr
   await rename(unfinished, folder)
 }
 
+/** Creates the folder, and removes the database and keys of an earlier start from it. */
+export async function emptyDemoFolder(folder: string): Promise<void> {
+  mkdirSync(folder, {recursive: true})
+  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret']) await removeRecursively(join(folder, file))
+}
+
 /**
  * Resets the demo by copying a cached database and secret file into `dataDir`. If no cached copy exists for
  * `fingerprint`, `write` is first called to create one.
@@ -73,7 +80,6 @@ export async function resetDemoData(dataDir: string, fingerprint: string, write:
   const copy = join(copies, fingerprint)
   if (!existsSync(copy)) await removeRecursively(copies)
   await prepareFolderOnce(copy, write)
-  for (const file of ['mukda.db', 'mukda.db-wal', 'mukda.db-shm', 'secret'])
-    await removeRecursively(join(dataDir, file))
+  await emptyDemoFolder(dataDir)
   for (const file of readdirSync(copy)) copyFileSync(join(copy, file), join(dataDir, file))
 }

@@ -3,17 +3,14 @@ import {once} from 'node:events'
 import {readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
-import {Worker} from 'node:worker_threads'
 import {type Config, ConfigError, type Deps, readConfig} from '#core'
 import {systemClock} from '#lib'
-import {calculateDemoFingerprint, prepareFolderOnce, removeRecursively, resetDemoData} from './demo-copy.ts'
+import {calculateDemoFingerprint, emptyDemoFolder, prepareFolderOnce, resetDemoData} from './demo-copy.ts'
+import {dayFile, exampleDay, unpackStoredExample, writeExample} from './demo-example.ts'
 import {getServerUrl, startHttpServer} from './listen.ts'
 import {exitOnUncaughtError} from './log.ts'
 import {createDemoProgressApp, type DemoProgress} from './preparing.routes.ts'
 import {loadEnvironment, runOrExit} from './start.ts'
-
-/** The date that the demo treats as today, unless `TODAY` overrides it. It falls in fiscal year 2570. */
-const exampleDay = '2027-01-15'
 
 /**
  * The first day of fiscal year 2570. If the demo data cannot be generated for the requested date, it is generated for
@@ -21,14 +18,17 @@ const exampleDay = '2027-01-15'
  */
 const firstDay = '2026-10-01'
 
-/** The file beside the database that stores the date up to which the demo data was generated or updated. */
-const dayFile = 'day'
-
 // Unknown options are ignored, for backward compatibility.
-const {values: options} = parseArgs({options: {dev: {type: 'boolean'}, lang: {type: 'string'}}, strict: false})
+const {values: options} = parseArgs({
+  options: {dev: {type: 'boolean'}, 'from-source': {type: 'boolean'}, lang: {type: 'string'}},
+  strict: false,
+})
 
 /** True when started by `npm run dev`, which keeps its data between starts. */
 const isDev = options.dev === true
+
+/** Whether the stored example serves for a day. `--from-source` writes the example from `src/example` instead. */
+const isStored = (day: string) => day === exampleDay && !options['from-source']
 
 let progress: DemoProgress = {step: 'database', percent: 0}
 
@@ -53,59 +53,49 @@ async function start(): Promise<void> {
   const today = config.today ?? systemClock().today()
   process.umask(0o077)
   const server = await startHttpServer(config, createDemoProgressApp(config, () => progress).callback())
-  const write = (folder: string) => {
-    process.stdout.write('Mukda: preparing the example province. Later starts skip this.\n')
-    // Write to standard error, because scripts take the first URL on standard output as the sign that the demo is
-    // ready.
-    process.stderr.write(`You can open ${getServerUrl(config, server)} already.\n`)
-    return writeProvince(configIn(folder), today)
+  const prepare = (folder: string) => {
+    if (!isStored(today)) {
+      process.stdout.write('Mukda: preparing the example province. Later starts skip this.\n')
+      // Write to standard error, because scripts take the first URL on standard output as the sign that the demo is
+      // ready.
+      process.stderr.write(`You can open ${getServerUrl(config, server)} already.\n`)
+    }
+    return prepareProvince(configIn(folder), today)
   }
-  if (isDev) await prepareFolderOnce(config.dataDir, write)
-  else
-    await resetDemoData(config.dataDir, calculateDemoFingerprint(join(import.meta.dirname, '..', '..'), today), write)
+  const root = join(import.meta.dirname, '..', '..')
+  if (isDev) await prepareFolderOnce(config.dataDir, prepare)
+  else if (isStored(today)) await prepare(config.dataDir)
+  else await resetDemoData(config.dataDir, calculateDemoFingerprint(root, today), prepare)
   progress = {step: 'opening', percent: 100}
   const {serve} = await import('./serve.ts')
   const url = await serve(config, {listening: server, beforeJobs: catchUpNightlyJobs})
   process.stdout.write(`\nOpen ${url} and choose who you are.\n`)
 }
 
-async function writeProvince(config: Config, today: string): Promise<void> {
-  const failure = await runWorker({...config, today})
-  if (!failure) return writeFileSync(join(config.dataDir, dayFile), today)
-  // Generating the demo data for today failed, so retry with a fixed date, preferably an earlier one. Data for an
-  // earlier date can be brought up to date, but data for a later date would contain future events.
-  const fallback = today < exampleDay ? firstDay : exampleDay
-  if (today === fallback) throw failure
-  // The demo data goes through the real legal checks. Generating it for a distant date can therefore fail, because its
-  // fictional officials are not yet appointed or have already retired.
-  process.stderr.write(
-    `The example cannot be written as of ${today} (${failure.message}). Taking that of ${fallback}.\n`,
-  )
-  await removeRecursively(config.dataDir)
-  return writeProvince(config, fallback)
+async function prepareProvince(config: Config, today: string): Promise<void> {
+  await emptyDemoFolder(config.dataDir)
+  if (isStored(today)) return unpackStoredExample(config)
+  try {
+    await writeExample(config, today, ({step, at, of}) => {
+      progress = {step, percent: Math.round((100 * at) / (of + 1))}
+      process.stdout.write(`  ${at}/${of} ${step}\n`)
+    })
+  } catch (failure) {
+    // The example goes through the real legal checks, so it can fail for a distant date, when its fictional officials
+    // are not yet appointed or have already retired. Take a fixed date then, preferably an earlier one. Data for an
+    // earlier date can be brought up to date, but data for a later date would contain future events.
+    const fallback = today < exampleDay ? firstDay : exampleDay
+    if (today === fallback) throw failure
+    process.stderr.write(
+      `The example cannot be written as of ${today} (${(failure as Error).message}). Taking that of ${fallback}.\n`,
+    )
+    await prepareProvince(config, fallback)
+  }
 }
 
 /**
- * Generates the example in a worker thread and returns its error, if any. Always waits for the thread to exit, because
- * Windows cannot move or remove open files.
- */
-function runWorker(config: Config): Promise<Error | undefined> {
-  const env = {...process.env, MUKDA_EXAMPLE_LANG: config.demoLang}
-  const worker = new Worker(new URL('./demo.worker.ts', import.meta.url), {workerData: config, env})
-  let failure: Error | undefined
-  worker.on('message', ({step, at, of}: {step: string; at: number; of: number}) => {
-    progress = {step, percent: Math.round((100 * at) / (of + 1))}
-    process.stdout.write(`  ${at}/${of} ${step}\n`)
-  })
-  worker.on('error', (error: Error) => {
-    failure = error
-  })
-  return new Promise((resolve) => worker.on('exit', () => resolve(failure)))
-}
-
-/**
- * Runs the nightly jobs if `TODAY` has changed. They are scheduled by the real clock, so they would otherwise not run
- * for the new date.
+ * Runs the nightly jobs if `TODAY` has changed. The rules are then checked for the new date at once, and not only
+ * in its night.
  */
 async function catchUpNightlyJobs(deps: Deps): Promise<void> {
   const file = join(deps.config.dataDir, dayFile)

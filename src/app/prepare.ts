@@ -1,4 +1,5 @@
 import {
+  assertExampleKeysStayWithExample,
   assertKeysMatchDatabase,
   assertSchemaComplete,
   type Config,
@@ -32,6 +33,7 @@ export async function prepareDatabase(
   {config, db, keys}: Pick<Deps, 'config' | 'db' | 'keys'>,
   options: Options = {},
 ): Promise<void> {
+  if (!config.demo) await assertExampleKeysStayWithExample(db, keys, config.secretFile)
   const owner = config.migrationDatabaseUrl ? openDatabase(config.migrationDatabaseUrl) : null
   await upgradeDatabase(config, owner ?? db, {...options, keys}).finally(() => owner?.destroy())
   await assertSchemaComplete(db)

@@ -17,7 +17,7 @@ import {
 /** The progress of preparing the demo. `step` is the current step, labelled by the message `preparing.step.<step>`. */
 export type DemoProgress = {step: string; percent: number}
 
-const retrySeconds = '2'
+const retrySeconds = '1'
 
 export function createDemoProgressApp(config: Config, progress: () => DemoProgress): Koa<RequestState> {
   const render = createRenderer()

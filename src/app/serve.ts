@@ -1,13 +1,21 @@
 import type {Server} from 'node:http'
 import {flushCompileCache} from 'node:module'
 import {setTimeout as pause} from 'node:timers/promises'
-import {awaitPendingAccessLogWrites, type Config, type Deps, tryAcquireServerLock} from '#core'
+import {
+  awaitPendingAccessLogWrites,
+  type Config,
+  type Deps,
+  ExampleKeysError,
+  hasExampleKey,
+  tryAcquireServerLock,
+} from '#core'
 import {enableEarlyGarbageCollection, once} from '#lib'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {getInitialSetupCode} from '#services/accounts'
 import {assertGregorianClock, startTrustedTimePolling} from '#services/health'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
+import {startExampleClock} from './demo-clock.ts'
 import {createDeps} from './deps.ts'
 import {getServerUrl, startHttpServer} from './listen.ts'
 import {modules} from './modules.ts'
@@ -36,12 +44,14 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
   // Files created from here on are readable only by the current user.
   process.umask(0o077)
   const deps = createDeps(config, modules)
+  if (!config.demo && hasExampleKey(deps.keys)) throw new ExampleKeysError(config.secretFile)
   if (!tryAcquireServerLock(config.databaseUrl))
     process.stderr.write(
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
+  if (config.demo) await startExampleClock(deps.db, deps.clock.today())
   await prepareDatabase(deps)
-  // The demo skips the clock check, because it uses a simulated date and its prepared data may be months old.
+  // The demo skips the clock check, because it has a time of its own.
   const stopWatching = config.demo ? null : await startTrustedTimePolling(deps)
   flushCompileCache()
   const workers = createWorkerPool(deps)

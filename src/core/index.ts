@@ -9,7 +9,9 @@ export {
   readConfig,
   redactDatabaseUrl,
 } from './config/config.ts'
+export {ExampleKeysError, exampleKeys, hasExampleKey} from './config/example-keys.ts'
 export {
+  assertExampleKeysStayWithExample,
   assertKeysMatchDatabase,
   registerOrVerifyKeys,
   replaceEncryptionKeyFingerprint,
@@ -75,12 +77,12 @@ export {rawQuery} from './db/raw-query.ts'
 export {DatabaseNotEmptyError, type RebuildOptions, rebuildDatabase} from './db/rebuild.ts'
 export {asUntypedDatabase, type RecordBatchSelector, readBatch, rowById, type TableName, updateRow} from './db/rows.ts'
 export {assertSchemaComplete, readSchemaLines} from './db/schema.ts'
+export {columnsOfTable, expectedSchemaLines} from './db/schema-file.ts'
 export {type RawRow, withConsistentSnapshot} from './db/snapshot.ts'
 export {compileSqlCondition, SqlCondition} from './db/sql-condition.ts'
 export {connectWithoutDiskSync} from './db/sqlite/dialect.ts'
 export {tryAcquireServerLock} from './db/sqlite/one-server.ts'
 export {clearTableChanges} from './db/table-changes.ts'
-export {columnsOfTable, expectedSchemaLines} from './db/schema-file.ts'
 export {retryOnLockConflict} from './db/try-again.ts'
 export {createWriteProbe} from './db/write-probe.ts'
 export {buildNameLookup, entity} from './entity.ts'

@@ -1,5 +1,7 @@
 // Detects implausible jumps (leaps) of the system clock. The state is global, because a process has only one clock.
+
 import {Refusal} from './refusal.ts'
+import {systemNow} from './system-time.ts'
 
 /**
  * The largest forward jump of the system clock that is still trusted. It is longer than any office holiday, so a server
@@ -21,10 +23,10 @@ export function setTrustedTime(ms: number | null): void {
 }
 
 /** Whether the system clock was set to a Buddhist Era year (2400 or later) instead of a Gregorian year. */
-export const isClockInBuddhistEra = (): boolean => Date.now() >= Date.parse('2400-01-01T00:00+07:00')
+export const isClockInBuddhistEra = (): boolean => systemNow() >= Date.parse('2400-01-01T00:00+07:00')
 
 export const hasClockJumpedSince = (ms: number, aheadMs = maxAheadMs): boolean =>
-  Date.now() - ms > aheadMs || ms - Date.now() > maxBackwardClockJumpMs
+  systemNow() - ms > aheadMs || ms - systemNow() > maxBackwardClockJumpMs
 
 export const hasClockJumped = (): boolean => trusted !== null && hasClockJumpedSince(trusted)
 
@@ -32,7 +34,7 @@ export const hasClockJumped = (): boolean => trusted !== null && hasClockJumpedS
  * Returns the system time or, after a clock jump, the last trusted time. It determines today's date and the order of
  * IDs and events.
  */
-export const trustedNow = (): number => (trusted !== null && hasClockJumpedSince(trusted) ? trusted : Date.now())
+export const trustedNow = (): number => (trusted !== null && hasClockJumpedSince(trusted) ? trusted : systemNow())
 
 /** Returns the last trusted time if the clock has jumped, and otherwise undefined. */
 export const getTrustedTimeAfterJump = (): string | undefined =>

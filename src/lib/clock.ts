@@ -1,5 +1,7 @@
 // The only source of time: the current instant, and the legal day in Bangkok.
+
 import {getTrustedTimeAfterJump, trustedNow} from './clock-leap.ts'
+import {systemNow} from './system-time.ts'
 
 /**
  * A source of time. `now()` is an ISO timestamp in UTC, and `today()` the date in Bangkok as `YYYY-MM-DD`. `inTrail()`
@@ -34,7 +36,7 @@ let latest = {hour: '', began: ''}
  * times.
  */
 function now(): string {
-  const ms = Date.now()
+  const ms = systemNow()
   if (ms !== present.ms) present = {ms, instant: new Date(ms).toISOString()}
   return present.instant
 }
@@ -57,7 +59,7 @@ export function systemClock(): Clock {
   }
 }
 
-/** Creates a clock with a fixed date and real timestamps, for the demo and `--as-of`. */
+/** Creates a clock with a fixed date and running timestamps, for the demo and `--as-of`. */
 export const fixedDateClock = (day: string): Clock => ({now, today: () => day})
 
 /**

@@ -63,8 +63,9 @@ export {
   refusalHttpStatus,
 } from './refusal.ts'
 export {allocateReleasableBuffer, releaseBuffer} from './release.ts'
-export {derivePurposeKey, type Keys, readKeys} from './secrets.ts'
+export {derivePurposeKey, formatKeys, type Keys, readKeys} from './secrets.ts'
 export {type SuppressibleCount, sumCounts, suppressSmallCounts} from './small-numbers.ts'
 export {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson} from './stored-json.ts'
+export {moveSystemTime, systemNow, toComputerTime} from './system-time.ts'
 export {storeTemporarily, TemporaryDiskFullError, withTemporaryFile} from './temporary-file.ts'
 export {hashToken, newToken} from './tokens.ts'

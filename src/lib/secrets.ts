@@ -43,8 +43,12 @@ function readIfThere(file: string): string | null {
   }
 }
 
+/** Returns the text of a key file. */
+export const formatKeys = (keys: Keys): string =>
+  names.map((name) => `${name}=${keys[name].toString('base64url')}\n`).join('')
+
 function makeKeys(file: string): string {
-  const text = names.map((name) => `${name}=${randomBytes(32).toString('base64url')}\n`).join('')
+  const text = formatKeys({field: randomBytes(32), index: randomBytes(32), file: randomBytes(32)})
   makePrivateFolder(dirname(file))
   writeFileSync(file, text, {mode: 0o600, flag: 'wx'})
   chmodSync(file, 0o600)

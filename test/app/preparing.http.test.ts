@@ -18,7 +18,7 @@ test('while the demo is being prepared, every URL shows a self-refreshing progre
   const {status, headers, text} = await client.get('/audit?year=2570')
   t.deepEqual(
     [status, headers.get('Refresh'), headers.get('Cache-Control')],
-    [503, `2; url=${client.url}/audit?year=2570`, 'no-store'],
+    [503, `1; url=${client.url}/audit?year=2570`, 'no-store'],
   )
   t.regex(text, /ตรวจสอบภายใน.*<progress[^>]* value="25"/s)
   t.is((await client.get(/\/assets\/mukda\.\w+\.css/.exec(text)?.[0] ?? '')).status, 200)

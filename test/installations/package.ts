@@ -52,22 +52,35 @@ match(run('npx', ['mukda', '--help']), /npx mukda </, 'the command is named as i
 const manual = "(await import('mukda/dist/src/services/help/manual.js')).loadManualPage('help/hr', 'th').file"
 equal(run(process.execPath, ['-e', `process.stdout.write(${manual})`]), 'th/help/hr.md', 'the help is shipped')
 match(run('npx', ['mukda', 'seed']), /\d/)
-const server = spawn('npx', ['mukda', 'start'], {
-  cwd: office,
-  env: {...process.env, PORT: '0'},
-  stdio: ['ignore', 'pipe', 'inherit'],
-  detached: true,
-})
-const [line] = await once(createInterface(server.stdout), 'line')
-const [url = ''] = /http\S+/.exec(String(line)) ?? []
-equal((await fetch(url)).status, 200)
-process.kill(-(server.pid ?? 0), 'SIGTERM')
-await once(server, 'exit')
+
+/** Starts a server, requires its first line to be its address, and returns the text of its first page. */
+async function readFirstPage(...args: string[]): Promise<string> {
+  const server = spawn('npx', ['mukda', ...args], {
+    cwd: office,
+    env: {...process.env, PORT: '0'},
+    stdio: ['ignore', 'pipe', 'inherit'],
+    detached: true,
+  })
+  try {
+    const [line] = await once(createInterface(server.stdout), 'line')
+    const [url = ''] = /http\S+/.exec(String(line)) ?? []
+    const response = await fetch(url)
+    equal(response.status, 200)
+    return await response.text()
+  } finally {
+    process.kill(-(server.pid ?? 0), 'SIGTERM')
+    await once(server, 'exit')
+  }
+}
+
+await readFirstPage('start')
 deepEqual(
   readdirSync(join(office, 'data')).filter((name) => !/-(wal|shm|server)$/.test(name)),
   ['mukda.db', 'mukda.db-migration', 'secret'],
   'the data lie where it was called',
 )
+match(await readFirstPage('demo'), /value="hr-head"/, 'the stored Thai example is shipped')
+match(await readFirstPage('demo', '--lang', 'en'), /value="hr-head"/, 'the stored English example is shipped')
 match(run('npx', ['mukda', 'backup', 'office.backup', '--json']), /"records":\d\d/)
 const moved = {...process.env, DATABASE_URL: `sqlite:${join(folder, 'moved.db')}`}
 const restored = execFileSync('npx', ['mukda', 'restore', 'office.backup'], {cwd: office, env: moved, encoding: 'utf8'})

@@ -5,6 +5,7 @@ import {
   type Caller,
   consoleActor,
   type Deps,
+  hasExampleKey,
   isRestoring,
   listAppliedMigrations,
   pendingMigrations,
@@ -15,6 +16,7 @@ import {enableEarlyGarbageCollection, type Refusal} from '#lib'
 import {refreshOfficeRuleChanges} from '#modules/compliance'
 import {evaluateSystemClock, syncTrustedTime} from '#services/health'
 import {isDay, type Lang} from '#thai'
+import {startExampleClock} from '../demo-clock.ts'
 import {createDeps} from '../deps.ts'
 import {modules} from '../modules.ts'
 import {prepareDatabase} from '../prepare.ts'
@@ -75,6 +77,7 @@ export async function withDeps<T>(
   const config = readConfig(loadEnvironment())
   const deps = createDeps({...config, logLevel: 'error'}, modules)
   try {
+    if (hasExampleKey(deps.keys)) await startExampleClock(deps.db)
     if (onOldData && (await hasOldData(deps))) {
       await assertKeysMatchDatabase(deps.db, deps.keys, config.secretFile)
       printError(t('upgrade.unchanged'))

@@ -1,9 +1,11 @@
 // Checks that the encryption keys belong to this database. With other keys, nothing can be decrypted and searches by
 // national ID find nobody.
+
 import type {Kysely} from 'kysely'
 import {blindIndex, type Keys} from '#lib'
 import type {Database, Writer} from '../db/database.ts'
 import {isDuplicateKeyError, isMissingTableError} from '../db/dialect.ts'
+import {ExampleKeysError, exampleKeys, hasExampleKey} from './example-keys.ts'
 
 declare module '../db/database.ts' {
   interface Database {
@@ -25,9 +27,7 @@ export async function registerOrVerifyKeys(db: Kysely<Database>, keys: Keys, sec
  * `registerOrVerifyKeys`, this function writes nothing and works with any schema version.
  */
 export async function assertKeysMatchDatabase(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
-  const known = await findKeyFingerprint(db).catch((error) =>
-    isMissingTableError(error) ? null : Promise.reject(error),
-  )
+  const known = await findKeyFingerprint(db)
   if (!known || known === blindIndex(keys, 'installation', 'keys')) return
   throw new Error(
     `SECRET_FILE ${secretFile} holds other keys than those this database was written with. ` +
@@ -35,8 +35,25 @@ export async function assertKeysMatchDatabase(db: Kysely<Database>, keys: Keys, 
   )
 }
 
-const findKeyFingerprint = async (db: Kysely<Database>): Promise<string | null> =>
-  (await db.selectFrom('installation').select('mark').where('fact', '=', 'keys').executeTakeFirst())?.mark ?? null
+/**
+ * Checks that the example's public keys are used only with a database that the demo wrote with them.
+ * @throws ExampleKeysError for a new database, and for a database with other keys
+ */
+export async function assertExampleKeysStayWithExample(db: Kysely<Database>, keys: Keys, secretFile: string) {
+  if (hasExampleKey(keys) && (await findKeyFingerprint(db)) !== blindIndex(exampleKeys, 'installation', 'keys'))
+    throw new ExampleKeysError(secretFile)
+}
+
+const findKeyFingerprint = (db: Kysely<Database>): Promise<string | null> =>
+  db
+    .selectFrom('installation')
+    .select('mark')
+    .where('fact', '=', 'keys')
+    .executeTakeFirst()
+    .then(
+      (row) => row?.mark ?? null,
+      (error) => (isMissingTableError(error) ? null : Promise.reject(error)),
+    )
 
 /** Stores the fingerprint of the keys. If several processes start at once, the first fingerprint stored wins. */
 async function insertKeyFingerprint(db: Kysely<Database>, mark: string): Promise<void> {

@@ -57,8 +57,8 @@ export async function seedCoursesAndDevelopmentPlans(deps: Deps): Promise<void> 
   )
   const ids = people.map(({officialId}) => officialId ?? '')
   const names = [...(await loadOfficialSummaries(deps.db, ids)).values()].map(({name}) => name).sort()
-  // The compliance rules use a development plan's creation timestamp as the date on which planning was done. The real
-  // clock may be ahead of the demo's simulated today, so timestamps are capped at that date.
+  // The compliance rules use a development plan's creation timestamp as the date on which planning was done. In a test,
+  // the clock may be ahead of the simulated today, so timestamps are capped at that date.
   const now = () => [deps.clock.now(), `${today}T03:00:00.000Z`].sort()[0] ?? ''
   const by = async <T>(actor: Actor, day: Day, act: (tx: Tx) => Promise<T>) =>
     transact(

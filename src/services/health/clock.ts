@@ -20,6 +20,7 @@ import {
   maxBackwardClockJumpMs,
   minuteMs,
   setTrustedTime,
+  systemNow,
   trustedNow,
 } from '#lib'
 import {advanceTrustedTime, readTrustedTime} from './clock.store.ts'
@@ -50,7 +51,7 @@ export async function evaluateSystemClock(db: Reader): Promise<string | null> {
   const stored = await readTrustedTime(db)
   const last = stored === null ? await findLastEventTime(db) : Date.parse(stored)
   if (last === null || !hasClockJumpedSince(last, stored === null ? restoredAheadMs : undefined))
-    setTrustedTime(Date.now())
+    setTrustedTime(systemNow())
   else {
     // The trusted time is saved only once a minute, so the newest audit event may be slightly later. Continue from that
     // event's time, so that new events sort after it.
@@ -95,7 +96,7 @@ export async function startTrustedTimePolling(deps: Deps): Promise<() => Promise
 }
 
 export const getSystemAndTrustedTime = () => ({
-  now: new Date().toISOString(),
+  now: new Date(systemNow()).toISOString(),
   last: new Date(trustedNow()).toISOString(),
 })
 

@@ -21,7 +21,13 @@ declare module '#core' {
 export {type HealthCheck, type HealthCheckStatus, needsAttention, statusOfCheck} from './check.ts'
 export {checkSecretRecordReaders, runHealthChecks} from './checks.ts'
 export {confirmSystemDate} from './clock.actions.ts'
-export {assertGregorianClock, evaluateSystemClock, startTrustedTimePolling, syncTrustedTime} from './clock.ts'
+export {
+  assertGregorianClock,
+  evaluateSystemClock,
+  findLastEventTime,
+  startTrustedTimePolling,
+  syncTrustedTime,
+} from './clock.ts'
 export {listFolderProblems} from './folders.ts'
 
 /** Creates the metrics middleware lazily, so that prom-client is loaded only if metrics are enabled. */

@@ -2,6 +2,7 @@
 
 import type {Deps} from '#core'
 import type {Message} from '#lib'
+import {systemNow} from '#lib'
 import {type JobLease, renewLease} from './job.store.ts'
 
 export type RunningJobProgress = {thousandths: number; said: Message | null}
@@ -33,12 +34,12 @@ export function startJobHeartbeat(deps: Deps, lease: JobLease, leaseMs: number, 
   const lost = new AbortController()
   let latest: RunningJobProgress = {thousandths: 0, said: null}
   let written = latest
-  let renewed = Date.now()
+  let renewed = systemNow()
   let writing: Promise<void> | null = null
   progressByJobId.set(lease.id, latest)
 
   const write = async () => {
-    const now = Date.now()
+    const now = systemNow()
     const progress = latest
     try {
       const until = new Date(now + leaseMs).toISOString()
@@ -47,13 +48,13 @@ export function startJobHeartbeat(deps: Deps, lease: JobLease, leaseMs: number, 
       written = progress
     } catch (error) {
       deps.log.warn({err: error, job: lease.id}, 'lease not renewed')
-      if (Date.now() - renewed > leaseMs) lost.abort()
+      if (systemNow() - renewed > leaseMs) lost.abort()
     }
     writing = null
   }
 
   const timer = setInterval(() => {
-    if (writing || (latest === written && Date.now() - renewed < leaseMs / 3)) return
+    if (writing || (latest === written && systemNow() - renewed < leaseMs / 3)) return
     writing = write()
   }, heartbeatMs)
 

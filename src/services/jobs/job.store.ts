@@ -3,7 +3,7 @@ import type {Kysely} from 'kysely'
 import {sql} from 'kysely'
 import {decodeTime} from 'ulid'
 import {cachedQuery, type Database, isDuplicateKeyError, type Reader, retryOnLockConflict, type Writer} from '#core'
-import {addMs, type Message, maxBackwardClockJumpMs, newId} from '#lib'
+import {addMs, type Message, maxBackwardClockJumpMs, newId, systemNow} from '#lib'
 import type {JobError} from './cause.ts'
 import type {JobResult, ScheduleJobInput} from './job.ts'
 import type {JobTable} from './tables.ts'
@@ -190,7 +190,7 @@ export const requeueJob = (db: Db, lease: JobLease, runAt: string, attempts: num
  * really arrives.
  */
 export function requeueJobsAfterClockSkew(db: Db) {
-  const now = new Date().toISOString()
+  const now = new Date(systemNow()).toISOString()
   const ahead = addMs(now, maxBackwardClockJumpMs)
   return db
     .updateTable('job')

@@ -2,7 +2,7 @@
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
 import {type Deps, isRestoring, retryOnLockConflict, type Tx} from '#core'
-import {hasClockJumped, pluckIds, requireTrustedClock} from '#lib'
+import {hasClockJumped, pluckIds, requireTrustedClock, systemNow} from '#lib'
 import {
   buildSealLeaf,
   calculateEventsMerkleRoot,
@@ -41,8 +41,8 @@ type SealDeps = Pick<Deps, 'db' | 'keys'>
  */
 async function appendSeal({db, keys}: SealDeps, last: SealRow | undefined, events: StoredEvent[], isLate = false) {
   requireTrustedClock()
-  // Use the real system time, as event ids do, even if Mukda is configured to assume another date.
-  const sealedAt = new Date().toISOString()
+  // Use the system time, as event ids do, even if Mukda is configured to assume another date.
+  const sealedAt = new Date(systemNow()).toISOString()
   const leaves = events.map(buildSealLeaf)
   const seal = signSeal(keys, {
     number: (last?.number ?? 0) + 1,
@@ -86,7 +86,7 @@ export async function sealEventsUntil(deps: SealDeps, time: number, signal?: Abo
  */
 export async function sealTrail(deps: SealDeps): Promise<Seal> {
   requireTrustedClock()
-  await sealEventsUntil(deps, Date.now())
+  await sealEventsUntil(deps, systemNow())
   const seal = await findNewestTrailSeal(deps.db)
   if (seal) return seal
   await appendSeal(deps, undefined, [])
@@ -146,9 +146,9 @@ export function startPeriodicSealing(deps: Deps): () => Promise<void> {
   let running = Promise.resolve()
   let timer = setTimeout(tick, settledMs).unref()
   function tick() {
-    timer = setTimeout(tick, sealIntervalMs - (Date.now() % sealIntervalMs)).unref()
+    timer = setTimeout(tick, sealIntervalMs - (systemNow() % sealIntervalMs)).unref()
     running = running
-      .then(() => sealEventsUntil(deps, Date.now() - settledMs, closing.signal))
+      .then(() => sealEventsUntil(deps, systemNow() - settledMs, closing.signal))
       .catch((err) => deps.log.error({err}, 'sealing the trail'))
   }
   return () => {

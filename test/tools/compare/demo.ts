@@ -7,8 +7,8 @@ import {createInterface} from 'node:readline'
 import {DatabaseSync} from 'node:sqlite'
 import {setTimeout as pause} from 'node:timers/promises'
 
-/** The instant at which the demo's clock is frozen: the morning of the example date. */
-const now = '2027-01-15T03:00:00.000Z'
+/** The instant at which the demo's clock is frozen: noon of the example date, when the demo's own time starts. */
+const now = '2027-01-15T05:00:00.000Z'
 
 export type RunningDemo = {origin: string; dataDir: string; stop(): Promise<void>}
 
@@ -22,7 +22,7 @@ export async function startDemo(tree: string): Promise<RunningDemo> {
   const dataDir = mkdtempSync(join(tmpdir(), 'mukda-compare-data-'))
   // A separate working directory and a minimal environment keep the developer's own settings, such as a mail server,
   // out of the demo.
-  const child = spawn(process.execPath, [`--import=${import.meta.resolve('./preload.ts')}`, ...args], {
+  const child = spawn(process.execPath, [`--import=${import.meta.resolve('./preload.ts')}`, ...args, '--from-source'], {
     cwd: dataDir,
     env: {DATA_DIR: dataDir, HOST: '127.0.0.1', PORT: '0', TZ: 'UTC', COMPARE_NOW: now},
     stdio: ['ignore', 'pipe', 'inherit'],

@@ -1,7 +1,7 @@
 // The codes that people type: six digits from an app (RFC 6238), or a recovery code from paper.
 import {hash, randomInt} from 'node:crypto'
 import {Secret, TOTP} from 'otpauth'
-import {blindIndex, decryptFieldText, encryptFieldText, type Keys} from '#lib'
+import {blindIndex, decryptFieldText, encryptFieldText, type Keys, toComputerTime} from '#lib'
 import {arabicDigits, cleanText} from '#thai'
 import type {MfaSession} from './mfa.store.ts'
 import type {AccountFactor} from './tables.ts'
@@ -33,7 +33,7 @@ export const buildTotpUrl = (key: string, accountName: string): string =>
  * allow for clock drift.
  */
 export function findTotpStep(key: string, code: string, now: string): number | null {
-  const timestamp = Date.parse(now)
+  const timestamp = toComputerTime(now)
   const off = isAuthenticatorAppCode(code)
     ? new TOTP({secret: key}).validate({token: code, timestamp, window: 1})
     : null

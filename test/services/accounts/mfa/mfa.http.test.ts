@@ -1,6 +1,6 @@
 import {randomBytes} from 'node:crypto'
 import test from 'ava'
-import {newId} from '#lib'
+import {moveSystemTime, newId} from '#lib'
 import {findTotpStep} from '#services/accounts/mfa/codes.ts'
 import {buildPasskeyChallenge} from '#services/accounts/mfa/passkey.ts'
 import {thaiDigits} from '#thai'
@@ -22,6 +22,16 @@ once('authenticator codes match the test vectors of RFC 6238', (t) => {
   const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'
   t.is(findTotpStep(key, '287082', '1970-01-01T00:00:59Z'), 1)
   t.is(findTotpStep(key, '005924', '2009-02-13T23:31:30Z'), 0x273ef07)
+})
+
+once('an authenticator app works in the demo, whose clock differs from the phone’s', (t) => {
+  const key = 'GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ'
+  const phone = new Date().toISOString()
+  const demo = '2020-01-15T05:00:00.000Z'
+  moveSystemTime(Date.parse(demo))
+  const steps = [phone, demo].map((now) => findTotpStep(key, generateTotpCode(key, now), demo))
+  moveSystemTime(null)
+  t.deepEqual(steps.map(Boolean), [true, false])
 })
 
 test('an authenticator app is activated by its first correct code, after which a password alone leads only to the second-factor prompt', async (t) => {

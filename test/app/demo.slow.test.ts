@@ -33,7 +33,7 @@ function copyOfProgram(t: ExecutionContext): string {
 }
 
 function start(t: ExecutionContext, root: string, program: 'demo' | 'dev', env: Record<string, string> = {}) {
-  const child = spawn(process.execPath, ['--import=./src/quick-start.js', `src/${program}.ts`], {
+  const child = spawn(process.execPath, ['--import=./src/quick-start.js', `src/${program}.ts`, '--from-source'], {
     cwd: root,
     env: {PORT: '0', NODE_COMPILE_CACHE: join(root, 'cache'), ...env},
   })

@@ -1,7 +1,6 @@
-import {readFileSync} from 'node:fs'
 import test from 'ava'
 import {sql} from 'kysely'
-import type {Deps} from '#core'
+import {type Deps, expectedSchemaLines} from '#core'
 import {seedExampleProvince} from '#example'
 import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
@@ -12,9 +11,7 @@ const dayOfAct = /^(approved|closed|decided|done|issued|ordered|published|receiv
 
 async function columnsAfterToday({db, clock}: Deps): Promise<string[]> {
   const found = []
-  for (const [table = '', ...columns] of readFileSync('migrations/tables.txt', 'utf8')
-    .split('\n')
-    .map((line) => line.trim().split(' ')))
+  for (const [table = '', ...columns] of expectedSchemaLines().map((line) => line.split(' ')))
     for (const column of columns.filter((name) => dayOfAct.test(name))) {
       const later = sql`select 1 from ${sql.table(table)} where ${sql.ref(column)} > ${clock.today()}`
       if ((await later.execute(db)).rows.length > 0) found.push(`${table}.${column}`)
