@@ -21,13 +21,6 @@ declare module '#core' {
   }
 }
 
-declare module '#core' {
-  interface RecordKind {
-    /** Loads the routes of this record type, if they are not part of its module's `pages`. */
-    pages?(): Promise<PageRouteRegistrar>
-  }
-}
-
 /** The routes that can be used without signing in. */
 export function buildPublicRouter(deps: Deps): Router {
   const router = new Router()
@@ -38,10 +31,7 @@ export function buildPublicRouter(deps: Deps): Router {
 /** Loads the page code of these modules and returns a router with their routes. */
 export async function loadModuleRoutes(deps: Deps, modules = deps.modules): Promise<Router> {
   const router = new Router()
-  for (const {pages, records = {}} of modules) {
-    for (const kind of Object.values(records)) (await kind.pages?.())?.(router, deps)
-    ;(await pages?.read())?.(router, deps)
-  }
+  for (const {pages} of modules) (await pages?.read())?.(router, deps)
   return router
 }
 

@@ -16,10 +16,10 @@ onceOf(test)('the worked example of a new record type in CONTRIBUTING.md works e
   const files = shown.filter(({path}) => path.includes('lesson'))
   t.is(files.length, 4)
   // Count the lines of code that the example needs. The guide shows only the Thai messages file, so that file is
-  // counted twice to allow for the English one. Two more lines register the example in the module's index.
+  // counted twice to allow for the English one. Four more lines register the example in the module's index and routes.
   const counted = [...files, ...files.filter(({path}) => path.endsWith('.json'))]
-  const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 2
-  t.true(lines <= 125, `${lines} lines`)
+  const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 4
+  t.true(lines <= 126, `${lines} lines`)
   const copy = tempFolder(t)
   for (const folder of ['src', 'views', 'migrations', 'rules', 'test/support', 'package.json'])
     cpSync(folder, join(copy, folder), {recursive: true})
@@ -35,6 +35,11 @@ onceOf(test)('the worked example of a new record type in CONTRIBUTING.md works e
   const more = index.replace(/records: \{/, '$& ...lessons.record, ')
   t.not(more, index)
   write('src/modules/quality/index.ts', `import {lessons} from './lesson/lesson.ts'\n${more}`)
+  const routes = readText('src/modules/quality/routes.ts').replace(
+    '(router, deps) => {',
+    '$& lessonRoutes(router, deps)',
+  )
+  write('src/modules/quality/routes.ts', `import {lessonRoutes} from './lesson/lesson.routes.ts'\n${routes}`)
   const walked = execFileSync(process.execPath, ['test/project/lesson-walk.ts'], {
     cwd: copy,
     encoding: 'utf8',

@@ -64,7 +64,6 @@ export const decorationProposals = entity('decorationProposal', {
       if (has(...hr)) allow('read', 'Reading', {type: 'development.decoration.exported'})
       if (has('agency-hr-clerk')) allow('read', 'DecorationProposal', {unitId: {$in: units('agency-hr-clerk')}})
     },
-    pages: async () => (await import('./decoration.routes.ts')).decorationRoutes,
   },
 })
 
