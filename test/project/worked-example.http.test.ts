@@ -21,7 +21,7 @@ onceOf(test)('the worked example of a new record type in CONTRIBUTING.md works e
   const lines = counted.flatMap(({text}) => text.split('\n').filter(Boolean)).length + 4
   t.true(lines <= 126, `${lines} lines`)
   const copy = tempFolder(t)
-  for (const folder of ['src', 'views', 'migrations', 'rules', 'test/support', 'package.json'])
+  for (const folder of ['src', 'views', 'migrations', 'rules', 'test', 'package.json'])
     cpSync(folder, join(copy, folder), {recursive: true})
   symlinkSync(resolve('node_modules'), join(copy, 'node_modules'), 'junction')
   const write = (path: string, text: string) => {
