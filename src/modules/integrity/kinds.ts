@@ -27,7 +27,7 @@ import {groundsDecidedStep} from './screening/grounds.ts'
 import {docketMergedStep} from './screening/joined.ts'
 import {complaintScreenedStep} from './screening/screened.ts'
 import {caseReferredStep, referralReceivedStep} from './screening/sent-on.ts'
-import type {StepKind} from './step/step.ts'
+import type {StepKind, StepKindFinder} from './step/step.ts'
 
 export const docketStepKinds: readonly StepKind[] = [
   // Intake of the complaint.
@@ -83,5 +83,4 @@ export const docketStepKinds: readonly StepKind[] = [
   ...defineAmendmentSteps((name) => findDocketStepKind(name)),
 ]
 
-export const findDocketStepKind = (name: string): StepKind | undefined =>
-  docketStepKinds.find(({kind}) => kind === name)
+export const findDocketStepKind: StepKindFinder = (name) => docketStepKinds.find(({kind}) => kind === name)

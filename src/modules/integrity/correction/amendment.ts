@@ -18,12 +18,11 @@ import {
   readStepDocument,
   type StepDocument,
   type StepKind,
+  type StepKindFinder,
 } from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-
-// Imported lazily to avoid a cycle: both modules need the list of step types, which includes the two defined here.
-const importCorrections = () => import('./correction.ts')
-const importCorrectionActions = () => import('./correction.actions.ts')
+import {listStepsWithDependents} from './dependencies.ts'
+import {markStepsWithdrawnOrRevoked} from './retraction.actions.ts'
 
 const citeStep = (step: DocketStep) => `${thai(`docket.step.${step.kind}`)} ${formatDocketDocumentCitation(step)}`
 const getStep = ({steps}: DocketSnapshot, id: string | undefined) => steps.find((step) => step.id === id) as DocketStep
@@ -45,7 +44,7 @@ const collectTexts = (part: unknown): string[] =>
 export const canAmendStepKind = (by: string, kind: StepKind | undefined): boolean =>
   Boolean(kind?.signed) && kind?.kind !== 'revoked' && kind?.kind !== by
 
-export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefined): StepKind[] {
+export function defineAmendmentSteps(kindOf: StepKindFinder): StepKind[] {
   const papersFor = (by: string, {steps}: DocketSnapshot) =>
     steps.filter(({kind}) => canAmendStepKind(by, kindOf(kind)))
 
@@ -133,12 +132,12 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
     kind: 'revoked',
     when: (now) => markStepAsOptionalIf(papersFor('revoked', now).length),
     asks: (at) => ({step: whichPaper('revoked', at)}),
-    async details(at, {step}) {
-      const falling = (await importCorrections()).listStepsWithDependents(at, [step])
+    details(at, {step}) {
+      const falling = listStepsWithDependents(kindOf, at, [step])
       return {stepIds: pluckIds(falling), outlives: falling.some(changesPersonnelFile)}
     },
     async problems(at, {details: {stepIds}, onDay}) {
-      const falling = (await importCorrections()).listStepsWithDependents(at, stepIds.slice(0, 1))
+      const falling = listStepsWithDependents(kindOf, at, stepIds.slice(0, 1))
       if (falling.some((step) => step.kind === 'sent-on' && step.details.route === 'service'))
         return problem('withCentre')
       return pluckIds(falling).join() === stepIds.join()
@@ -176,10 +175,7 @@ export function defineAmendmentSteps(kindOf: (name: string) => StepKind | undefi
     },
     async done(tx, at, {details, words: reason}) {
       const falling = details.stepIds.map((id) => getStep(at, id))
-      return (await importCorrectionActions()).markStepsWithdrawnOrRevoked(tx, at.deps, at, falling, {
-        state: 'revoked',
-        reason: reason ?? '',
-      })
+      return markStepsWithdrawnOrRevoked(tx, at.deps, kindOf, at, falling, {state: 'revoked', reason: reason ?? ''})
     },
   })
   return [amended, revoked]

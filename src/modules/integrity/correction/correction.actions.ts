@@ -1,6 +1,6 @@
 // Corrects and withdraws docket steps. A correction resubmits the step's form against the docket as it was before that
 // step. The step keeps its ID and position.
-import {type Deps, hasChangedFields, type Reader, type Tx} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, Refusal} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads, filesOfRecord, filterUploadsByField, readFilesAsUploads, removeFile} from '#services/files'
@@ -18,34 +18,32 @@ import {correctionReason, type RequestState, type Upload} from '#web'
 import {docketSteps, listDocketStepRows} from '../docket/docket.store.ts'
 import {docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
-import {refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocket, lockDocketForAction, refreshDocketState} from '../docket/lock.ts'
 import {raiseDocketAlert} from '../docket/oversight.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {listAllAppointedMembers, syncInquiryMembers} from '../inquiry/member-sync.ts'
+import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {findDocketStepKind} from '../kinds.ts'
-import {getEarliestStepDate, getLatestStepDate, parseStepDate} from '../step/backdating.ts'
+import {getEarliestStepDate, parseStepDate} from '../step/backdating.ts'
 import {isDocketOrderStep, registerOrderNumber} from '../step/order-number.ts'
 import {docketStepDocumentTemplate, getStepPaperSigner} from '../step/paper.ts'
 import {loadStepSigningPolicy} from '../step/signer.ts'
 import {applyStepEffects} from '../step/step.actions.ts'
 import type {DocketStepContext, StepDraft} from '../step/step.ts'
-import {parseStepAnswers, parseStepForm, restoreStepAnswers} from '../step/step-form.ts'
+import {parseStepAnswers, parseStepForm} from '../step/step-form.ts'
 import {buildStepColumns, buildStepContext} from '../step/step-write.ts'
+import {canCorrectDocketStep, canDeleteStepFiles, canWithdrawDocketStep} from './correction.ts'
 import {
-  canCorrectDocketStep,
-  canDeleteStepFiles,
-  canWithdrawDocketStep,
   listInvalidatedSteps,
   listStepsWithDependents,
   reconstructDocketBeforeStep,
   wereStepPreconditionsMet,
-} from './correction.ts'
+} from './dependencies.ts'
+import {dependentStepConflict, markStepsWithdrawnOrRevoked, recalculateDocket} from './retraction.actions.ts'
 
 export const stepCorrectionFields = {wrongScans: mistakenlyAttachedScansField, reason: correctionReason}
 
 export const buildStepCorrectionContext = <A extends DocketStepContext>(now: A, row: DocketStepTable): A => ({
-  ...reconstructDocketBeforeStep(now, row),
+  ...reconstructDocketBeforeStep(findDocketStepKind, now, row),
   fromPaper: Boolean(findDocketStepKind(row.kind)?.signed),
   isCorrection: true,
 })
@@ -128,7 +126,7 @@ export async function correctStep(
   } else if (step.onDay !== row.onDay) await logBackdatedActionForAuditors(tx, deps, 'docket-step', record, step.onDay)
 
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)
-  await recalculateDocket(tx, deps, before, old)
+  await recalculateDocket(tx, deps, findDocketStepKind, before, old)
 }
 
 /** Loads the step's files, except those in `wrong`, as uploads to resubmit with the correction. */
@@ -161,17 +159,20 @@ function isTooEarly(dossier: Dossier, step: DocketStep): boolean {
   const kind = findDocketStepKind(step.kind)
   return Boolean(
     kind &&
-      wereStepPreconditionsMet(dossier, step) &&
-      step.onDay < (getEarliestStepDate(kind, reconstructDocketBeforeStep(dossier, step)) ?? ''),
+      wereStepPreconditionsMet(findDocketStepKind, dossier, step) &&
+      step.onDay < (getEarliestStepDate(kind, reconstructDocketBeforeStep(findDocketStepKind, dossier, step)) ?? ''),
   )
 }
 
 function assertConsistentCorrection(before: Dossier, old: DocketStep, corrected: DocketStep): void {
   const place = before.steps.indexOf(old)
   const after = {...before, steps: before.steps.with(place, corrected)}
-  if (wereStepPreconditionsMet(before, old) && !wereStepPreconditionsMet(after, corrected))
+  if (
+    wereStepPreconditionsMet(findDocketStepKind, before, old) &&
+    !wereStepPreconditionsMet(findDocketStepKind, after, corrected)
+  )
     throw invalidField('onDay', 'docket.problem.notThen')
-  const [groundless] = listInvalidatedSteps(before, after.steps)
+  const [groundless] = listInvalidatedSteps(findDocketStepKind, before, after.steps)
   if (groundless) throw dependentStepConflict(groundless)
   const passed = before.steps.slice(place + 1).find((step) => isTooEarly(after, step) && !isTooEarly(before, step))
   if (passed) throw invalidField('onDay', 'docket.problem.afterLater', {kind: passed.kind, day: passed.onDay})
@@ -200,92 +201,17 @@ export async function withdrawMistakenDocketSteps(
   reason: string,
 ) {
   const opened = await lockDocketForAction(tx, docketId, 'inquire')
-  const retracted = listStepsWithDependents(opened, ids)
+  const retracted = listStepsWithDependents(findDocketStepKind, opened, ids)
   if (retracted.some(({kind}) => !opened.allowed[findDocketStepKind(kind)?.by ?? 'edit'])) throw forbidden()
   const signed = retracted.find(({decisionId}) => decisionId !== null)
   if (signed)
     throw new Refusal('conflict', {key: 'docket.problem.signed', values: {kind: signed.kind, day: signed.onDay}})
   if (!ids.every((id) => retracted.some((step) => step.id === id && canWithdrawDocketStep(step))))
     throw conflict('docket.problem.stays')
-  await markStepsWithdrawnOrRevoked(tx, deps, opened, retracted, {state: 'withdrawn', reason})
+  await markStepsWithdrawnOrRevoked(tx, deps, findDocketStepKind, opened, retracted, {state: 'withdrawn', reason})
   const weighty = retracted.filter(
     ({kind}) => findDocketStepKind(kind)?.signed || incriminatingStepKinds.includes(kind),
   )
   const values = {steps: weighty.map(({kind}) => ({key: `docket.step.${kind}`}))}
   if (weighty.length > 0) await raiseDocketAlert(tx, opened, {key: 'dockets.alert.stepsWithdrawn', values})
 }
-
-type Retraction = {state: 'withdrawn' | 'revoked'; reason: string}
-
-/**
- * Marks docket steps as withdrawn (entered by mistake) or revoked, reverts their effects and recalculates the docket.
- * The steps are not deleted. A revoked document was really issued, so it keeps its number and any record that it was
- * signed on paper.
- */
-export async function markStepsWithdrawnOrRevoked(
-  tx: Tx,
-  deps: Deps,
-  before: Dossier,
-  retracted: readonly DocketStep[],
-  {state, reason}: Retraction,
-) {
-  const {id: docketId, unitId} = before.docket
-  for (const step of retracted.toReversed()) {
-    const row = await docketSteps.locked(tx, step.id, null)
-    await docketSteps.change(tx, row, {state, withdrawnReason: reason}, 'step-withdrawn', {unitId})
-    await findDocketStepKind(step.kind)?.revert?.(
-      tx,
-      buildStepContext(tx, deps, await lockDocket(tx, docketId), step.accusedId),
-      step,
-    )
-    if (state === 'revoked') continue
-    await releaseExternalDocumentNumber(tx, docketStepSubject, step.id)
-    await withdrawPaperEntries(tx, {subject: docketStepSubject, id: step.id}, reason)
-  }
-  if (retracted[0]) await recalculateDocket(tx, deps, before, retracted[0])
-}
-
-/**
- * Recalculates and revalidates a docket's stored data after the step `changed` was corrected. Deadlines and rule
- * results are derived from the steps and need no update.
- */
-async function recalculateDocket(tx: Tx, deps: Deps, before: Dossier, changed: DocketStep): Promise<void> {
-  if (findDocketStepKind(changed.kind)?.aside) return
-  const {id} = before.docket
-  const dossier = await refreshDocketState(tx, id)
-  const later = dossier.steps.filter(({place}) => (place ?? 0) > (changed.place ?? 0))
-  for (const step of later) await recalculateStep(tx, deps, dossier, step)
-  const at = buildStepContext(tx, deps, await refreshDocketAccess(tx, id))
-  for (const step of later)
-    if ((await failsValidation(at, step)) && !(await failsValidation({...at, ...before}, step)))
-      throw dependentStepConflict(step)
-  await syncInquiryMembers(tx, {...at, today: getLatestStepDate(at)}, listAllAppointedMembers(before))
-  await refreshDocketAccess(tx, id)
-}
-
-/**
- * Whether a recorded step now fails its own validation, such as a defence marked as waived before its deadline had
- * passed. Signed steps are never revalidated.
- */
-async function failsValidation(at: DocketStepContext, step: DocketStep): Promise<boolean> {
-  const kind = findDocketStepKind(step.kind)
-  if (!kind?.problems || kind.signed || !wereStepPreconditionsMet(at, step)) return false
-  return (await kind.problems(reconstructDocketBeforeStep(at, step), step)).length > 0
-}
-
-async function recalculateStep(tx: Tx, deps: Deps, dossier: Dossier, step: DocketStep): Promise<void> {
-  const kind = findDocketStepKind(step.kind)
-  if (!kind?.recounted) return
-  const row = await docketSteps.locked(tx, step.id, null)
-  const at = reconstructDocketBeforeStep(buildStepContext(tx, deps, dossier), step)
-  const read = await parseStepForm(kind, at, await restoreStepAnswers(kind, at, row), []).catch((error) => {
-    if (!(error instanceof Refusal)) throw error
-    throw dependentStepConflict(step)
-  })
-  const changes = {details: JSON.stringify(read.step.details), said: JSON.stringify(read.step.said)}
-  if (hasChangedFields(row, changes))
-    await docketSteps.change(tx, row, changes, 'step-corrected', {unitId: dossier.docket.unitId})
-}
-
-const dependentStepConflict = ({kind, onDay: day}: DocketStep) =>
-  new Refusal('conflict', {key: 'docket.problem.restsOnIt', values: {kind, day}})

@@ -3,9 +3,8 @@
 import type {Day} from '#thai'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import {deriveDocketColumns} from '../docket/state.ts'
-import {findDocketStepKind} from '../kinds.ts'
 import * as ask from './ask.ts'
-import type {DocketSnapshot, StepKind} from './step.ts'
+import type {DocketSnapshot, StepKind, StepKindFinder} from './step.ts'
 
 /** Returns a copy of the docket with only these steps, and with its status recalculated from them. */
 export function rebuildDossierWithSteps<D extends Dossier>(dossier: D, steps: DocketStep[]): D {
@@ -17,8 +16,11 @@ export function rebuildDossierWithSteps<D extends Dossier>(dossier: D, steps: Do
  * Returns the date of a docket's latest procedural step. A step whose deadline passed after this date can still be
  * recorded, because staff may have done it on time without entering it yet.
  */
-export function getLatestStepDate({steps, today}: Pick<DocketSnapshot, 'steps' | 'today'>): Day {
-  const days = steps.flatMap(({kind, onDay}) => (findDocketStepKind(kind)?.aside || onDay > today ? [] : onDay))
+export function getLatestStepDate(
+  kindOf: StepKindFinder,
+  {steps, today}: Pick<DocketSnapshot, 'steps' | 'today'>,
+): Day {
+  const days = steps.flatMap(({kind, onDay}) => (kindOf(kind)?.aside || onDay > today ? [] : onDay))
   return days.sort().at(-1) ?? today
 }
 

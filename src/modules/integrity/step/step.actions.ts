@@ -45,9 +45,10 @@ export const getStepAvailability = (kind: StepKind, now: DocketSnapshot) =>
  * can enter the step's date (`isDated`), earlier dates are tried too.
  */
 export const findStepAvailableDate = (kind: StepKind, now: DocketSnapshot, isDated: boolean) =>
-  [now.today, ...(isDated ? [getLatestStepDate(now), ...(kind.lapsedAfter?.(now) ?? [])] : [])].find((today) =>
-    getStepAvailability(kind, {...now, today}),
-  )
+  [
+    now.today,
+    ...(isDated ? [getLatestStepDate(findDocketStepKind, now), ...(kind.lapsedAfter?.(now) ?? [])] : []),
+  ].find((today) => getStepAvailability(kind, {...now, today}))
 
 /**
  * Counts the steps of this kind already taken. A form submits the count from when it was opened, to detect a duplicate

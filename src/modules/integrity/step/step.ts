@@ -173,6 +173,12 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
   amends?: true
 }
 
+/**
+ * Finds a step kind by its name. Code that a step kind calls takes this lookup as a parameter, because importing it
+ * from `kinds.ts` would be an import cycle.
+ */
+export type StepKindFinder = (name: string) => StepKind | undefined
+
 export const defineStepKind = <K extends DocketStepName, A extends StepQuestions = Record<never, never>>(
   kind: StepKind<K, A>,
 ): StepKind => kind as unknown as StepKind

@@ -8,7 +8,7 @@ import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {checkFilingTimeliness, describeFilingTimeliness} from '../../appeal/appeal.ts'
-import {markStepsWithdrawnOrRevoked} from '../../correction/correction.actions.ts'
+import {markStepsWithdrawnOrRevoked} from '../../correction/retraction.actions.ts'
 import {syncInquiryMembers} from '../../inquiry/member-sync.ts'
 import {filterStepsByKind} from '../../inquiry/members.ts'
 import {findDocketStepKind} from '../../kinds.ts'
@@ -193,10 +193,10 @@ export const docketReinstatementForm = defineDocketPeopleForm({
     const rows = (await listDocketStepRows(tx.db, at.docket.id))
       .filter((row) => wasWithdrawnWith(withdrawal, row))
       .sort((one, other) => (one.place ?? 0) - (other.place ?? 0))
-    await markStepsWithdrawnOrRevoked(tx, at.deps, at, [withdrawal], {state: 'withdrawn', reason})
+    await markStepsWithdrawnOrRevoked(tx, at.deps, findDocketStepKind, at, [withdrawal], {state: 'withdrawn', reason})
     for (const row of rows) if (!(await restoreStep(tx, at, row, reason))) break
     const now = buildStepContext(tx, at.deps, await lockDocket(tx, at.docket.id))
-    await syncInquiryMembers(tx, {...now, today: getLatestStepDate(now)})
+    await syncInquiryMembers(tx, {...now, today: getLatestStepDate(findDocketStepKind, now)})
     await refreshDocketAccess(tx, at.docket.id)
     await raiseDocketAlert(tx, at, {key: 'dockets.alert.reinstated'})
   },

@@ -9,7 +9,7 @@ import {wasHandedOverByCentre} from '../../centre/centre.store.ts'
 import {listComplainants} from '../../complainant/complainant.store.ts'
 import {complaintChannelsFromAuthorities} from '../../complaint/complaint.ts'
 import {complaintContentFields} from '../../complaint/letter.ts'
-import {markStepsWithdrawnOrRevoked} from '../../correction/correction.actions.ts'
+import {markStepsWithdrawnOrRevoked} from '../../correction/retraction.actions.ts'
 import {findDocketStepKind} from '../../kinds.ts'
 import {listMergedDocketIds} from '../../screening/joined.store.ts'
 import * as ask from '../../step/ask.ts'
@@ -66,7 +66,7 @@ export const docketWithdrawalForm = defineDocketPeopleForm({
     const {deps, docket} = at
     await requireAlertReviewer(tx, at, 'dockets.problem.noReviewer')
     const proceedings = at.steps.filter(({kind}) => kind !== 'grievance-filed' && !findDocketStepKind(kind)?.aside)
-    await markStepsWithdrawnOrRevoked(tx, deps, at, proceedings, {state: 'withdrawn', reason})
+    await markStepsWithdrawnOrRevoked(tx, deps, findDocketStepKind, at, proceedings, {state: 'withdrawn', reason})
     await withdrawPaperEntries(tx, {subject: docketSubject, id: docket.id}, reason)
     const emptied = buildStepContext(tx, deps, await lockDocket(tx, docket.id))
     await writeStep(tx, emptied, {kind: 'entry-withdrawn', details: {stepIds: pluckIds(proceedings)}, words: reason})
