@@ -173,6 +173,9 @@ export const damrongtham: Module = {
     await link.loadReferralLetterTemplate(),
     await link.loadReferralReminderTemplate(),
     ...Object.values((await import('./report/report.paper.ts')).centreReportTemplates),
-    (await import('./notification/letter.ts')).petitionerLetterTemplate,
+    {
+      ...(await import('./notification/letter.ts')).petitionerLetterTemplate,
+      recordNumber: (await import('./notification/notification.actions.ts')).recordPetitionerLetterNumber,
+    },
   ],
 }

@@ -173,7 +173,7 @@ export const integrity: Module = {
     (await import('./gift/gift.paper.ts')).editableGiftReport,
   ],
   issuedDocuments: async () => [
-    (await import('./step/paper.ts')).docketStepDocumentTemplate,
+    (await import('./step/issued-paper.ts')).issuedStepDocumentTemplate,
     (await import('./gift/policy.paper.ts')).giftPolicyTemplate,
     (await import('./gift/gift.paper.ts')).giftMemorandum,
   ],

@@ -1,6 +1,7 @@
 // Service Link: the letters that forward a matter to an agency, and their follow-up.
 
 import {canSome, type Listener} from '#core'
+import type {DocumentTemplate} from '#services/documents'
 import type {NavEntry, PanelLoader} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {referralLetterPanel} from './link.page.ts'
@@ -22,16 +23,26 @@ export const referralListeners: Listener[] = [
 ]
 
 export const referralApprovals = {
-  [referralDocumentType]: async () => (await import('./letter.paper.ts')).referralApprovalKind,
+  [referralDocumentType]: async () => ({
+    ...(await import('./letter.paper.ts')).referralApprovalKind,
+    printed: await loadReferralLetterTemplate(),
+  }),
 }
 
 export const referralMailSourceLoaders = {
   [referralSubject]: async () => (await import('./letter.mail.ts')).referralMail,
 }
 
-export const loadReferralLetterTemplate = async () => (await import('./letter.paper.ts')).referralLetterTemplate
+// `recordNumber` is attached to these two templates here, because the numbering actions import the templates.
+export const loadReferralLetterTemplate = async (): Promise<DocumentTemplate> => ({
+  ...(await import('./letter.paper.ts')).referralLetterTemplate,
+  recordNumber: (await import('./numbering.actions.ts')).renumberReferralLetter,
+})
 
-export const loadReferralReminderTemplate = async () => (await import('./letter.paper.ts')).referralReminderTemplate
+export const loadReferralReminderTemplate = async (): Promise<DocumentTemplate> => ({
+  ...(await import('./letter.paper.ts')).referralReminderTemplate,
+  recordNumber: (await import('./numbering.actions.ts')).renumberReferralReminder,
+})
 
 export const referralPanels: PanelLoader = async (deps, caller, of, lang) =>
   of.subject === referralSubject ? referralLetterPanel(deps, caller, of, lang) : []

@@ -173,9 +173,6 @@ export const referralLetterTemplate: DocumentTemplate = {
   requireAuthor: requireReferralLetterEditor,
   hasPrivateScan: true,
   hasReplaceableNumber: true,
-  // Imported lazily to avoid a cycle, because the numbering actions import this template.
-  recordNumber: async (tx, deps, id, numbered): Promise<void> =>
-    (await import('./numbering.actions.ts')).renumberReferralLetter(tx, deps, id, numbered),
   unkept: async () => [],
 }
 
@@ -223,8 +220,6 @@ export const referralReminderTemplate: DocumentTemplate = {
   },
   hasPrivateScan: true,
   hasReplaceableNumber: true,
-  recordNumber: async (tx, deps, id, numbered): Promise<void> =>
-    (await import('./numbering.actions.ts')).renumberReferralReminder(tx, deps, id, numbered),
   unkept: unarchivedDocumentsQuery('link-reminder', 'linkEntry', 'onDay', {kind: 'reminder'}),
 }
 
@@ -290,6 +285,7 @@ const routeTo = (office: Office): ApprovalRouteTemplate => ({
  * Approvers can read the request forever, but must lose access to the content if the matter is handed over to HR. The
  * subject, addressee and text are therefore shown only to users who may still read the letter. They are never shown for
  * a confidential letter, because the request's memorandum is not marked confidential.
+ * `index.ts` adds `printed`.
  */
 export const referralApprovalKind: ApprovalKind = {
   label: 'link.one',
@@ -365,7 +361,6 @@ export const referralApprovalKind: ApprovalKind = {
     return link && (await loadReferralOriginalMatter(db, link)).receivedOn
   },
   propose: resubmitReferralLetter,
-  printed: referralLetterTemplate,
   stake: async ({db}, id) => ({concerned: await listMatterParties(db, (await referralById(db, id))?.matterId ?? '')}),
   ended: applyReferralLetterDecision,
 }

@@ -59,9 +59,6 @@ export const petitionerLetterTemplate: DocumentTemplate = {
     const author = await requireMatterLetterEditor(deps, db, caller, matterId)
     return {...author, href: petitionerLetterPath(matterId, id), stage: withdrawnOn ? 'frozen' : 'unsigned'}
   },
-  // Imported lazily to avoid a cycle, because the actions import this template.
-  recordNumber: async (tx, deps, id, numbered): Promise<void> =>
-    (await import('./notification.actions.ts')).recordPetitionerLetterNumber(tx, deps, id, numbered),
   hasPrivateScan: true,
   unkept: unarchivedDocumentsQuery(templateName, 'telling', 'onDay', {way: 'letter'}),
 }

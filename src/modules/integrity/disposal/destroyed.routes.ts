@@ -9,7 +9,7 @@ import {type Ctx, listPage, show, translatorFor} from '#web'
 import {docketCrumbs} from '../docket/docket.page.ts'
 import {dockets} from '../docket/docket.store.ts'
 import {docketStepPath} from '../docket/docket.ts'
-import {docketStepDocumentTemplate} from '../step/paper.ts'
+import {issuedStepDocumentTemplate} from '../step/issued-paper.ts'
 import {findDestroyedDocket, listDestroyedDocketOrders} from './disposable.store.ts'
 
 async function loadDestroyedDocket({state: {caller}, params}: Ctx, {db}: Deps) {
@@ -56,6 +56,6 @@ export async function showOrderOfDestroyedDocket(ctx: Ctx, deps: Deps): Promise<
   const order = orNotFound(left.orders.find(({id}) => id === ctx.params.step))
   const seen = {after: {step: order.kind}}
   await recordReadAccess(deps, ctx.state.caller, async (tx) => dockets.tell(tx, left.docket, 'viewed', seen))
-  await showIssuedDocument(ctx, deps, docketStepDocumentTemplate, order.id)
+  await showIssuedDocument(ctx, deps, issuedStepDocumentTemplate, order.id)
   return true
 }

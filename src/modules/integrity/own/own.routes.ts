@@ -10,7 +10,8 @@ import {dockets, loadDossiers} from '../docket/docket.store.ts'
 import type {DocketStep, Dossier} from '../docket/dossier.ts'
 import type {AccusedTable, DocketTable} from '../docket/tables.ts'
 import {loadDisciplineLaw} from '../law.ts'
-import {buildAmendmentNotices, docketStepDocumentTemplate} from '../step/paper.ts'
+import {issuedStepDocumentTemplate} from '../step/issued-paper.ts'
+import {buildAmendmentNotices} from '../step/paper.ts'
 import {findStepIdsWithDocuments, selectCasesServedOnAccused, wasServedAsAccused} from './own.store.ts'
 import {type AccusedVisibleStep, listStepsVisibleToAccused, ownCasesPath} from './own.ts'
 
@@ -118,5 +119,5 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   await recordReadAccess(deps, ctx.state.caller, async (tx) => dockets.tell(tx, found.docket, 'viewed', {after}))
   const steps = served.flatMap(({own}) => own.map(({step}) => step))
   const since = buildAmendmentNotices(steps, id, translatorFor(ctx))
-  await showIssuedDocument(ctx, deps, docketStepDocumentTemplate, id, {back: ownCasesPath, since, latestOnly: true})
+  await showIssuedDocument(ctx, deps, issuedStepDocumentTemplate, id, {back: ownCasesPath, since, latestOnly: true})
 }

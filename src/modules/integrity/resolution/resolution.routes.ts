@@ -17,7 +17,8 @@ import {createDocketFormGroup} from '../docket/docket-form.ts'
 import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {loadDocketExclusionReasons} from '../docket/guard.ts'
 import {lockDocketForAction, requireDocket} from '../docket/lock.ts'
-import {docketStepDocumentTemplate, formatNamePositionAndAgency, translateStepSummary} from '../step/paper.ts'
+import {issuedStepDocumentTemplate} from '../step/issued-paper.ts'
+import {formatNamePositionAndAgency, translateStepSummary} from '../step/paper.ts'
 import {findUnconfirmedAccounts} from './admission.ts'
 import {docketCoverRoutes} from './cover.routes.ts'
 import {findDocketUnlessExcluded} from './item-file.store.ts'
@@ -153,7 +154,7 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
   const {item, steps, seen} = await loadCaseBundle(ctx, deps)
   const step = orNotFound(steps.find(({id}) => id === ctx.params.step))
   await seen(step.kind)
-  await showIssuedDocument(ctx, deps, docketStepDocumentTemplate, step.id, {
+  await showIssuedDocument(ctx, deps, issuedStepDocumentTemplate, step.id, {
     back: caseBundlePath(item.id),
     latestOnly: true,
   })

@@ -158,16 +158,12 @@ export async function buildStepSigningCopy(
   }
 }
 
+/** Draws and archives a step's document. To show the document, use `issuedStepDocumentTemplate`, which adds the hooks. */
 export const docketStepDocumentTemplate: DocumentTemplate = {
   name: 'docket-paper',
   view: 'integrity/step/paper',
   draw: (_deps, db, stepId) => draw(db, stepId),
   unkept: async () => [],
-  // These imports are lazy to avoid a cycle: both files import the list of step kinds, and every step kind imports this
-  // file.
-  requireAuthor: async (...args) => (await import('./step-author.ts')).requireStepAuthor(...args),
-  recordNumber: async (...args) =>
-    (await import('../correction/numbering.actions.ts')).recordStepNumberAndDate(...args),
 }
 
 /**

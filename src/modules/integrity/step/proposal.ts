@@ -14,7 +14,8 @@ import {lockDocket, refreshDocketState} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
-import {type ArchivedDocument, buildStepSigningCopy, docketStepDocumentTemplate} from './paper.ts'
+import {issuedStepDocumentTemplate} from './issued-paper.ts'
+import {type ArchivedDocument, buildStepSigningCopy} from './paper.ts'
 import {determinePaperStepSafeguards} from './signer.ts'
 import {applyStepEffects, recordOrSubmitDocketStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
@@ -60,7 +61,7 @@ export const docketStepApproval: ApprovalKind = {
     return {...request, document, ...(form === 'letter' && {covers: 'ร่างหนังสือ'})}
   },
   secrecy: 'ลับ',
-  printed: docketStepDocumentTemplate,
+  printed: issuedStepDocumentTemplate,
   async memorandumNumber(db, id) {
     const step = await docketStepById(db, id)
     return step && parseStoredStepDocument(step)?.form === 'memo' ? step.letter : null

@@ -11,8 +11,9 @@ import {buildDocketRedirectOptions, canStillReadDocket, createDocketFormGroup} f
 import type {Dossier} from '../docket/dossier.ts'
 import {requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
+import {issuedStepDocumentTemplate} from './issued-paper.ts'
 import {listOrderNumberConfirmations} from './order-number.ts'
-import {buildAmendmentNotices, docketStepDocumentTemplate} from './paper.ts'
+import {buildAmendmentNotices} from './paper.ts'
 import {
   countStepsTaken,
   findStepAvailableDate,
@@ -132,5 +133,5 @@ async function showDocument(ctx: Ctx, deps: Deps): Promise<void> {
     step.state === 'withdrawn' || step.state === 'revoked'
       ? [{text: t(step.state === 'revoked' ? 'docket.paperRevoked' : 'docket.paperWithdrawn'), href: null}]
       : buildAmendmentNotices(opened.steps, step.id, t)
-  await showIssuedDocument(ctx, deps, docketStepDocumentTemplate, step.id, {since})
+  await showIssuedDocument(ctx, deps, issuedStepDocumentTemplate, step.id, {since})
 }
