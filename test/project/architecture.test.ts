@@ -87,9 +87,8 @@ test('there are no import cycles between folders', (t) => {
   )
 })
 
-test('there are no static import cycles between files', (t) => {
-  const eager = imports.filter(({kind}) => kind !== 'lazy')
-  t.is(circlesOf(eager, String), '')
+test('there are no import cycles between files, not even through a lazy import', (t) => {
+  t.is(circlesOf(imports, String), '')
 })
 
 /** Lists the files and packages that `files` load eagerly, directly or indirectly. */
