@@ -125,13 +125,23 @@ export class SimulatedOffice {
     return (typeof who === 'string' ? this.model.holder(who) : who).accountId
   }
 
-  /**
-   * Returns a signed-in client for a user. Skips the password, because hashing it would take longer than the day's
-   * work.
-   */
+  /** Returns a signed-in client for a user. Fails if the user has left, even where Mukda would accept the request. */
   async client(who: StoryActor): Promise<Client> {
+    if (who !== 'admin' && who !== 'observer') {
+      const person = typeof who === 'string' ? this.model.holder(who) : who
+      assert(!this.model.hasLeft(person, this.today), `${nameOf(person)} has left, and cannot act`)
+    }
+    return this.#signIn(this.#accountId(who))
+  }
+
+  /** Returns a signed-in client for a person who has left, with which a check can see that Mukda refuses them. */
+  formerHolderClient(person: Person): Promise<Client> {
+    return this.#signIn(person.accountId)
+  }
+
+  /** Opens a session. Skips the password, because hashing it would take longer than the day's work. */
+  async #signIn(id: string): Promise<Client> {
     const {deps, nobody} = this.program
-    const id = this.#accountId(who)
     if (!this.#cookies.has(id)) {
       this.#cookies.set(id, (await clientForAccountId(deps, nobody, id)).cookie)
       await this.db.updateTable('account').set({lastSignInAt: deps.clock.now()}).where('id', '=', id).execute()

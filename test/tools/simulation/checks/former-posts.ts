@@ -22,7 +22,7 @@ export const formerPostHolderAccessCheck = defineSimulationCheck({
       for (const person of model.gone) {
         const {post, name, stays} = person
         if (!isDue(stays.at(-1) ?? person)) continue
-        const client = await office.client(person)
+        const client = await office.formerHolderClient(person)
         const pages = model.pagesOfPost.filter((page) => page.post === post)
         for (const [at, {href}] of pages.entries()) {
           // Try most pages only once for each person who has left a position. Two kinds are retried at every check: the

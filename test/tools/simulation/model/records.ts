@@ -91,6 +91,8 @@ export type Employee = Pick<Person, 'name' | 'officialId' | 'enteredOn' | 'leave
 /** An order about an official. The contracts of government employees are in `Employee`. */
 export type Order = {person: Person; kind: string; orderedOn: Day; effectiveOn: Day; href: string}
 
+const moveKinds = ['move-in', 'move-out', 'retire']
+
 /**
  * A complaint against an official. Simulation scenarios must record every complaint that they open, because the office
  * publishes the total count.
@@ -168,6 +170,14 @@ export class OfficeModel {
 
   get gone(): Person[] {
     return this.people.filter((person) => person.stays.length > 0 && this.holders.get(person.post) !== person)
+  }
+
+  /** Whether a person has given up their post, or is away on `day` according to the orders recorded so far. */
+  hasLeft(person: Person, day: Day): boolean {
+    const lastMove = this.orders.findLast(
+      (order) => order.person === person && order.effectiveOn <= day && moveKinds.includes(order.kind),
+    )
+    return this.gone.includes(person) || (lastMove !== undefined && lastMove.kind !== 'move-in')
   }
 
   /** Returns the agency that now does the work of `agency`: itself, or the treasury after the merger. */

@@ -56,16 +56,19 @@ export function createSimulatedPerson(
 /** Returns the HR post that maintains a person's file. No one may maintain their own file. */
 export const getPersonnelFileEditorPost = ({post}: Person): SimulatedStaffPosition => (post === 'hr' ? 'officer' : 'hr')
 
-export async function addPersonnelFile(office: SimulatedOffice, person: Person, fields: Fields = {}): Promise<void> {
+export async function addPersonnelFile(
+  office: SimulatedOffice,
+  person: Person,
+  fields: Fields = {},
+  typist = getPersonnelFileEditorPost(person),
+): Promise<void> {
   const {unit, title, type, level} = simulatedStaffPositions[person.post]
   const [firstName = '', surname = ''] = person.name.split(' ')
   const form = newOfficialInput(Number(office.nextNumber()), office.unitIds[unit], {
     ...{firstName, surname, birthDate: '5/3/2523', enteredOn: formatDateForInput(person.enteredOn)},
     ...{positionTitle: title, positionType: type, positionLevel: level, salary: String(salaryOn(person, office.today))},
   })
-  person.officialId = idFromPath(
-    await office.post(getPersonnelFileEditorPost(person), '/personnel/officials', {...form, ...fields}),
-  )
+  person.officialId = idFromPath(await office.post(typist, '/personnel/officials', {...form, ...fields}))
 }
 
 /** Creates the person's account, and returns its name. */

@@ -41,7 +41,8 @@ async function recordOrders(office: SimulatedOffice, {leaver, successor}: Change
   await (leaver.isRetired ? recordOrder(office, leaver, 'retire', day) : recordTransferOut(office, leaver, day))
   if (successor.officialId) office.note('return')
   else {
-    await addPersonnelFile(office, successor, {status: 'รับราชการที่อื่น'})
+    // The HR officer enters the file, because a late order may just have ended the service of the head of HR.
+    await addPersonnelFile(office, successor, {status: 'รับราชการที่อื่น'}, 'officer')
     await addAccount(office, successor)
   }
   const baht = salaryOn(successor, day) + 500
