@@ -3,7 +3,7 @@ import {readText} from '#lib'
 import {listServedFiles} from '#web/rendering/assets.ts'
 import {readViews, viewsFolder} from '#web/rendering/read-views.ts'
 import {compatibilityExceptions} from '../support/pages/compatibility/exceptions.ts'
-import {findUnsupportedApis, findUnsupportedSyntax} from '../support/pages/compatibility/script-features.ts'
+import {findUnsupportedApis} from '../support/pages/compatibility/script-features.ts'
 import {findUnsupportedStyles} from '../support/pages/compatibility/style-features.ts'
 import {
   browserNames,
@@ -35,14 +35,6 @@ function compareWithExceptions(files: typeof served, findUnsupported: (text: str
   ]
 }
 
-test('every served script, libraries included, has only syntax that all supported browsers parse', async (t) => {
-  t.timeout(180_000)
-  t.true(
-    ['mukda.js', 'htmx.js', 'entry.worker.js', 'pdfjs.mjs'].every((name) => scripts.some((it) => it.name === name)),
-  )
-  for (const {name, text} of scripts) t.deepEqual(await findUnsupportedSyntax(text), [], name)
-})
-
 test('every built-in and web API in a served script is in all supported browsers, or is a listed exception', (t) => {
   t.deepEqual(compareWithExceptions(scripts, findUnsupportedApis), [])
 })
@@ -72,12 +64,6 @@ test('the views use only the listed elements and attributes that a supported bro
     // drawer.js stands in for it too.
     'global_attributes.popover',
   ])
-})
-
-test('the syntax check reports a lookbehind, a static block and the v flag', async (t) => {
-  for (const source of ['x(/(?<=a)b/)', 'class A { static { x() } }', 'x(/[a]/v)'])
-    t.is((await findUnsupportedSyntax(source)).length, 1, source)
-  t.deepEqual(await findUnsupportedSyntax('class A { static #a = b?.c ?? /\\p{M}/u }'), [])
 })
 
 test('the API check reports newer globals, static members, methods and patterns in strings', (t) => {

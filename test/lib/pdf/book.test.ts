@@ -1,4 +1,3 @@
-import {deflateSync} from 'node:zlib'
 import {degrees, PDFDocument, PDFName, PDFString} from '@cantoo/pdf-lib'
 import test from 'ava'
 import fc from 'fast-check'
@@ -47,15 +46,6 @@ test('Thai text is extracted from a PDF unchanged, and encrypted or corrupt file
     {outcome: 'pages', pages: 2, text: 'คำสั่งเรื่องน้ำท่วม\fหน้าสอง\f'},
     {outcome: 'broken'},
   ])
-})
-
-test('a PDF that exceeds the memory limit is reported as broken, and the next file is still read', async (t) => {
-  const large = await PDFDocument.create()
-  const blanks = large.context.stream(deflateSync(Buffer.alloc(30_000_000, ' ')), {Filter: 'FlateDecode'})
-  large.addPage().node.set(PDFName.of('Contents'), large.context.obj(Array(6).fill(large.context.register(blanks))))
-  const files = [await large.save(), await buildTestPdf(['ก'])].map(asPdf)
-  const found = await examineFilesForCombinedPdf(files, {maxSilentMs: 600_000, maxMb: 512, maxBufferMb: 80})
-  t.like(found, [{outcome: 'broken'}, {outcome: 'pages'}])
 })
 
 test('a merged page keeps its orientation and visible signature, and loses its scripts, links and embedded files', async (t) => {

@@ -1,3 +1,4 @@
+import type {ExecutionContext} from 'ava'
 import type {Insertable} from 'kysely'
 import {type Deps, systemActor, transact} from '#core'
 import type {Rule} from '#core/rules'
@@ -6,6 +7,7 @@ import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
 import type {OfficialTable} from '#modules/personnel/tables.ts'
 import {officialSearchIndex} from '#services/accounts'
+import {testDeps} from '../../support/app.ts'
 
 /** Inserts an agency under `parentId`, or a province if there is no parent, and returns its ID. */
 export async function insertProvinceOrAgency(
@@ -104,4 +106,11 @@ export function depsWithoutRule(deps: Deps, id: string): Deps {
   const {rules} = loadBuiltInRuleCatalogue({modules})
   ;(rules as Map<string, Rule>).delete(id)
   return {...deps, modules}
+}
+
+export async function setUpProvinceWithAgency(t: ExecutionContext, today?: string) {
+  const deps = await testDeps(t, today ? {today} : {})
+  const root = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
+  const unit = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', root)
+  return {deps, root, unit}
 }

@@ -13,7 +13,6 @@ import {
 } from '../../support/formats/files-with-metadata.ts'
 import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
 import {setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
-import {formatsBeforeMigration0145, openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
 import {toUpload} from '../../support/services/uploads.ts'
 
 const neighbour = {name: 'นายบุญมา แสงใส', address: null, phone: null, email: null}
@@ -92,15 +91,3 @@ test('the upgrade separates petitioners’ data in previously merged matters, an
       )
   }
 })
-
-for (const format of formatsBeforeMigration0145)
-  test(`the job that separates and encrypts petitioners’ details runs at the first startup after an upgrade from format ${format}`, async (t) => {
-    const {db} = await upgradeTestDatabase(await openReleasedDatabase(t, format))
-    const jobs = await db
-      .selectFrom('job')
-      .select('state')
-      .where('kind', '=', 'damrongtham.protect-petitioners')
-      .execute()
-    const hasMatters = (await db.selectFrom('matter').select('id').limit(1).execute()).length > 0
-    t.deepEqual(jobs, hasMatters ? [{state: 'done'}] : [])
-  })

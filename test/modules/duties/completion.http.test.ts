@@ -1,7 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, transact} from '#core'
 import {type DutyKind, listDutyItems} from '#modules/duties'
-import {loadChecklist} from '#modules/duties/list/list.ts'
 import {openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {bangkokDay} from '#thai'
@@ -10,7 +9,6 @@ import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {readControlSection, setUpInternalControlOffice} from '../../support/modules/control/control.ts'
 import {courseInput, developmentRootPath} from '../../support/modules/development/development.ts'
 import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../support/releases/released.ts'
 
 /**
  * Returns the completion dates of the completed items in one year's checklist of an annual duty, keyed by item code.
@@ -135,27 +133,4 @@ test('a yearly checklist that is created late marks items as complete if the mat
   await send(secretary, ways[0].href, {progress: 'done', progressWords: 'แล้ว', likelihoodAfter: '1', impactAfter: '4'})
   await decide(await send(secretary, `${plan}/results`), 'note')
   t.deepEqual(await doneIn(deps, year), {C2: '2026-12-10', C4: '2026-12-10'})
-})
-
-test('the upgrade completes existing items from their records, without marking their checklists as changed', async (t) => {
-  const db = await openReleasedDatabase(t, 2)
-  const stored = () => db.selectFrom('dutyItem').innerJoin('duty', 'duty.id', 'dutyItem.dutyId').selectAll('dutyItem')
-  const open = () => stored().where('closedOn', 'is', null).orderBy('dutyItem.id')
-  const closed = async () =>
-    (await stored().where('closedOn', 'is not', null).orderBy('dutyItem.id').execute()).map(({state, doneOn}) => [
-      state,
-      doneOn,
-    ])
-  const closedBefore = await closed()
-  t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [{state: 'open'}, {state: 'open'}])
-  const deps = await upgradeTestDatabase(db)
-  const policy = await db.selectFrom('giftPolicy').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
-  const plan = await db.selectFrom('riskPlan').selectAll().orderBy('fiscalYear', 'desc').executeTakeFirstOrThrow()
-  t.like(await open().where('code', 'in', ['3', 'C3']).execute(), [
-    {state: 'done', doneOn: policy.declaredOn},
-    {state: 'done', doneOn: plan.approvedOn},
-  ])
-  t.deepEqual(await closed(), closedBefore)
-  for (const {kind, fiscalYear, listHash} of await db.selectFrom('duty').selectAll().execute())
-    t.is(listHash, loadChecklist(deps, kind, fiscalYear).head.listHash, kind)
 })

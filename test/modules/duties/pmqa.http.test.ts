@@ -2,30 +2,23 @@ import {mkdirSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
-import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
-import {generateLivePage} from '#modules/duties/evidence/live.ts'
-import {pmqaPageLimits, pmqaProfileParts} from '#modules/duties/pmqa/pmqa.ts'
-import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
-import {formatDay} from '#thai'
-import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
-import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
-import {pmqaAnswerTexts, readFormModel, readPmqaPanel, setUpPmqaYear} from '../../support/modules/duties/pmqa.ts'
+import {pmqaPageLimits} from '#modules/duties/pmqa/pmqa.ts'
+import shipped from '../../../rules/duties/pmqa/2569.json'
+import {
+  formatToday,
+  loadPmqaFacts,
+  pmqaAnswerTexts,
+  readFormModel,
+  readPmqaPanel,
+  setUpPmqaYear,
+  submitPmqaAssessment,
+} from '../../support/modules/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/modules/performance/agreements.ts'
 import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {buildNamedPdfUpload} from '../../support/services/stored-files.ts'
 
-type Office = Awaited<ReturnType<typeof setUpPmqaYear>>
-
 const all = [0, 1, 2, 3, 4]
-const today = ({deps}: Office) => formatDay(deps.clock.today(), 'th', 'numeric')
-const factsOf = async ({deps, year}: Office) => (await pmqaRuleSubject.facts(deps, {ids: [year.id]}))[0]?.facts
-
-async function submitted(office: Office) {
-  await office.step('review')
-  await office.decide('approve')
-  await office.step('submission', {submittedOn: today(office)})
-}
 
 test('the organisation profile takes its headcount from the personnel register, and a category’s owner can edit only that category’s answers', async (t) => {
   const {deps, agency, hr, head, year, step, post} = await setUpPmqaYear(t)
@@ -92,28 +85,6 @@ test('all validation errors of an answer are shown at once', async (t) => {
   for (const name of Object.keys(pmqaAnswerTexts)) t.true(text.includes(`id="f-${name}-error"`), name)
 })
 
-test('a self-assessment proceeds from review to the assessor’s score, and each step is allowed only at its stage', async (t) => {
-  const office = await setUpPmqaYear(t)
-  const {deps, province, hr, year, step, post, answer, decide} = office
-  const refused = async (name: string, fields = {}) => (await post(hr, `${year.address}/pmqa/${name}`, fields)).status
-  const stands = async () => (await readPmqaPanel(hr, year.address)).stage
-  const live = () => generateLivePage(deps, deps.db, province, {page: 'pmqa-score', fiscalYear: 2570})
-  const {address: path} = await answer('1.1', all)
-  t.is(await refused('submission', {submittedOn: today(office)}), 409)
-  await step('review')
-  t.is((await post(hr, `${path}/pmqa/answer`, pmqaAnswerTexts)).status, 409)
-  await decide('return', {words: 'เพิ่มหลักฐาน', returnTo: '0'})
-  t.deepEqual([await stands(), await live()], ['drafting', null])
-  await submitted(office)
-  t.deepEqual((await live())?.[0]?.table?.rows.at(-2), ['คะแนนรวม', '17.86'])
-  t.is(await refused('submission', {submittedOn: '1/1/2560'}), 422)
-  t.is(await refused('assessor', {assessedOn: today(office), 'score-1': '500.01'}), 422)
-  await step('assessor', {assessedOn: today(office), 'score-1': '280', 'score-2': '๒๘๐'})
-  t.is(await stands(), 'assessed')
-  t.like(await factsOf(office), {overall: 20, meanOfCategories: 20, itemsIncomplete: 29, itemsScoredPastGate: 0})
-  t.is(await refused('amendment', {reason: 'แก้'}), 409)
-})
-
 test('the approval request and the printout state the source of the shipped check points', async (t) => {
   const {deps, hr, governor, step, answer} = await setUpPmqaYear(t, 2570, {isConfirmed: false})
   const {address: path} = await answer('1.1', [])
@@ -127,14 +98,14 @@ test('withdrawing evidence after approval changes neither score nor document, an
   const office = await setUpPmqaYear(t)
   const {hr, year, step, answer} = office
   const {address: path, evidenceId} = await answer('1.1', all)
-  await submitted(office)
+  await submitPmqaAssessment(office)
   await postExpectingRedirect(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
-  t.like(await factsOf(office), {overall: 17.86, meanOfCategories: 0, itemsScoredPastGate: 1})
+  t.like(await loadPmqaFacts(office), {overall: 17.86, meanOfCategories: 0, itemsScoredPastGate: 1})
   t.regex((await readPmqaPanel(hr, year.address)).notice.items[0].text, /ข้อ 1\.1 /)
   t.regex((await hr.get(`${year.address}/pmqa/print`)).text, /หลักฐาน 1\.1/)
   await step('amendment', {reason: 'หลักฐานผิด'})
-  await submitted(office)
-  t.like(await factsOf(office), {overall: 0, itemsScoredPastGate: 0})
+  await submitPmqaAssessment(office)
+  t.like(await loadPmqaFacts(office), {overall: 0, itemsScoredPastGate: 0})
   t.regex((await hr.get(`${year.address}/pmqa/print?edition=1`)).text, /หลักฐาน 1\.1/)
 })
 
@@ -143,12 +114,12 @@ test('an item that lost its evidence after the review can be completed with othe
   const {hr, post, answer} = office
   const {address: path, evidenceId} = await answer('1.1', all)
   t.is((await hr.get(`${path}/answer`)).status, 404)
-  await submitted(office)
+  await submitPmqaAssessment(office)
   await postExpectingRedirect(t, hr, `${path}/withdrawal/${evidenceId}`, {reason: 'แนบผิด'})
   await postExpectingRedirect(t, hr, `${path}/link`, {
     title: 'ฉบับที่ถูก',
     url: 'https://www.example.org/1',
-    onDay: today(office),
+    onDay: formatToday(office),
   })
   t.like((await hr.getJson(path)).json(), {state: 'open', next: [{name: 'answer'}]})
   const {version, demands} = (await hr.getJson(path)).json()
@@ -161,7 +132,7 @@ test('a PMQA year’s page shows its compliance results', async (t) => {
   const office = await setUpPmqaYear(t, 2569)
   const {deps, hr, year} = office
   await office.answer('1.1', all)
-  await submitted(office)
+  await submitPmqaAssessment(office)
   await runComplianceCheck(deps, {full: true})
   const {text} = await hr.get(year.address)
   for (const message of ['มี 29 ข้อที่ขาด', 'ไม่ได้ส่งภายใน 31 ', 'คะแนนรวม 17.86 ยังไม่ถึงเป้าหมาย 300', 'ไม่มีข้อใดนับคะแนนข้ามขั้น'])
@@ -175,7 +146,7 @@ test('a new year copies draft answers and open actions from the previous year, a
   const gap = {opportunity: 'ยังไม่ทบทวน', ownerId: head.accountId, dueOn: '30/9/2572'}
   for (const action of ['ทบทวนทิศทาง', 'เลิกทำ']) await postExpectingRedirect(t, hr, `${path}/pmqa/gap`, {...gap, action})
   await office.post(hr, `${(await year.item('+2')).address}/waiver`, {reason: 'ซ้ำ'})
-  await submitted(office)
+  await submitPmqaAssessment(office)
   const next = await open('pmqa', 2570, true)
   t.is((await readPmqaPanel(hr, next.address)).overall, null, 'last year’s confirmation does not hold')
   await office.confirmList(next.address)
@@ -244,55 +215,17 @@ test('the PMQA score is copied to the province’s performance agreement without
   await postExpectingRedirect(t, hr, `${agreement}/proposal`, {version: String(version)})
   await decide('sign')
   await answer('1.1', all)
-  await submitted(office)
+  await submitPmqaAssessment(office)
   const {options, value: indicatorId} = (await readFormModel(hr, `${year.address}/pmqa/indicator`)).fields.indicatorId
   t.is(options.length, 1)
   const result = () => deps.db.selectFrom('indicatorResult').selectAll().executeTakeFirstOrThrow()
   await step('indicator', {indicatorId})
   t.like(await result(), {indicatorId, period: 12, value: 178_600})
   const scores = Object.fromEntries(shipped.items.map((_, at) => [`score-${at + 1}`, '322.20']))
-  await step('assessor', {assessedOn: today(office), ...scores})
+  await step('assessor', {assessedOn: formatToday(office), ...scores})
   t.regex((await readPmqaPanel(hr, year.address)).facts.at(-1).note, /17\.86 ซึ่งต่างจาก/)
   await step('indicator', {indicatorId})
   t.like(await result(), {value: 3_222_000, score: 5_555_000})
-})
-
-testIfLibreOfficeInstalled(test)('answers of maximum length fit on two pages in LibreOffice', async (t) => {
-  t.timeout(180_000)
-  const {deps, hr, year, answer, bySystem} = await setUpPmqaYear(t)
-  const prose = 'จังหวัดกำหนดแนวทางและมอบหมายหน่วยงานรายงานผลการดำเนินงานตามแผนทุกไตรมาส '.repeat(40)
-  const taking = (lines: number) => {
-    const letters = prose.match(/\P{Mn}\p{Mn}*/gu) ?? []
-    return letters.slice(0, lines * pmqaPageLimits.letters - pmqaPageLimits.indent).join('')
-  }
-  const cases = {
-    '2.2': taking(pmqaPageLimits.lines / 3),
-    '7.6': Array(pmqaPageLimits.lines / 3)
-      .fill(taking(1))
-      .join('\n'),
-  }
-  async function word(path: string) {
-    const file = await fetch(`${hr.url}${path}/pmqa/print?as=word`, {headers: {cookie: hr.cookie}})
-    return new Uint8Array(await file.arrayBuffer())
-  }
-  const files = []
-  for (const [code, text] of Object.entries(cases)) {
-    const link = {form: 'link', title: prose.slice(0, 240), url: 'https://example.org/a'} as const
-    const {id} = await year.item(code)
-    await bySystem((tx) => addDutyEvidence(tx, deps, id, link))
-    const {address} = await answer(code, all, {
-      approach: text,
-      deployment: text,
-      outcome: text,
-      ties: [...pmqaProfileParts],
-    })
-    files.push(await word(address))
-  }
-  const [first, second, whole] = renderWordPages([...files, await word(year.address)])
-  t.deepEqual([first?.length, second?.length], [2, 2])
-  const pageOf = (code: string) => whole?.findIndex((page) => page.includes(`\n${code} `)) ?? 0
-  const itemPages = whole?.filter((page) => /[ก-ฮ]/.test(page)) ?? []
-  t.deepEqual([pageOf('2.3') - pageOf('2.2'), itemPages.length - pageOf('7.6')], [2, 2])
 })
 
 test('a review is rejected with a conflict if the self-assessment changed after the review form was opened', async (t) => {

@@ -2,31 +2,18 @@ import test from 'ava'
 import fc from 'fast-check'
 import {translator} from '#core'
 import {orderApprovalKindName} from '#modules/personnel/order/order.ts'
-import {type BriefingContribution, literalMessage} from '#services/briefing'
 import {briefingSections, fitBriefingToPage} from '#services/briefing/briefing.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import {serve, testDeps} from '../../support/app.ts'
+import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
 import {insertTestCommittee} from '../../support/modules/committee/committees.ts'
 import {postAcceptedForm, seatTestMember, setUpCommitteeWithMembers} from '../../support/modules/committee/meetings.ts'
 import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
 import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
 import {createTestPerson, signedInClient} from '../../support/people.ts'
+import {buildBriefingContribution, fullBriefingContributions} from '../../support/services/briefing.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
-
-const newsOf = (part: BriefingContribution['part'], texts: string[]): BriefingContribution => ({
-  part,
-  count: texts.length,
-  list: 'monday.list.papers',
-  href: '/',
-  lines: texts.map((text) => ({
-    text: literalMessage(text),
-    note: {key: 'monday.since', values: {day: '2027-04-28'}},
-    href: '/',
-  })),
-})
 
 onceOf(test)(
   'every briefing item is either shown or counted among the items that did not fit, and each non-empty section shows at least one item',
@@ -34,7 +21,7 @@ onceOf(test)(
     const texts = fc.array(fc.string({maxLength: 200, size: 'max'}), {maxLength: 30, size: 'max'})
     const property = fc.property(fc.tuple(texts, texts, texts, texts), (all) =>
       fitBriefingToPage(
-        briefingSections.map((part, at) => newsOf(part, all[at] ?? [])),
+        briefingSections.map((part, at) => buildBriefingContribution(part, all[at] ?? [])),
         translator('en'),
       ).every(({items, rest}, at) => {
         const {length = 0} = all[at] ?? []
@@ -45,41 +32,12 @@ onceOf(test)(
   },
 )
 
-const full = briefingSections.map((part, at) => newsOf(part, Array(at < 2 ? 5 : 4).fill('สั้น')))
-
 onceOf(test)('a briefing section whose items all fit has no line about further items', (t) => {
   t.deepEqual(
-    fitBriefingToPage(full, translator('th')).map(({rest}) => rest),
+    fitBriefingToPage(fullBriefingContributions, translator('th')).map(({rest}) => rest),
     [null, null, null, null],
   )
 })
-
-testIfLibreOfficeInstalled(test)(
-  'the briefing’s Word file fits on one page, however many items there are',
-  async (t) => {
-    const deps = await testDeps(t)
-    const {cookie} = await createTestPerson(deps, {roles: ['governor']})
-    const {url} = await serve(t, deps)
-    const {modules} = deps
-    const files: Uint8Array[] = []
-    for (const text of [
-      'สั้น',
-      'การเบิกจ่ายเงินงบประมาณของสำนักงานจังหวัดประจำปีงบ',
-      'รายงานผลการตรวจสอบ '.repeat(40),
-      'W'.repeat(900),
-    ]) {
-      const monday = async () => briefingSections.map((part) => newsOf(part, Array(500).fill(text)))
-      deps.modules = [...modules, {name: 'much', briefing: monday}]
-      files.push(await (await fetch(`${url}/monday/print?as=word&digits=thai`, {headers: {cookie}})).bytes())
-    }
-    deps.modules = [...modules, {name: 'full', briefing: async () => full}]
-    files.push(await (await fetch(`${url}/monday/print?as=word`, {headers: {cookie}})).bytes())
-    t.deepEqual(
-      renderWordPages(files).map(({length}) => length),
-      [1, 1, 1, 1, 1],
-    )
-  },
-)
 
 type Part = {count: number; items: {label: string; href: string}[]}
 

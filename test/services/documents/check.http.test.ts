@@ -4,7 +4,7 @@ import {wipeDataAttachedToRecords} from '#services/disposal'
 import {changeSettings} from '#services/settings'
 import {redactPathForLog} from '../../../src/web/http/request.ts'
 import {downloadBytes} from '../../support/formats/pdf.ts'
-import {readWordPart, readWordXml, renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
+import {readWordPart, readWordXml} from '../../support/formats/word.ts'
 import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
 import {unescapeTemplateHtml} from '../../support/pages/html.ts'
 import {buildLetterheadHtml, setUpDocumentArchive} from '../../support/services/issued.ts'
@@ -120,13 +120,4 @@ test('a Word file uses the office’s font, with a different Sarabun font as its
     await writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', {'office.typeface': name}))
     t.deepEqual(await named(), [name.replace('&', '&amp;'), 'TH SarabunPSK'])
   }
-})
-
-testIfLibreOfficeInstalled(test)('the QR code does not change the page breaks of a Word file', async (t) => {
-  const {client, issue} = await setUpDocumentArchive(t)
-  const files = []
-  for (const afterwards of [0, 1])
-    files.push(await downloadBytes(client, `${(await issue('<p>line</p>'.repeat(60), {afterwards})).print}?as=word`))
-  const [withCode, without] = renderWordPages(files).map((pages) => pages.map((page) => page.split('line').length))
-  t.deepEqual(withCode, without)
 })

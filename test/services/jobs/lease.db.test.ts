@@ -1,5 +1,3 @@
-import {spawn} from 'node:child_process'
-import {once} from 'node:events'
 import test, {type ExecutionContext} from 'ava'
 import {type Deps, openDatabase, transact, translator} from '#core'
 import {newId} from '#lib'
@@ -14,23 +12,16 @@ import {
 } from '#services/jobs'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
+import {loadJobRow, withClockAnHourAhead} from '../../support/services/jobs.ts'
 
 const kind = 'test.work'
 
 const withRunner = (t: ExecutionContext, run: JobRunner) =>
   testDeps(t, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
 
-const jobRow = (deps: Deps, id: string) =>
-  deps.db.selectFrom('job').selectAll().where('id', '=', id).executeTakeFirstOrThrow()
-
 const until = async (holds: () => unknown) => {
   while (!(await holds())) await new Promise((resolve) => setTimeout(resolve, 10))
 }
-
-const inAnHour = (deps: Deps): Deps => ({
-  ...deps,
-  clock: {...deps.clock, now: () => new Date(Date.now() + 3_600_000).toISOString()},
-})
 
 /**
  * Simulates three processes that compete for thirty jobs in one database.
@@ -79,19 +70,19 @@ test('a job whose process died is taken over only after its lease has expired', 
     .set({...died, leaseUntil})
     .execute()
   t.deepEqual(await runJobs(deps), [])
-  t.deepEqual(await runJobs(inAnHour(deps)), [{id, kind}])
-  t.like(await jobRow(deps, id), {state: 'done', attempts: 2})
+  t.deepEqual(await runJobs(withClockAnHourAhead(deps)), [{id, kind}])
+  t.like(await loadJobRow(deps, id), {state: 'done', attempts: 2})
 })
 
 test('while an abandoned job runs again, the administrator is told that its previous attempt was interrupted', async (t) => {
   const deps: Deps = await withRunner(t, async (_, {id}) => ({
-    cause: formatJobFailure(await jobRow(deps, id), translator('en')),
+    cause: formatJobFailure(await loadJobRow(deps, id), translator('en')),
   }))
   const id = await scheduleJob(deps.db, {kind})
   const leaseUntil = new Date(Date.now() - 1000).toISOString()
   await deps.db.updateTable('job').set({state: 'running', leasedBy: id, leaseUntil, attempts: 1}).execute()
   await runJobs(deps)
-  const {result, error} = await jobRow(deps, id)
+  const {result, error} = await loadJobRow(deps, id)
   t.regex(String(result), /previous attempt was interrupted/)
   t.is(error, null)
 })
@@ -102,7 +93,7 @@ test('a job that was interrupted three times fails with an interruption error, w
   const leaseUntil = new Date(Date.now() - 1000).toISOString()
   await deps.db.updateTable('job').set({state: 'running', leasedBy: id, leaseUntil, attempts: 3}).execute()
   await runJobs(deps)
-  t.like(await jobRow(deps, id), {state: 'failed', error: '{"key":"job.error.interrupted"}'})
+  t.like(await loadJobRow(deps, id), {state: 'failed', error: '{"key":"job.error.interrupted"}'})
 })
 
 test('a process that has lost a job’s lease cannot complete the job, and its transaction is rolled back', async (t) => {
@@ -118,7 +109,7 @@ test('a process that has lost a job’s lease cannot complete the job, and its t
   const id = await scheduleJob(deps.db, {kind})
   await runJobs(deps)
   t.deepEqual(await deps.db.selectFrom('event').select('type').execute(), [])
-  t.is((await jobRow(deps, id)).state, 'running', 'it is the other program to say how it ends')
+  t.is((await loadJobRow(deps, id)).state, 'running', 'it is the other program to say how it ends')
 })
 
 test('a job that completes inside its own transaction keeps that result instead of the runner’s return value', async (t) => {
@@ -128,7 +119,7 @@ test('a job that completes inside its own transaction keeps that result instead 
   })
   const id = await scheduleJob(deps.db, {kind})
   await runJobs(deps)
-  t.like(await jobRow(deps, id), {state: 'done', result: '{"written":1}'})
+  t.like(await loadJobRow(deps, id), {state: 'done', result: '{"written":1}'})
 })
 
 test('a long-running job renews its lease', async (t) => {
@@ -143,12 +134,12 @@ test('a long-running job renews its lease', async (t) => {
   const running = startJobs(deps, {pollMs: 20, leaseMs: 3000})
   t.teardown(running.stop)
   const id = await scheduleJob(deps.db, {kind})
-  await until(async () => (await jobRow(deps, id)).leaseUntil)
-  const first = (await jobRow(deps, id)).leaseUntil
-  await until(async () => ((await jobRow(deps, id)).leaseUntil ?? '') > (first ?? ''))
+  await until(async () => (await loadJobRow(deps, id)).leaseUntil)
+  const first = (await loadJobRow(deps, id)).leaseUntil
+  await until(async () => ((await loadJobRow(deps, id)).leaseUntil ?? '') > (first ?? ''))
   end()
-  await until(async () => (await jobRow(deps, id)).state === 'done')
-  t.is((await jobRow(deps, id)).attempts, 1)
+  await until(async () => (await loadJobRow(deps, id)).state === 'done')
+  t.is((await loadJobRow(deps, id)).attempts, 1)
 })
 
 test('a process that shuts down aborts its running job and returns it to the queue', async (t) => {
@@ -158,9 +149,9 @@ test('a process that shuts down aborts its running job and returns it to the que
   })
   const running = startJobs(deps, {pollMs: 20})
   const id = await scheduleJob(deps.db, {kind})
-  await until(async () => (await jobRow(deps, id)).state === 'running')
+  await until(async () => (await loadJobRow(deps, id)).state === 'running')
   await running.stop()
-  t.like(await jobRow(deps, id), {state: 'waiting', attempts: 0, leasedBy: null})
+  t.like(await loadJobRow(deps, id), {state: 'waiting', attempts: 0, leasedBy: null})
 })
 
 test('each nightly job is queued once, however many processes are running', async (t) => {
@@ -182,33 +173,10 @@ test('nightly jobs that are started early run in their usual order, without the 
   const runners = Object.fromEntries(kinds.map((each) => [each, async () => ({})]))
   const deps = await testDeps(t, {modules: [{name: 'test', jobs: runners}]})
   for (const each of kinds)
-    await scheduleJob(deps.db, {kind: each, slot: `nightly ${each}`, runAt: inAnHour(deps).clock.now()})
+    await scheduleJob(deps.db, {kind: each, slot: `nightly ${each}`, runAt: withClockAnHourAhead(deps).clock.now()})
   await scheduleNightlyJobsNow(deps)
   t.deepEqual(
     (await runJobs(deps)).map((job) => job.kind),
     ['personnel.apply-orders', 'compliance.check-all'],
   )
-})
-
-test('a process killed during a job leaves no partial writes, and another process reruns the job', async (t) => {
-  const url = await freshDatabaseUrl()
-  const db = openDatabase(url)
-  t.teardown(() => db.destroy())
-  const run: JobRunner = async (p, {caller}) => {
-    await transact(p, caller, async (tx) => tx.record({type: 'test.mark.made', subject: 'Mark', subjectId: 'after'}))
-    return {}
-  }
-  const deps = depsWithDatabase(db, {modules: [jobs, {name: 'test', jobs: {[kind]: run}}]})
-  const id = await scheduleJob(db, {kind})
-  const child = spawn(process.execPath, ['test/support/services/killed-job.ts', url], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  })
-  await once(child.stdout, 'data')
-  t.is((await jobRow(deps, id)).state, 'running')
-  child.kill('SIGKILL')
-  await once(child, 'exit')
-  t.deepEqual(await runJobs(inAnHour(deps)), [{id, kind}])
-  const marks = await db.selectFrom('event').select('subjectId').where('type', '=', 'test.mark.made').execute()
-  t.deepEqual(marks, [{subjectId: 'after'}])
-  t.like(await jobRow(deps, id), {state: 'done', attempts: 2})
 })

@@ -4,7 +4,6 @@ import {openDatabase, transact} from '#core'
 import type {Refusal} from '#lib'
 import {holidayCalendar, settings} from '#services/settings'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from '#services/settings/holiday.actions.ts'
-import {mergeHolidayChanges, parseHolidayYear} from '#services/settings/holiday.ts'
 import {buildDefaultHolidayCalendar, isWorkingDay, listBuiltInHolidays} from '#thai'
 import {depsWithDatabase, testDeps} from '../../support/app.ts'
 import {freshDatabaseUrl} from '../../support/database.ts'
@@ -82,44 +81,10 @@ test('a whole year of holidays entered by the office replaces the built-in holid
   t.true((await holidayCalendar(deps.db)).covers('2037-06-01'))
 })
 
-test('each invalid line in a year’s holiday list is reported with its line number', (t) => {
-  const {days, problems} = parseHolidayYear(
-    '1/1/2571 วันขึ้นปีใหม่\nวันสงกรานต์\n1/1/2570 ก\n2028-01-01 ข\n6 เม.ย. 2571: วันจักรี',
-    2571,
-  )
-  t.deepEqual(days, [
-    {day: '2028-01-01', name: 'วันขึ้นปีใหม่'},
-    {day: '2028-04-06', name: 'วันจักรี'},
-  ])
-  t.deepEqual(
-    problems.map(({message}) => [message.key, message.values?.line]),
-    [
-      ['setting.holiday.line.unreadable', 2],
-      ['setting.holiday.line.otherYear', 3],
-      ['setting.holiday.line.twice', 4],
-    ],
-  )
-})
-
-test('a holiday name that is too long is rejected, not truncated', (t) => {
-  const {days, problems} = parseHolidayYear(`1/1/2571 ${'ก'.repeat(201)}`, 2571)
-  t.deepEqual([days, problems.map(({message}) => message.key)], [[], ['setting.holiday.line.tooLong']])
-})
-
 test('adding a holiday on a date that is already a holiday is rejected', async (t) => {
   const deps = await testDeps(t, {modules: [settings]})
   const {caller} = await createTestPerson(deps, {roles: ['administrator']})
   const add = transact(deps, caller, (tx) => addHoliday(tx, {day: songkran, name: 'ก', reason}))
   const refusal = (await t.throwsAsync(add)) as Refusal
   t.is(refusal.problems[0]?.message.key, 'setting.holiday.problem.already')
-})
-
-test('a year’s unconfirmed built-in holidays are marked as doubtful until the office enters its own holiday list for that year', (t) => {
-  const doubtful = (years: number[]) =>
-    mergeHolidayChanges(listBuiltInHolidays(), {latest: new Map(), years: new Set(years)}).filter(
-      (line) => line.certainty === 'doubtful',
-    )
-  t.true(doubtful([]).length > 0)
-  t.true(doubtful([]).every(({day}) => day.startsWith('2027')))
-  t.is(doubtful([2027]).length, 0)
 })

@@ -10,6 +10,12 @@ export type ReleasedFormat = keyof typeof lastMigrationByFormat
 
 export const releasedFormats = Object.keys(lastMigrationByFormat).map(Number) as ReleasedFormat[]
 
+/** The format of the last release. Its upgrade is tested for every change. */
+export const lastReleasedFormat = Math.max(...releasedFormats) as ReleasedFormat
+
+/** The formats before the last. Tests of their upgrades belong in `.slow` files. */
+export const olderReleasedFormats = releasedFormats.filter((format) => format !== lastReleasedFormat)
+
 /**
  * Lists the released database formats that predate a migration, such as '0150'. Upgrading from any of them runs that
  * migration.

@@ -3,12 +3,13 @@ import test from 'ava'
 import {demoPeople} from '#example/people.ts'
 import {wordMediaType} from '#services/documents'
 import {onceOf} from '../../support/database.ts'
-import {readWordXml, renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
+import {readWordXml} from '../../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../../support/pages/html.ts'
 import type {TestAccountName} from '../../support/permissions/addresses.ts'
 import {collectSamples, listDocumentKindsWithoutSample, type SampleCollection} from './collect.ts'
 import {buildSampleFiles} from './files.ts'
-import {appendQueryParameter, type DocumentSample, downloadWord} from './sample.ts'
+import {downloadSampleWord, selectSamplePerRoute, toComparableText} from './print-samples.ts'
+import {appendQueryParameter, type DocumentSample} from './sample.ts'
 import {
   documentToPlainText,
   extractDocumentHtml,
@@ -22,18 +23,11 @@ import {
 const once = onceOf(test)
 
 let collection: SampleCollection
-/**
- * One sample for each print route, preferably a short one from the example province, for tests that do not depend on
- * wording.
- */
 let papers: DocumentSample[]
 
 test.before(async () => {
   collection = await collectSamples()
-  const pages = collection.samples.filter(({form}) => !form)
-  const isExample = (sample: DocumentSample) => Number(sample.office === collection.example)
-  pages.sort((a, b) => isExample(a) - isExample(b) || b.html.length - a.html.length)
-  papers = [...new Map(pages.map((sample) => [sample.pattern, sample])).values()]
+  papers = selectSamplePerRoute(collection)
 })
 
 test.after.always(() => collection?.close())
@@ -110,8 +104,6 @@ once('a sample is exported as standalone HTML, plain text and Word, and the inde
 
 const asWord = (address: string) => appendQueryParameter(address, 'as=word')
 
-const wordOf = ({word, client, address}: DocumentSample) => word?.() ?? downloadWord(client, address)
-
 once('every print page links to its Word file and to a version with Thai digits', (t) => {
   for (const {address, html} of papers) {
     const links = [...html.matchAll(/<a class="btn" href="([^"]*)"/g)].map(([, href = '']) =>
@@ -162,7 +154,7 @@ once('a Word file is named after its Thai title, and a JSON request still return
 once('every text run in every Word file uses TH SarabunPSK for both Latin and Thai script', async (t) => {
   for (const paper of papers) {
     const {address} = paper
-    const xml = await readWordXml(await wordOf(paper))
+    const xml = await readWordXml(await downloadSampleWord(paper))
     const runs = xml.match(/<w:r>.*?<\/w:r>/gs)?.filter((run) => /<w:t[ >]/.test(run)) ?? []
     t.true(runs.length > 3, address)
     for (const run of runs) {
@@ -174,62 +166,9 @@ once('every text run in every Word file uses TH SarabunPSK for both Latin and Th
   }
 })
 
-testIfLibreOfficeInstalled(test)(
-  'every Word file opens in LibreOffice and has the same text as its print page',
-  async (t) => {
-    t.timeout(240_000)
-    const thai = papers
-      .filter(({pattern}) => /plans\/:id|decisions|certificates/.test(pattern))
-      .map((paper) => ({...paper, address: appendQueryParameter(paper.address, 'digits=thai'), word: null}))
-    const places: DocumentSample[] = [...papers, ...thai]
-    const files: Uint8Array[] = []
-    for (const place of places) files.push(await wordOf(place))
-    // The pages are fetched first, because an idle connection may be closed while LibreOffice blocks this process.
-    const shown: string[] = []
-    for (const {address, client} of places) shown.push((await client.get(address)).text)
-    const printed = renderWordPages(files)
-    for (const [at, {address: path}] of places.entries()) {
-      const page = shown[at] ?? ''
-      const text = page.replace(/<p class="secrecy".*?<\/p>/g, '')
-      const pages = (printed[at] ?? [])
-        .map((each) => each.replace(imprint, ''))
-        .map((each) => (text === page ? each : each.replace(/^ลับ\S*\n/gm, '')))
-      t.is(joined(pages, headsOf(text), solid(textOf(text))), solid(textOf(text)), path)
-    }
-  },
-)
-
-const imprint = /^.*( [\da-f]{8}){4}\n/gm
-
-const textOf = (html: string) => documentToPlainText(extractDocumentHtml(html))
-
-/**
- * Handles the one value that changes during the test run: the time of a session's last use, which is printed in an
- * official's personal data export.
- */
-const timeOfLastUse = /(?<=ใช้งานล่าสุด).{0,20}?\d\d:\d\d/g
-const solid = (text: string) => text.replace(/\s+/g, '').normalize().replace(timeOfLastUse, '')
-
-/** Returns the text of each table header, which is repeated on every printed page. */
-const headsOf = (html: string) =>
-  [...html.matchAll(/<thead>[\s\S]*?<\/thead>/g)].map(([head]) =>
-    solid(unescapeTemplateHtml(head.replace(/<[^>]*>/g, ''))),
-  )
-
-/** The text of all pages without page numbers and repeated table heads. */
-function joined(pages: readonly string[], heads: readonly string[], expected: string): string {
-  let text = ''
-  for (const [at, page] of pages.entries()) {
-    const own = solid(at === 0 ? page : page.replace(/^\s*- [\d๐-๙]+ -/, ''))
-    const goesOn = [own, ...heads.filter((head) => own.startsWith(head)).map((head) => own.slice(head.length))]
-    text += goesOn.find((each) => expected.startsWith(text + each)) ?? own
-  }
-  return text
-}
-
 once('a document’s text is the same when the interface language is English', async (t) => {
   const sheetIn = (html: string) =>
-    solid(unescapeTemplateHtml(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>/g, ''))
+    toComparableText(unescapeTemplateHtml(/<main.*<\/main>/s.exec(html)?.[0] ?? '').replace(/<[^>]*>/g, ''))
   const others: string[] = []
   for (const {name, address, client} of papers) {
     // The Thai page is fetched again instead of reusing the stored sample. Some documents list who has viewed the

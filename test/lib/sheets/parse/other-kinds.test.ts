@@ -1,16 +1,11 @@
-import {type BookType, CFB, utils, type WorkSheet, write} from '@e965/xlsx'
+import {type BookType, CFB, utils} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
 import {Refusal} from '#lib'
-import {detectSheetKind, readSheets, sheetLimits, sheetMediaTypes} from '#lib/sheets'
+import {detectSheetKind, readSheets, sheetMediaTypes} from '#lib/sheets'
 import {parseSheets} from '#lib/sheets/parse'
+import {writeBookWithHiddenSheet} from '../../../support/formats/sheet.ts'
 import {buildOdsFile, buildXml2003Workbook, encodeWindows874} from './other-formats.ts'
-
-const written = (sheet: WorkSheet, bookType: BookType): Buffer =>
-  write(
-    {SheetNames: ['ก', 'ข'], Sheets: {ก: sheet, ข: utils.aoa_to_sheet([[1]])}, Workbook: {Sheets: [{}, {Hidden: 1}]}},
-    {type: 'buffer', bookType},
-  )
 
 const shown = (v: number, z: string) => ({t: 'n', v, z})
 const day = {date: '1988-03-05'}
@@ -31,15 +26,17 @@ for (const kind of ['xls', 'xlsb'] as const) {
       // The library cannot write hidden rows to an .xls file.
       '!rows': [{hidden: kind === 'xlsb'}],
     })
-    const file = written(sheet(), kind)
+    const file = writeBookWithHiddenSheet(sheet(), kind)
     t.is(await detectSheetKind(file), kind)
     const sheets = await readSheets(file)
-    t.deepEqual(sheets, await parseSheets(written(sheet(), 'xlsx')))
+    t.deepEqual(sheets, await parseSheets(writeBookWithHiddenSheet(sheet(), 'xlsx')))
     t.deepEqual(sheets[0]?.rows[1]?.cells, [day, day, '0011', '40%'])
   })
 
   test(`a cell with one of Thai Excel's built-in date formats is read as a date in an .${kind} file`, async (t) => {
-    const parts = CFB.read(written(utils.aoa_to_sheet([[shown(32207, 'd-mmm-yy')]]), kind), {type: 'buffer'})
+    const parts = CFB.read(writeBookWithHiddenSheet(utils.aoa_to_sheet([[shown(32207, 'd-mmm-yy')]]), kind), {
+      type: 'buffer',
+    })
     const [part, style] = kind === 'xls' ? ['Workbook', 'e000140000000f'] : ['styles.bin', '2f1000000f']
     const entry = CFB.find(parts, part)
     const records = Buffer.from(entry.content).toString('hex')
@@ -49,17 +46,6 @@ for (const kind of ['xls', 'xlsb'] as const) {
     t.deepEqual(sheet?.rows[0]?.cells, [day])
   })
 }
-
-test('an .xls or .xlsb file is rejected if it exceeds the size limit, exceeds the parsing time limit or is truncated', async (t) => {
-  const sheet = utils.aoa_to_sheet(Array.from({length: 500}, (_, at) => [at]))
-  const file = written(sheet, 'xls')
-  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryBytes: 100}), {message: /binaryTooLarge/})
-  await t.throwsAsync(parseSheets(file, {...sheetLimits, binaryMs: 1}), {message: /binaryUnread/})
-  await t.throwsAsync(parseSheets(file.subarray(0, -3000)), {message: /binaryUnread/})
-  await t.throwsAsync(parseSheets(written(sheet, 'xlsb'), {...sheetLimits, inflatedBytes: 100}), {
-    message: /binaryUnread/,
-  })
-})
 
 const cell = (attributes: string, text: string) =>
   `<table:table-cell ${attributes}><text:p>${text}</text:p></table:table-cell>`
@@ -148,7 +134,7 @@ test('any table that another library writes as .ods, XML or HTML is parsed ident
   const property = fc.asyncProperty(table, fc.constantFrom('ods', 'xlml', 'html'), async (rows, kind) => {
     const values = kind === 'html' ? rows.map((cells) => cells.map((value) => value?.toString())) : rows
     const read = async (as: BookType) =>
-      (await parseSheets(written(utils.aoa_to_sheet([['ก'], ...values]), as)))[0]?.rows
+      (await parseSheets(writeBookWithHiddenSheet(utils.aoa_to_sheet([['ก'], ...values]), as)))[0]?.rows
     t.deepEqual(await read(kind), await read('xlsx'))
   })
   await fc.assert(property, {seed: 1, numRuns: 60})

@@ -1,14 +1,12 @@
 import {utils, write} from '@e965/xlsx'
 import test from 'ava'
 import * as fc from 'fast-check'
-import {type Cell, type SheetLimits, sheetLimits} from '#lib/sheets'
-import {parseSheets} from '#lib/sheets/parse'
+import {type Cell, sheetLimits} from '#lib/sheets'
+import {parseFirstVisibleSheet} from '../../../support/formats/sheet.ts'
 import {buildTestZip} from '../../../support/formats/zip.ts'
 import {buildRawWorkbook, type RawWorkbook} from './raw-workbook.ts'
 
-const parseWorkbook = async (bytes: Uint8Array, most: SheetLimits) =>
-  (await parseSheets(bytes, most)).find(({hidden}) => !hidden)!
-const parse = async (raw: RawWorkbook) => parseWorkbook(await buildRawWorkbook(raw), sheetLimits)
+const parse = async (raw: RawWorkbook) => parseFirstVisibleSheet(await buildRawWorkbook(raw), sheetLimits)
 
 async function cellsOf(rows: string, raw: Omit<RawWorkbook, 'sheets'> = {}): Promise<readonly Cell[]> {
   const {rows: read} = await parse({...raw, sheets: [{rows: `<row r="1">${rows}</row>`}]})
@@ -153,7 +151,7 @@ test('a workbook written by another library is read with the same values', async
     fc.asyncProperty(table, fc.boolean(), async (rows, bookSST) => {
       const sheet = utils.aoa_to_sheet(rows)
       const bytes = write({SheetNames: ['a'], Sheets: {a: sheet}}, {type: 'buffer', bookType: 'xlsx', bookSST})
-      const read = await parseWorkbook(bytes, sheetLimits)
+      const read = await parseFirstVisibleSheet(bytes, sheetLimits)
       const expected = rows.flatMap((cells, at) => {
         const values = cells.map((value) =>
           typeof value === 'string' ? value.replaceAll('\r\n', '\n').replaceAll('\r', '\n') : value,
@@ -172,28 +170,20 @@ test('a ZIP bomb is rejected during decompression, whatever size it declares', a
     sheets: [{rows: `<row r="1"><c r="A1"><v>1</v></c></row>${' '.repeat(3_000_000)}`}],
   })
   t.true(bomb.length < 20_000)
-  const error = await t.throwsAsync(parseWorkbook(bomb, {...sheetLimits, inflatedBytes: 1_000_000}))
+  const error = await t.throwsAsync(parseFirstVisibleSheet(bomb, {...sheetLimits, inflatedBytes: 1_000_000}))
   t.is(error?.message, 'too-large: sheet.inflatesTooFar')
   const lying = Buffer.from(bomb)
   const entry = lying.indexOf('xl/worksheets/sheet1.xml', lying.length - 400) - 46
   t.is(lying.readUInt32LE(entry), 0x02014b50)
   lying.writeUInt32LE(10, entry + 24)
-  const told = await t.throwsAsync(parseWorkbook(lying, {...sheetLimits, inflatedBytes: 1_000_000}))
+  const told = await t.throwsAsync(parseFirstVisibleSheet(lying, {...sheetLimits, inflatedBytes: 1_000_000}))
   t.is(told?.message, 'too-large: sheet.inflatesTooFar')
-})
-
-test('an extremely long string is rejected before it exhausts the memory', async (t) => {
-  const endless = await buildRawWorkbook({
-    sheets: [{rows: `<row r="1"><c r="A1" t="inlineStr"><is><t>${'ก'.repeat(9_000_000)}</t></is></c></row>`}],
-  })
-  const error = await t.throwsAsync(parseWorkbook(endless, sheetLimits))
-  t.is(error?.message, 'invalid: sheet.corrupt')
 })
 
 test('a workbook over the row or column limit is rejected, and empty rows and columns do not count towards the limits', async (t) => {
   const row = (number: number, column = 'A') => `<row r="${number}"><c r="${column}${number}"><v>1</v></c></row>`
   const most = {...sheetLimits, rows: 2, columns: 3}
-  const read = async (rows: string) => parseWorkbook(await buildRawWorkbook({sheets: [{rows}]}), most)
+  const read = async (rows: string) => parseFirstVisibleSheet(await buildRawWorkbook({sheets: [{rows}]}), most)
   t.is((await read(`${row(1)}${row(1048576, 'C')}<row r="7"><c r="XFD7" s="1"/></row>`)).rows.length, 2)
   t.is((await t.throwsAsync(read(row(1) + row(2) + row(3))))?.message, 'too-large: sheet.tooManyRows')
   t.is((await t.throwsAsync(read(row(1, 'D'))))?.message, 'too-large: sheet.tooManyColumns')
@@ -201,7 +191,8 @@ test('a workbook over the row or column limit is rejected, and empty rows and co
 
 test('a truncated or corrupt workbook is rejected instead of being partially read', async (t) => {
   const whole = await buildRawWorkbook({sheets: [{rows: '<row r="1"><c r="A1"><v>1</v></c></row>'.repeat(1000)}]})
-  const refusedOf = async (bytes: Uint8Array) => (await t.throwsAsync(parseWorkbook(bytes, sheetLimits)))?.message
+  const refusedOf = async (bytes: Uint8Array) =>
+    (await t.throwsAsync(parseFirstVisibleSheet(bytes, sheetLimits)))?.message
   t.is(await refusedOf(whole.subarray(0, whole.length - 100)), 'invalid: sheet.corrupt')
   const changed = Buffer.from(whole)
   const at = changed.indexOf('xl/worksheets/sheet1.xml') + 40
@@ -225,7 +216,7 @@ test('a workbook with any one byte corrupted is either read or rejected, without
       const bytes = new Uint8Array(whole)
       bytes[at] = byte
       try {
-        await parseWorkbook(bytes, sheetLimits)
+        await parseFirstVisibleSheet(bytes, sheetLimits)
       } catch (error) {
         t.regex((error as Error).message, /^(invalid|too-large): sheet\./)
       }
@@ -236,7 +227,7 @@ test('a workbook with any one byte corrupted is either read or rejected, without
 
 test('a ZIP file that is not a workbook is rejected with a specific reason', async (t) => {
   const document = await buildTestZip({'word/document.xml': '<document/>'})
-  t.is((await t.throwsAsync(parseWorkbook(document, sheetLimits)))?.message, 'invalid: sheet.otherZip')
+  t.is((await t.throwsAsync(parseFirstVisibleSheet(document, sheetLimits)))?.message, 'invalid: sheet.otherZip')
   const binary = await buildTestZip({'xl/workbook.bin': 'x'})
-  t.is((await t.throwsAsync(parseWorkbook(binary, sheetLimits)))?.message, 'invalid: sheet.binaryUnread')
+  t.is((await t.throwsAsync(parseFirstVisibleSheet(binary, sheetLimits)))?.message, 'invalid: sheet.binaryUnread')
 })

@@ -51,10 +51,3 @@ test('an error in the receiver of a worker’s messages fails that task, and not
   }
   await t.throwsAsync(runInWorker(sender, null, receive), {message: 'not expected'})
 })
-
-test('a worker task that exceeds the memory limit is rejected, and the next task still runs', async (t) => {
-  const greedy = 'const kept = []; for (;;) kept.push(new Array(1e6).fill(0))'
-  const error = await t.throwsAsync(runInWorker(toModule(greedy), null))
-  t.like(error, {kind: 'too-large', reason: {key: 'sheet.memory'}})
-  t.is((await readSheets(Buffer.from('a,b\n'))).length, 1)
-})

@@ -17,7 +17,6 @@ import {
   secretItemPattern,
   setUpMeetingWithEnclosures,
 } from '../../../support/modules/committee/packs.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/releases/released.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
@@ -150,21 +149,6 @@ test('sent minutes are included in the pack, filtered for each reader but with t
   const marker = {sectionId: 'before-upgrade', labels: [], fingerprint: '0'.repeat(64), edition: 0}
   await deps.db.transaction().execute((db) => replacePackRevisions(db, idOf(next), [marker]))
   t.is((await read(secretary, pack)).labels, '1 2 3 3ก 3ข 3ค 4', 'it was invited before packs had minutes')
-})
-
-test('an upgrade assigns page numbers to the packs of meetings that were already announced, and gives inserted minutes page numbers with a letter suffix', async (t) => {
-  const {db} = await upgradeTestDatabase(await openReleasedDatabase(t, 3))
-  const called = await db.selectFrom('meeting').select('id').where('state', '=', 'called').execute()
-  const sections = (await Promise.all(called.map(({id}) => loadPackPageLabels(db, id)))).flatMap((each) => [...each])
-  t.true(sections.some(([id]) => id.startsWith('minutes')))
-  for (const [id, [first = '']] of sections) t.is(/\D/.test(first), id.startsWith('minutes'))
-  const renditions = await db
-    .selectFrom('fileRendition')
-    .select(['fileId', 'text'])
-    .where('outcome', '=', 'pdf')
-    .execute()
-  const readAgain = renditions.filter(({fileId, text}) => text !== null && sections.some(([id]) => id === fileId))
-  t.deepEqual(new Set(readAgain.map(({text}) => text?.includes('\f'))), new Set([true]), 'their texts know their pages')
 })
 
 for (const isSecret of [false, true])

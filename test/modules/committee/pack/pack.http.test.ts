@@ -1,5 +1,4 @@
 import test from 'ava'
-import {Document, Packer, Paragraph} from 'docx'
 import {getDocumentProxy} from 'unpdf'
 import {runJobs, scheduleJob} from '#services/jobs'
 import type {Client} from '../../../support/app.ts'
@@ -12,10 +11,11 @@ import {
   downloadPdfPages,
   extractPdfPages,
 } from '../../../support/formats/pdf.ts'
-import {testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
 import {agendaItemInput, postAcceptedForm} from '../../../support/modules/committee/meetings.ts'
 import {
   attachItemEnclosures,
+  buildWordUpload,
+  findPrintedPageNumber,
   secretItemPattern,
   setUpMeetingWithEnclosures,
 } from '../../../support/modules/committee/packs.ts'
@@ -23,14 +23,7 @@ import {createTestPerson} from '../../../support/people.ts'
 import {sampleFileBytes} from '../../../support/services/files.ts'
 import {createApiClient} from '../../../support/services/tokens.ts'
 
-const numberOf = (pages: string[], words: string) =>
-  /หน้า\s(\d+)/.exec(pages.find((page) => page.includes(words)) ?? '')?.[1]
 const model = async (client: Client, path: string) => (await client.getJson(path)).json()
-
-async function wordFile(name: string, text: string) {
-  const bytes = await Packer.toBuffer(new Document({sections: [{children: [new Paragraph(text)]}]}))
-  return {field: 'files', name, bytes}
-}
 
 test('each member’s pack contains only what they may read, with shared page numbers, and secret pages show their name and copy number', async (t) => {
   const {deps, unitId, nobody, secretary, chair, member, recused, pack, secret} = await setUpMeetingWithEnclosures(t)
@@ -54,7 +47,7 @@ test('each member’s pack contains only what they may read, with shared page nu
   t.is(without.length, 8)
   t.notRegex(without.join() + JSON.stringify(await (await getDocumentProxy(file)).getOutline()), secretItemPattern)
   t.regex(without[5] ?? '', /เรื่องที่ 4\.2 ไม่แสดงให้ท่าน/)
-  for (const pages of [whole, without]) t.is(numberOf(pages, 'รายชื่อผู้ได้รับการเสนอ'), '11')
+  for (const pages of [whole, without]) t.is(findPrintedPageNumber(pages, 'รายชื่อผู้ได้รับการเสนอ'), '11')
 
   const {copies, history} = await model(secretary, secret)
   t.like(copies, {takeBack: null, rows: [{number: 1, name: member.name, electronic: true}, {number: 2}]})
@@ -113,11 +106,16 @@ test('a password-protected or corrupt PDF is reported on upload and only listed 
   const locked = {field: 'files', name: 'ล็อก.pdf', bytes: await buildTestPdf(['ก'], {userPassword: 'x'})}
   const broken = {field: 'files', name: 'เสีย.pdf', bytes: sampleFileBytes.pdf}
   const picture = {field: 'files', name: 'ภาพ.png', bytes: sampleFileBytes.png}
-  const sent = await secretary.upload(`${last}/papers`, {}, [locked, broken, picture, await wordFile('ร่าง.docx', 'ก')])
+  const sent = await secretary.upload(`${last}/papers`, {}, [
+    locked,
+    broken,
+    picture,
+    await buildWordUpload('ร่าง.docx', 'ก'),
+  ])
   const flash = sent.headers.get('set-cookie')?.split(';')[0]
   const page = await secretary.as(`${secretary.cookie}; ${flash}`).get(last)
   t.regex(page.text, /“ล็อก\.pdf” ตั้งรหัสผ่านไว้ และ “เสีย\.pdf” เสีย/)
-  await attachItemEnclosures(t, secretary, secret, await wordFile('ร่างลับ.docx', 'ก'))
+  await attachItemEnclosures(t, secretary, secret, await buildWordUpload('ร่างลับ.docx', 'ก'))
 
   const file = await downloadBytes(member.client, pack)
   const pages = await extractPdfPages(file)
@@ -149,20 +147,6 @@ onceOf(test)('the pack’s page shows progress until the pack is ready', async (
   t.is(page.file, pack)
   t.regex(page.size, /^\d+ kB$/)
   t.is((await download(member.client, pack)).headers.get('content-type'), 'application/pdf')
-})
-
-testIfLibreOfficeInstalled(test)('a Word file is converted for the pack, the item page and search', async (t) => {
-  t.timeout(120_000)
-  const {deps, secretary, member, recused, last, secret, pack} = await setUpMeetingWithEnclosures(t)
-  deps.config.libreOffice = 'soffice'
-  await attachItemEnclosures(t, secretary, last, await wordFile('ร่าง.docx', 'ประกาศจังหวัดเรื่องการกำหนดรางวัล'))
-  await attachItemEnclosures(t, secretary, secret, await wordFile('ร่างลับ.docx', 'ร่างคำสั่งลงโทษ'))
-  await runJobs(deps)
-  t.is(numberOf(await downloadPdfPages(member.client, pack), 'การกำหนดรางวัล'), '13')
-  t.like((await model(member.client, '/search?q=การกำหนดรางวัล')).groups, [{items: [{title: 'ร่าง'}]}])
-  const {pdf} = (await model(member.client, secret)).papers[1]
-  t.regex((await downloadPdfPages(member.client, pdf)).join(), /ลงโทษ/)
-  t.is((await recused.client.get(pdf)).status, 404)
 })
 
 test('a corrected enclosure replaces the old one in a new pack version, which the Today page announces until it is seen', async (t) => {

@@ -1,12 +1,9 @@
 import test, {type ExecutionContext} from 'ava'
 import {formatCellAsText, readSheets} from '#lib/sheets'
 import type {Client} from '../../../support/app.ts'
-import {serve} from '../../../support/app.ts'
 import {submitAndConfirm} from '../../../support/modules/damrongtham/centre-corrections.ts'
 import {setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
-import {createTestPerson} from '../../../support/people.ts'
-import {openReleasedDatabase, upgradeTestDatabase} from '../../../support/releases/released.ts'
 import {setRecordsBeginDate} from '../../../support/services/live.ts'
 
 const december = (end = '') => `/damrongtham/reports${end}?month=2026-12`
@@ -143,28 +140,4 @@ test('each reminder letter gets its own document number, and its text does not c
     'the words stay in the link, where they can be hidden',
   )
   t.is((await (await as('hr-officer')).get(`/registers/${numbers[0]?.registerId}`)).status, 200)
-})
-
-test('reminders from before the upgrade are archived without a number and marked as generated later', async (t) => {
-  const deps = await upgradeTestDatabase(await openReleasedDatabase(t, 2))
-  const {db} = deps
-  const reminders = await db.selectFrom('linkEntry').selectAll().where('kind', '=', 'reminder').execute()
-  const kept = await db.selectFrom('issuedPaper').selectAll().where('kind', '=', 'link-reminder').execute()
-  t.true(reminders.length > 0)
-  t.deepEqual(
-    kept.map(({afterwards}) => afterwards),
-    reminders.map(() => 1),
-  )
-  const [first] = reminders
-  const {unitId} = await db.selectFrom('link').select('unitId').executeTakeFirstOrThrow()
-  const officer = (await serve(t, deps)).as((await createTestPerson(deps, {roles: ['centre-officer'], unitId})).cookie)
-  t.regex(
-    (await officer.get(`/damrongtham/links/${first?.linkId}/reminders/${first?.nth}`)).text,
-    /ออกก่อนที่ระบบจะเริ่มออกเลขที่ให้/,
-  )
-  t.regex((await officer.get(december())).text, /ระบบไม่มีบันทึกการส่งรายงานของงวดนี้/)
-  const sent = await db.selectFrom('agreementReport').select('id').where('sentOn', 'is not', null).execute()
-  const reports = await db.selectFrom('issuedPaper').select('id').where('kind', '=', 'agreement-report').execute()
-  t.true(sent.length > 0)
-  t.is(reports.length, sent.length)
 })

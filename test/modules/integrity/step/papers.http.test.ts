@@ -1,43 +1,11 @@
 import test from 'ava'
-import {lockDocket} from '#modules/integrity/docket/lock.ts'
-import type {StepDocument} from '#modules/integrity/step/step.ts'
-import {buildStepContext, writeStep} from '#modules/integrity/step/step-write.ts'
-import {linesToBlocks} from '#services/approvals'
-import {parseDocumentHtml} from '#services/documents'
-import {buildWordFile} from '#services/documents/word/word.ts'
 import {onceOf} from '../../../support/database.ts'
-import {renderWordPages, testIfLibreOfficeInstalled} from '../../../support/formats/word.ts'
 import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
 
 const once = onceOf(test)
 
 const marks = (html: string) => html.match(/<p class="secrecy" data-label="ลับ">/g)?.length
-
-testIfLibreOfficeInstalled(test)(
-  'every page of each document type is marked secret at the top and bottom in Word',
-  async (t) => {
-    t.timeout(240_000)
-    const {docket, bySystem, deps, officer} = await setUpComplaintCaseOffice(t)
-    const {id, address: path} = await docket()
-    const files: Uint8Array[] = []
-    for (const form of ['order', 'letter', 'memo', 'record'] as const) {
-      const blocks = linesToBlocks('ข้อความ\n'.repeat(60))
-      const signers = form === 'record' ? ['ประธาน', 'กรรมการ', 'เลขานุการ'].map((post) => ['(นายสอบ สวน)', post]) : []
-      const paper: StepDocument = {form, title: 'เรื่อง', to: 'ผู้รับ', opening: 'ด้วย', blocks, closing: 'จบ', signers}
-      const step = await bySystem(async (tx) =>
-        writeStep(tx, buildStepContext(tx, deps, await lockDocket(tx, id)), {kind: 'note', details: {}, paper}),
-      )
-      files.push(
-        await buildWordFile(parseDocumentHtml((await officer.get(`${path}/steps/${step.id}/paper`)).text), form),
-      )
-    }
-    for (const pages of renderWordPages(files)) {
-      t.true(pages.length > 1)
-      for (const page of pages) t.regex(page, /^ลับ\n[\s\S]*\nลับ\n?$/)
-    }
-  },
-)
 
 once('a document is an undated draft until it is signed, and its approval request is also marked secret', async (t) => {
   const {docket, officer, governor} = await setUpComplaintCaseOffice(t)

@@ -1,6 +1,8 @@
+import {read as readBook, utils} from '@e965/xlsx'
 import type {ExecutionContext} from 'ava'
 import {type LedgerKind, ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
+import type {TestPersonWithClient} from './audit-office.ts'
 import {insertTestLedger, type TestLedgerRow} from './ledgers.ts'
 import {setUpWorkingPaperOffice} from './working-papers.ts'
 
@@ -21,4 +23,10 @@ export async function setUpEngagementWithLedger(t: ExecutionContext, kind: Ledge
     return sent.location ?? ''
   }
   return {...office, ledger, address: path, run}
+}
+
+export async function downloadSheetRows({client, cookie}: TestPersonWithClient, address: string) {
+  const answer = await fetch(`${client.url}${address}`, {headers: {cookie}})
+  const book = readBook(Buffer.from(await answer.arrayBuffer()))
+  return utils.sheet_to_json<(string | number)[]>(book.Sheets[book.SheetNames[0] ?? ''] ?? {}, {header: 1}).slice(1)
 }

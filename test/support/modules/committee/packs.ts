@@ -1,4 +1,5 @@
 import type {ExecutionContext} from 'ava'
+import {Document, Packer, Paragraph} from 'docx'
 import type {Client} from '../../app.ts'
 import {buildPdfUpload} from '../../formats/pdf.ts'
 import {agendaItemInput, type Member, postAcceptedForm, setUpCommitteeWithMembers} from './meetings.ts'
@@ -40,4 +41,12 @@ export async function setUpMeetingWithEnclosures(t: ExecutionContext) {
   await attachItemEnclosures(t, secretary, last, await buildPdfUpload('เอกสาร.pdf', 'รายชื่อผู้ได้รับการเสนอ'))
   await postAcceptedForm(t, secretary, `${meeting}/notice`, {letter: 'มห 0017/ว 12', sentOn: '15/1/2570', version: '1'})
   return {...office, chair, member, recused, meeting, first, secret, last, pack: `${meeting}/pack.pdf`}
+}
+
+export const findPrintedPageNumber = (pages: string[], words: string) =>
+  /หน้า\s(\d+)/.exec(pages.find((page) => page.includes(words)) ?? '')?.[1]
+
+export async function buildWordUpload(name: string, text: string) {
+  const bytes = await Packer.toBuffer(new Document({sections: [{children: [new Paragraph(text)]}]}))
+  return {field: 'files', name, bytes}
 }

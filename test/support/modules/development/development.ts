@@ -52,3 +52,16 @@ export const courseInput = (more: Record<string, string> = {}) => ({
   budget: '20,000',
   ...more,
 })
+
+export async function setUpPlannedCourse(t: ExecutionContext, more = {}) {
+  const office = await setUpAppraisalOffice(t)
+  const address = await postAcceptedForm(t, office.hr, `${developmentRootPath}/courses/new`, courseInput(more))
+  const file = async (officialId: string) => {
+    const rows = office.deps.db.selectFrom('officialEntry').selectAll().where('officialId', '=', officialId)
+    const valid = await rows.where('kind', '=', 'training').where('supersededAt', 'is', null).execute()
+    return valid.map(({details, version}) => ({...JSON.parse(details), version}))
+  }
+  const fields = async (): Promise<string[]> =>
+    (await readDevelopmentPage(office.hr, address)).rows.map(({id}: never) => `result-${id}`)
+  return {...office, address, file, fields}
+}

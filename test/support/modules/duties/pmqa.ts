@@ -1,5 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import {addDutyEvidence} from '#modules/duties/evidence/evidence.actions.ts'
+import {pmqaRuleSubject} from '#modules/duties/pmqa/rule-subject.ts'
+import {formatDay} from '#thai'
 import type {Client} from '../../app.ts'
 import {postExpectingRedirect} from '../performance/agreements.ts'
 import {setUpYearlyDutiesOffice} from './duties.ts'
@@ -62,4 +64,17 @@ export async function setUpPmqaYear(t: ExecutionContext, fiscalYear = 2570, {isC
   if (isConfirmed) await confirmList()
   await step('profile', {mission: 'บริหารงานจังหวัดแบบบูรณาการ'})
   return {...office, open: office.year, year, governor, post, step, answer, decide, confirmList}
+}
+
+type Office = Awaited<ReturnType<typeof setUpPmqaYear>>
+
+export const formatToday = ({deps}: Office) => formatDay(deps.clock.today(), 'th', 'numeric')
+
+export const loadPmqaFacts = async ({deps, year}: Office) =>
+  (await pmqaRuleSubject.facts(deps, {ids: [year.id]}))[0]?.facts
+
+export async function submitPmqaAssessment(office: Office) {
+  await office.step('review')
+  await office.decide('approve')
+  await office.step('submission', {submittedOn: formatToday(office)})
 }

@@ -92,3 +92,13 @@ export async function setUpDisciplinaryInquiryOffice(t: ExecutionContext, names 
   }
   return {...office, chair, lawyer, secretary, order, turnTo, night, caseOf}
 }
+
+export const witnessStatementInput = {
+  of: 'witness',
+  name: 'นางสมพร เห็นจริง',
+  post: 'เจ้าของร้านสมพรการช่าง',
+  place: 'ศาลากลาง',
+  words: 'เห็นการรับเงิน',
+}
+
+export const seriousGuiltInput = {guilt1: 'serious', section1: 'มาตรา 85 (1)', penalty1: 'ไล่ออก'}

@@ -67,3 +67,6 @@ export async function submitAssessmentConclusion(
     version: String(form.version),
   })
 }
+
+export const listItemCodes = (page: {groups: {items: {code: string}[]}[]}): string[] =>
+  page.groups.flatMap(({items}) => items.map(({code}) => code))

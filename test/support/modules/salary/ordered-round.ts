@@ -1,4 +1,7 @@
 import type {ExecutionContext} from 'ava'
+import type {Client} from '../../app.ts'
+import {downloadBytes} from '../../formats/pdf.ts'
+import {parseSheet} from '../../formats/sheet.ts'
 import {postAcceptedForm} from '../committee/meetings.ts'
 import type {Fields} from '../personnel/official-form.ts'
 import {energyOfficeName, ratesWithinBudget, readPageModel, setUpSalaryRoundOffice} from './salary.ts'
@@ -64,4 +67,15 @@ export async function setUpEmployeeWageRound(t: ExecutionContext) {
 export async function approveOrder(t: ExecutionContext, {hr, governor}: SalaryOffice, order: string) {
   const request = await postAcceptedForm(t, hr, `${order}/proposal`, {route: 'governor', together: 'yes'})
   await postAcceptedForm(t, governor, `${request.replace(/\?.*/, '')}/signature`, {outcome: 'approve', version: '1'})
+}
+
+export const downloadSheetCells = async (client: Client, path: string) =>
+  (await parseSheet(await downloadBytes(client, path))).rows.map(({cells}) => cells)
+
+export async function setUpSettledSalaryRound(t: ExecutionContext) {
+  const office = await setUpSalaryRoundOffice(t)
+  const begun = await office.answered()
+  await office.save(begun.pool, ratesWithinBudget)
+  const [ofTreasury = '', order = ''] = await office.settle(begun.round)
+  return {...office, ...begun, ofTreasury, order}
 }

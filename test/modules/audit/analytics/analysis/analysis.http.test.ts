@@ -1,10 +1,9 @@
-import {read as readBook, utils} from '@e965/xlsx'
 import test from 'ava'
 import {runQueuedLedgerTests} from '#modules/audit/analytics/analysis/analysis.actions.ts'
 import {listLedgerResults} from '#modules/audit/analytics/analysis/result.store.ts'
 import {ledgerPath} from '#modules/audit/analytics/ledger/ledger.ts'
 import {runJobs} from '#services/jobs'
-import {setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
+import {downloadSheetRows, setUpEngagementWithLedger} from '../../../../support/modules/audit/analysis.ts'
 import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {insertTestLedger} from '../../../../support/modules/audit/ledgers.ts'
 import {
@@ -23,12 +22,6 @@ const payments = [
 const idOf = (address: string) => address.slice(-26)
 type Line = {kind: string; hits: number | null}
 type Cell = {text: string}
-
-async function sheetAt({client, cookie}: TestPersonWithClient, address: string) {
-  const answer = await fetch(`${client.url}${address}`, {headers: {cookie}})
-  const book = readBook(Buffer.from(await answer.arrayBuffer()))
-  return utils.sheet_to_json<(string | number)[]>(book.Sheets[book.SheetNames[0] ?? ''] ?? {}, {header: 1}).slice(1)
-}
 
 test('one click runs all tests that the ledger’s columns allow, shows progress, and is recorded in the history', async (t) => {
   const {deps, auditor, chief, address: path, read} = await setUpEngagementWithLedger(t, 'payments', payments)
@@ -98,25 +91,11 @@ test('items flagged in a ledger are listed largest first with their rows, and ma
     ['5', 'PV-4', '3 มี.ค. 2569', 'ร้านสอง', '99,000.00'],
   )
   t.regex((await auditor.client.get(`${result}?after=x&hit=99`)).text, /&lt;b&gt;หนึ่ง/)
-  const rows = await sheetAt(auditor, `${result}/hits.xlsx`)
+  const rows = await downloadSheetRows(auditor, `${result}/hits.xlsx`)
   t.deepEqual(rows.map((row) => [row[0], row[2], row[4], row[5]]).slice(1, 3), [
     [1, 'PV-4', 'ร้านสอง', 99_000],
     [2, 'PV-1', '=ร้าน <b>หนึ่ง</b>', 1200.5],
   ])
-})
-
-test('when a test flags 11,000 rows, the page lists the 5,000 largest and a background job exports them all', async (t) => {
-  const rows = Array.from({length: 11_000}, (_, at) => ({day: '2026-03-07', amount: ((at * 7919) % 11_000) + 1}))
-  const {deps, auditor, read, run} = await setUpEngagementWithLedger(t, 'fuel', rows)
-  const result = await run('weekends')
-  const page = await read(auditor, `${result}?after=4950`)
-  t.like(page, {counts: 'พบ 11,000 แถว รวม 605,055 บาท', pager: {next: null}, workbook: {byJob: true}})
-  t.deepEqual([page.hits.at(-1).place, page.hits.at(-1).first.at(-1).text], [5000, '60.01'])
-  const job = (await auditor.client.post(`${result}/hits.xlsx`)).location ?? ''
-  await runJobs(deps)
-  const all = await sheetAt(auditor, (await read(auditor, job)).location)
-  t.is(new Set(all.map(([number]) => number)).size, 11_000)
-  t.is(all.find(([number]) => number === 5000)?.[3], 60.01)
 })
 
 test('the same seed reproduces a sample, and impossible sampling parameters are reported at their fields', async (t) => {
@@ -210,7 +189,7 @@ test('anyone who can read a ledger can read its results; only the team can run t
   ]
   for (const reader of [governor, await createExternalPeer(deps, engagementId, auditor.client)]) {
     t.like(await read(reader, result), {toPaper: null, again: null, hits: [{finding: null}]})
-    t.is((await sheetAt(reader, `${result}/hits.xlsx`)).length, 4)
+    t.is((await downloadSheetRows(reader, `${result}/hits.xlsx`)).length, 4)
     t.deepEqual(await changes(reader), [403, 403, 403, 403])
     t.is((await reader.client.post(`${result}/findings`, {hit: '1'})).status, 403)
   }

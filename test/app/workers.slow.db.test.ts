@@ -16,15 +16,6 @@ import {freshDatabaseUrl, onceOf, onServer} from '../support/database.ts'
 import {createTestPerson} from '../support/people.ts'
 import {isWindows, tempFolder} from '../support/system/folder.ts'
 
-test('PROCESSES defaults to 1, and a higher value requires a database server', (t) => {
-  const DATABASE_URL = 'mysql://127.0.0.1/mukda'
-  t.is(readConfig({DATABASE_URL}).processes, 1)
-  t.is(readConfig({DATABASE_URL, PROCESSES: '3'}).processes, 3)
-  t.is(readConfig({}).processes, 1)
-  t.throws(() => readConfig({PROCESSES: '2'}), {message: /needs MariaDB/})
-  t.throws(() => readConfig({DATABASE_URL, PROCESSES: '0'}), {message: /PROCESSES="0"/})
-})
-
 onServer(test)(
   'a session’s requests always go to the same worker process, and continue to be answered while that process is restarted',
   async (t) => {

@@ -10,7 +10,7 @@ import {readConfig} from '#core'
 import {freshDatabaseUrl, onceOf} from '../support/database.ts'
 import {tempFolder} from '../support/system/folder.ts'
 
-const slowOnce = onceOf(test)
+const testOnce = onceOf(test)
 
 /** It adds no listener for messages, because the first listener would take the configuration that a worker waits for. */
 const failOnRequest = `process.stdin.on('data', (bytes) => {
@@ -51,7 +51,7 @@ function startEntry(t: ExecutionContext, file: string, env: NodeJS.ProcessEnv = 
   return {child, printed, fail}
 }
 
-slowOnce('the server logs an uncaught error without its SQL statement, and exits with 1', async (t) => {
+testOnce('the server logs an uncaught error without its SQL statement, and exits with 1', async (t) => {
   const server = startEntry(t, 'src/main.ts', {DATABASE_URL: await freshDatabaseUrl()})
   await server.printed
   const {status, logged, all} = await server.fail('throw')
@@ -60,14 +60,14 @@ slowOnce('the server logs an uncaught error without its SQL statement, and exits
   t.notRegex(all, /witness/)
 })
 
-slowOnce('a worker process logs an unhandled rejection, and exits with 1', async (t) => {
+testOnce('a worker process logs an unhandled rejection, and exits with 1', async (t) => {
   const worker = startEntry(t, 'src/app/serve.worker.ts')
   worker.child.send(readConfig({DATA_DIR: tempFolder(t), DATABASE_URL: await freshDatabaseUrl(), LOG_LEVEL: 'silent'}))
   await once(worker.child, 'message')
   t.like(await worker.fail('reject'), {status: 1, logged: {msg: 'unhandled rejection', err: {message: 'unexpected'}}})
 })
 
-slowOnce('the demo logs a rejection whose reason is not an error, and exits with 1', async (t) => {
+testOnce('the demo logs a rejection whose reason is not an error, and exits with 1', async (t) => {
   const demo = startEntry(t, 'src/demo.ts')
   await demo.printed
   t.like(await demo.fail('rejectWithNull'), {status: 1, logged: {msg: 'unhandled rejection', err: {message: 'null'}}})
