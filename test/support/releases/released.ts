@@ -45,7 +45,7 @@ export async function openReleasedDatabase(t: ExecutionContext, format: Released
 }
 
 /**
- * The slow jobs that process every record of the province. `released-data.db.test.ts` runs them after upgrading a
+ * The slow jobs that process every record of the province. `whole-upgrade.ts` runs them after upgrading a
  * database from each earlier released format.
  */
 export const slowProvinceWideJobNames = [
