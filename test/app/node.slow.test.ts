@@ -2,7 +2,7 @@ import {spawnSync} from 'node:child_process'
 import {cpSync, mkdirSync, symlinkSync, writeFileSync} from 'node:fs'
 import {dirname, join} from 'node:path'
 import test, {type ExecutionContext} from 'ava'
-import manifest from '../../package.json'
+import manifest from '../../package.json' with {type: 'json'}
 import {isWindows, tempFolder} from '../support/system/folder.ts'
 
 const advice =

@@ -10,6 +10,7 @@ import {serve, testDeps} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson, signedInClient} from '../support/people.ts'
+import {disablePermissionReplay} from '../support/permissions/replay.ts'
 import {taskSourceForAllUsers} from '../support/services/tasks.ts'
 
 const label = {key: 'home.title'}
@@ -268,6 +269,7 @@ test('Today lists the documents awaiting the governor’s signature by title, bu
 
 test('every shortcut, queue row and record-from-paper link opens for the user to whom it is shown', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const wrong: string[] = []
   const papers = new Map<string, string[]>()
@@ -293,6 +295,7 @@ test('every shortcut, queue row and record-from-paper link opens for the user to
 
 test('every menu entry of every demo user opens and is then marked as current', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const wrong: string[] = []
   for (const {account} of demoPeople) {

@@ -5,7 +5,7 @@ import {parseEnv} from 'node:util'
 import test from 'ava'
 import {readConfig} from '#core'
 import {readText} from '#lib'
-import manifest from '../../package.json'
+import manifest from '../../package.json' with {type: 'json'}
 
 const all = (text: string, pattern: RegExp): string[] => [...new Set(text.match(pattern))].sort()
 const uncommented = (text: string) => parseEnv(text.replace(/^#(?=\w+=)/gm, ''))

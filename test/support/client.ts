@@ -69,6 +69,19 @@ export type SendWithCookie = (cookie: string | null) => Promise<TestResponse>
 /** Wraps each request of a test client. `request` is the method and path, without the query string. */
 export type Interceptor = (request: string, cookie: string | null, send: SendWithCookie) => Promise<TestResponse>
 
+/**
+ * Sends a form whose answer the test does not read. `postJson` would make the server build the next page.
+ * @returns The address of the next page.
+ * @throws Error if the form is not accepted.
+ */
+export async function submitSetUpForm(who: Client, path: string, fields: object = {}): Promise<string> {
+  const texts = Object.entries(fields).map(([name, value]) => [name, [value ?? []].flat().map(String)])
+  const {status, location, text} = await who.post(path, Object.fromEntries(texts))
+  if (status === 303 && location && !location.startsWith('/sign-in')) return location
+  const shown = /<main[\s\S]*<\/main>/.exec(text)?.[0] ?? text
+  throw new Error(`${path} answered ${status}: ${shown.replace(/(<[^>]+>|\s)+/g, ' ').slice(0, 900)}`)
+}
+
 export function createTestClient(url: string, agent: Agent, cookie: string | null, intercept?: Interceptor): Client {
   function ask(path: string, body: string | Buffer | null, headers: Record<string, string> = {}) {
     const target = new URL(url + path)

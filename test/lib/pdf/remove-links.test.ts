@@ -16,6 +16,7 @@ import {
   filesWithLinkedPicture,
   svgWithLinkedImage,
 } from '../../support/formats/linked-files.ts'
+import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
 const address = 'file:///outside/picture.png'
 
@@ -77,7 +78,7 @@ test('an external URL is removed and the remaining XML is unchanged, whatever it
     const parts = await unzipParts(await cleaned(await buildOdtWithPicture(xml(address)), 'odt'))
     return String(parts.get('Pictures/other.png')) === xml('about:blank')
   })
-  await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: 40}))
+  await t.notThrowsAsync(fc.assert(property, {seed: 1, numRuns: getPropertyTestRunCount(40)}))
 })
 
 test('XML with constructs that could conceal an external link, such as DTD entities or UTF-7 encoding, is rejected', async (t) => {

@@ -1,6 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import {cleanLines, cleanText} from '#thai'
+import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
 test('outer whitespace is trimmed, and inner whitespace is collapsed to one space', (t) => {
   t.is(cleanText('  สมชาย \u00a0\t ใจดี '), 'สมชาย ใจดี')
@@ -41,7 +42,7 @@ test('cleaning twice changes nothing more', (t) => {
     fc.property(fc.oneof(fc.string({unit: pieces}), fc.string({unit: 'binary'})), (text) => {
       t.is(cleanText(cleanText(text)), cleanText(text))
     }),
-    {numRuns: 5000, examples: [['\u0301\u0e4d\u0e48\u0e32']]},
+    {numRuns: getPropertyTestRunCount(5000), examples: [['\u0301\u0e4d\u0e48\u0e32']]},
   )
 })
 

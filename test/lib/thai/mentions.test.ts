@@ -2,6 +2,7 @@ import test from 'ava'
 import fc from 'fast-check'
 import type {PersonIdentifiers} from '#lib/thai/mentions.ts'
 import {findPersonMentions, redactMentions, thaiDigits} from '#thai'
+import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
 const nobody = {name: null, address: null, phone: null, email: null}
 const found = (text: string, person: Partial<PersonIdentifiers>) =>
@@ -56,7 +57,7 @@ test('a person’s phone number is found and redacted in any format', (t) => {
       return redactMentions(text, mentions) === 'โทร [ปกปิด] ได้'
     },
   )
-  t.notThrows(() => fc.assert(written, {seed: 1, numRuns: 100}))
+  t.notThrows(() => fc.assert(written, {seed: 1, numRuns: getPropertyTestRunCount(100)}))
 })
 
 test('searching for mentions never throws, whatever characters the name, address or phone number contains', (t) => {
@@ -64,5 +65,5 @@ test('searching for mentions never throws, whatever characters the name, address
   const any = fc.property(typed, typed, typed, typed, (text, name, address, phone) =>
     findPersonMentions(text + name + address, {name, address, phone, email: name}).every(({start, end}) => start < end),
   )
-  t.notThrows(() => fc.assert(any, {seed: 1, numRuns: 200}))
+  t.notThrows(() => fc.assert(any, {seed: 1, numRuns: getPropertyTestRunCount(200)}))
 })

@@ -18,6 +18,7 @@ import {
 } from '#modules/compliance/recheck-date.ts'
 import {addDays, buildDefaultHolidayCalendar, type Day, daysBetween, fiscalYearEnd, fiscalYearOf} from '#thai'
 import {allRuleSubjects} from '../../support/modules/compliance/subjects.ts'
+import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
 const calendar = buildDefaultHolidayCalendar()
 const asOf = '2026-11-15'
@@ -179,7 +180,7 @@ test('a result does not change before its recheck date, for every type of date-d
     fc.property(errandFacts, numbers, near, (facts, own, on) => {
       t.deepEqual(early(errands, facts as Facts, on, own), [])
     }),
-    {numRuns: 150},
+    {numRuns: getPropertyTestRunCount(150)},
   )
 })
 
@@ -204,7 +205,7 @@ test('a result does not change before its recheck date, for every rule about aud
     fc.property(facts, near, (input, on) => {
       t.deepEqual(early(catalogue, input as Facts, on), [])
     }),
-    {numRuns: 150},
+    {numRuns: getPropertyTestRunCount(150)},
   )
 })
 
@@ -229,7 +230,7 @@ test('a result does not change before its recheck date, for every rule about off
     fc.property(facts, near, (input, on) => {
       t.deepEqual(early(catalogue, input as Facts, on), [])
     }),
-    {numRuns: 150},
+    {numRuns: getPropertyTestRunCount(150)},
   )
 })
 

@@ -6,6 +6,7 @@ import {addDays, formatMonth} from '#thai'
 import {runJobsOrFail, treasuryOfficeName} from '../../support/modules/performance/appraisals.ts'
 import {salaryAmendmentsUrl, setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
 import {energyOfficeName, readPageModel} from '../../support/modules/salary/salary.ts'
+import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
 const papers = ['february', 'promotion', 'winterIllness', 'move', 'july', 'summerIllness'] as const
 const steps = ['04', '04', '04', '10', '10', '10', 'amend'] as const
@@ -175,7 +176,7 @@ async function play(t: ExecutionContext, given: Case) {
     t.true(Math.abs(each - paid[at]!) < 0.02, `${months[at]![0]}: ${paid[at]} paid, ${each} due`)
 }
 
-const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVALS ?? 6)})
+const sample = fc.sample(cases, {seed: 2570, numRuns: Number(process.env.ARRIVALS ?? getPropertyTestRunCount(6))})
 
 for (const given of sample)
   test.serial(
@@ -239,7 +240,7 @@ async function playMoves(t: ExecutionContext, {arrivals, movedOn}: MoveCase) {
 
 const moveSample = fc.sample(moveCases, {
   seed: 2570,
-  numRuns: Number(process.env.ARRIVALS ?? 6),
+  numRuns: Number(process.env.ARRIVALS ?? getPropertyTestRunCount(6)),
   examples: [{arrivals: ['round', 'round', 'out', 'in', 'amend'], movedOn: '2027-08-16'} as MoveCase],
 })
 

@@ -2,10 +2,12 @@ import test from 'ava'
 import {serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
+import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 import {createCalendarLink, fetchCalendarFeed} from '../../support/services/calendars.ts'
 
 test('every calendar feed in the example province links only to records that its owner may read, and contains no personal names or secrets', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
+  disablePermissionReplay(deps)
   const {db} = deps
   const nobody = await serve(t, deps)
   const accounts = await db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()

@@ -6,6 +6,7 @@ import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
+import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 import {enableTestEmailNotifications, testEmailAddress} from '../../support/services/notices.ts'
 
 const translate = translator('th')
@@ -14,6 +15,7 @@ onceOf(test)(
   'each notification in the example province links only to pages that its recipient may read, and names no person or record',
   async (t) => {
     const deps = await createSeededTestDeps(t, exampleProvince)
+    disablePermissionReplay(deps)
     const nobody = await serve(t, deps)
     const mails = await (await enableTestEmailNotifications(t, deps, nobody.url)).morning(deps.clock.today())
     const accounts = await deps.db.selectFrom('account').selectAll().where('closedAt', 'is', null).execute()

@@ -7,6 +7,7 @@ import {pages} from '../../../src/app/search-pages.ts'
 import {type Client, serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
+import {disablePermissionReplay} from '../../support/permissions/replay.ts'
 import {buildSearchUrl} from '../../support/services/search.ts'
 
 const pagesFound = async (client: Client, q: string): Promise<string[]> =>
@@ -15,6 +16,7 @@ const pagesFound = async (client: Client, q: string): Promise<string[]> =>
 test('every page that search suggests to a user opens for that user, and every searchable page is suggested to at least one user', async (t) => {
   t.timeout(600_000)
   const deps = await createSeededTestDeps(t, exampleProvince)
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const accounts = await deps.db.selectFrom('account').select('accountName').where('closedAt', 'is', null).execute()
   const found = new Set<string>()

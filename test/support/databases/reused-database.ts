@@ -6,10 +6,10 @@ import {connectSqlite} from '#core/db/sqlite/dialect.ts'
 import type {SqliteHandle} from '#core/db/sqlite/statements.ts'
 
 /**
- * The number of pages by which a database may grow and still be reused. More free space in the file would defeat the
- * tests that simulate a full disk.
+ * The number of pages by which a database may grow and still be reused. Deleted rows leave free pages in the file, so a
+ * test that simulates a full disk must run `vacuum` first.
  */
-const maxGrowth = 50
+const maxGrowth = 2500
 
 /** False if a test has left a transaction, a temporary table or a limit of the file's size on the connection. */
 const isAsNew = ({db}: SqliteHandle): boolean =>

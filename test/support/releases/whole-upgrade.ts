@@ -10,6 +10,7 @@ import {emptyDatabaseUrl} from '../database.ts'
 import {isMysqlTestRun} from '../databases/servers/mariadb.ts'
 import {exampleEncryptionKeys} from '../example.ts'
 import {signedInClient} from '../people.ts'
+import {disablePermissionReplay} from '../permissions/replay.ts'
 import {tempFolder} from '../system/folder.ts'
 import {
   openReleasedDatabase,
@@ -65,6 +66,7 @@ export async function assertUpgradesWhole(t: ExecutionContext, format: ReleasedF
     'nothing is missing',
   )
   t.deepEqual(await db.selectFrom('job').select('kind').where('state', '=', 'failed').execute(), [])
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   const accounts = await db.selectFrom('account').select('accountName').execute()
   t.true(accounts.length > 15)

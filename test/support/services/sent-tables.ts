@@ -14,6 +14,7 @@ import {
 } from '../formats/table-forms.ts'
 import {insertExampleUnits} from '../modules/personnel/province.ts'
 import {createTestPerson} from '../people.ts'
+import {getPropertyTestRunCount} from '../property-runs.ts'
 
 type SentTablesQuery = {column: string; value: string | null; field: {name: string}}
 type Seen = {reading: {action: string; form: {version: number}; questions: SentTablesQuery[]}}
@@ -60,7 +61,7 @@ export function assertSameAcrossLayouts<F extends string>(
     return {rows: rows.map(({values, problems}) => ({values, problems})), asked: listUnansweredImportQuestions(reading)}
   }
   const expected = read([])
-  for (const forms of fc.sample(fc.subarray([...tableLayouts]), {seed: 2570, numRuns: 60}))
+  for (const forms of fc.sample(fc.subarray([...tableLayouts]), {seed: 2570, numRuns: getPropertyTestRunCount(60)}))
     t.deepEqual(read(forms), expected, forms.join())
 }
 

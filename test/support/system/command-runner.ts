@@ -12,6 +12,6 @@ process.on('message', async ({cwd, args}: {cwd: string; args: string[]}) => {
   process.chdir(cwd)
   process.argv = [...process.argv.slice(0, 2), ...args]
   // A new query string bypasses the module cache, so the entry point runs again.
-  await import(`../../src/app/cli/run.ts?run=${runs++}`)
+  await import(`../../../src/app/cli/run.ts?run=${runs++}`)
   process.send?.({code: process.exitCode, ...written})
 })

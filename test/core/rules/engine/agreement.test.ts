@@ -10,6 +10,7 @@ import {
 } from '#core/rules/engine'
 import {evaluateWithJsonRulesEngine} from '#core/rules/engine/evaluate.ts'
 import {allRuleSubjects} from '../../../support/modules/compliance/subjects.ts'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 import {
   arbitraryCompleteFacts,
   arbitraryPartialFacts,
@@ -60,6 +61,7 @@ for (const rule of shipped.rules.values())
         const {closures, engine} = await both(rule, facts)
         t.deepEqual(closures, engine)
       }),
+      {numRuns: getPropertyTestRunCount(100)},
     )
   })
 
@@ -95,7 +97,7 @@ test('adding missing facts never changes an outcome that was already decided', a
         t.is(after.outcome, before.outcome)
       },
     ),
-    {numRuns: 300},
+    {numRuns: getPropertyTestRunCount(300)},
   )
 })
 

@@ -4,6 +4,7 @@ import * as fc from 'fast-check'
 import {type Cell, sheetLimits} from '#lib/sheets'
 import {parseFirstVisibleSheet} from '../../../support/formats/sheet.ts'
 import {buildTestZip} from '../../../support/formats/zip.ts'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 import {buildRawWorkbook, type RawWorkbook} from './raw-workbook.ts'
 
 const parse = async (raw: RawWorkbook) => parseFirstVisibleSheet(await buildRawWorkbook(raw), sheetLimits)
@@ -221,7 +222,7 @@ test('a workbook with any one byte corrupted is either read or rejected, without
         t.regex((error as Error).message, /^(invalid|too-large): sheet\./)
       }
     }),
-    {numRuns: 300},
+    {numRuns: getPropertyTestRunCount(300)},
   )
 })
 

@@ -12,6 +12,7 @@ import {
   readProceedingsDefaults,
   setUpUnrecordedPastMeeting,
 } from '../../../support/modules/committee/proceedings.ts'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 
 const agenda = ['3', '3', '4', '4', '5'].map((part, index) => agendaItemInput({part, title: `เรื่อง ${index + 1}`}))
 const positions = [...agenda.keys()]
@@ -164,6 +165,6 @@ test('a meeting has the same minutes whether it was recorded live or typed later
       const later = await typeLater(t, meeting)
       assert.deepEqual(withoutIds(await later.minutes()), minutes)
     }),
-    {numRuns: 8, endOnFailure: true},
+    {numRuns: getPropertyTestRunCount(8), endOnFailure: true},
   )
 })

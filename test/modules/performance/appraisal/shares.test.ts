@@ -17,6 +17,7 @@ import {hundredPercentWeight} from '#modules/performance/decimal.ts'
 import {type Competencies, listPositionCompetencies} from '#modules/performance/round/competencies.ts'
 import {listAppraisalPeriods} from '#modules/performance/round/scheme.ts'
 import {addDays, daysBetween} from '#thai'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 
 const round = {startsOn: '2026-10-01', endsOn: '2027-03-31'}
 const last = daysBetween(round.startsOn, round.endsOn)
@@ -157,7 +158,7 @@ test('appraisal segments match a day-by-day count of the days worked in each uni
         t.true(shares.every((share, place) => share.days > 0 && (shares[place + 1]?.startsOn ?? '9') > share.endsOn))
       },
     ),
-    {numRuns: 400},
+    {numRuns: getPropertyTestRunCount(400)},
   )
 })
 

@@ -32,6 +32,8 @@ const officials = async ({db}: Deps) => (await db.selectFrom('official').select(
  * limit.
  */
 async function roomFor({db}: Deps, pages: number): Promise<void> {
+  // A reused database has free pages, which would add to the room.
+  await sql`vacuum`.execute(db)
   const {rows} = await sql<{pageCount: number}>`pragma page_count`.execute(db)
   await sql.raw(`pragma max_page_count = ${(rows[0]?.pageCount ?? 0) + pages}`).execute(db)
 }

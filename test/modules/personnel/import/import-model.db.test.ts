@@ -14,6 +14,7 @@ import {
   personnelWorkbookRow,
 } from '../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 
 /** The fields of an official that the files of this test change. */
 type ImportModelPayload = {
@@ -188,7 +189,7 @@ test('after any sequence of imports and undos, the register matches a reference 
     )
     await deps.db.destroy()
   })
-  await fc.assert(run, {numRuns: Number(process.env.TEST_RUNS ?? 12)})
+  await fc.assert(run, {numRuns: Number(process.env.TEST_RUNS ?? getPropertyTestRunCount(12))})
 })
 
 const ofImport = async (deps: Deps, which: number): Promise<[string, number]> => {

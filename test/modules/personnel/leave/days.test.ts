@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import {countLeaveCalendarDays, countLeaveDays, leaveSpansOverlap} from '#modules/personnel/leave/days.ts'
 import {leaveKinds} from '#modules/personnel/leave/leave.ts'
 import {buildHolidayCalendar} from '#thai'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 
 // The helpers below count days independently of the code under test: they iterate with `Date`, then subtract the half
 // days.
@@ -57,7 +58,7 @@ test('`daysCounted` and `daysInARow` match a day-by-day count, and the parts of 
         early + late === walked(span, counts)
       )
     }),
-    {numRuns: 500},
+    {numRuns: getPropertyTestRunCount(500)},
   )
   t.pass()
 })

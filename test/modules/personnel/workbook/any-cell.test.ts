@@ -1,6 +1,7 @@
 import test from 'ava'
 import * as fc from 'fast-check'
 import type {Cell} from '#lib/sheets'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 import {
   buildRejectedRowsSheet,
   buildTestSheet,
@@ -53,7 +54,7 @@ test('every combination of equivalent cell formats is read as the same official'
       t.deepEqual(problems, [])
       t.deepEqual(rows[0]?.official, expectedParsedOfficial)
     }),
-    {numRuns: 500},
+    {numRuns: getPropertyTestRunCount(500)},
   )
 })
 
@@ -102,7 +103,7 @@ test('for arbitrary cell contents, each row is either read as an official or rej
         changes.length,
       )
     }),
-    {numRuns: 1000, seed: 2570},
+    {numRuns: getPropertyTestRunCount(1000), seed: 2570},
   )
 })
 
@@ -114,6 +115,6 @@ test('for arbitrary text in cells, the workbook of rejected rows reproduces that
       for (const [heading, sent] of Object.entries(changes))
         t.is(rows[1]!.cells[rows[0]!.cells.indexOf(heading)] ?? '', sent.toWellFormed())
     }),
-    {numRuns: 100},
+    {numRuns: getPropertyTestRunCount(100)},
   )
 })

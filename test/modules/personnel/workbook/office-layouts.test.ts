@@ -16,6 +16,7 @@ import {
   tableLayouts,
 } from '../../../support/formats/table-forms.ts'
 import {fakeNationalId} from '../../../support/modules/personnel/personnel-file.ts'
+import {getPropertyTestRunCount} from '../../../support/property-runs.ts'
 import {buildTestSheet, readTestOfficial, readTestRows, readTestSheets, today, workbookTestUnits} from './one-row.ts'
 
 const asked = ({table}: OfficialsWorkbookParseResult) => listUnansweredImportQuestions(table).map(({id}) => id)
@@ -420,6 +421,6 @@ test('any combination of layouts and cell formats gives the same officials as th
       })
       assert.deepEqual([officials(reading), reading.problems], [right, []])
     }),
-    {numRuns: 150, seed: 2570},
+    {numRuns: getPropertyTestRunCount(150), seed: 2570},
   )
 })

@@ -2,6 +2,7 @@ import type {ExecutionContext} from 'ava'
 import {changeSetting, changeSettings} from '#services/settings'
 import {exampleDistricts} from '../../../../src/example/settings.ts'
 import type {Client, TestResponse} from '../../app.ts'
+import {submitSetUpForm} from '../../client.ts'
 import {setUpDamrongthamCentre} from './centre.ts'
 
 export const anonymousPetitionInput = {
@@ -35,17 +36,16 @@ export async function setUpPetitionPortals(t: ExecutionContext, {deps, bySystem,
     return {...answer.json(), id, address: `/damrongtham/matters/${id}`, visitor: visitorOf(answer)}
   }
 
+  const usualFields = async (id: string) => ({version: (await rowOf(id)).version, onDay: deps.clock.today()})
+
   /** Posts one of a matter's forms, with the matter's current version and today's date. */
   const post = async ({id}: {id: string}, form: string, fields: object = {}, who: Client = officer) =>
-    who.postJson(`/damrongtham/matters/${id}/${form}`, {
-      version: (await rowOf(id)).version,
-      onDay: deps.clock.today(),
-      ...fields,
-    })
+    who.postJson(`/damrongtham/matters/${id}/${form}`, {...(await usualFields(id)), ...fields})
 
-  async function take(...sent: Parameters<typeof post>): Promise<void> {
-    const answer = await post(...sent)
-    t.true(answer.status < 300, `${sent[1]}: ${answer.text}`)
+  /** Posts the same form as `post`, as a step that must succeed. */
+  async function take(...[{id}, form, fields, who = officer]: Parameters<typeof post>): Promise<void> {
+    await submitSetUpForm(who, `/damrongtham/matters/${id}/${form}`, {...(await usualFields(id)), ...fields})
+    t.pass()
   }
   return {rowOf, follow, send, post, take}
 }

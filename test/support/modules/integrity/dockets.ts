@@ -9,6 +9,7 @@ import {buildStepContext, type NewStep, writeStep} from '#modules/integrity/step
 import {loadOfficialPositionsOnDate} from '#modules/personnel'
 import type {ParsedOfficial} from '#modules/personnel/workbook/reading.ts'
 import {type Client, serve, type TestResponse, testDeps} from '../../app.ts'
+import {submitSetUpForm} from '../../client.ts'
 import {consoleCaller} from '../../console.ts'
 import {createTestPerson} from '../../people.ts'
 import {signedScanUpload, testSignerName} from '../../services/moving-in/case.ts'
@@ -87,43 +88,43 @@ export async function setUpComplaintCaseOffice(t: ExecutionContext) {
     const send = (kind: DocketStepName, fields: Fields = {}, who: Client = officer, accusedId: string | null = null) =>
       who.postJson(newStepPath(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
 
+    const proposedSteps = () =>
+      deps.db.selectFrom('docketStep').where('docketId', '=', id).where('state', '=', 'proposed')
+
+    /** Returns the address and the current version of the form that signs the docket's pending approval request. */
+    async function signatureForm() {
+      const {id, version} = await deps.db
+        .selectFrom('decision')
+        .select(['id', 'version'])
+        .where('id', 'in', proposedSteps().select('decisionId'))
+        .executeTakeFirstOrThrow()
+      return {action: `/decisions/${id}/signature`, version}
+    }
+
     /**
      * Signs the docket's pending approval request as each user in `by`.
      * @returns The response to the last signature.
      */
     async function sign(by: Client[] = [chief, governor], fields: Fields = {}): Promise<TestResponse> {
-      const {decisionId} = await deps.db
-        .selectFrom('docketStep')
-        .select('decisionId')
-        .where('docketId', '=', id)
-        .where('state', '=', 'proposed')
-        .executeTakeFirstOrThrow()
       const answers = []
       for (const who of by) {
-        const row = await deps.db
-          .selectFrom('decision')
-          .selectAll()
-          .where('id', '=', decisionId)
-          .executeTakeFirstOrThrow()
+        const {action, version} = await signatureForm()
         const outcome = who === by.at(-1) ? {outcome: 'approve', ...fields} : {outcome: 'agree'}
-        answers.push(await who.postJson(`/decisions/${decisionId}/signature`, {...outcome, version: row.version}))
+        answers.push(await who.postJson(action, {...outcome, version}))
         if (answers.at(-1)?.status === 409) break
       }
       return answers.at(-1) as TestResponse
     }
 
     /** Records a procedural step of the case through its form, and has the step signed if it requires a signature. */
-    async function take(...sent: Parameters<typeof send>): Promise<void> {
-      const answer = await send(...sent)
-      t.true(answer.status < 300, `${sent[0]}: ${answer.text}`)
-      const waiting = deps.db
-        .selectFrom('docketStep')
-        .select('id')
-        .where('docketId', '=', id)
-        .where('state', '=', 'proposed')
-      if (!(await waiting.where('kind', '=', sent[0]).executeTakeFirst())) return
-      const signed = await sign()
-      t.true(signed.status < 300, `${sent[0]}: ${signed.text}`)
+    async function take(...[kind, fields, who = officer, accusedId = null]: Parameters<typeof send>): Promise<void> {
+      await submitSetUpForm(who, newStepPath(id, kind, accusedId), {onDay: deps.clock.today(), ...fields})
+      if (await proposedSteps().select('id').where('kind', '=', kind).executeTakeFirst())
+        for (const signer of [chief, governor]) {
+          const {action, version} = await signatureForm()
+          await submitSetUpForm(signer, action, {outcome: signer === governor ? 'approve' : 'agree', version})
+        }
+      t.pass()
     }
 
     /**

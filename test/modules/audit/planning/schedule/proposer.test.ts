@@ -8,6 +8,7 @@ import {shortenAuditTitles} from '#modules/audit/planning/schedule/timeline/shor
 import {countSpanWorkingDays} from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, buildHolidayCalendar} from '#thai'
 import {listScheduleViolations} from '../../../../support/modules/audit/proposal-checker.ts'
+import {getPropertyTestRunCount} from '../../../../support/property-runs.ts'
 
 const holidays = ['2027-10-13', '2027-10-25', '2027-12-06', '2027-12-10', '2027-12-31', '2028-01-03']
 const calendar = buildHolidayCalendar(
@@ -75,7 +76,7 @@ test('for any input, the proposed schedule passes an independent checker and is 
       deepEqual(listScheduleViolations(situation, proposal), [])
       deepEqual(proposeSchedule(situation), proposal)
     }),
-    {numRuns: 200},
+    {numRuns: getPropertyTestRunCount(200)},
   )
   t.pass()
 })
