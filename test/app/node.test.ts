@@ -2,7 +2,7 @@ import {spawnSync} from 'node:child_process'
 import {globSync, readFileSync} from 'node:fs'
 import test from 'ava'
 import manifest from '../../package.json' with {type: 'json'}
-import lock from '../../package-lock.json'
+import lock from '../../package-lock.json' with {type: 'json'}
 
 test('the lock file has the bundled Node.js of all five platforms, and names no registry', (t) => {
   const packages: Record<string, {version?: string; resolved?: string}> = lock.packages

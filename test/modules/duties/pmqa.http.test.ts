@@ -3,7 +3,7 @@ import {join} from 'node:path'
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {pmqaPageLimits} from '#modules/duties/pmqa/pmqa.ts'
-import shipped from '../../../rules/duties/pmqa/2569.json'
+import shipped from '../../../rules/duties/pmqa/2569.json' with {type: 'json'}
 import {
   formatToday,
   loadPmqaFacts,
