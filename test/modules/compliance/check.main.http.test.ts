@@ -1,15 +1,15 @@
 import test from 'ava'
 import {runJobs} from '#services/jobs'
 import {serve, testDeps} from '../../support/app.ts'
-import {postOfficialCorrection} from '../../support/modules/personnel/official-form.ts'
+import {insertOfficialFromForm, postOfficialCorrection} from '../../support/modules/personnel/official-form.ts'
 import {createTestPerson} from '../../support/people.ts'
-import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
+import {insertProvinceOrAgency} from './support.ts'
 
 test('a long absence entered in a personnel file is reported as a breach, until HR records the disciplinary action', async (t) => {
   const deps = await testDeps(t)
   const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const treasury = await insertProvinceOrAgency(deps, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
-  const officialId = await insertCompliantOfficial(deps, treasury, {surname: 'ขาดงาน'})
+  const {id: officialId} = await insertOfficialFromForm(deps, 1, treasury, {surname: 'ขาดงาน'})
   const {cookie} = await createTestPerson(deps, {roles: ['hr-head'], unitId: province})
   const hr = (await serve(t, deps)).as(cookie)
   const listBreaches = async () =>

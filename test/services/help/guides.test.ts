@@ -110,7 +110,7 @@ for (const name of guideNames) {
       thai?.tasks.filter(({steps, pictures}) => steps === 0 || pictures.length === 0),
       [],
     )
-    const {pictures} = await import(`../../pictures/of/${name}.ts`)
+    const {pictures} = await import(`../../tools/pictures/of/${name}.ts`)
     const scripted = Object.keys(pictures)
       .map((key) => `${name}-${key}`)
       .sort()
