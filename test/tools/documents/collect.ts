@@ -87,6 +87,7 @@ function standaloneContext() {
     regex: assert.match,
     notRegex: assert.doesNotMatch,
     fail: assert.fail,
+    pass() {},
   } as unknown as ExecutionContext
   async function close() {
     for (const run of teardowns.toReversed()) await run()
