@@ -157,8 +157,9 @@ test('backup and restore report each step, with progress that rises from start t
   const folder = tempFolder(t)
   const {file} = await makeBackup(deps, join(folder, 'office.backup'), onProgress)
   checkSteps(['writing', 'verifying'])
-  await restoreBackup(opened(t, `sqlite:${join(folder, 'restored.db')}`), deps.keys, file, {onProgress})
-  checkSteps(['verifying', 'creatingTables', 'restoring'])
+  await restoreBackup(opened(t, await emptyDatabaseUrl()), deps.keys, file, {onProgress})
+  // The embedded database gets all its tables at once.
+  checkSteps(['verifying', ...(process.env.TEST_DATABASE_SERVER ? ['creatingTables'] : []), 'restoring'])
 })
 
 onceOf(test)(

@@ -48,7 +48,9 @@ test('restoring a backup during initial setup replaces the empty installation, a
     progress += (await client.getJson(`${path}?lang=en`)).text
     meanwhile.push((await client.get('/')).status, (await client.post(path, {code: 'A', file})).status)
   }
-  t.regex(progress, /Creating the tables: \d+%.*Restoring records and attachments: \d+%/)
+  t.regex(progress, /Restoring records and attachments: \d+%/)
+  // The embedded database gets all its tables at once.
+  if (process.env.TEST_DATABASE_SERVER) t.regex(progress, /Creating the tables: \d+%.*Restoring records/)
   t.deepEqual(
     meanwhile.filter((status) => status === 500),
     [],
