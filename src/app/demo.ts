@@ -1,6 +1,6 @@
 // Starts the demo. The port is opened before the modules are loaded, because loading takes seconds with cold caches.
 import {once} from 'node:events'
-import {readFileSync, writeFileSync} from 'node:fs'
+import {existsSync, readFileSync, writeFileSync} from 'node:fs'
 import {join} from 'node:path'
 import {parseArgs} from 'node:util'
 import {type Config, ConfigError, type Deps, readConfig} from '#core'
@@ -51,6 +51,7 @@ async function start(): Promise<void> {
   const folderName = `${isDev ? 'dev' : 'demo'}${demoLang === 'en' ? '-en' : ''}`
   const config = configIn(join(input.DATA_DIR || 'data', folderName))
   const today = config.today ?? systemClock().today()
+  assertNoOfficeData(config.dataDir)
   process.umask(0o077)
   const server = await startHttpServer(config, createDemoProgressApp(config, () => progress).callback())
   const prepare = (folder: string) => {
@@ -70,6 +71,13 @@ async function start(): Promise<void> {
   const {serve} = await import('./serve.ts')
   const url = await serve(config, {listening: server, beforeJobs: catchUpNightlyJobs})
   process.stdout.write(`\nOpen ${url} and choose who you are.\n`)
+}
+
+/** Refuses a folder with a database that the demo did not make, because every start resets the folder. */
+function assertNoOfficeData(folder: string): void {
+  const has = (name: string) => existsSync(join(folder, name))
+  if (!isDev && has('mukda.db') && !has(dayFile) && !has('prepared'))
+    throw new ConfigError([`${folder} holds a database that the demo would overwrite. Move or delete that folder`])
 }
 
 async function prepareProvince(config: Config, today: string): Promise<void> {

@@ -1,8 +1,8 @@
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
-import {writeFileSync} from 'node:fs'
+import {mkdirSync, readFileSync, writeFileSync} from 'node:fs'
 import {Agent} from 'node:http'
-import {join} from 'node:path'
+import {dirname, join} from 'node:path'
 import {createInterface} from 'node:readline'
 import {text} from 'node:stream/consumers'
 import test, {type ExecutionContext} from 'ava'
@@ -105,10 +105,25 @@ onceOf(test)(
   },
 )
 
-onceOf(test)('the real server refuses the demo’s data folder, which a command can still open', async (t) => {
-  const {dataDir: DATA_DIR} = await unpack(t)
-  const server = startProgram(t, ['src/main.ts'], {DATA_DIR})
-  t.deepEqual(await Promise.race([server.ended, server.firstLine]), [1, null])
-  t.regex(await server.errors, /keys of the example province/)
-  t.deepEqual(await startProgram(t, ['src/cli.ts', 'trail', 'verify'], {DATA_DIR}).ended, [0, null])
+onceOf(test)(
+  'the real server refuses the demo’s data folder, which a command can verify but not import into',
+  async (t) => {
+    const {dataDir: DATA_DIR} = await unpack(t)
+    const server = startProgram(t, ['src/main.ts'], {DATA_DIR})
+    t.deepEqual(await Promise.race([server.ended, server.firstLine]), [1, null])
+    t.regex(await server.errors, /keys of the example province/)
+    t.deepEqual(await startProgram(t, ['src/cli.ts', 'trail', 'verify'], {DATA_DIR}).ended, [0, null])
+    const args = ['src/cli.ts', 'import', 'officials', 'test/sample-tables/00-base.xlsx']
+    t.regex(await startProgram(t, args, {DATA_DIR}).errors, /keys of the example province/)
+  },
+)
+
+onceOf(test)('the demo leaves a database alone that it did not make', async (t) => {
+  const DATA_DIR = tempFolder(t)
+  const file = join(DATA_DIR, 'demo', 'mukda.db')
+  mkdirSync(dirname(file))
+  writeFileSync(file, 'office')
+  const demo = startProgram(t, ['src/demo.ts'], {DATA_DIR})
+  t.deepEqual(await Promise.race([demo.ended, demo.firstLine]), [1, null])
+  t.is(readFileSync(file, 'utf8'), 'office')
 })

@@ -5,6 +5,7 @@ import {
   type Caller,
   consoleActor,
   type Deps,
+  ExampleKeysError,
   hasExampleKey,
   isRestoring,
   listAppliedMigrations,
@@ -93,6 +94,13 @@ export async function withDeps<T>(
     await deps.db.destroy()
   }
 }
+
+/** Like `withDeps`, for a command that brings an office's own data in, which the example's public keys cannot protect. */
+export const withPrivateKeys: typeof withDeps = (act) =>
+  withDeps((deps, caller) => {
+    if (hasExampleKey(deps.keys)) throw new ExampleKeysError(deps.config.secretFile)
+    return act(deps, caller)
+  })
 
 const hasOldData = async ({db}: Deps): Promise<boolean> =>
   (await pendingMigrations(db)).length > 0 && (await listAppliedMigrations(db)).length > 0 && !(await isRestoring(db))

@@ -11,7 +11,7 @@ import type {ImportAnswers} from '#lib/tables'
 import {findRootUnitId} from '#modules/compliance'
 import {exampleUnitsCsvUrl, findUnitByName, type ImportReport, importOfficials, importUnits} from '#modules/personnel'
 import type {QuestionView} from '#services/imports'
-import {type Command, lang, printError, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
+import {type Command, lang, printError, printResult, readArgs, t, UsageError, withPrivateKeys} from './command.ts'
 
 /** Reads an input file, rejecting a file over the size limit before loading it into memory. */
 async function fileBytes(file: string): Promise<Uint8Array> {
@@ -62,7 +62,7 @@ export const importCommand: Command = {
     const bytes = await fileBytes(file)
     const answers = await readAnswersFile(values.answers)
     const options = {answers, fileName: basename(file), dryRun: values['dry-run'] === true, lang, progress, alone: true}
-    const report = await withDeps((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(
+    const report = await withPrivateKeys((deps, caller) => importOfficials(deps, caller, bytes, options)).catch(
       explainDiskFull,
     )
     printResult(values.json, report, () => formatImportReport(report, options.dryRun))
@@ -117,7 +117,7 @@ export const seedCommand: Command = {
     const {positionals, values} = readArgs(args, {answers: {type: 'string'}})
     const bytes = await fileBytes(positionals[0] ?? fileURLToPath(exampleUnitsCsvUrl))
     const answers = await readAnswersFile(values.answers)
-    const report = await withDeps(async (deps, caller) => {
+    const report = await withPrivateKeys(async (deps, caller) => {
       if (!positionals[0] && (await isAnotherProvince(deps))) throw conflict('cli.otherProvince')
       return importUnits(deps, caller, {bytes, answers}, t)
     })

@@ -13,8 +13,8 @@ export const hasExampleKey = (keys: Keys): boolean =>
 export class ExampleKeysError extends Error {
   constructor(secretFile: string) {
     super(
-      `SECRET_FILE ${secretFile} holds the keys of the example province, which are public and cannot protect real data. ` +
-        'For a new installation, use an empty DATA_DIR and no SECRET_FILE, and Mukda makes its own keys',
+      `${secretFile} holds the keys of the example province, which are public and cannot protect real data. ` +
+        'Point DATA_DIR and SECRET_FILE to your own files. In an empty DATA_DIR, Mukda makes new keys',
     )
   }
 }

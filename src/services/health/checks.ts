@@ -1,9 +1,11 @@
 // Checks whether this installation is healthy, for the administrator's page and for the command line.
+
 import {stat} from 'node:fs/promises'
 import {
   cliCommand,
   type Deps,
   databaseVersion,
+  hasExampleKey,
   hasTrigger,
   isMissingColumnError,
   isMissingTableError,
@@ -62,7 +64,8 @@ const guard: HealthCheck = async ({db}) => {
   return guarded ? buildHealthResult(true, 'health.guard.ok') : buildHealthResult(false, 'health.guard.missing', help)
 }
 
-const secret: HealthCheck = async ({config: {secretFile: file}}) => {
+const secret: HealthCheck = async ({keys, config: {secretFile: file}}) => {
+  if (hasExampleKey(keys)) return {...buildHealthResult(true, 'health.secret.public'), caveat: 'warning'}
   const {mode} = await stat(file)
   // Windows protects files with access control lists, which Node.js cannot read.
   if (process.platform === 'win32')
