@@ -7,10 +7,11 @@ import {collectAvailableTasks, listIncompleteSetupChecklists} from '#services/ta
 import {type Ctx, listNavEntries, show, translatorFor, wantsJson} from '#web'
 import {buildLegacyHomeFields} from './home-json.ts'
 import {buildLegacyHomeCards} from './home-json-cards.ts'
+import {buildLegacyQueue} from './home-json-queue.ts'
 import {recordFromPaperForms} from './paper-forms.ts'
 import {buildHomeShortcuts} from './shortcuts.ts'
 import {cacheNavCounts} from './task-counts.ts'
-import {todayPage} from './today.page.ts'
+import {isInMenu, todayPage} from './today.page.ts'
 
 export const home: Module = {
   name: 'home',
@@ -31,16 +32,25 @@ const isNewOffice = async ({db, clock}: Deps): Promise<boolean> =>
 
 async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {lang, caller} = ctx.state
-  const {tasks, incomplete} = await collectAvailableTasks(deps, caller)
+  const {tasks, incomplete} = await collectAvailableTasks(deps, caller, wantsJson(ctx))
   const entries = listNavEntries(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
   const firstSteps = await listIncompleteSetupChecklists(deps, caller, () => isNewOffice(deps), reader.t)
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
   const counted = entries.find(({href}) => href === ctx.query.counted) ?? null
+  const data = {
+    tasks,
+    entries,
+    openSteps,
+    counted,
+    group: typeof ctx.query.group === 'string' && ctx.query.group ? ctx.query.group : null,
+  }
+  const isNarrowed = counted !== null || data.group !== null
+  const shortcuts = isNarrowed ? [] : buildHomeShortcuts(caller, tasks, reader.t)
   const page = {
-    ...todayPage({tasks, entries, openSteps, counted}, reader),
-    shortcuts: counted ? [] : buildHomeShortcuts(caller, tasks, reader.t),
-    firstSteps: counted ? [] : firstSteps,
+    ...todayPage(data, reader),
+    shortcuts: shortcuts.filter(({href}) => !isInMenu(href, entries)),
+    firstSteps: isNarrowed ? [] : firstSteps,
     hasYearCalendar: listEnabledModules(deps, caller).some(({name}) => name === 'duties'),
     incomplete,
   }
@@ -52,5 +62,11 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
     ? await buildSignatureBriefing(deps, caller)
     : []
   const cards = buildLegacyHomeCards({tasks, toSign, entries, firstSteps}, reader)
-  show(ctx, deps, 'home', {...page, ...cards, ...(await buildLegacyHomeFields(ctx, deps, tasks))})
+  show(ctx, deps, 'home', {
+    ...page,
+    shortcuts,
+    ...buildLegacyQueue(data, reader),
+    ...cards,
+    ...(await buildLegacyHomeFields(ctx, deps, tasks)),
+  })
 }

@@ -1,18 +1,19 @@
-// The Today page, which shows three shortcuts for the user's role and a single list of the user's tasks from all
-// modules.
+// The Today page, which shows the user's tasks from all modules under four headings.
 
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'
 import {
   buildTaskQueue,
+  countTaskRecords,
   isTaskPending,
+  maxTaskItems,
   type QueuedTask,
   type Task,
   type TaskQueueSection,
-  taskQueueLookaheadDays,
+  taskHeadings,
 } from '#services/tasks'
-import {addDays, type Day, daysBetween, formatDay, type Lang, weekdayOf} from '#thai'
-import type {NavEntry} from '#web'
+import {type Day, daysBetween, endOfTime, formatDay, type Lang, weekdayOf} from '#thai'
+import {type NavEntry, withQuery} from '#web'
 import {findTaskNavEntry} from './task-counts.ts'
 
 /**
@@ -20,9 +21,6 @@ import {findTaskNavEntry} from './task-counts.ts'
  * sign.
  */
 const minGroupSize = {signature: 4, other: 3}
-
-/** The number of rows that are visible without scrolling on a small PC screen. */
-const firstScreenRows = 7
 
 const icons: Record<TaskQueueSection, string> = {
   running: 'play',
@@ -36,7 +34,7 @@ const icons: Record<TaskQueueSection, string> = {
 
 export type TodayPageContext = {actor: Actor; today: Day; lang: Lang; t: Translate}
 
-type TodayData = {
+export type TodayData = {
   tasks: readonly Task[]
   entries: readonly NavEntry[]
   /**
@@ -49,6 +47,8 @@ type TodayData = {
    * tasks.
    */
   counted: NavEntry | null
+  /** The large group whose row the user clicked, as `groupKeyOf` names it. Only its tasks are shown. */
+  group?: string | null
 }
 
 export const formatDateWithWeekday = (day: Day, lang: Lang, t: Translate): string =>
@@ -67,10 +67,26 @@ function describeTiming({section, kind, dueOn, cameOn}: QueuedTask, {today, lang
   return {when: t('home.dueOn', {day: formatDay(dueOn, lang, 'short')}), tone: 'quiet'}
 }
 
-export function todayPage({tasks, entries, openSteps, counted}: TodayData, reader: TodayPageContext) {
-  const {actor, today, lang, t} = reader
+export const isInMenu = (href: string, entries: readonly NavEntry[]): boolean =>
+  entries.some((entry) => entry.href === href)
+
+const groupLabelOf = (task: Task): Message => task.groupLabel ?? task.verb ?? task.label
+
+const groupKeyOf = (task: QueuedTask): string =>
+  [task.heading, groupLabelOf(task).key, ...Object.values(groupLabelOf(task).values ?? {})].join(' ')
+
+/** Returns the queue, or the part of it that the user has asked for. */
+export const selectQueuedTasks = ({tasks, entries, openSteps, counted, group}: TodayData, today: Day): QueuedTask[] =>
+  buildTaskQueue(tasks, today).filter((task) => {
+    if (group) return groupKeyOf(task) === group
+    if (counted) return task.isCounted && findTaskNavEntry(task.href, entries) === counted
+    return task.count !== undefined || task.dueOn || !openSteps.includes(task.href)
+  })
+
+/** Returns the functions that turn tasks into rows. */
+export function createRowBuilder({entries, counted, group}: TodayData, reader: TodayPageContext) {
+  const {t} = reader
   const text = ({key, values}: Message) => t(key, values)
-  const total = (some: readonly Task[]) => some.reduce((sum, {count = 1}) => sum + count, 0)
   /** Returns the name of a task's record, or the label of its navigation entry if it names no record. */
   const recordOf = ({about, href}: Task) => {
     if (about) return text(about)
@@ -83,66 +99,73 @@ export function todayPage({tasks, entries, openSteps, counted}: TodayData, reade
   }
   const rowOf = (task: QueuedTask) => ({
     section: task.section,
-    icon: icons[task.section],
+    icon: icons[task.heading === 'soon' && task.section === 'overdue' ? 'soon' : task.section],
     label: text(task.verb ?? task.label),
     note: noteOf(task),
     href: task.form ?? task.href,
     ...describeTiming(task, reader),
   })
-  const groupLabel = (task: Task) => text(task.groupLabel ?? task.verb ?? task.label)
   /**
-   * Builds the queue's rows, grouping similar tasks. A group has the position and date of its most urgent task, and
-   * expands to show its tasks.
+   * Builds rows, grouping the tasks with the same key. A group has the position and date of its first task, and unfolds
+   * to show its tasks. A group of more than `maxItems` links to a page of its own instead.
    */
-  const rowsOf = (queued: readonly QueuedTask[]) => {
-    const groups = [...Map.groupBy(queued, (task) => `${task.section} ${groupLabel(task)}`).values()]
-    const groupOf = new Map(groups.flatMap((alike) => alike.map((task) => [task, alike] as const)))
+  const groupedRowsOf = (queued: readonly QueuedTask[], keyOf = groupKeyOf, maxItems = maxTaskItems) => {
+    const groups = Map.groupBy(queued, keyOf)
     return queued.flatMap((task) => {
-      const alike = groupOf.get(task) ?? []
-      const isShared = !counted && alike.length >= minGroupSize[task.section === 'signature' ? 'signature' : 'other']
-      if (!isShared) return [{...rowOf(task), items: [] as ReturnType<typeof rowOf>[]}]
+      const alike = groups.get(keyOf(task)) ?? []
+      const minSize = minGroupSize[task.section === 'signature' ? 'signature' : 'other']
+      if (counted || group || alike.length < minSize) return [{...rowOf(task), items: [] as ReturnType<typeof rowOf>[]}]
       if (task !== alike[0]) return []
-      const note = t('home.shared', {count: total(alike), first: recordOf(task)})
-      return [{...rowOf(task), label: groupLabel(task), note, items: alike.map(rowOf)}]
+      const note = t('home.shared', {count: countTaskRecords(alike), first: recordOf(task)})
+      const shared = {...rowOf(task), label: text(groupLabelOf(task)), note}
+      return alike.length > maxItems
+        ? [{...shared, href: withQuery('/', {group: groupKeyOf(task)}), items: []}]
+        : [{...shared, items: alike.map(rowOf)}]
     })
   }
+  return {rowOf, groupedRowsOf, groupLabel: (task: Task) => text(groupLabelOf(task))}
+}
 
-  const queued = buildTaskQueue(tasks, today).filter((task) =>
-    counted
-      ? task.isCounted && findTaskNavEntry(task.href, entries) === counted
-      : task.count !== undefined || task.dueOn || !openSteps.includes(task.href),
-  )
-  const rows = rowsOf(queued.filter(({section}) => section !== 'later'))
-  // However much is overdue, the next meeting stays on the first screen.
-  const meetingAt = rows.findIndex(({section}) => section === 'meeting')
-  if (meetingAt >= firstScreenRows) rows.splice(firstScreenRows - 1, 0, ...rows.splice(meetingAt, 1))
-  const firstOverdue = rows.find(({section}) => section === 'overdue')
-  const later = queued.filter(({section}) => section === 'later')
-  const isNote = (task: Task) =>
-    task.kind
-      ? task.kind === 'note'
-      : task.isReminder || (!isTaskPending(task) && task.count === undefined && !task.dueOn)
+/** Sorts by the date that the row shows. What is in progress comes first, and what has no date comes last. */
+function compareByDate(one: QueuedTask, other: QueuedTask): number {
+  const dayOf = ({isRunning, dueOn, cameOn}: Task) => (isRunning ? '' : (dueOn ?? cameOn ?? endOfTime))
+  return Number(dayOf(one) > dayOf(other)) - Number(dayOf(one) < dayOf(other))
+}
 
+const isNote = (task: Task) =>
+  task.kind
+    ? task.kind === 'note'
+    : task.isReminder || (!isTaskPending(task) && task.count === undefined && !task.dueOn)
+
+export function todayPage(data: TodayData, reader: TodayPageContext) {
+  const {tasks, entries, counted, group} = data
+  const {actor, today, lang, t} = reader
+  const {groupedRowsOf} = createRowBuilder(data, reader)
+  const queued = selectQueuedTasks(data, today).sort(compareByDate)
+  const isNarrowed = Boolean(counted || group)
+  const hasCloserWork = queued.some(({heading}) => heading !== 'later')
+  const notes = isNarrowed ? [] : tasks.filter(isNote)
   return {
     title: t('home.title'),
     crumbs: [{label: t('home.title'), href: null}],
     date: formatDateWithWeekday(today, lang, t),
     today,
-    greeting: t('home.greeting', {name: actor.name}),
-    counted: counted && t('home.counted', {entry: t(counted.label), count: total(queued)}),
-    // The briefing links to the anchor `/#overdue`.
-    queue: rows.map((row) => ({...row, anchor: row === firstOverdue ? 'overdue' : null})),
-    later:
-      later.length === 0
-        ? null
-        : {
-            label: t('home.dueLater', {day: addDays(today, taskQueueLookaheadDays), count: total(later)}),
-            rows: later.map(rowOf),
-          },
-    footLinks: (counted ? [] : tasks.filter(isNote)).map(({label, about, href}) => ({
-      label: [label, about].flatMap((part) => (part ? text(part) : [])).join(' · '),
-      href,
-    })),
+    isNarrowed,
+    counted: counted && t('home.counted', {entry: t(counted.label), count: countTaskRecords(queued)}),
+    headings: taskHeadings.flatMap((id) => {
+      const own = queued.filter(({heading}) => heading === id)
+      const count = countTaskRecords(own)
+      const isFolded = id === 'later' && hasCloserWork
+      return own.length > 0
+        ? {id, label: t(`home.heading.${id}`, {count}), count, isFolded, rows: groupedRowsOf(own)}
+        : []
+    }),
+    footLinks: notes
+      .filter(({href, isReminder}) => isReminder || !isInMenu(href, entries))
+      .map(({label, about, href}) => ({
+        label: [label, about].flatMap((part) => (part ? t(part.key, part.values) : [])).join(' · '),
+        href,
+      })),
     lost: actor.grants.length === 0 && queued.length === 0 ? t('home.noRole') : null,
   }
 }

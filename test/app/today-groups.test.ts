@@ -1,5 +1,5 @@
 import test from 'ava'
-import {todayPage} from '#app/today.page.ts'
+import {buildLegacyQueue} from '#app/home-json-queue.ts'
 import {anonymousActor, translator} from '#core'
 
 function rowSizes(sharedFields: object): number[] {
@@ -9,7 +9,9 @@ function rowSizes(sharedFields: object): number[] {
     ...sharedFields,
   }))
   const reader = {actor: anonymousActor, today: '2027-10-05', lang: 'en', t: translator('en')} as const
-  return todayPage({tasks, entries: [], openSteps: [], counted: null}, reader).queue.map(({items}) => items.length)
+  return buildLegacyQueue({tasks, entries: [], openSteps: [], counted: null}, reader).queue.map(
+    ({items}) => items.length,
+  )
 }
 
 test('tasks with different labels share a row only if they have the same group label', (t) => {

@@ -11,6 +11,7 @@ export const compliancePaths = {
   change: (id: string) => `/compliance/rule-changes/${id}`,
   year: (year: number) => `/compliance/years/${year}`,
   result: (id: string) => `/compliance/results/${id}`,
+  resultForm: (id: string) => `/compliance/results/${id}?open=form`,
   rule: (id: string) => `/compliance/rules/${id}`,
   parameter: (rule: string, name: string) => `/compliance/rules/${rule}/parameters/${name}`,
 }

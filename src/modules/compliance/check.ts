@@ -1,7 +1,6 @@
 import {setImmediate} from 'node:timers/promises'
 import {type Caller, type Deps, systemActor, transact} from '#core'
 import {requireCatalogueRule} from '#core/rules/engine'
-import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {currentRuleCatalogue, ruleCatalogueOnDate} from './catalogue.ts'
 import {refreshOfficeRuleChanges} from './change/office-law.ts'
@@ -26,9 +25,8 @@ import {
   markRulesCheckedForDate,
   writeDayResults,
 } from './day-result.store.ts'
-import {buildValidityPeriodsByRule, fingerprintRules} from './law.ts'
-import {loadOfficeParameters} from './office-parameter.store.ts'
-import {loadRecordKeepingStartDates} from './records-begin.ts'
+import {loadEvaluationRules} from './evaluation-rules.ts'
+import {fingerprintRules} from './law.ts'
 import {alertRemovedBreaches} from './removal/removal.actions.ts'
 import {listRemovalsAwaitingAlert} from './removal/removal.store.ts'
 import {diffResults} from './result.ts'
@@ -142,26 +140,17 @@ export async function loadCheckContext(deps: Deps, caller: Caller, options: Chec
   // for example in the demo.
   const on = asOf === today || asOf === before.asOf ? null : asOf
   const catalogue = on ? ruleCatalogueOnDate(deps, on) : currentRuleCatalogue(deps)
-  const numbers = await loadOfficeParameters(deps.db)
-  const calendar = await holidayCalendar(deps.db)
-  const rules = [...catalogue.rules.values()]
-  const periods = buildValidityPeriodsByRule(rules, numbers)
+  const evaluationRules = await loadEvaluationRules(deps, catalogue, asOf)
+  const {periods, calendar, recordsBegin} = evaluationRules
   const off = await deps.modulesOff(deps.db)
-  const inUse = deps.modules.filter(({name}) => !off.includes(name))
-  const recordsBegin = await loadRecordKeepingStartDates(deps.db, inUse, today)
   return {
+    ...evaluationRules,
     deps,
     caller,
-    asOf,
     on,
     options,
-    catalogue,
-    calendar,
-    numbers,
-    periods,
-    subjects: listRuleSubjects(inUse),
-    recordsBegin,
-    law: fingerprintRules(rules, periods, calendar, {off, recordsBegin: [...recordsBegin]}),
+    subjects: listRuleSubjects(deps.modules.filter(({name}) => !off.includes(name))),
+    law: fingerprintRules([...catalogue.rules.values()], periods, calendar, {off, recordsBegin: [...recordsBegin]}),
     before,
     cursors: await listCheckCursors(deps.db),
     done: {records: 0, judged: 0, changed: 0},

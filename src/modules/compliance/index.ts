@@ -4,12 +4,11 @@ import type {Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {createExportJob} from '#services/exports'
 import {scheduleJob} from '#services/jobs'
-import {allUsersAudience, defineTaskSource} from '#services/tasks'
+import {allUsersAudience, defineDeadlineSource, defineFigureSource, defineTaskSource} from '#services/tasks'
 import type {Day} from '#thai'
 import {abilities, exportResultsJob} from './abilities.ts'
 import {compliancePaths} from './addresses.ts'
 import {listLegalDeadlineEntries} from './calendar.ts'
-import {calendarDutyTasks} from './calendar-duty/tasks.ts'
 import {complianceOverviewCards} from './cards.ts'
 import {ruleChangeApprovalKey, ruleChangeImpactJobName} from './change/change.ts'
 import {
@@ -18,6 +17,8 @@ import {
   watchOfficeRuleChanges,
 } from './change/office-law.ts'
 import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
+import {ruleDeadlines} from './deadline/deadline.tasks.ts'
+import {canListExceptions, loadRuleExceptionTasks} from './follow-up/exception-list.ts'
 import {ruleExceptionApprovalKindName} from './follow-up/follow-up.ts'
 import {followUpMergeListener, resultFollowUpRecordKinds} from './follow-up/index.ts'
 import {forecastJob} from './forecast/forecast.ts'
@@ -38,9 +39,9 @@ import {
 import {loadRuleParametersAndEvaluator} from './number-in-force.ts'
 import {resultsPanel} from './panel.ts'
 import {records} from './records.ts'
-import {assignedResultTasks, resultTasks} from './result.tasks.ts'
+import {assignedResultTasks, resultFigures, undatedBreachTasks} from './result.tasks.ts'
 import {resultsSheet} from './result-sheet.ts'
-import {canSeeAnyResults, listPermittedRecurringDuties} from './rule-subject.ts'
+import {canSeeAnyResults} from './rule-subject.ts'
 import {statementDocumentType} from './statement/edition.ts'
 import {filterVisibleComplianceWarnings, recordWarnings} from './warnings.ts'
 
@@ -48,10 +49,11 @@ export {
   type DutyPeriodData,
   defineSingleActionDutyFacts,
   dutyPeriodId,
+  dutyPeriodOnDate,
 } from './calendar-duty/calendar-duty.ts'
 export {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals} from './calendar-duty/intervals.ts'
 export {findOldestOverdueDutyYear, type YearlyDutyRef} from './calendar-duty/overdue-year.ts'
-export {calculateDutyReminderDays, loadRecordStartDates} from './calendar-duty/periods.ts'
+export {calculateDutyReminderDays, dutyPeriodName, loadRecordStartDates} from './calendar-duty/periods.ts'
 export {
   addDutyRoundToPath,
   buildUnfulfilledDutyRoundDropdown,
@@ -74,7 +76,11 @@ export {
 export {loadBuiltInRuleCatalogue} from './catalogue.ts'
 export {refreshOfficeRuleChanges} from './change/office-law.ts'
 export {checkSecretRecords, runComplianceCheck} from './check.ts'
+export {filterReadableDeadlines} from './deadline/deadline.tasks.ts'
+export type {DeadlineWording, RuleDeadline} from './deadline/deadline.ts'
+export {listRuleDeadlines} from './deadline/open-deadlines.ts'
 export {deleteResultsOfRecords} from './delete-results.store.ts'
+export {formatResultKey} from './follow-up/follow-up.ts'
 export {
   deleteResultFollowUps,
   findingFromResultsPath,
@@ -119,11 +125,13 @@ export const compliance: Module = {
   ],
   calendar: {deadline: defaultDeadlineLabel, entries: listLegalDeadlineEntries},
   tasks: [
-    defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), resultTasks),
     defineTaskSource(allUsersAudience, assignedResultTasks),
+    defineDeadlineSource(allUsersAudience, ruleDeadlines),
+    defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), undatedBreachTasks),
+    defineFigureSource(({actor}) => hasRoleBeyondSingleRecord(actor), resultFigures),
     defineTaskSource(
-      ({ability}, {modules}) => listPermittedRecurringDuties(modules, ability).length > 0,
-      calendarDutyTasks,
+      ({ability}) => canListExceptions(ability),
+      (deps, {ability}) => loadRuleExceptionTasks(deps, ability),
     ),
   ],
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,

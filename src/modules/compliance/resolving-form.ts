@@ -1,10 +1,9 @@
 // Finds the form in which the user can fix an unmet compliance rule, or says who else can fix it.
 import {type Caller, can, type Deps} from '#core'
-import type {Evaluation, Rule} from '#core/rules'
 import {newHolidayYearPath} from '#services/settings'
 import {buddhistEraYearOffset} from '#thai'
 import {loadBuiltInRuleCatalogue} from './catalogue.ts'
-import {findRuleSectionOfComparison} from './result.page.ts'
+import {findFirstFailingFact} from './failing-fact.ts'
 import {actionableOutcomes, isPastBreach, resultNeedsAction, resultRecordUnitId} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {canSeeRuleValues, type ResultViewContext, rebuildEvaluationFromResult, resultRecordHref} from './result-view.ts'
@@ -33,7 +32,7 @@ export async function findResultResolutionLink(
   const isPast = evaluation !== null && isPastBreach(row)
   const isFinished = isPast && !resultNeedsAction(row)
   const context = {deps, caller, ruleId, unitId: record.unitId, occurrence, isPast}
-  let found = evaluation && (await subject.mend(subjectId, firstFailingFact(rule, evaluation) ?? '', context))
+  let found = evaluation && (await subject.mend(subjectId, findFirstFailingFact(rule, evaluation) ?? '', context))
   // Modules know the forms for built-in rules only. If no form is found for a rule that the office added, the user is
   // sent to the record's page instead of being told that nothing can be done.
   const hasNoForm = !found || (typeof found === 'object' && 'waitsFor' in found)
@@ -65,17 +64,3 @@ const holidayRemedy = ({ability, t}: ResultViewContext, year: number) =>
   can(ability, 'change', 'Holiday', {})
     ? {mend: {label: t('setting.holiday.tile', {year: String(year)}), href: newHolidayYearPath(year)}, ask: null}
     : {mend: null, ask: t('compliance.result.askHolidays')}
-
-/**
- * Returns the name of the record's value (fact) that the user should fix to satisfy a rule. This is the first value
- * that is missing, or else the first that fails a requirement. If the only problem is a missed deadline, it is the
- * first value that the rule requires.
- */
-function firstFailingFact(rule: Rule, evaluation: Evaluation): string | null {
-  const {reasons, missing} = evaluation
-  const demanded = reasons.filter(
-    ({fact}, place) => fact !== 'asOf' && findRuleSectionOfComparison(rule, evaluation, place) === 'requires',
-  )
-  const against = demanded.find(({holds}) => holds === false) ?? demanded[0]
-  return missing.facts[0] ?? against?.fact ?? null
-}

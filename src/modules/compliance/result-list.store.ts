@@ -14,7 +14,12 @@ import {
 } from '#core'
 import type {Outcome} from '#core/rules'
 import {addDays, type Day} from '#thai'
-import {actionableOutcomes, breachNeedsNoActionSql, listUrgencyRanksForOutcome} from './result.ts'
+import {
+  actionableOutcomes,
+  breachNeedsNoActionSql,
+  buildUrgentResultsSql,
+  listUrgencyRanksForOutcome,
+} from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 import {ResultIdsCondition} from './visible-results.store.ts'
 
@@ -30,7 +35,7 @@ export type ResultListQuery = {
    * Filters compliance results by the progress of the duty. `open` excludes duties that were done late or have lapsed.
    * `late` keeps only duties that were done late.
    */
-  progress?: 'open' | 'late'
+  progress?: 'open' | 'undated' | 'late'
   rules?: readonly string[]
   unit?: string
   subject?: string
@@ -141,6 +146,7 @@ const buildFilterConditions = (
 
 const byProgress = {
   open: sql<SqlBool>`rule_result.outcome in (${sql.join(actionableOutcomes)}) and not ${sql.raw(breachNeedsNoActionSql)}`,
+  undated: sql.raw<SqlBool>(buildUrgentResultsSql({outcomes: actionableOutcomes, progress: 'undated'})),
   late: sql<SqlBool>`rule_result.urgency = 0 and rule_result.late = 1`,
 }
 

@@ -21,7 +21,7 @@ export type ResultFilter = Omit<ResultListQuery, 'rules'> & {
 
 export const practiceDepartureFilterValues = ['yes', 'no'] as const
 
-export const followUpProgressFilterValues = ['open', 'late'] as const
+export const followUpProgressFilterValues = ['open', 'undated', 'late'] as const
 
 export type ResultQueryParams = Record<string, string | string[] | undefined>
 

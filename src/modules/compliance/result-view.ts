@@ -95,7 +95,7 @@ export const toOutcomeView = ({outcome, missed}: Pick<ResultRow, 'outcome' | 'mi
 })
 
 export function resultRecordHref(
-  {judged, records}: ResultViewContext,
+  {judged, records}: Pick<ResultViewContext, 'judged' | 'records'>,
   row: Pick<ResultRow, 'subject' | 'subjectId'>,
 ): string | null {
   const subject = judged.get(row.subject)

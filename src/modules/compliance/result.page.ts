@@ -12,6 +12,7 @@ import {
 import type {Day} from '#thai'
 import {compliancePaths} from './addresses.ts'
 import {type RuleCatalogueDeps, ruleCitationOnDate} from './catalogue.ts'
+import {findRuleSectionOfComparison, type RulePart} from './failing-fact.ts'
 import {resultNeedsAction} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
@@ -87,19 +88,6 @@ function buildReasonRows(rule: Rule, evaluation: Evaluation, reading: ResultView
     const label = reasonLabel(rule, evaluation, place, reading)
     return {part, heading, label, ...buildReasonRow(rule, reason, part, reading)}
   })
-}
-
-type RulePart = 'applies' | 'requires' | 'deadline'
-
-/**
- * Returns which section of a compliance rule contains the comparison at index `place`. Comparisons are numbered across
- * three sections in turn: whom the rule applies to, what it requires, and its deadline.
- */
-export function findRuleSectionOfComparison(rule: Rule, {version: from}: Evaluation, place: number): RulePart {
-  const version = rule.versions.find((each) => each.from === from)
-  const applies = version?.applies ? listRuleComparisons(version.applies).length : 0
-  if (place < applies) return 'applies'
-  return !version || place < applies + listRuleComparisons(version.requires).length ? 'requires' : 'deadline'
 }
 
 /**

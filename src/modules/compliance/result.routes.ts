@@ -107,11 +107,16 @@ async function showResult(ctx: Ctx, deps: Deps): Promise<void> {
   const id = (await resolveResultId(deps.db, idParam(ctx))) ?? idParam(ctx)
   const {subject} = orNotFound(await findResultRecordType(deps.db, id))
   const row = orNotFound(await resultById(deps.db, buildVisibleResultsCondition(deps.db, deps, ability, [subject]), id))
-  const past = await listResultHistory(deps.db, row, maxPastResults)
   const reading = buildResultViewContext(deps, ability, ctx.state.lang)
+  const resolution = await findResultResolutionLink(deps, ctx.state.caller, reading, row)
+  if (ctx.query.open === 'form' && resolution.mend) {
+    ctx.status = 303
+    return ctx.redirect(resolution.mend.href)
+  }
+  const past = await listResultHistory(deps.db, row, maxPastResults)
   show(ctx, deps, 'compliance/result/show', {
     ...resultPage(deps, reading, row, past),
-    ...(await findResultResolutionLink(deps, ctx.state.caller, reading, row)),
+    ...resolution,
     ...(await buildResultFollowUpView(deps, ctx.state.caller, row, ctx.state.lang)),
   })
 }

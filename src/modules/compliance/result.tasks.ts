@@ -2,6 +2,7 @@ import type {Deps} from '#core'
 import {pluckIds} from '#lib'
 import {accountById} from '#services/accounts'
 import {
+  buildSummaryTask,
   type CallerWithAccount,
   loadTaskItems,
   maxTaskItems,
@@ -10,22 +11,22 @@ import {
   type TaskLoader,
 } from '#services/tasks'
 import {withQuery} from '#web'
+import {compliancePaths} from './addresses.ts'
 import {hasRoleBeyondSingleRecord, isComplianceObserver} from './compliance-roles.ts'
-import {loadRuleExceptionTasks} from './follow-up/exception-list.ts'
 import {
   listAssignedFollowUps,
   listOrphanedAssignments,
   loadFollowUpsWithProgress,
   selectFollowUpResults,
 } from './follow-up/follow-up.store.ts'
-import {canManageFollowUp, isExceptionInForce} from './follow-up/follow-up.ts'
+import {canManageFollowUp, formatResultKey, isExceptionInForce} from './follow-up/follow-up.ts'
 import {isSecretResult} from './follow-up/record.store.ts'
 import type {ResultCount} from './result.ts'
 import {sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {countOpenProblems, listOpenBreaches} from './urgent-counts.store.ts'
+import {countOpenProblems, countVisibleUrgentResults, listOpenBreaches} from './urgent-counts.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
@@ -44,44 +45,49 @@ async function breachItems(
   missed: 'yes' | 'no',
 ): Promise<TaskItem[]> {
   const [rows, reading] = await Promise.all([
-    listOpenBreaches(deps.db, deps, caller.ability, {counts, missed, limit: maxTaskItems}),
+    listOpenBreaches(deps.db, deps, caller.ability, {counts, missed, limit: maxTaskItems, progress: 'undated'}),
     loadViewContext(deps, caller),
   ])
   return rows.map((row) => {
     const {href, heading} = buildResultItem(reading, row)
-    return {about: {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}}, form: href}
+    const about = {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}}
+    return {about, form: href, duty: formatResultKey(row)}
   })
 }
 
-export const resultTasks: TaskLoader = async (deps, caller) => {
+const resultsPath = (outcome: 'breached' | 'missed' | 'undecided', filter: [string, string][] = []) =>
+  withQuery(compliancePaths.results, [...outcomeFilterParams(outcome), ...filter])
+
+/** Lists the breaches that have no deadline. A breach with a deadline is a task of its owner, in `deadline/`. */
+export const undatedBreachTasks: TaskLoader = async (deps, caller) => {
   const {actor, ability} = caller
+  if (!hasRoleBeyondSingleRecord(actor) || isComplianceObserver(actor) || !canSeeAnyResults(deps.modules, ability))
+    return []
+  const counts = await countVisibleUrgentResults(deps.db, deps, ability, {outcomes: ['breached'], progress: 'undated'})
+  const tasks = (['breached', 'missed'] as const).map(async (name) => {
+    const missed = name === 'missed' ? 'yes' : 'no'
+    const count = sumResultCounts(counts, {outcome: 'breached', missed})
+    return buildSummaryTask(`compliance.tile.${name}`, count, resultsPath(name, [['progress', 'undated']]), {
+      ...(name === 'missed' ? {tone: 'due', isGoodPractice: true} : {tone: 'breached'}),
+      ...(await loadTaskItems(count, () => breachItems(deps, caller, counts, missed))),
+    })
+  })
+  return (await Promise.all(tasks)).flat()
+}
+
+/** Counts the open results. The number of breaches is given even if it is zero. */
+export const resultFigures: TaskLoader = async (deps, {actor, ability}) => {
   if (!hasRoleBeyondSingleRecord(actor) || !canSeeAnyResults(deps.modules, ability)) return []
   const {counts, filter} = await countOpenProblems(deps.db, deps, ability)
-  const shown = [
-    ['breached', sumResultCounts(counts, {outcome: 'breached', missed: 'no'}), 'breached'],
-    ['missed', sumResultCounts(counts, {missed: 'yes'}), 'due'],
-    ['undecided', sumResultCounts(counts, {outcome: 'undecided'}), 'neutral'],
-  ] as const
-  const counted = shown.map(async ([name, count, tone]): Promise<Task[]> => {
-    // Always show the number of breaches, even if it is zero. Hide the other two counts (missed good practice and
-    // undecided results) when they are zero.
-    if (name !== 'breached' && count === 0) return []
-    const href = withQuery('/compliance/results', [
-      ...outcomeFilterParams(name),
-      ...(name === 'undecided' ? [] : filter),
-    ])
-    const task = {label: {key: `compliance.tile.${name}`}, count, href, tone}
-    if (name === 'undecided') return [task]
-    if (count > 0 && !isComplianceObserver(actor))
-      return [
-        {
-          ...task,
-          ...(await loadTaskItems(count, () => breachItems(deps, caller, counts, name === 'missed' ? 'yes' : 'no'))),
-        },
-      ]
-    return [{label: {key: `compliance.tile.${name}Figure`}, count, href, tone: count > 0 ? 'info' : 'neutral'}]
-  })
-  return [...(await Promise.all(counted)).flat(), ...(await loadRuleExceptionTasks(deps, ability))]
+  const count = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
+  const missed = sumResultCounts(counts, {missed: 'yes'})
+  const undecided = sumResultCounts(counts, {outcome: 'undecided'})
+  const label = {key: 'compliance.tile.breachedFigure'}
+  return [
+    {label, count, href: resultsPath('breached', filter), tone: count > 0 ? 'info' : 'neutral'},
+    ...buildSummaryTask('compliance.tile.missedFigure', missed, resultsPath('missed', filter), {tone: 'info'}),
+    ...buildSummaryTask('compliance.tile.undecided', undecided, resultsPath('undecided'), {tone: 'neutral'}),
+  ]
 }
 
 /**
@@ -116,6 +122,7 @@ export const assignedResultTasks: TaskLoader = async (deps, caller) => {
         href,
         dueOn: followUp?.dueOn ?? (row.outcome === 'met' ? nextOn : dueOn),
         cameOn: followUp?.assignedOn ?? today,
+        duty: formatResultKey(row),
         notice: 'asked',
         secret: await isSecretResult(deps, row),
       }

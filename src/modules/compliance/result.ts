@@ -50,6 +50,9 @@ export const outcomesByUrgency: readonly Outcome[] = ['breached', 'undecided', '
  */
 export const remediableBreachUrgencyRank = -1
 
+/** The urgencies of the results whose duty can still be done, in time or late. */
+export const openUrgencyRanks = [remediableBreachUrgencyRank, outcomesByUrgency.indexOf('due')]
+
 export const listUrgencyRanksForOutcome = (outcome: Outcome): number[] => [
   ...(outcome === 'breached' ? [remediableBreachUrgencyRank] : []),
   outcomesByUrgency.indexOf(outcome),
@@ -72,12 +75,13 @@ export const breachNeedsNoActionSql = '(rule_result.urgency = 0 and rule_result.
 
 /**
  * Selects results by outcomes that ask for action. `progress` narrows them to the breaches that need no more action, or
- * to the other results.
+ * to the other results. `undated` selects those of the other results that have no deadline.
  */
-export type UrgentResults = {outcomes: readonly Outcome[]; progress?: 'open' | 'finished'}
+export type UrgentResults = {outcomes: readonly Outcome[]; progress?: 'open' | 'undated' | 'finished'}
 
 export function buildUrgentResultsSql({outcomes, progress}: UrgentResults): string {
   const byUrgency = `rule_result.urgency in (${outcomes.flatMap(listUrgencyRanksForOutcome)})`
+  if (progress === 'undated') return `${byUrgency} and rule_result.due_on is null`
   return progress ? `${byUrgency} and ${progress === 'open' ? 'not ' : ''}${breachNeedsNoActionSql}` : byUrgency
 }
 

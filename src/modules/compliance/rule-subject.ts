@@ -19,16 +19,6 @@ export const canSeeAnyResults = (modules: readonly Module[], ability: Ability): 
   )
 
 /**
- * Lists the recurring compliance duties that the user has permission to perform. Each item is a rule subject (a type of
- * record that rules check), with the duty in `work`.
- */
-export const listPermittedRecurringDuties = (modules: readonly Module[], ability: Ability) =>
-  listRuleSubjects(modules).flatMap((each) => {
-    const work = each.duty ?? each.yearsWork
-    return work && ability.can(work.action, each.record) ? {...each, work} : []
-  })
-
-/**
  * Returns a function that maps a field name to a key, for grouping fields by read permission. Two fields get the same
  * key if the same permission rules decide where the user may see them.
  */

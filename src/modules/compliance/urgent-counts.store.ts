@@ -16,7 +16,7 @@ import {filterResultCounts} from './result-counts.store.ts'
 import {listResults, type ResultRow} from './result-list.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
-type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: 'open' | 'finished'; count: number}
+type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: UrgentResults['progress']; count: number}
 
 /**
  * Counts the urgent results of each rule, without checking permissions. The SQL for a rule's permission check is costly
@@ -24,7 +24,7 @@ type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: '
  */
 const countByRule = cached((db) => {
   const query = `select subject, rule_id as ruleId, outcome, count(*) as count,
-      case when ${breachNeedsNoActionSql} then 'finished' else 'open' end as progress
+      case when ${breachNeedsNoActionSql} then 'finished' when due_on is null then 'undated' else 'open' end as progress
     from rule_result where ${buildUrgentResultsSql({outcomes: actionableOutcomes})}
     group by subject, rule_id, outcome, progress`
   return rawQuery<RuleCount>(db, query, [])
@@ -41,8 +41,9 @@ export async function buildVisibleUrgentCondition(
   const counts = new Map<string, number>()
   for (const {subject, ruleId, outcome, progress, count} of await countByRule(db)) {
     if (subject === withoutSubject || (ruleIds && !ruleIds.includes(ruleId))) continue
-    if (wanted.outcomes.includes(outcome) && progress === (wanted.progress ?? progress))
-      counts.set(ruleId, (counts.get(ruleId) ?? 0) + Number(count))
+    const hasProgress =
+      progress === (wanted.progress ?? progress) || (progress === 'undated' && wanted.progress === 'open')
+    if (wanted.outcomes.includes(outcome) && hasProgress) counts.set(ruleId, (counts.get(ruleId) ?? 0) + Number(count))
   }
   return buildVisibleResultsCondition(db, deps, ability, undefined, counts)
 }
@@ -121,17 +122,16 @@ export async function listOpenBreaches(
   db: Reader,
   deps: RuleCatalogueDeps,
   ability: Ability,
-  {counts, missed, limit}: {counts: readonly ResultCount[]; missed: 'yes' | 'no'; limit: number},
+  {
+    counts,
+    missed,
+    limit,
+    progress = 'open',
+  }: {counts: readonly ResultCount[]; missed: 'yes' | 'no'; limit: number; progress?: 'open' | 'undated'},
 ): Promise<ResultRow[]> {
-  const filter = {outcome: 'breached', missed, progress: 'open'} as const
+  const filter = {outcome: 'breached', missed, progress} as const
   const ruleIds = [...new Set(filterResultCounts(counts, filter).map(({ruleId}) => ruleId))]
   if (ruleIds.length === 0) return []
-  const visible = await buildVisibleUrgentCondition(
-    db,
-    deps,
-    ability,
-    {outcomes: ['breached'], progress: 'open'},
-    {ruleIds},
-  )
+  const visible = await buildVisibleUrgentCondition(db, deps, ability, {outcomes: ['breached'], progress}, {ruleIds})
   return listResults(db, visible, filter, {from: null, limit})
 }

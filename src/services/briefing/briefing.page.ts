@@ -1,5 +1,5 @@
 import {type Caller, type Deps, listEnabledModules, type Translate} from '#core'
-import {collectTasks, filterActionableTasks} from '#services/tasks'
+import {buildTaskQueue, collectTasks, countTaskRecords, summariseOverdueDeadlines} from '#services/tasks'
 import {addDays} from '#thai'
 import {type BriefingContribution, fitBriefingToPage} from './briefing.ts'
 
@@ -9,6 +9,7 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
   const week = {from, to: addDays(from, 6)}
   const news = await Promise.all([
     countOwnOverdueTasks(deps, caller),
+    summariseOverdueDeadlines(deps, caller).then((all) => all.map((each) => ({...each, part: 'late' as const}))),
     ...listEnabledModules(deps, caller).map((module) => module.briefing?.(deps, caller, week) ?? []),
   ])
   return {title: t('monday.title'), week: t('monday.week', week), parts: fitBriefingToPage(news.flat(), t)}
@@ -19,8 +20,8 @@ export async function briefingPage(deps: Deps, caller: Caller, t: Translate) {
  * confidential cases.
  */
 async function countOwnOverdueTasks(deps: Deps, caller: Caller): Promise<BriefingContribution[]> {
-  const tasks = filterActionableTasks(await collectTasks(deps, caller))
-  const {length: count} = tasks.filter(({dueOn}) => dueOn && dueOn < deps.clock.today())
+  const queue = buildTaskQueue(await collectTasks(deps, caller), deps.clock.today())
+  const count = countTaskRecords(queue.filter(({heading}) => heading === 'overdue'))
   const list = 'monday.list.own'
   const href = '/#overdue'
   const item = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}

@@ -26,7 +26,14 @@ export const defaultNoticePreferences: NotificationPreferences = {
 export type NoticeItem = {label: string | null; day: Day | null; href: string; when: 'near' | 'late' | null}
 
 /** A pending task, reduced to what notifications need. `key` is an opaque id that is unique among the user's items. */
-export type PendingNoticeItem = NoticeItem & {key: string; kind: Kind; count: number; latest: string; unlisted: boolean}
+export type PendingNoticeItem = NoticeItem & {
+  key: string
+  kind: Kind
+  count: number
+  latest: string
+  unlisted: boolean
+  isDeadline?: boolean
+}
 
 /**
  * The items that a user was already notified of, by key, with each item's count and latest arrival time at that point.
@@ -38,11 +45,34 @@ function isNews({key, count, latest}: PendingNoticeItem, known: NotifiedItems): 
   return !was || count > was[0] || latest > was[1]
 }
 
+/** Marks the notified items that were stored since tasks come from the list of deadlines. */
+const deadlineListMark = 'deadline-list'
+
+/**
+ * Earlier releases notified the same deadlines under other keys. Returns the notified items with the deadlines added
+ * that such a release must have announced, so that an upgrade does not announce them again.
+ * @param lastMorning the date of the user's last morning email
+ */
+export function adoptEarlierDeadlines(
+  before: NotifiedItems,
+  all: readonly PendingNoticeItem[],
+  lastMorning: Day,
+  today: Day,
+): NotifiedItems {
+  if (deadlineListMark in before) return before
+  const wasAnnounced = ({kind, isDeadline, when, day}: PendingNoticeItem) => {
+    if (kind !== 'deadline' || day === null) return isDeadline
+    return when === 'late' ? day < lastMorning : day <= today || lastMorning === today
+  }
+  const adopted = all.filter(wasAnnounced).map(({key, count, latest}) => [key, [count, latest]])
+  return {...before, ...Object.fromEntries(adopted)}
+}
+
 /**
  * Decides what to email a user. `news` holds the items to announce now, `still` the older pending items that a digest
  * repeats, and `known` the state to pass as `before` next time. The first email (`before` is null) includes everything,
  * so that a backlog causes only one email.
- * @param due the notification frequencies that are due now
+ * @param due the notification frequencies that are due now. Reminders wait for the morning, when `day` is due
  */
 export function selectItemsToNotify(
   all: readonly PendingNoticeItem[],
@@ -54,7 +84,7 @@ export function selectItemsToNotify(
   const paceOf = ({kind}: PendingNoticeItem) => choices[kind]
   const wanted = all.filter((it) => paceOf(it) !== 'never')
   const fresh = wanted.filter((it) => isNews(it, known))
-  const dueNews = fresh.filter((it) => due.includes(paceOf(it)))
+  const dueNews = fresh.filter((it) => due.includes(paceOf(it)) && (it.kind !== 'deadline' || due.includes('day')))
   // The existence of `unlisted` tasks must stay hidden. If only such tasks triggered this email, mark the email as
   // secret so that the administrator's pages do not show it.
   const secret = dueNews.every(({unlisted}) => unlisted)
@@ -68,7 +98,7 @@ export function selectItemsToNotify(
     return was ? [[it.key, was]] : []
   })
   const still = isDigest ? wanted.filter((it) => !isNews(it, known)) : []
-  return {news, still, known: Object.fromEntries(after), secret}
+  return {news, still, known: Object.fromEntries([...after, [deadlineListMark, [0, '']]]), secret}
 }
 
 export const noticesPath = '/account/notices'

@@ -1,11 +1,13 @@
 // The two background jobs that send notification emails. One runs shortly after a record changes, and the other sends a
-// digest each morning.
+// digest on the morning of each working day.
+
 import {type Deps, inBatches, runReadOnlyRequest, transact} from '#core'
 import {readJson} from '#lib'
 import {buildAccountActor} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {buildAbsoluteMailUrl, isMailEnabled, queueMail} from '#services/mail'
-import {addDays, type Day, weekdayOf} from '#thai'
+import {holidayCalendar} from '#services/settings'
+import {addDays, type Day, isWorkingDay, weekdayOf} from '#thai'
 import {createServerIdleWaiter} from '#web'
 import {
   deleteChangesAwaitingNotification,
@@ -21,6 +23,7 @@ import {
   saveNotificationState,
 } from './notice.store.ts'
 import {
+  adoptEarlierDeadlines,
   defaultNoticePreferences,
   type NoticeFrequency,
   type NotifiedItems,
@@ -54,6 +57,7 @@ export const sendDigests: JobRunner = async (deps, run) => {
   if (!isMailEnabled(deps)) return {}
   await scheduleDigests(deps)
   const today = deps.clock.today()
+  if (isWorkingDay(today, await holidayCalendar(deps.db)) === false) return {}
   const until = performance.now() + timeSliceMs
   while (!run.signal.aborted && performance.now() < until) {
     const people = await listAccountsAwaitingDigest(deps.db, today, batchSize)
@@ -95,9 +99,9 @@ async function notify(
       const waiting = found.get(id)
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? defaultNoticePreferences
-      const notice =
-        waiting &&
-        selectItemsToNotify(waiting, readJson<NotifiedItems>(was), choices, listDueFrequencies(morning, digestOn))
+      const stored = readJson<NotifiedItems>(was)
+      const before = stored && adoptEarlierDeadlines(stored, waiting ?? [], digestOn ?? tx.today, tx.today)
+      const notice = waiting && selectItemsToNotify(waiting, before, choices, listDueFrequencies(morning, digestOn))
       const known = notice?.known ? JSON.stringify(notice.known) : was
       if (known !== was || morning)
         await saveNotificationState(tx.db, {accountId: id, known, digestOn: morning ?? digestOn}, !!row)

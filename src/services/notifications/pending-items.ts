@@ -40,7 +40,7 @@ const nextWorkingDay = async ({db}: Deps, today: Day): Promise<Day> =>
   addWorkingDays(today, 1, {...(await holidayCalendar(db)), covers: () => true}) ?? today
 
 /**
- * Converts a task to notification items without personal data. A task with a deadline yields an extra item when the
+ * Converts a task to notification items without personal data. Each of its deadlines yields an extra item when the
  * deadline is near, and another when it is overdue, so that the user is reminded each time.
  */
 function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day): PendingNoticeItem[] {
@@ -52,15 +52,19 @@ function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day)
   const which = it.count === undefined ? [it.href, day] : it.label.values
   const keyOf = (...more: unknown[]) =>
     blindIndex(keys, 'notice', JSON.stringify([it.label.key, which, ...more])).slice(0, 16)
-  const when = day === null || day > near ? null : day < today ? ('late' as const) : ('near' as const)
+  const urgencyOf = (dueOn: Day | null) => (dueOn === null || dueOn > near ? null : dueOn < today ? 'late' : 'near')
   // Replace links to `/health` with the home page. A signed-out recipient who opened `/health` would get the response
   // meant for monitoring tools, instead of the sign-in page.
   const href = it.href.startsWith('/health') ? '/' : it.href
   const payload = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
   const unlisted = payload.label === null || it.unlisted === true
-  const one = {...payload, unlisted, day, when, key: keyOf(), count: it.count ?? 1, latest: it.latest ?? ''}
-  return [
-    {...one, kind: it.notice ?? 'other'},
-    ...(when ? [{...one, kind: 'deadline' as const, key: keyOf(day, when)}] : []),
-  ]
+  const shared = {...payload, unlisted, isDeadline: it.isDeadline === true}
+  const days = new Set([day, ...(it.items ?? []).flatMap(({dueOn}) => dueOn ?? [])])
+  const reminders = [...days].flatMap((dueOn): PendingNoticeItem[] => {
+    const when = urgencyOf(dueOn)
+    return when ? [{...shared, kind: 'deadline', day: dueOn, when, key: keyOf(dueOn, when), count: 1, latest: ''}] : []
+  })
+  const {count = 1} = it
+  const latest = it.latest ?? ''
+  return [{...shared, kind: it.notice ?? 'other', day, when: urgencyOf(day), key: keyOf(), count, latest}, ...reminders]
 }

@@ -1,12 +1,15 @@
 // A user's pending tasks. Modules supply the tasks, and the Today page, navigation, briefing, calendar and
 // notifications read them.
 export {collectAvailableTasks, collectTasks} from './collect.ts'
+export {defineDeadlineSource, listOverdueDeadlines, summariseOverdueDeadlines} from './deadline.ts'
 export {listIncompleteSetupChecklists, type SetupChecklist} from './first-steps.ts'
 export {
   buildTaskQueue,
+  countTaskRecords,
   expandTaskItems,
   type QueuedTask,
   type TaskQueueSection,
+  taskHeadings,
   taskQueueLookaheadDays,
 } from './queue.ts'
 export {
@@ -15,7 +18,10 @@ export {
   audienceWithPermission,
   type CallerWithAccount,
   combineTaskAudiences,
+  type DeadlineList,
+  defineFigureSource,
   defineTaskSource,
+  type OverdueSummary,
   type TaskLoader,
   type TaskSource,
 } from './source.ts'

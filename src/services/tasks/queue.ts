@@ -3,22 +3,28 @@
 import {addDays, type Day} from '#thai'
 import {filterActionableTasks, maxTaskItems, type Task} from './task.ts'
 
-/** Work that is due after more days than this is not in the queue yet. */
+/** The headings of the Today page, in their order. */
+export const taskHeadings = ['waiting', 'overdue', 'soon', 'later'] as const
+
+/** Work that is due within this many days is under the heading `soon`. */
+const soonDays = 7
+
+/** Work that is due after more days than this is in the section `later`. */
 export const taskQueueLookaheadDays = 30
 
 /** A task without a due date is ranked as if it were due in this many days. */
 const undatedDays = 7
 
-/** The sections of the queue, in their order. `later` is not shown until the reader asks for it. */
+/** The kinds of row, most urgent first. The Today page's JSON has them as `section`. */
 const sections = ['running', 'signature', 'request', 'overdue', 'meeting', 'soon', 'later'] as const
 
 export type TaskQueueSection = (typeof sections)[number]
 
 /**
- * A task with its section in the Today page's queue. If `isCounted` is true, the task is included in the number shown
+ * A task with its place on the Today page. If `isCounted` is true, the task is included in the number shown
  * beside its navigation menu entry.
  */
-export type QueuedTask = Task & {section: TaskQueueSection; isCounted: boolean}
+export type QueuedTask = Task & {section: TaskQueueSection; heading: (typeof taskHeadings)[number]; isCounted: boolean}
 
 /** Expands a summary task into one task per record, if its source listed the records in `items`. */
 export function expandTaskItems(task: Task): Task[] {
@@ -32,6 +38,16 @@ function chooseSection({isRunning, kind, dueOn, tone}: Task, today: Day): TaskQu
   if (dueOn ? dueOn <= today : tone === 'breached') return 'overdue'
   return dueOn && dueOn > addDays(today, taskQueueLookaheadDays) ? 'later' : 'soon'
 }
+
+function chooseHeading({isRunning, kind, notice, dueOn, tone}: Task, today: Day): QueuedTask['heading'] {
+  if (isRunning || kind === 'signature') return 'waiting'
+  if (dueOn ? dueOn < today : tone === 'breached') return 'overdue'
+  if (!dueOn || kind === 'request' || notice === 'meeting') return 'waiting'
+  return dueOn > addDays(today, soonDays) ? 'later' : 'soon'
+}
+
+/** Counts the records that tasks stand for. */
+export const countTaskRecords = (tasks: readonly Task[]): number => tasks.reduce((sum, {count = 1}) => sum + count, 0)
 
 const compareDays = (one: Day, other: Day): number => Number(one > other) - Number(one < other)
 
@@ -51,7 +67,8 @@ export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[]
     .flatMap((task) =>
       expandTaskItems(task).map((each): QueuedTask => {
         const section = task === nextMeeting ? 'meeting' : chooseSection(each, today)
-        return {...each, section, isCounted: work.has(task) && section !== 'later'}
+        const heading = chooseHeading(each, today)
+        return {...each, section, heading, isCounted: work.has(task) && heading !== 'later' && !each.isGoodPractice}
       }),
     )
     .sort(compareUrgency)
@@ -59,11 +76,14 @@ export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[]
 }
 
 /**
- * Creates a filter that keeps one row per record when several summary tasks include it, such as a referral that is
- * overdue and also has a reminder.
+ * Creates a filter that keeps one row for each duty, and one row for a record that several summary tasks include.
  */
 function createDuplicateFilter() {
   const firstLabels = new Map<string, string>()
-  return ({form, about, label}: QueuedTask): boolean =>
-    !form || !about || firstLabels.getOrInsert(`${form} ${JSON.stringify(about)}`, label.key) === label.key
+  const isFirst = (key: string, {label}: Task) => firstLabels.getOrInsert(key, label.key) === label.key
+  return (task: QueuedTask): boolean => {
+    const {duty, form, about} = task
+    if (duty) return isFirst(duty, task)
+    return !form || !about || isFirst(`${form} ${JSON.stringify(about)}`, task)
+  }
 }

@@ -1,5 +1,6 @@
 import {type Action, type Caller, canSome, type Deps, type Subject} from '#core'
-import type {Lang} from '#thai'
+import type {Message} from '#lib'
+import type {Day, Lang} from '#thai'
 import type {Panel} from '#web'
 import type {Task} from './task.ts'
 
@@ -7,15 +8,46 @@ export type CallerWithAccount = Caller & {actor: {accountId: string}}
 
 export type TaskLoader = (deps: Deps, caller: CallerWithAccount) => Promise<Task[]>
 
-type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
+export type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules'>) => boolean
+
+/** An obligation that is still open. A source adds what it needs to name the obligation and to find its owner. */
+export type Deadline = {dueOn: Day}
+
+/** Overdue deadlines of one kind, for the briefing. `list` is the message key that names the list at `href`. */
+export type OverdueSummary = {
+  count: number
+  list: string
+  href: string
+  lines: {text: Message; note: Message; href: string; count?: number}[]
+}
+
+type Result<T> = T[] | Promise<T[]>
+
+export type DeadlineList<Row extends Deadline = Deadline> = {
+  /** The rules whose deadlines this source presents. The compliance module presents those of all other rules. */
+  rules?: readonly string[]
+  /** Lists the open deadlines of the whole office, without checking permissions. The result should be cached. */
+  list(deps: Deps): Promise<readonly Row[]>
+  /** Selects the deadlines that the user owes or must chase, and returns one task for each. */
+  toTasks(deps: Deps, caller: CallerWithAccount, open: readonly Row[]): Result<Task>
+  /** Summarises the overdue deadlines that the user may read, whoever owes them. */
+  summariseOverdue?(deps: Deps, caller: Caller, overdue: readonly Row[]): Result<OverdueSummary>
+}
 
 /**
  * A provider of tasks. `concerns` only avoids running `read` for users who cannot have such tasks. It is not a
  * permission check: `read` itself must return nothing for those users.
  */
-export type TaskSource = {concerns: TaskAudience; read: TaskLoader}
+export type TaskSource = {concerns: TaskAudience; read: TaskLoader; deadlines?: DeadlineList; isFigure?: true}
 
 export const defineTaskSource = (concerns: TaskAudience, read: TaskLoader): TaskSource => ({concerns, read})
+
+/** A source of counts that ask for no action. Only the Today page's JSON has them, so nothing else reads the source. */
+export const defineFigureSource = (concerns: TaskAudience, read: TaskLoader): TaskSource => ({
+  concerns,
+  read,
+  isFigure: true,
+})
 
 export const allUsersAudience: TaskAudience = () => true
 

@@ -8,7 +8,10 @@ import type {Day} from '#thai'
 export type TaskTone = 'due' | 'breached' | 'info' | 'neutral'
 
 /** One of the records included in a task's `count`. */
-export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper'> & {about: Message; form: string}
+export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper' | 'duty'> & {
+  about: Message
+  form: string
+}
 
 /**
  * The most records that one task lists individually on the Today page. With more, the task is shown as a single row
@@ -68,6 +71,12 @@ export type Task = {
   count?: number
   dueOn?: Day | null
   cameOn?: Day
+  /** Identifies the obligation. If several tasks have the same value, the Today page shows only the most urgent. */
+  duty?: string
+  /** Set by `defineDeadlineSource` on the tasks that come from the list of deadlines. */
+  isDeadline?: true
+  /** True for a departure from good practice that has no deadline. The navigation does not count it. */
+  isGoodPractice?: true
   /** The task's urgency. Defaults to `due`. */
   tone?: TaskTone
   /**

@@ -15,6 +15,8 @@ export type RuleScenario = {
 }
 
 export type OutstandingDutyScenario = RuleScenario & {
+  /** The user on whose Today page the duty belongs, if that is not `owner`. */
+  debtor?: Client
   /** The duty's due date. Test rows hard-code this date instead of calculating it from the rule. */
   dueOn: Day
   /**

@@ -1,12 +1,21 @@
 // The test scenarios that are run for every rule's row in `test/sweeps/duties/rows`.
+
 import type {ExecutionContext, TestFn} from 'ava'
 import type {Deps} from '#core'
 import {fixedDateClock} from '#lib'
-import {loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
+import {formatResultKey, loadBuiltInRuleCatalogue, runComplianceCheck} from '#modules/compliance'
 import {isPastBreach, resultNeedsAction} from '#modules/compliance/result.ts'
+import {buildTaskQueue, collectTasks, type Task} from '#services/tasks'
 import {addDays, type Day} from '#thai'
+import {loadCallerOfClient} from '../../support/services/tasks.ts'
 import {assertOpensForm, createFormSubmitterForLink} from './linked-form.ts'
-import type {BreachRuleTestCase, DeadlineRuleTestCase, RuleScenario, RuleTestCases} from './row.ts'
+import type {
+  BreachRuleTestCase,
+  DeadlineRuleTestCase,
+  OutstandingDutyScenario,
+  RuleScenario,
+  RuleTestCases,
+} from './row.ts'
 
 export const setToday = (deps: Deps, day: Day): void => void Object.assign(deps.clock, fixedDateClock(day))
 
@@ -35,6 +44,21 @@ async function linkedForm(t: ExecutionContext, {owner}: RuleScenario, resultId: 
   return createFormSubmitterForLink(t, owner, mend.href)
 }
 
+/**
+ * Finds a duty's rows in its owner's queue, and says of each whether it is overdue. A row belongs to the duty if it says
+ * so, or if it has the same date and page as a row that does.
+ */
+async function listRowsOnToday({deps, owner, debtor = owner, dueOn}: OutstandingDutyScenario, duty: string) {
+  const today = deps.clock.today()
+  const tasks = await collectTasks(deps, await loadCallerOfClient(deps, debtor))
+  const queue = buildTaskQueue(tasks, today).filter((task) => task.dueOn === dueOn)
+  const pathOf = ({href}: Task) => href.replace(/[?#].*/, '')
+  const paths = queue.filter((task) => task.duty === duty).map(pathOf)
+  return queue
+    .filter((task) => task.duty === duty || (!task.duty && paths.includes(pathOf(task))))
+    .map(({heading}) => (heading === 'overdue' ? heading : 'in time'))
+}
+
 /** Sets up a duty, moves the clock to its due date, and verifies that its result is 'due'. */
 async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}: DeadlineRuleTestCase) {
   const duty = await arrange(t)
@@ -50,6 +74,7 @@ async function onLastDay(t: ExecutionContext, {rule, arrange, isRecordableLate}:
     overdue: lapses ? 'past' : 'open',
     late: lapses && !isRecordableLate ? 'past' : 'late',
     form: () => linkedForm(t, duty, result.id),
+    rowsOnToday: () => listRowsOnToday(duty, formatResultKey(result)),
     state: async (options?: {full: true}) =>
       (await checkAndListRuleResults(duty, rule, options)).find(({id}) => id === result.id)?.state,
   }
@@ -59,11 +84,14 @@ function testDeadline(test: TestFn, row: DeadlineRuleTestCase): void {
   const {rule, step, secondDueOn} = row
   const name = step ? `${rule} (${step})` : rule
 
-  test(`${name}: a duty done on its due date is reported as met, even if it is entered a week later`, async (t) => {
-    const {duty, state, form, overdue} = await onLastDay(t, row)
+  test(`${name}: a duty is on its owner’s Today until it is done, and is met if it was done on its due date and entered a week later`, async (t) => {
+    const {duty, state, form, overdue, rowsOnToday} = await onLastDay(t, row)
+    t.deepEqual(await rowsOnToday(), ['in time'], 'on its last day, the duty is on its owner’s Today once')
     setToday(duty.deps, addDays(duty.dueOn, 7))
     t.is(await state(), overdue)
+    t.deepEqual(await rowsOnToday(), overdue === 'open' ? ['overdue'] : [], 'an overdue duty is on Today once')
     await duty.perform(duty.dueOn, await form())
+    t.deepEqual(await rowsOnToday(), [], 'a finished duty has left Today before the check runs')
     t.is(await state(), 'met')
   })
 

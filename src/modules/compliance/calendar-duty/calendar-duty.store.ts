@@ -1,7 +1,6 @@
 import {type Expression, type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  cached,
   canSome,
   compileSqlCondition,
   isDatabaseServer,
@@ -11,7 +10,6 @@ import {
   visible,
 } from '#core'
 import {createObjectCache} from '#lib'
-import type {Day} from '#thai'
 import type {CalendarDuty} from './calendar-duty.ts'
 
 export const selectPartiesResponsibleForDuty = (db: Reader, {owedBy}: CalendarDuty) =>
@@ -56,31 +54,3 @@ const cachedBlanks = createObjectCache<CalendarDuty, SqlCondition>(20)
 
 const columnsIn = (conditions: object = {}): string[] =>
   Object.entries(conditions).flatMap(([key, value]) => (key.startsWith('$') ? [value].flat().flatMap(columnsIn) : key))
-
-/**
- * Lists the periods of recurring duties that are due or breached, with a due date up to `until`. An old period, due
- * before `from`, is listed only as long as no later period of the same duty has been met or breached.
- */
-export const listOpenDutyPeriods = cached((db, subjects: string[], rules: string[], from: Day, until: Day) =>
-  db
-    .selectFrom('ruleResult')
-    .selectAll()
-    // Filter by subject too, because results are indexed by subject and not by rule.
-    .where('subject', 'in', subjects)
-    .where('ruleId', 'in', rules)
-    .where('outcome', 'in', ['due', 'breached'])
-    .where(({eb, not, exists, selectFrom}) => {
-      const later = selectFrom('ruleResult as later')
-        .select('later.id')
-        .whereRef('later.subject', '=', 'ruleResult.subject')
-        .whereRef('later.ruleId', '=', 'ruleResult.ruleId')
-        .whereRef('later.unitId', '=', 'ruleResult.unitId')
-        .whereRef('later.dueOn', '>', 'ruleResult.dueOn')
-        .where('later.outcome', 'in', ['met', 'breached'])
-      return eb('dueOn', '>=', from).or(not(exists(later)))
-    })
-    .where('dueOn', '<=', until)
-    .orderBy('dueOn')
-    .orderBy('ruleId')
-    .execute(),
-)

@@ -11,11 +11,6 @@ declare module '#core/rules' {
      * instead of once for each stored record.
      */
     duty?: CalendarDuty
-    /**
-     * Work that must be finished within a record's fiscal year, such as carrying out an annual audit plan. The Today
-     * page reminds users of it in the same way as of a recurring duty.
-     */
-    yearsWork?: Pick<CalendarDuty, 'rule' | 'action' | 'task'> & {href(id: string): string}
   }
 }
 

@@ -1,6 +1,7 @@
 import {type Action, can, type Permissions} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {type CalendarDuty, type CalendarDutyRecord, dutyPeriodFromId} from './calendar-duty.ts'
+import {wordDutyDeadline} from './deadline-task.ts'
 import {listDutyPeriodsToCheck} from './periods.ts'
 
 /**
@@ -22,6 +23,7 @@ export function defineCalendarDuty<Row extends CalendarDutyRecord, S extends key
     facts: (deps, which, on) => listDutyPeriodsToCheck(deps, subject, duty, which, on),
     mend: (id, fact, context) => (duty.form ?? duty.href)(dutyPeriodFromId(duty, id), fact, context),
     mayMend: (ability, {unitId}) => can(ability, duty.action, record, {id: unitId, unitId, ...duty.columns}),
+    deadlineTask: (deadline, deps) => wordDutyDeadline(duty, deadline, deps),
     // Returning a value that is not a valid ID, here 'all', causes every period of the duty to be checked again. That
     // is cheap, because a duty has few periods.
     touchedBy: {hears: [record, 'Unit', ...hears], ids: async () => ['all']},

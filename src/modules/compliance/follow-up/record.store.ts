@@ -1,5 +1,7 @@
 // What a follow-up must know of the record behind a result: whether it is secret, and whom it is about.
+
 import {type Ability, type Deps, type Reader, recordKinds, type Subject, type TableName} from '#core'
+import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {filesOfRecord} from '#services/files'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
@@ -27,15 +29,23 @@ const parentSecrecyQueries: Partial<Record<Subject, (db: Reader, id: string) => 
       .where('agendaItem.secrecy', '<>', 'open'),
 }
 
+const isAlwaysSecret = (modules: Deps['modules'], {secret, record}: RuleSubject): boolean =>
+  secret === true || modules.some(({discreet, records}) => discreet && records?.[record])
+
+/** Whether any record of a subject can be secret. Unlike `isSecretResult`, it needs no query. */
+export const canBeSecret = (modules: Deps['modules'], subject: RuleSubject): boolean =>
+  isAlwaysSecret(modules, subject) ||
+  subject.record in parentSecrecyQueries ||
+  recordKinds({modules}).get(subject.record)?.isSecret !== undefined
+
 /**
  * Whether a result is about a secret record. Such a result must not appear in an approval request, a finding or an
  * email.
  */
 export async function isSecretResult({db, modules}: Source, result: RecordRuleKey): Promise<boolean> {
   const subject = findResultRuleSubject(modules, result)
-  if (!subject || subject.secret) return true
+  if (!subject || isAlwaysSecret(modules, subject)) return true
   const {record} = subject
-  if (modules.some(({discreet, records}) => discreet && records?.[record])) return true
   if ((await parentSecrecyQueries[record]?.(db, result.subjectId).execute())?.length) return true
   return (await recordKinds({modules}).get(record)?.isSecret?.({db, modules}, result.subjectId)) === true
 }

@@ -1,6 +1,6 @@
 import test from 'ava'
 import fc from 'fast-check'
-import {todayPage} from '#app/today.page.ts'
+import {buildLegacyQueue} from '#app/home-json-queue.ts'
 import {anonymousActor, translator} from '#core'
 import {newId} from '#lib'
 import {addDays} from '#thai'
@@ -138,7 +138,7 @@ onceOf(test)('every task appears on Today exactly once, whatever its due date', 
       const labels = {label: {key: 'home.title'}, about: {key: 'home.title'}}
       const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
       const found = {tasks, entries: [], openSteps: [], counted: null}
-      const {queue, later} = todayPage(found, {actor: anonymousActor, today, lang: 'th', t: translator('th')})
+      const {queue, later} = buildLegacyQueue(found, {actor: anonymousActor, today, lang: 'th', t: translator('th')})
       const shown = [...queue.flatMap((row) => (row.items.length > 0 ? row.items : [row])), ...(later?.rows ?? [])]
       t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())
     }),

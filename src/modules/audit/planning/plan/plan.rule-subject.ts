@@ -1,5 +1,6 @@
 import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
-import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
+import {calculateDutyReminderDays, dutyPeriodName, dutyPeriodOnDate} from '#modules/compliance'
+import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {approverMessageKeys, approvers} from '../../approver.ts'
 import {planPath} from './annual-audit-plan.ts'
 import {listAllAnnualPlanIds, loadAnnualPlanFacts} from './annual-audit-plan-facts.store.ts'
@@ -68,11 +69,11 @@ export const planRuleSubject: RuleSubject = {
   record: 'AnnualAuditPlan',
   changesBack: true,
   keeper: 'chief-auditor',
-  yearsWork: {
-    href: planPath,
-    rule: planCarriedOutRuleId,
-    action: 'draft',
-    task: 'calendarDuty.task.audits',
+  deadlineTask({ruleId, subjectId, dueOn}, {clock}) {
+    if (ruleId !== planCarriedOutRuleId) return {}
+    if (dueOn > addDays(clock.today(), calculateDutyReminderDays())) return null
+    const about = dutyPeriodName(dutyPeriodOnDate({}, dueOn))
+    return {label: {key: 'calendarDuty.task.audits'}, about, href: planPath(subjectId), isAboutPublic: true}
   },
   async facts({db, clock}, which, on) {
     const rows = await loadAnnualPlanFacts(db, which, on ?? clock.today())

@@ -1,0 +1,33 @@
+import {type Expression, sql} from 'kysely'
+import {cached, cachedQuery, type Reader, readInBatches, runQueryWithCache} from '#core'
+import {pluckIds} from '#lib'
+import {openUrgencyRanks} from '../result.ts'
+
+export const listOpenDatedResults = cached((db) =>
+  db
+    .selectFrom('ruleResult')
+    .selectAll()
+    .where('urgency', 'in', openUrgencyRanks)
+    .where('dueOn', 'is not', null)
+    .execute(),
+)
+
+/** A large import marks more records than this. Their deadlines then change when the check has run. */
+const maxMarks = 1000
+
+/** Lists the records that have changed since they were checked. A null `subjectId` stands for all records of a subject. */
+export const listRecheckMarks = cachedQuery((db) =>
+  db.selectFrom('checkPending').select(['subject', 'subjectId']).distinct().limit(sql.lit(maxMarks)),
+)
+
+/** Returns those of `ids` that the subquery `readable` selects. */
+export async function filterIdsBySubquery(db: Reader, readable: Expression<{id: unknown}>, ids: string[]) {
+  const rows = await readInBatches(ids, (batch) => ({
+    execute: () =>
+      runQueryWithCache(
+        db,
+        db.selectFrom(sql<{id: string}>`${readable}`.as('known')).select('known.id').where('known.id', 'in', batch),
+      ),
+  }))
+  return new Set(pluckIds(rows))
+}

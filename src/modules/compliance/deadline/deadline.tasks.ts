@@ -1,0 +1,126 @@
+// Puts the deadlines of rules on their owners' Today pages, unless a module's own source presents them.
+import {type Caller, cached, can, type Deps, hasRole, type Module, recordKinds} from '#core'
+import type {RuleSubject} from '#core/rules'
+import type {Catalogue} from '#core/rules/engine'
+import {literalMessage} from '#services/briefing'
+import type {DeadlineList, OverdueSummary, Task} from '#services/tasks'
+import {addYears, type Day} from '#thai'
+import {withQuery} from '#web'
+import {compliancePaths} from '../addresses.ts'
+import {currentRuleCatalogue} from '../catalogue.ts'
+import {isComplianceObserver} from '../compliance-roles.ts'
+import {formatResultKey} from '../follow-up/follow-up.ts'
+import {canBeSecret} from '../follow-up/record.store.ts'
+import {resultRecordUnitId} from '../result.ts'
+import {buildResultViewContext, canSeeRuleValues, resultRecordHref} from '../result-view.ts'
+import {listRuleSubjects} from '../rule-subject.ts'
+import {filterIdsBySubquery} from './deadline.store.ts'
+import type {RuleDeadline} from './deadline.ts'
+import {listDeadlineRuleIds, listRuleDeadlines} from './open-deadlines.ts'
+
+/** A deadline with its subject and its task. The task is null while it is too early to remind. */
+type WordedDeadline = RuleDeadline & {ruleSubject: RuleSubject; task: Task | null}
+
+const listPresentedRules = (modules: readonly Module[]) =>
+  modules.flatMap(({tasks = []}) => tasks.flatMap(({deadlines}) => deadlines?.rules ?? []))
+
+const listWordedDeadlines = cached(async (_db, deps: Deps, catalogue: Catalogue, _today: Day) => {
+  const subjects = listRuleSubjects(deps.modules)
+  const presented = listPresentedRules(deps.modules)
+  const ruleIds = listDeadlineRuleIds(catalogue, subjects).filter((id) => !presented.includes(id))
+  const judged = new Map(subjects.map((each) => [each.subject.name, each]))
+  const records = recordKinds(deps)
+  const worded = (await listRuleDeadlines(deps, ruleIds)).map(async (deadline): Promise<WordedDeadline[]> => {
+    const ruleSubject = judged.get(deadline.subject)
+    const rule = catalogue.rules.get(deadline.ruleId)
+    if (!ruleSubject || !rule) return []
+    const wording = ruleSubject.deadlineTask ? await ruleSubject.deadlineTask(deadline, deps) : {}
+    const task = wording && {
+      label: {key: 'compliance.deadline.task', values: rule.title},
+      about: literalMessage(deadline.label),
+      href: resultRecordHref({judged, records}, deadline) ?? compliancePaths.results,
+      ...(deadline.id && !wording.href && {form: compliancePaths.resultForm(deadline.id)}),
+      ...(canBeSecret(deps.modules, ruleSubject) && {secret: true}),
+      ...wording,
+      dueOn: deadline.dueOn,
+      duty: formatResultKey(deadline),
+    }
+    return [{...deadline, ruleSubject, task}]
+  })
+  return (await Promise.all(worded)).flat()
+})
+
+/** Selects the deadlines whose record the user may read, with every value that the rule tests. */
+export async function filterReadableDeadlines<Row extends RuleDeadline>(
+  deps: Deps,
+  {ability}: Caller,
+  deadlines: readonly Row[],
+): Promise<Row[]> {
+  const reading = buildResultViewContext(deps, ability, 'th')
+  const bySubject = [...Map.groupBy(deadlines, ({subject}) => subject)].map(async ([subject, some]) => {
+    const ruleSubject = reading.judged.get(subject)
+    if (!ruleSubject) return []
+    const {record, duty} = ruleSubject
+    // A period of a calendar duty has no record. Its permission is that of a record which the same unit would own.
+    if (duty) return some.filter(({unitId}) => can(ability, 'read', record, {id: unitId, unitId, ...duty.columns}))
+    const readable = reading.records.get(record)?.readable(deps.db, ability)
+    if (!readable) return []
+    const ids = await filterIdsBySubquery(deps.db, readable, [...new Set(some.map(({subjectId}) => subjectId))])
+    return some.filter((deadline) => {
+      const rule = reading.catalogue.rules.get(deadline.ruleId)
+      return ids.has(deadline.subjectId) && rule && canSeeRuleValues(reading, rule, deadline)
+    })
+  })
+  const readable = new Set((await Promise.all(bySubject)).flat())
+  return deadlines.filter((deadline) => readable.has(deadline))
+}
+
+function isOwedBy(caller: Caller, deadline: WordedDeadline): boolean {
+  const {owesDeadline, mayMend, record, duty} = deadline.ruleSubject
+  if (owesDeadline) return owesDeadline(caller, deadline)
+  // The province's leaders may correct many records, but others keep them. The briefing tells leaders what is overdue.
+  if (!duty && isComplianceObserver(caller.actor)) return false
+  const row = {id: deadline.subjectId, unitId: resultRecordUnitId(deadline)}
+  return mayMend?.(caller.ability, row) ?? can(caller.ability, 'correct', record, row)
+}
+
+/**
+ * Keeps one overdue round of each repeating duty: the oldest round of the last twelve months, or else the latest round.
+ * @param deadlines sorted by due date
+ */
+function dropRepeatedRounds(deadlines: readonly WordedDeadline[], today: Day): WordedDeadline[] {
+  const overdue = deadlines.filter(({dueOn}) => dueOn < today)
+  const yearAgo = addYears(today, -1)
+  const byDuty = Map.groupBy(overdue, (it) => `${it.ruleId} ${it.ruleSubject.duty ? it.unitId : it.subjectId}`)
+  const kept = [...byDuty.values()].flatMap((rounds) => rounds.find(({dueOn}) => dueOn >= yearAgo) ?? rounds.slice(-1))
+  return [...kept, ...deadlines.slice(overdue.length)]
+}
+
+export const ruleDeadlines: DeadlineList<WordedDeadline> = {
+  list: (deps) => listWordedDeadlines(deps.db, deps, currentRuleCatalogue(deps), deps.clock.today()),
+
+  async toTasks(deps, caller, open) {
+    const today = deps.clock.today()
+    const owed = open.filter((deadline) => deadline.task && isOwedBy(caller, deadline))
+    const shown = dropRepeatedRounds(await filterReadableDeadlines(deps, caller, owed), today)
+    return shown.flatMap(({task, dueOn, ruleSubject: {keeper, secret}}) => {
+      // `listLegalDeadlineEntries` already gives the keeper's calendar one entry for each rule and coming date.
+      const hasCalendarEntry = dueOn >= today && !secret && keeper !== undefined && hasRole(caller.actor, keeper)
+      return task ? {hasCalendarEntry, ...task} : []
+    })
+  },
+
+  async summariseOverdue(deps, caller, overdue) {
+    const {rules} = currentRuleCatalogue(deps)
+    const listable = overdue.filter(({ruleSubject}) => !ruleSubject.secret)
+    const byRule = Map.groupBy(await filterReadableDeadlines(deps, caller, listable), ({ruleId}) => ruleId)
+    return [...byRule].flatMap(([ruleId, {length: count}]): OverdueSummary[] => {
+      const rule = rules.get(ruleId)
+      if (!rule) return []
+      const href = withQuery(compliancePaths.results, {rule: ruleId, outcome: 'breached', progress: 'open'})
+      const text = {key: 'compliance.deadline.task', values: rule.breachTitle ?? rule.title}
+      const line = {text, note: {key: 'monday.count', values: {count}}, href, count}
+      return [{count, list: 'compliance.title', href, lines: [line]}]
+    })
+  },
+}

@@ -1,0 +1,37 @@
+// The list of open deadlines. Each kind of deadline has one source, which lists its rows once for all users. Who owes a
+// row, and whether the row is late, are worked out when the list is read. See docs/developing/internals/deadlines.md.
+import {type Caller, type Deps, listEnabledModules} from '#core'
+import type {CallerWithAccount, Deadline, DeadlineList, OverdueSummary, TaskAudience, TaskSource} from './source.ts'
+import type {Task} from './task.ts'
+
+export function defineDeadlineSource<Row extends Deadline>(
+  concerns: TaskAudience,
+  deadlines: DeadlineList<Row>,
+): TaskSource {
+  async function read(deps: Deps, caller: CallerWithAccount): Promise<Task[]> {
+    const open = await deadlines.list(deps)
+    const tasks = open.length > 0 ? await deadlines.toTasks(deps, caller, open) : []
+    return tasks.map((task) => ({...task, isDeadline: true}))
+  }
+  return {concerns, read, deadlines}
+}
+
+/** Lists the overdue deadlines of one source. A deadline is still in time on its last day. */
+export async function listOverdueDeadlines<Row extends Deadline>(
+  deps: Deps,
+  deadlines: Pick<DeadlineList<Row>, 'list'>,
+): Promise<Row[]> {
+  const today = deps.clock.today()
+  return (await deadlines.list(deps)).filter(({dueOn}) => dueOn < today)
+}
+
+/** Summarises every kind of overdue deadline that the user may read. */
+export async function summariseOverdueDeadlines(deps: Deps, caller: Caller): Promise<OverdueSummary[]> {
+  const lists = listEnabledModules(deps, caller).flatMap(({tasks = []}) => tasks.flatMap((it) => it.deadlines ?? []))
+  const summaries = lists.map(async (deadlines) => {
+    if (!deadlines.summariseOverdue) return []
+    const overdue = await listOverdueDeadlines(deps, deadlines)
+    return overdue.length > 0 ? deadlines.summariseOverdue(deps, caller, overdue) : []
+  })
+  return (await Promise.all(summaries)).flat()
+}
