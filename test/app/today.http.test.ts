@@ -4,7 +4,13 @@ import type {Module} from '#core'
 import {roles} from '#core'
 import {demoPeople} from '#example/people.ts'
 import {getRoleScopeKind} from '#services/accounts'
-import {audienceWithPermission, defineTaskSource, type Task} from '#services/tasks'
+import {
+  allUsersAudience,
+  audienceWithPermission,
+  defineFigureSource,
+  defineTaskSource,
+  type Task,
+} from '#services/tasks'
 import {listPage, type NavEntry, redirectAfterChange, show, translatorFor} from '#web'
 import {serve, testDeps} from '../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
@@ -90,6 +96,69 @@ const named = (href: string, more: Partial<Task> = {}): Task => ({
   label: {key: 'monday.text', values: {text: href}},
   href,
   ...more,
+})
+
+type Heading = {id: string; isFolded: boolean; rows: Row[]}
+
+test('Today has four headings, each sorted by date, and folds the last', async (t) => {
+  const tasks = [
+    named('/undated'),
+    named('/request', {kind: 'request', cameOn: '2027-01-10'}),
+    named('/sign', {kind: 'signature', cameOn: '2027-01-12'}),
+    named('/reply', {kind: 'meeting', notice: 'meeting', dueOn: '2027-02-10'}),
+    named('/yesterday', {dueOn: '2027-01-14'}),
+    named('/late-request', {kind: 'request', dueOn: '2027-01-02'}),
+    named('/day-7', {dueOn: '2027-01-22'}),
+    named('/today', {dueOn: '2027-01-15'}),
+    named('/day-8', {dueOn: '2027-01-23'}),
+  ]
+  const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => tasks)})
+  const {headings, greeting} = (await client.getJson('/')).json()
+  t.deepEqual(
+    headings.map((heading: Heading) => [heading.id, heading.isFolded, hrefs(heading)]),
+    [
+      ['waiting', false, ['/request', '/sign', '/reply', '/undated']],
+      ['overdue', false, ['/late-request', '/yesterday']],
+      ['soon', false, ['/today', '/day-7']],
+      ['later', true, ['/day-8']],
+    ],
+  )
+  const {text} = await client.get('/')
+  t.regex(text, /id="waiting".*\/undated.*id="overdue".*id="soon".*<details[^>]* id="later".*\/day-8/s)
+  t.false(text.includes(greeting))
+  tasks.splice(0, tasks.length - 1)
+  t.like((await client.getJson('/')).json().headings, [{id: 'later', isFolded: false}])
+})
+
+test('a row of more than twenty like tasks opens exactly those tasks', async (t) => {
+  const alike = Array.from({length: 21}, (_, at) => task(`/late/${at}`, '2027-01-01'))
+  const tasks = [...alike, task('/soon', '2027-01-18'), named('/other', {dueOn: '2027-01-02'})]
+  const {client} = await opened(t, {name: 'one', tasks: taskSourceForAllUsers(async () => tasks)})
+  const [group] = (await client.getJson('/')).json().headings[0].rows
+  t.deepEqual(group.items, [])
+  t.deepEqual((await client.getJson(group.href)).json().headings.map(hrefs), [hrefs({rows: alike})])
+})
+
+test('a count in the menu leaves out later work, good practice and a second task for the same duty', async (t) => {
+  const tasks = [
+    named('/a/list/1', {dueOn: '2027-01-22', duty: 'one'}),
+    named('/a/list/2', {dueOn: '2027-01-22', duty: 'one', label}),
+    named('/a/list/3', {dueOn: '2027-01-23'}),
+    named('/a/list/4', {isGoodPractice: true}),
+  ]
+  const own = {nav: [entry('/a/list', 'audit')], tasks: taskSourceForAllUsers(async () => tasks)}
+  const {client} = await opened(t, moduleWith(own))
+  t.is(countAt((await client.get('/')).text, '/a/list'), '1')
+})
+
+test('Today has no link that repeats a menu entry, and reads the sources of figures only for its JSON', async (t) => {
+  let reads = 0
+  const figures = defineFigureSource(allUsersAudience, async () => [count('/figure', {count: ++reads, tone: 'info'})])
+  const notes = taskSourceForAllUsers(async () => [named('/a/list', {kind: 'note'}), named('/a/own', {kind: 'note'})])
+  const {client} = await opened(t, moduleWith({nav: [entry('/a/list', 'audit')], tasks: [figures, ...notes]}))
+  const main = /<main.*/s.exec((await client.get('/')).text)?.[0] ?? ''
+  t.deepEqual([main.includes('"/a/own"'), main.includes('"/a/list"'), reads], [true, false, 0])
+  t.deepEqual(hrefs((await client.getJson('/')).json().figures), ['/figure'])
 })
 
 test('the Today queue is ordered: signatures, requests, overdue work, the next meeting, then work that is due soon', async (t) => {
@@ -282,8 +351,9 @@ test('every shortcut, queue row and record-from-paper link opens for the user to
     const rows = [shortcuts, queue, queue.flatMap(({items}: Row) => items), later?.rows ?? [], waiting, forms].flat()
     for (const href of new Set(hrefs({rows}))) {
       const first = await client.get(href)
-      // The start page of quality assessment redirects an external assessor.
-      const {status} = href === '/audit/quality' && first.location ? await client.get(first.location) : first
+      // The start page of quality assessment redirects an external assessor, and a result redirects to its form.
+      const {status} =
+        /^\/audit\/quality$|open=form/.test(href) && first.location ? await client.get(first.location) : first
       if (status !== 200) wrong.push(`${account} ${href} ${status}`)
     }
   }

@@ -61,11 +61,11 @@ test('a backlog of tasks produces one short email, even for a user with three ro
   work.tasks = Array.from({length: 40}, (_, at) => task(`/t/${at}`, {dueOn: `2026-1${at % 3}-${10 + (at % 20)}`}))
   work.tasks.push(task('/later'))
   t.deepEqual(await soon(), [])
-  const mails = await changed()
+  const mails = await morning('2027-01-15')
   t.is(mails.length, 1)
   t.is(to(mails, me)[0]?.links.length, 14)
   t.false(mails[0]?.text?.includes('คำลับ'))
-  t.deepEqual([await changed(), await morning('2027-01-16')], [[], []])
+  t.deepEqual([await changed(), await morning('2027-01-18')], [[], []])
 })
 
 test('each notification type is sent on its chosen schedule: immediately, the next morning, on Monday, or never', async (t) => {
@@ -81,11 +81,10 @@ test('each notification type is sent on its chosen schedule: immediately, the ne
   work.tasks = [of('decide', 'notice.for.paper'), of('returned', 'auditee.task.returned')]
   work.tasks.push(of('asked', 'notice.for.request'), of(undefined, 'myWork.tort'))
   t.deepEqual((await changed()).map(paths), [['/decide']])
-  t.deepEqual((await morning('2027-01-16')).map(paths), [['/other', '/decide']])
-  t.deepEqual(await morning('2027-01-17'), [])
+  t.deepEqual((await morning('2027-01-15')).map(paths), [['/other', '/decide']])
   // Mukda was not running on Monday, so the weekly digest goes out on Tuesday.
   t.deepEqual((await morning('2027-01-19')).map(paths), [['/returned', '/decide', '/other']])
-  t.deepEqual(await morning('2027-01-25'), [])
+  t.deepEqual([await morning('2027-01-20'), await morning('2027-01-25')], [[], []])
 })
 
 test('a deadline reminder is sent on the previous working day, and once more after the deadline has passed', async (t) => {
@@ -95,6 +94,39 @@ test('a deadline reminder is sent on the previous working day, and once more aft
   for (const day of [20, 21, 22, 23, 25, 26, 27]) said.push((await morning(`2027-01-${day}`))[0]?.subject)
   const [plain, near, late] = ['วันที่', 'ใกล้ถึงกำหนด', 'เกินกำหนด'].map((it) => `มุกดา: ตอบหนังสือ · ${it} 25 ม.ค. 2570`)
   t.deepEqual(said, [plain, undefined, near, undefined, undefined, late, undefined])
+})
+
+test('a reminder waits for the morning of a working day, although records change at night and at the weekend', async (t) => {
+  const {deps, work, changed, morning} = await desk(t)
+  work.tasks = [task('/t', {dueOn: '2027-01-22'})]
+  await morning('2027-01-20')
+  deps.clock.today = () => '2027-01-21'
+  t.deepEqual(await changed(), [])
+  t.regex((await morning('2027-01-21'))[0]?.subject ?? '', /ใกล้ถึงกำหนด 22 ม.ค./)
+  t.deepEqual([await morning('2027-01-23'), await changed(), await morning('2027-01-24')], [[], [], []])
+  t.regex((await morning('2027-01-25'))[0]?.subject ?? '', /เกินกำหนด 22 ม.ค./)
+})
+
+test('the reminder for a task with several records names the date that has newly passed, and not the oldest', async (t) => {
+  const {work, morning} = await desk(t)
+  const items = ['2026-11-02', '2027-01-25'].map((dueOn) => ({about: {key: 'home.title'}, form: `/t/${dueOn}`, dueOn}))
+  work.tasks = [task('/t', {count: 2, dueOn: '2026-11-02', items})]
+  await morning('2027-01-25')
+  t.is((await morning('2027-01-26'))[0]?.subject, 'มุกดา: ตอบหนังสือ · เกินกำหนด 25 ม.ค. 2570')
+})
+
+test('after an upgrade, deadlines that an earlier release has announced are not mailed again, but new ones are', async (t) => {
+  const {deps, me, work, morning} = await desk(t)
+  await morning('2027-01-19')
+  const released = {known: JSON.stringify({'1f36c5dbff024f7d': [1, '']})}
+  await deps.db.updateTable('noticeTold').set(released).where('accountId', '=', me.accountId).execute()
+  const deadline = (dueOn: string) => task(`/${dueOn}`, {dueOn, isDeadline: true})
+  work.tasks = ['2026-12-01', '2027-01-19', '2027-01-21', '2027-03-01'].map(deadline)
+  const [mail] = await morning('2027-01-20')
+  t.deepEqual(paths(mail)?.slice(0, 2), ['/2027-01-19', '/2027-01-21'])
+  t.deepEqual(await morning('2027-01-21'), [])
+  work.tasks = [deadline('2027-04-01')]
+  t.deepEqual((await morning('2027-01-22')).map(paths), [['/2027-04-01']])
 })
 
 test('the reminder for a deadline after an office holiday is sent on the last working day before it', async (t) => {
@@ -131,7 +163,7 @@ test('a rolled-back change notifies no one, and a committed change rechecks only
   t.is((await changed()).length, 1)
   t.deepEqual(work.asked, [me.accountId])
   t.deepEqual(await deps.db.selectFrom('noticeChange').selectAll().execute(), [])
-  await morning('2027-01-16')
+  await morning('2027-01-18')
   t.true(work.asked.includes(bystander.accountId))
 })
 
@@ -150,7 +182,7 @@ test('a failing task source causes no duplicate notification, and a mail server 
 test('the digest job schedules its next run for 07:00, and nothing is queued when email is not configured', async (t) => {
   const {deps, change, morning} = await desk(t)
   const waiting = () => deps.db.selectFrom('job').select(['kind', 'runAt']).where('state', '=', 'waiting').execute()
-  await morning('2027-01-16')
+  await morning('2027-01-18')
   t.deepEqual(
     (await waiting()).map(({kind, runAt}) => [kind, runAt.slice(11)]),
     [[digestJob, '00:00:00.000Z']],
@@ -227,7 +259,7 @@ test('a disciplinary case’s officer is notified without any details, and the a
   const shown = () => deps.db.selectFrom('mail').select('id').where('secret', '=', 0).execute()
   const before = await shown()
   const {id, reference} = await docket({receivedOn: '2027-01-15'})
-  const mails = [...(await soon()), ...(await morning('2027-01-16'))]
+  const mails = [...(await soon()), ...(await morning('2027-01-18'))]
   t.regex(to(mails, officer)[0]?.subject ?? '', /^มุกดา: มีเรื่องรอท่านดำเนินการ/)
   for (const {text = ''} of mails) t.false([id, reference, 'integrity', 'ร้องเรียน'].some((it) => text.includes(it)))
   t.deepEqual([to(mails, accused), to(mails, admin), await shown()], [[], [], before])

@@ -21,7 +21,7 @@ test('the administrator does not see failed emails about a disciplinary case tha
   await docket.send('sent-to-committee', {to: 'province', words: 'เห็นควรไล่ออก'})
   await soon()
   await docket.sign()
-  await morning('2027-01-16')
+  await morning('2027-01-18')
   t.deepEqual((await admin.getJson('/health/mail')).json().unreached, [])
   smtp.refuse.clear()
   await admin.post('/health/mail/retry')

@@ -62,7 +62,6 @@ onceOf(test)(
   async (t) => {
     const {deps, today, people} = await exampleAccounts(t)
     const nobody = await serve(t, deps, {countsTasks: true})
-    const isLate = ({dueOn}: Task) => Boolean(dueOn && dueOn < today)
     const isAhead = ({dueOn, count}: Task) => Boolean(dueOn && dueOn > today && count === undefined)
     let briefed = 0
     for (const {name, caller} of people) {
@@ -77,15 +76,16 @@ onceOf(test)(
       )
       t.is(total(navigationCounts((await client.get('/account')).text)), total(withEntry), `navigation of ${name}`)
 
-      const {toSign, first, queues, coming} = (await client.getJson('/')).json()
+      const {toSign, first, queues, coming, headings} = (await client.getJson('/')).json()
       t.deepEqual(hrefs([toSign ?? [], rowsOf(first), rowsOf(queues)].flat()), hrefs(waiting), `Today of ${name}`)
       t.true(new Set(hrefs(work.filter(isAhead))).isSubsetOf(new Set(hrefs(rowsOf(coming)))), `Today of ${name}`)
 
       const {parts} = (await client.getJson('/monday?lang=en')).json()
       if (parts) {
         const own = parts.flatMap(({items}: {items: Row[]}) => items).find(({href}: Row) => href === '/#overdue')
-        t.is(own?.note ?? '0 in total', `${work.filter(isLate).length} in total`, `briefing of ${name}`)
-        briefed += work.filter(isLate).length
+        const {count = 0} = headings.find(({id}: {id: string}) => id === 'overdue') ?? {}
+        t.is(own?.note ?? '0 in total', `${count} in total`, `briefing of ${name}`)
+        briefed += count
       }
 
       const reminders = all.filter(({isReminder, notice}) => isReminder && notice !== 'none')

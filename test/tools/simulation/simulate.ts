@@ -1,6 +1,8 @@
 // Runs the simulation for one seed, with all checks on the first day of each month.
+
 import {amountsCheck} from './checks/amounts.ts'
 import {queryCacheCheck} from './checks/cached-answers.ts'
+import {deadlineListCheck} from './checks/deadline-list.ts'
 import {deadlineComplianceCheck} from './checks/duties.ts'
 import {formerPostHolderAccessCheck} from './checks/former-posts.ts'
 import {figuresMatchModelCheck} from './checks/model-figures.ts'
@@ -20,6 +22,7 @@ const allChecks = [
   figuresMatchAcrossPagesCheck,
   deadlineComplianceCheck,
   figuresMatchModelCheck,
+  deadlineListCheck,
   queryCacheCheck,
 ]
 
@@ -27,7 +30,7 @@ const allChecks = [
  * These checks are skipped unless every simulation scenario runs, because the pages that they read would otherwise have
  * no data.
  */
-const checksOfWholeOffice = [amountsCheck, figuresMatchAcrossPagesCheck]
+const checksOfWholeOffice = [amountsCheck, figuresMatchAcrossPagesCheck, deadlineListCheck]
 
 export async function simulate(
   options: SimulationOptions & {everyNight: boolean; keepsGoing: boolean},
