@@ -18,8 +18,8 @@ export type OverviewCard = {
   isBreach: boolean
   late: {label: string; href: string} | null
   chart: Chart | null
-  /** Individual records to list instead of a figure and a chart. */
-  rows: {label: string; note: string; href: string}[]
+  /** Individual records to list instead of a figure and a chart, or further overdue work (`isLate`) below the figure. */
+  rows: {label: string; note: string; href: string; isLate?: true}[]
   note: {label: string; href: string | null} | null
   isWide: boolean
 }

@@ -76,14 +76,18 @@ export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[]
 }
 
 /**
- * Creates a filter that keeps one row for each duty, and one row for a record that several summary tasks include.
+ * Creates a filter that keeps one row for each duty and for each `record`, and one row for a record that several
+ * summary tasks include.
  */
 function createDuplicateFilter() {
   const firstLabels = new Map<string, string>()
   const isFirst = (key: string, {label}: Task) => firstLabels.getOrInsert(key, label.key) === label.key
+  const records = new Set<string>()
   return (task: QueuedTask): boolean => {
-    const {duty, form, about} = task
-    if (duty) return isFirst(duty, task)
-    return !form || !about || isFirst(`${form} ${JSON.stringify(about)}`, task)
+    const {duty, form, about, record} = task
+    if (record && records.has(record)) return false
+    const isKept = duty ? isFirst(duty, task) : !form || !about || isFirst(`${form} ${JSON.stringify(about)}`, task)
+    if (record && isKept) records.add(record)
+    return isKept
   }
 }

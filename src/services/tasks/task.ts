@@ -8,7 +8,7 @@ import type {Day} from '#thai'
 export type TaskTone = 'due' | 'breached' | 'info' | 'neutral'
 
 /** One of the records included in a task's `count`. */
-export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper' | 'duty'> & {
+export type TaskItem = Pick<Task, 'verb' | 'dueOn' | 'cameOn' | 'tone' | 'isFromPaper' | 'duty' | 'record'> & {
   about: Message
   form: string
 }
@@ -73,6 +73,11 @@ export type Task = {
   cameOn?: Day
   /** Identifies the obligation. If several tasks have the same value, the Today page shows only the most urgent. */
   duty?: string
+  /**
+   * The ID of a record that can have several open steps. The Today page shows only the most urgent of them, while
+   * notifications and calendars have them all.
+   */
+  record?: string
   /** Set by `defineDeadlineSource` on the tasks that come from the list of deadlines. */
   isDeadline?: true
   /** True for a departure from good practice that has no deadline. The navigation does not count it. */
