@@ -29,7 +29,7 @@ const states = async (deps: Deps, name: string) =>
 const followUp = 'finding-followed-up'
 const reportRule = 'audit-report-within-two-months'
 
-test('recording one late follow-up on each of 15 long-overdue findings marks 15 results as late and leaves the other missed follow-ups overdue', async (t) => {
+test('recording one late follow-up on each of 15 long-overdue findings marks 15 results as late and settles the other rounds as missed', async (t) => {
   const office = await setUpAuditOffice(t)
   const {deps, form} = buildChiefAuditorContext(t, office)
   await importFindings(
@@ -42,8 +42,23 @@ test('recording one late follow-up on each of 15 long-overdue findings marks 15 
     await form(`/audit/findings/${id}/follow-ups`).send({words: 'โทรศัพท์ติดตาม'})
   const after = await results(deps, followUp)
   t.deepEqual(
-    ['met', 'late', 'open'].map((name) => after.filter(({state}) => state === name).length),
-    [0, 15, overdue.length - 15],
+    ['met', 'late', 'past', 'open'].map((name) => after.filter(({state}) => state === name).length),
+    [0, 15, overdue.length - 15, 0],
+  )
+})
+
+test('after one follow-up has settled eight lapsed rounds, the next follow-up meets its own round', async (t) => {
+  const office = await setUpAuditOffice(t)
+  const {deps, form} = buildChiefAuditorContext(t, office)
+  await importFindings(t, office, [addDays('2027-01-15', -8 * 60 - 1)])
+  const [first] = await results(deps, followUp)
+  for (const day of ['2027-01-15', '2027-02-15']) {
+    setToday(deps, day)
+    await form(`/audit/findings/${first?.subjectId}/follow-ups`).send({words: 'โทรศัพท์ติดตาม'})
+  }
+  t.deepEqual(
+    (await results(deps, followUp)).map(({state}) => state),
+    ['late', ...Array(7).fill('past'), 'met', 'due'],
   )
 })
 

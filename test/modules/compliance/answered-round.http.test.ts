@@ -34,11 +34,12 @@ async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
 for (const duty of [followUp, report, delay]) {
   test(`${duty.rule}: each overdue occurrence is met by an action entered through its link and dated on its deadline, in any order of entry`, async (t) => {
     const {owner, answer, deadline, states} = await skippedRounds(t, duty)
+    const skipped = duty === delay ? 'open' : 'past'
     await answer(3, deadline(3))
     await answer(4, deadline(4))
-    t.is(await states(), 'open open met met due')
+    t.is(await states(), `${skipped} ${skipped} met met due`)
     const {location} = (await answer(1, deadline(1))) as {location: string}
-    t.is(await states(), 'met open met met due')
+    t.is(await states(), `met ${skipped} met met due`)
     t.regex((await owner.get(location)).text, /วันเริ่มนับเวลาของรอบที่(ดำเนินการ|เกี่ยวข้อง)/, 'the history names the round')
   })
 
@@ -57,9 +58,9 @@ for (const duty of [followUp, report])
     const {owner, answer, deadline, link, states} = await skippedRounds(t, duty)
     await answer(3, deadline(3))
     await answer(1, addDays(deadline(4), 1))
-    t.is(await states(), 'late open met open due')
+    t.is(await states(), 'late past met past due')
     t.is((await submitWithScan(owner, await link(1), {reason: 'เลือกรอบผิด'}, [])).status, 303)
-    t.is(await states(), 'open open met open due')
+    t.is(await states(), 'past past met open due')
   })
 
 test('correcting a letter that explains a delay can change the reporting period it covers, and keeps the period if the field is omitted', async (t) => {

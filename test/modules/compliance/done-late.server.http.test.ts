@@ -41,7 +41,7 @@ test('a duty done late stays a breach, but leaves the to-do lists and its assign
   await assignFirst()
   t.is(await toDo(), 2)
   t.true((await chief.client.get('/')).text.includes(first))
-  await followUp('2027-05-20')
+  await followUp('2027-03-20')
   await results()
   t.deepEqual(
     [await listed(''), await listed('&progress=open'), await listed('&progress=late')],
@@ -50,7 +50,7 @@ test('a duty done late stays a breach, but leaves the to-do lists and its assign
   t.is(await toDo(), 1)
   t.false((await chief.client.get('/')).text.includes(first))
   t.like(await read(first), {outcome: 'breached', isLate: true, remedy: null, title: 'ไม่ได้ติดตามผลข้อตรวจพบภายในกำหนด'})
-  t.regex((await chief.client.get(first)).text, /ดำเนินการแล้วแต่ล่าช้า.*70 วัน/s)
+  t.regex((await chief.client.get(first)).text, /ดำเนินการแล้วแต่ล่าช้า.*9 วัน/s)
 })
 
 test('a user who may not submit the form that fixes a breach is told which role can', async (t) => {

@@ -50,6 +50,8 @@ export type DeadlineRuleTestCase = {
   arrange(t: ExecutionContext): Promise<OutstandingDutyScenario>
   /** For a recurring duty, the due date of the following period if nothing is done. */
   secondDueOn?: Day
+  /** Set if doing a recurring duty once settles its other overdue periods as missed. */
+  settlesEarlierRounds?: true
 }
 
 type Breach = RuleScenario & {

@@ -112,14 +112,15 @@ function testDeadline(test: TestFn, row: DeadlineRuleTestCase): void {
     })
 
   if (secondDueOn)
-    test(`${name}: doing a recurring duty once after two missed periods fulfils the first period late and leaves the second overdue`, async (t) => {
+    test(`${name}: doing a recurring duty once after two missed periods fulfils the first period late and leaves the second ${row.settlesEarlierRounds ? 'missed' : 'overdue'}`, async (t) => {
       const {duty, state, form, overdue, late} = await onLastDay(t, row)
       const dayAfter = addDays(secondDueOn, 1)
       setToday(duty.deps, dayAfter)
       t.is(await state(), overdue)
       await duty.perform(dayAfter, await form())
       t.is(await state(), late)
-      t.is((await checkAndListRuleResults(duty, rule)).find(({dueOn}) => dueOn === secondDueOn)?.state, overdue)
+      const second = (await checkAndListRuleResults(duty, rule)).find(({dueOn}) => dueOn === secondDueOn)
+      t.is(second?.state, row.settlesEarlierRounds ? 'past' : overdue)
     })
 }
 

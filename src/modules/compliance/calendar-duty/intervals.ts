@@ -32,6 +32,11 @@ export type IntervalDuty = {
    * definition.
    */
   deadlineAfter(countsFrom: Day): Day | null
+  /**
+   * Set if performing the duty once brings it up to date. The other intervals that were overdue then count as missed,
+   * and ask for no more action.
+   */
+  settlesEarlierRounds?: true
 }
 
 /**
@@ -72,7 +77,8 @@ export function listDutyIntervals(duty: IntervalDuty): IntervalOccurrence[] {
   for (const act of acts) {
     const {skipped, running} = intervalsUntil(duty, countsFrom, act.day)
     intervals.push(...skipped)
-    const overdue = findAnsweredOverdue(duty, intervals, act)
+    // A settled interval is credited only if the user chose it.
+    const overdue = findAnsweredOverdue(duty, duty.settlesEarlierRounds && !act.roundCountsFrom ? skipped : intervals, act)
     if (overdue) overdue.act = act
     else if (running.countsFrom <= act.day) intervals.push({...running, act})
     countsFrom = act.day
@@ -81,7 +87,7 @@ export function listDutyIntervals(duty: IntervalDuty): IntervalOccurrence[] {
   const occurrences = [...intervals, ...skipped, ...(hasEnded ? [] : [running])].map((interval, index) => ({
     ...buildNumberedOccurrenceLabel(index + 1),
     ...withFacts(interval),
-    hasLapsed: hasEnded,
+    hasLapsed: hasEnded || (duty.settlesEarlierRounds === true && index < intervals.length),
   }))
   // Mukda cannot know whether the duty was performed before the office's records begin. That period is reported as
   // undecided, until the duty is either recorded as performed or missed for a whole interval.

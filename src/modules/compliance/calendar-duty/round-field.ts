@@ -32,7 +32,8 @@ const unansweredRounds = (rounds: readonly DutyOccurrenceWithDueDate[]) =>
 
 /**
  * A repeating duty is due once in each period (round). Builds the dropdown for choosing which outstanding round an
- * entry fulfils, or hides it if there are fewer than two options.
+ * entry fulfils, or hides it if there are fewer than two options. A round that was settled as missed stays selectable,
+ * because its act may have been done on paper.
  * @param stored when correcting an entry, the start date of the round chosen before. It stays selectable even if no
  * round starts on that date any more.
  */
@@ -41,9 +42,9 @@ export function buildUnfulfilledDutyRoundDropdown(
   t: Translate,
   stored: Day | null = null,
 ) {
-  const options = unansweredRounds(rounds).map(({key, countsFrom, dueOn}) => ({
+  const options = unansweredRounds(rounds).map(({key, countsFrom, dueOn, hasLapsed}) => ({
     value: countsFrom,
-    label: t('calendarDuty.round.option', {number: key, day: dueOn ?? ''}),
+    label: t(hasLapsed ? 'calendarDuty.round.missed' : 'calendarDuty.round.option', {number: key, day: dueOn ?? ''}),
   }))
   if (stored && !options.some(({value}) => value === stored))
     options.push({value: stored, label: t('calendarDuty.round.stored', {day: stored})})

@@ -40,10 +40,11 @@ export function listExternalAssessmentCycles(history: ExternalHistory): Occurren
     startsOn = doneOn
   }
   const laterActs = acts.filter((day) => day > startsOn).map((day) => ({day}))
-  const since = listDutyIntervals({...history, startsOn, acts: laterActs, endedOn: null})
-  return [...beforeRecords, ...since.map(({facts}) => facts)].map((facts, index) => ({
+  const since = listDutyIntervals({...history, startsOn, acts: laterActs, endedOn: null, settlesEarlierRounds: true})
+  return [...beforeRecords.map((facts) => ({facts, hasLapsed: false})), ...since].map(({facts, hasLapsed = false}, index) => ({
     key: String(facts.countsFrom),
     name: buildNumberedOccurrenceLabel(index + 1).name,
     facts,
+    hasLapsed,
   }))
 }

@@ -40,6 +40,7 @@ export const rows: RuleTestCases = {
     {
       rule: 'comptroller-general/finding-followed-up',
       secondDueOn: '2027-05-10',
+      settlesEarlierRounds: true,
       async arrange(t) {
         const {deps, chief, issued} = await setUpAuditedAgency(t)
         await issued()
@@ -81,6 +82,7 @@ export const rows: RuleTestCases = {
     {
       rule: 'state-audit/demand-reported',
       secondDueOn: '2027-05-05',
+      settlesEarlierRounds: true,
       arrange: async (t) => ({
         ...(await demand(t)),
         dueOn: '2027-03-06',

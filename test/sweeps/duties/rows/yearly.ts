@@ -146,6 +146,7 @@ export const rows: RuleTestCases = {
     {
       rule: 'comptroller-general/external-assessment-every-five-years',
       secondDueOn: '2032-09-30',
+      settlesEarlierRounds: true,
       async arrange(t) {
         const {deps, owner, chief} = await setUpAuditUnitForYearlyDuties(t)
         await enterPastAssessment(t, chief, '2022-09-30')

@@ -61,7 +61,8 @@ export function listAuditorGeneralReportPeriods(
 
 /**
  * Lists the periods in which a recurring follow-up on a finding is due. No periods run while the finding is closed.
- * Counting starts afresh each time it is reopened.
+ * Counting starts afresh each time it is reopened. A follow-up or report states the position to date, so it settles the
+ * periods that were missed before it.
  */
 function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): IntervalOccurrence[] {
   if (duty.startsOn === null) return []
@@ -74,6 +75,7 @@ function intervalsWhileOpen(steps: readonly StoredFollowUpStep[], duty: Duty): I
       startsOn,
       acts: duty.acts.filter(({day}) => day > (closures[index - 1] ?? '')),
       endedOn: closures[index] ?? duty.endedOn,
+      settlesEarlierRounds: true,
     }),
   )
   // An interval without a name stands for the time before the office began keeping records in Mukda. It is left out

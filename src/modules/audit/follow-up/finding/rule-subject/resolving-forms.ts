@@ -53,14 +53,19 @@ async function findForm(finding: FollowUpFindingRow, context: FormToFixBreachCon
 
 const completionRules = ['internal-auditors/agreed-action-on-time', 'state-audit/demand-completed']
 
+/** A round that was settled as missed can be corrected by entering the act that was done on paper at the time. */
+const findMissedRoundPath = (finding: FollowUpFindingRow, form: string, occurrence: string) =>
+  isFindingInFollowUp(finding) ? addDutyRoundToPath(`${findingPath(finding.id)}/${form}`, occurrence) : null
+
 /**
  * Returns the path of the form that withdraws the reply behind a compliance result. Returns null unless that reply is
  * the finding's last, because earlier replies cannot be withdrawn.
  */
 async function findReplyWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: FormToFixBreachContext) {
   const act = (await loadFindingDutyPeriods(deps, finding, 'demandReport')).find(({key}) => key === occurrence)?.act
+  if (!act) return findMissedRoundPath(finding, 'source-reply', occurrence)
   const isLast =
-    act && act.id === findLastReplyToExternalAuditor(await listRepliesToExternalAuditor(deps.db, [finding.id]))?.id
+    act.id === findLastReplyToExternalAuditor(await listRepliesToExternalAuditor(deps.db, [finding.id]))?.id
   return isLast ? `${findingPath(finding.id)}/source-reply/withdrawal` : null
 }
 
@@ -70,8 +75,9 @@ async function findReplyWithdrawalPath(finding: FollowUpFindingRow, {deps, occur
  */
 async function findFollowUpWithdrawalPath(finding: FollowUpFindingRow, {deps, occurrence}: FormToFixBreachContext) {
   const act = (await loadFindingDutyPeriods(deps, finding, 'followUp')).find(({key}) => key === occurrence)?.act
+  if (!act) return findMissedRoundPath(finding, 'follow-ups', occurrence)
   const steps = (await loadFollowUpStepsByFinding(deps.db, [finding.id])).get(finding.id) ?? []
-  const step = steps.find(({id}) => id === act?.id)
+  const step = steps.find(({id}) => id === act.id)
   const canWithdraw = step?.kind === 'followed-up' || isFindingInFollowUp(finding)
   if (!step || !canWithdraw) return null
   return `${findingPath(finding.id)}/follow-ups/${step.id}/mistake`
