@@ -1,10 +1,7 @@
-// The audit part of the governor's Monday briefing: overdue findings by agency, and serious findings that are still
-// open.
+// The serious findings that are still open, for the governor's briefing. Overdue work comes from the list of deadlines.
 
 import type {Module} from '#core'
-import {buildOverdueByAgencyBriefing, literalMessage, maxBriefingLines} from '#services/briefing'
-import {agenciesById} from './agencies.ts'
-import {countOpenFindings} from './follow-up/finding/board/board.counts.store.ts'
+import {literalMessage, maxBriefingLines} from '#services/briefing'
 import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store.ts'
 import {boardQueryParams, findingsBoardPath} from './follow-up/finding/board/board.ts'
 import {findingPath} from './follow-up/finding/finding.ts'
@@ -20,23 +17,11 @@ export const loadAuditBriefingItems: NonNullable<Module['briefing']> = async ({d
     .where('unitId', 'in', units)
     .where('state', 'in', openFindingStates)
     .where('severity', '=', severity)
-  const [{overdueOf}, agencies, {count}, rows] = await Promise.all([
-    countOpenFindings(db, units, from),
-    agenciesById(db),
+  const [{count}, rows] = await Promise.all([
     serious.select(({fn}) => fn.countAll<number>().as('count')).executeTakeFirstOrThrow(),
     serious.select(['id', 'title']).orderBy('issuedOn').orderBy('id').limit(maxBriefingLines).execute(),
   ])
-  const overdue = {what: 'overdue', order: 'due'} as const
   return [
-    buildOverdueByAgencyBriefing(
-      'monday.list.findings',
-      findingsBoardPath(boardQueryParams(overdue)),
-      overdueOf.map(({agencyId: agency, count}) => ({
-        agency: agencies.get(agency)?.name ?? '',
-        count,
-        href: findingsBoardPath(boardQueryParams({...overdue, agency})),
-      })),
-    ),
     {
       part: 'risks',
       count: Number(count),

@@ -15,12 +15,13 @@ import {listInspectableAuditUnitIds} from './follow-up/finding/board/board.store
 import {listOwnAuditUnits} from './own-unit.ts'
 import {earliestAuditDatesSource} from './records-begin.store.ts'
 
-export const auditOverviewCards: NonNullable<Module['overview']> = async ({db}, reader) => {
+export const auditOverviewCards: NonNullable<Module['overview']> = async (deps, reader) => {
+  const {db} = deps
   const [unit] = await listOwnAuditUnits(db, reader.ability, 'read', 'Engagement')
   const inspected = await listInspectableAuditUnitIds(db, reader.ability)
   return Promise.all([
     ...(unit ? [engagementsCard(db, unit.id, reader)] : []),
-    ...(inspected.length > 0 ? [findingsCard(db, inspected, reader)] : []),
+    ...(inspected.length > 0 ? [findingsCard(deps, inspected, reader)] : []),
   ])
 }
 

@@ -38,18 +38,17 @@ import {loadTortAccessLists, tortAccessListener} from './follow-up/tort/tort.tie
 import {buildFindingsImport} from './from-paper/finding-import.actions.ts'
 import {buildPlanItemsImport} from './from-paper/plan-import.actions.ts'
 import {panels} from './panels.ts'
-import {auditorRuleSubject} from './planning/auditor/auditor.rule-subject.ts'
 import {charterApprovalKindName} from './planning/charter/audit-charter.ts'
 import {charterRuleSubject} from './planning/charter/charter.rule-subject.ts'
 import {longTermPlanApprovalKindName} from './planning/long-term-plan/long-term-audit-plan.ts'
 import {annualPlanApprovalKindName} from './planning/plan/annual-audit-plan.ts'
-import {planRuleSubject} from './planning/plan/plan.rule-subject.ts'
 import {buildUniverseImport} from './planning/universe/universe-import.actions.ts'
 import {records} from './records.ts'
 import {earliestAuditDatesSource} from './records-begin.store.ts'
 import {rebuildAuditSortKeys} from './renew-keys.ts'
 import {taskSources} from './task-sources.ts'
 import {auditTaskToCalendarEntry} from './tasks/deadline.ts'
+import {auditorSubjectWithDeadlines, planSubjectWithDeadlines} from './tasks/planning-deadlines.ts'
 
 export {deputyApprovalRoute, governorApprovalRoute} from './approval.ts'
 export {buildAuditorStatuses} from './auditor-status.ts'
@@ -194,10 +193,10 @@ export const audit: Module = {
     [exportFindingsJob]: createExportJob(findingsSheet),
   },
   ruleSubjects: [
-    auditorRuleSubject,
+    auditorSubjectWithDeadlines,
     auditUnitRuleSubject,
     charterRuleSubject,
-    planRuleSubject,
+    planSubjectWithDeadlines,
     engagementRuleSubject,
     findingRuleSubject,
     ...calendarDuties,

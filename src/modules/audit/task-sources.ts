@@ -1,16 +1,35 @@
-import {audienceWithPermission, defineTaskSource, type TaskSource} from '#services/tasks'
+import {
+  audienceWithPermission,
+  combineTaskAudiences,
+  defineDeadlineSource,
+  defineFigureSource,
+  defineTaskSource,
+  type TaskSource,
+} from '#services/tasks'
 import {reviewTasks} from './fieldwork/paper/review.tasks.ts'
-import {agencyTasks} from './follow-up/auditee/tasks.ts'
-import {followUpTasks} from './follow-up/finding/board/board.tasks.ts'
-import {urgentReportTasks} from './follow-up/finding/urgent/urgent.tasks.ts'
+import {documentRequestDeadlines} from './fieldwork/request/document-request.tasks.ts'
+import {agencyConfirmationTasks} from './follow-up/auditee/tasks.ts'
+import {findingDecisionTasks, findingFigures} from './follow-up/finding/board/board.tasks.ts'
+import {findingSteps} from './follow-up/finding/step/step.tasks.ts'
+import {tortWork} from './follow-up/tort/tort.tasks.ts'
 import {loadAuditScheduleTasks} from './planning/schedule/schedule.tasks.ts'
+import {procedureWork, reportDeadlines} from './tasks/engagement-deadlines.ts'
+import {defineOpenWorkSources} from './tasks/open-work.ts'
 import {auditorTasks} from './tasks/tasks.ts'
 
+const auditors = audienceWithPermission('work', 'Engagement')
+const auditorsAndAgencies = combineTaskAudiences(auditors, audienceWithPermission('read', 'AuditNotice'))
+
 export const taskSources: TaskSource[] = [
-  defineTaskSource(audienceWithPermission('issue', 'Finding'), urgentReportTasks),
-  defineTaskSource(audienceWithPermission('read', 'AuditNotice'), agencyTasks),
-  defineTaskSource(audienceWithPermission('inspect', 'Finding'), followUpTasks),
+  ...defineOpenWorkSources(auditorsAndAgencies, findingSteps),
+  ...defineOpenWorkSources(auditors, tortWork),
+  defineDeadlineSource(auditors, reportDeadlines),
+  defineDeadlineSource(auditorsAndAgencies, documentRequestDeadlines),
+  ...defineOpenWorkSources(auditors, procedureWork),
+  defineTaskSource(audienceWithPermission('confirm', 'Finding'), agencyConfirmationTasks),
+  defineTaskSource(audienceWithPermission('follow-up', 'Finding'), findingDecisionTasks),
   defineTaskSource(audienceWithPermission('review', 'Engagement'), reviewTasks),
-  defineTaskSource(audienceWithPermission('work', 'Engagement'), loadAuditScheduleTasks),
-  defineTaskSource(audienceWithPermission('work', 'Engagement'), auditorTasks),
+  defineTaskSource(auditors, loadAuditScheduleTasks),
+  defineTaskSource(auditors, auditorTasks),
+  defineFigureSource(audienceWithPermission('inspect', 'Finding'), findingFigures),
 ]

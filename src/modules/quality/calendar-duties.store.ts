@@ -1,6 +1,11 @@
 import type {Reader} from '#core'
 import {buildRollingYearlyDutyFacts, defineCalendarDuty, defineSingleActionDutyFacts} from '#modules/compliance'
-import {assessmentsPath, getAssessmentReportDateAndYear, selfAssessmentKind} from './assessment/assessment.ts'
+import {
+  assessmentsPath,
+  getAssessmentReportDateAndYear,
+  qualityRuleIds,
+  selfAssessmentKind,
+} from './assessment/assessment.ts'
 import {findFormToFixQualityReportBreach, findFormToFixSelfAssessmentBreach} from './resolving-forms.ts'
 
 const assessments = (db: Reader, unitId: string) =>
@@ -19,7 +24,7 @@ const yearly = {
 export const calendarDuties = [
   defineCalendarDuty({
     ...yearly,
-    rule: 'internal-auditors/internal-assessment-yearly',
+    rule: qualityRuleIds.selfAssessment,
     subject: defineSingleActionDutyFacts('self-assessment-year', {th: 'การประเมินตนเอง', en: 'internal assessment'}),
     rows: (db, unitId) =>
       assessments(db, unitId)
@@ -31,7 +36,7 @@ export const calendarDuties = [
   }),
   defineCalendarDuty({
     ...yearly,
-    rule: 'internal-auditors/assessment-results-reported',
+    rule: qualityRuleIds.report,
     subject: defineSingleActionDutyFacts('quality-report-year', {
       th: 'การรายงานผลการประเมินคุณภาพ',
       en: 'report on quality',

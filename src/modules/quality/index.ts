@@ -2,7 +2,13 @@
 
 import {canSome, hasRole, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
+import {
+  audienceWithPermission,
+  combineTaskAudiences,
+  defineDeadlineSource,
+  defineFigureSource,
+  defineTaskSource,
+} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
 import {assessmentApprovalKindName} from './assessment/assessment.ts'
@@ -17,6 +23,7 @@ import {assessorAccessTrackingMiddleware, assessorPageViewRecordKinds} from './a
 import {calendarDuties} from './calendar-duties.store.ts'
 import {loadQualityOverviewCards} from './cards.ts'
 import {describeExternalAssessmentStatus} from './cycle/cycle-status.ts'
+import {improvementDeadlines, preparationStepDeadlines} from './deadlines.ts'
 import {standardEvidence} from './evidence/evidence.store.ts'
 import {improvements} from './improvement/improvement.store.ts'
 import {assessorNotes} from './note/assessor-note.store.ts'
@@ -24,6 +31,8 @@ import {programmeRuleSubject, qualityProgrammeRecordKinds} from './programme/qua
 import {qualityTasks} from './quality.tasks.ts'
 import {qualityPath} from './quality-tabs.ts'
 import {readinessTasks} from './readiness/readiness.tasks.ts'
+
+const auditUnitStaff = audienceWithPermission('improve', 'ImprovementAction')
 
 export const quality: Module = {
   name: 'quality',
@@ -70,14 +79,16 @@ export const quality: Module = {
   unitStatus: describeExternalAssessmentStatus,
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    defineTaskSource(audienceWithPermission('read', 'ImprovementAction'), qualityTasks),
+    defineDeadlineSource(auditUnitStaff, preparationStepDeadlines),
+    defineDeadlineSource(auditUnitStaff, improvementDeadlines),
+    defineTaskSource(auditUnitStaff, qualityTasks),
     defineTaskSource(
       combineTaskAudiences(audienceWithPermission('edit', 'QualityAssessment'), ({actor}) =>
         hasRole(actor, 'external-assessor'),
       ),
       assessorTasks,
     ),
-    defineTaskSource(audienceWithPermission('read', 'StandardEvidence'), readinessTasks),
+    defineFigureSource(audienceWithPermission('read', 'StandardEvidence'), readinessTasks),
   ],
   overview: loadQualityOverviewCards,
 }

@@ -1,44 +1,43 @@
-// Tasks about quality: the external assessment and its preparation, and the improvements.
+// The undated tasks about quality assessments and their improvements.
 
-import {type Actor, can, type Deps, hasRole} from '#core'
+import {can} from '#core'
 import {listOwnAuditUnits} from '#modules/audit'
+import {calculateDutyReminderDays, listRuleDeadlines} from '#modules/compliance'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, buildTaskItemsIfSingle, type Task, type TaskLoader} from '#services/tasks'
-import {addMonths} from '#thai'
+import {buildSummaryTask, type TaskLoader} from '#services/tasks'
+import {addDays, fiscalYearOf} from '#thai'
 import {
   listAssessmentDraftsAwaitingResponse,
   listAssessmentsAwaitingChiefAuditor,
 } from './assessment/assessment.store.ts'
-import {assessmentPath, assessmentsPath, isSelfAssessment} from './assessment/assessment.ts'
-import {listDueCycleSteps} from './cycle/cycle.store.ts'
-import {loadAssessmentCycle} from './cycle/unit-cycle.ts'
-import {countLateImprovements, listUnplannedImprovements} from './improvement/improvement.store.ts'
+import {assessmentPath, assessmentsPath, describeAssessment, qualityRuleIds} from './assessment/assessment.ts'
+import {listUnplannedImprovements} from './improvement/improvement.store.ts'
 import {improvementPath, improvementsPath} from './improvement/improvement.ts'
 
-const describeAssessment = (row: {kind: string; fiscalYear: number}) => ({
-  key: isSelfAssessment(row) ? 'quality.taskAbout.self' : 'quality.taskAbout.external',
-  values: {year: row.fiscalYear},
-})
-
-export const qualityTasks: TaskLoader = async (deps, {ability, actor}) => {
+export const qualityTasks: TaskLoader = async (deps, {ability}) => {
   const {db, clock} = deps
-  const units = await listOwnAuditUnits(db, ability, 'read', 'ImprovementAction')
-  const [unit] = units
-  if (!unit) return []
   const today = clock.today()
-  // the governor is told when the assessment is due, but its preparation is the unit's own work
-  const works = units.filter(({unitId}) => can(ability, 'improve', 'ImprovementAction', {unitId})).map(({id}) => id)
+  const units = await listOwnAuditUnits(db, ability, 'improve', 'ImprovementAction')
+  const works = units.map(({id}) => id)
   const headed = units.filter(({unitId}) => can(ability, 'plan', 'ImprovementAction', {unitId})).map(({id}) => id)
-  const [warning, steps, next, answers, unplanned, late] = await Promise.all([
-    buildCycleWarning(deps, actor, unit.id, today),
-    listDueCycleSteps(db, works, addMonths(today, 1)),
+  const [awaiting, answers, improvements] = await Promise.all([
     listAssessmentsAwaitingChiefAuditor(db, headed),
     listAssessmentDraftsAwaitingResponse(db, works),
     listUnplannedImprovements(db, headed, today),
-    countLateImprovements(db, works, today),
   ])
+  // Work that is on Today as the deadline of a rule is not repeated here without its date.
+  const deadlines =
+    awaiting.length + improvements.length > 0 ? await listRuleDeadlines(deps, Object.values(qualityRuleIds)) : []
+  const near = deadlines.filter(({dueOn}) => dueOn <= addDays(today, calculateDutyReminderDays()))
+  const next = awaiting.filter(({state, fiscalYear}) => {
+    const rule = state === 'concluded' ? qualityRuleIds.report : qualityRuleIds.selfAssessment
+    return !near.some(({ruleId, dueOn}) => ruleId === rule && fiscalYearOf(dueOn) === fiscalYear)
+  })
+  const unplanned = improvements.filter(
+    ({assessmentId}) =>
+      !deadlines.some(({ruleId, subjectId}) => ruleId === qualityRuleIds.improvementPlan && subjectId === assessmentId),
+  )
   return [
-    ...warning,
     ...buildSummaryTask('quality.tile.answers', answers.length, assessmentsPath, {
       items: answers.map((row) => ({about: describeAssessment(row), form: assessmentPath(row.id)})),
     }),
@@ -49,38 +48,11 @@ export const qualityTasks: TaskLoader = async (deps, {ability, actor}) => {
       form: `${assessmentPath(id)}/${state === 'concluded' ? 'proposal' : 'conclusion'}`,
     })),
     ...buildSummaryTask('quality.tile.unplanned', unplanned.length, improvementsPath, {
-      items: unplanned.map(({id, remedy}) => ({about: literalMessage(remedy), form: `${improvementPath(id)}/plan`})),
-    }),
-    ...buildSummaryTask(
-      'quality.tile.steps',
-      steps.length,
-      steps[0] ? assessmentPath(steps[0].assessmentId) : assessmentsPath,
-      {
-        dueOn: steps[0]?.dueOn ?? null,
-        items: steps.map(({id, assessmentId, name, dueOn}) => ({
-          about: literalMessage(name),
-          form: `${assessmentPath(assessmentId)}/steps/${id}`,
-          dueOn,
-        })),
-      },
-    ),
-    ...buildSummaryTask('quality.tile.late', late.count, improvementsPath, {
-      dueOn: late.dueOn,
-      ...buildTaskItemsIfSingle(late.count, {
-        about: literalMessage(late.remedy),
-        form: `${improvementPath(late.id)}/follow-ups/new`,
-      }),
+      items: unplanned.map(({id, remedy}) => ({
+        about: literalMessage(remedy),
+        form: `${improvementPath(id)}/plan`,
+        record: id,
+      })),
     }),
   ]
-}
-
-/** Returns a task that warns of the next external assessment, starting a year before the due date. */
-async function buildCycleWarning(deps: Deps, actor: Actor, unitId: string, today: string): Promise<Task[]> {
-  const {dueOn, warnOn} = await loadAssessmentCycle(deps, unitId)
-  if (dueOn === null || warnOn === null || today < warnOn) return []
-  const over = dueOn < today
-  const label = {key: `quality.tile.${over ? 'over' : 'due'}`}
-  // The chief audit executive's calendar already shows upcoming legal deadlines.
-  const hasCalendarEntry = !over && hasRole(actor, 'chief-auditor')
-  return [{label, href: assessmentsPath, tone: over ? 'breached' : 'due', dueOn, hasCalendarEntry}]
 }

@@ -1,4 +1,5 @@
 import test from 'ava'
+import {runComplianceCheck} from '#modules/compliance'
 import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts'
@@ -214,13 +215,14 @@ test('preparation steps link to the self-assessment and readiness pages, and a c
 })
 
 test('for a unit never assessed, the five-year deadline counts from its establishment, with a warning one year ahead', async (t) => {
-  const {deps, chief, governor, unit} = await setUpAuditOffice(t)
+  const {deps, chief, unit} = await setUpAuditOffice(t)
   const established = (day: string | null) =>
     writeFixtureInTransaction(deps, (db) =>
       db.updateTable('unit').set({openedOn: day}).where('id', '=', unit).execute(),
     )
   async function tile() {
-    const page = await readPageJson(governor, '/')
+    await runComplianceCheck(deps, {full: true})
+    const page = await readPageJson(chief, '/')
     const isAbout = ({label}: {label: string}) => label === 'จัดให้มีการประเมินคุณภาพจากภายนอก'
     return ['first', 'coming'].find((card) => page[card].rows.some(isAbout)) ?? null
   }

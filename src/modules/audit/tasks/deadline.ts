@@ -11,5 +11,5 @@ export function auditTaskToCalendarEntry(task: Task) {
   const named = defaultDeadlineLabel(task)
   if (!named) return {label: {key: 'calendar.task'}, href: '/'}
   if (about?.key === 'myWork.stage.response') return {...named, label: {key: 'calendar.audit.response'}}
-  return isAboutPublic || label.key === 'followUp.tile.overdue' ? named : {...named, href: '/'}
+  return isAboutPublic ? named : {...named, href: '/'}
 }

@@ -1,9 +1,8 @@
-// Queries for an auditor's own tasks. They are independent of each other, so they can run concurrently.
+// Queries for the auditors' tasks. They are independent of each other, so they can run concurrently.
 
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
-import {selectFindingsWithExternalReplyDue} from '../follow-up/finding/others/others.store.ts'
 import {selectUnretiredAuditorIds} from '../planning/auditor/auditor.store.ts'
 import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
 
@@ -23,42 +22,34 @@ const teams = (db: Reader, {officialId, today}: Member) =>
       where.or([where('engagementMember.toDay', 'is', null), where('engagementMember.toDay', '>=', today)]),
     )
 
-const teamRows = cachedQuery(teams)
-
-export const listOwnAuditTeams = ({db, officialId, today}: AuditorTaskContext) => teamRows(db, {officialId, today})
-
-const ledEngagementsQuery = cachedQuery(
-  (db: Reader, {rows, headed, ...member}: Member & {rows: SqlCondition; headed: SqlCondition}) => {
-    const leading = teams(db, member).where('engagementMember.role', '=', 'lead')
-    const slots = db.selectFrom('engagementSlot')
-    return db
-      .selectFrom('engagement')
-      .select(['id', 'title', 'state', 'responseDueOn', 'specialDueOn', 'reportSubmittedOn', 'notifiedOn'])
-      .select((select) => select('engagement.id', 'in', leading).as('leads'))
-      .select(({ref}) => {
-        const own = slots.where('engagementSlot.engagementId', '=', ref('engagement.id'))
-        return [
-          own.select(({fn}) => fn.min('fromDay').as('day')).as('firstDay'),
-          own.select(({fn}) => fn.max('toDay').as('day')).as('lastDay'),
-        ]
-      })
-      .where((where) =>
-        where.or([where('engagement.id', 'in', leading), where.and([where('specialDueOn', 'is not', null), headed])]),
-      )
-      .where('state', 'not in', endedStates)
-      .where(rows)
-      .orderBy('id')
-  },
+export const listOwnAuditTeams = cachedQuery((db: Reader, member: Member) =>
+  teams(db, member).select('engagementMember.role'),
 )
 
-/**
- * Lists the open engagements that the auditor leads, each with its first and last scheduled day. The chief audit
- * executive also gets all special audits that have a due date.
- */
+const ledEngagementsQuery = cachedQuery((db: Reader, {rows, ...member}: Member & {rows: SqlCondition}) => {
+  const leading = teams(db, member).where('engagementMember.role', '=', 'lead')
+  const slots = db.selectFrom('engagementSlot')
+  return db
+    .selectFrom('engagement')
+    .select(['id', 'title', 'state', 'responseDueOn', 'notifiedOn'])
+    .select((select) => select('engagement.id', 'in', leading).as('leads'))
+    .select(({ref}) => {
+      const own = slots.where('engagementSlot.engagementId', '=', ref('engagement.id'))
+      return [
+        own.select(({fn}) => fn.min('fromDay').as('day')).as('firstDay'),
+        own.select(({fn}) => fn.max('toDay').as('day')).as('lastDay'),
+      ]
+    })
+    .where('engagement.id', 'in', leading)
+    .where('state', 'not in', endedStates)
+    .where(rows)
+    .orderBy('id')
+})
+
+/** Lists the open engagements that the auditor leads, each with its first and last scheduled day. */
 export const listEngagementsLedByAuditor = ({db, ability, officialId, today}: Omit<AuditorTaskContext, 'accountId'>) =>
   ledEngagementsQuery(db, {
     rows: visible(ability, 'work', 'Engagement', 'engagement'),
-    headed: visible(ability, 'lead', 'Engagement', 'engagement'),
     officialId,
     today,
   })
@@ -81,10 +72,11 @@ export const selectUnfinishedProcedures = (db: Reader) =>
       ])
     })
 
-const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCondition; officialId: string}) =>
+/** Lists the unfinished procedures of all auditors, without checking permissions. */
+export const listOpenProcedures = cached((db: Reader) =>
   selectUnfinishedProcedures(db)
     .select(['auditProcedure.id', 'engagementId', 'subject', 'dueOn', 'engagement.title', 'engagement.state'])
-    .select('engagement.notifiedOn')
+    .select(['engagement.notifiedOn', 'engagement.unitId', 'auditProcedure.officialId'])
     .select(({selectFrom}) =>
       selectFrom('workingPaper')
         .select(({fn}) => fn.min('workingPaper.id').as('id'))
@@ -93,14 +85,24 @@ const openProcedures = cachedQuery((db: Reader, {rows, officialId}: {rows: SqlCo
         .where('workingPaper.state', '=', 'draft')
         .as('paperId'),
     )
-    .where('auditProcedure.officialId', '=', officialId)
-    .where(rows)
     .orderBy('engagementId')
-    .orderBy('position'),
+    .orderBy('position')
+    .execute(),
 )
 
-export const listOwnOpenProcedures = ({db, ability, officialId}: AuditorTaskContext) =>
-  openProcedures(db, {rows: visible(ability, 'work', 'Engagement', 'engagement'), officialId})
+/** Lists the open engagements whose report has not been submitted, without checking permissions. */
+export const listUnreportedEngagements = cached((db: Reader) =>
+  db
+    .selectFrom('engagement')
+    .select(['id', 'unitId', 'title', 'state', 'notifiedOn', 'specialDueOn'])
+    .where('state', 'not in', endedStates)
+    .where('reportSubmittedOn', 'is', null)
+    .orderBy('id')
+    .execute(),
+)
+
+export const findEngagementTitle = async (db: Reader, id: string): Promise<string> =>
+  (await db.selectFrom('engagement').select('title').where('id', '=', id).executeTakeFirst())?.title ?? ''
 
 const departedAuditorWorkQuery = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
   const present = selectUnretiredAuditorIds(db, today)
@@ -221,6 +223,7 @@ const proposedEditions = cachedQuery(
       .select([
         'findingEdition.id',
         'findingEdition.kind',
+        'findingEdition.findingId',
         'proposedOn',
         'finding.title',
         'engagement.title as engagementTitle',
@@ -247,10 +250,3 @@ export const listProposedFindingChanges = ({db, ability, accountId}: AuditorTask
     issued: visible(ability, 'issue', 'Finding', 'finding'),
     accountId,
   })
-
-const owedReplies = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  selectFindingsWithExternalReplyDue(db, rows).select(['id', 'title', 'source', 'sourceLetter', 'replyDueOn']),
-)
-
-export const listExternalAuditorRepliesDue = ({db, ability}: AuditorTaskContext) =>
-  owedReplies(db, {rows: visible(ability, 'inspect', 'Finding', 'finding')})

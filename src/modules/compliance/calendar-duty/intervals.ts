@@ -78,7 +78,11 @@ export function listDutyIntervals(duty: IntervalDuty): IntervalOccurrence[] {
     const {skipped, running} = intervalsUntil(duty, countsFrom, act.day)
     intervals.push(...skipped)
     // A settled interval is credited only if the user chose it.
-    const overdue = findAnsweredOverdue(duty, duty.settlesEarlierRounds && !act.roundCountsFrom ? skipped : intervals, act)
+    const overdue = findAnsweredOverdue(
+      duty,
+      duty.settlesEarlierRounds && !act.roundCountsFrom ? skipped : intervals,
+      act,
+    )
     if (overdue) overdue.act = act
     else if (running.countsFrom <= act.day) intervals.push({...running, act})
     countsFrom = act.day

@@ -123,3 +123,15 @@ export const canRecordAssessorReport = (row: QualityAssessmentTable): boolean =>
 
 export const mayWithdrawReport = (row: QualityAssessmentTable): boolean =>
   isFromExternalAssessorReport(row) && canRecordAssessorReport(row) && !isBeingAmended(row) && row.sentOn === null
+
+/** Names an assessment in a task. */
+export const describeAssessment = (row: {kind: string; fiscalYear: number}) => ({
+  key: isSelfAssessment(row) ? 'quality.taskAbout.self' : 'quality.taskAbout.external',
+  values: {year: row.fiscalYear},
+})
+
+export const qualityRuleIds = {
+  selfAssessment: 'internal-auditors/internal-assessment-yearly',
+  report: 'internal-auditors/assessment-results-reported',
+  improvementPlan: 'internal-auditors/improvement-plan-after-assessment',
+}

@@ -7,7 +7,7 @@ import {buildAssessorTeamRuleFacts, listAssessmentAuthors, type SelectedAssessor
 import {findFormToFixExternalAssessmentBreach} from '../resolving-forms.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
 import {countRatedStandards, loadExternalAssessmentBatch} from './assessment.store.ts'
-import {assessmentSubject, isFromExternalAssessorReport} from './assessment.ts'
+import {assessmentSubject, describeAssessment, isFromExternalAssessorReport, qualityRuleIds} from './assessment.ts'
 import {assessmentName} from './assessment-text.page.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -54,6 +54,11 @@ export const externalAssessmentRuleSubject: RuleSubject = {
   record: assessmentSubject,
   changesBack: true,
   keeper: 'chief-auditor',
+  async deadlineTask({ruleId, subjectId}, {db}) {
+    const [row] =
+      ruleId === qualityRuleIds.improvementPlan ? await loadExternalAssessmentBatch(db, {ids: [subjectId]}) : []
+    return row ? {label: {key: 'quality.tile.plan'}, about: describeAssessment(row), isAboutPublic: true} : {}
+  },
   async facts({db, clock}, which, on = null) {
     const day = on ?? clock.today()
     const rows = await loadExternalAssessmentBatch(db, which)

@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, entity, type Reader, withEvents} from '#core'
+import {type Ability, cached, cachedQuery, entity, type Reader, withEvents} from '#core'
 import {selectUnretiredAuditorIds} from '#modules/audit'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import type {Day} from '#thai'
@@ -60,29 +60,23 @@ export const listActiveImprovements = (db: Reader, unitId: string): Promise<Impr
     .orderBy('id')
     .execute()
 
-const lateActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonly string[]; today: Day}) =>
+/** Lists the open improvements of all units that have a due date, without checking permissions. */
+export const listDatedOpenImprovements = cached((db: Reader) =>
   db
     .selectFrom('improvementAction')
-    .select(({fn}) => [fn.countAll<number>().as('count'), fn.min('dueOn').as('dueOn')])
-    .select(({fn}) => [fn.min('id').as('id'), fn.min('remedy').as('remedy')])
-    .where('unitId', 'in', unitIds)
+    .select(['id', 'unitId', 'remedy', 'ownerId', 'dueOn'])
     .where('state', '=', 'open')
-    .where('dueOn', '<', today),
+    .where('dueOn', 'is not', null)
+    .$narrowType<{dueOn: Day}>()
+    .orderBy('dueOn')
+    .orderBy('id')
+    .execute(),
 )
-
-/**
- * Counts these units' overdue improvements and returns the earliest due date. `id` and `remedy` are meaningful only
- * when the count is one.
- */
-export async function countLateImprovements(db: Reader, unitIds: readonly string[], today: Day) {
-  const [late] = unitIds.length === 0 ? [] : await lateActions(db, {unitIds, today})
-  return {count: Number(late?.count ?? 0), dueOn: late?.dueOn ?? null, id: late?.id ?? '', remedy: late?.remedy ?? ''}
-}
 
 const unplannedActions = cachedQuery((db: Reader, {unitIds, today}: {unitIds: readonly string[]; today: Day}) =>
   db
     .selectFrom('improvementAction')
-    .select(['id', 'remedy'])
+    .select(['id', 'remedy', 'assessmentId'])
     .where('unitId', 'in', unitIds)
     .where('state', '=', 'open')
     .orderBy('id')

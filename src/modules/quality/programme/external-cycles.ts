@@ -41,10 +41,12 @@ export function listExternalAssessmentCycles(history: ExternalHistory): Occurren
   }
   const laterActs = acts.filter((day) => day > startsOn).map((day) => ({day}))
   const since = listDutyIntervals({...history, startsOn, acts: laterActs, endedOn: null, settlesEarlierRounds: true})
-  return [...beforeRecords.map((facts) => ({facts, hasLapsed: false})), ...since].map(({facts, hasLapsed = false}, index) => ({
-    key: String(facts.countsFrom),
-    name: buildNumberedOccurrenceLabel(index + 1).name,
-    facts,
-    hasLapsed,
-  }))
+  return [...beforeRecords.map((facts) => ({facts, hasLapsed: false})), ...since].map(
+    ({facts, hasLapsed = false}, index) => ({
+      key: String(facts.countsFrom),
+      name: buildNumberedOccurrenceLabel(index + 1).name,
+      facts,
+      hasLapsed,
+    }),
+  )
 }

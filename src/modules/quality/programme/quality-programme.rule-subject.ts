@@ -3,8 +3,9 @@ import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rul
 import {pluckIds} from '#lib'
 import {loadAuditUnitNames} from '#modules/audit'
 import {loadRecordStartDates, loadRuleParametersAndEvaluator} from '#modules/compliance'
-import type {Day} from '#thai'
+import {addMonths, type Day} from '#thai'
 import {assessmentsPath, selfAssessmentKind} from '../assessment/assessment.ts'
+import {assessmentDueWarningMonths} from '../assessment/external-kind.ts'
 import {findFormToFixAssessmentCycleBreach} from '../resolving-forms.ts'
 import {listExternalAssessmentCycles} from './external-cycles.ts'
 import {
@@ -90,6 +91,11 @@ export const programmeRuleSubject: RuleSubject = {
   subject: qualityProgramme,
   record: programmeSubject,
   keeper: 'chief-auditor',
+  deadlineTask({ruleId, dueOn}, {clock}) {
+    if (ruleId !== cycleRule) return {}
+    if (clock.today() < addMonths(dueOn, -assessmentDueWarningMonths)) return null
+    return {label: {key: 'quality.tile.due'}, about: {key: 'quality.nav'}, href: assessmentsPath}
+  },
   async facts(deps, which, on = null) {
     const {db, clock} = deps
     const today = on ?? clock.today()

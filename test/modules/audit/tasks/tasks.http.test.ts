@@ -121,13 +121,17 @@ test('a reply owed to an external body is a task for all auditors; a tort case i
     '/audit/findings/others',
     externalFindingInput(agency, {title: 'ถนน', replyDueOn: '15/1/2570'}),
   )
+  const replyOrTort = /(ตอบหนังสือ|ละเมิด): ถนน/
   const untaken = ['today ตอบหนังสือ: ถนน', 'overdue ติดตามความรับผิดทางละเมิด: ถนน']
-  for (const who of [auditor, chief]) t.deepEqual(await listed(who, /ถนน/), untaken)
+  for (const who of [auditor, chief]) t.deepEqual(await listed(who, replyOrTort), untaken)
   await postAndAssertAccepted(t, chief, `${finding}/source-reply`, {letter: 'มห 1', sentOn: '15/1/2570', version: '1'})
   await submitTortStep(t, auditor, finding, 'reported', {onDay: '6/11/2569', amount: '100,000'})
-  t.deepEqual(await listed(chief, /ถนน/), untaken.slice(1))
+  t.deepEqual(await listed(chief, replyOrTort), untaken.slice(1))
   await submitTortStep(t, auditor, finding, 'committee', {onDay: '14/1/2570'})
-  t.deepEqual([await listed(auditor, /ถนน/), await listed(chief, /ถนน/)], [['later ติดตามความรับผิดทางละเมิด: ถนน'], []])
+  t.deepEqual(
+    [await listed(auditor, replyOrTort), await listed(chief, replyOrTort)],
+    [['later ติดตามความรับผิดทางละเมิด: ถนน'], []],
+  )
 })
 
 onceOf(test)('every task appears on Today exactly once, whatever its due date', (t) => {

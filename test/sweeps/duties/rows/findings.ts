@@ -1,12 +1,11 @@
 import type {ExecutionContext} from 'ava'
 import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
 import {paperApprovalInput, sampleScanUpload, submitWithScan} from '../../../support/modules/audit/audit-paper.ts'
-import {postAndAssertAccepted} from '../../../support/modules/audit/audit-plans.ts'
+import {idFromPath, postAndAssertAccepted} from '../../../support/modules/audit/audit-plans.ts'
 import {
   buildChiefAuditorContext,
   evidenceUploads,
   importFindings,
-  treasuryOfficeName,
   verificationInput,
 } from '../../../support/modules/audit/duties.ts'
 import {externalFindingInput} from '../../../support/modules/audit/external-findings.ts'
@@ -15,24 +14,32 @@ import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
 import {auditMeetingInput} from '../../../support/modules/audit/programmes.ts'
 import type {RuleTestCases} from '../row.ts'
 
-/** A demand of the Auditor General that was received on 5 January 2027. */
+/**
+ * A demand of the Auditor General that was received on 5 January 2027. Today shows only a finding's most urgent step, so
+ * the agency has responded and the auditors have followed up.
+ */
 async function demand(t: ExecutionContext) {
-  const office = await setUpAuditOffice(t)
-  const fields = externalFindingInput(office.id(treasuryOfficeName), {
+  const office = await setUpAuditedAgency(t)
+  const context = buildChiefAuditorContext(t, office)
+  const fields = externalFindingInput(office.agency, {
     source: 'auditor-general',
     receivedOn: '5/1/2570',
     replyDueOn: '',
+    dueOn: '2/9/2570',
+    damage: '',
   })
-  return {
-    ...buildChiefAuditorContext(t, office),
-    finding: await postAndAssertAccepted(t, office.chief, '/audit/findings/others', fields),
-  }
+  const finding = await postAndAssertAccepted(t, office.chief, '/audit/findings/others', fields)
+  await office.answered(idFromPath(finding))
+  await context.form(`${finding}/follow-ups`).send({words: 'โทรศัพท์ติดตาม'})
+  return {...context, finding, contact: office.contact.client}
 }
 
-async function issuedFinding(t: ExecutionContext) {
+/** A finding whose next step is the agency's: the response or, if it has responded, the corrective action. */
+async function issuedFinding(t: ExecutionContext, hasResponded = false) {
   const office = await setUpAuditedAgency(t)
-  await office.issued()
-  return buildChiefAuditorContext(t, office)
+  const id = await office.issued()
+  if (hasResponded) await office.answered(id)
+  return {...buildChiefAuditorContext(t, office), debtor: office.contact.client}
 }
 
 export const rows: RuleTestCases = {
@@ -42,8 +49,8 @@ export const rows: RuleTestCases = {
       secondDueOn: '2027-05-10',
       settlesEarlierRounds: true,
       async arrange(t) {
-        const {deps, chief, issued} = await setUpAuditedAgency(t)
-        await issued()
+        const {deps, chief, issued, answered} = await setUpAuditedAgency(t)
+        await answered(await issued())
         return {
           deps,
           owner: chief.client,
@@ -66,18 +73,22 @@ export const rows: RuleTestCases = {
     {
       rule: 'internal-auditors/agreed-action-on-time',
       arrange: async (t) => ({
-        ...(await issuedFinding(t)),
+        ...(await issuedFinding(t, true)),
         dueOn: '2027-03-31',
         perform: (day, form) => form.send(verificationInput(day), evidenceUploads),
       }),
     },
     {
       rule: 'state-audit/demand-completed',
-      arrange: async (t) => ({
-        ...(await demand(t)),
-        dueOn: '2027-09-02',
-        perform: (day, form) => form.send(verificationInput(day), evidenceUploads),
-      }),
+      async arrange(t) {
+        const {contact, ...context} = await demand(t)
+        return {
+          ...context,
+          debtor: contact,
+          dueOn: '2027-09-02',
+          perform: (day, form) => form.send(verificationInput(day), evidenceUploads),
+        }
+      },
     },
     {
       rule: 'state-audit/demand-reported',

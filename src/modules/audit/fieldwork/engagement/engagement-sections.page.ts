@@ -6,7 +6,7 @@ import {listControlGaps, matrixControlStatus} from '../matrix/matrix.ts'
 import {findProgrammeApproval} from '../programme/programme.ts'
 import {canInspectFindings} from '../team/finding-access.ts'
 import {isReportedOnPaper} from './at-report.ts'
-import {engagementPath, hasReachedState, isConsulting} from './engagement.ts'
+import {engagementPath, hasReachedState, isConsulting, isEngagementClosedOrCancelled} from './engagement.ts'
 import {isFindingIncomplete, isFindingOpenOrDraft} from './gates.ts'
 import {type EngagementWithRelatedRecords, listTeamOnDate} from './read-engagement.ts'
 
@@ -113,11 +113,13 @@ function reportLink(
 }
 
 function requestsLink(
-  {small}: EngagementWithRelatedRecords,
+  {engagement, small}: EngagementWithRelatedRecords,
   {today, t}: PageViewerContext,
   rowOf: LinkBuilder,
 ): SectionLink {
-  const waiting = small.request.filter(({toDay, more}) => toDay === null && more === null)
+  const waiting = isEngagementClosedOrCancelled(engagement)
+    ? []
+    : small.request.filter(({toDay, more}) => toDay === null && more === null)
   const late = waiting.filter(({fromDay}) => (fromDay ?? '') < today).length
   return late > 0
     ? rowOf('requests', t('engagement.room.requestsLate', {count: late}), 'attention')

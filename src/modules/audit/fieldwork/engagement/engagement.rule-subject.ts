@@ -2,6 +2,7 @@ import type {RuleSubject} from '#core/rules'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {holidayCalendar} from '#services/settings'
 import {buildGovernorReferralRuleData} from '../../follow-up/referral/referral.ts'
+import {referralDeadlineTasks} from '../../tasks/engagement-deadlines.ts'
 import {isConsulting} from './engagement.ts'
 import {listAffectedEngagementIds, loadEngagementFacts} from './engagement-facts.store.ts'
 import {engagementComplianceSchema} from './engagement-facts.ts'
@@ -15,6 +16,7 @@ export const engagementRuleSubject: RuleSubject = {
   record: 'Engagement',
   changesBack: true,
   keeper: 'chief-auditor',
+  ...referralDeadlineTasks,
   async facts(deps, which, on = null) {
     const {db, clock} = deps
     const day = on ?? clock.today()

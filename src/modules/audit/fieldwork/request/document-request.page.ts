@@ -10,9 +10,9 @@ import type {DocumentRequestTable} from '../engagement/tables.ts'
 import {documentRequestStatus, documentRequestStatusTones, documentRequestsPath} from './document-request.ts'
 
 /** Builds the status badge of a document request. */
-export function documentRequestBadge(row: DocumentRequestTable, today: Day, t: Translate) {
-  const {state, days} = documentRequestStatus(row, today)
-  const key = days === 0 && state !== 'withdrawn' ? `${state}Now` : state
+export function documentRequestBadge(row: DocumentRequestTable, engagementState: string, today: Day, t: Translate) {
+  const {state, days} = documentRequestStatus(row, engagementState, today)
+  const key = days === 0 && state !== 'withdrawn' && state !== 'lapsed' ? `${state}Now` : state
   return {tone: documentRequestStatusTones[state], label: t(`auditee.request.standing.${key}`, {days})}
 }
 
@@ -35,42 +35,44 @@ type ListRead = {
 /** All requests to an agency in one engagement, those still waiting first. */
 export function documentRequestsPage({engagement, rows, files, may}: ListRead, {lang, today, t}: PageViewerContext) {
   const path = documentRequestsPath(engagement.id)
-  const items = rows.map((row) => {
-    const open = row.deliveredOn === null && row.withdrawnReason === null
-    return {
-      id: row.id,
-      what: row.what,
-      letter: row.letter,
-      askedOn: row.askedOn,
-      dueOn: row.dueOn,
-      badge: documentRequestBadge(row, today, t),
-      delivered: row.deliveredOn
-        ? t('auditee.request.deliveredBy', {
-            day: formatDay(row.deliveredOn, lang, 'short'),
-            name: row.deliveredByName ?? '',
-          })
-        : null,
-      note: row.deliveryNote,
-      withdrawnReason: row.withdrawnReason,
-      files: files.get(row.id) ?? [],
-      delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
-      line: open && may.ask ? lineChatMessagePath('request', agencyRequestPath(row.id), row.dueOn) : null,
-      withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
-      wrongFiles: files.get(row.id)?.length && may.ask ? `${path}/${row.id}/files/removal` : null,
-      mistake: row.deliveredOn && may.ask ? `${path}/${row.id}/delivery/mistake` : null,
-    }
-  })
-  const rank = {late: 0, due: 1, delivered: 2, withdrawn: 3}
-  const place = (id: string) =>
-    rank[documentRequestStatus(rows.find((row) => row.id === id) as DocumentRequestTable, today).state]
-  const open = rows.filter(({deliveredOn, withdrawnReason}) => deliveredOn === null && withdrawnReason === null)
-  const late = open.filter((row) => documentRequestStatus(row, today).state === 'late').length
+  const stateOf = (row: DocumentRequestTable) => documentRequestStatus(row, engagement.state, today).state
+  const isOpen = (row: DocumentRequestTable) => stateOf(row) === 'due' || stateOf(row) === 'late'
+  const rank = {late: 0, due: 1, lapsed: 2, delivered: 3, withdrawn: 4}
+  const items = rows
+    .toSorted((a, b) => rank[stateOf(a)] - rank[stateOf(b)])
+    .map((row) => {
+      const open = isOpen(row)
+      return {
+        id: row.id,
+        what: row.what,
+        letter: row.letter,
+        askedOn: row.askedOn,
+        dueOn: row.dueOn,
+        badge: documentRequestBadge(row, engagement.state, today, t),
+        delivered: row.deliveredOn
+          ? t('auditee.request.deliveredBy', {
+              day: formatDay(row.deliveredOn, lang, 'short'),
+              name: row.deliveredByName ?? '',
+            })
+          : null,
+        note: row.deliveryNote,
+        withdrawnReason: row.withdrawnReason,
+        files: files.get(row.id) ?? [],
+        delivery: open && may.ask ? `${path}/${row.id}/delivery` : null,
+        line: open && may.ask ? lineChatMessagePath('request', agencyRequestPath(row.id), row.dueOn) : null,
+        withdrawal: open && may.ask ? `${path}/${row.id}/withdrawal` : null,
+        wrongFiles: files.get(row.id)?.length && may.ask ? `${path}/${row.id}/files/removal` : null,
+        mistake: row.deliveredOn && may.ask ? `${path}/${row.id}/delivery/mistake` : null,
+      }
+    })
+  const open = rows.filter(isOpen)
+  const late = open.filter((row) => stateOf(row) === 'late').length
   return {
     ...pageHead(t('auditee.request.title'), ...documentRequestCrumbs(engagement, t)),
     lead: t('auditee.request.lead', {agency: engagement.agencyName, count: rows.length, open: open.length, late}),
     notNotified: may.notNotified ? t('auditee.problem.notNotified') : null,
     ask: may.ask ? `${path}/new` : null,
-    items: items.sort((a, b) => place(a.id) - place(b.id)),
+    items,
     next: null,
     total: items.length,
     empty: {why: t('auditee.request.none'), todo: may.ask ? t('auditee.request.noneTodo') : null, action: null},

@@ -2,13 +2,13 @@ import {
   type Ability,
   type Action,
   buildNameLookup,
+  cached,
   cachedQuery,
   entity,
   type Reader,
   type SqlCondition,
   visible,
 } from '#core'
-import type {Day} from '#thai'
 import {agencyColumns, withAgencyName} from '../../agency.store.ts'
 import type {DocumentRequestTable} from '../engagement/tables.ts'
 
@@ -86,39 +86,17 @@ export const listUndeliveredRequests = async (
     withAgencyName,
   )
 
-const undeliveredCountsQuery = cachedQuery(
-  (db: Reader, {rows, before}: {rows: SqlCondition; before: Day | undefined}) =>
-    db
-      .selectFrom('documentRequest')
-      .innerJoin('engagement', 'engagement.id', 'documentRequest.engagementId')
-      .select(({fn}) => [
-        'documentRequest.engagementId',
-        'engagement.title',
-        fn.countAll<number>().as('count'),
-        fn.min<Day>('documentRequest.dueOn').as('firstDueOn'),
-      ])
-      .where(rows)
-      .where('documentRequest.deliveredOn', 'is', null)
-      .where('documentRequest.withdrawnReason', 'is', null)
-      .where('engagement.state', 'not in', ['closed', 'cancelled'])
-      .$if(before !== undefined, (query) => query.where('documentRequest.dueOn', '<', before as Day))
-      .groupBy(['documentRequest.engagementId', 'engagement.title'])
-      .orderBy('firstDueOn'),
+/** Lists the undelivered document requests of all open engagements, without checking permissions. */
+export const listAllUndeliveredRequests = cached((db: Reader) =>
+  db
+    .selectFrom('engagement')
+    .innerJoin('documentRequest as request', 'request.engagementId', 'engagement.id')
+    .select(['request.id', 'request.unitId', 'request.agencyId', 'request.engagementId', 'request.what'])
+    .select(['request.dueOn', 'engagement.title as engagementTitle'])
+    .where('engagement.state', 'not in', ['closed', 'cancelled'])
+    .where('request.deliveredOn', 'is', null)
+    .where('request.withdrawnReason', 'is', null)
+    .orderBy('request.dueOn')
+    .orderBy('request.id')
+    .execute(),
 )
-
-/**
- * Counts the undelivered document requests on which the user may perform `action`, in total and by engagement. With
- * `before`, counts only requests due before that date.
- */
-export async function countUndeliveredRequests(
-  db: Reader,
-  ability: Ability,
-  action: Action<'DocumentRequest'>,
-  before?: Day,
-) {
-  const rows = await undeliveredCountsQuery(db, {
-    rows: visible(ability, action, 'DocumentRequest', 'documentRequest'),
-    before,
-  })
-  return {count: rows.reduce((sum, {count}) => sum + Number(count), 0), byEngagement: rows}
-}

@@ -15,18 +15,20 @@ export const splitRequestLines = (text: string): string[] =>
     .filter(Boolean)
 
 export type DocumentRequestStatus = {
-  state: 'due' | 'late' | 'delivered' | 'withdrawn'
+  state: 'due' | 'late' | 'delivered' | 'withdrawn' | 'lapsed'
   /** Days left or days late. For a delivered request, how late it came. */
   days: number
 }
 
-/** The state of a request on a day. It is late from the day after its due date. */
+/** The state of a request on a day. It is late from the day after its due date, and lapses when its audit ends. */
 export function documentRequestStatus(
   {dueOn, deliveredOn, withdrawnReason}: Pick<DocumentRequestTable, 'dueOn' | 'deliveredOn' | 'withdrawnReason'>,
+  engagementState: string,
   today: Day,
 ): DocumentRequestStatus {
   if (withdrawnReason !== null) return {state: 'withdrawn', days: 0}
   if (deliveredOn !== null) return {state: 'delivered', days: Math.max(0, daysBetween(dueOn, deliveredOn))}
+  if (engagementState === 'closed' || engagementState === 'cancelled') return {state: 'lapsed', days: 0}
   const left = daysBetween(today, dueOn)
   return left < 0 ? {state: 'late', days: -left} : {state: 'due', days: left}
 }
@@ -36,4 +38,5 @@ export const documentRequestStatusTones = {
   late: 'attention',
   delivered: 'good',
   withdrawn: 'neutral',
+  lapsed: 'neutral',
 } as const

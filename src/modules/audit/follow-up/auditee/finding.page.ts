@@ -9,6 +9,7 @@ import {buildFindingEditionView} from '../finding/edition/edition.page.ts'
 import {displayedFindingParts} from '../finding/finding.ts'
 import type {FollowUpFindingRow} from '../finding/follow-up/follow-up.store.ts'
 import {isCorrectiveActionUnderWay, isFindingInFollowUp, isGovernorOrderEntry} from '../finding/follow-up/follow-up.ts'
+import {externalReplyDueOn} from '../finding/others/others.ts'
 import type {FindingEditionTable, FindingResponseTable, FollowUpKind, FollowUpTable} from '../finding/tables.ts'
 import {findingStateHasAgencyDeadline, formatAgencyMergerNote} from './notice.page.ts'
 import {
@@ -212,7 +213,7 @@ function buildFactRows(finding: FollowUpFindingRow, {lang, t}: PageViewerContext
     ...(finding.state === 'issued' && finding.responseDueOn !== null
       ? [fact(t('auditee.notice.responseDueOn'), day(finding.responseDueOn))]
       : []),
-    ...(finding.replyDueOn === null ? [] : [fact(t('finding.field.replyDueOn'), day(finding.replyDueOn))]),
+    ...(externalReplyDueOn(finding) === null ? [] : [fact(t('finding.field.replyDueOn'), day(finding.replyDueOn))]),
     fact(t('auditee.finding.owner'), finding.owner),
     fact(t('auditee.finding.dueOn'), day(finding.dueOn), {
       note: finding.extensionAskedOn === null ? null : t('auditee.finding.extensionWaits'),

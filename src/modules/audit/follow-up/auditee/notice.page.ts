@@ -28,13 +28,13 @@ const statusBadge = (row: Pick<AuditNoticeRow, 'state' | 'kind' | 'reportDecided
   return {tone: agencyAuditStatusTones[state], label: t(`auditee.state.${state}`)}
 }
 
-const requestItem = (row: DocumentRequestTable, {today, t}: PageViewerContext) => ({
+const requestItem = (row: DocumentRequestTable, engagementState: string, {today, t}: PageViewerContext) => ({
   id: row.id,
   href: agencyRequestPath(row.id),
   what: row.what,
   letter: row.letter,
   dueOn: row.dueOn,
-  badge: documentRequestBadge(row, today, t),
+  badge: documentRequestBadge(row, engagementState, today, t),
 })
 
 /** Returns whether the agency still has a deadline to meet for a finding in this state. */
@@ -95,7 +95,11 @@ export function agencyAuditsPage({notices, requests, findings, owing, onFirst}: 
     upcoming: onFirst ? upcoming : null,
     lead: t('auditee.lead', {requests: requests.length, findings: findings.length}),
     sentRequests: last ? (shown.length === 1 && onFirst ? `${auditeeNoticePath(last.id)}#requests` : '#notices') : null,
-    requests: requests.map((row) => ({...requestItem(row, reader), agency: row.agencyName, from: row.engagementTitle})),
+    requests: requests.map((row) => ({
+      ...requestItem(row, row.engagementState, reader),
+      agency: row.agencyName,
+      from: row.engagementTitle,
+    })),
     findings: [...findings.slice(0, maxPendingAgencyItems), ...owing].map((row) => findingItem(row, reader)),
     respond: unanswered ? responsesPath(unanswered) : null,
     more: findings.length > maxPendingAgencyItems ? t('auditee.moreFindings', {count: maxPendingAgencyItems}) : null,
@@ -171,7 +175,7 @@ export function auditNoticePage(
       ...dayFact('auditee.notice.closedOn', notice.closedOn),
       ...dayFact('auditee.notice.cancelledOn', notice.cancelledOn),
     ],
-    requests: requests.map((row) => requestItem(row, reader)),
+    requests: requests.map((row) => requestItem(row, notice.state, reader)),
     findings: findings.map((row) => findingItem(row, reader)),
     since: items.length > 0 ? {tone: 'attention', title: t('edition.sinceDecision'), text: null, items} : null,
     respond: findings.some(needsAgencyResponse) ? responsesPath(notice.id) : null,

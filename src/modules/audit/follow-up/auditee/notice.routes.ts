@@ -83,7 +83,7 @@ async function requestPage(ctx: Ctx, deps: Deps, row: DocumentRequestRow, {form,
       {label: row.engagementTitle, href: auditeeNoticePath(row.engagementId)},
       {label: t('auditee.request.one'), href: null},
     ],
-    badge: documentRequestBadge(row, today, t),
+    badge: documentRequestBadge(row, row.engagementState, today, t),
     merged: formatAgencyMergerNote(
       row,
       row.agencyClosedOn === null ? null : await findSuccessorUnit(deps.db, row.agencyId),

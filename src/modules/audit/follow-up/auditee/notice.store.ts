@@ -1,4 +1,4 @@
-import {type RawBuilder, sql} from 'kysely'
+import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, type Translate, visible} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
@@ -9,7 +9,7 @@ import {listEngagementReports, listReportOrders} from '../../fieldwork/report/re
 import {latestResponseSubquery} from '../finding/answer/answer.store.ts'
 import {calculateFindingBalance} from '../finding/balance.ts'
 import {buildFindingDebtColumns, listEngagementFindings} from '../finding/finding.store.ts'
-import {correctiveActionIncompleteSql, openFindingStates} from '../finding/follow-up/follow-up.ts'
+import {openFindingStates} from '../finding/follow-up/follow-up.ts'
 
 /**
  * Builds the query for engagements as the audited agency sees them. It selects only the details that the auditors have
@@ -173,48 +173,6 @@ export async function listOrdersToAgency(db: Reader, notice: Pick<AuditNoticeRow
   )
     .filter(({agencyId}) => agencyId === notice.agencyId)
     .map(({id, number, what, day, about}) => ({id, number, what, byWhen: day, about, governorWords}))
-}
-
-type AgencyCounts = {toAnswer: number; toConfirm: number; doneToConfirm: number; overdue: number}
-
-const countWaiting = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) => {
-  const {ref} = sql
-  const prepared = sql`(${ref('finding.id')} in (select ${ref('r.findingId')} from ${sql.table('findingResponse')} as r
-    where ${ref('r.findingId')} = ${ref('finding.id')} and ${ref('r.confirmedOn')} is null and ${ref('r.returnedOn')} is null))`
-  const sum = (condition: RawBuilder<unknown>) =>
-    sql<number>`coalesce(sum(case when ${condition} then 1 else 0 end), 0)`
-  return db
-    .selectFrom('finding')
-    .select([
-      // A finding whose response awaits the head's confirmation does not count as unanswered.
-      sum(sql`${ref('finding.state')} = 'issued' and not ${prepared}`).as('toAnswer'),
-      sum(prepared).as('toConfirm'),
-      sum(sql`${ref('finding.doneAwaitsHeadOn')} is not null`).as('doneToConfirm'),
-      sum(
-        sql`${ref('finding.state')} <> 'issued' and ${ref('finding.dueOn')} < ${today} and ${sql.raw(correctiveActionIncompleteSql)}`,
-      ).as('overdue'),
-    ])
-    .where(rows)
-    .where('finding.state', 'in', openFindingStates)
-})
-
-/**
- * Counts the agency's findings that need a response, need confirmation or are overdue. `confirms` is true if the user
- * heads the agency.
- */
-export async function countAgencyPendingFindings(
-  db: Reader,
-  ability: Ability,
-  today: Day,
-  confirms: boolean,
-): Promise<AgencyCounts> {
-  const [counts] = await countWaiting(db, {rows: visible(ability, 'answer', 'Finding', 'finding'), today})
-  return {
-    toAnswer: Number(counts?.toAnswer),
-    toConfirm: confirms ? Number(counts?.toConfirm) : 0,
-    doneToConfirm: confirms ? Number(counts?.doneToConfirm) : 0,
-    overdue: Number(counts?.overdue),
-  }
 }
 
 /**

@@ -1,5 +1,5 @@
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, entity, lockRow, type Reader, type SqlCondition, visible, type Writer} from '#core'
+import {type Ability, entity, lockRow, type Reader, visible, type Writer} from '#core'
 import type {Day} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
 import type {FindingTable} from '../../tables.ts'
@@ -109,26 +109,6 @@ export async function listUnreportedSeriousFindings(
     .limit(sql.lit(limit))
     .execute()
   return rows.map(withAgencyName)
-}
-
-const urgentCount = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  db
-    .selectFrom('finding')
-    .select(({fn}) => [fn.countAll<number>().as('count'), fn.min('seriousNotedOn').as('since')])
-    .select(({fn}) => [fn.min('id').as('id'), fn.min('title').as('title')])
-    .where('seriousNotedOn', 'is not', null)
-    .where('seriousReportedOn', 'is', null)
-    .where('state', '<>', 'withdrawn')
-    .where(rows),
-)
-
-/**
- * Counts the serious findings that the user, as chief audit executive, must still report to the governor. `since` is
- * the earliest date noted. `id` and `title` are meaningful only if the count is 1.
- */
-export const countUrgentFindings = async (db: Reader, ability: Ability) => {
-  const [found] = await urgentCount(db, {rows: visible(ability, 'issue', 'Finding', 'finding')})
-  return {count: Number(found?.count), since: found?.since ?? null, id: found?.id ?? '', title: found?.title ?? ''}
 }
 
 export const lockEngagementFindings = (

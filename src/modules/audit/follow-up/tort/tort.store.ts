@@ -1,6 +1,7 @@
 import {sql} from 'kysely'
 import {
   type Ability,
+  cached,
   cachedQuery,
   canSome,
   entity,
@@ -240,12 +241,35 @@ export async function listTortSummaries(
   today: Day,
 ): Promise<TortSummary[]> {
   if (which.length === 0) return []
-  const begun = buildCaseFilter(ability, which)
+  return readTortSummaries(
+    db,
+    buildCaseFilter(ability, which),
+    which === 'closed' ? null : buildPendingCaseFilter(ability, which),
+    today,
+  )
+}
+
+/** Lists the open tort cases of the whole office, each with the due date of its next step. Does not check permissions. */
+export const listAllOpenTorts = cached(async (db: Reader, today: Day) => {
+  const begun = {rows: new SqlCondition('tort_case.closed_on is null'), ids: undefined}
+  // Every finding belongs to a unit. Saying so lets the database use the indexes that begin with the unit.
+  const findings = new SqlCondition('finding.unit_id in (select id from unit)')
+  const pending = {rows: new SqlCondition('1 = 1'), findings, ids: undefined}
+  const torts = await readTortSummaries(db, begun, pending, today)
+  return torts.map((tort) => ({...tort, dueOn: tort.due?.on ?? null}))
+})
+
+async function readTortSummaries(
+  db: Reader,
+  begun: CaseFilter,
+  pending: PendingCaseFilter | null,
+  today: Day,
+): Promise<TortSummary[]> {
   const [limits, rows, taken, waiting] = await Promise.all([
     loadTortTimeLimits(db, today),
     caseRows(db, begun),
     stepRows(db, begun),
-    which === 'closed' ? [] : waitingRows(db, buildPendingCaseFilter(ability, which)),
+    pending ? waitingRows(db, pending) : [],
   ])
   const byCase = Map.groupBy(taken, ({caseId}) => caseId)
   return [...rows, ...waiting.map((row) => ({...row, caseId: null, auditorId: null, closedOn: null}))].map((row) => ({

@@ -74,11 +74,11 @@ test('the unit head returns a completion report with a reason that the auditee�
 })
 
 test('a finding past its due date stays overdue while its completion awaits the unit head’s confirmation', async (t) => {
-  const {contact, deps, finding} = await reported(t)
+  const {contact, head, deps, finding} = await reported(t)
   await writeFixtureInTransaction(deps, (db) =>
     db.updateTable('finding').set({dueOn: '2027-01-14'}).where('id', '=', finding).execute(),
   )
-  t.true((await contact.client.getJson('/')).text.includes('ข้อตรวจพบที่เกินกำหนดแก้ไข'))
+  t.like((await readPageJson(head, '/')).queue, [{label: tile, when: 'เกินกำหนด 1 วัน'}])
   t.true((await readPageJson(contact, '/audits')).findings[0].late)
 })
 

@@ -39,7 +39,7 @@ test('an auditor who is no longer independent of an agency loses all access to i
       events: (await client.getJson(`/trail?subject=TortCase&id=${id}`)).json().items?.length > 0,
       list: await shows('/audit/torts', tort),
       board: (await readPageJson(auditor, '/audit/findings')).items.some((item: {tort: unknown}) => item.tort),
-      task: await shows('/', tort),
+      task: (await client.getJson('/')).text.includes(tort),
       search: await shows(`/search?q=${encodeURIComponent('มห 77/4321')}`, tort),
     }
   }

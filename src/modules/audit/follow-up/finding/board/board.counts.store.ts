@@ -1,11 +1,11 @@
 // Counts of open findings, by agency and by what they wait for. Read from one index, cached and added up in
 // memory.
 import {cached, type Reader, rawQuery} from '#core'
-import {addDays, addMonths, type Day} from '#thai'
+import {addDays, type Day} from '#thai'
 import {correctiveActionIncompleteSql, openFindingStates} from '../follow-up/follow-up.ts'
 import {type BoardQuickFilter, findingDueSoonDays} from './board.ts'
 
-type CountRow = {unitId: string; agencyId: string; state: string; total: number; firstDueOn: Day | null} & Record<
+type CountRow = {unitId: string; agencyId: string; state: string; total: number} & Record<
   Exclude<BoardQuickFilter, 'response' | 'reply'>,
   number
 >
@@ -18,7 +18,6 @@ const loadCountRows = cached(async (db: Reader, today: Day): Promise<CountRow[]>
   const rows = await rawQuery<CountRow>(
     db,
     `select unit_id as unitId, agency_id as agencyId, state, count(*) as total, ${sum(`due_on < ? and ${correctiveActionIncompleteSql}`, 'overdue')},
-    min(case when ${correctiveActionIncompleteSql} then due_on end) as firstDueOn,
     ${sum(`due_on >= ? and due_on <= ? and ${correctiveActionIncompleteSql}`, 'soon')},
     ${sum('done_reported_on is not null and verified_on is null', 'verification')},
     ${sum('extension_asked_on is not null', 'extension')}, ${sum('verified_on is not null', 'closure')}
@@ -29,8 +28,8 @@ const loadCountRows = cached(async (db: Reader, today: Day): Promise<CountRow[]>
   return rows.map((row) => ({...row, ...Object.fromEntries(counted.map((name) => [name, Number(row[name])]))}))
 })
 
-/** Counts of open findings by what they await. `answered` counts the findings with a response but no follow-up yet. */
-export type FindingCounts = Record<Exclude<BoardQuickFilter, 'reply'> | 'all' | 'answered', number> & {
+/** Counts of open findings by what they await. */
+export type FindingCounts = Record<Exclude<BoardQuickFilter, 'reply'> | 'all', number> & {
   overdueOf: {agencyId: string; count: number}[]
 }
 
@@ -41,7 +40,6 @@ export type FindingCounts = Record<Exclude<BoardQuickFilter, 'reply'> | 'all' | 
 export async function countOpenFindings(db: Reader, units: readonly string[], today: Day): Promise<FindingCounts> {
   const counts: Omit<FindingCounts, 'overdueOf'> = {
     all: 0,
-    answered: 0,
     overdue: 0,
     soon: 0,
     response: 0,
@@ -55,70 +53,8 @@ export async function countOpenFindings(db: Reader, units: readonly string[], to
     counts.all += cell.total
     for (const name of ['overdue', 'soon', 'verification', 'extension', 'closure'] as const) counts[name] += cell[name]
     if (cell.state === 'issued') counts.response += cell.total
-    if (cell.state === 'responded') counts.answered += cell.total
     if (cell.overdue > 0) overdue.set(cell.agencyId, (overdue.get(cell.agencyId) ?? 0) + cell.overdue)
   }
   const overdueOf = [...overdue].map(([agencyId, count]) => ({agencyId, count})).sort((a, b) => b.count - a.count)
   return {...counts, overdueOf}
 }
-
-/** The age bands of open findings, in months. A finding belongs to the first band whose age it exceeds. */
-const ages = [12, 6, 3, 0]
-
-const loadAgeRows = cached((db: Reader, today: Day) => {
-  const limits = ages.slice(0, -1)
-  return rawQuery<{unitId: string; months: number; total: number; overdue: number}>(
-    db,
-    `select unit_id as unitId, case ${limits.map((months) => `when issued_on < ? then ${months}`).join(' ')} else 0 end as months,
-    count(*) as total, ${sum(`due_on < ? and ${correctiveActionIncompleteSql}`, 'overdue')} from finding where state in (${states}) group by unit_id, months`,
-    [...limits.map((months) => addMonths(today, -months)), today],
-  )
-})
-
-/** The open findings of these audit units by age, the oldest first. */
-export async function countOpenFindingsByAge(db: Reader, units: readonly string[], today: Day) {
-  const cells = (await loadAgeRows(db, today)).filter(({unitId}) => units.includes(unitId))
-  return ages.map((months) => {
-    const own = cells.filter((cell) => Number(cell.months) === months)
-    const totalOf = (name: 'total' | 'overdue') => own.reduce((all, cell) => all + Number(cell[name]), 0)
-    return {months, count: totalOf('total'), late: totalOf('overdue')}
-  })
-}
-
-/** Returns the earliest due date among these audit units' open findings whose corrective action is incomplete. */
-export async function earliestFindingDueDate(db: Reader, units: readonly string[], today: Day): Promise<Day | null> {
-  const days = (await loadCountRows(db, today)).flatMap(
-    (cell) => (units.includes(cell.unitId) && cell.firstDueOn) || [],
-  )
-  return days.sort()[0] ?? null
-}
-
-/**
- * Lists the open findings that await an auditor's decision on verification, closure or an extension. All users share
- * one cached result.
- */
-export const listFindingsAwaitingAuditors = cached((db: Reader) =>
-  db
-    .selectFrom('finding')
-    .select([
-      'id',
-      'title',
-      'unitId',
-      'agencyId',
-      'engagementId',
-      'state',
-      'verifiedOn',
-      'doneReportedOn',
-      'extensionAskedOn',
-    ])
-    .where('state', 'in', openFindingStates)
-    .where((is) =>
-      is.or([
-        is('doneReportedOn', 'is not', null),
-        is('verifiedOn', 'is not', null),
-        is('extensionAskedOn', 'is not', null),
-      ]),
-    )
-    .orderBy('id')
-    .execute(),
-)

@@ -80,7 +80,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   // Show the charts only on the unfiltered first page, because a user who filters or pages wants the rows.
   const isWhole = page.total !== null && from === null && list.rows === null
   const cards = isWhole
-    ? [await findingsCard(db, units, reader), ...buildOverdueAgenciesCards(read.counts, read.agencies, reader.t)]
+    ? [await findingsCard(deps, units, reader), ...buildOverdueAgenciesCards(read.counts, read.agencies, reader.t)]
     : []
   return list.complete({...page, cards})
 }

@@ -6,6 +6,7 @@ import type {ExportCellValue} from '#lib/sheets'
 import {buildSortedOrGroupedExport, type SpreadsheetExportLoader, splitRowsIntoBatches} from '#services/lists'
 import {type Agency, agenciesById} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
+import {externalReplyDueOn} from '../others/others.ts'
 import {
   type FindingReplyAndTortLookup,
   getAssessedTortDebt,
@@ -121,7 +122,7 @@ function buildCells(
     money(row.returned),
     day(row.closedOn),
     day(row.receivedOn),
-    day(row.replyDueOn),
+    day(externalReplyDueOn(row)),
     reply?.letter ?? null,
     day(reply?.sentOn ?? null),
     money(row.damage),

@@ -12,6 +12,7 @@ import {
 import {addDays, type Day} from '#thai'
 import {listOwnAuditUnits} from '../../../own-unit.ts'
 import {correctiveActionIncompleteSql, openFindingStates} from '../follow-up/follow-up.ts'
+import {externalReplyOwedSql} from '../others/others.ts'
 import type {FindingTable} from '../tables.ts'
 import {
   type BoardCursor,
@@ -83,7 +84,7 @@ const quickFilterConditions: Record<BoardQuickFilter, (today: Day) => SqlFragmen
   verification: () => ({text: 'done_reported_on is not null and verified_on is null', values: []}),
   extension: () => ({text: 'extension_asked_on is not null', values: []}),
   closure: () => ({text: 'verified_on is not null', values: []}),
-  reply: () => ({text: "reply_due_on > ''", values: []}),
+  reply: () => ({text: externalReplyOwedSql, values: []}),
 }
 
 const orderedBy = {due: 'due_on', severity: 'due_on', age: 'issued_on'} as const satisfies Record<

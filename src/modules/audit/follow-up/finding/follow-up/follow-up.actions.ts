@@ -260,9 +260,15 @@ export async function closeFinding(
 
 /**
  * Reopens a finding that recurred or turned out not to be corrected.
+ * @param replyDueOn for a demand of the Auditor General, the due date of the first report after reopening
  * @throws Refusal conflict: the finding is not closed, or its engagement is closed
  */
-export async function reopenFinding(tx: Tx, id: string, {words: text, version}: FollowUpPayload): Promise<void> {
+export async function reopenFinding(
+  tx: Tx,
+  id: string,
+  {words: text, version}: FollowUpPayload,
+  replyDueOn?: Day | null,
+): Promise<void> {
   const seen = await findPermittedFinding(tx.db, tx.ability, 'inspect', id)
   // Lock the engagement first, in the same order as when it is closed, so that a closed engagement never has an open
   // finding.
@@ -277,6 +283,7 @@ export async function reopenFinding(tx: Tx, id: string, {words: text, version}: 
     verifiedOn: null,
     doneReportedOn: null,
     percent: null,
+    ...(replyDueOn !== undefined && {replyDueOn}),
   }
   await saveFollowUp(tx, finding, 'reopened', {onDay: tx.today, words: text}, reopened)
 }

@@ -21,6 +21,7 @@ import {isClosedWithOutstandingDebt} from '../balance.ts'
 import {findingById, findings} from '../finding.store.ts'
 import {findingPath} from '../finding.ts'
 import {buildFindingFormCrumbs} from '../finding-forms.ts'
+import {reopenedDemandReplyDueDate} from '../others/others.demand.ts'
 import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import type {FindingTable} from '../tables.ts'
 import {
@@ -155,7 +156,8 @@ export function followUpRoutes(router: Routes, deps: Deps): void {
       if (engagementState === 'closed') throw conflict('followUp.problem.engagementClosed')
     },
     fields: {words: followUpTextField('reopening')},
-    run: (tx, {id}, input, {version}) => reopenFinding(tx, id, {...input, version}),
+    run: async (tx, row, input, {version}) =>
+      reopenFinding(tx, row.id, {...input, version}, await reopenedDemandReplyDueDate(deps, tx.db, row, tx.today)),
   })
 }
 

@@ -11,7 +11,7 @@ import {assertFindingInFollowUp, lockFindingForFollowUp} from '../follow-up/foll
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
-import {nextReplyDueDate} from './demand.ts'
+import {nextReplyDueDate} from './others.demand.ts'
 import type {ExternalAuditorReplyInput, ExternalFindingCorrection, ExternalFindingInput} from './others.fields.ts'
 import {
   externalAuditorReplies,

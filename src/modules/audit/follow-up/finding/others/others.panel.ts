@@ -12,6 +12,7 @@ import {findVisibleAuditableArea, listFindingsOfSameLetter, listRepliesToExterna
 import {
   buildExternalReplyBadge,
   externalFindingsPath,
+  externalReplyDueOn,
   externalReplyFileSubject,
   findLastReplyToExternalAuditor,
   isAuditorGeneralDemand,
@@ -36,7 +37,7 @@ export const loadExternalFindingLetterPanels: PanelLoader = async (deps, {abilit
   const rounds = isAuditorGeneralDemand(row) ? await loadFindingDutyPeriods(deps, row, 'demandReport') : []
   const today = clock.today()
   const skippedRounds = rounds.flatMap(({key, name, act, dueOn}) =>
-    name && !act && dueOn && dueOn < today && dueOn !== row.replyDueOn
+    name && !act && dueOn && dueOn < today && dueOn !== externalReplyDueOn(row)
       ? {tone: 'attention', label: t('others.roundSkipped', {number: key, day: dueOn})}
       : [],
   )

@@ -7,6 +7,7 @@ import {findingAmountBlocks, formatLongDateOrDash} from '../finding.paper.ts'
 import type {FindingRow} from '../finding.store.ts'
 import {findingTextParts} from '../finding.ts'
 import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
+import {externalReplyDueOn} from './others.ts'
 
 const t = translator('th')
 
@@ -28,7 +29,7 @@ export function externalFindingSheet(
     ...replies
       .filter(({withdrawnReason}) => withdrawnReason === null)
       .map(({letter, sentOn}): [string, string] => ['หนังสือตอบ', `ที่ ${letter} ลงวันที่ ${formatLongDateOrDash(sentOn)}`]),
-    ['กำหนดตอบหนังสือ', row.replyDueOn && formatLongDateOrDash(row.replyDueOn)],
+    ['กำหนดตอบหนังสือ', externalReplyDueOn(row) && formatLongDateOrDash(row.replyDueOn)],
   ]
   return {
     opening: `${formatFindingSource(row)} ลงวันที่ ${formatLongDateOrDash(row.issuedOn)}`,

@@ -15,13 +15,13 @@ import {assertFindingInFollowUp} from '../follow-up/follow-up.actions.ts'
 import {loadFindingDutyPeriods} from '../rule-subject/rule-subject.rounds.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import type {FindingTable} from '../tables.ts'
-import {resolveAuditorGeneralDemandDeadlines} from './demand.ts'
 import {
   correctExternalFinding,
   externalAuditorReplyWithdrawal,
   recordReplyToExternalAuditor,
   registerExternalFinding,
 } from './others.actions.ts'
+import {resolveAuditorGeneralDemandDeadlines} from './others.demand.ts'
 import {
   externalAuditorReplyFields,
   externalFindingCorrectionFields,
@@ -35,7 +35,13 @@ import {
   listFindingsOfSameLetter,
   listRepliesToExternalAuditor,
 } from './others.store.ts'
-import {externalFindingsPath, findLastReplyToExternalAuditor, validateExternalReplyDates} from './others.ts'
+import {
+  areExternalRepliesOver,
+  externalFindingsPath,
+  externalReplyDueOn,
+  findLastReplyToExternalAuditor,
+  validateExternalReplyDates,
+} from './others.ts'
 
 const findingRoute = findingPath(':id')
 
@@ -118,13 +124,14 @@ export function externalFindingRoutes(router: Routes, deps: Deps): void {
       const options = (await listFindingsOfSameLetter(deps.db, row)).map(({id, title}) => ({value: id, label: title}))
       return {
         also: options.length > 0 ? {options} : null,
+        ...(areExternalRepliesOver(row) && {nextDueOn: null}),
         ...buildUnfulfilledDutyRoundDropdown(await loadFindingDutyPeriods(deps, row, 'demandReport'), t),
       }
     },
     async suggest(row, ctx) {
       return {
         also: (await listFindingsOfSameLetter(deps.db, row))
-          .filter(({replyDueOn}) => replyDueOn !== null)
+          .filter((other) => externalReplyDueOn(other) !== null)
           .map(({id}) => id),
         ...preselectDutyRoundFromQuery(await loadFindingDutyPeriods(deps, row, 'demandReport'), ctx),
       }

@@ -2,6 +2,7 @@ import {sql} from 'kysely'
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
 import type {Day} from '#thai'
 import type {ExternalAuditorReplyTable, FindingTable} from '../tables.ts'
+import {externalReplyOwedSql} from './others.ts'
 
 export const externalAuditorReplies = withEvents('sourceReply', {
   subject: 'Finding',
@@ -38,7 +39,7 @@ export const selectVisibleExternalReplyIds = (db: Reader, ability: Ability) =>
 export const listFindingsOfSameLetter = (db: Reader, row: FindingTable) =>
   db
     .selectFrom('finding')
-    .select(['id', 'title', 'replyDueOn'])
+    .select(['id', 'title', 'source', 'state', 'replyDueOn'])
     .where('engagementId', 'is', null)
     .where('unitId', '=', row.unitId)
     .where('source', '=', row.source)
@@ -48,15 +49,12 @@ export const listFindingsOfSameLetter = (db: Reader, row: FindingTable) =>
     .orderBy('id')
     .execute()
 
-/** Builds a query for the findings, open or closed, for which a reply to the reporting body is still owed. */
-export const selectFindingsWithExternalReplyDue = (db: Reader, rows: SqlCondition) =>
-  db.selectFrom('finding').where(rows).where('finding.replyDueOn', '>', '')
-
 const replyCounts = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  selectFindingsWithExternalReplyDue(db, rows).select(({fn}) => [
-    fn.countAll().as('owed'),
-    sql<number>`sum(reply_due_on < ${today})`.as('late'),
-  ]),
+  db
+    .selectFrom('finding')
+    .where(rows)
+    .where(sql.raw<boolean>(externalReplyOwedSql))
+    .select(({fn}) => [fn.countAll().as('owed'), sql<number>`sum(reply_due_on < ${today})`.as('late')]),
 )
 
 export async function countExternalRepliesDue(

@@ -27,6 +27,20 @@ export const externalFindingSources = [
 /** Whether the finding is the Auditor General's demand for compensation or discipline, which has its own deadlines. */
 export const isAuditorGeneralDemand = ({source}: Pick<FindingTable, 'source'>): boolean => source === 'auditor-general'
 
+/** Reports to the Auditor General end when the demand is closed. Any other body is still owed its reply. */
+export const areExternalRepliesOver = (row: Pick<FindingTable, 'source' | 'state'>): boolean =>
+  isAuditorGeneralDemand(row) && row.state === 'closed'
+
+type ReplyColumns = Pick<FindingTable, 'source' | 'state' | 'replyDueOn'>
+
+/** Returns the due date of the reply that is owed to the reporting body, or null if none is owed. */
+export const externalReplyDueOn = (row: ReplyColumns): Day | null =>
+  areExternalRepliesOver(row) ? null : row.replyDueOn
+
+/** The SQL condition that `externalReplyDueOn` returns a date. */
+export const externalReplyOwedSql =
+  "finding.reply_due_on > '' and (finding.state <> 'closed' or finding.source <> 'auditor-general')"
+
 type ReplyDays = {sentOn?: Day; nextDueOn?: Day | null}
 
 export function validateExternalReplyDates(
@@ -50,11 +64,12 @@ export const findLastReplyToExternalAuditor = (all: readonly ExternalAuditorRepl
  * null if no reply is owed and none was sent.
  */
 export function buildExternalReplyBadge(
-  {replyDueOn: day}: Pick<FindingTable, 'replyDueOn'>,
+  row: ReplyColumns,
   last: ExternalAuditorReplyTable | undefined,
   today: Day,
   t: Translate,
 ) {
+  const day = externalReplyDueOn(row)
   if (day === null) return last ? {tone: 'good', label: t('others.replied', {day: last.sentOn}), late: false} : null
   return day < today
     ? {tone: 'attention', label: t('others.replyLate', {day, days: daysBetween(day, today)}), late: true}

@@ -13,7 +13,7 @@ import {type FollowUpFindingRow, findPermittedFinding} from '../follow-up/follow
 import {awaitingResponseMessage, isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findLastReplyToExternalAuditor} from '../others/others.ts'
-import {findingComplianceRuleIds} from './occurrences.ts'
+import {findingComplianceRuleIds} from './rule-subject.occurrences.ts'
 import {loadFindingDutyPeriods} from './rule-subject.rounds.ts'
 import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 

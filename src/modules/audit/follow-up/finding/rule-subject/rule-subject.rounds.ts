@@ -10,7 +10,7 @@ import {
   findingSubjectName,
   listAuditorGeneralReportPeriods,
   listRequiredFollowUpPeriods,
-} from './occurrences.ts'
+} from './rule-subject.occurrences.ts'
 import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
 export async function loadFindingDutyPeriods(

@@ -4,14 +4,14 @@ import {loadRecordStartDates, loadRuleDeadlines} from '#modules/compliance'
 import {earliestKnownDate, type FindingCompletionDates} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findLastReplyToExternalAuditor, isAuditorGeneralDemand} from '../others/others.ts'
+import {findFormToFixFindingBreach} from './resolving-forms.ts'
 import {
   findingComplianceRuleIds,
   findingSubjectName,
   listAgencyResponsePeriods,
   listAuditorGeneralReportPeriods,
   listRequiredFollowUpPeriods,
-} from './occurrences.ts'
-import {findFormToFixFindingBreach} from './resolving-forms.ts'
+} from './rule-subject.occurrences.ts'
 import {
   currentFindingStatus,
   type FindingComplianceData,

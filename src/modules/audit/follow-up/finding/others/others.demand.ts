@@ -39,6 +39,12 @@ export async function resolveAuditorGeneralDemandDeadlines(
   return {replyDueOn: requireWithinDeadline('replyDueOn', input.replyDueOn, dueOn('report', facts))}
 }
 
+/** Returns the due date of the first report on a demand that is reopened today, or undefined for any other finding. */
+export const reopenedDemandReplyDueDate = async (deps: Deps, db: Reader, row: FindingTable, today: Day) =>
+  isAuditorGeneralDemand(row)
+    ? (await loadRuleDeadlines(deps, db, rules)).dueOn('report', {countsFrom: today})
+    : undefined
+
 /**
  * Returns the due date of the next reply. While a demand of the Auditor General is open, each reply starts the time
  * limit for the next.

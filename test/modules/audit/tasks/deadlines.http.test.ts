@@ -1,0 +1,134 @@
+import test, {type ExecutionContext} from 'ava'
+import type {Deps} from '#core'
+import {runComplianceCheck} from '#modules/compliance'
+import {buildTaskQueue, collectTasks, summariseOverdueDeadlines} from '#services/tasks'
+import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
+import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
+import {buildChiefAuditorContext, evidenceUploads, verificationInput} from '../../../support/modules/audit/duties.ts'
+import {externalFindingInput} from '../../../support/modules/audit/external-findings.ts'
+import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
+import {setUpEngagementReadyForReport} from '../../../support/modules/audit/reports.ts'
+import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {loadCallerOfClient} from '../../../support/services/tasks.ts'
+import {setToday} from '../../../sweeps/duties/scenarios.ts'
+
+/** Lists the user's rows on Today that link to a record, and all the tasks about it, which mail and calendars read. */
+async function readTasks(deps: Deps, {client}: TestPersonWithClient, id: string) {
+  const tasks = await collectTasks(deps, await loadCallerOfClient(deps, client))
+  const isAbout = ({href, form = href}: {href: string; form?: string}) => form.includes(id)
+  return {
+    rows: buildTaskQueue(tasks, deps.clock.today())
+      .filter(isAbout)
+      .map(({heading, label, dueOn}) => `${heading} ${label.key} ${dueOn}`),
+    all: tasks.filter(isAbout).map(({label}) => label.key),
+  }
+}
+
+async function moveTo(deps: Deps, day: string) {
+  setToday(deps, day)
+  await runComplianceCheck(deps, {full: true})
+}
+
+async function setUpExternalFinding(t: ExecutionContext, fields: Record<string, string>) {
+  const office = await setUpAuditedAgency(t)
+  const input = externalFindingInput(office.agency, fields)
+  const finding = await postAndAssertAccepted(t, office.chief, '/audit/findings/others', input)
+  return {...office, ...buildChiefAuditorContext(t, office), finding, findingId: idFromPath(finding)}
+}
+
+test('the audit report is on Today with its date from the end of fieldwork', async (t) => {
+  const {deps, chief, governor, engagementId} = await setUpEngagementReadyForReport(t)
+  await runComplianceCheck(deps, {full: true})
+  t.deepEqual((await readTasks(deps, chief, engagementId)).rows, ['later myWork.report 2027-02-28'])
+  await moveTo(deps, '2027-03-01')
+  t.deepEqual((await readTasks(deps, governor, engagementId)).rows, [])
+  t.regex((await governor.client.get('/monday')).text, /รายงานผลการตรวจสอบ: /)
+})
+
+test('the agency owes a response, and the team chases it once it is overdue, in one row for the finding', async (t) => {
+  const {deps, unit, staff, auditor, contact, stranger, issued} = await setUpAuditedAgency(t)
+  const outsider = await staff('auditor', 'นอกคณะ', {
+    officialId: await insertTestOfficial(deps, unit, {firstName: 'สาม'}),
+  })
+  const id = await issued()
+  const rowsOf = (...people: TestPersonWithClient[]) =>
+    Promise.all(people.map(async (who) => (await readTasks(deps, who, id)).rows))
+  t.deepEqual(await rowsOf(contact, auditor), [['later auditee.task.to-answer 2027-02-09'], []])
+  await moveTo(deps, '2027-08-01')
+  t.deepEqual(await rowsOf(contact, auditor, outsider, stranger), [
+    ['overdue auditee.task.to-answer 2027-02-09'],
+    ['overdue myWork.step.response 2027-02-09'],
+    [],
+    [],
+  ])
+  t.deepEqual((await readTasks(deps, auditor, id)).all, [
+    'myWork.step.response',
+    'followUp.tile.overdue',
+    'myWork.followUp',
+  ])
+})
+
+test('chasing an agency does not hide a reply that the auditors must send this week', async (t) => {
+  const {deps, auditor, findingId, finding, form} = await setUpExternalFinding(t, {
+    dueOn: '1/12/2569',
+    replyDueOn: '18/1/2570',
+    damage: '',
+  })
+  await form(`${finding}/follow-ups`).send({words: 'โทรศัพท์ติดตาม'})
+  t.deepEqual((await readTasks(deps, auditor, findingId)).rows, ['soon myWork.reply 2027-01-18'])
+})
+
+test('a closed demand of the Auditor General is owed no report, and reopening it starts the 60 days again', async (t) => {
+  const {deps, chief, finding, findingId, form} = await setUpExternalFinding(t, {source: 'auditor-general', damage: ''})
+  await form(`${finding}/verification`).send(verificationInput('15/1/2570'), evidenceUploads)
+  await form(`${finding}/closure`).send({words: 'ยุติ'})
+  await moveTo(deps, '2027-06-01')
+  t.deepEqual(await readTasks(deps, chief, findingId), {rows: [], all: []})
+  t.deepEqual((await readPageJson(chief, '/audit/findings?what=reply')).items, [])
+  t.notRegex((await chief.client.get(finding)).text, /เกินกำหนดตอบ/)
+  await form(`${finding}/reopening`).send({words: 'เกิดซ้ำ'})
+  t.like((await readPageJson(chief, '/audit/findings?what=reply')).items, [{reply: {late: false}}])
+})
+
+test('an overdue reply and an overdue tort case reach the governor’s briefing and overview, and not the deputy’s', async (t) => {
+  const {deps, governor, staff, finding} = await setUpExternalFinding(t, {})
+  await moveTo(deps, '2027-06-30')
+  const {items} = (await readPageJson(governor, '/monday')).parts[1]
+  const lineOf = (href: string) => items.find((item: {href: string}) => item.href === href)
+  t.like(lineOf(finding), {label: 'หนังสือตอบหน่วยตรวจสอบอื่น: ตรวจรับงานไม่ครบตามสัญญา', note: 'กำหนด 4 ม.ค. 2570'})
+  t.like(lineOf('/audit/torts'), {label: 'ความรับผิดทางละเมิด', note: '1 เรื่อง'})
+  const {cards} = await readPageJson(governor, '/overview')
+  t.like(cards.find(({id}: {id: string}) => id === 'findings').rows, [
+    {href: '/audit/findings?what=reply', note: 'เกินกำหนด 1'},
+    {href: '/audit/torts', note: 'เกินกำหนด 1'},
+  ])
+  const deputy = await staff('deputy-governor', 'รองผู้ว่าฯ')
+  const summaries = await summariseOverdueDeadlines(deps, await loadCallerOfClient(deps, deputy.client))
+  t.false(summaries.some(({href}) => href.startsWith('/audit')))
+})
+
+test('an undelivered document request is overdue while its audit is open, and nowhere once the audit is closed', async (t) => {
+  const {deps, auditor, contact, address, engagementId, bring} = await setUpAuditedAgency(t)
+  await postAndAssertAccepted(t, auditor, `${address}/requests`, {
+    what: 'ใบสำคัญ\nทะเบียนคุม',
+    askedOn: '15/1/2570',
+    dueOn: '29/1/2570',
+  })
+  await moveTo(deps, '2027-02-01')
+  const [{href}] = (await readPageJson(contact, '/audits')).requests
+  const overdueIn = async () => [
+    (await readTasks(deps, auditor, `${engagementId}/requests`)).rows.length,
+    (await readTasks(deps, contact, '/audits/requests/')).rows.length,
+    /เกินกำหนด/.test(
+      JSON.stringify(await readPageJson(auditor, address))
+        .match(/requests"[^}]*}|{[^{]*requests"/g)
+        ?.join() ?? '',
+    ),
+    (await readPageJson(auditor, `${address}/requests`)).items[0].badge.label,
+    (await readPageJson(contact, href)).badge.label,
+    (await readPageJson(contact, `/audits/${engagementId}`)).requests[0].badge.label,
+  ]
+  t.deepEqual(await overdueIn(), [2, 2, true, ...Array(3).fill('เกินกำหนด 3 วัน')])
+  await bring({state: 'closed', closedOn: '2027-02-01'})
+  t.deepEqual(await overdueIn(), [0, 0, false, ...Array(3).fill('ไม่ได้ส่งก่อนงานตรวจสอบสิ้นสุด')])
+})
