@@ -175,6 +175,7 @@
 -- 0189-result-count-indexes
 -- 0190-indexes-for-many-years
 -- 0191-indexes-for-open-work
+-- 0192-rescheduled-audits
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -1227,7 +1228,7 @@ CREATE TABLE IF NOT EXISTS engagement_slot (
   reason text check (substr(reason, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, working_days integer check (typeof(working_days) in ('integer', 'null')),
+  version integer not null, working_days integer check (typeof(working_days) in ('integer', 'null')), scheduled_on text check (scheduled_on like '____-__-__'),
   foreign key (engagement_id) references engagement (id),
   foreign key (official_id) references official (id)
 ) strict;
@@ -1323,7 +1324,7 @@ CREATE TABLE IF NOT EXISTS audit_procedure (
   not_done_reason text check (substr(not_done_reason, -1) <> ' '),
   drafted_by text check (length(drafted_by) = 26),
   redrafted_by text,
-  version integer not null,
+  version integer not null, due_share integer check (typeof(due_share) in ('integer', 'null')),
   foreign key (engagement_id) references engagement (id)
 ) strict;
 

@@ -16,12 +16,12 @@ import {scheduleYearPath} from './planning/schedule/slot.ts'
 const maxDeadlines = 200
 
 async function loadScheduleEntries(
-  {db}: Deps,
+  {db, clock}: Deps,
   {ability, actor}: Caller,
   days: CalendarRange,
 ): Promise<CalendarEntry[]> {
   if (!actor.officialId || !canSome(ability, 'read', 'Engagement')) return []
-  return (await listAuditorCalendarSlots(db, ability, actor.officialId, days)).map((slot) => ({
+  return (await listAuditorCalendarSlots(db, ability, actor.officialId, days, clock.today())).map((slot) => ({
     key: `slot-${slot.id}`,
     kind: 'audit',
     // Until the agency is notified of the audit, the entry reveals neither the agency nor the type of audit.

@@ -23,6 +23,7 @@ import {engagementAbilities} from './fieldwork/engagement/abilities.ts'
 import {engagementRuleSubject} from './fieldwork/engagement/engagement.rule-subject.ts'
 import {engagementsPath} from './fieldwork/engagement/engagement.ts'
 import {createPopulationImportHandler} from './fieldwork/paper/sample.actions.ts'
+import {dueDateListener} from './fieldwork/programme/due-days.listener.ts'
 import {engagementReportApprovalKey} from './fieldwork/report/report.ts'
 import {teamAbilities} from './fieldwork/team/team.abilities.ts'
 import {firstSteps} from './first-steps.ts'
@@ -182,7 +183,7 @@ export const audit: Module = {
   },
   disposables: {audit: async () => (await import('./disposal/disposable.store.ts')).disposableEngagements},
   offers: {Finding: findingAgendaProposals},
-  listeners: [tortAccessListener],
+  listeners: [tortAccessListener, dueDateListener],
   jobs: {
     'audit.renew-keys': rebuildAuditSortKeys,
     [ledgerImportJobName]: importLedgerFile,

@@ -12,7 +12,7 @@ import {agencyConfirmationTasks} from './follow-up/auditee/tasks.ts'
 import {findingDecisionTasks, findingFigures} from './follow-up/finding/board/board.tasks.ts'
 import {findingSteps} from './follow-up/finding/step/step.tasks.ts'
 import {tortWork} from './follow-up/tort/tort.tasks.ts'
-import {loadAuditScheduleTasks} from './planning/schedule/schedule.tasks.ts'
+import {scheduleTaskSources} from './planning/schedule/schedule.tasks.ts'
 import {procedureWork, reportDeadlines} from './tasks/engagement-deadlines.ts'
 import {defineOpenWorkSources} from './tasks/open-work.ts'
 import {auditorTasks} from './tasks/tasks.ts'
@@ -29,7 +29,7 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('confirm', 'Finding'), agencyConfirmationTasks),
   defineTaskSource(audienceWithPermission('follow-up', 'Finding'), findingDecisionTasks),
   defineTaskSource(audienceWithPermission('review', 'Engagement'), reviewTasks),
-  defineTaskSource(auditors, loadAuditScheduleTasks),
+  ...scheduleTaskSources,
   defineTaskSource(auditors, auditorTasks),
   defineFigureSource(audienceWithPermission('inspect', 'Finding'), findingFigures),
 ]

@@ -38,8 +38,10 @@ test('every message exists in both Thai and English', (t) => {
 })
 
 test('a message uses the same variables in both languages', (t) => {
+  // This message gets a rule's title in both languages, and shows one of them.
+  const choosesLanguage = 'compliance.deadline.task'
   t.deepEqual(
-    [...th].filter(([key, names]) => en.has(key) && en.get(key) !== names),
+    [...th].filter(([key, names]) => key !== choosesLanguage && en.has(key) && en.get(key) !== names),
     [],
   )
 })

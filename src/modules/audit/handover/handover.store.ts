@@ -1,7 +1,9 @@
 // Queries for the work that is assigned to an auditor. They do not check permissions.
+
 import type {Reader} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
+import {slotCounts} from '../planning/schedule/superseded.store.ts'
 import {selectUnfinishedProcedures} from '../tasks/tasks.store.ts'
 
 const columns = [
@@ -43,6 +45,7 @@ export const listRemainingAuditorSlots = (db: Reader, officialId: string, day: D
     .where('engagement.state', 'in', unfinishedFieldworkStates)
     .where('slot.officialId', '=', officialId)
     .where('slot.toDay', '>=', day)
+    .where(slotCounts('slot', null))
     .orderBy('slot.fromDay')
     .execute()
 

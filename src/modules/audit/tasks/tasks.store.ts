@@ -5,6 +5,7 @@ import type {Day} from '#thai'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {selectUnretiredAuditorIds} from '../planning/auditor/auditor.store.ts'
 import {unfinishedFieldworkStates} from '../planning/schedule/schedule.store.ts'
+import {slotCounts} from '../planning/schedule/superseded.store.ts'
 
 export type AuditorTaskContext = {db: Reader; ability: Ability; accountId: string; officialId: string; today: Day}
 
@@ -28,7 +29,7 @@ export const listOwnAuditTeams = cachedQuery((db: Reader, member: Member) =>
 
 const ledEngagementsQuery = cachedQuery((db: Reader, {rows, ...member}: Member & {rows: SqlCondition}) => {
   const leading = teams(db, member).where('engagementMember.role', '=', 'lead')
-  const slots = db.selectFrom('engagementSlot')
+  const slots = db.selectFrom('engagementSlot').where(slotCounts('engagementSlot', member.today))
   return db
     .selectFrom('engagement')
     .select(['id', 'title', 'state', 'responseDueOn', 'notifiedOn'])

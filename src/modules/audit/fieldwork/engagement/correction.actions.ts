@@ -136,7 +136,8 @@ export const engagementCorrection = engagements.correction({
     // only if the rest of that data is unchanged since the letter was sent; otherwise the copy would differ from what
     // the agency received.
     const isDraftCurrent = row.state === 'response' && (await listIssuedFindingEditions(tx.db, row.id)).length === 0
-    const isNoticeCurrent = row.startedOn === null && !(await compareScheduledAndNotifiedDates(tx.db, row))?.isMoved
+    const isNoticeCurrent =
+      row.startedOn === null && !(await compareScheduledAndNotifiedDates(tx.db, row, tx.today))?.isMoved
     for (const [paper, letter, sentOn, template] of [
       ['notice', next.noticeLetter, next.notifiedOn, isNoticeCurrent && auditNoticeLetter],
       ['draft-report', input.draftLetter, next.draftIssuedOn, isDraftCurrent && draftReportLetter],

@@ -7,6 +7,7 @@ import {fullName} from '#thai'
 import {responseSummaryColumns} from '../../follow-up/finding/answer/answer.store.ts'
 import type {FindingResponseSummary} from '../../follow-up/finding/answer/answer.ts'
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
+import {slotCounts} from '../../planning/schedule/superseded.store.ts'
 import type {AuditProcedureTable, SignOffTable, WorkingPaperTable} from './tables.ts'
 
 export type EngagementWorkingPaper = Pick<
@@ -113,6 +114,7 @@ export async function selectEngagementDetails(
   db: Reader,
   engagementId: string,
   doneOn: string | null,
+  today: string,
 ): Promise<EngagementDetailRow[]> {
   const {rows} = await sql<
     EngagementDetailRow & Record<'title' | 'firstName' | 'surname' | 'renamedId', string | null>
@@ -120,9 +122,10 @@ export async function selectEngagementDetails(
     ${sql.join(
       unionBranches.map(({kind, from, columns}) => {
         const of = (name: ColumnName) => sql.raw(columns[name] ?? 'null')
+        const counts = kind === 'slot' ? sql`and ${slotCounts('it', today)}` : sql``
         return sql`select ${sql.lit(kind)} as kind, it.id as id, ${sql.join(
           columnNames.map((name) => sql`${of(name)} as ${sql.ref(name)}`),
-        )} from ${sql.raw(from)} where it.engagement_id = ${engagementId}`
+        )} from ${sql.raw(from)} where it.engagement_id = ${engagementId} ${counts}`
       }),
       sql` union all `,
     )}

@@ -262,7 +262,8 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const page = engagementPage(data, reader)
   const items = [{text: reader.t('engagement.form.newDays.title'), href: rescheduleLetterPath(id)}]
   const isDue =
-    can(caller.ability, 'lead', 'Engagement', engagement) && (await isRescheduleLetterDue(deps.db, engagement))
+    can(caller.ability, 'lead', 'Engagement', engagement) &&
+    (await isRescheduleLetterDue(deps.db, engagement, deps.clock.today()))
   const moved = isDue ? [{tone: 'attention', title: reader.t('engagement.newDays.due'), text: null, items}] : []
   show(ctx, deps, 'audit/engagement/show', {...page, notices: [...page.notices, ...moved]})
 }

@@ -17,7 +17,7 @@ import {
   type NamedEntity,
   unarchivedDocumentsQuery,
 } from '#services/documents'
-import {bangkokDay, type Day, formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
@@ -34,24 +34,10 @@ const t = translator('th')
 
 type Names = Awaited<ReturnType<typeof loadOfficeNames>>
 
-/**
- * Formats the audit period for letters, in Thai. Leaves out scheduled days that had already passed unused when the
- * audit was notified or rescheduled.
- */
-export async function formatAuditPeriod(
-  db: Reader,
-  {id, unitId, notifiedOn, startedOn}: EngagementTable,
-): Promise<string | null> {
-  const slots = (await listSlotsTrimmedAtDeparture(db, {id, unitId})).map((slot) => ({
-    ...slot,
-    placedOn: bangkokDay(slot.recordedAt),
-  }))
-  const plannedOn = slots.reduce((last, {placedOn}) => (placedOn > last ? placedOn : last), notifiedOn ?? '')
-  const since = startedOn !== null && startedOn < plannedOn ? startedOn : plannedOn
-  // Keep a scheduled period that was already in the past when it was entered. Such a period records work that took
-  // place, not a plan that was missed.
-  const valid = slots.filter(({toDay, placedOn}) => toDay >= since || toDay < placedOn)
-  const days = (valid.length > 0 ? valid : slots).flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
+/** Formats the audit period for letters, in Thai. */
+export async function formatAuditPeriod(db: Reader, engagement: EngagementTable, today: Day): Promise<string | null> {
+  const slots = await listSlotsTrimmedAtDeparture(db, engagement, today)
+  const days = slots.flatMap(({fromDay, toDay}) => [fromDay, toDay]).sort()
   return days[0] ? `ระหว่างวันที่ ${formatDay(days[0], 'th', 'long')} ถึงวันที่ ${formatDay(days.at(-1)!, 'th', 'long')}` : null
 }
 
@@ -131,7 +117,8 @@ export const auditNoticeLetter: DocumentTemplate = {
     const day = notifiedOn ?? deps.clock.today()
     const file = await readEngagementWithRelatedRecords(db, engagement, deps.clock.today())
     const names = await loadOfficeNames(deps, db, unitId)
-    const parts = noticeParts(engagement, file, day, await formatAuditPeriod(db, {...engagement, notifiedOn: day}))
+    const period = await formatAuditPeriod(db, {...engagement, notifiedOn: day}, deps.clock.today())
+    const parts = noticeParts(engagement, file, day, period)
     const {document, wording} = noticeBody(engagement, names, parts)
     const model = {
       title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,

@@ -29,10 +29,10 @@ export type EngagementWithRelatedRecords = {
   engagement: EngagementTable
   /**
    * The rows of the engagement's small child tables, by kind. Memberships and schedule slots are cut off at the
-   * auditor's last day in the unit.
+   * auditor's last day in the unit. Superseded slots are left out.
    */
   small: Record<EngagementDetailKind, EngagementDetailRow[]>
-  /** The schedule slots as stored, including days after an auditor has left the unit. */
+  /** The schedule slots with their stored dates, including days after an auditor has left the unit. */
   storedSlots?: EngagementDetailRow[]
   procedures: AuditProcedureTable[]
   matrix: MatrixRow[]
@@ -64,7 +64,7 @@ export async function readEngagementWithRelatedRecords(
   today: Day,
 ): Promise<EngagementWithRelatedRecords> {
   const {id} = engagement
-  const all = await selectEngagementDetails(db, id, engagement.reportDecidedOn ?? engagement.closedOn)
+  const all = await selectEngagementDetails(db, id, engagement.reportDecidedOn ?? engagement.closedOn, today)
   const small = Object.fromEntries(kinds.map((kind) => [kind, all.filter((each) => each.kind === kind)])) as Record<
     EngagementDetailKind,
     EngagementDetailRow[]

@@ -2,7 +2,7 @@
 import type {Reader} from '#core'
 import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, loadLastEditionModel} from '#services/documents'
-import {formatDay} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {listDistributions} from '../report/report.store.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {engagementById} from './engagement.store.ts'
@@ -18,13 +18,13 @@ export const rescheduleLetterKind = 'audit-new-days'
  * notice was issued. `periods` holds the dates announced by each rescheduling letter, keyed by the letter's entry in
  * the distribution list. A letter whose entry was withdrawn is ignored.
  */
-export async function compareScheduledAndNotifiedDates(db: Reader, engagement: EngagementTable) {
+export async function compareScheduledAndNotifiedDates(db: Reader, engagement: EngagementTable, today: Day) {
   const {id, notifiedOn} = engagement
   const notice =
     notifiedOn &&
     (await loadLastEditionModel<{opening: string; period?: string | null}>(db, auditNoticeLetter.name, id))
   if (!notice) return null
-  const period = await formatAuditPeriod(db, engagement)
+  const period = await formatAuditPeriod(db, engagement, today)
   const {periods} = (await loadLastEditionModel<{periods: Record<string, string>}>(db, rescheduleLetterKind, id)) ?? {}
   const last = periods && (await listDistributions(db, id)).findLast((entry) => entry.id in periods)
   // Check whether the audit dates differ from those in the archived notice. Notices from earlier Mukda releases have no
@@ -45,10 +45,10 @@ export async function compareScheduledAndNotifiedDates(db: Reader, engagement: E
  * Whether the agency must be notified of changed audit dates. No letter is needed once fieldwork has started, because
  * dates are then agreed on site.
  */
-export const isRescheduleLetterDue = async (db: Reader, row: EngagementTable): Promise<boolean> =>
+export const isRescheduleLetterDue = async (db: Reader, row: EngagementTable, today: Day): Promise<boolean> =>
   row.startedOn === null &&
   !isEngagementClosedOrCancelled(row) &&
-  (await compareScheduledAndNotifiedDates(db, row))?.differs === true
+  (await compareScheduledAndNotifiedDates(db, row, today))?.differs === true
 
 const defaultWording = `
   ตามหนังสือที่ {เลขที่หนังสือเดิม} ลงวันที่ {วันที่ของหนังสือเดิม} แจ้งกำหนดการเข้าปฏิบัติงาน “{เรื่องที่ตรวจสอบ}” นั้น
@@ -64,7 +64,7 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
   view: 'audit/letter',
   async draw(deps, db, id) {
     const row = await engagementById(db, id)
-    const days = row && (await compareScheduledAndNotifiedDates(db, row))
+    const days = row && (await compareScheduledAndNotifiedDates(db, row, deps.clock.today()))
     if (!row?.notifiedOn || !days?.differs) return null
     const names = await loadOfficeNames(deps, db, row.unitId)
     const {letter, sentOn} = days.last ?? {letter: row.noticeLetter, sentOn: row.notifiedOn}
@@ -93,7 +93,7 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
-    const isDraft = (await compareScheduledAndNotifiedDates(db, engagement))?.differs
+    const isDraft = (await compareScheduledAndNotifiedDates(db, engagement, deps.clock.today()))?.differs
     return {
       record: buildEngagementEventSubject(engagement),
       href: `${rescheduleLetterPath(id)}/print`,

@@ -205,7 +205,7 @@ export async function notifyRescheduledDates(
   {onDay, letter, ...original}: SignedOriginalScanInput & {onDay: Day; letter: string},
 ) {
   const row = await lockOpenEngagement(tx, id, 'lead', null)
-  const days = await compareScheduledAndNotifiedDates(tx.db, row)
+  const days = await compareScheduledAndNotifiedDates(tx.db, row, tx.today)
   if (!days?.differs) throw conflict('engagement.newDays.same')
   const day = days.last?.sentOn ?? row.notifiedOn ?? onDay
   if (onDay > tx.today) throw invalidField('onDay', 'audit.problem.notYet')

@@ -104,23 +104,25 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
   form('newDays', {
     path: rescheduleLetterPath(':id'),
     async requireOpen(row) {
-      if (!(await compareScheduledAndNotifiedDates(deps.db, row))?.differs) throw conflict('engagement.newDays.same')
+      if (!(await compareScheduledAndNotifiedDates(deps.db, row, today()))?.differs)
+        throw conflict('engagement.newDays.same')
     },
     values: step.values,
     fields: {onDay: stepDateField('notice'), letter, ...signedOriginalFields},
-    async model({id, unitId}, {page}, ctx) {
+    async model(row, {page}, ctx) {
+      const {id} = row
       const t = translatorFor(ctx)
       const shown = await page()
-      const days = enclosingSpan(await listSlotsTrimmedAtDeparture(deps.db, {id, unitId}))
+      const days = enclosingSpan(await listSlotsTrimmedAtDeparture(deps.db, row, today()))
       const {items} = buildDraftLinksNotice(t, rescheduleLetterKind, id, `${rescheduleLetterPath(id)}/print`)
       const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
       return {...shown, refused: shown.refused ?? notice}
     },
-    questions: async ({id, unitId}, {onDay, letter}) => [
-      ...buildAuditNoticeDateWarnings(await listSlotsTrimmedAtDeparture(deps.db, {id, unitId}), onDay),
+    questions: async (row, {onDay, letter}) => [
+      ...buildAuditNoticeDateWarnings(await listSlotsTrimmedAtDeparture(deps.db, row, today()), onDay),
       ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
         kind: rescheduleLetterKind,
-        subjectId: id,
+        subjectId: row.id,
       })),
     ],
     run: (tx, {id}, input) => notifyRescheduledDates(tx, deps, id, input),
@@ -177,14 +179,17 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
 
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadRequestedEngagement(ctx, deps)
-  const {last, edition} = (await compareScheduledAndNotifiedDates(deps.db, row)) ?? {}
+  const {last, edition} = (await compareScheduledAndNotifiedDates(deps.db, row, deps.clock.today())) ?? {}
   const text = last && translatorFor(ctx)('engagement.newDays.sent', {letter: last.letter, day: last.sentOn})
   const since = text ? [{text, href: `${rescheduleLetterPath(row.id)}/print?edition=${edition}`}] : []
   const drafting = row.state === 'planned' && !row.notifiedOn
   const warnings = drafting ? await loadRecordWarningNotes(ctx, deps, 'Engagement', row.id) : []
   const questions =
     drafting && !isConsulting(row)
-      ? buildAuditNoticeDateWarnings(await listSlotsTrimmedAtDeparture(deps.db, row), deps.clock.today())
+      ? buildAuditNoticeDateWarnings(
+          await listSlotsTrimmedAtDeparture(deps.db, row, deps.clock.today()),
+          deps.clock.today(),
+        )
       : []
   warnings.push(...questions.map((message) => signerNote(translatorFor(ctx), message)))
   await showIssuedDocument(ctx, deps, auditNoticeLetter, row.id, {since: [...since, ...warnings], drafting})
@@ -192,7 +197,7 @@ async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showRescheduleLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await loadRequestedEngagement(ctx, deps)
-  const days = await compareScheduledAndNotifiedDates(deps.db, row)
+  const days = await compareScheduledAndNotifiedDates(deps.db, row, deps.clock.today())
   const drafting = !days?.last || days.differs
   const since = drafting ? await loadRecordWarningNotes(ctx, deps, 'Engagement', row.id) : []
   await showIssuedDocument(ctx, deps, rescheduleLetter(), row.id, {drafting, since})

@@ -151,6 +151,8 @@ export type EngagementSlotTable = AuditRecordMetadataColumns & {
    * The number of working days in the slot when it was scheduled, so that a holiday announced later can be detected.
    */
   workingDays: number | null
+  /** The day on which the slot got its start date. Null in older rows, for which `recordedAt` stands in. */
+  scheduledOn: string | null
   reason: string | null
   version: number
 }
@@ -225,6 +227,11 @@ export type AuditProcedureTable = {
   sample: string | null
   officialId: string | null
   dueOn: string | null
+  /**
+   * Where a due date that Mukda derived lies in the scheduled working days, in ten-thousandths. Null if a person typed
+   * the date.
+   */
+  dueShare: number | null
   notDoneReason: string | null
   draftedBy: string | null
   redraftedBy: Json<string[]> | null

@@ -56,3 +56,27 @@ export function distributeDueDatesEvenly(
   const turns = before.map((day) => (day === null ? ++last : dated.indexOf(day) + 1))
   return turns.map((turn) => days[Math.ceil((turn * days.length) / last) - 1] ?? null)
 }
+
+/** The `dueShare` of a period's last day. */
+const wholeShare = 10_000
+
+/** Returns how much of a period's working days has passed at the end of `dueOn`, in ten-thousandths. */
+export const calculateDueShare = (dueOn: Day, days: readonly Day[]): number =>
+  Math.floor(((days.indexOf(dueOn) + 1) * wholeShare) / days.length)
+
+/**
+ * Returns the day that has a derived due date's share of the scheduled working days. A date never moves into the past.
+ * A date that passed during fieldwork stays, so that a change to the schedule hides no late work.
+ */
+export function calculateMovedDueDate(
+  {dueOn, dueShare}: {dueOn: Day | null; dueShare: number | null},
+  days: readonly Day[],
+  startedOn: Day | null,
+  today: Day,
+): Day | null {
+  const nextDay = days.find((day) => day >= today)
+  if (!nextDay || dueOn === null || dueShare === null) return dueOn
+  if (startedOn !== null && startedOn <= dueOn && dueOn < today) return dueOn
+  const moved = days[Math.ceil((dueShare * days.length) / wholeShare) - 1] ?? nextDay
+  return moved === dueOn || moved > nextDay ? moved : nextDay
+}

@@ -10,13 +10,14 @@ import {hasReachedState} from '../engagement/engagement.ts'
 import {selectEngagementProcedures} from '../engagement/engagement-file.store.ts'
 import type {AuditProcedureTable, EngagementTable} from '../engagement/tables.ts'
 import {unlinkProcedure} from '../matrix/matrix.store.ts'
-import {distributeDueDatesEvenly} from './due-days.ts'
+import {calculateDueShare, distributeDueDatesEvenly} from './due-days.ts'
 import type {ProcedureInput} from './procedure.fields.ts'
 import {
   auditProcedures,
   countProcedureWorkingPapers,
   findEarlierProgramme,
   loadRemainingWorkPeriod,
+  loadScheduledWorkingDays,
   recordProgrammeEvent,
   updateProcedurePosition,
 } from './procedure.store.ts'
@@ -79,7 +80,9 @@ export async function changeProcedure(
   const engagement = await lockProgrammeEngagement(tx, engagementId)
   const before = await auditProcedures.locked(tx, id, version, {engagementId})
   await assertOnTeam(tx, engagement, input, before.officialId)
-  const changes = {...input, ...authorChanges(tx, before, input)}
+  // A due date that a person has changed no longer moves with the schedule.
+  const dueShare = input.dueOn === before.dueOn ? before.dueShare : null
+  const changes = {...input, dueShare, ...authorChanges(tx, before, input)}
   await auditProcedures.change(tx, before, changes, 'procedure-changed', {unitId: engagement.unitId})
   await activateProgrammeIfReady(tx, engagement)
 }
@@ -150,7 +153,7 @@ export type CopiedProcedure = ProcedureTexts & Partial<Pick<AuditProcedureTable,
 
 /**
  * Appends the procedures that the work programme does not have yet, with due dates in the engagement's remaining
- * period.
+ * period. These dates move with the schedule (`due-days.listener.ts`).
  * @returns how many procedures were added
  */
 export async function appendProcedures(
@@ -166,6 +169,7 @@ export async function appendProcedures(
   const period = await loadRemainingWorkPeriod(tx.db, engagement, tx.today)
   const before = missing.map(({dueOn}) => dueOn ?? null)
   const days = period ? distributeDueDatesEvenly(before, period) : []
+  const allDays = period?.basis === 'slots' ? await loadScheduledWorkingDays(tx.db, engagement, tx.today) : period?.days
   const next = (present.at(-1)?.position ?? 0) + 1
   const own = {engagementId: engagement.id, draftedBy: tx.actor.accountId, officialId}
   const rows = missing.map((each, at) => ({
@@ -173,6 +177,7 @@ export async function appendProcedures(
     ...own,
     position: next + at,
     dueOn: days[at] ?? null,
+    dueShare: days[at] && allDays ? calculateDueShare(days[at], allDays) : null,
   }))
   await auditProcedures.addAll(tx, rows, 'procedure-added', {unitId: engagement.unitId})
   return missing.length

@@ -3,7 +3,8 @@ import {readJson} from '#lib'
 import {holidayCalendar} from '#services/settings'
 import type {Day} from '#thai'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
-import {listFiscalYearMonths} from '../../planning/schedule/working-time.ts'
+import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
+import {listFiscalYearMonths, listSpanWorkingDays} from '../../planning/schedule/working-time.ts'
 import {
   buildSameAuditSubjectCondition,
   type EarlierEngagement,
@@ -20,9 +21,9 @@ export const auditProcedures = withEvents('auditProcedure', {
   own: ['version'],
   as: {subject: 'auditSubject', what: 'procedure', officialId: 'auditorId'},
   known: ['subject'],
-  // Left out of the audit trail: `position` only sorts the rows, and the event itself records the author and the
-  // reason.
-  unlogged: ['position', 'draftedBy', 'redraftedBy', 'notDoneReason'],
+  // Left out of the audit trail: `position` only sorts the rows, `dueShare` only places the due date, and the event
+  // itself records the author and the reason.
+  unlogged: ['position', 'dueShare', 'draftedBy', 'redraftedBy', 'notDoneReason'],
 })
 
 /** Records an audit trail event about the work programme as a whole. */
@@ -60,6 +61,13 @@ export function findEarlierProgramme(db: Reader, engagement: EngagementTable): P
     .executeTakeFirst()
 }
 
+/** Lists all of an engagement's scheduled working days in order, including those that have passed. */
+export async function loadScheduledWorkingDays(db: Reader, engagement: EngagementTable, today: Day): Promise<Day[]> {
+  const calendar = await holidayCalendar(db)
+  const slots = await listSlotsTrimmedAtDeparture(db, engagement, today)
+  return [...new Set(slots.flatMap((slot) => listSpanWorkingDays(slot, calendar)))].sort()
+}
+
 /** The working days that an engagement has left. Null once its fieldwork has ended. */
 export async function loadRemainingWorkPeriod(
   db: Reader,
@@ -68,11 +76,7 @@ export async function loadRemainingWorkPeriod(
 ): Promise<RemainingWorkPeriod | null> {
   const {id, fiscalYear, planItemId, personDays, fieldworkEndedOn} = engagement
   if (fieldworkEndedOn !== null) return null
-  const slots = await db
-    .selectFrom('engagementSlot')
-    .select(['fromDay', 'toDay'])
-    .where('engagementId', '=', id)
-    .execute()
+  const slots = await listSlotsTrimmedAtDeparture(db, engagement, today)
   const members = await db.selectFrom('engagementMember').select('toDay').where('engagementId', '=', id).execute()
   const planned = await findApprovedPlanItem(db, planItemId ?? id)
   const chosen = readJson(planned?.item.months ?? '[]')

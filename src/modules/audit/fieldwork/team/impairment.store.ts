@@ -1,8 +1,10 @@
 // Loads the records from which impairments are derived, with one query for any number of auditors.
+
 import {sql} from 'kysely'
 import {type Reader, withEvents} from '#core'
 import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
+import {slotCounts} from '../../planning/schedule/superseded.store.ts'
 import type {ImpairmentTable} from '../engagement/tables.ts'
 import {type EngagementForImpairments, findImpairments, type Impairment, type ImpairmentRecords} from './impairment.ts'
 
@@ -203,7 +205,8 @@ async function selectSourceRows(
     where it.official_id in (${officials}) and given.kind = 'consulting' and given.state <> 'cancelled'
     union all
     select 'slot', null, it.engagement_id, null, null, null, min(it.from_day), null, ${nullColumnsSql}
-    from engagement_slot it where it.engagement_id in (${all('id')}) group by it.engagement_id
+    from engagement_slot it where it.engagement_id in (${all('id')}) and ${slotCounts('it', today)}
+    group by it.engagement_id
     union all
     select 'chief', it.official_id, it.id, null, null, null, null, null, ${nullColumnsSql}
     from account it

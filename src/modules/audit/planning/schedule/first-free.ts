@@ -50,7 +50,7 @@ export async function loadTeamSlotFormValues(ctx: Ctx, deps: Deps, {unitId, plac
   const toDay = monthContaining(addYears(fromDay, 1)).toDay
   const months = {fromDay: monthContaining(fromDay).fromDay, toDay}
   const diary = {
-    slots: await listUnitSlots(db, ability, unitId, months),
+    slots: await listUnitSlots(db, ability, unitId, months, today),
     leaves: [
       ...(await listAuditorAbsences(db, team, months)),
       ...(await listPeriodsAfterDeparture(db, unitId, team, months)),

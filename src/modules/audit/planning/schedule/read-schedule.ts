@@ -30,7 +30,7 @@ export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleData &
   const {db} = deps
   const {ability, unit, year, span} = await resolveScheduleRequest(ctx, deps)
   const posted = await visibleAuditors(db, ability)
-  const storedSlots = await listUnitSlots(db, ability, unit.id, span)
+  const storedSlots = await listUnitSlots(db, ability, unit.id, span, deps.clock.today())
   const lastDayOf = await loadLastServiceDayLookup(db, [
     ...pluckIds(posted),
     ...storedSlots.map(({officialId}) => officialId),

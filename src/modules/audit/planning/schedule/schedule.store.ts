@@ -8,6 +8,7 @@ import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementState} from '../../fieldwork/engagement/tables.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import type {Absence} from './leave.ts'
+import {slotCounts} from './superseded.store.ts'
 import type {DateSpan} from './working-time.ts'
 
 /** The engagement statuses in which fieldwork has not ended. */
@@ -40,7 +41,7 @@ export async function listSchedulableEngagements(
     .orderBy('number')
     .execute()
   const items = await listPlannedMonthsAndPersonDays(db, rows.map(engagementLineageId))
-  const slots = await trimSlotsAtDeparture(db, unitId, await listSlotsWithWorkedFlag(db, pluckIds(rows)))
+  const slots = await trimSlotsAtDeparture(db, unitId, await listSlotsWithWorkedFlag(db, pluckIds(rows), today))
   return rows.flatMap(({startedOn, state, ...row}) => {
     const item = items.find(({lineageId}) => lineageId === engagementLineageId(row))
     const carried = item && item.fiscalYear > row.fiscalYear ? item : null
@@ -50,8 +51,7 @@ export async function listSchedulableEngagements(
     if (!isOfYear || !(carried || unfinishedFieldworkStates.some((each) => each === state))) return []
     const placed = slots
       .filter(({engagementId, toDay}) => engagementId === row.id && (!carried || toDay >= fiscalYearStart(planYear)))
-      // Do not count the person-days of unused schedule slots. A slot is unused if it ended before fieldwork began and
-      // has no recorded hours.
+      // A slot that passed unused must be scheduled again, so its person-days are missing even before it is superseded.
       .filter(({toDay, isWorked}) => toDay >= (startedOn ?? today) || Number(isWorked))
       .reduce((sum, {personDays}) => sum + personDays, 0)
     const months = item && planYear === (year ?? planYear) ? item.months : []
@@ -59,7 +59,7 @@ export async function listSchedulableEngagements(
   })
 }
 
-const listSlotsWithWorkedFlag = (db: Reader, engagementIds: string[]) =>
+const listSlotsWithWorkedFlag = (db: Reader, engagementIds: string[], today: Day) =>
   db
     .selectFrom('engagementSlot as slot')
     .select(['slot.engagementId', 'slot.officialId', 'slot.fromDay', 'slot.toDay', 'slot.personDays'])
@@ -74,6 +74,7 @@ const listSlotsWithWorkedFlag = (db: Reader, engagementIds: string[]) =>
       ).as('isWorked'),
     )
     .where('slot.engagementId', 'in', ['', ...engagementIds])
+    .where(slotCounts('slot', today))
     .execute()
 
 /** Lists the months (1 to 12) and person-days of these audits in the approved plans, latest year first. */
@@ -144,28 +145,40 @@ export async function sumWorkMinutesByDay(
   return rows.map(({workedOn, minutes}) => ({workedOn, minutes: Number(minutes)}))
 }
 
-const slotsUntil = cachedQuery(
-  (db: Reader, {rows, officialId, until}: {rows: SqlCondition; officialId: string; until: Day}) =>
-    db
-      .selectFrom('engagementSlot')
-      .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
-      .select([
-        'engagementSlot.fromDay',
-        'engagementSlot.engagementId',
-        'engagement.title',
-        'engagement.startedOn',
-        'engagement.fiscalYear',
-      ])
-      .where('engagementSlot.officialId', '=', officialId)
-      .where('engagementSlot.fromDay', '<=', until)
-      .where('engagement.state', 'in', unfinishedFieldworkStates)
-      .where(rows)
-      .orderBy('engagementSlot.fromDay'),
+type UpcomingSlots = {officialId: string; today: Day; until: Day}
+
+const slotsUntil = cachedQuery((db: Reader, {rows, officialId, today, until}: UpcomingSlots & {rows: SqlCondition}) =>
+  db
+    .selectFrom('engagementSlot')
+    .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
+    .select([
+      'engagementSlot.fromDay',
+      'engagementSlot.engagementId',
+      'engagement.title',
+      'engagement.startedOn',
+      'engagement.fiscalYear',
+    ])
+    .select(({exists, selectFrom}) =>
+      exists(
+        selectFrom('engagementMember as member')
+          .select('member.id')
+          .whereRef('member.engagementId', '=', 'engagement.id')
+          .where('member.officialId', '=', officialId)
+          .where('member.role', '=', 'lead')
+          .where((where) => where.or([where('member.toDay', 'is', null), where('member.toDay', '>=', today)])),
+      ).as('leads'),
+    )
+    .where('engagementSlot.officialId', '=', officialId)
+    .where('engagementSlot.fromDay', '<=', until)
+    .where('engagement.state', 'in', unfinishedFieldworkStates)
+    .where(rows)
+    .where(slotCounts('engagementSlot', today))
+    .orderBy('engagementSlot.fromDay'),
 )
 
 /** Lists an auditor's slots that start on or before `until`, in engagements whose fieldwork has not ended. */
-export const listAuditorSlotsStartingBy = (db: Reader, ability: Ability, officialId: string, until: Day) =>
-  slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), officialId, until})
+export const listAuditorSlotsStartingBy = (db: Reader, ability: Ability, slots: UpcomingSlots) =>
+  slotsUntil(db, {rows: visible(ability, 'read', 'Engagement', 'engagement'), ...slots})
 
 /**
  * Auditors' absences for training and other work. Vacation and sick leave are stored in the personnel record instead.

@@ -4,7 +4,7 @@ import {assertVersionUnchanged, type Reader, type Tx} from '#core'
 import {invalid, invalidField, type Message, type Problem, Refusal} from '#lib'
 import {assertOfficialRemainsInUnit, isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
-import {addDays, type Day, fiscalYearOf, fullName} from '#thai'
+import {addDays, bangkokDay, type Day, fiscalYearOf, fullName} from '#thai'
 import {lockOpenEngagement, openPlannedEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
 import type {EngagementSlotTable, EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {loadAuditorServiceEndLookup} from '../../fieldwork/team/departure.store.ts'
@@ -136,7 +136,9 @@ async function loadSlotContext(
     fiscalYear: Math.max(fiscalYear, planned?.fiscalYear ?? 0),
     plannedMonths: planned?.months ?? null,
     specialDueOn,
-    slots: (await listAuditorSlotsInPeriod(tx.db, slot.officialId, months)).filter((row) => !movedIds.includes(row.id)),
+    slots: (await listAuditorSlotsInPeriod(tx.db, slot.officialId, months, tx.today)).filter(
+      (row) => !movedIds.includes(row.id),
+    ),
     leaves: await listAuditorAbsences(tx.db, [slot.officialId], months),
     calendar: await holidayCalendar(tx.db),
   }
@@ -217,7 +219,7 @@ export async function scheduleTeam(
   )
   const team = officialIds.map((officialId, at) => ({officialId, fromDay, toDay, personDays: shares[at] ?? 0}))
   for (const slot of await validateSlotPlacements(tx, engagement, team, {accept, reason}))
-    await engagementSlots.add(tx, {engagementId: engagement.id, ...slot}, 'slot-placed', {
+    await engagementSlots.add(tx, {engagementId: engagement.id, ...slot, scheduledOn: tx.today}, 'slot-placed', {
       unitId: engagement.unitId,
       after: await loadSlotAuditorName(tx, slot),
       ...(slot.reason ? {reason: slot.reason} : {}),
@@ -250,8 +252,9 @@ export async function moveSlot(
     {accept, reason, recorded: await readRecordedReason(tx, engagement, row)},
     moves.map((each) => each.row.id),
   )
+  const rescheduled = row.fromDay !== slot.fromDay && {scheduledOn: tx.today}
   for (const [at, after] of checked.entries())
-    await engagementSlots.change(tx, moves[at]!.row, after, 'slot-moved', {
+    await engagementSlots.change(tx, moves[at]!.row, {...after, ...rescheduled}, 'slot-moved', {
       unitId: engagement.unitId,
       before: await loadSlotAuditorName(tx, moves[at]!.row),
       after: await loadSlotAuditorName(tx, after),
@@ -281,7 +284,7 @@ export async function listSlotsThatMoveTogether(
   if (notifiedOn === null) return []
   const team = (await listTeamMembersFromDate(db, id, today)).map(({officialId}) => officialId)
   const lastDayOf = await loadLastServiceDayLookup(db, team)
-  return (await listEngagementSlots(db, id)).filter((row) => {
+  return (await listEngagementSlots(db, {id, notifiedOn}, today)).filter((row) => {
     const stays = row.toDay < moved.fromDay || (startedOn !== null && row.fromDay < today)
     const isMember =
       team.includes(row.officialId) && !isAfterLastServiceDay(lastDayOf(row.officialId, unitId), row.fromDay)
@@ -304,14 +307,14 @@ async function listTeamMoves(tx: Tx, engagement: EngagementTable, moved: Engagem
   }))
 }
 
-/** Merges the slot that contains `fromDay` with the same auditor's adjacent slots. */
+/** Merges the slot that contains `fromDay` with the same auditor's adjacent slots, unless they are superseded. */
 async function mergeAdjacentSlots(
   tx: Tx,
-  {id, unitId}: EngagementTable,
+  engagement: EngagementTable,
   {officialId, fromDay}: SlotPlacement,
 ): Promise<void> {
   for (const side of [0, -1]) {
-    const own = (await listEngagementSlots(tx.db, id)).filter((row) => row.officialId === officialId)
+    const own = (await listEngagementSlots(tx.db, engagement, tx.today)).filter((row) => row.officialId === officialId)
     const at = own.findLastIndex((row) => row.fromDay <= fromDay) + side
     const first = own[at]
     const second = own[at + 1]
@@ -320,9 +323,10 @@ async function mergeAdjacentSlots(
     const whole = mergeSlotPeriods(first, second, calendar)
     if (!whole) continue
     const reason = distinct([first.reason, second.reason]).filter(Boolean).join('\n') || null
-    const event = {unitId, after: await loadSlotAuditorName(tx, first), ...(reason && {reason})}
+    const event = {unitId: engagement.unitId, after: await loadSlotAuditorName(tx, first), ...(reason && {reason})}
     await engagementSlots.remove(tx, second, 'slot-merged', event)
-    await engagementSlots.change(tx, first, {...withWorkingDayCount(whole, calendar), reason}, 'slot-merged', event)
+    const merged = {...withWorkingDayCount(whole, calendar), reason, scheduledOn: tx.today}
+    await engagementSlots.change(tx, first, merged, 'slot-merged', event)
   }
 }
 
@@ -335,7 +339,14 @@ export async function splitSlot(tx: Tx, id: string, {onDay, version}: {onDay: Da
   const calendar = await holidayCalendar(tx.db)
   const [first, second] = splitSlotPeriod(row, onDay, calendar)
   const {engagementId, officialId, reason} = row
-  await engagementSlots.insert(tx, {engagementId, officialId, reason, ...withWorkingDayCount(second, calendar)})
+  const scheduledOn = row.scheduledOn ?? bangkokDay(row.recordedAt)
+  await engagementSlots.insert(tx, {
+    engagementId,
+    officialId,
+    reason,
+    scheduledOn,
+    ...withWorkingDayCount(second, calendar),
+  })
   const after = {...(await loadSlotAuditorName(tx, row)), day: onDay}
   await engagementSlots.change(tx, row, withWorkingDayCount(first, calendar), 'slot-split', {
     unitId: engagement.unitId,
@@ -378,7 +389,7 @@ export async function truncateSlot(tx: Tx, {id, version}: EngagementSlotTable, d
  * schedule the same work twice.
  */
 export async function truncateDepartingAuditorsSlots(tx: Tx, engagementId: string, unitId: string): Promise<void> {
-  const all = await listEngagementSlots(tx.db, engagementId)
+  const all = await listEngagementSlots(tx.db, {id: engagementId, notifiedOn: null}, tx.today)
   const lastDayOf = await loadAuditorServiceEndLookup(tx.db, all)
   for (const slot of all) {
     const lastDay = lastDayOf(slot.officialId, unitId)

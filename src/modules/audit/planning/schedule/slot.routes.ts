@@ -163,7 +163,7 @@ function explainWarnings<Page extends {form: FormModel}>(page: Page, {problems}:
 type SlotSaveResult = {location: string; undo: SlotUndoData; letter: string | null; messageKey?: string}
 
 async function findRescheduleLetterPath(tx: Tx, engagementId: string): Promise<string | null> {
-  return (await isRescheduleLetterDue(tx.db, await engagements.locked(tx, engagementId, null)))
+  return (await isRescheduleLetterDue(tx.db, await engagements.locked(tx, engagementId, null), tx.today))
     ? rescheduleLetterPath(engagementId)
     : null
 }
@@ -338,8 +338,8 @@ async function followersNotice({db, clock}: Deps, slot: SlotRow, t: Translate) {
   return {tone: 'info', title: t('schedule.moving.followers'), text: t('schedule.moving.followersHelp'), items}
 }
 
-async function loadRequestedSlot(ctx: Ctx, {db}: Deps): Promise<SlotRow> {
-  return orNotFound(await visibleSlot(db, ctx.state.caller.ability, idParam(ctx, 'slot')))
+async function loadRequestedSlot(ctx: Ctx, {db, clock}: Deps): Promise<SlotRow> {
+  return orNotFound(await visibleSlot(db, ctx.state.caller.ability, idParam(ctx, 'slot'), clock.today()))
 }
 
 async function listUnitAuditors(ctx: Ctx, {db}: Deps, ofUnit: string) {

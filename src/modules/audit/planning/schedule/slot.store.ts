@@ -1,8 +1,9 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
 import {addDays, addMonths, type Day, fullName} from '#thai'
 import {agencyColumns, engagementAgencyColumns, withAgencyName} from '../../agency.store.ts'
-import type {EngagementMemberTable} from '../../fieldwork/engagement/tables.ts'
+import type {EngagementMemberTable, EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
+import {slotCounts} from './superseded.store.ts'
 import type {DateSpan} from './working-time.ts'
 
 export const engagementSlots = withEvents('engagementSlot', {
@@ -10,14 +11,14 @@ export const engagementSlots = withEvents('engagementSlot', {
   of: 'engagementId',
   event: 'audit.engagement',
   // These columns are left out of the changes logged in the audit trail. The event records the auditor's name instead
-  // of the ID, and has its own field for the reason.
-  unlogged: ['officialId', 'reason'],
+  // of the ID, and has its own field for the reason and its own date.
+  unlogged: ['officialId', 'reason', 'scheduledOn'],
 })
 
 /** The maximum length of a slot in days: from the start of its engagement's fiscal year to the end of the next. */
 const maxSlotDays = 731
 
-const selectSlotsWithNames = (db: Reader) =>
+const selectSlotsWithNames = (db: Reader, today: Day) =>
   db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
@@ -29,6 +30,7 @@ const selectSlotsWithNames = (db: Reader) =>
     .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
     .select(['engagement.unitId', 'engagement.notifiedOn', 'official.title', 'official.firstName', 'official.surname'])
     .where('engagement.state', '<>', 'cancelled')
+    .where(slotCounts('engagementSlot', today))
 
 type Named<R> = Omit<R, 'work' | 'title' | 'firstName' | 'surname'> & {title: string; name: string}
 
@@ -44,8 +46,14 @@ export type SlotRow = Awaited<ReturnType<typeof listUnitSlots>>[number]
  * Lists an audit unit's scheduled slots in a period, ordered by start date. Includes only engagements that the user may
  * read.
  */
-export async function listUnitSlots(db: Reader, ability: Ability, unitId: string, {fromDay, toDay}: DateSpan) {
-  const rows = await selectSlotsWithNames(db)
+export async function listUnitSlots(
+  db: Reader,
+  ability: Ability,
+  unitId: string,
+  {fromDay, toDay}: DateSpan,
+  today: Day,
+) {
+  const rows = await selectSlotsWithNames(db, today)
     .where('engagement.unitId', '=', unitId)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagementSlot.fromDay', '<=', toDay)
@@ -57,8 +65,8 @@ export async function listUnitSlots(db: Reader, ability: Ability, unitId: string
   return rows.map(withAgencyName).map(toNamedSlot)
 }
 
-export async function visibleSlot(db: Reader, ability: Ability, id: string): Promise<SlotRow | undefined> {
-  const row = await selectSlotsWithNames(db)
+export async function visibleSlot(db: Reader, ability: Ability, id: string, today: Day): Promise<SlotRow | undefined> {
+  const row = await selectSlotsWithNames(db, today)
     .where('engagementSlot.id', '=', id)
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .executeTakeFirst()
@@ -71,6 +79,7 @@ export async function listAuditorCalendarSlots(
   ability: Ability,
   officialId: string,
   days: {from: Day; to: Day},
+  today: Day,
 ) {
   const rows = await db
     .selectFrom('engagementSlot')
@@ -85,6 +94,7 @@ export async function listAuditorCalendarSlots(
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagementSlot.fromDay', '<=', days.to)
     .where('engagementSlot.toDay', '>=', days.from)
+    .where(slotCounts('engagementSlot', today))
     .execute()
   return rows[0] ? trimSlotsAtDeparture(db, rows[0].unitId, rows.map(withAgencyName)) : []
 }
@@ -93,26 +103,34 @@ export async function listAuditorCalendarSlots(
 export const lockAuditor = (db: Writer, officialId: string) =>
   lockRow(db, db.selectFrom('official').select('id').where('id', '=', officialId)).execute()
 
-export const listEngagementSlots = (db: Reader, engagementId: string) =>
-  db
-    .selectFrom('engagementSlot')
-    .selectAll()
-    .where('engagementId', '=', engagementId)
-    .orderBy('fromDay')
-    .orderBy('id')
+const selectEngagementSlots = (db: Reader, engagementId: string) =>
+  db.selectFrom('engagementSlot').selectAll().where('engagementId', '=', engagementId).orderBy('fromDay').orderBy('id')
+
+/** Lists an engagement's slots as stored, including superseded ones. */
+export const listStoredSlots = (db: Reader, engagementId: string) => selectEngagementSlots(db, engagementId).execute()
+
+/** Lists an engagement's slots, except superseded ones. */
+export const listEngagementSlots = (
+  db: Reader,
+  {id, notifiedOn}: Pick<EngagementTable, 'id' | 'notifiedOn'>,
+  today: Day,
+) =>
+  selectEngagementSlots(db, id)
+    .where(slotCounts('engagementSlot', today, notifiedOn))
     .execute()
 
-export const listSlotsTrimmedAtDeparture = async (db: Reader, {id, unitId}: {id: string; unitId: string}) =>
-  trimSlotsAtDeparture(db, unitId, await listEngagementSlots(db, id))
+export const listSlotsTrimmedAtDeparture = async (db: Reader, engagement: EngagementTable, today: Day) =>
+  trimSlotsAtDeparture(db, engagement.unitId, await listEngagementSlots(db, engagement, today))
 
 /** The auditor's slots in a period. */
-export const listAuditorSlotsInPeriod = (db: Reader, officialId: string, {fromDay, toDay}: DateSpan) =>
+export const listAuditorSlotsInPeriod = (db: Reader, officialId: string, {fromDay, toDay}: DateSpan, today: Day) =>
   db
     .selectFrom('engagementSlot')
     .innerJoin('engagement', 'engagement.id', 'engagementSlot.engagementId')
     .selectAll('engagementSlot')
     .select('engagement.title')
     .where('engagement.state', '<>', 'cancelled')
+    .where(slotCounts('engagementSlot', today))
     .where('engagementSlot.officialId', '=', officialId)
     .where('engagementSlot.fromDay', '<=', toDay)
     .where('engagementSlot.toDay', '>=', fromDay)

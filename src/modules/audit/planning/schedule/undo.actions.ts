@@ -9,7 +9,7 @@ import {
   loadSlotAuditorName,
   validateSlotPlacements,
 } from './slot.actions.ts'
-import {engagementSlots, listEngagementSlots} from './slot.store.ts'
+import {engagementSlots, listStoredSlots} from './slot.store.ts'
 import {slotWarningKinds} from './slot.ts'
 import {buildSlotUndoData, isSameSlotPlacement, type SlotUndoData} from './undo.ts'
 
@@ -25,9 +25,9 @@ export async function changeSlotsWithUndo(
   change: () => Promise<unknown>,
 ): Promise<SlotUndoData> {
   await lockOpenEngagement(tx, engagementId, 'lead', null)
-  const before = await listEngagementSlots(tx.db, engagementId)
+  const before = await listStoredSlots(tx.db, engagementId)
   await change()
-  return buildSlotUndoData(engagementId, before, await listEngagementSlots(tx.db, engagementId))
+  return buildSlotUndoData(engagementId, before, await listStoredSlots(tx.db, engagementId))
 }
 
 /**
@@ -39,7 +39,7 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoDa
   const engagement = await lockOpenEngagement(tx, engagementId, 'lead', null)
   // Matches slots by auditor, dates and person-days instead of by ID. An undo can give a slot a new ID or version,
   // which would otherwise prevent undoing several changes in a row.
-  const unmatched = await listEngagementSlots(tx.db, engagementId)
+  const unmatched = await listStoredSlots(tx.db, engagementId)
   const steps = changes.map(({saved, previous}) => {
     if (!saved) return {row: undefined, previous}
     const at = unmatched.findIndex((row) => isSameSlotPlacement(row, saved))
@@ -83,6 +83,6 @@ export async function undoSlotChange(tx: Tx, {engagementId, changes}: SlotUndoDa
  * change gave that auditor their only slot, because an undo does not remove team members.
  */
 export async function didUndoLeaveAuditorUnscheduled(tx: Tx, {engagementId, changes}: SlotUndoData): Promise<boolean> {
-  const scheduled = new Set((await listEngagementSlots(tx.db, engagementId)).map(({officialId}) => officialId))
+  const scheduled = new Set((await listStoredSlots(tx.db, engagementId)).map(({officialId}) => officialId))
   return changes.some(({saved}) => saved !== null && !scheduled.has(saved.officialId))
 }

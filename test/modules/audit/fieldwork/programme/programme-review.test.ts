@@ -27,6 +27,7 @@ const procedures = fc.array(
       sample: null,
       officialId: null,
       dueOn: null,
+      dueShare: null,
       notDoneReason: null,
       draftedBy,
       redraftedBy: JSON.stringify(later),

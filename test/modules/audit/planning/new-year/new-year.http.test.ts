@@ -355,10 +355,6 @@ test('a complete draft plan is generated from the long-term plan, the risk score
 test('scheduled audit days that pass without work must be scheduled again, and the audit notice states only the new dates', async (t) => {
   const {deps, chief, engagement, what, head} = await setUpUnscheduledEngagement(t)
   await postAndAssertAccepted(t, chief, '/audit/schedule/slots', scheduleSlotInput(what, head))
-  // Backdates `recordedAt`, which was set from the machine's real clock.
-  await writeFixtureInTransaction(deps, (db) =>
-    db.updateTable('engagementSlot').set({recordedAt: '2026-01-15T03:00:00.000Z'}).execute(),
-  )
   const left = async () => (await readPageJson(chief, schedule2571Path)).unplaced[0].left
   t.is(await left(), 15)
   deps.clock.today = () => '2027-12-01'

@@ -224,11 +224,12 @@ test('the comparison page shows each quarter’s planned items and person-days b
 })
 
 test('the home page lists audits that start within fourteen days, and audits that should already have started', async (t) => {
-  const {deps, chief, head, place, special} = await setUpUnscheduledEngagement(t)
+  const {deps, auditor, head, other, place} = await setUpUnscheduledEngagement(t)
   await place(head)
+  await place(other)
   const day = async (today: string) => {
     deps.clock.today = () => today
-    const {awaits, tiles} = await readPageJson(chief, '/')
+    const {awaits, tiles} = await readPageJson(auditor, '/')
     return [...awaits, ...tiles].map(({label}: {label: string}) => label)
   }
   const soon = 'งานที่จะเริ่มใน 14 วัน'
@@ -236,7 +237,6 @@ test('the home page lists audits that start within fourteen days, and audits tha
   t.false((await day('2027-10-10')).includes(soon))
   t.true((await day('2027-10-25')).includes(soon))
   t.true((await day('2027-11-02')).includes(late))
-  t.truthy(special)
 })
 
 test('the schedule warns about a year without a holiday table', async (t) => {

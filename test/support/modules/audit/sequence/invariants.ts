@@ -1,7 +1,9 @@
 // The invariants of an engagement after any sequence of operations. They are checked with their own SQL, independently
 // of Mukda's queries.
+
 import {type Kysely, sql} from 'kysely'
 import type {Database} from '#core'
+import {slotCounts} from '#modules/audit/planning/schedule/superseded.store.ts'
 import {addDays, addMonths} from '#thai'
 import type {SequenceOffice} from './office.ts'
 
@@ -173,7 +175,8 @@ async function cameFromAgency(
   day: string,
 ): Promise<boolean> {
   const {rows} = await sql<{startedOn: string | null; planned: string | null; left: string | null}>`
-    select engagement.started_on, (select min(from_day) from engagement_slot where engagement_id = engagement.id) as planned,
+    select engagement.started_on,
+      (select min(from_day) from engagement_slot it where engagement_id = engagement.id and ${slotCounts('it', day)}) as planned,
       (select min(next.valid_from) from official_posting next where next.official_id = there.official_id
         and next.superseded_at is null and next.valid_from is not null) as "left"
     from engagement join official_posting there on there.unit_id = engagement.agency_id and there.superseded_at is null

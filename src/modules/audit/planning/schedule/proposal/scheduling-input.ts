@@ -46,7 +46,7 @@ export async function loadSchedulingInput(
   )
   const advises = (advice: SchedulableWorkRow, audit: SchedulableWorkRow) =>
     advice.kind === 'consulting' && audit.kind !== 'consulting' && concerned.get(audit)?.has(advice.agencyId)
-  const slots = await trimSlotsAtDeparture(db, unitId, await listUnitSlots(db, ability, unitId, around))
+  const slots = await trimSlotsAtDeparture(db, unitId, await listUnitSlots(db, ability, unitId, around, today))
   return {
     works: rows.map((row) => ({
       ...row,
