@@ -69,8 +69,8 @@ export async function markForRecheck({db, now, actor}: Tx, marks: {subject: stri
   await insertMany(db, 'checkPending', rows)
 }
 
-export const listRecordsMarkedForRecheck = (db: Reader, subject: string) =>
-  db.selectFrom('checkPending').select(['id', 'subjectId']).where('subject', '=', subject).execute()
+export const listRecordsMarkedForRecheck = (db: Reader) =>
+  db.selectFrom('checkPending').select(['id', 'subject', 'subjectId']).execute()
 
 const firstMark = cachedQuery((db) => db.selectFrom('checkPending').select(sql.lit(1).as('found')).limit(sql.lit(1)))
 

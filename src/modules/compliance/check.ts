@@ -17,7 +17,7 @@ import {
   recordCheckRun,
   type SaveCheckResults,
 } from './check-steps.ts'
-import {runComplianceCheckForRecordType, updateCurrentResults, updateResultsAfterChange} from './current-check.ts'
+import {checkRecordTypes, updateCurrentResults, updateResultsAfterChange} from './current-check.ts'
 import {
   countResultsAsOfDate,
   deleteObsoleteDayResults,
@@ -115,8 +115,8 @@ async function raisePendingAlerts(check: CheckContext): Promise<void> {
  */
 export async function checkSecretRecords(deps: Deps, options: CheckOptions): Promise<void> {
   const check = await prepareComplianceCheck(deps, options)
-  for (const ruleSubject of check.subjects)
-    if (ruleSubject.secret) await runComplianceCheckForRecordType(check, ruleSubject)
+  const secretSubjects = check.subjects.filter(({secret}) => secret)
+  await checkRecordTypes(check, secretSubjects)
 }
 
 export async function prepareComplianceCheck(deps: Deps, options: CheckOptions): Promise<CheckContext> {

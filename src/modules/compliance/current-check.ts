@@ -29,7 +29,9 @@ import {
   type SaveCheckResults,
 } from './check-steps.ts'
 import {updateFollowUpOccurrenceKeys} from './follow-up/index.ts'
-import {refreshForecast} from './forecast/forecast.actions.ts'
+import {isForecastStored, refreshForecast, refreshStaleForecast} from './forecast/forecast.actions.ts'
+import {markForecastStale} from './forecast/forecast.store.ts'
+import {maxStaleRecords} from './forecast/forecast.ts'
 import {selectNightlyRecords} from './nightly-records.store.ts'
 import {recordRemovedBreaches} from './removal/removal.actions.ts'
 import {
@@ -38,6 +40,7 @@ import {
   listRecordsDueForRecheck,
   listStoredResults,
   listSubjectRulePairs,
+  listSubjectsDueForRecheck,
   saveChangedRuleResults,
 } from './result.store.ts'
 import {diffResults, type ResultDifference} from './result.ts'
@@ -77,9 +80,28 @@ async function countForReport(check: CheckContext): Promise<CheckReport> {
 /** @returns the names of the record types of which every record was checked */
 async function checkEveryRecordType(check: CheckContext): Promise<string[]> {
   await invalidateChangedRules(check)
+  const walked = await checkRecordTypes(check, check.subjects)
+  await refreshStaleForecast(check, maxStaleRecords)
+  return walked
+}
+
+/** What awaits the check of one record type: the marks of changed records, and whether any recheck date has come. */
+type PendingWork = {marks: {id: string; subjectId: string | null}[]; isDue: boolean}
+
+/**
+ * Checks the given record types. A record that changes meanwhile is left to the job that its change has scheduled.
+ * @returns the names of the record types of which every record was checked
+ */
+export async function checkRecordTypes(check: CheckContext, subjects: readonly RuleSubject[]): Promise<string[]> {
+  const {db} = check.deps
+  const marks = Map.groupBy(await listRecordsMarkedForRecheck(db), ({subject}) => subject)
+  const due = await listSubjectsDueForRecheck(db, check.asOf)
   const walked: string[] = []
-  for (const ruleSubject of check.subjects)
-    if (await runComplianceCheckForRecordType(check, ruleSubject)) walked.push(ruleSubject.subject.name)
+  for (const ruleSubject of subjects) {
+    const {name} = ruleSubject.subject
+    const pending = {marks: marks.get(name) ?? [], isDue: due.includes(name)}
+    if (await checkRecordType(check, ruleSubject, pending)) walked.push(name)
+  }
   return walked
 }
 
@@ -95,17 +117,16 @@ async function invalidateChangedRules({deps, caller, before, law}: CheckContext)
 }
 
 /**
- * Runs the compliance check for one type of record, and updates its current results and its forecast of breaches.
+ * Updates the current results of one type of record, and refreshes its forecast of breaches or marks it as stale.
  * @returns whether every record of that type was checked
  */
-export async function runComplianceCheckForRecordType(check: CheckContext, ruleSubject: RuleSubject): Promise<boolean> {
+async function checkRecordType(check: CheckContext, ruleSubject: RuleSubject, {marks, isDue}: PendingWork) {
   const {deps, asOf, before, law, options} = check
   const subject = ruleSubject.subject.name
   const rules = listRulesToCheck(check, ruleSubject)
   if (rules.length === 0) return false
-  const pending = await listRecordsMarkedForRecheck(deps.db, subject)
-  const marksOfAll = pending.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
-  const marked = [...new Set(pending.flatMap(({subjectId}) => subjectId ?? []))]
+  const marksOfAll = marks.flatMap(({id, subjectId}) => (subjectId === null ? id : []))
+  const marked = [...new Set(marks.flatMap(({subjectId}) => subjectId ?? []))]
   // All periods of a recurring duty are checked again on each new day, because a new period may have begun without any
   // record changing.
   const isNewDay = ruleSubject.duty !== undefined && asOf !== before.asOf
@@ -116,10 +137,20 @@ export async function runComplianceCheckForRecordType(check: CheckContext, ruleS
   const tonight = isOutdated || changedRules.length > 0 ? null : await selectNightlyRecords(check, ruleSubject)
   const isPartial =
     anew.length > 0 && (await checkAllOrResume(check, ruleSubject, anew, marksOfAll, tonight?.recentAfterId ?? null))
-  if (!all || isPartial) await checkChangedRecords(check, ruleSubject, rules, [...marked, ...(tonight?.olderIds ?? [])])
-  await refreshForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
-  if (pending.length > 0 && !options.rule && !isCheckAborted(check))
-    await transact(deps, check.caller, ({db}) => deleteRecheckMarks(db, pluckIds(pending)))
+  if (!all || isPartial) {
+    const due = isDue ? await listRecordsDueForRecheck(deps.db, subject, asOf, pluckIds(rules)) : []
+    const ids = [...new Set([...marked, ...(tonight?.olderIds ?? []), ...due])].sort()
+    await checkRecordsByIds(check, ruleSubject, rules, ids, saveCurrentResults(check))
+  }
+  // No page should wait for the forecast of all records, or reveal by its slowness that a secret record has changed.
+  const hasAllChanged = changedRules.length + marksOfAll.length > 0
+  const refreshesNow = hasAllChanged || ruleSubject.secret
+  if (refreshesNow) await refreshForecast(check, ruleSubject, hasAllChanged ? null : marked)
+  if (marks.length > 0 && !options.rule && !isCheckAborted(check))
+    await transact(deps, check.caller, async ({db}) => {
+      if (!refreshesNow && isForecastStored(check)) await markForecastStale(db, subject, marked, asOf)
+      await deleteRecheckMarks(db, pluckIds(marks))
+    })
   return anew.length > 0
 }
 
@@ -153,19 +184,6 @@ async function checkAllOrResume(
   }
   await checkAllRecords(check, ruleSubject, rules, save, resumeAfter)
   return resumeAfter !== null
-}
-
-/** Checks the records that are marked as changed, or whose recheck date has come. */
-async function checkChangedRecords(check: CheckContext, ruleSubject: RuleSubject, rules: Rule[], marked: string[]) {
-  const ruleIds = pluckIds(rules)
-  const days = await listRecordsDueForRecheck(check.deps.db, ruleSubject.subject.name, check.asOf, ruleIds)
-  await checkRecordsByIds(
-    check,
-    ruleSubject,
-    rules,
-    [...new Set([...marked, ...days])].sort(),
-    saveCurrentResults(check),
-  )
 }
 
 /**

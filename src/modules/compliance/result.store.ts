@@ -128,6 +128,12 @@ function toPastResultRow(row: RuleResultTable, became: Outcome | null, {asOf, no
   return {id: newId(), ...copied, became, endedOn: asOf, recordedAt: now}
 }
 
+/** Lists the subjects that have a result whose recheck date has come. */
+export async function listSubjectsDueForRecheck(db: Reader, asOf: Day): Promise<string[]> {
+  const query = `select distinct subject from rule_result${forceIndexHint(db, 'rule_result_again')} where again_on <= ?`
+  return (await rawQuery<{subject: string}>(db, query, [asOf])).map(({subject}) => subject)
+}
+
 /** Lists the IDs of the records whose recheck date has come, so that their results may have changed with time alone. */
 export async function listRecordsDueForRecheck(db: Reader, subject: string, asOf: Day, rules: readonly string[]) {
   if (rules.length === 0) return []

@@ -24,7 +24,7 @@ import {testDeps} from '../../support/app.ts'
 import {createSeededTestDeps} from '../../support/example.ts'
 import {changeOfficial, depsWithToday, insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 
-test('a check that changes no result does not invalidate the cached results and forecast', async (t) => {
+test('a check that changes no result does not invalidate the cached results', async (t) => {
   const deps = depsWithToday(await testDeps(t), '2026-09-15')
   const id = await insertCompliantOfficial(deps, await insertProvinceOrAgency(deps, 'จังหวัดทดสอบ'), {
     absentSince: '2026-09-10',
@@ -32,17 +32,14 @@ test('a check that changes no result does not invalidate the cached results and 
   })
   await runComplianceCheck(deps)
   await ensureBreachForecastStored(deps, null, {})
-  const read = cached(async (db) => ({
-    results: await db.selectFrom('ruleResult').selectAll().execute(),
-    forecast: await db.selectFrom('ruleForecast').selectAll().where('subjectId', '=', id).execute(),
-  }))
+  const read = cached((db) => db.selectFrom('ruleResult').selectAll().execute())
   const before = await read(deps.db)
   await changeOfficial(deps, id, {phone: '021234567'})
   t.true((await runComplianceCheck(deps)).judged > 0)
   t.is(await read(deps.db), before)
   await changeOfficial(deps, id, {firstName: 'สมปอง'})
   await runComplianceCheck(deps)
-  t.regex((await read(deps.db)).forecast[0]?.label ?? '', /สมปอง/)
+  t.regex((await read(deps.db))[0]?.label ?? '', /สมปอง/)
 })
 
 function added(counts: readonly ResultCount[]) {
