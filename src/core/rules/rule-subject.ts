@@ -32,6 +32,11 @@ export interface RuleSubject {
    * record type that lists them in `borrows`.
    */
   leaves?: readonly string[]
+  /**
+   * The IDs of the rules whose occurrences are rounds of one duty, such as a follow-up every 60 days. Totals count a
+   * record's missed rounds once.
+   */
+  repeatingRules?: readonly string[]
   /** The records' subject name in permissions and the audit trail, such as `Official`. */
   record: keyof Permissions
   /**

@@ -31,12 +31,16 @@ export const lists: Record<string, ApiListDescription> = {
   [compliancePaths.results]: {
     summary: 'Results of the checks, the most urgent first',
     query: {
-      ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(ruleAuthorities), unit: id},
+      ...{q: text.describe('Words to look for.'), outcome, severity, authority: z.enum(ruleAuthorities)},
+      unit: text.describe('As `unit.id` of an item, or `none` for the results without a unit.'),
       missed: z.enum(practiceDepartureFilterValues).describe('Only, or none of, the results that are `missed`.'),
       progress: z
         .enum(followUpProgressFilterValues)
-        .describe('Only results that need action, or only duties that were done late.'),
+        .describe(
+          '`open`: results that need action. `undated`: those of them without a deadline. `late`: duties done late.',
+        ),
       excepted: z.enum(['yes']).describe('Only breaches under an exception that holds today.'),
+      rounds: z.enum(['once']).describe('Only one missed round of a repeating duty for each record.'),
       rule: text.describe('As `rule.id` of an item.'),
       subject: text.describe('As `record.subject` of an item.'),
       ...sortAndCountQueryParams,

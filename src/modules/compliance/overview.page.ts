@@ -2,7 +2,8 @@ import {type Outcome, type Rule, ruleSeverities} from '#core/rules'
 import {callout, pageHead, withQuery} from '#web'
 import {compliancePaths} from './addresses.ts'
 import type {CheckState} from './check.store.ts'
-import {actionableOutcomes, outcomesByUrgency, type ResultCount} from './result.ts'
+import {actionableOutcomes, noUnitFilterValue, outcomesByUrgency, type ResultCount} from './result.ts'
+import {describeUnnamedUnit} from './result-list.page.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {getRuleIssuingAuthority, outcomeFilterParams} from './result-list.ts'
 import {
@@ -12,7 +13,7 @@ import {
   type ResultViewContext,
 } from './result-view.ts'
 import {outcomeHeadings, sumCountsByOutcome} from './rule.page.ts'
-import type {ActionableResultCounts} from './urgent-counts.store.ts'
+import type {LinkedResultCounts} from './urgent-counts.store.ts'
 
 /** How far ahead the page looks. */
 export const overviewDaysAhead = 30
@@ -22,8 +23,8 @@ export const maxOverviewListRows = 5
 
 type OverviewPageData = {
   state: CheckState
-  counts: readonly ResultCount[]
-  open: ActionableResultCounts
+  all: LinkedResultCounts
+  open: LinkedResultCounts
   units: ReadonlyMap<string, string>
   breaches: readonly ResultRow[]
   coming: readonly ResultRow[]
@@ -43,12 +44,13 @@ const tones: Record<Outcome | 'missed', string> = {
 /** Builds the compliance overview page from the results that the user may see. */
 export function overviewPage(
   reading: ResultViewContext,
-  {state, counts, open, units, breaches, coming, year}: OverviewPageData,
+  {state, all, open, units, breaches, coming, year}: OverviewPageData,
 ) {
   const {t} = reading
-  const totals = sumCountsByOutcome(counts, reading, [])
-  const rules = buildRuleRows(reading, counts)
-  const pressed = rankRowsNeedingAction(buildRuleRows(reading, open.counts, open.filter))
+  const {counts} = all
+  const totals = sumCountsByOutcome(counts, reading, all.filter)
+  const rules = buildRuleRows(reading, all)
+  const pressed = rankRowsNeedingAction(buildRuleRows(reading, open))
   return {
     ...pageHead(t('compliance.title')),
     sentence: buildSummary(state, counts, reading),
@@ -58,8 +60,8 @@ export function overviewPage(
     tiles: buildOutcomeTiles(totals),
     outcomes: outcomeHeadings(outcomesByUrgency, reading),
     pressingOutcomes: outcomeHeadings(actionableOutcomes, reading),
-    severities: buildSeverityRows(reading, counts),
-    authorities: buildAuthorityRows(reading, counts),
+    severities: buildSeverityRows(reading, all),
+    authorities: buildAuthorityRows(reading, all),
     rules,
     pressedRules: pressed,
     calmRules: rules.filter(({id}) => !pressed.some((rule) => rule.id === id)),
@@ -73,7 +75,7 @@ export function overviewPage(
           ),
     units: buildUnitRows(reading, open, units),
     breaches: groupBreachesByRecord(breaches.map((row) => buildResultItem(reading, row))).slice(0, maxOverviewListRows),
-    breachesHref: withQuery(compliancePaths.results, outcomeFilterParams('breached')),
+    breachesHref: withQuery(compliancePaths.results, [...outcomeFilterParams('breached'), ...open.filter]),
     coming: coming
       .map((row) => buildResultItem(reading, row))
       .flatMap((row) => {
@@ -116,20 +118,20 @@ function buildSummary({asOf, checkedAt}: CheckState, counts: readonly ResultCoun
 }
 
 /** Builds a row of counts for each severity that has results, most serious first. */
-function buildSeverityRows(reading: ResultViewContext, counts: readonly ResultCount[]) {
+function buildSeverityRows(reading: ResultViewContext, {counts, filter}: LinkedResultCounts) {
   const counted = groupCountsByRuleProperty(reading, counts, ({severity}) => severity)
   return ruleSeverities
     .filter((severity) => counted.has(severity))
     .map((severity) => {
       const title = reading.t(`rules.severity.${severity}`)
-      return buildCountRow(reading, title, counted.get(severity) ?? [], ['severity', severity])
+      return buildCountRow(reading, title, counted.get(severity) ?? [], ['severity', severity], filter)
     })
 }
 
 /** Builds a row of counts for each issuing authority that has results, in catalogue order. */
-const buildAuthorityRows = (reading: ResultViewContext, counts: readonly ResultCount[]) =>
+const buildAuthorityRows = (reading: ResultViewContext, {counts, filter}: LinkedResultCounts) =>
   [...groupCountsByRuleProperty(reading, counts, getRuleIssuingAuthority)].map(([authority, of]) =>
-    buildCountRow(reading, reading.t(`compliance.authority.${authority}`), of, ['authority', authority]),
+    buildCountRow(reading, reading.t(`compliance.authority.${authority}`), of, ['authority', authority], filter),
   )
 
 /** Counts grouped by a property of their rules, in the order of the catalogue. */
@@ -152,7 +154,7 @@ const buildCountRow = (
   title: string,
   of: readonly ResultCount[],
   field: [string, string],
-  filter: ActionableResultCounts['filter'] = [],
+  filter: LinkedResultCounts['filter'],
 ) => ({
   id: field[1],
   href: withQuery(compliancePaths.results, [field]),
@@ -162,11 +164,7 @@ const buildCountRow = (
   counts: sumCountsByOutcome(of, reading, [field, ...filter]),
 })
 
-function buildRuleRows(
-  reading: ResultViewContext,
-  counts: readonly ResultCount[],
-  filter: ActionableResultCounts['filter'] = [],
-) {
+function buildRuleRows(reading: ResultViewContext, {counts, filter}: LinkedResultCounts) {
   const {catalogue, lang, t} = reading
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   return [...catalogue.rules.values()]
@@ -182,15 +180,15 @@ function buildRuleRows(
     }))
 }
 
-/** Builds a row of counts for each unit with results that need action. */
+/** Builds a row of counts for each unit with results that need action, and one for the results without a unit. */
 function buildUnitRows(
   reading: ResultViewContext,
-  {counts, filter}: ActionableResultCounts,
+  {counts, filter}: LinkedResultCounts,
   units: ReadonlyMap<string, string>,
 ) {
-  const rows = [...Map.groupBy(counts, ({unitId}) => unitId)].flatMap(([id, of]) => {
-    const name = id === null ? undefined : units.get(id)
-    return id === null || name === undefined ? [] : [{...buildCountRow(reading, name, of, ['unit', id], filter), name}]
+  const rows = [...Map.groupBy(counts, ({unitId}) => unitId ?? noUnitFilterValue)].map(([id, of]) => {
+    const name = units.get(id) ?? describeUnnamedUnit(id, reading.t)
+    return {...buildCountRow(reading, name, of, ['unit', id], filter), name}
   })
   return rankRowsNeedingAction(rows)
 }

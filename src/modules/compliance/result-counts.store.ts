@@ -2,7 +2,7 @@ import type {Ability, Reader} from '#core'
 import type {RuleCatalogueDeps} from './catalogue.ts'
 import {countVisibleCurrentResults, loadCachedResultCounts} from './current-counts.store.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
-import type {ResultCount} from './result.ts'
+import {noUnitFilterValue, type ResultCount} from './result.ts'
 import type {ResultListQuery} from './result-list.store.ts'
 import {buildVisibleCurrentResultsCondition, ResultIdsCondition} from './visible-results.store.ts'
 
@@ -16,8 +16,8 @@ export async function countVisibleResults(db: Reader, deps: RuleCatalogueDeps, a
   return [...(ofOfficials ?? []), ...others.filter(({subject}) => subject !== withoutSubject)]
 }
 
-/** A filter for counts. Text search and `progress` are not supported. */
-type CountFilter = Omit<ResultListQuery, 'text' | 'progress'>
+/** A filter for counts. Text search, `progress` and `oncePerRecord` are not supported. */
+type CountFilter = Omit<ResultListQuery, 'text' | 'progress' | 'oncePerRecord'>
 
 export const filterResultCounts = (
   counts: readonly ResultCount[],
@@ -27,7 +27,7 @@ export const filterResultCounts = (
     .filter((each) => outcome === undefined || each.outcome === outcome)
     .filter((each) => missed === undefined || Boolean(each.missed) === (missed === 'yes'))
     .filter((each) => among === undefined || among.includes(each.ruleId))
-    .filter((each) => unit === undefined || each.unitId === unit)
+    .filter((each) => unit === undefined || (each.unitId ?? noUnitFilterValue) === unit)
     .filter((each) => subject === undefined || each.subject === subject)
 
 export const sumResultCounts = (counts: readonly ResultCount[], filter: CountFilter): number =>

@@ -6,11 +6,13 @@ import {canListExceptions} from './follow-up/exception-list.ts'
 import {findingFromResultsHref} from './follow-up/finding.store.ts'
 import type {FollowUpStatusLookup} from './follow-up/follow-up.store.ts'
 import {exceptionsPath} from './follow-up/follow-up.ts'
+import {noUnitFilterValue} from './result.ts'
 import type {ResultRow} from './result-list.store.ts'
 import {
   encodeResultCursor,
   followUpProgressFilterValues,
   getRuleIssuingAuthority,
+  isCountLimited,
   maxCountedResults,
   practiceDepartureFilterValues,
   type ResultFilter,
@@ -43,7 +45,7 @@ export function resultsPage(
     rows.length > resultsPageSize && last
       ? withQuery(compliancePaths.results, [...fields, ['after', encodeResultCursor(last)]])
       : null
-  const total = (filter.text || filter.excepted || filter.progress) && counted > maxCountedResults ? null : counted
+  const total = isCountLimited(filter) && counted > maxCountedResults ? null : counted
   return {
     ...pageHead(t('compliance.result.list.title'), {label: t('compliance.title'), href: compliancePaths.overview}),
     sentence: buildSummary(reading, filter, total, unitName),
@@ -108,6 +110,10 @@ function buildSummary(
   return t('compliance.result.list.sentence', {what, count, of, where}).replace(/\s+/g, ' ').trim()
 }
 
+/** Labels the results that have no unit, or whose unit is not in the register. */
+export const describeUnnamedUnit = (unitId: string, t: ResultViewContext['t']): string =>
+  t(unitId === noUnitFilterValue ? 'statement.noUnit' : 'compliance.result.list.unknownUnit')
+
 function buildFilterChips(reading: ResultViewContext, filter: ResultFilter, unitName: string | null) {
   const {catalogue, lang, t} = reading
   const labels: Partial<Record<keyof ResultFilter, string>> = {
@@ -120,7 +126,8 @@ function buildFilterChips(reading: ResultViewContext, filter: ResultFilter, unit
     ...(filter.severity
       ? {severity: t('compliance.rule.severityOf', {severity: t(`rules.severity.${filter.severity}`)})}
       : {}),
-    ...(filter.unit ? {unit: unitName ?? t('compliance.result.list.unknownUnit')} : {}),
+    ...(filter.rounds ? {rounds: t('compliance.result.list.roundsOnce')} : {}),
+    ...(filter.unit ? {unit: unitName ?? describeUnnamedUnit(filter.unit, t)} : {}),
     ...(filter.subject ? {subject: catalogue.subjects.get(filter.subject)?.label[lang] ?? filter.subject} : {}),
   }
   return Object.entries(labels).map(([key, label]) => ({
@@ -129,7 +136,7 @@ function buildFilterChips(reading: ResultViewContext, filter: ResultFilter, unit
   }))
 }
 
-/** Builds the filter form. The search text and the unit are carried along as hidden fields. */
+/** Builds the filter form. The search text, the unit and `rounds` are carried along as hidden fields. */
 function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter: ResultFilter) {
   const rules = [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]}))
   const authorities = [...new Set([...catalogue.rules.values()].map(getRuleIssuingAuthority))]
@@ -174,7 +181,7 @@ function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter
     [],
     t,
   )
-  const carried = toFilterParams(filter).filter(([name]) => name === 'q' || name === 'unit')
+  const carried = toFilterParams(filter).filter(([name]) => ['q', 'unit', 'rounds'].includes(name))
   return {
     action: compliancePaths.results,
     count: toFilterParams(filter, 'text').length,

@@ -19,6 +19,8 @@ import {
   breachNeedsNoActionSql,
   buildUrgentResultsSql,
   listUrgencyRanksForOutcome,
+  noUnitFilterValue,
+  repeatedRoundSql,
 } from './result.ts'
 import type {RuleResultTable} from './tables.ts'
 import {ResultIdsCondition} from './visible-results.store.ts'
@@ -33,10 +35,12 @@ export type ResultListQuery = {
   missed?: 'yes' | 'no'
   /**
    * Filters compliance results by the progress of the duty. `open` excludes duties that were done late or have lapsed.
-   * `late` keeps only duties that were done late.
+   * `undated` also excludes the results that have a deadline. `late` keeps only duties that were done late.
    */
   progress?: 'open' | 'undated' | 'late'
   rules?: readonly string[]
+  /** The repeating duties of which only one missed round is matched for each record. */
+  oncePerRecord?: readonly string[]
   unit?: string
   subject?: string
   /** Part of the record's name. */
@@ -130,7 +134,7 @@ const afterCursor = ({urgency, since, id}: ResultCursor) => sql<SqlBool>`(${sql.
  * `urgency` column, to suit the index in use.
  */
 const buildFilterConditions = (
-  {outcome, missed, progress, rules, unit, subject, text}: ResultListQuery,
+  {outcome, missed, progress, rules, oncePerRecord, unit, subject, text}: ResultListQuery,
   by: 'outcome' | 'urgency',
 ): Expression<SqlBool>[] => [
   ...(by === 'outcome' || !outcome
@@ -139,7 +143,8 @@ const buildFilterConditions = (
   ...(missed ? [missed === 'yes' ? sql<SqlBool>`rule_result.missed = 1` : excludeGoodPracticeCondition] : []),
   ...(progress ? [byProgress[progress]] : []),
   ...(rules ? [amongRules(rules)] : []),
-  ...equal('ruleResult.unitId', unit),
+  ...(oncePerRecord ? [sql<SqlBool>`not (${amongRules(oncePerRecord)} and ${sql.raw(repeatedRoundSql)})`] : []),
+  ...(unit === noUnitFilterValue ? [sql<SqlBool>`rule_result.unit_id is null`] : equal('ruleResult.unitId', unit)),
   ...equal('ruleResult.subject', subject),
   ...(text ? [columnMatchesSearch(sql.ref('ruleResult.label'), text)] : []),
 ]
@@ -157,6 +162,10 @@ const equal = (column: string, value: string | number | undefined) =>
 
 const amongRules = (rules: readonly string[]) =>
   rules.length === 0 ? sql<SqlBool>`1 = 0` : sql<SqlBool>`${sql.ref('ruleResult.ruleId')} in (${sql.join([...rules])})`
+
+/** Selects the ID of a result's record if the result is a round of one of these repeating duties, and otherwise null. */
+export const repeatedRecordIdSql = (repeatingRules: readonly string[]) =>
+  sql<string | null>`case when ${amongRules(repeatingRules)} then rule_result.subject_id end`
 
 /** Counts the matching results, and stops counting at `maxCount`. */
 export async function countResults(

@@ -1,7 +1,10 @@
 import {type Outcome, type Rule, ruleAuthorities, ruleOutcomes, ruleSeverities, type Severity} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {idPattern, pluckIds} from '#lib'
+import {currentRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
+import {noUnitFilterValue} from './result.ts'
 import type {ResultCursor, ResultListQuery} from './result-list.store.ts'
+import {listRepeatingRuleIds} from './rule-subject.ts'
 
 export const resultsPageSize = 50
 
@@ -12,12 +15,17 @@ export const maxCountedResults = 1000
  * The filters of the list of compliance results. `authority` and `severity` are properties of rules, so they select the
  * results of all rules with that issuing authority or severity.
  */
-export type ResultFilter = Omit<ResultListQuery, 'rules'> & {
+export type ResultFilter = Omit<ResultListQuery, 'rules' | 'oncePerRecord'> & {
   rule?: string
   authority?: string
   severity?: Severity
   excepted?: 'yes'
+  rounds?: 'once'
 }
+
+/** Whether the results that match a filter are counted only up to `maxCountedResults`. */
+export const isCountLimited = ({text, excepted, progress}: ResultFilter): boolean =>
+  Boolean(text || excepted || progress === 'late')
 
 export const practiceDepartureFilterValues = ['yes', 'no'] as const
 
@@ -46,9 +54,10 @@ export function parseResultFilter(query: ResultQueryParams, {rules, subjects}: C
     ...(rules.has(rule) ? {rule} : {}),
     ...(authority ? {authority} : {}),
     ...(severity ? {severity} : {}),
-    ...(idPattern.test(unit) ? {unit} : {}),
+    ...(idPattern.test(unit) || unit === noUnitFilterValue ? {unit} : {}),
     ...(subjects.has(subject) ? {subject} : {}),
     ...(firstQueryValue(query.excepted) === 'yes' ? {excepted: 'yes'} : {}),
+    ...(firstQueryValue(query.rounds) === 'once' ? {rounds: 'once'} : {}),
     ...(text ? {text} : {}),
   }
 }
@@ -64,11 +73,12 @@ export const getRuleIssuingAuthority = ({id}: Pick<Rule, 'id'>): string => id.sp
  * filters are turned into a list of matching rule IDs.
  */
 export function toResultListQuery(
-  {rule, authority, severity, ...params}: ResultFilter,
-  {rules}: Catalogue,
+  {rule, authority, severity, rounds, ...others}: ResultFilter,
+  deps: RuleCatalogueDeps,
 ): ResultListQuery {
+  const params = {...others, ...(rounds && {oncePerRecord: listRepeatingRuleIds(deps.modules)})}
   if (rule === undefined && authority === undefined && severity === undefined) return params
-  const among = [...rules.values()]
+  const among = [...currentRuleCatalogue(deps).rules.values()]
     .filter(({id}) => rule === undefined || id === rule)
     .filter((each) => authority === undefined || getRuleIssuingAuthority(each) === authority)
     .filter((each) => severity === undefined || each.severity === severity)
@@ -86,6 +96,7 @@ const queryParamNames: Record<keyof ResultFilter, string> = {
   unit: 'unit',
   subject: 'subject',
   excepted: 'excepted',
+  rounds: 'rounds',
 }
 
 /** Converts a filter to query parameters, optionally leaving one out. */

@@ -67,7 +67,7 @@ function buildRowCells(
 
 export const resultsSheet: SpreadsheetExportLoader = async (deps, {ability}, {query, lang}) => {
   const filter = parseResultFilter(query, currentRuleCatalogue(deps))
-  const params = toResultListQuery(filter, currentRuleCatalogue(deps))
+  const params = toResultListQuery(filter, deps)
   const today = deps.clock.today()
   const known = buildVisibleResultsCondition(deps.db, deps, ability)
   const visible = filter.excepted ? breachCoveredByExceptionCondition(known, today) : known

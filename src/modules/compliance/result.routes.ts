@@ -1,5 +1,4 @@
 import type {Ability, Deps} from '#core'
-import type {Outcome} from '#core/rules'
 import {orNotFound} from '#lib'
 import {exportRoutes} from '#services/exports'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
@@ -30,9 +29,11 @@ import {
   listResults,
   listUpcomingResults,
   loadUnitNamesById,
+  type ResultListQuery,
   resultById,
 } from './result-list.store.ts'
 import {
+  isCountLimited,
   maxCountedResults,
   parseResultCursor,
   parseResultFilter,
@@ -41,7 +42,12 @@ import {
 } from './result-list.ts'
 import {resultsSheet} from './result-sheet.ts'
 import {buildResultViewContext, groupBreachesByRecord} from './result-view.ts'
-import {countResultsNeedingAction, countVisibleUrgentResults, listOpenBreaches} from './urgent-counts.store.ts'
+import {
+  countResultsNeedingAction,
+  countVisibleUrgentResults,
+  listOpenBreaches,
+  subtractRepeatedRounds,
+} from './urgent-counts.store.ts'
 import {buildVisibleCurrentResultsCondition, buildVisibleResultsCondition} from './visible-results.store.ts'
 
 export function resultRoutes(router: Routes, deps: Deps): void {
@@ -61,11 +67,20 @@ export function resultRoutes(router: Routes, deps: Deps): void {
   router.get('/compliance/results/:id', (ctx) => showResult(ctx, deps))
 }
 
-/** Counts the results of all years only if the list can show results that ask for no action. */
-const countForList = (deps: Deps, ability: Ability, outcome: Outcome | undefined) =>
-  outcome && actionableOutcomes.includes(outcome)
-    ? countVisibleUrgentResults(deps.db, deps, ability, {outcomes: [outcome]})
-    : countVisibleResults(deps.db, deps, ability)
+/** Counts the results of a filter. Those of all years are read only if the list can show results that ask for no action. */
+async function countForList(deps: Deps, ability: Ability, query: ResultListQuery): Promise<number> {
+  const {db} = deps
+  const progress = query.progress === 'late' ? undefined : query.progress
+  const outcomes = query.outcome ? [query.outcome] : actionableOutcomes
+  const isUrgent = query.outcome ? actionableOutcomes.includes(query.outcome) : progress !== undefined
+  if (progress && !isUrgent) return 0
+  const counts = isUrgent
+    ? await countVisibleUrgentResults(db, deps, ability, {outcomes, progress})
+    : await countVisibleResults(db, deps, ability)
+  const all = {counts, filter: []}
+  const listed = query.oncePerRecord ? await subtractRepeatedRounds(db, deps, ability, all, progress) : all
+  return sumResultCounts(listed.counts, query)
+}
 
 async function loadList(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
@@ -73,20 +88,18 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const known = await buildVisibleCurrentResultsCondition(deps.db, deps, ability)
   const filter = parseResultFilter(ctx.query, currentRuleCatalogue(deps))
   const visible = filter.excepted ? breachCoveredByExceptionCondition(known, today) : known
-  const params = toResultListQuery(filter, currentRuleCatalogue(deps))
+  const params = toResultListQuery(filter, deps)
   const from = parseResultCursor(ctx.query)
   const reading = buildResultViewContext(deps, ability, ctx.state.lang)
   const list = await applyListSortAndGrouping(ctx, buildResultListSource(deps.db, reading, visible, params), {
     pageSize: resultsPageSize,
   })
   const rows = list.rows ?? (await listResults(deps.db, visible, params, {from, limit: resultsPageSize + 1}))
-  const counted =
-    list.total ??
-    (filter.text || filter.excepted || filter.progress
-      ? rows.length > resultsPageSize || from
-        ? await countResults(deps.db, visible, params, maxCountedResults + 1)
-        : rows.length
-      : sumResultCounts(await countForList(deps, ability, params.outcome), params))
+  const countAllPages = () =>
+    isCountLimited(filter)
+      ? countResults(deps.db, visible, params, maxCountedResults + 1)
+      : countForList(deps, ability, params)
+  const counted = list.total ?? (rows.length > resultsPageSize || from ? await countAllPages() : rows.length)
   const named = filter.unit ? await loadUnitNamesById(deps.db, [filter.unit]) : new Map<string, string>()
   const unitName = filter.unit ? (named.get(filter.unit) ?? null) : null
   const marks = await loadFollowUpStatusLookup(deps.db, rows, today)
@@ -126,12 +139,13 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const visible = await buildVisibleCurrentResultsCondition(db, deps, ability)
   const counts = await countVisibleResults(db, deps, ability)
+  const all = await subtractRepeatedRounds(db, deps, ability, {counts, filter: []})
   const today = deps.clock.today()
   const until = addDays(today, overviewDaysAhead + 1)
   const limit = maxOverviewListRows * 3
   const model = overviewPage(buildResultViewContext(deps, ability, ctx.state.lang), {
     state: await loadCheckState(db),
-    counts,
+    all,
     open: await countResultsNeedingAction(db, deps, ability, counts),
     units: await loadUnitNamesById(db, [...new Set(counts.flatMap(({unitId}) => unitId ?? []))]),
     breaches: await listOpenBreaches(db, deps, ability, {counts, missed: 'no', limit}),
@@ -142,6 +156,6 @@ async function showOverview(ctx: Ctx, deps: Deps): Promise<void> {
   const outcomes = model.totals.flatMap(({columns}) => columns)
   const cards = model.empty
     ? []
-    : [...(await loadComplianceResultCards(deps, reader)), buildOutcomeCountsCard(outcomes, reader.t)]
+    : [...(await loadComplianceResultCards(deps, reader)), buildOutcomeCountsCard(outcomes, all.filter, reader.t)]
   show(ctx, deps, 'compliance/overview/show', {...model, cards})
 }

@@ -26,7 +26,12 @@ import {sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
 import {buildResultItem, buildResultViewContext} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
-import {countOpenProblems, countVisibleUrgentResults, listOpenBreaches} from './urgent-counts.store.ts'
+import {
+  countOpenProblems,
+  countVisibleUrgentResults,
+  listOpenBreaches,
+  subtractRepeatedRounds,
+} from './urgent-counts.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
@@ -78,7 +83,8 @@ export const undatedBreachTasks: TaskLoader = async (deps, caller) => {
 /** Counts the open results. The number of breaches is given even if it is zero. */
 export const resultFigures: TaskLoader = async (deps, {actor, ability}) => {
   if (!hasRoleBeyondSingleRecord(actor) || !canSeeAnyResults(deps.modules, ability)) return []
-  const {counts, filter} = await countOpenProblems(deps.db, deps, ability)
+  const open = await countOpenProblems(deps.db, deps, ability)
+  const {counts, filter} = await subtractRepeatedRounds(deps.db, deps, ability, open, 'open')
   const count = sumResultCounts(counts, {outcome: 'breached', missed: 'no'})
   const missed = sumResultCounts(counts, {missed: 'yes'})
   const undecided = sumResultCounts(counts, {outcome: 'undecided'})

@@ -74,6 +74,28 @@ export const resultNeedsAction = (result: {outcome: Outcome; urgency: number | n
 export const breachNeedsNoActionSql = '(rule_result.urgency = 0 and rule_result.due_on is not null)'
 
 /**
+ * For the results of a repeating duty: the SQL condition for the missed rounds that totals leave out. The round that
+ * counts is the record's first open round, or else its first.
+ */
+export const repeatedRoundSql = `(rule_result.outcome = 'breached' and exists (select 1 from rule_result as other
+  where other.subject = rule_result.subject and other.subject_id = rule_result.subject_id
+  and other.rule_id = rule_result.rule_id and other.outcome = 'breached'
+  and coalesce(other.missed, 0) = coalesce(rule_result.missed, 0)
+  and (other.urgency < rule_result.urgency or (other.urgency = rule_result.urgency and other.id < rule_result.id))))`
+
+/** A number of breaches of one rule. If they are rounds of a repeating duty, `repeatedId` is the ID of their record. */
+export type BreachCount = {ruleId: string; repeatedId: string | null; count: number | string}
+
+/** Adds up breaches, counting a repeating duty once for each record. */
+export function sumBreachesOnce(counts: readonly BreachCount[]): number {
+  const duties = new Set(counts.flatMap(({ruleId, repeatedId}) => (repeatedId ? `${ruleId} ${repeatedId}` : [])))
+  return counts.reduce((sum, {repeatedId, count}) => sum + (repeatedId ? 0 : Number(count)), duties.size)
+}
+
+/** The value of the filter `unit` that selects the results without a unit. */
+export const noUnitFilterValue = 'none'
+
+/**
  * Selects results by outcomes that ask for action. `progress` narrows them to the breaches that need no more action, or
  * to the other results. `undated` selects those of the other results that have no deadline.
  */

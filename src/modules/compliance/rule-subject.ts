@@ -12,6 +12,10 @@ export const listRuleSubjects = (modules: readonly Module[]): RuleSubject[] =>
 export const secretRuleSubjectNames = (modules: readonly Module[]): string[] =>
   listRuleSubjects(modules).flatMap(({subject, secret}) => (secret ? subject.name : []))
 
+/** Lists the rules for which totals count a record's missed rounds once. */
+export const listRepeatingRuleIds = (modules: readonly Module[]): string[] =>
+  listRuleSubjects(modules).flatMap(({repeatingRules = []}) => repeatingRules)
+
 /** Whether the user could see any compliance results. Use it only for navigation, never to authorise access to data. */
 export const canSeeAnyResults = (modules: readonly Module[], ability: Ability): boolean =>
   listRuleSubjects(modules).some(({record, subject}) =>

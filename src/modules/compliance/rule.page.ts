@@ -28,6 +28,7 @@ import {sumResultCounts} from './result-counts.store.ts'
 import {getRuleIssuingAuthority, outcomeFilterParams} from './result-list.ts'
 import {formatUnconfirmedRuleWarning, type ResultViewContext} from './result-view.ts'
 import {describeCondition, describeFactReference, formatRuleCaseFacts, formatRuleSummary} from './text.ts'
+import type {LinkedResultCounts} from './urgent-counts.store.ts'
 
 /**
  * Totals compliance results by outcome, and links each total to the list of those results. `fields` holds extra query
@@ -75,7 +76,7 @@ export const outcomeHeadings = (some: readonly Outcome[], {t}: ResultViewContext
  * Builds the page that lists all compliance rules with their legal sources. The result counts cover only records that
  * the user may see.
  */
-export function rulesPage(reading: ResultViewContext, counts: readonly ResultCount[]) {
+export function rulesPage(reading: ResultViewContext, {counts, filter}: LinkedResultCounts) {
   const {catalogue, lang, t} = reading
   const counted = Map.groupBy(counts, ({ruleId}) => ruleId)
   const items = [...catalogue.rules.values()].map((rule) => ({
@@ -91,7 +92,7 @@ export function rulesPage(reading: ResultViewContext, counts: readonly ResultCou
     doubt: formatUnconfirmedRuleWarning(rule, t),
     versions: rule.versions.map(({from, to}) => ({from, to})),
     settings: rule.versions.at(-1)?.settings ?? [],
-    counts: sumCountsByOutcome(counted.get(rule.id) ?? [], reading, [['rule', rule.id]]),
+    counts: sumCountsByOutcome(counted.get(rule.id) ?? [], reading, [['rule', rule.id], ...filter]),
   }))
   return {
     ...pageHead(t('compliance.rule.list.title'), {label: t('compliance.title'), href: compliancePaths.overview}),
@@ -105,14 +106,14 @@ export function rulesPage(reading: ResultViewContext, counts: readonly ResultCou
 
 type RulePageData = {
   rule: Rule
-  counts: readonly ResultCount[]
+  results: LinkedResultCounts
   numbers: readonly OfficeDefinedParameterValue[]
   cases: RuleCasesResult
   today: Day
 }
 
 /** Builds the page of one rule: its versions, source, parameters, and test cases with their current outcomes. */
-export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cases, today}: RulePageData) {
+export function rulePage(reading: ResultViewContext, {rule, results, numbers, cases, today}: RulePageData) {
   const {lang, t} = reading
   const failed = new Map(cases.failed.map((each) => [each.case, each]))
   return {
@@ -131,8 +132,8 @@ export function rulePage(reading: ResultViewContext, {rule, counts, numbers, cas
     legalFacts: describeLegalFacts(rule.citation.fact, reading),
     remedy: rule.remedy[lang],
     enforced: rule.enforced?.[lang] ?? null,
-    judged: sumResultCounts(counts, {}),
-    counts: sumCountsByOutcome(counts, reading, [['rule', rule.id]]),
+    judged: sumResultCounts(results.counts, {}),
+    counts: sumCountsByOutcome(results.counts, reading, [['rule', rule.id], ...results.filter]),
     versions: rule.versions.toReversed().map((version) => buildVersionView(rule, version, numbers, today, reading)),
     cases: rule.cases.map((each) => {
       const failure = failed.get(each.name)

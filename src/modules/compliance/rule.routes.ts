@@ -10,6 +10,7 @@ import {loadOfficeParameters} from './office-parameter.store.ts'
 import {countVisibleResults} from './result-counts.store.ts'
 import {buildResultViewContext} from './result-view.ts'
 import {rulePage, rulesPage} from './rule.page.ts'
+import {subtractRepeatedRounds} from './urgent-counts.store.ts'
 
 /**
  * Registers the pages that list and explain the compliance rules. Every signed-in user may open them, and the result
@@ -27,8 +28,9 @@ export function ruleRoutes(router: Routes, deps: Deps): void {
 async function loadRules(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   const counts = await countVisibleResults(deps.db, deps, ability)
+  const results = await subtractRepeatedRounds(deps.db, deps, ability, {counts, filter: []})
   return {
-    ...rulesPage(buildResultViewContext(deps, ability, ctx.state.lang), counts),
+    ...rulesPage(buildResultViewContext(deps, ability, ctx.state.lang), results),
     ...buildLibraryReviewSection(deps, getPageViewerContext(ctx, deps)),
   }
 }
@@ -37,9 +39,10 @@ async function showRule(ctx: Ctx, deps: Deps): Promise<void> {
   const catalogue = currentRuleCatalogue(deps)
   const rule = orNotFound(catalogue.rules.get(`${ctx.params.authority}/${ctx.params.rule}`))
   const {ability} = ctx.state.caller
+  const counts = await countVisibleCurrentResults(deps.db, deps, ability, {ruleId: rule.id})
   const model = rulePage(buildResultViewContext(deps, ability, ctx.state.lang), {
     rule,
-    counts: await countVisibleCurrentResults(deps.db, deps, ability, {ruleId: rule.id}),
+    results: await subtractRepeatedRounds(deps.db, deps, ability, {counts, filter: []}),
     numbers: await loadOfficeParameters(deps.db, rule.id),
     cases: await runRuleCases({...catalogue, rules: new Map([[rule.id, rule]])}),
     today: deps.clock.today(),

@@ -10,10 +10,12 @@ import {
   breachNeedsNoActionSql,
   buildUrgentResultsSql,
   type ResultCount,
+  repeatedRoundSql,
   type UrgentResults,
 } from './result.ts'
 import {filterResultCounts} from './result-counts.store.ts'
 import {listResults, type ResultRow} from './result-list.store.ts'
+import {listRepeatingRuleIds} from './rule-subject.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
 type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: UrgentResults['progress']; count: number}
@@ -66,29 +68,51 @@ export async function countVisibleUrgentResults(
   return [...(ofOfficials ?? []), ...(await loadCachedResultCounts(db, where, 'rule_result_by_urgency'))]
 }
 
-/**
- * The numbers of compliance results that still need action. `filter` holds the query parameters that make the results
- * list page show exactly those results.
- */
-export type ActionableResultCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
+/** Counts of results. `filter` holds the query parameters that make the results list show exactly those results. */
+export type LinkedResultCounts = {counts: readonly ResultCount[]; filter: [string, string][]}
 
-const openOnlyFilter: ActionableResultCounts['filter'] = [['progress', 'open']]
+export const openOnlyFilter: LinkedResultCounts['filter'] = [['progress', 'open']]
 
 const finishedBreaches: UrgentResults = {outcomes: ['breached'], progress: 'finished'}
 
-/** Subtracts the duties that were done late or have lapsed from the counts of `countVisibleResults`. */
+/** Subtracts the results that the query parameters `filter` hide. If there are none, the links stay as they are. */
+const subtractHidden = (all: LinkedResultCounts, hidden: LinkedResultCounts): LinkedResultCounts => ({
+  counts: [...all.counts, ...hidden.counts.map((each) => ({...each, count: -each.count}))],
+  filter: [...all.filter, ...(hidden.counts.length > 0 ? hidden.filter : [])],
+})
+
+/**
+ * Counts the missed rounds of a repeating duty once for each record, by subtracting the other rounds.
+ * @param progress the progress to which `all` is limited
+ */
+export async function subtractRepeatedRounds(
+  db: Reader,
+  deps: RuleCatalogueDeps,
+  ability: Ability,
+  all: LinkedResultCounts,
+  progress?: UrgentResults['progress'],
+): Promise<LinkedResultCounts> {
+  const breaches = filterResultCounts(all.counts, {outcome: 'breached'})
+  const ruleIds = listRepeatingRuleIds(deps.modules).filter((id) => breaches.some(({ruleId}) => ruleId === id))
+  if (ruleIds.length === 0) return all
+  const wanted: UrgentResults = {outcomes: ['breached'], progress}
+  const {text, values} = await buildVisibleUrgentCondition(db, deps, ability, wanted, {ruleIds})
+  const where = new SqlCondition(`${buildUrgentResultsSql(wanted)} and ${text} and ${repeatedRoundSql}`, values)
+  const repeated = await loadCachedResultCounts(db, where, 'rule_result_by_urgency')
+  return subtractHidden(all, {counts: repeated, filter: [['rounds', 'once']]})
+}
+
+/** Subtracts the duties that were done late or have lapsed, and repeated rounds, from `countVisibleResults`. */
 export async function countResultsNeedingAction(
   db: Reader,
   deps: RuleCatalogueDeps,
   ability: Ability,
-  all: readonly ResultCount[],
-): Promise<ActionableResultCounts> {
-  if (!all.some(({outcome}) => outcome === 'breached')) return {counts: all, filter: []}
+  counts: readonly ResultCount[],
+): Promise<LinkedResultCounts> {
+  if (!counts.some(({outcome}) => outcome === 'breached')) return {counts, filter: []}
   const finished = await countVisibleUrgentResults(db, deps, ability, finishedBreaches)
-  return {
-    counts: [...all, ...finished.map((each) => ({...each, count: -each.count}))],
-    filter: finished.length > 0 ? openOnlyFilter : [],
-  }
+  const open = subtractHidden({counts, filter: []}, {counts: finished, filter: openOnlyFilter})
+  return subtractRepeatedRounds(db, deps, ability, open, 'open')
 }
 
 const hasFinishedBreach = cached(async (db, visible: SqlCondition) => {
@@ -102,7 +126,7 @@ export async function countOpenProblems(
   db: Reader,
   deps: RuleCatalogueDeps,
   ability: Ability,
-): Promise<ActionableResultCounts> {
+): Promise<LinkedResultCounts> {
   const outcomes = ['breached', 'undecided'] as const
   const hasFinished = await hasFinishedBreach(
     db,

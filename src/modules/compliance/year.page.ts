@@ -5,8 +5,9 @@ import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {pageHead} from '#web'
 import {buildTrendChart} from '#web/charts'
 import {compliancePaths} from './addresses.ts'
+import type {BreachSpan} from './cards.store.ts'
 import {buildOutcomeTiles} from './overview.page.ts'
-import {outcomesByUrgency} from './result.ts'
+import {outcomesByUrgency, sumBreachesOnce} from './result.ts'
 import {formatBreachTitle, formatUnconfirmedRuleWarning, type ResultViewContext} from './result-view.ts'
 import {outcomeHeadings, sumCountsByOutcome} from './rule.page.ts'
 import type {YearlyRuleOutcomeCount, YearlyRuleResultRow} from './year.store.ts'
@@ -22,9 +23,6 @@ export type ComplianceYearData = {
   mended: Changes
   spans: readonly BreachSpan[]
 }
-
-/** The count of the breaches that were open from `asOf` until the day before `endedOn`. */
-type BreachSpan = {asOf: Day; endedOn: Day | null; count: number | string}
 
 /** The maximum number of rows in each list on a fiscal year's compliance page. */
 export const maxYearListRows = 10
@@ -107,7 +105,7 @@ function trendOf(
   for (let day = firstOn > start ? firstOn : start; day < asOf; day = addDays(day, 7)) days.push(day)
   const points = [...days, asOf].map((day) => {
     const standing = spans.filter((span) => span.asOf <= day && (span.endedOn === null || day < span.endedOn))
-    return {day, count: standing.reduce((all, {count}) => all + Number(count), 0)}
+    return {day, count: sumBreachesOnce(standing)}
   })
   const counts = points.map(({count}) => count)
   const chart = buildTrendChart(t('resultFollowUp.trend'), points, lang)

@@ -39,7 +39,7 @@ test('a duty done late stays a breach, but leaves the to-do lists and its assign
   const toDo = async () =>
     (await read('/compliance')).pressedRules.find(({id}: {id: string}) => id === rule).counts[0].count
   await assignFirst()
-  t.is(await toDo(), 2)
+  t.is(await toDo(), 1, 'both rounds count as one')
   t.true((await chief.client.get('/')).text.includes(first))
   await followUp('2027-03-20')
   await results()

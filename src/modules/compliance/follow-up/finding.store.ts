@@ -32,7 +32,7 @@ export async function loadBreachesForNewFinding(deps: Deps, ability: Ability, qu
   const among = filter.excepted ? breachCoveredByExceptionCondition(known, today) : known
   const found = query.id
     ? [await resultById(db, known, String(query.id))]
-    : await listResults(db, among, toResultListQuery(filter, reading.catalogue), {
+    : await listResults(db, among, toResultListQuery(filter, deps), {
         from: null,
         limit: maxBreachesPerFinding,
       })

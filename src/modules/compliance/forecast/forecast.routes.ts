@@ -9,6 +9,8 @@ import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {loadCheckState} from '../check.store.ts'
 import {type DayRange, readDateQueryAndBuildForm, validateDateInRange} from '../day-choice.ts'
 import {loadFollowUpStatusLookup} from '../follow-up/follow-up.store.ts'
+import {noUnitFilterValue} from '../result.ts'
+import {describeUnnamedUnit} from '../result-list.page.ts'
 import {resultsPageSize} from '../result-list.ts'
 import {buildResultViewContext} from '../result-view.ts'
 import {buildForecastListItem, countForecastByWeek, listVisibleForecast} from './forecast.page.ts'
@@ -43,6 +45,8 @@ export function forecastRoutes(router: Routes, deps: Deps): void {
   })
 }
 
+const unitOf = ({unitId}: {unitId: string | null}) => unitId ?? noUnitFilterValue
+
 async function forecastPage(ctx: Ctx, deps: Deps) {
   const reading = buildResultViewContext(deps, ctx.state.caller.ability, ctx.state.lang)
   const {t, lang} = reading
@@ -56,15 +60,18 @@ async function forecastPage(ctx: Ctx, deps: Deps) {
   const sought = buildNormalisedSearchText(q)
   const rows = marked.filter(
     (row) =>
-      (!unit || row.unitId === unit) && buildNormalisedSearchText(row.label, row.assignee ?? '').includes(sought),
+      (!unit || unitOf(row) === unit) && buildNormalisedSearchText(row.label, row.assignee ?? '').includes(sought),
   )
   const at = (more: object) => withQuery(compliancePaths.forecast, {until, unit, q, ...more})
   const from = readPageOffset(ctx)
   const next = rows.length > from + resultsPageSize ? at({from: from + resultsPageSize}) : null
-  const units = [...Map.groupBy(known, ({unitId}) => unitId)]
-    .flatMap(([id, of]) =>
-      id ? {id, name: of[0]?.unitName ?? '', count: of.length, href: at({unit: id, q: null})} : [],
-    )
+  const units = [...Map.groupBy(known, unitOf)]
+    .map(([id, of]) => ({
+      id,
+      name: of[0]?.unitName ?? describeUnnamedUnit(id, t),
+      count: of.length,
+      href: at({unit: id, q: null}),
+    }))
     .sort((one, other) => other.count - one.count)
   const title = t('forecast.title')
   const find = t('forecast.search')

@@ -11,7 +11,7 @@ import {listAsOfCheckDates} from '../day-result.store.ts'
 import {draftWarningCondition} from '../drafts.store.ts'
 import {getRuleIssuingAuthority} from '../result-list.ts'
 import {formatBreachTitle} from '../result-view.ts'
-import {listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
+import {listRepeatingRuleIds, listRuleSubjects, secretRuleSubjectNames} from '../rule-subject.ts'
 import {
   buildRecordLookupCondition,
   buildVisibleCurrentResultsCondition,
@@ -27,7 +27,13 @@ import {
   secretResultCondition,
 } from './secrecy.store.ts'
 import {countStatementResults, type GroupedResultCount} from './statement.store.ts'
-import {buildThaiAndEnglishText, type ResultTally, type StatementFigures, type StatementRule} from './statement.ts'
+import {
+  buildThaiAndEnglishText,
+  isBreachTally,
+  type ResultTally,
+  type StatementFigures,
+  type StatementRule,
+} from './statement.ts'
 
 /**
  * Parses a fiscal year, and finds the source of its results.
@@ -80,12 +86,37 @@ function isPractice(deps: Deps, rule: Rule, {outcome, missed, isLater}: GroupedR
   )
 }
 
+/** A tally with the ID of its record, if it counts rounds of a repeating duty. */
+type RoundTally = {repeatedId: string | null; tally: ResultTally}
+
+/** The statuses of missed rounds, in the order in which they decide the status of their duty. */
+const roundStatuses: readonly ResultTally['status'][] = ['open', 'late', 'past']
+
+/**
+ * Counts a record's missed rounds of a repeating duty once in the year, and once among the earlier years. The duty is
+ * open if any round is open, and excepted only if every round is.
+ */
+function countMissedRoundsOnce<Group extends RoundTally>(groups: Group[]): Group[] {
+  const isMissedRound = ({repeatedId, tally}: Group) => repeatedId !== null && isBreachTally(tally)
+  const compare = ({tally: one}: Group, {tally: other}: Group) =>
+    Number(one.isExcepted) - Number(other.isExcepted) ||
+    roundStatuses.indexOf(one.status) - roundStatuses.indexOf(other.status)
+  const duties = Map.groupBy(groups.filter(isMissedRound).sort(compare), ({repeatedId, tally}) =>
+    [tally.ruleId, repeatedId, tally.isOlder, tally.isPractice].join(),
+  )
+  return [
+    ...groups.filter((group) => !isMissedRound(group)),
+    ...[...duties.values()].flatMap(([first]) => (first ? {...first, tally: {...first.tally, count: 1}} : [])),
+  ]
+}
+
 async function readTallies(
   deps: Deps,
   db: Reader,
   period: ComplianceYear,
   among: SqlCondition,
   by: 'unit_id' | 'subject_id',
+  countsRoundsOnce = true,
 ) {
   const {rules} = ruleCatalogueOnDate(deps, period.asOf)
   const personal = listRuleSubjects(deps.modules).filter(({record, duty}) => !duty && personalRecords.includes(record))
@@ -100,9 +131,10 @@ async function readTallies(
     by,
     draftWarningCondition(db, deps),
     wasDraft,
+    countsRoundsOnce ? listRepeatingRuleIds(deps.modules) : [],
   )
-  return groups.flatMap((group) => {
-    const {subject, groupId, ruleId} = group
+  const tallies = groups.flatMap((group) => {
+    const {subject, groupId, repeatedId, ruleId} = group
     const rule = rules.get(ruleId)
     if (!rule) return []
     const tally: ResultTally = {
@@ -115,8 +147,9 @@ async function readTallies(
       unit: null,
       count: Number(group.count),
     }
-    return {subject, groupId, tally, isDraft: Number(group.isDraft) === 1}
+    return {subject, groupId, repeatedId, tally, isDraft: Number(group.isDraft) === 1}
   })
+  return countMissedRoundsOnce(tallies)
 }
 
 const isNotDraft = ({isDraft}: {isDraft: boolean}) => !isDraft
@@ -172,15 +205,22 @@ const datesOf = ({clock}: Deps, {year, asOf, source}: ComplianceYear) => ({
 /**
  * Counts all non-secret results of the office in a year. The figures depend neither on the user nor on any secret
  * matter.
+ * @param countsRoundsOnce false to count each missed round, for comparison with a statement of an earlier release
  */
-export async function loadOfficeWideStatementFigures(deps: Deps, db: Reader, year: number): Promise<StatementFigures> {
+export async function loadOfficeWideStatementFigures(
+  deps: Deps,
+  db: Reader,
+  year: number,
+  countsRoundsOnce = true,
+): Promise<StatementFigures> {
   const period = await requireComplianceYear(deps, db, year)
   const open = nonSecretResultCondition(db, deps)
-  const groups = (await readTallies(deps, db, period, open, 'unit_id')).filter(isNotDraft)
+  const groups = (await readTallies(deps, db, period, open, 'unit_id', countsRoundsOnce)).filter(isNotDraft)
   const anonymous = groups.map(({groupId, tally}) => ({groupId: tally.isPersonal ? null : groupId, tally}))
   const limits = await describeStatementScope(deps, db, period)
   return {
     ...datesOf(deps, period),
+    countsRoundsOnce,
     rules: describeRules(deps, period, true),
     tallies: await withUnitNames(deps, db, anonymous),
     removals: (await loadRemovedBreaches(deps, db, period, open)).map(({removal}) => removal),
@@ -198,7 +238,11 @@ export const countSecretResultsByRecord = async (
   db: Reader,
   period: ComplianceYear,
   among?: SqlCondition,
-) => (await readTallies(deps, db, period, secretResultCondition(db, deps, among), 'subject_id')).filter(isNotDraft)
+  countsRoundsOnce = true,
+) => {
+  const secret = secretResultCondition(db, deps, among)
+  return (await readTallies(deps, db, period, secret, 'subject_id', countsRoundsOnce)).filter(isNotDraft)
+}
 
 /**
  * Counts the compliance results that the user may see. Results of secret record types are left out, even if the user

@@ -61,6 +61,7 @@ export async function describeStatementScope({clock}: Deps, db: Reader, {year, a
   })
   return buildThaiAndEnglishText((t, lang) => [
     t('statement.counted'),
+    t('statement.roundsOnce'),
     t('statement.meaning'),
     t('statement.noDrafts'),
     t('statement.onlyBreaches'),

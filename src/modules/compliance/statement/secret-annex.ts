@@ -28,14 +28,22 @@ export async function buildSecretAnnex(
   const {id, edition, state, signedOn, recordedByName: author} = row
   const visible = buildVisibleResultsCondition(db, deps, ability)
   const period = await requireComplianceYear(deps, db, row.fiscalYear)
-  const current = (await countSecretResultsByRecord(deps, db, period, visible)).map(({tally}) => tally)
   const open = await loadStatementEditionFigures(deps, db, row)
+  const {countsRoundsOnce = false} = open
+  const current = (await countSecretResultsByRecord(deps, db, period, visible, countsRoundsOnce)).map(
+    ({tally}) => tally,
+  )
   const figures: StatementFigures = {
     ...open,
     rules: open.rules.map((rule) => ({...rule, isAlwaysListed: false})),
     tallies: state === 'draft' ? current : await loadStatementSecretResultCounts(db, id, visible),
     removals: [],
-    scope: buildThaiAndEnglishText((t) => [t('statement.annex.scope'), t('statement.counted'), t('statement.meaning')]),
+    scope: buildThaiAndEnglishText((t) => [
+      t('statement.annex.scope'),
+      t('statement.counted'),
+      ...(countsRoundsOnce ? [t('statement.roundsOnce')] : []),
+      t('statement.meaning'),
+    ]),
   }
   const notice = signedOn ? thai('statement.annex.signed', {day: signedOn}) : thai('statement.annex.unsigned')
   const text = buildStatementExtractOrAnnex(

@@ -51,6 +51,7 @@ export const statementFiguresSchema = z.object({
   asOf: z.string(),
   source: z.enum(['checked', 'kept', 'none', 'standing']),
   countedOn: z.string(),
+  countsRoundsOnce: z.boolean().optional(),
   rules: z.array(statedRuleSchema),
   tallies: z.array(ruleResultTallySchema),
   leftOut: z.array(ruleResultTallySchema).optional(),

@@ -100,14 +100,12 @@ export const loadStatementEditionFigures = async (
  * Compares the figures saved with an edition of the compliance statement against today's figures, and lists the
  * differences. A draft has no saved figures, so its list is empty.
  */
-export const compareEditionWithRecords = async (deps: Deps, db: Reader, row: StatementEdition, lang: 'th' | 'en') =>
-  row.figures
-    ? listRulesWithChangedCounts(
-        readStatementFigures(row.figures),
-        await loadOfficeWideStatementFigures(deps, db, row.fiscalYear),
-        lang,
-      )
-    : []
+export async function compareEditionWithRecords(deps: Deps, db: Reader, row: StatementEdition, lang: 'th' | 'en') {
+  if (!row.figures) return []
+  const frozen = readStatementFigures(row.figures)
+  const current = await loadOfficeWideStatementFigures(deps, db, row.fiscalYear, frozen.countsRoundsOnce ?? false)
+  return listRulesWithChangedCounts(frozen, current, lang)
+}
 
 export async function buildGovernorSignatureLines(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
   return [

@@ -4,6 +4,7 @@ import {cached, type Database, type Reader, type SqlCondition} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {breachCoveredByExceptionCondition} from '../follow-up/follow-up.store.ts'
 import {listUrgencyRanksForOutcome, remediableBreachUrgencyRank} from '../result.ts'
+import {repeatedRecordIdSql} from '../result-list.store.ts'
 import {RecordLookupCondition} from '../visible-results.store.ts'
 import {
   buildSupersededResultSource,
@@ -21,10 +22,11 @@ type Flag = 'isOlder' | 'isExcepted' | 'isLate' | 'isOpen' | 'isLater' | 'isDraf
 
 /**
  * The number of compliance results in one group. `groupId` is a unit's ID when the results are grouped by unit, and a
- * record's ID when they are grouped by record.
+ * record's ID when they are grouped by record. The rounds of a repeating duty are also grouped by their record, whose ID
+ * is `repeatedId`.
  */
 export type GroupedResultCount = YearlyRuleOutcomeCount &
-  Record<Flag, number> & {subject: string; groupId: string | null}
+  Record<Flag, number> & {subject: string; groupId: string | null; repeatedId: string | null}
 
 type Source = RuleResultQuerySource &
   Record<'isLate' | 'isOpen' | 'isLater' | 'isDraft', Expression<SqlBool>> & {day: Expression<unknown>}
@@ -130,15 +132,24 @@ function breachedOrDatedIn(year: number): Expression<SqlBool> {
 
 type GroupBy = 'unit_id' | 'subject_id'
 
-async function countSource(db: Reader, among: SqlCondition, {year, asOf}: Period, source: Source, by: GroupBy) {
+async function countSource(
+  db: Reader,
+  among: SqlCondition,
+  {year, asOf}: Period,
+  source: Source,
+  by: GroupBy,
+  repeatingRules: string[],
+) {
   const {from, where, day, isLate, isOpen, isLater, isDraft} = source
   const flag = (condition: Expression<unknown>) => sql`case when ${condition} then 1 else 0 end`
   const firstDay = fiscalYearStart(year)
   const isCounted = sql`(rule_result.outcome = 'breached'
     or (rule_result.outcome <> 'not-applicable' and ${day} between ${firstDay} and ${fiscalYearEnd(year)}))`
-  const group = sql`subject, rule_id, group_id, outcome, missed, is_older, is_excepted, is_late, is_open, is_later, is_draft`
+  const group = sql`subject, rule_id, group_id, repeated_id, outcome, missed,
+    is_older, is_excepted, is_late, is_open, is_later, is_draft`
   const query = sql<GroupedResultCount>`select ${group}, count(*) as count from (
     select rule_result.subject, rule_result.rule_id, rule_result.${sql.raw(by)} as group_id,
+      case when rule_result.outcome in ('breached', 'due') then ${repeatedRecordIdSql(repeatingRules)} end as repeated_id,
       rule_result.outcome, rule_result.missed, ${flag(sql`${day} < ${firstDay}`)} as is_older,
       ${flag(breachCoveredByExceptionCondition(sql`1 = 1`, asOf))} as is_excepted,
       ${flag(isLate)} as is_late, ${flag(isOpen)} as is_open, ${flag(isLater)} as is_later, ${flag(isDraft)} as is_draft
@@ -161,12 +172,16 @@ export const countStatementResults = cached(
     by: GroupBy,
     isDraft: SqlCondition,
     wasDraftAtYearEnd: SqlCondition,
+    repeatingRules: string[] = [],
   ): Promise<GroupedResultCount[]> => {
     const period = {year, asOf, source}
     const now = currentResults(period, isDraft)
     const where = among instanceof RecordLookupCondition ? [breachedOrDatedIn(year), ...now.where] : now.where
-    const current = await countSource(db, among, period, {...now, where}, by)
+    const current = await countSource(db, among, period, {...now, where}, by, repeatingRules)
     if (source === 'standing') return current
-    return [...current, ...(await countSource(db, among, period, yearEndResults(db, period, wasDraftAtYearEnd), by))]
+    return [
+      ...current,
+      ...(await countSource(db, among, period, yearEndResults(db, period, wasDraftAtYearEnd), by, repeatingRules)),
+    ]
   },
 )

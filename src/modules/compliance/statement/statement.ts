@@ -72,6 +72,8 @@ export type StatementRemovedBreach = {
  */
 export type StatementFigures = Omit<ComplianceYear, 'checkedAt'> & {
   countedOn: Day
+  /** Set if a record's missed rounds of a repeating duty count once. Statements of earlier releases count each round. */
+  countsRoundsOnce?: boolean
   rules: StatementRule[]
   tallies: ResultTally[]
   /**

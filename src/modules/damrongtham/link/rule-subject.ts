@@ -61,6 +61,7 @@ const linkFacts: Subject = {
 
 export const referralRuleSubject: RuleSubject = {
   subject: linkFacts,
+  repeatingRules: [referralDeadlineRuleIds.reminder],
   record: referralSubject,
   accumulates: true,
   keeper: 'centre-head',

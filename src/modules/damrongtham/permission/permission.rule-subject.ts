@@ -39,6 +39,7 @@ const longestExplanationGap = (dueOn: Day | null, letters: readonly Day[]): numb
 
 export const permitRuleSubject: RuleSubject = {
   subject,
+  repeatingRules: [serviceCounterRuleIds.delay],
   record: permitRequestSubject,
   keeper: 'centre-head',
   async facts(deps, which, on = null) {

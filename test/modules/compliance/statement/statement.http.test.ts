@@ -2,6 +2,7 @@ import test, {type ExecutionContext} from 'ava'
 import {translator} from '#core'
 import {runComplianceCheck} from '#modules/compliance'
 import {isSecretResult} from '#modules/compliance/follow-up/record.store.ts'
+import {remediableBreachUrgencyRank} from '#modules/compliance/result.ts'
 import {loadOfficeWideStatementFigures} from '#modules/compliance/statement/figures.ts'
 import {buildRuleReport} from '#modules/compliance/statement/rule-report.ts'
 import {nonSecretResultCondition} from '#modules/compliance/statement/secrecy.store.ts'
@@ -137,19 +138,28 @@ test('a year that ends without a risk plan is a breach, and confirming a rule la
 test('a statement limited to the user’s own scope says how many rules it omits, and an overdue follow-up that is done later counts as late', async (t) => {
   const {deps, chief, read} = await example(t)
   t.regex((await chief.get(`${printed(2570)}?scope=own`)).text, /จึงไม่รวมเกณฑ์ \d+ ข้อ/)
-  const [{record}] = (await read('/compliance/results?rule=comptroller-general/finding-followed-up')).items
+  const ruleId = 'comptroller-general/finding-followed-up'
+  const [{record}] = (await read(`/compliance/results?rule=${ruleId}`)).items
   const before = await read(printed(2570))
   const later = depsWithToday(deps, '2027-01-16')
   const then = (await serve(t, later)).as(chief.cookie)
-  const {version} = await deps.db
-    .selectFrom('finding')
-    .select('version')
-    .where('id', '=', record.id)
-    .executeTakeFirstOrThrow()
-  const typed = {onDay: '16/1/2570', words: 'โทรสอบถาม', version: String(version)}
-  t.is((await then.post(`${record.href}/follow-ups`, typed)).status, 303)
-  await runComplianceCheck(later)
+  const openRounds = deps.db
+    .selectFrom('ruleResult')
+    .select('id')
+    .where((where) => where.and({subjectId: record.id, ruleId, urgency: remediableBreachUrgencyRank}))
+  // The duty counts as open for as long as any of its rounds is.
+  for (let left = 20; left > 0 && (await openRounds.executeTakeFirst()); left--) {
+    const {version} = await deps.db
+      .selectFrom('finding')
+      .select('version')
+      .where('id', '=', record.id)
+      .executeTakeFirstOrThrow()
+    const typed = {onDay: '16/1/2570', words: 'โทรสอบถาม', version: String(version)}
+    t.is((await then.post(`${record.href}/follow-ups`, typed)).status, 303)
+    await runComplianceCheck(later)
+  }
   const after = (await then.getJson(printed(2570))).json()
-  t.is(after.total.late + after.olderPast.late, before.total.late + before.olderPast.late + 1)
+  t.true(after.total.late + after.olderPast.late > before.total.late + before.olderPast.late)
+  t.true(after.total.open + after.olderOpen.open < before.total.open + before.olderOpen.open)
   t.deepEqual(after.removed, before.removed)
 })

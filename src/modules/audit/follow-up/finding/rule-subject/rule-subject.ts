@@ -72,6 +72,7 @@ const owedByAgency = [
 /** Supplies the facts about issued findings to the compliance rules. */
 export const findingRuleSubject: RuleSubject = {
   subject: auditFinding,
+  repeatingRules: [findingComplianceRuleIds.followUp, findingComplianceRuleIds.demandReport],
   record: 'Finding',
   keeper: 'chief-auditor',
   async facts(deps, which, on = null) {
