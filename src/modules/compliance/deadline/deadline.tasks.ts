@@ -13,7 +13,7 @@ import {formatResultKey} from '../follow-up/follow-up.ts'
 import {canBeSecret} from '../follow-up/record.store.ts'
 import {resultRecordUnitId} from '../result.ts'
 import {buildResultViewContext, canSeeRuleValues, resultRecordHref} from '../result-view.ts'
-import {listRuleSubjects} from '../rule-subject.ts'
+import {listRepeatingRuleIds, listRuleSubjects} from '../rule-subject.ts'
 import {filterIdsBySubquery} from './deadline.store.ts'
 import type {RuleDeadline} from './deadline.ts'
 import {listDeadlineRuleIds, listRuleDeadlines} from './open-deadlines.ts'
@@ -114,10 +114,13 @@ export const ruleDeadlines: DeadlineList<WordedDeadline> = {
     const {rules} = currentRuleCatalogue(deps)
     const listable = overdue.filter(({ruleSubject}) => !ruleSubject.secret)
     const byRule = Map.groupBy(await filterReadableDeadlines(deps, caller, listable), ({ruleId}) => ruleId)
-    return [...byRule].flatMap(([ruleId, {length: count}]): OverdueSummary[] => {
+    return [...byRule].flatMap(([ruleId, own]): OverdueSummary[] => {
       const rule = rules.get(ruleId)
       if (!rule) return []
-      const href = withQuery(compliancePaths.results, {rule: ruleId, outcome: 'breached', progress: 'open'})
+      const repeats = listRepeatingRuleIds(deps.modules).includes(ruleId)
+      const count = repeats ? new Set(own.map(({subjectId}) => subjectId)).size : own.length
+      const filter = {rule: ruleId, outcome: 'breached', progress: 'open', rounds: repeats ? 'once' : null}
+      const href = withQuery(compliancePaths.results, filter)
       const text = {key: 'compliance.deadline.task', values: rule.breachTitle ?? rule.title}
       const line = {text, note: {key: 'monday.count', values: {count}}, href, count}
       return [{count, list: 'compliance.title', href, lines: [line]}]
