@@ -62,6 +62,8 @@ export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[]
     sections.indexOf(one.section) - sections.indexOf(other.section) ||
     compareDays(one.dueOn ?? undatedOn, other.dueOn ?? undatedOn) ||
     compareDays(one.cameOn ?? undatedOn, other.cameOn ?? undatedOn)
+  // An undated row, such as a breach to correct, gives way to a row of the same duty that has a date, such as its assignment.
+  const datedDuties = new Set([...work].flatMap(({duty, dueOn, cameOn}) => (duty && (dueOn || cameOn) ? duty : [])))
   return tasks
     .filter((task) => (task.kind ? task.kind !== 'standing' && task.kind !== 'note' : work.has(task)))
     .flatMap((task) =>
@@ -71,6 +73,7 @@ export function buildTaskQueue(tasks: readonly Task[], today: Day): QueuedTask[]
         return {...each, section, heading, isCounted: work.has(task) && heading !== 'later' && !each.isGoodPractice}
       }),
     )
+    .filter(({duty, dueOn, cameOn}) => !duty || dueOn || cameOn || !datedDuties.has(duty))
     .sort(compareUrgency)
     .filter(createDuplicateFilter())
 }
