@@ -37,13 +37,14 @@ test('the compliance panel is hidden from a user who may not read the record', a
   t.deepEqual(await compliance.panels?.(deps, other.caller, {subject: 'Official', id}, 'th'), [])
 })
 
-test('the Today page counts only the breaches within the user’s scope', async (t) => {
+test('the Today page counts only the breaches without a deadline within the user’s scope', async (t) => {
   const deps = await testDeps(t)
   const province = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
   const here = await insertProvinceOrAgency(deps, 'หน่วย ก', province)
   const there = await insertProvinceOrAgency(deps, 'หน่วย ข', province)
   for (const unit of [here, there, there])
     await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await insertCompliantOfficial(deps, here, {onProbationSince: '2026-06-15'})
   await runComplianceCheck(deps, {full: true})
   const counts = async (roles: Parameters<typeof createTestPerson>[1]) =>
     (await collectTasks(deps, (await createTestPerson(deps, roles)).caller, {modules: [compliance]})).flatMap(

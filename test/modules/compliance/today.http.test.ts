@@ -3,20 +3,24 @@ import {serve} from '../../support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
 import {signedInClient} from '../../support/people.ts'
 
-type Row = {href: string; value?: string; note?: string}
+type Row = {href: string}
 
-test('the Today page shows breaches as a task to the head of HR and as a count tile to the governor, and both counts match the results list', async (t) => {
+test('the head of HR has a task that counts the breaches without a deadline, the governor has only a figure of all open breaches, and both match their lists', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
-  const isBreaches = ({href}: Row) => href.startsWith('/compliance/results?outcome=breached')
-  for (const [account, shownIn, notIn] of [
-    ['hr-head', 'awaits', 'tiles'],
-    ['governor', 'tiles', 'awaits'],
-  ] as const) {
-    const client = await signedInClient(deps, nobody, account)
-    const today = (await client.getJson('/')).json()
-    const {href, value, note} = today[shownIn].find(isBreaches)
-    t.false(today[notIn].some(isBreaches), account)
-    t.is(Number.parseInt(value ?? note, 10), (await client.getJson(href)).json().items.length, account)
-  }
+  const isBreaches = ({href}: Row) => href.startsWith('/compliance/results?outcome=breached&missed=no')
+  const hr = await signedInClient(deps, nobody, 'hr-head')
+  const task = (await hr.getJson('/')).json().awaits.find(isBreaches)
+  t.regex(task.href, /progress=undated/)
+  const {items} = (await hr.getJson(task.href)).json()
+  t.is(Number.parseInt(task.note, 10), items.length)
+  t.true(items.every(({dueOn}: {dueOn: string | null}) => dueOn === null))
+
+  const governor = await signedInClient(deps, nobody, 'governor')
+  const {awaits, tiles} = (await governor.getJson('/')).json()
+  t.false(awaits.some(isBreaches))
+  const {value, href} = tiles.find(isBreaches)
+  t.is(Number(value), (await governor.getJson(href)).json().items.length)
+  const {cards} = (await governor.getJson('/overview')).json()
+  t.is(cards.find(({id}: {id: string}) => id === 'breaches').figure, value)
 })

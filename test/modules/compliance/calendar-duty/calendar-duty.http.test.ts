@@ -73,7 +73,9 @@ test('each missed period is a separate breach, which links the responsible role 
     t.deepEqual([(await governor.get(path)).status, (await stranger.get(path)).status], [200, 404], rule)
   }
   t.is((await breachedOn(deps, 'monthly-report-sent')).length, 24)
-  t.regex((await (await as('centre-officer')).get('/')).text, /ส่งรายงานประจำเดือน.*เดือนธันวาคม 2571/s)
+  const {text} = await (await as('centre-officer')).get('/')
+  t.regex(text, /ส่งรายงานประจำเดือน.*เดือนมกราคม 2571/s, 'the oldest of the last twelve months stands for all')
+  t.notRegex(text, /เดือนกุมภาพันธ์ 2571/)
   t.like(await resultsOf(deps, 'charter-reviewed-yearly'), [{outcome: 'undecided'}], 'it may be on paper')
 })
 
