@@ -56,7 +56,7 @@ function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day)
   // Replace links to `/health` with the home page. A signed-out recipient who opened `/health` would get the response
   // meant for monitoring tools, instead of the sign-in page.
   const href = it.href.startsWith('/health') ? '/' : it.href
-  const payload = module.discreet || it.secret ? {label: null, href: '/'} : {label: it.label.key, href}
+  const payload = module.discreet || it.secret || it.isDiscreet ? {label: null, href: '/'} : {label: it.label.key, href}
   const unlisted = payload.label === null || it.unlisted === true
   const shared = {...payload, unlisted, isDeadline: it.isDeadline === true}
   const days = new Set([day, ...(it.items ?? []).flatMap(({dueOn}) => dueOn ?? [])])

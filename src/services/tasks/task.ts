@@ -96,6 +96,8 @@ export type Task = {
   notice?: 'meeting' | 'decide' | 'returned' | 'asked' | 'none'
   /** Hides the task's label and link in notifications. */
   secret?: boolean
+  /** Hides the task's label and link in notifications, as `secret` does, but keeps its date in the user's calendar. */
+  isDiscreet?: true
   /**
    * Hides the task's notification email from the administrator's pages. For a task that summarises several records
    * (`count`), set this according to the newest record.
