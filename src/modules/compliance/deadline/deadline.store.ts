@@ -1,14 +1,17 @@
 import {type Expression, sql} from 'kysely'
 import {cached, cachedQuery, type Reader, readInBatches, runQueryWithCache} from '#core'
 import {pluckIds} from '#lib'
-import {openUrgencyRanks} from '../result.ts'
+import type {Day} from '#thai'
+import {listUrgencyRanksForOutcome, openUrgencyRanks} from '../result.ts'
 
-export const listOpenDatedResults = cached((db) =>
+/** Lists the open results that have a due date, and the late ones whose due date is still ahead. */
+export const listOpenDatedResults = cached((db, today: Day) =>
   db
     .selectFrom('ruleResult')
     .selectAll()
-    .where('urgency', 'in', openUrgencyRanks)
+    .where('urgency', 'in', [...openUrgencyRanks, ...listUrgencyRanksForOutcome('breached')])
     .where('dueOn', 'is not', null)
+    .where((where) => where('urgency', 'in', openUrgencyRanks).or(where('late', '=', 1).and('dueOn', '>=', today)))
     .execute(),
 )
 

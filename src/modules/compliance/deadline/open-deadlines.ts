@@ -1,9 +1,9 @@
 // Lists the open deadlines of rules from the stored results. A record that awaits its check is evaluated on the spot, so
 // that a duty is gone from the page that follows its form.
 import {cached, type Deps, type Reader} from '#core'
-import type {RuleSubject} from '#core/rules'
+import {breachState, type Rule, type RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import type {Day} from '#thai'
+import {type Day, endOfTime} from '#thai'
 import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
 import {evaluateRecords} from '../evaluate-records.ts'
 import {loadEvaluationRules} from '../evaluation-rules.ts'
@@ -38,7 +38,7 @@ const evaluateOpenResults = cached(
       listDeadlineRules(catalogue, ruleSubject),
       records,
     )
-    return results.filter(({urgency}) => openUrgencyRanks.includes(urgency))
+    return results.filter(({urgency, late, dueOn}) => openUrgencyRanks.includes(urgency) || (late && (dueOn ?? '') >= asOf))
   },
 )
 
@@ -61,9 +61,13 @@ async function updatePendingResults(
   ]
 }
 
+/** Whether a duty of several steps, one of which was done late, has another step that is not done. */
+const hasStepLeft = (rule: Rule, result: OpenResult): boolean =>
+  breachState(rule, rebuildEvaluationFromResult(result), {facts: {}, asOf: endOfTime}) === 'open'
+
 const listCachedDeadlines = cached(async (db, deps: Deps, catalogue: Catalogue, today: Day, ruleIds: string[]) => {
   const [stored, marks, off] = await Promise.all([
-    listOpenDatedResults(db),
+    listOpenDatedResults(db, today),
     listRecheckMarks(db, {}),
     deps.modulesOff(db),
   ])
@@ -79,6 +83,7 @@ const listCachedDeadlines = cached(async (db, deps: Deps, catalogue: Catalogue, 
     const {id, subject, subjectId, ruleId, occurrence, unitId, recordUnitId, label, dueOn} = result
     const rule = catalogue.rules.get(ruleId)
     if (!rule || dueOn === null || followUpOf(result).exceptedUntil) return []
+    if (result.late && !hasStepLeft(rule, result)) return []
     const fact = findFirstFailingFact(rule, rebuildEvaluationFromResult(result))
     return [{id, subject, subjectId, ruleId, occurrence, unitId, recordUnitId, label, dueOn, fact}]
   })
