@@ -38,7 +38,9 @@ const evaluateOpenResults = cached(
       listDeadlineRules(catalogue, ruleSubject),
       records,
     )
-    return results.filter(({urgency, late, dueOn}) => openUrgencyRanks.includes(urgency) || (late && (dueOn ?? '') >= asOf))
+    return results.filter(
+      ({urgency, late, dueOn}) => openUrgencyRanks.includes(urgency) || (late && (dueOn ?? '') >= asOf),
+    )
   },
 )
 
