@@ -3,7 +3,13 @@
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
-import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
+import {
+  audienceWithPermission,
+  combineTaskAudiences,
+  defineDeadlineSource,
+  defineFigureSource,
+  defineTaskSource,
+} from '#services/tasks'
 import {complaintExclusionAbilities, loadBarredRecordIds} from './concern/abilities.ts'
 import {backfillMatterAccessBars, propagateMatterAccessBars} from './concern/propagate-bars.ts'
 import {matterReadersHealthCheck} from './concern/readers.ts'
@@ -11,7 +17,7 @@ import {disputeAgendaProposals} from './consumer/consumer.offer.ts'
 import {disputeRuleSubject} from './consumer/consumer.rule-subject.ts'
 import {disputeRecordKinds} from './consumer/consumer.store.ts'
 import {disputeSubject} from './consumer/consumer.ts'
-import {loadDisputeAndPermitTasks} from './counter/tasks.ts'
+import {counterDeadlines, undatedCounterTasks} from './counter/tasks.ts'
 import {centreOverviewCards} from './desk/cards.ts'
 import {
   agendaRemovalOnHandoverListener,
@@ -22,7 +28,7 @@ import {
 import {visitRecords} from './field/visit.store.ts'
 import {createDocketToMatterListener} from './handover/listener.ts'
 import * as link from './link/index.ts'
-import {loadReferralSummaryTasks, referralTasks} from './link/tasks.ts'
+import {referralAnswerDeadlines, referralFigures, referralTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
 import {centreHomePath, matterSubject} from './matter/matter.ts'
 import {outings} from './mobile/outing.store.ts'
@@ -137,21 +143,20 @@ export const damrongtham: Module = {
     define.allow('read', 'Reading', {subject: {$in: subjects}})
     define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
   },
-  // Tasks that summarise several records as a count are left out of the calendar, because such a task's due date could
-  // come from a confidential matter.
-  calendar: {deadline: (task) => (task.count === undefined ? defaultDeadlineLabel(task) : null)},
+  calendar: {deadline: defaultDeadlineLabel},
   discreet: true,
   healthChecks: {matters: matterReadersHealthCheck},
   tasks: [
-    defineTaskSource(audienceWithPermission('open', 'Link'), loadReferralSummaryTasks),
-    defineTaskSource(audienceWithPermission('edit', 'Matter'), loadDisputeAndPermitTasks),
-    defineTaskSource(
+    defineFigureSource(audienceWithPermission('open', 'Link'), referralFigures),
+    defineDeadlineSource(audienceWithPermission('edit', 'Matter'), counterDeadlines),
+    defineTaskSource(audienceWithPermission('edit', 'Matter'), undatedCounterTasks),
+    defineDeadlineSource(
       combineTaskAudiences(audienceWithPermission('answer', 'Link'), audienceWithPermission('edit', 'Link')),
-      referralTasks,
+      referralAnswerDeadlines,
     ),
+    defineTaskSource(audienceWithPermission('edit', 'Link'), referralTasks),
     defineTaskSource(audienceWithPermission('edit', 'Matter'), centreMatterTasks),
   ],
-  briefing: link.overdueReferralsBriefing,
   overview: centreOverviewCards,
   disposables: {
     matter: async () => (await import('./disposal/matters.store.ts')).disposableMatters,

@@ -3,6 +3,7 @@ import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {bangkokDay} from '#thai'
 import {loadServiceCounterDeadlines, serviceCounterRuleIds} from '../counter/law.ts'
+import {wordDisputeDeadline} from '../counter/tasks.ts'
 import {matterNumber, matterSubject} from '../matter/matter.ts'
 import {
   type DisputeWithMatterNumber,
@@ -99,6 +100,7 @@ export const disputeRuleSubject: RuleSubject = {
       occurrences: row.closedOn !== null && (on === null || row.closedOn <= on) ? lapsedByClosing(row) : {},
     }))
   },
+  deadlineTask: wordDisputeDeadline,
   mend: findFormToFixDisputeBreach,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
   touchedBy: {

@@ -2,6 +2,7 @@ import {
   type Ability,
   type Action,
   buildNameLookup,
+  cached,
   canSome,
   type Reader,
   type RecordBatchSelector,
@@ -158,14 +159,13 @@ export function listReferredDisputes(db: Reader, ability: Ability, which: {ids: 
 /**
  * Lists the consumer matters that the centre is handling, each with its dispute record (if any) and mediation meetings.
  */
-export async function listActiveDisputes(db: Reader, ability: Ability) {
-  const ours = db
-    .selectFrom('matter')
-    .where('matter.state', '=', 'ours')
-    .where('matter.nature', '=', 'consumer')
-    .where(matterAccessCondition(ability, 'edit'))
+export const listActiveDisputes = cached(async (db) => {
+  const ours = db.selectFrom('matter').where('matter.state', '=', 'ours').where('matter.nature', '=', 'consumer')
   const [matters, sheets, meetings] = await Promise.all([
-    ours.select(['id', 'number', 'fiscalYear', 'receivedOn']).execute(),
+    ours
+      .select(['id', 'unitId', 'state', 'centreOnly', 'destroyedOn', 'number', 'fiscalYear', 'receivedOn'])
+      .orderBy('id')
+      .execute(),
     db.selectFrom('consumerDispute').selectAll().where('id', 'in', ours.select('matter.id')).execute(),
     db
       .selectFrom('mediation')
@@ -182,4 +182,4 @@ export async function listActiveDisputes(db: Reader, ability: Ability) {
     dispute: sheetOf.get(matter.id) ?? null,
     meetings: meetingsByDispute.get(matter.id) ?? [],
   }))
-}
+})

@@ -2,8 +2,7 @@
 
 import type {Deps, Reader, Translate} from '#core'
 import {loadRuleDeadlines, type RuleDeadlineCalculator} from '#modules/compliance'
-import type {Task} from '#services/tasks'
-import {type Day, endOfTime} from '#thai'
+import type {Day} from '#thai'
 
 export const serviceCounterRuleIds = {
   notices: 'consumer-protection/consumer-told-four-things',
@@ -33,9 +32,3 @@ export function buildPendingDeadlinesCallout(dues: readonly PendingActionWithDue
   const items = dated.map((due) => ({text: t(due.day < today ? 'counter.wasDue' : 'counter.due', due), href: null}))
   return {tone: dated.some(({day}) => day < today) ? 'danger' : 'attention', title: null, text: null, items}
 }
-
-const maxTasks = 30
-
-/** Returns the tasks that are due soonest, up to the limit. The rest can be found on the list pages. */
-export const pickSoonestTasks = (tasks: readonly Task[]): Task[] =>
-  tasks.toSorted((one, other) => (one.dueOn ?? endOfTime).localeCompare(other.dueOn ?? endOfTime)).slice(0, maxTasks)

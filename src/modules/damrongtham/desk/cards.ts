@@ -3,15 +3,14 @@ import {buildNoDataCardIfModuleUnused, buildOverviewCard} from '#services/briefi
 import {formatNumber} from '#thai'
 import type {PageViewerContext} from '#web'
 import {buildBarChart} from '#web/charts'
-import {countOverdueReferralsByAgency} from '../link/link.store.ts'
-import {referralSubject, serviceLinksPath} from '../link/link.ts'
+import {referralSubject} from '../link/link.ts'
+import {countOverdueReferralsByAgency, overdueReferralsPath} from '../link/tasks.ts'
 import {matterListPath} from '../list/list.ts'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
 import {centreRecordKeepingStartSource} from '../records-begin.store.ts'
 import {openMatterCountsQuery} from './desk.store.ts'
 
 const maxAgencies = 5
-const latePath = `${serviceLinksPath}?show=overdue`
 
 export const centreOverviewCards: NonNullable<Module['overview']> = async ({db}, reader) => {
   if (!canSome(reader.ability, 'know', matterSubject)) return []
@@ -38,7 +37,7 @@ export async function buildCentreDashboardCards(
   const overdue = canSome(ability, 'read', referralSubject)
     ? await countOverdueReferralsByAgency(db, ability, today)
     : []
-  const agencies = overdue.map(({agency, late}) => ({label: agency, count: Number(late), late: Number(late)}))
+  const agencies = overdue.map(({agency, count}) => ({label: agency, count, late: count}))
   const late = total(agencies)
   const states = openMatterStates.map((state) => ({
     label: t(`matter.state.${state}`),
@@ -49,7 +48,7 @@ export async function buildCentreDashboardCards(
     ...heading,
     figure: formatNumber(total(states)),
     unit: t('overview.matters.unit'),
-    late: late > 0 ? {label: t('overview.matters.late', {count: late}), href: latePath} : null,
+    late: late > 0 ? {label: t('overview.matters.late', {count: late}), href: overdueReferralsPath} : null,
     chart: buildBarChart(t('overview.matters.chart'), states, t),
   })
   if (late === 0) return [matters]
@@ -58,7 +57,7 @@ export async function buildCentreDashboardCards(
   const chart = buildBarChart(title, agencies.slice(0, maxAgencies), t)
   return [
     matters,
-    buildOverviewCard({id: 'late-answers', title, href: latePath, figure: formatNumber(late), unit, chart}),
+    buildOverviewCard({id: 'late-answers', title, href: overdueReferralsPath, figure: formatNumber(late), unit, chart}),
   ]
 }
 

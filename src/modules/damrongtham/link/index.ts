@@ -13,7 +13,6 @@ import {hasReadableReferral} from './tasks.store.ts'
 export {referralRecordKinds} from './link.store.ts'
 export {referralPath, referralSubject} from './link.ts'
 export {referralRuleSubject} from './rule-subject.ts'
-export {overdueReferralsBriefing} from './tasks.ts'
 
 export const referralJobs = {'damrongtham.remind': remindAgenciesNightly}
 

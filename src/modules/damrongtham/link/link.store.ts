@@ -250,11 +250,3 @@ export function listFilteredReferrals(
     bucket === 'all' ? query.orderBy('id', 'desc') : query.orderBy('agencyName').orderBy('dueOn').orderBy('id')
   return ordered.limit(most).offset(skip).execute()
 }
-
-export const countOverdueReferralsByAgency = (db: Reader, ability: Ability, today: Day) =>
-  applyListFilter(selectVisibleLinks(db, ability), 'overdue', today)
-    .select(({fn}) => ['agencyName as agency', fn.countAll<number>().as('late')])
-    .groupBy('agencyName')
-    .orderBy('late', 'desc')
-    .orderBy('agencyName')
-    .execute()

@@ -6,6 +6,7 @@ import {referralSubject} from './link.ts'
 import {listMissedAnswerDeadlines, listReferralWaitingPeriods, listRequiredReminders} from './occurrences.ts'
 import {findFormToFixReferralBreach} from './resolving-forms.ts'
 import {loadReferralsForRuleCheck} from './rule-subject.store.ts'
+import {wordReferralDeadline} from './tasks.ts'
 
 /**
  * Calculates when the next reminder to an agency is due. `pauses` lists the days to wait before each reminder, counted
@@ -69,6 +70,7 @@ export const referralRuleSubject: RuleSubject = {
   // The permission check needs the referral's `hidden` flag. It is safe to assume 0 (not hidden), because compliance
   // results of hidden referrals are never shown to anyone.
   mayMend: (ability, record) => can(ability, 'edit', referralSubject, {...record, hidden: 0}),
+  deadlineTask: wordReferralDeadline,
   async facts(deps, which, on = null) {
     const links = await loadReferralsForRuleCheck(deps.db, which)
     if (links.length === 0) return []

@@ -1,81 +1,135 @@
-import {canSome, type Module} from '#core'
+// The referrals on the Today page and in the briefing.
+import {type Ability, cached, can, canSome, type Reader} from '#core'
+import type {RuleSubject} from '#core/rules'
+import {formatResultKey} from '#modules/compliance'
 import {buildOverdueByAgencyBriefing} from '#services/briefing'
-import {buildSummaryTask, loadTaskItems, maxTaskItems, type Task, type TaskLoader, type TaskTone} from '#services/tasks'
-import {countOverdueReferralsByAgency, loadReferralApprovalOutcomes, type ReferralListFilter} from './link.store.ts'
-import {isReferralOverdue, referralPath, referralSubject, serviceLinksPath} from './link.ts'
-import {countActiveReferralsByState, listReferralsAwaitingAction, listReferralsNeedingFollowUp} from './tasks.store.ts'
+import {buildSummaryTask, type DeadlineList, type Task, type TaskLoader} from '#services/tasks'
+import {compareThaiText, type Day} from '#thai'
+import {loadIdsWithDeadline, markDiscreet} from '../deadline-wording.ts'
+import {referralDeadlineRuleIds} from './clock.ts'
+import {loadReferralApprovalOutcomes, type ReferralListFilter} from './link.store.ts'
+import {
+  isReferralOverdue,
+  referralPath,
+  referralStatesAwaitingCentre,
+  referralSubject,
+  serviceLinksPath,
+} from './link.ts'
+import {type ActiveReferral, listActiveReferrals} from './tasks.store.ts'
 
-/** The maximum number of referrals shown as tasks. The rest appear only in the list of referrals. */
-const maxTasks = 30
+type SentReferral = ActiveReferral & {dueOn: Day}
 
-export const referralTasks: TaskLoader = async ({db, clock}, {ability}) => {
-  const waiting = (action: 'answer' | 'edit') =>
-    canSome(ability, action, referralSubject) ? listReferralsAwaitingAction(db, ability, action, maxTasks) : []
-  const rows = (await Promise.all([waiting('answer'), waiting('edit')])).flat()
-  const endings = await loadReferralApprovalOutcomes(db, rows)
-  return rows.map((link): Task => {
-    const {state, title, agencyName, lastNewsOn} = link
-    const href = referralPath(link.id)
-    if (state !== 'sent') {
-      const about = {key: 'link.task.about', values: {title, of: agencyName}}
-      if (state === 'returned' && !endings.has(link.id)) return {label: {key: 'link.task.draft'}, about, href}
-      const more = {...(lastNewsOn && {cameOn: lastNewsOn}), ...(state === 'returned' && {notice: state})}
-      return {label: {key: `link.task.${state}`}, about, href, ...more}
-    }
-    const taskKind = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
-    const about = {key: 'link.task.about', values: {title, of: link.letter ?? ''}}
-    // A new referral is listed by its arrival date, so that it gets attention now instead of near its due date.
-    const isNew = taskKind === 'receipt' && !isReferralOverdue(link, clock.today())
-    const days = isNew ? {cameOn: link.sentOn ?? clock.today()} : {dueOn: link.dueOn}
-    return {
-      label: {key: `link.task.${taskKind}`},
-      about,
-      href,
-      ...days,
-      ...(taskKind !== 'answer' && {notice: 'asked'}),
-    }
+const referralListPath = (filter: ReferralListFilter) => `${serviceLinksPath}?show=${filter}`
+export const overdueReferralsPath = referralListPath('overdue')
+
+const describeForCentre = ({id, title, agencyName}: ActiveReferral) => ({
+  about: {key: 'link.task.about', values: {title, of: agencyName}},
+  href: referralPath(id),
+})
+
+/** Maps the ID of each referral with which the centre must take the next step to the task for that step. */
+const mapCentreSteps = cached(async (db) => {
+  const links = (await listActiveReferrals(db)).filter(({state}) => state !== 'sent')
+  const endings = await loadReferralApprovalOutcomes(db, links)
+  const steps = links.map((link): [string, Task] => {
+    const step = link.state === 'returned' && !endings.has(link.id) ? 'draft' : link.state
+    const label = {key: `link.task.${step}`}
+    return [link.id, {label, ...describeForCentre(link), ...(step === 'returned' && {notice: step})}]
+  })
+  return new Map(steps)
+})
+
+/** Words the centre's own deadlines: sending a referral, and reminding an agency that has not responded. */
+export const wordReferralDeadline: RuleSubject['deadlineTask'] = async ({ruleId, subjectId}, {db}) => {
+  if (ruleId === referralDeadlineRuleIds.sending) return markDiscreet((await mapCentreSteps(db)).get(subjectId) ?? {})
+  const link = (await listActiveReferrals(db)).find(({id}) => id === subjectId)
+  if (!link || ruleId !== referralDeadlineRuleIds.reminder) return {}
+  const form = `${referralPath(link.id)}/reminded`
+  return markDiscreet({label: {key: 'link.task.remind'}, ...describeForCentre(link), form})
+}
+
+/** Lists the centre's steps that have no deadline, such as reviewing an agency's answer. */
+export const referralTasks: TaskLoader = async (deps, {ability}) => {
+  const [links, steps, withDeadline] = await Promise.all([
+    listActiveReferrals(deps.db),
+    mapCentreSteps(deps.db),
+    loadIdsWithDeadline(deps, referralDeadlineRuleIds.sending),
+  ])
+  return links.flatMap((link) => {
+    const task = referralStatesAwaitingCentre.includes(link.state) && !withDeadline.has(link.id) && steps.get(link.id)
+    if (!task || !can(ability, 'edit', referralSubject, link)) return []
+    return {...task, ...(link.lastNewsOn && {cameOn: link.lastNewsOn})}
   })
 }
 
-export const loadReferralSummaryTasks: TaskLoader = async ({db, clock}, {ability}) => {
-  const counts = await countActiveReferralsByState(db, ability, clock.today())
-  const sent = counts.find(({state}) => state === 'sent')
-  const proposed = counts.find(({state}) => state === 'proposed')
-  const task = (bucket: ReferralListFilter, count: number | undefined, tone: TaskTone): Task[] =>
-    buildSummaryTask(`link.tile.${bucket}`, Number(count), `${serviceLinksPath}?show=${bucket}`, {tone})
-  const canEdit = canSome(ability, 'edit', referralSubject)
-  const toChase = {label: {key: 'link.tile.chase'}, tone: 'breached', dueOn: sent?.firstDueOn ?? null} as const
-  const itemsOf = (bucket: 'overdue' | 'reminded') =>
-    loadTaskItems(canEdit ? Number(sent?.[bucket] ?? 0) : 0, async () =>
-      (await listReferralsNeedingFollowUp(db, ability, bucket, clock.today(), maxTaskItems)).map(
-        ({id, title, agencyName, dueOn}) => ({
-          about: {key: 'link.task.about', values: {title, of: agencyName}},
-          form: referralPath(id),
-          ...(bucket === 'overdue' && {dueOn}),
-        }),
-      ),
-    )
-  const [overdue, reminded] = await Promise.all([itemsOf('overdue'), itemsOf('reminded')])
-  return [
-    ...task('overdue', sent?.overdue, 'info').map((it) => (canEdit ? {...it, ...toChase, ...overdue} : it)),
-    ...(canEdit
-      ? [
-          ...task('reminded', sent?.reminded, 'due').map((it) => ({...it, ...reminded})),
-          ...task('proposed', proposed?.links, 'info'),
-        ]
-      : []),
-    ...task('sent', sent?.links, 'info'),
-  ]
+function buildAgencyTask(link: SentReferral, today: Day): Task {
+  const step = link.reminders > 0 ? 'reminded' : link.receivedOn === null ? 'receipt' : 'answer'
+  return {
+    label: {key: `link.task.${step}`},
+    about: {key: 'link.task.about', values: {title: link.title, of: link.letter ?? ''}},
+    href: referralPath(link.id),
+    // A new referral is a request, so that it gets attention now instead of near its due date.
+    ...(step === 'receipt' && !isReferralOverdue(link, today) && {kind: 'request'}),
+    ...(step !== 'answer' && {notice: 'asked'}),
+  }
 }
 
-/** Lists the agencies with overdue answers for the Monday briefing, without any details of the matters. */
-export const overdueReferralsBriefing: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
-  if (!canSome(ability, 'open', referralSubject)) return []
-  const href = `${serviceLinksPath}?show=overdue`
-  const late = (await countOverdueReferralsByAgency(db, ability, from)).map(({agency, late}) => ({
-    agency,
-    count: Number(late),
-    href,
-  }))
-  return [buildOverdueByAgencyBriefing('monday.list.links', href, late)]
+function buildChasingTask(link: SentReferral, today: Day): Task | null {
+  if (isReferralOverdue(link, today)) return {label: {key: 'link.tile.chase'}, ...describeForCentre(link)}
+  return link.reminders > 0 ? {label: {key: 'link.tile.reminded'}, ...describeForCentre(link)} : null
+}
+
+/** Counts the referrals that the user may open by agency. The agency with the most comes first. */
+function countByAgency(ability: Ability, links: readonly ActiveReferral[]) {
+  const readable = links.filter((link) => can(ability, 'open', referralSubject, link))
+  return [...Map.groupBy(readable, ({agencyName}) => agencyName)]
+    .map(([agency, {length: count}]) => ({agency, count}))
+    .sort((one, other) => other.count - one.count || compareThaiText(one.agency, other.agency))
+}
+
+const listAwaitedAnswers = async (db: Reader) =>
+  (await listActiveReferrals(db)).filter((link): link is SentReferral => link.state === 'sent' && link.dueOn !== null)
+
+export const countOverdueReferralsByAgency = async (db: Reader, ability: Ability, today: Day) =>
+  countByAgency(
+    ability,
+    (await listAwaitedAnswers(db)).filter((link) => isReferralOverdue(link, today)),
+  )
+
+/**
+ * The answers that agencies owe. The date is the referral's own, because the centre sets a new one when it asks for
+ * more after the first answer has met the rule. An agency may not read the rule's results.
+ */
+export const referralAnswerDeadlines: DeadlineList<SentReferral> = {
+  rules: [referralDeadlineRuleIds.report],
+  list: ({db}) => listAwaitedAnswers(db),
+
+  toTasks({clock}, {ability}, open) {
+    const today = clock.today()
+    const isAtCentre = canSome(ability, 'edit', referralSubject)
+    return open.flatMap((link) => {
+      const task = can(ability, 'answer', referralSubject, link)
+        ? buildAgencyTask(link, today)
+        : isAtCentre && can(ability, 'edit', referralSubject, link) && buildChasingTask(link, today)
+      const result = {subject: 'service-link', subjectId: link.id, ruleId: referralDeadlineRuleIds.report}
+      return task ? {...task, dueOn: link.dueOn, duty: formatResultKey({...result, occurrence: ''})} : []
+    })
+  },
+
+  summariseOverdue(_deps, {ability}, overdue) {
+    const agencies = countByAgency(ability, overdue).map((each) => ({...each, href: overdueReferralsPath}))
+    return [buildOverdueByAgencyBriefing('monday.list.links', overdueReferralsPath, agencies)]
+  },
+}
+
+export const referralFigures: TaskLoader = async ({db, clock}, {ability}) => {
+  const links = (await listActiveReferrals(db)).filter((link) => can(ability, 'open', referralSubject, link))
+  const figure = (filter: ReferralListFilter, isCounted: (link: ActiveReferral) => boolean) =>
+    buildSummaryTask(`link.tile.${filter}`, links.filter(isCounted).length, referralListPath(filter), {tone: 'info'})
+  return [
+    ...(canSome(ability, 'edit', referralSubject)
+      ? figure('proposed', ({state}) => state === 'proposed')
+      : figure('overdue', (link) => isReferralOverdue(link, clock.today()))),
+    ...figure('sent', ({state}) => state === 'sent'),
+  ]
 }

@@ -1,14 +1,5 @@
 import type {ExpressionBuilder} from 'kysely'
-import {
-  type Ability,
-  type Database,
-  preventIndexUse,
-  type Reader,
-  type RecordBatchSelector,
-  readBatch,
-  visible,
-  withEvents,
-} from '#core'
+import {cached, cachedQuery, type Database, type Reader, type RecordBatchSelector, readBatch, withEvents} from '#core'
 import type {Day} from '#thai'
 import {excludeMistakenMattersCondition, noteKindCondition} from '../matter/matter.store.ts'
 import {matterSubject, openMatterStates} from '../matter/matter.ts'
@@ -107,18 +98,16 @@ const hasResult = ({exists, selectFrom}: ExpressionBuilder<Database, 'matter'>) 
     selectFrom('telling').select('telling.id').whereRef('telling.matterId', '=', 'matter.id').where('stands', '=', 1),
   )
 
-const editableMatters = (db: Reader, ability: Ability) =>
+const selectMattersForTasks = (db: Reader) =>
   db
     .selectFrom('matter')
     .select(['matter.id', 'number', 'fiscalYear', 'receivedOn', 'title', 'state', 'nature', 'replyWay', 'toldOn'])
-    .select(['unitId', 'firstReceivedOn', 'firstToldOn'])
+    .select(['unitId', 'destroyedOn'])
     .select((select) => hasResult(select).as('hasResult'))
-    // Nearly all matters belong to one unit, so the index on the state finds the open ones faster.
-    .where(preventIndexUse(visible(ability, 'edit', matterSubject, 'matter')))
 
-/** Lists the open matters that await triage, a notification or closing, oldest first. */
-export const listMattersNeedingCentreAction = (db: Reader, ability: Ability, limit: number) =>
-  editableMatters(db, ability)
+/** Lists the open matters that await triage, a notification or closing. */
+const listOpenMattersNeedingAction = (db: Reader) =>
+  selectMattersForTasks(db)
     .where('state', 'in', openMatterStates)
     .where((where) =>
       where.or([
@@ -127,16 +116,15 @@ export const listMattersNeedingCentreAction = (db: Reader, ability: Ability, lim
         where('state', '=', 'ours').and(hasResult(where)),
       ]),
     )
-    .orderBy('receivedOn')
-    .limit(limit)
+    .orderBy('id')
     .execute()
 
 /**
  * Lists the joined matters whose petitioner has never been notified. A joined matter is skipped while the first
  * notification on its group's main matter is still due, because that notification will be copied to the whole group.
  */
-export const listUnnotifiedJoinedMatters = (db: Reader, ability: Ability, limit: number) =>
-  editableMatters(db, ability)
+const listUnnotifiedJoinedMatters = (db: Reader) =>
+  selectMattersForTasks(db)
     .where('state', '=', 'joined')
     .where('toldOn', 'is', null)
     .where('replyWay', '!=', 'none')
@@ -149,16 +137,26 @@ export const listUnnotifiedJoinedMatters = (db: Reader, ability: Ability, limit:
           .where((where) => where('leading.toldOn', 'is not', null).or('leading.replyWay', '=', 'none')),
       ),
     )
-    .orderBy('receivedOn')
-    .limit(limit)
+    .orderBy('id')
     .execute()
+
+/** Returns the whole office's matters that await a step by the centre, by their IDs. */
+export const mapMattersNeedingCentreAction = cached(async (db) => {
+  const matters = await Promise.all([listOpenMattersNeedingAction(db), listUnnotifiedJoinedMatters(db)])
+  return new Map(matters.flat().map((matter) => [matter.id, matter]))
+})
+
+const matterForTaskQuery = cachedQuery((db, {id}: {id: string}) => selectMattersForTasks(db).where('id', '=', id))
+
+export const findMatterForTask = async (db: Reader, id: string) =>
+  (await mapMattersNeedingCentreAction(db)).get(id) ?? (await matterForTaskQuery(db, {id}))[0]
 
 /**
  * Lists the matters whose petitioner is waiting to hear from the centre. Either the petitioner wrote the latest note,
  * or the matter was closed and they have not been told the result.
  */
-export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Day, limit: number) =>
-  editableMatters(db, ability)
+export const listMattersAwaitingReply = cached((db, since: Day) =>
+  selectMattersForTasks(db)
     .innerJoin('matterNote as note', 'note.matterId', 'matter.id')
     .select(['note.kind', 'note.onDay'])
     .where('note.kind', 'in', ['added', 'closed'])
@@ -182,8 +180,9 @@ export const listMattersAwaitingReply = (db: Reader, ability: Ability, since: Da
       ])
     })
     .orderBy('note.onDay')
-    .limit(limit)
-    .execute()
+    .orderBy('note.id')
+    .execute(),
+)
 
 /**
  * Loads a batch of matters for the compliance rules. Handed-over matters are excluded, because they are checked as HR

@@ -10,6 +10,7 @@ import {loadAnswerDeadlineCalculator} from './deadline.ts'
 import {loadMattersForRuleCheck} from './notification.store.ts'
 import {complaintAnswerRuleId, complaintRoutingRuleId, translateToThai} from './notification.ts'
 import {findFormToFixMatterBreach} from './resolving-forms.ts'
+import {wordMatterDeadline} from './tasks.ts'
 
 type MatterToEvaluate = Awaited<ReturnType<typeof loadMattersForRuleCheck>>[number]
 
@@ -47,6 +48,7 @@ export const mattersRuleSubject: RuleSubject = {
   keeper: 'centre-head',
   mend: findFormToFixMatterBreach,
   mayMend: (ability, record) => can(ability, 'edit', matterSubject, record),
+  deadlineTask: wordMatterDeadline,
   turningDays: async (db, after) =>
     (await listSettingVersions(db, 'centre.hrTopics'))
       .flatMap(({fromDay, toDay}) => (toDay ? [fromDay, addDays(toDay, 1)] : fromDay))
@@ -73,7 +75,7 @@ export const mattersRuleSubject: RuleSubject = {
       },
       occurrences: {
         [complaintAnswerRuleId]:
-          matter.outcome === 'withdrawn' ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
+          matter.outcome === 'withdrawn' || matter.destroyedOn ? [{key: '', name: '', facts: {}, hasLapsed: true}] : [],
       },
     }))
   },

@@ -1,63 +1,65 @@
 // The centre's tasks: triaging matters, notifying petitioners, closing matters and reading petitioners' messages.
 
-import {type Caller, can, type Deps} from '#core'
-import type {Task} from '#services/tasks'
-import {addDays, type Day} from '#thai'
-import {getPetitionerResponseTimeline, matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
-import {loadAnswerDeadlineCalculator} from './deadline.ts'
-import {
-  listMattersAwaitingReply,
-  listMattersNeedingCentreAction,
-  listUnnotifiedJoinedMatters,
-} from './notification.store.ts'
-import {matterClosingPermission} from './notification.ts'
+import {can} from '#core'
+import type {RuleSubject} from '#core/rules'
+import type {Task, TaskLoader} from '#services/tasks'
+import {addDays} from '#thai'
+import {loadIdsWithDeadline, markDiscreet} from '../deadline-wording.ts'
+import {matterNumber, matterPath, matterSubject} from '../matter/matter.ts'
+import {findMatterForTask, listMattersAwaitingReply, mapMattersNeedingCentreAction} from './notification.store.ts'
+import {complaintAnswerRuleId, matterClosingPermission} from './notification.ts'
 
-/** The maximum number of tasks per query. Further matters appear only in the list of matters. */
-const maxTasks = 40
 const recentDays = 90
 
-type PendingMatter = Awaited<ReturnType<typeof listMattersNeedingCentreAction>>[number]
+type PendingMatter = NonNullable<Awaited<ReturnType<typeof findMatterForTask>>>
+type Step = 'sort' | 'tell' | 'result' | 'close' | 'read'
 
 /**
  * The form that each task opens. Triage and reading tasks open the matter's page instead, because it shows the
  * petitioner's text.
  */
-const forms: Record<string, string> = {tell: 'telling', result: 'telling', close: 'closing'}
+const forms: Partial<Record<Step, string>> = {tell: 'telling', result: 'telling', close: 'closing'}
 
-const buildTask = (matter: PendingMatter, name: string, days: {dueOn?: Day | null; cameOn?: Day}): Task => ({
-  label: {key: `telling.task.${name}`},
+const buildTask = (matter: PendingMatter, step: Step): Task => ({
+  label: {key: `telling.task.${step}`},
   about: {key: 'telling.task.about', values: {number: matterNumber(matter), title: matter.title}},
   href: matterPath(matter.id),
-  ...(name in forms && {form: `${matterPath(matter.id)}/${forms[name]}`}),
-  ...((name === 'sort' || name === 'read') && {kind: 'request'}),
-  ...days,
+  ...(step in forms && {form: `${matterPath(matter.id)}/${forms[step]}`}),
+  ...((step === 'sort' || step === 'read') && {kind: 'request'}),
 })
 
-export async function centreMatterTasks(deps: Deps, {ability}: Caller): Promise<Task[]> {
+function findNextStep({state, replyWay, toldOn, hasResult}: PendingMatter): Step {
+  if (state === 'new') return 'sort'
+  if (replyWay === 'none') return 'close'
+  if (state === 'checked' || state === 'closed') return hasResult ? 'close' : 'result'
+  return toldOn === null ? 'tell' : 'close'
+}
+
+/** Words the deadline for the first answer to a petitioner as the matter's next step. */
+export const wordMatterDeadline: RuleSubject['deadlineTask'] = async ({ruleId, subjectId}, {db}) => {
+  const matter = ruleId === complaintAnswerRuleId && (await findMatterForTask(db, subjectId))
+  return matter ? markDiscreet(buildTask(matter, findNextStep(matter))) : {}
+}
+
+/** Lists the steps that have no deadline. Until its petitioner is answered, a matter is on the list of deadlines. */
+export const centreMatterTasks: TaskLoader = async (deps, {ability}) => {
   const {db, clock} = deps
-  const [dueOf, waiting, joined, recent] = await Promise.all([
-    loadAnswerDeadlineCalculator(deps),
-    listMattersNeedingCentreAction(db, ability, maxTasks),
-    listUnnotifiedJoinedMatters(db, ability, maxTasks),
-    listMattersAwaitingReply(db, ability, addDays(clock.today(), -recentDays), maxTasks),
+  const [withDeadline, waiting, recent] = await Promise.all([
+    loadIdsWithDeadline(deps, complaintAnswerRuleId),
+    mapMattersNeedingCentreAction(db),
+    listMattersAwaitingReply(db, addDays(clock.today(), -recentDays)),
   ])
-  const daysOf = (matter: PendingMatter, cameOn: Day) =>
-    getPetitionerResponseTimeline(matter).toldOn === null && matter.replyWay !== 'none'
-      ? {dueOn: dueOf(matter)}
-      : {cameOn}
-  const tasks = [...waiting, ...joined].flatMap((matter): Task[] => {
-    const {state, receivedOn, replyWay, toldOn} = matter
-    if (state === 'new') return [buildTask(matter, 'sort', daysOf(matter, receivedOn))]
-    if (replyWay !== 'none' && (state === 'checked' ? !matter.hasResult : toldOn === null))
-      return [buildTask(matter, state === 'checked' ? 'result' : 'tell', daysOf(matter, receivedOn))]
-    return can(ability, matterClosingPermission(matter), matterSubject, matter)
-      ? [buildTask(matter, 'close', {cameOn: receivedOn})]
-      : []
-  })
-  const more = recent.map((matter) =>
-    matter.kind === 'added'
-      ? buildTask(matter, 'read', {cameOn: matter.onDay})
-      : buildTask(matter, 'result', daysOf(matter, matter.onDay)),
-  )
-  return [...new Map([...tasks, ...more].map((task) => [`${task.href} ${task.label.key}`, task])).values()]
+  const steps = [
+    ...[...waiting.values()].map((matter) => ({matter, step: findNextStep(matter), cameOn: matter.receivedOn})),
+    ...recent.map(
+      (matter) => ({matter, step: matter.kind === 'added' ? 'read' : 'result', cameOn: matter.onDay}) as const,
+    ),
+  ]
+  const tasks = steps
+    .filter(({matter, step}) => step === 'read' || !withDeadline.has(matter.id))
+    .filter(({matter, step}) =>
+      can(ability, step === 'close' ? matterClosingPermission(matter) : 'edit', matterSubject, matter),
+    )
+    .map(({matter, step, cameOn}) => ({...buildTask(matter, step), cameOn}))
+  return [...new Map(tasks.map((task) => [`${task.href} ${task.label.key}`, task])).values()]
 }

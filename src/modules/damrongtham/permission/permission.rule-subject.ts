@@ -4,6 +4,7 @@ import {pluckIds} from '#lib'
 import {loadRecordStartDates} from '#modules/compliance'
 import {type Day, daysBetween} from '#thai'
 import {loadServiceCounterDeadlines, serviceCounterRuleIds} from '../counter/law.ts'
+import {wordPermitDeadline} from '../counter/tasks.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {listRequiredDelayExplanations} from './explanations.ts'
 import {listPermitDelays, loadPermitRequestsForRuleCheck, mapPermitManualsToAgencies} from './permission.store.ts'
@@ -84,6 +85,7 @@ export const permitRuleSubject: RuleSubject = {
       }
     })
   },
+  deadlineTask: wordPermitDeadline,
   mend: findFormToFixPermitBreach,
   mayMend: (ability, record) => can(ability, 'edit', permitRequestSubject, record),
 }

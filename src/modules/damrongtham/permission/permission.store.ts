@@ -2,12 +2,12 @@ import {
   type Abilities,
   type Ability,
   buildNameLookup,
+  cached,
   entity,
   type Reader,
   type RecordBatchSelector,
   readBatch,
   rowById,
-  visible,
   withEvents,
 } from '#core'
 import {matterNumber} from '../matter/matter.ts'
@@ -124,24 +124,16 @@ export function listPermitRequests(db: Reader, ability: Ability, ended: boolean,
   return (before ? all.where('id', '<', before) : all).orderBy('id', 'desc').limit(limit).execute()
 }
 
-export async function listOpenPermitRequests(db: Reader, ability: Ability) {
-  const open = db
+/** Maps the IDs of the whole office's open applications to the columns that their tasks need. */
+export const mapOpenPermitRequests = cached(async (db) => {
+  const requests = await db
     .selectFrom('permissionRequest')
+    .select(['id', 'unitId', 'number', 'fiscalYear', 'state', 'supplyBy'])
     .where('state', 'in', openStates)
-    .where(visible(ability, 'edit', permitRequestSubject, 'permissionRequest'))
-  const [rows, explained] = await Promise.all([
-    open.selectAll().execute(),
-    db
-      .selectFrom('permissionDelay')
-      .selectAll()
-      .where('requestId', 'in', open.select('id'))
-      .where('withdrawnOn', 'is', null)
-      .orderBy('id')
-      .execute(),
-  ])
-  const of = Map.groupBy(explained, ({requestId}) => requestId)
-  return rows.map((request) => ({request, delays: of.get(request.id) ?? []}))
-}
+    .orderBy('id')
+    .execute()
+  return new Map(requests.map((request) => [request.id, request]))
+})
 
 export function loadPermitRequestsForRuleCheck(db: Reader, which: RecordBatchSelector) {
   const all = db

@@ -1,6 +1,7 @@
 import type {ExecutionContext} from 'ava'
 import type {Deps} from '#core'
-import {loadDisputeAndPermitTasks} from '#modules/damrongtham/counter/tasks.ts'
+import {runComplianceCheck} from '#modules/compliance'
+import {buildTaskQueue, collectTasks} from '#services/tasks'
 import {depsWithDatabase, serve} from '../../app.ts'
 import {createTestPerson} from '../../people.ts'
 
@@ -16,10 +17,12 @@ export async function serveCentreOfficeOnDate(t: ExecutionContext, office: Offic
 }
 
 /**
- * Returns the due dates of an officer's tasks at the Damrongtham centre's service counter. Each date is keyed by the
- * message key of the task's label, shortened by removing the substring `text`.
+ * Returns the earliest due date of each of an officer's tasks whose label's message key begins with `prefix`. The dates
+ * are keyed by the rest of that key.
  */
-export async function loadServiceCounterTaskDeadlines(deps: Deps, office: Office, text: string) {
-  const tasks = await loadDisputeAndPermitTasks(deps, (await officerOf(deps, office)).caller)
-  return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(text, ''), dueOn]))
+export async function loadServiceCounterTaskDeadlines(deps: Deps, office: Office, prefix: string) {
+  await runComplianceCheck(deps)
+  const queue = buildTaskQueue(await collectTasks(deps, (await officerOf(deps, office)).caller), deps.clock.today())
+  const tasks = queue.filter(({label}) => label.key.startsWith(prefix)).reverse()
+  return Object.fromEntries(tasks.map(({label, dueOn}) => [label.key.replace(prefix, ''), dueOn]))
 }

@@ -33,11 +33,15 @@ export const rows: RuleTestCases = {
     },
     {
       rule: 'interior/agency-reports-in-15-days',
-      arrange: async (t) => ({
-        ...(await setUpSentReferralLetter(t)),
-        dueOn: '2027-02-06',
-        perform: (onDay, form) => form.send({onDay, words: 'ซ่อมแล้ว'}),
-      }),
+      async arrange(t) {
+        const office = await setUpSentReferralLetter(t)
+        return {
+          ...office,
+          debtor: office.contact,
+          dueOn: '2027-02-06',
+          perform: (onDay, form) => form.send({onDay, words: 'ซ่อมแล้ว'}),
+        }
+      },
     },
     {
       rule: 'interior/silent-agency-reminded',
@@ -53,7 +57,8 @@ export const rows: RuleTestCases = {
       secondDueOn: '2027-03-10',
       async arrange(t) {
         const office = await setUpTriagedPetition(t)
-        await setRecordsBeginDate(office.deps, 'records.centre', '2027-01-01')
+        // The records begin after the report on December was due, so January's is the oldest overdue round.
+        await setRecordsBeginDate(office.deps, 'records.centre', '2027-01-11')
         return {
           ...office,
           dueOn: '2027-02-10',
