@@ -1,17 +1,31 @@
 import {hasRole} from '#core'
-import {audienceWithPermission, combineTaskAudiences, defineTaskSource, type TaskSource} from '#services/tasks'
+import {
+  audienceWithPermission,
+  combineTaskAudiences,
+  defineDeadlineSource,
+  defineFigureSource,
+  defineTaskSource,
+  type TaskSource,
+} from '#services/tasks'
 import {agendaChangeTasks} from './agenda/agenda-change.ts'
-import {loadAssignmentReminders} from './assignment/assignment.tasks.ts'
+import {
+  orphanedResolutionTasks,
+  oversightLetterDeadlines,
+  resolutionTaskDeadlines,
+  undatedAssignmentTasks,
+} from './assignment/assignment.tasks.ts'
 import {committeeTasks} from './committee/committee.tasks.ts'
 import {loadFormerMemberNoticeTasks} from './meeting/leaver.mail.ts'
 import {meetingTasks} from './meeting/meeting.tasks.ts'
 import {minutesReviewTasks, unansweredRemarkTasks} from './minutes/minutes.tasks.ts'
 import {loadPendingAgendaOfferTasks, proposalOutcomeTasks} from './offer/offer.panel.ts'
-import {oversightTasks} from './oversight/oversight.tasks.ts'
+import {oversightFigures, unreportedVisitTasks} from './oversight/oversight.tasks.ts'
 import {proceedingsTasks} from './proceedings/proceedings.tasks.ts'
 import {loadAgendaQuestionTasks} from './question/question.tasks.ts'
-import {overdueResolutionTasks} from './register/register.tasks.ts'
 import {loadOutdatedLetterTasks} from './resolution/resolution-letter.panel.ts'
+
+const taskOwners = audienceWithPermission('answer', 'ResolutionTask')
+const letterAddressees = audienceWithPermission('answer', 'OversightLetter')
 
 export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('read', 'Meeting'), meetingTasks),
@@ -22,20 +36,22 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('edit', 'Resolution'), loadOutdatedLetterTasks),
   defineTaskSource(audienceWithPermission('place', 'AgendaOffer'), loadPendingAgendaOfferTasks),
   defineTaskSource(audienceWithPermission('edit', 'Committee'), committeeTasks),
-  defineTaskSource(audienceWithPermission('edit', 'Resolution'), overdueResolutionTasks),
-  defineTaskSource(audienceWithPermission('read', 'OversightProject'), oversightTasks),
+  defineTaskSource(audienceWithPermission('edit', 'Resolution'), orphanedResolutionTasks),
+  defineTaskSource(audienceWithPermission('edit', 'OversightProject'), unreportedVisitTasks),
+  defineFigureSource(audienceWithPermission('read', 'OversightProject'), oversightFigures),
   defineTaskSource(
     combineTaskAudiences(audienceWithPermission('edit', 'AgendaItem'), audienceWithPermission('answer', 'Meeting')),
     loadAgendaQuestionTasks,
   ),
   defineTaskSource(audienceWithPermission('read', 'MemberProposal'), proposalOutcomeTasks),
   defineTaskSource(audienceWithPermission('edit', 'Meeting'), loadFormerMemberNoticeTasks),
-  defineTaskSource(
-    combineTaskAudiences(
-      audienceWithPermission('answer', 'ResolutionTask'),
-      audienceWithPermission('answer', 'OversightLetter'),
-      audienceWithPermission('edit', 'OversightProject'),
-    ),
-    loadAssignmentReminders,
+  defineDeadlineSource(
+    combineTaskAudiences(taskOwners, audienceWithPermission('edit', 'Resolution')),
+    resolutionTaskDeadlines,
   ),
+  defineDeadlineSource(
+    combineTaskAudiences(letterAddressees, audienceWithPermission('edit', 'OversightProject')),
+    oversightLetterDeadlines,
+  ),
+  defineTaskSource(combineTaskAudiences(taskOwners, letterAddressees), undatedAssignmentTasks),
 ]

@@ -1,6 +1,18 @@
 import {sql} from 'kysely'
-import {type Ability, cachedQuery, canSome, type Reader, type RecordKind, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  cached,
+  cachedQuery,
+  can,
+  canSome,
+  type Reader,
+  type RecordKind,
+  type SqlCondition,
+  visible,
+} from '#core'
+import {pluckIds} from '#lib'
 import {outOfServiceCondition} from '#modules/personnel'
+import type {Day} from '#thai'
 import {unsignedLetterNumberPlaceholder} from '../oversight/letter.ts'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {assignedLetterPath, assignedTaskPath, oversightLetterSubject, resolutionTaskSubject} from './assignment.ts'
@@ -80,12 +92,28 @@ export const listOwnAssignedTasks = (db: Reader, ability: Ability, limit: number
     .limit(sql.lit(limit))
     .execute()
 
-const openTasksQuery = cachedQuery((db: Reader, reach: TaskAccess) =>
-  withMeetingColumns(ownedTasks(db, reach)).where('resolutionTask.doneOn', 'is', null).orderBy('resolutionTask.id'),
+/** Lists the whole office's unfinished tasks, without checking permissions. */
+export const listUnfinishedTasks = cached((db, today: Day) =>
+  withMeetingColumns(allTasks(db))
+    .select(({ref}) => outOfServiceCondition(ref('resolutionTask.ownerOfficialId'), today).as('hasOwnerLeft'))
+    .where('resolutionTask.doneOn', 'is', null)
+    .orderBy('resolutionTask.id')
+    .execute(),
 )
 
-export const listOwnOpenTasks = (db: Reader, ability: Ability): Promise<AssignedTask[]> =>
-  openTasksQuery(db, taskAccessConditions(ability))
+export type UnfinishedTask = Awaited<ReturnType<typeof listUnfinishedTasks>>[number]
+
+const ownOpenTaskIdsQuery = cachedQuery((db: Reader, reach: TaskAccess) =>
+  ownedTasks(db, reach).select('resolutionTask.id').where('resolutionTask.doneOn', 'is', null),
+)
+
+/** Selects those of the unfinished tasks that the user may answer. */
+export async function selectOwnTasks<Row extends UnfinishedTask>(db: Reader, ability: Ability, tasks: readonly Row[]) {
+  const addressed = tasks.filter((task) => can(ability, 'answer', resolutionTaskSubject, task))
+  if (addressed.length === 0) return []
+  const ids = new Set(pluckIds(await ownOpenTaskIdsQuery(db, taskAccessConditions(ability))))
+  return addressed.filter(({id}) => ids.has(id))
+}
 
 const allLetters = (db: Reader) =>
   db
@@ -94,15 +122,16 @@ const allLetters = (db: Reader) =>
     .innerJoin('committee', 'committee.id', 'oversightProject.committeeId')
     .where('oversightLetter.letter', '<>', unsignedLetterNumberPlaceholder)
 
-const lettersWhere = (db: Reader, rows: SqlCondition) =>
+const selectLetters = (db: Reader) =>
   allLetters(db)
     .selectAll('oversightLetter')
     .select(['oversightProject.name as projectName', 'oversightProject.agency', 'committee.name as committeeName'])
     .select(['oversightProject.committeeId', 'oversightProject.unitId'])
-    .where(rows)
+
+const lettersWhere = (db: Reader, rows: SqlCondition) => selectLetters(db).where(rows)
 
 const addressedToUser = (ability: Ability) => visible(ability, 'answer', oversightLetterSubject, 'oversightLetter')
-const inPermittedProjects = (ability: Ability, action: 'read' | 'edit' | 'follow') =>
+const inPermittedProjects = (ability: Ability, action: 'read' | 'follow') =>
   visible(ability, action, 'OversightProject', 'oversightProject')
 
 export const findOwnAssignedLetter = (db: Reader, ability: Ability, id: string) =>
@@ -125,16 +154,11 @@ export const listOwnAssignedLetters = (db: Reader, ability: Ability, limit: numb
     .limit(sql.lit(limit))
     .execute()
 
-const unansweredLettersQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  lettersWhere(db, rows).where('oversightLetter.answeredOn', 'is', null).orderBy('oversightLetter.id'),
+/** Lists the whole office's unanswered letters, without checking permissions. */
+export const listUnansweredLetters = cached(
+  (db): Promise<AssignedLetter[]> =>
+    selectLetters(db).where('oversightLetter.answeredOn', 'is', null).orderBy('oversightLetter.id').execute(),
 )
-
-export const listOwnUnansweredLetters = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
-  unansweredLettersQuery(db, {rows: addressedToUser(ability)})
-
-/** Lists the unanswered letters of the oversight projects that the user may edit. */
-export const listLettersAwaitingAnswer = (db: Reader, ability: Ability): Promise<AssignedLetter[]> =>
-  unansweredLettersQuery(db, {rows: inPermittedProjects(ability, 'edit')})
 
 export const listOfficialAccounts = (db: Reader, officialId: string) =>
   db

@@ -5,6 +5,7 @@ import {pluckIds, readJson} from '#lib'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
 import {allCommittees} from './committee.store.ts'
+import {wordSeatDeadline} from './committee.tasks.ts'
 import {isCommitteeOpenOn} from './committee.ts'
 import {listCommitteeSeats} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
@@ -230,6 +231,7 @@ export const committeeRuleSubject: RuleSubject = {
   },
   // A change to an official triggers a new check, because a seat ends when its holder leaves.
   touchedBy: {hears: ['Official'], ids: async (db) => pluckIds(await allCommittees(db))},
+  deadlineTask: wordSeatDeadline,
   mend: findFormToFixCommitteeBreach,
   mayMend: (ability, record) => can(ability, 'edit', 'Committee', record),
 }

@@ -1,26 +1,49 @@
+import {rowById} from '#core'
+import type {RuleSubject} from '#core/rules'
 import {buildSummaryTask, type TaskItem, type TaskLoader} from '#services/tasks'
+import type {Day} from '#thai'
 import {editableCommittees} from './committee.store.ts'
 import {committeePath, committeesPath, seatReplacementPath} from './committee.ts'
+import {listCommitteeSeats} from './member.store.ts'
 import {listCommitteeWarnings} from './read-committee.ts'
+import {type SeatTerm, seatVacancyDeadlineRuleId, subcommitteeRenewalRuleId} from './seat-status.ts'
 
-/** Builds the secretary's task for vacant seats and terms that are about to end. */
+type Committee = {id: string; name: string}
+
+const describeVacancy = ({id, name}: Committee, seat: SeatTerm, day: Day): TaskItem => ({
+  about: {key: 'committee.tileVacancy', values: {name, day}},
+  form: seatReplacementPath(committeePath(id), seat),
+})
+
+const describeTermEnd = ({id, name}: Committee, day: Day): TaskItem => ({
+  about: {key: 'committee.tileTerm', values: {name, day}},
+  form: committeePath(id),
+})
+
+/** Words the legal deadline for filling a vacancy, or for appointing new members after a term. */
+export const wordSeatDeadline: RuleSubject['deadlineTask'] = async ({ruleId, subjectId, occurrence}, {db}) => {
+  const committee = await rowById(db, 'committee', subjectId)
+  if (!committee) return {}
+  const task = {label: {key: 'committee.tile'}, href: committeePath(subjectId)}
+  if (ruleId === subcommitteeRenewalRuleId) return {...task, ...describeTermEnd(committee, occurrence)}
+  const seats = ruleId === seatVacancyDeadlineRuleId ? await listCommitteeSeats(db, [subjectId]) : []
+  const seat = seats.find(({id}) => id === occurrence)
+  return seat?.endedOn ? {...task, ...describeVacancy(committee, seat, seat.endedOn)} : {}
+}
+
+/** Builds the secretary's task for terms that are about to end, and for vacant seats without a legal deadline. */
 export const committeeTasks: TaskLoader = async (deps, {ability}) => {
-  const today = deps.clock.today()
-  const warnings = await listCommitteeWarnings(deps, await editableCommittees(deps.db, ability), today)
+  const all = await listCommitteeWarnings(deps, await editableCommittees(deps.db, ability), deps.clock.today())
+  const warnings = all.filter(({about, dueOn}) => about === 'term-ends' || dueOn === null)
   const [dueOn = null] = warnings.flatMap((warning) => warning.dueOn ?? []).sort()
-  const toneOf = (day: string | null) => (day !== null && day < today ? 'breached' : 'due')
-  const items = warnings.map((warning): TaskItem => {
-    const {id, name} = warning.committee
-    const timing = {dueOn: warning.dueOn, tone: toneOf(warning.dueOn)} as const
-    if (warning.about === 'vacancy') {
-      const about = {key: 'committee.tileVacancy', values: {name, day: warning.since}}
-      return {about, form: seatReplacementPath(committeePath(id), warning.seat), ...timing}
-    }
-    return {about: {key: 'committee.tileTerm', values: {name, day: warning.on}}, form: committeePath(id), ...timing}
-  })
-  return buildSummaryTask('committee.tile', warnings.length, committeesPath, {
+  const items = warnings.map((warning) => ({
+    ...(warning.about === 'vacancy'
+      ? describeVacancy(warning.committee, warning.seat, warning.since)
+      : describeTermEnd(warning.committee, warning.on)),
+    dueOn: warning.dueOn,
+  }))
+  return buildSummaryTask('committee.tile', items.length, committeesPath, {
     about: {key: 'committee.tileAbout'},
-    tone: toneOf(dueOn),
     dueOn,
     items,
   })

@@ -14,6 +14,7 @@ export function listHeldMeetings(db: Reader, which: RecordBatchSelector) {
     .leftJoin('minutes', 'minutes.meetingId', 'meeting.id')
     .selectAll('meeting')
     .select(['committee.name as committeeName', 'committee.kind as committeeKind', 'failed.heldOn as failedOn'])
+    .select('committee.closedOn as committeeClosedOn')
     .select(['minutes.takenBy', 'minutes.confirmedOn', 'minutes.completedOn'])
     .select(['minutes.state as minutesState', 'minutes.recordedAt as minutesBegunAt'])
     .select(({selectFrom}) =>
@@ -78,9 +79,11 @@ const schedulingEventTypes = ['planned', 'changed', 'postponed', 'cancelled', 'f
   (verb) => `committee.meeting.${verb}`,
 )
 
+const committeeClosingEventTypes = ['committee.committee.closed', 'committee.committee.reopened']
+
 /**
  * Returns the IDs of the meetings whose compliance must be checked again after these events. A meeting is affected if
- * its minutes changed, or if the committee's following meeting changed.
+ * its minutes changed, if the committee's following meeting changed, or if the committee was closed or reopened.
  */
 export async function findAffectedMeetingIds(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
   const idsOf = (found: readonly RecordedEvent[]) => [...new Set(found.map(({subjectId}) => subjectId))]
@@ -101,5 +104,10 @@ export async function findAffectedMeetingIds(db: Reader, events: readonly Record
           .orderBy('earlier.heldOn', 'desc')
           .limit(sql.lit(2))
           .execute()
-  return [...ofMinutes.map(({meetingId}) => meetingId), ...before.map(({id}) => id)]
+  const committees = idsOf(events.filter(({type}) => committeeClosingEventTypes.includes(type)))
+  const ofCommittees =
+    committees.length === 0
+      ? []
+      : await db.selectFrom('meeting').select('id').where('committeeId', 'in', committees).execute()
+  return [...ofMinutes.map(({meetingId}) => meetingId), ...[...before, ...ofCommittees].map(({id}) => id)]
 }

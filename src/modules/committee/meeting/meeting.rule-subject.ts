@@ -4,6 +4,8 @@ import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadMinutesConfirmationDates} from '../from-paper/past-meeting.store.ts'
+import {wordMinutesDeadline} from '../minutes/minutes.tasks.ts'
+import {minutesSubject} from '../minutes/minutes.ts'
 import {electronicMeetingSafeguards, isMeetingFromPaper, meetingSubject, wasRecordedLiveAtMeeting} from './meeting.ts'
 import {
   findAffectedMeetingIds,
@@ -12,7 +14,7 @@ import {
   listMeetingDates,
   loadPresentOrExcusedMembers,
 } from './meeting-facts.store.ts'
-import {findFormToFixMeetingBreach, minutesFormRuleId} from './resolving-forms.ts'
+import {findFormToFixMeetingBreach, minutesConfirmationRuleId, minutesFormRuleId} from './resolving-forms.ts'
 import {meetingRuleFunctions} from './shares.ts'
 
 export const meetingFactDefinitions: Subject = {
@@ -148,7 +150,10 @@ export const meetingRuleSubject: RuleSubject = {
       const isUnrecorded =
         next && (isMeetingFromPaper(next) || (isMeetingFromPaper(row) && (next.openedAt ?? '') <= row.recordedAt))
       const confirmation = confirmedOn === null && isUnrecorded ? {} : {minutesConfirmedOn: confirmedOn}
-      if (isMeetingFromPaper(row)) return {...record, facts: {...dates, ...confirmation}}
+      // A committee that has been closed holds no meeting at which it could complete or confirm its minutes.
+      const isClosed = row.committeeClosedOn !== null && (on === null || row.committeeClosedOn <= on)
+      const occurrences = {[minutesConfirmationRuleId]: [{key: '', name: '', facts: {}, hasLapsed: isClosed}]}
+      if (isMeetingFromPaper(row)) return {...record, occurrences, facts: {...dates, ...confirmation}}
       const absentWithoutReason = Math.max(0, members - (accounted.get(row.id)?.size ?? 0))
       const minutesPartsMissing = listMissingMinutesParts(row)
       const isComplete = absentWithoutReason + minutesPartsMissing.length === 0
@@ -157,7 +162,10 @@ export const meetingRuleSubject: RuleSubject = {
         // Once minutes are confirmed, missing sections can no longer be added, so a breach of the rule on their layout
         // can no longer be fixed.
         occurrences: {
-          [minutesFormRuleId]: [{key: '', name: '', facts: {}, hasLapsed: row.minutesState === 'confirmed'}],
+          ...occurrences,
+          [minutesFormRuleId]: [
+            {key: '', name: '', facts: {}, hasLapsed: isClosed || row.minutesState === 'confirmed'},
+          ],
         },
         facts: {
           ...dates,
@@ -180,5 +188,8 @@ export const meetingRuleSubject: RuleSubject = {
   },
   mend: findFormToFixMeetingBreach,
   mayMend: (ability, record) => can(ability, 'edit', meetingSubject, record),
-  touchedBy: {hears: [meetingSubject, 'Minutes'], ids: findAffectedMeetingIds},
+  deadlineTask: wordMinutesDeadline,
+  // A chair who manages one item of a meeting may edit the meeting, but does not keep its minutes.
+  owesDeadline: ({ability}, {unitId}) => can(ability, 'edit', minutesSubject, {unitId}),
+  touchedBy: {hears: [meetingSubject, 'Minutes', 'Committee'], ids: findAffectedMeetingIds},
 }

@@ -9,6 +9,7 @@ import {type HeldMeeting, listHeldMeetings, loadPresentOrExcusedMembers} from '.
 import {listSeatsOnDate} from './seat.store.ts'
 
 export const minutesFormRuleId = 'prime-minister/minutes-form-11'
+export const minutesConfirmationRuleId = 'prime-minister/minutes-confirmed-next-meeting'
 
 async function completionForm(db: Reader, meeting: HeldMeeting, fact: string): Promise<FormToFixBreach> {
   const {id, minutesState} = meeting
@@ -49,7 +50,7 @@ export async function findFormToFixMeetingBreach(
   switch (ruleId) {
     case minutesFormRuleId:
       return offer(await completionForm(db, meeting, fact))
-    case 'prime-minister/minutes-confirmed-next-meeting':
+    case minutesConfirmationRuleId:
       return offer(await confirmationForm(db, meeting))
     case 'prime-minister/electronic-meeting-controls':
       return `${meetingPath(id)}/controls`

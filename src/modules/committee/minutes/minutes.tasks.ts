@@ -1,7 +1,29 @@
+import type {RuleSubject} from '#core/rules'
 import type {TaskLoader} from '#services/tasks'
+import {isInquiryCommittee} from '../meeting/meeting.ts'
+import {listHeldMeetings} from '../meeting/meeting-facts.store.ts'
+import {minutesConfirmationRuleId, minutesFormRuleId} from '../meeting/resolving-forms.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
 import {listMinutesAwaitingAnswer, listMinutesAwaitingRemark} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
+
+const deadlineLabels: Record<string, string> = {
+  [minutesFormRuleId]: 'minutes.task.complete',
+  [minutesConfirmationRuleId]: 'minutes.task.confirm',
+}
+
+/** Words the deadlines for completing a meeting's minutes and for having them confirmed. */
+export const wordMinutesDeadline: RuleSubject['deadlineTask'] = async ({ruleId, subjectId}, {db}) => {
+  const key = deadlineLabels[ruleId]
+  const [meeting] = await listHeldMeetings(db, {ids: [subjectId]})
+  if (!meeting) return {}
+  const {committeeName: committee, number, year} = meeting
+  return {
+    ...(key && {label: {key}}),
+    about: {key: 'meeting.named', values: {committee, number, year}},
+    unlisted: isInquiryCommittee(meeting),
+  }
+}
 
 /** Gives the secretary a task for minutes that have unanswered remarks. */
 export const unansweredRemarkTasks: TaskLoader = async ({db}, {ability}) => {

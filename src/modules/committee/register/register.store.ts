@@ -1,14 +1,5 @@
 import {sql} from 'kysely'
-import {
-  type Ability,
-  cachedQuery,
-  columnMatchesSearch,
-  forceJoinOrder,
-  type Reader,
-  type SqlCondition,
-  visible,
-} from '#core'
-import {outOfServiceCondition} from '#modules/personnel'
+import {type Ability, columnMatchesSearch, forceJoinOrder, type Reader, visible} from '#core'
 import {tasksReadableCondition} from '../resolution/resolution.store.ts'
 import {findCandidateResolutionDates} from './search.store.ts'
 
@@ -131,41 +122,3 @@ export type ResolutionTaskRow = Awaited<ReturnType<typeof listOpenResolutionTask
 
 export const findVisibleResolutionTask = (db: Reader, ability: Ability, id: string) =>
   selectVisibleTasks(db, ability).where('resolutionTask.id', '=', id).executeTakeFirst()
-
-type OverdueQuery = {rows: SqlCondition; today: string}
-
-const selectOverdueTasks = (db: Reader, {rows, today}: OverdueQuery) =>
-  db
-    .selectFrom('resolutionTask')
-    .innerJoin('resolution', 'resolution.id', 'resolutionTask.resolutionId')
-    .where(rows)
-    .where('resolutionTask.doneOn', 'is', null)
-    .where((is) =>
-      is('resolutionTask.dueOn', '<', today).or(outOfServiceCondition(is.ref('resolutionTask.ownerOfficialId'), today)),
-    )
-
-const overdueCount = cachedQuery((db: Reader, query: OverdueQuery) =>
-  selectOverdueTasks(db, query).select(({fn}) => [
-    fn.countAll().as('count'),
-    fn.min('resolutionTask.dueOn').as('dueOn'),
-  ]),
-)
-
-/** Counts the tasks that are overdue or whose owner has left service, and returns their earliest due date. */
-export async function countOverdueResolutionTasks(db: Reader, ability: Ability, today: string) {
-  const [row] = await overdueCount(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
-  return {count: Number(row?.count ?? 0), dueOn: row?.dueOn ?? null}
-}
-
-/**
- * Lists the tasks that `countOverdueResolutionTasks` counts, except those of secret items, which the Today page must
- * not quote.
- */
-export const listOverdueResolutionTasks = (db: Reader, ability: Ability, today: string, limit: number) =>
-  selectOverdueTasks(db, {rows: visible(ability, 'edit', 'Resolution', 'resolution'), today})
-    .innerJoin('agendaItem', 'agendaItem.id', 'resolutionTask.itemId')
-    .select(['resolutionTask.id', 'resolutionTask.what', 'resolutionTask.who', 'resolutionTask.dueOn'])
-    .where('agendaItem.secrecy', '=', 'open')
-    .orderBy('resolutionTask.id')
-    .limit(limit)
-    .execute()

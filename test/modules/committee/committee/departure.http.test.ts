@@ -1,6 +1,10 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
-import {isLinkedFromTodayPage, setUpMeetingWithResolution} from '../../../support/modules/committee/assignments.ts'
+import {
+  isLinkedFromTodayPage,
+  setUpMeetingWithResolution,
+  toTaskCorrectionPath,
+} from '../../../support/modules/committee/assignments.ts'
 import {insertTestMember} from '../../../support/modules/committee/committees.ts'
 import {runJobsOrFail} from '../../../support/modules/performance/appraisals.ts'
 import {buildTestResponsibilityHolder, setUpDepartures} from '../../../support/modules/personnel/departures.ts'
@@ -101,9 +105,10 @@ test('when the assignee of a secret task leaves the service, the task appears on
   const {from, to, keeper, secretary, give, leave, kind, opens} = await officeWithLeaver(t, {secrecy: 'secret'})
   const task = await give({who: from.name})
   const list = '/resolutions/tasks'
-  t.deepEqual([await opens(task), await isLinkedFromTodayPage(secretary, list)], [200, false])
+  const form = toTaskCorrectionPath(task)
+  t.deepEqual([await opens(task), await isLinkedFromTodayPage(secretary, form)], [200, false])
   await leave(from.officialId, '15/1/2570')
-  t.deepEqual([await opens(task), await isLinkedFromTodayPage(secretary, list)], [404, true])
+  t.deepEqual([await opens(task), await isLinkedFromTodayPage(secretary, form)], [404, true])
   t.false((await secretary.getJson('/')).text.includes(from.name), 'Today does not quote a secret task')
   t.like((await secretary.getJson(list)).json().items, [{hasOwner: false}])
   const {of, pass} = await kind('committee', 'resolutionTask', keeper)
