@@ -56,3 +56,8 @@ export const governorApprovalRoutes = (
     ],
   },
 ]
+
+export const controlRuleIds = {
+  report: 'comptroller-general/internal-control-report-in-90-days',
+  plan: 'comptroller-general/risk-plan-yearly',
+}

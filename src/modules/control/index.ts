@@ -2,10 +2,9 @@
 import {canSome, type Module} from '#core'
 import {dutySubject} from '#modules/duties'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
+import {audienceWithPermission, combineTaskAudiences, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {assessments} from './assessment/assessment.store.ts'
-import {lateAssessmentBriefing} from './assessment/briefing.ts'
 import {controlDutyAutoCompletionRules} from './completions.ts'
 import {assessmentSubject, controlApprovalTypes, controlPath, reportSubject} from './control.ts'
 import {controlDisclosurePages} from './live.ts'
@@ -14,7 +13,7 @@ import {riskPlans} from './plan/plan.store.ts'
 import {controlReports, controlReviews} from './report/report.store.ts'
 import {loadControlPanelsForDutyYear} from './routes.ts'
 import {reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty} from './rule-subject.ts'
-import {assessmentTasks, planTasks, reportTasks} from './tasks.ts'
+import {assessmentDeadlines, planTasks, reportTasks} from './tasks.ts'
 
 export const control: Module = {
   name: 'control',
@@ -34,7 +33,7 @@ export const control: Module = {
   ruleSubjects: [reportRuleSubject, yearlyControlReportDuty, yearlyRiskPlanDuty],
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    defineTaskSource(audienceWithPermission('write', 'ControlAssessment'), assessmentTasks),
+    defineDeadlineSource(audienceWithPermission('write', 'ControlAssessment'), assessmentDeadlines),
     defineTaskSource(
       combineTaskAudiences(
         audienceWithPermission('write', 'ControlReview'),
@@ -44,7 +43,7 @@ export const control: Module = {
     ),
     defineTaskSource(audienceWithPermission('edit', 'RiskPlan'), planTasks),
   ],
-  briefing: async (...args) => (await Promise.all([lateAssessmentBriefing(...args), riskPlanBriefing(...args)])).flat(),
+  briefing: riskPlanBriefing,
   async panels(deps, caller, of, lang) {
     if (of.subject === reportSubject || of.subject === assessmentSubject)
       return [{view: 'control/_recalled', model: {}}]

@@ -4,18 +4,17 @@ import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {defineCalendarDuty} from '#modules/compliance'
 import {fiscalYearEnd} from '#thai'
-import {controlPath, reportSubject, riskPlanSubject} from './control.ts'
+import {controlPath, controlRuleIds, reportPath, reportSubject, riskPlanPath, riskPlanSubject} from './control.ts'
 import {controlReportFormNumbers, getReportFirstSentDate, listSentFormNumbers} from './report/report.ts'
 import {
   findFormToFixControlReportBreach,
   findFormToFixReportSendingBreach,
   findFormToFixRiskPlanBreach,
 } from './resolving-forms.ts'
+import {wordReportDeadline, wordRiskPlanDeadline} from './tasks.ts'
 import {listYearlyRecords, loadFirstRiskReportDates, readYearlyRecordBatch} from './year.store.ts'
 
 const dateFact = (th: string, en: string) => ({type: 'date', label: {th, en}}) as const
-
-const reportRule = 'comptroller-general/internal-control-report-in-90-days'
 
 export const reportRuleSubject: RuleSubject = {
   subject: {
@@ -28,7 +27,7 @@ export const reportRuleSubject: RuleSubject = {
       formsFiled: {type: 'list', values: controlReportFormNumbers, label: {th: 'แบบ ปค. ที่ส่ง', en: 'forms sent'}},
     },
   },
-  leaves: [reportRule],
+  leaves: [controlRuleIds.report],
   record: reportSubject,
   keeper: 'control-secretary',
   facts: async ({db}, which) =>
@@ -54,12 +53,11 @@ const yearlyDutyDefaults = {
   keeper: 'control-secretary',
   action: 'edit',
   href: () => controlPath,
-  recordHref: null,
 } as const
 
 export const yearlyControlReportDuty = defineCalendarDuty({
   ...yearlyDutyDefaults,
-  rule: reportRule,
+  rule: controlRuleIds.report,
   subject: reportRuleSubject.subject,
   name: 'control-year',
   record: reportSubject,
@@ -67,11 +65,13 @@ export const yearlyControlReportDuty = defineCalendarDuty({
   facts: ({endsOn, row}) => ({fiscalYearEndsOn: endsOn, filedOn: row ? getReportFirstSentDate(row) : null}),
   form: findFormToFixControlReportBreach,
   task: 'calendarDuty.task.controlReport',
+  recordHref: reportPath,
+  recordTask: wordReportDeadline,
 })
 
 export const yearlyRiskPlanDuty = defineCalendarDuty({
   ...yearlyDutyDefaults,
-  rule: 'comptroller-general/risk-plan-yearly',
+  rule: controlRuleIds.plan,
   subject: {
     name: 'risk-management',
     label: {th: 'การบริหารจัดการความเสี่ยง', en: 'risk management'},
@@ -92,4 +92,6 @@ export const yearlyRiskPlanDuty = defineCalendarDuty({
   }),
   form: findFormToFixRiskPlanBreach,
   task: 'calendarDuty.task.riskPlan',
+  recordHref: riskPlanPath,
+  recordTask: wordRiskPlanDeadline,
 })

@@ -1,6 +1,6 @@
 import test from 'ava'
 import {can, type Role} from '#core'
-import {findRootUnitId} from '#modules/compliance'
+import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
 import {yearlyRiskPlanDuty} from '#modules/control/rule-subject.ts'
 import {setUpAuditOffice} from '../../support/modules/audit/audit-office.ts'
 import {
@@ -8,7 +8,10 @@ import {
   setUpInternalControlOffice,
   submitControlForm,
 } from '../../support/modules/control/control.ts'
+import {plannedRiskInput, setUpRiskPlanForPaperSigning} from '../../support/modules/control/paper-year.ts'
 import {createTestPerson} from '../../support/people.ts'
+import {findTodayTaskLinkingTo} from '../../support/services/tasks.ts'
+import {setToday} from '../../sweeps/duties/scenarios.ts'
 
 const risk = {
   ...{kind: 'corruption', process: 'การจัดซื้อ', risk: 'เอื้อผู้ขาย', likelihood: '3', impact: '4'},
@@ -19,6 +22,7 @@ const result = {progress: 'done', progressWords: 'หมุนเวียนแ
 test('a risk plan can be approved, reported on and revised, and its public page shows only content that the governor approved', async (t) => {
   const {secretary, auditor, send, decide, live, deps} = await setUpInternalControlOffice(t, await setUpAuditOffice(t))
   const plan = await send(secretary, '/duties/control/plans/new', {fiscalYear: '2570'})
+  await runComplianceCheck(deps)
   t.regex((await secretary.client.get('/')).text, /เกินกำหนด 16 วัน/, 'the day of the plan is the office’s setting')
   t.is((await submitControlForm(secretary, `${plan}/proposal`)).status, 409)
   t.is((await submitControlForm(auditor, `${plan}/risks/new`, risk)).status, 403)
@@ -111,4 +115,13 @@ test('a risk in a draft risk plan can be edited and removed', async (t) => {
   t.regex(JSON.stringify(await risks()), /แบ่งซื้อ/)
   await send(secretary, `${ways[0].href}/removal`)
   t.deepEqual(await risks(), [])
+})
+
+test('the report on a risk plan that was approved late is on Today with its own due date', async (t) => {
+  const {deps, owner, plan, send, sign} = await setUpRiskPlanForPaperSigning(t)
+  await send(`${plan}/risks/new`, plannedRiskInput)
+  setToday(deps, '2027-01-10')
+  await sign(plan, '2027-01-10')
+  await runComplianceCheck(deps)
+  t.regex(await findTodayTaskLinkingTo(owner, plan), /รายงานผลตามแผน.*30 ก\.ย\. 2570/)
 })

@@ -3,6 +3,7 @@
 import type {Action, Deps, Permissions, Reader} from '#core'
 import type {Bilingual, Facts, FormToFixBreach, FormToFixBreachContext, Subject} from '#core/rules'
 import {addDays, addMonths, type Day, fiscalYearOf, fiscalYearStart, monthOf} from '#thai'
+import type {DeadlineWording} from '../deadline/deadline.ts'
 
 declare module '#core/rules' {
   interface RuleSubject {
@@ -62,11 +63,13 @@ export type CalendarDuty<Row = CalendarDutyRecord> = {
    * by `href`.
    */
   form?(period: DutyPeriod, fact: string, context: FormToFixBreachContext): FormToFixBreach | Promise<FormToFixBreach>
+  /** If a record has already been started for this duty, the task on the Today page links to this path. */
+  recordHref?: (id: string) => string
   /**
-   * If a record has already been started for this duty, the task on the Today page links to the URL that this function
-   * returns. Set it to null if the module shows its own task for such records.
+   * Words the task by the next step of the period's record, which `recordHref` links to. The task is then shown from
+   * the day on which the record is started. Null means that there is nothing to do yet.
    */
-  recordHref?: ((id: string) => string) | null
+  recordTask?(row: Row, today: Day): DeadlineWording
   /** The message key of the duty's task on the Today page. */
   task: string
 }

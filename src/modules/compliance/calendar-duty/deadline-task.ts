@@ -10,10 +10,16 @@ export async function wordDutyDeadline(
   {ruleId, subjectId, unitId, dueOn}: RuleDeadline,
   {db, clock}: Deps,
 ): Promise<DeadlineWording> {
-  if (!unitId || dueOn > addDays(clock.today(), calculateDutyReminderDays(duty.months))) return null
-  if (ruleId !== duty.rule) return {}
+  const today = clock.today()
+  const isEarly = dueOn > addDays(today, calculateDutyReminderDays(duty.months))
+  if (!unitId || (isEarly && !duty.recordTask)) return null
+  if (ruleId !== duty.rule) return isEarly ? null : {}
   const period = dutyPeriodFromId(duty, subjectId)
-  const row = duty.recordHref !== undefined && (await duty.rows(db, unitId)).find((it) => isRowInPeriod(period, it))
-  const href = row ? duty.recordHref?.(row.id) : duty.href(period)
-  return href ? {label: {key: duty.task}, about: dutyPeriodName(period), href, isAboutPublic: true} : null
+  const row = duty.recordHref && (await duty.rows(db, unitId)).find((it) => isRowInPeriod(period, it))
+  const href = (row && duty.recordHref?.(row.id)) ?? duty.href(period)
+  // The task names only a period, so it is not secret even in a module whose records are.
+  const task = {label: {key: duty.task}, about: dutyPeriodName(period), href, isAboutPublic: true, secret: false}
+  if (!row || !duty.recordTask) return isEarly ? null : task
+  const step = duty.recordTask(row, today)
+  return step && {...task, ...step}
 }

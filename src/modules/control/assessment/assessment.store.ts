@@ -1,16 +1,5 @@
-import {
-  type Ability,
-  cachedQuery,
-  canSome,
-  entity,
-  type Reader,
-  type SqlCondition,
-  translator,
-  visible,
-  withEvents,
-} from '#core'
+import {type Ability, cached, canSome, entity, type Reader, translator, visible, withEvents} from '#core'
 import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
-import type {Day} from '#thai'
 import {assessmentPath, assessmentSubject} from '../control.ts'
 import {openReportStates} from '../report/report.ts'
 import type {AssessmentTable, ControlRowTable} from '../tables.ts'
@@ -52,36 +41,25 @@ export const listReportAssessments = (db: Reader, reportId: string) =>
   selectWithAgencyName(db).where('reportId', '=', reportId).orderBy('controlAssessment.id').execute()
 
 /** Selects assessments with their report's status and due date, latest year first. */
-const selectWithReport = (db: Reader, rows: SqlCondition) =>
+const selectWithReport = (db: Reader) =>
   selectWithAgencyName(db)
     .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
     .select(['controlReport.dueOn', 'controlReport.state as reportState'])
-    .where(rows)
     .orderBy('controlAssessment.fiscalYear', 'desc')
     .orderBy('controlAssessment.id')
 
 export const listEditableControlAssessments = (db: Reader, ability: Ability) =>
-  selectWithReport(db, visible(ability, 'write', assessmentSubject, 'controlAssessment')).execute()
+  selectWithReport(db)
+    .where(visible(ability, 'write', assessmentSubject, 'controlAssessment'))
+    .execute()
 
-const pendingAssessmentsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  selectWithReport(db, rows)
-    .where('controlAssessment.state', '!=', 'submitted')
-    .where('controlReport.state', 'in', openReportStates),
-)
-
-export const listPendingAssessments = (db: Reader, ability: Ability) =>
-  pendingAssessmentsQuery(db, {rows: visible(ability, 'write', assessmentSubject, 'controlAssessment')})
-
-/** Lists the assessments that are not submitted after their due date, while their report is still open. */
-export const listOverdueControlAssessments = (db: Reader, ability: Ability, today: Day) =>
-  selectWithAgencyName(db)
-    .innerJoin('controlReport', 'controlReport.id', 'controlAssessment.reportId')
-    .where(visible(ability, 'read', assessmentSubject, 'controlAssessment'))
+/** Lists the whole office's assessments that are not submitted while their report is still open. */
+export const listPendingAssessments = cached((db) =>
+  selectWithReport(db)
     .where('controlAssessment.state', '!=', 'submitted')
     .where('controlReport.state', 'in', openReportStates)
-    .where('controlReport.dueOn', '<', today)
-    .orderBy('controlAssessment.id')
-    .execute()
+    .execute(),
+)
 
 export const listAssessmentRows = (db: Reader, assessmentId: string) =>
   db.selectFrom('controlRow').selectAll().where('assessmentId', '=', assessmentId).orderBy('id').execute()

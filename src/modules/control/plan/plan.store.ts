@@ -1,4 +1,4 @@
-import {buildNameLookup, entity, type Reader, translator, withEvents} from '#core'
+import {buildNameLookup, cached, entity, type Reader, translator, withEvents} from '#core'
 import {controlApprovalTypes, riskPlanPath, riskPlanSubject} from '../control.ts'
 import {sortRisksByScore} from './plan.ts'
 
@@ -44,3 +44,7 @@ export const findLastPlanApproval = (db: Reader, planId: string) =>
     .where('decisionStep.outcome', '=', 'approve')
     .orderBy('decision.id', 'desc')
     .executeTakeFirst()
+
+export const listDraftRiskPlans = cached((db) =>
+  db.selectFrom('riskPlan').selectAll().where('state', '=', 'draft').orderBy('id').execute(),
+)

@@ -12,7 +12,7 @@ import {
   toLabelledFacts,
 } from '../page.ts'
 import type {AssessmentTable, ReportTable, ReviewTable} from '../tables.ts'
-import {loadReportDeadlines} from '../tasks.ts'
+import {loadReportDeadlines} from './deadline.ts'
 import {hasReportNoRecordedWork, isReportAmendable} from './report.actions.ts'
 import {findControlReview} from './report.store.ts'
 import {getManagementControlConclusion, isControlReportOpen, isDisputedByAuditors, parseMergedReport} from './report.ts'

@@ -1,15 +1,4 @@
-import {
-  type Ability,
-  buildNameLookup,
-  cachedQuery,
-  type Database,
-  entity,
-  type Reader,
-  rowById,
-  type SqlCondition,
-  translator,
-  visible,
-} from '#core'
+import {buildNameLookup, cached, entity, type Reader, rowById, translator} from '#core'
 import {reportPath, reportSubject, reviewSubject} from '../control.ts'
 
 export const controlReports = entity('controlReport', {
@@ -40,11 +29,7 @@ export const reportById = (db: Reader, id: string) => rowById(db, 'controlReport
 export const findControlReview = (db: Reader, reportId: string) =>
   db.selectFrom('controlReview').selectAll().where('reportId', '=', reportId).executeTakeFirst()
 
-type ReportState = Database['controlReport']['state']
-
-const inStates = cachedQuery((db: Reader, {rows, states}: {rows: SqlCondition; states: ReportState[]}) =>
-  db.selectFrom('controlReport').selectAll().where(rows).where('state', 'in', states),
+/** Lists the reports that await a step by the secretary or the auditors. */
+export const listUnsentReports = cached((db) =>
+  db.selectFrom('controlReport').selectAll().where('state', 'not in', ['proposed', 'sent']).orderBy('id').execute(),
 )
-
-export const listReportsInStates = (db: Reader, ability: Ability, states: ReportState[]) =>
-  inStates(db, {rows: visible(ability, 'read', reportSubject, 'controlReport'), states})
