@@ -4,7 +4,7 @@
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
-import {audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
+import {audienceWithPermission, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {processingActivities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
@@ -14,7 +14,7 @@ import {privacyRecordsStartDateSource} from './records-begin.store.ts'
 import {dataRequests} from './request/request.store.ts'
 import {ownDataRequestLinks} from './request/request.ts'
 import {breachRuleSubject, requestRuleSubject} from './rule-subject.store.ts'
-import {privacyTasks} from './tasks.ts'
+import {dataRequestDeadlines, dataRequestTasks, furtherBreachNoticeTasks} from './tasks.ts'
 
 export {retention} from './retention/index.ts'
 export {traffic} from './traffic/index.ts'
@@ -37,10 +37,9 @@ export const privacy: Module = {
   ruleSubjects: [requestRuleSubject, breachRuleSubject],
   calendar: {deadline: defaultDeadlineLabel},
   tasks: [
-    defineTaskSource(
-      combineTaskAudiences(audienceWithPermission('know', 'DataRequest'), audienceWithPermission('edit', 'DataBreach')),
-      privacyTasks,
-    ),
+    defineDeadlineSource(audienceWithPermission('answer', 'DataRequest'), dataRequestDeadlines),
+    defineTaskSource(audienceWithPermission('know', 'DataRequest'), dataRequestTasks),
+    defineTaskSource(audienceWithPermission('edit', 'DataBreach'), furtherBreachNoticeTasks),
   ],
   panels: async (_deps, {actor}, {subject, id}) =>
     subject === 'Official' && id === actor.officialId ? [{view: 'privacy/_own', model: ownDataRequestLinks(id)}] : [],

@@ -6,9 +6,16 @@ import {findRootUnitId, loadRuleDeadlines, requireDueDate} from '#modules/compli
 import type {Day} from '#thai'
 import {isStopProcessingRequestKind} from './request/request.ts'
 
+export const breachNoticeRuleId = 'data-protection/breach-in-72-hours'
+
+export const dataRequestRuleIds = {
+  answer: 'data-protection/access-in-30-days',
+  stop: 'data-protection/erasure-or-objection-answered',
+}
+
 const breachParameters = {
-  noticeHours: {rule: 'data-protection/breach-in-72-hours', name: 'noticeHours'},
-  lateDays: {rule: 'data-protection/breach-in-72-hours', name: 'days'},
+  noticeHours: {rule: breachNoticeRuleId, name: 'noticeHours'},
+  lateDays: {rule: breachNoticeRuleId, name: 'days'},
 } as const
 
 export const loadBreachTimeLimits = async (deps: Deps, db: Reader) =>
@@ -19,10 +26,7 @@ export async function loadDataRequestDueDateCalculator(
   deps: Deps,
   db: Reader,
 ): Promise<(receivedOn: Day, kind?: string) => Day> {
-  const {dueOn} = await loadRuleDeadlines(deps, db, {
-    answer: 'data-protection/access-in-30-days',
-    stop: 'data-protection/erasure-or-objection-answered',
-  })
+  const {dueOn} = await loadRuleDeadlines(deps, db, dataRequestRuleIds)
   return (receivedOn, kind = 'correct') =>
     requireDueDate(dueOn(isStopProcessingRequestKind(kind) ? 'stop' : 'answer', {receivedOn}))
 }

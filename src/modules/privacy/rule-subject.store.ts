@@ -13,6 +13,7 @@ import {
 } from './breach/breach.ts'
 import {isStopProcessingRequestKind, requestSubject} from './request/request.ts'
 import {findFormToFixDataBreachViolation, findFormToFixDataRequestViolation} from './resolving-forms.ts'
+import {wordBreachDeadline} from './tasks.ts'
 
 function loadRowBatch<T extends 'dataRequest' | 'dataBreach'>(db: Reader, table: T, which: RecordBatchSelector) {
   const all = asUntypedDatabase(db)
@@ -119,4 +120,7 @@ export const breachRuleSubject: RuleSubject = {
     })),
   mend: findFormToFixDataBreachViolation,
   mayMend: (ability, record) => can(ability, 'edit', breachSubject, record),
+  deadlineTask: wordBreachDeadline,
+  // With only 72 hours, the Chief of the Provincial Office is told as early as the data protection officer.
+  owesDeadline: ({ability}, {unitId}) => can(ability, 'edit', breachSubject, {unitId}),
 }

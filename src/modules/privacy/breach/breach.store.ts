@@ -1,4 +1,4 @@
-import {entity, type Reader, rowById} from '#core'
+import {cached, entity, type Reader, rowById} from '#core'
 import {breachPath, breachSubject} from './breach.ts'
 
 declare module '#core' {
@@ -37,3 +37,14 @@ export const breaches = entity('dataBreach', {
 })
 
 export const breachById = (db: Reader, id: string) => rowById(db, 'dataBreach', id)
+
+/** Lists the breaches that must be notified. An office has very few. */
+export const listBreachesWithRisk = cached((db) =>
+  db
+    .selectFrom('dataBreach')
+    .selectAll()
+    .where('risk', '<>', 'none')
+    .where('destroyedOn', 'is', null)
+    .orderBy('id')
+    .execute(),
+)

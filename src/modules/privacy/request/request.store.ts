@@ -1,17 +1,5 @@
 import {sql} from 'kysely'
-import {
-  type Ability,
-  buildNameLookup,
-  cachedQuery,
-  createRowPrecheck,
-  entity,
-  lockRow,
-  type Reader,
-  rowById,
-  type SqlCondition,
-  translator,
-  visible,
-} from '#core'
+import {type Ability, buildNameLookup, cached, can, entity, lockRow, type Reader, rowById, translator} from '#core'
 import {dataRequestPath, requestSubject} from './request.ts'
 
 declare module '#core' {
@@ -57,24 +45,21 @@ export const dataRequests = entity('dataRequest', {
   },
 })
 
-const selectOpenRequests = (db: Reader) =>
+/** Lists the whole office's requests that are unanswered, or whose granted copy has not been downloaded. */
+export const listAllOpenDataRequests = cached((db) =>
   db
     .selectFrom('dataRequest')
+    .selectAll()
     .where(({or, and}) =>
       or([and({state: 'waiting'}), and({state: 'granted', kind: 'see'}).and('copiedOn', 'is', null)]),
     )
-
-const hasOpenRequests = createRowPrecheck((db) => selectOpenRequests(db).select(['officialId', 'unitId']))
-
-const openRequestsQuery = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  selectOpenRequests(db).selectAll().where(rows).orderBy('dueOn'),
+    .orderBy('dueOn')
+    .orderBy('id')
+    .execute(),
 )
 
-/** Lists the requests that are unanswered, or whose granted copy has not been downloaded. */
 export const listOpenDataRequests = async (db: Reader, ability: Ability) =>
-  (await hasOpenRequests(db, ability.rulesFor('know', requestSubject)))
-    ? openRequestsQuery(db, {rows: visible(ability, 'know', requestSubject, 'dataRequest')})
-    : []
+  (await listAllOpenDataRequests(db)).filter((row) => can(ability, 'know', requestSubject, row))
 
 export const dataRequestById = (db: Reader, id: string) => rowById(db, 'dataRequest', id)
 
