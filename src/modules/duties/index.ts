@@ -3,7 +3,7 @@
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
-import {allUsersAudience, audienceWithPermission, defineTaskSource} from '#services/tasks'
+import {allUsersAudience, audienceWithPermission, defineDeadlineSource, defineTaskSource} from '#services/tasks'
 import {calendarPanel} from './calendar/calendar.ts'
 import {dutyRecords} from './duty.store.ts'
 import {dutiesPath, dutySubject} from './duty.ts'
@@ -20,7 +20,7 @@ import {openness} from './openness/index.ts'
 import {pmqaScorePage} from './pmqa/pmqa.paper.ts'
 import {pmqaDocumentType} from './pmqa/pmqa.ts'
 import {pmqaRuleSubject} from './pmqa/rule-subject.ts'
-import {dutyItemTasks, lateDutiesBriefing, lateDutyItemTasks} from './tasks.ts'
+import {dutyItemDeadlines} from './tasks.ts'
 
 export {dutyById, findDutyProvinceId, findDutyYear, listDutyItems, provinceStaffRoles} from './duty.store.ts'
 export {type DutyKind, dutyPath, dutySubject} from './duty.ts'
@@ -56,18 +56,18 @@ export const duties: Module = {
   portal: openness.portal,
   calendar: {
     deadline(task) {
+      // An editor's calendar does not list the items that are other people's work.
+      if (task.label.key.startsWith('duty.')) return null
       if (task.label.key !== 'dutyItem.task') return defaultDeadlineLabel(task)
       const {kind = '', year = ''} = task.about?.values ?? {}
       return {label: {key: 'calendar.duty', values: {kind, year, ...task.label.values}}}
     },
   },
   tasks: [
-    defineTaskSource(audienceWithPermission('edit', 'DutyItem'), lateDutyItemTasks),
-    defineTaskSource(allUsersAudience, dutyItemTasks),
+    defineDeadlineSource(allUsersAudience, dutyItemDeadlines),
     defineTaskSource(audienceWithPermission('answer', 'EthicsQuestion'), ethicsAdviceTasks),
     ...openness.tasks,
   ],
-  briefing: lateDutiesBriefing,
   firstPage: calendarPanel,
   panels: async (deps, caller, of, lang) =>
     of.subject === 'Official' ? conductBreachPanel(deps, caller, of, lang) : [],

@@ -6,14 +6,14 @@ import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {type Ctx, listPage, pageHead, type Routes, show, translatorFor} from '#web'
 import {buildOfficeCalendarMonths} from './calendar/calendar.ts'
 import {duties, findDutyProvinceId, formatDutyYearName} from './duty.store.ts'
-import {dutiesPath, dutyItemPath, dutyKinds, dutyPath, dutySubject} from './duty.ts'
+import {dutiesPath, dutyItemPath, dutyItemSubject, dutyKinds, dutyPath, dutySubject} from './duty.ts'
 import {
   type DutyItemSummary,
   listDutyItemSummaries,
   listDutyItemsDueBetween,
-  listLateOrUnownedItems,
+  listOpenDutyItems,
 } from './item/summary.store.ts'
-import {buildDutyItemRows, countDutyItemsByStatus, isDutyItemOverdue} from './item/summary.ts'
+import {buildDutyItemRows, countDutyItemsByStatus, isDutyItemOverdue, isDutyItemUnowned} from './item/summary.ts'
 import {adjacentYearLinks, dutyCalendarPath, dutyTabs, lateDutyItemsPath, readFiscalYearParam} from './tabs.ts'
 
 export function dutyOverviewRoutes(router: Routes, deps: Deps): void {
@@ -69,10 +69,10 @@ async function loadLateItemsPage(ctx: Ctx, deps: Deps) {
   const t = translatorFor(ctx)
   const today = deps.clock.today()
   if (!canSome(caller.ability, 'read', dutySubject)) throw notFound()
-  const found = await listLateOrUnownedItems(deps.db, caller.ability, 'read', today)
+  const found = (await listOpenDutyItems(deps.db)).filter((item) => can(caller.ability, 'read', dutyItemSubject, item))
   const all = [
     ...found.filter((item) => isDutyItemOverdue(item, today)),
-    ...found.filter((item) => !isDutyItemOverdue(item, today)),
+    ...found.filter((item) => !isDutyItemOverdue(item, today) && isDutyItemUnowned(item)),
   ]
   const shown = buildDutyItemRows(all, today, t)
   const rows = all.map((item, at) => ({

@@ -1,5 +1,5 @@
 // Loads summaries of duty items, each with its owner and evidence count, in one query.
-import {type Ability, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
+import {type Ability, cached, cachedQuery, type Reader, visible} from '#core'
 import type {Day} from '#thai'
 import {dutyItemSubject} from '../duty.ts'
 import {ownerHasLeftCondition} from './owner.store.ts'
@@ -31,26 +31,17 @@ export const loadDutyItemSummary = (db: Reader, id: string) =>
 
 export type DutyItemSummary = Awaited<ReturnType<typeof loadDutyItemSummary>>
 
-const selectOpenItems = (db: Reader) =>
-  selectItemSummaries(db).where('dutyItem.state', '=', 'open').orderBy('dueOn').orderBy('dutyItem.id')
-
-export const hasOpenDutyItems = createRowPrecheck((db) =>
-  db.selectFrom('dutyItem').select('ownerId').distinct().where('state', '=', 'open'),
+/** Lists the whole office's open duty items, earliest due date first, without checking permissions. */
+export const listOpenDutyItems = cached((db) =>
+  selectItemSummaries(db)
+    .select(['dutyItem.unitId', 'dutyItem.ownerId'])
+    .where('dutyItem.state', '=', 'open')
+    .orderBy('dueOn')
+    .orderBy('dutyItem.id')
+    .execute(),
 )
 
-export const listOpenItemsByAccount = cachedQuery((db: Reader, {accountId}: {accountId: string}) =>
-  selectOpenItems(db).where('ownerId', '=', accountId),
-)
-
-const laggingRows = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  selectOpenItems(db)
-    .where(rows)
-    .where((where) => where.or([where('dueOn', '<', today), where('ownerId', 'is', null), ownerHasLeftCondition])),
-)
-
-/** Lists the open duty items that are overdue, unassigned, or owned by someone who has left. */
-export const listLateOrUnownedItems = (db: Reader, ability: Ability, action: 'read' | 'edit', today: Day) =>
-  laggingRows(db, {rows: visible(ability, action, dutyItemSubject, 'dutyItem'), today})
+export type OpenDutyItem = Awaited<ReturnType<typeof listOpenDutyItems>>[number]
 
 export const listDutyItemsDueBetween = (db: Reader, ability: Ability, from: Day, to: Day) =>
   selectItemSummaries(db)

@@ -2,21 +2,21 @@
 // Assessment (ITA), and the office's measures to promote integrity.
 
 import type {Module} from '#core'
-import {audienceWithPermission} from '#services/tasks'
+import {audienceWithPermission, defineDeadlineSource} from '#services/tasks'
 import {
   antiCorruptionPlanPage,
   antiCorruptionReportPage,
   integrityPlanPage,
   integrityReportPage,
 } from './measure/measure.live.ts'
-import {integrityMeasureEntity, itaResults, listDueIntegrityMeasureTasks} from './measure/measure.ts'
+import {integrityMeasureDeadlines, integrityMeasureEntity, itaResults} from './measure/measure.ts'
 import {hasPublicDisclosures} from './open.routes.ts'
 
 export {loadOpennessComplianceFacts} from './year-facts.ts'
 
 export const openness = {
   records: {...integrityMeasureEntity.record, ...itaResults.record},
-  tasks: [{concerns: audienceWithPermission('edit', 'IntegrityMeasure'), read: listDueIntegrityMeasureTasks}],
+  tasks: [defineDeadlineSource(audienceWithPermission('edit', 'IntegrityMeasure'), integrityMeasureDeadlines)],
   portal: {
     under: 'open',
     label: 'openness.public.title',

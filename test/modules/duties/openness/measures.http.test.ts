@@ -63,3 +63,9 @@ test('a year that has not begun has no ITA result', async (t) => {
   const result = {iit: '90', eit: '90', oit: '90', total: '90'}
   t.is((await hr.post('/duties/measures/result?year=2571', result)).status, 404)
 })
+
+test('an overdue measure is in the governor’s briefing', async (t) => {
+  const {hr, as} = await setUpYearlyDutiesOffice(t)
+  await addAntiCorruptionMeasure(hr, {dueOn: '10/1/2570'})
+  t.regex((await (await as('governor')).get('/monday/print')).text, /อบรมเรื่องผลประโยชน์ทับซ้อน/)
+})

@@ -1,18 +1,6 @@
 // A year's anti-corruption measures, and the integrity measures that respond to the previous year's ITA result.
-import {
-  type Ability,
-  buildNameLookup,
-  type Caller,
-  cachedQuery,
-  canSome,
-  type Deps,
-  entity,
-  type Reader,
-  type SqlCondition,
-  translator,
-  visible,
-} from '#core'
-import type {Task} from '#services/tasks'
+import {type Ability, buildNameLookup, cached, can, entity, type Reader, translator} from '#core'
+import type {DeadlineList} from '#services/tasks'
 import {addDays, type Day, formatBaht} from '#thai'
 import {provinceStaffRoles} from '../../duty.store.ts'
 import {editorRolesByDutyKind} from '../../duty.ts'
@@ -123,21 +111,34 @@ export const findItaResult = (db: Reader, unitId: string, year: number) =>
 
 const taskLeadDays = 14
 
-const dueMeasuresQuery = cachedQuery((db: Reader, {rows, by}: {rows: SqlCondition; by: Day}) =>
-  db.selectFrom('integrityMeasure').selectAll().where(rows).where('result', 'is', null).where('dueOn', '<=', by),
+const listUnreportedMeasures = cached((db) =>
+  db.selectFrom('integrityMeasure').selectAll().where('result', 'is', null).orderBy('dueOn').orderBy('id').execute(),
 )
 
-/** Lists a task for each measure that has no result and is overdue or due soon, for users who may record the result. */
-export async function listDueIntegrityMeasureTasks({db, clock}: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'edit', integrityMeasureSubject)) return []
-  const due = await dueMeasuresQuery(db, {
-    rows: visible(ability, 'read', integrityMeasureSubject, 'integrityMeasure'),
-    by: addDays(clock.today(), taskLeadDays),
-  })
-  return due.map(({id, title, dueOn}) => ({
-    label: {key: 'measure.task'},
-    about: {key: 'measure.about', values: {title}},
-    href: integrityMeasurePath(id),
-    dueOn,
-  }))
+/** The measures that have no result. Those who may record the result get a task shortly before the due date. */
+export const integrityMeasureDeadlines: DeadlineList<IntegrityMeasure> = {
+  list: ({db}) => listUnreportedMeasures(db),
+
+  toTasks({clock}, {ability}, open) {
+    const by = addDays(clock.today(), taskLeadDays)
+    return open
+      .filter((measure) => measure.dueOn <= by && can(ability, 'edit', integrityMeasureSubject, measure))
+      .map(({id, title, dueOn}) => ({
+        label: {key: 'measure.task'},
+        about: {key: 'measure.about', values: {title}},
+        href: integrityMeasurePath(id),
+        dueOn,
+      }))
+  },
+
+  summariseOverdue(_deps, {ability}, overdue) {
+    const lines = overdue
+      .filter((measure) => can(ability, 'read', integrityMeasureSubject, measure))
+      .map(({id, title, dueOn}) => ({
+        text: {key: 'measure.about', values: {title}},
+        note: {key: 'monday.day', values: {day: dueOn}},
+        href: integrityMeasurePath(id),
+      }))
+    return [{count: lines.length, list: 'openness.way.measures', href: measuresPath, lines}]
+  },
 }
