@@ -26,6 +26,7 @@ export {percentRoundedDown} from './decimal.ts'
 export type {Evaluation, EvaluationReason, MissingRuleData} from './evaluation.ts'
 export type {RuleParametersAndEvaluator} from './law-numbers.ts'
 export {type Occurrence, recurringDutyDateFields} from './occurrence.ts'
+export {formatResultKey} from './result-key.ts'
 export {
   isLegalBasisUnconfirmed,
   type LegalBasisCertainty,

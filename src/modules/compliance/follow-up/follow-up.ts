@@ -43,12 +43,8 @@ export const pickResultKey = ({subject, subjectId, ruleId, occurrence}: ResultKe
   ruleId,
   occurrence,
 })
-export const formatResultKey = ({
-  subject,
-  subjectId,
-  ruleId,
-  occurrence,
-}: RecordRuleKey & {occurrence?: string}): string => `${subject} ${subjectId} ${ruleId} ${occurrence ?? ''}`.trimEnd()
+
+export {formatResultKey} from '#core/rules'
 
 export const findResultRuleSubject = (modules: readonly Module[], {subject}: RecordRuleKey) =>
   listRuleSubjects(modules).find((each) => each.subject.name === subject)
