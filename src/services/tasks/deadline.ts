@@ -35,3 +35,9 @@ export async function summariseOverdueDeadlines(deps: Deps, caller: Caller): Pro
   })
   return (await Promise.all(summaries)).flat()
 }
+
+/** Summarises overdue deadlines as a count that names no record. `list` is the message key that names them. */
+export const summariseAsOneLine = (list: string, href: string, count: number): OverdueSummary[] =>
+  count > 0
+    ? [{count, list, href, lines: [{text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}]}]
+    : []

@@ -1,7 +1,7 @@
 // A user's pending tasks. Modules supply the tasks, and the Today page, navigation, briefing, calendar and
 // notifications read them.
 export {collectAvailableTasks, collectTasks} from './collect.ts'
-export {defineDeadlineSource, listOverdueDeadlines, summariseOverdueDeadlines} from './deadline.ts'
+export {defineDeadlineSource, listOverdueDeadlines, summariseAsOneLine, summariseOverdueDeadlines} from './deadline.ts'
 export {listIncompleteSetupChecklists, type SetupChecklist} from './first-steps.ts'
 export {
   buildTaskQueue,
