@@ -14,6 +14,7 @@ import {
 } from './official/rule-subject/rule-subject.ts'
 import {listOfficialsInProbationOrders, readProbations} from './probation/history.store.ts'
 import {listRequiredProbationSteps} from './probation/occurrences.ts'
+import {owesOfficialDeadline, wordProbationDeadline} from './probation/probation.tasks.ts'
 import {loadPersonnelRuleParameters, probationRuleId} from './probation/probation.ts'
 
 const columns = [
@@ -198,5 +199,7 @@ export const officialRuleSubject: RuleSubject = {
   turningDays: listFactChangeDates,
   touchedBy: {hears: ['Order'], ids: listOfficialsInProbationOrders},
   mend: findFormToFixOfficialBreach,
+  deadlineTask: wordProbationDeadline,
+  owesDeadline: owesOfficialDeadline,
   keeper: 'hr-head',
 }

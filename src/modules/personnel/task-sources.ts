@@ -2,14 +2,15 @@ import {
   allOfficialsAudience,
   audienceWithPermission,
   combineTaskAudiences,
+  defineFigureSource,
   defineTaskSource,
   type TaskSource,
 } from '#services/tasks'
 import {initialImportTasks} from './first-steps.ts'
 import {handoverTasks} from './handover/handover.tasks.ts'
-import {commissionLetterTasks, externalEntryTasks} from './liaison/tasks.ts'
+import {commissionLetterDeadlines, externalEntryTasks} from './liaison/tasks.ts'
 import {wronglyRevokedRoleTasks} from './official/forthcoming/index.ts'
-import {probationTasks} from './probation/probation.tasks.ts'
+import {firstEvaluationDeadlines} from './probation/probation.tasks.ts'
 import {
   certificateRequestTasks,
   correctionRequestTasks,
@@ -19,17 +20,17 @@ import {
   pendingLeaveTasks,
   rejectedLeaveTasks,
   retirementCountTasks,
+  retirementDeadlines,
   unreadHrAnswerTasks,
-  unrecordedRetirementTasks,
 } from './tasks.ts'
 
 export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('apply', 'Import'), initialImportTasks),
-  defineTaskSource(audienceWithPermission('read', 'Official'), retirementCountTasks),
-  defineTaskSource(audienceWithPermission('correct', 'Official'), unrecordedRetirementTasks),
+  defineFigureSource(audienceWithPermission('read', 'Official'), retirementCountTasks),
+  retirementDeadlines,
   defineTaskSource(audienceWithPermission('draft', 'Order'), orderNumberingTasks),
   defineTaskSource(audienceWithPermission('draft', 'Order'), expiringContractTasks),
-  defineTaskSource(audienceWithPermission('draft', 'Order'), probationTasks),
+  firstEvaluationDeadlines,
   defineTaskSource(audienceWithPermission('answer', 'CorrectionRequest'), correctionRequestTasks),
   defineTaskSource(audienceWithPermission('issue', 'Certificate'), certificateRequestTasks),
   defineTaskSource(
@@ -44,7 +45,7 @@ export const taskSources: TaskSource[] = [
     externalEntryTasks,
   ),
   defineTaskSource(allOfficialsAudience, unreadHrAnswerTasks),
-  defineTaskSource(audienceWithPermission('edit', 'CommissionLetter'), commissionLetterTasks),
+  commissionLetterDeadlines,
   defineTaskSource(
     combineTaskAudiences(audienceWithPermission('create', 'Account'), audienceWithPermission('correct', 'Official')),
     wronglyRevokedRoleTasks,

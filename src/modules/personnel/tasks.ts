@@ -1,18 +1,25 @@
 import {can, canSome} from '#core'
-import {pluckIds} from '#lib'
+import {formatResultKey} from '#core/rules'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, loadTaskItems, maxTaskItems, type TaskLoader} from '#services/tasks'
+import {
+  audienceWithPermission,
+  buildSummaryTask,
+  defineDeadlineSource,
+  loadTaskItems,
+  maxTaskItems,
+  summariseAsOneLine,
+  type TaskLoader,
+} from '#services/tasks'
 import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
 import {countDueContracts} from './contract/contract.store.ts'
 import {contractsPath, getContractRenewalCutoff} from './contract/contract.ts'
-import {loadServiceTimelines} from './departure/departure.store.ts'
-import {findReachedRetirementDate} from './departure/departure.ts'
 import {listUnreadLeaveRejections} from './leave/leave.store.ts'
 import {leavePath, leavesPath, officialLeavePath} from './leave/leave.ts'
 import {hasLeavePermission, listLeaveAwaitingUser} from './leave/waiting.ts'
 import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
+import {officialSubjectDefinition} from './official/rule-subject/rule-subject.ts'
 import {countOrdersAwaitingNumber, listOrdersAwaitingNumber} from './order/list/list.store.ts'
 import {orderPath, ordersPath} from './order/order.ts'
 import {correctionRequestsPath} from './owner/correction-request.ts'
@@ -22,7 +29,7 @@ import {
   listPendingCorrectionRequests,
 } from './requests.store.ts'
 import {retirementDateRange, retirementsPath} from './retirement/retirement-filter.ts'
-import {countAllRetirements, listOverdueRetirements} from './retirement/retirements.store.ts'
+import {countAllRetirements, listUnrecordedRetirements} from './retirement/retirements.store.ts'
 
 const infoCountTask = (key: string, count: number, href: string) =>
   buildSummaryTask(key, count, href, {tone: 'info', about: {key: `${key}About`}})
@@ -34,17 +41,29 @@ export const retirementCountTasks: TaskLoader = async ({db, clock}, {ability}) =
   return infoCountTask('personnel.tile.retiring', count, `${retirementsPath}?to=${year}`)
 }
 
-export const unrecordedRetirementTasks: TaskLoader = async ({db, clock}, {ability}) => {
-  const rows = await listOverdueRetirements(db, ability, clock.today())
-  const timelineOf = await loadServiceTimelines(db, pluckIds(rows), 'expected')
-  // Link to the personnel file, where the user can record either the departure or an extension of service.
-  const items = rows.flatMap((row) => {
-    const dueOn = findReachedRetirementDate(timelineOf(row.id), clock.today())
-    return dueOn ? [{about: literalMessage(fullName(row)), form: officialPath(row.id), dueOn}] : []
-  })
-  const [dueOn = null] = items.map((item) => item.dueOn).sort()
-  return buildSummaryTask('personnel.tile.exits', items.length, retirementsPath, {dueOn, items})
-}
+const retirementDateRule = {subject: officialSubjectDefinition.name, ruleId: 'civil-service/retirement-date'}
+
+export const retirementDeadlines = defineDeadlineSource(audienceWithPermission('correct', 'Official'), {
+  list: ({db, clock}) => listUnrecordedRetirements(db, clock.today()),
+  toTasks: (_, {ability}, open) =>
+    open
+      .filter((row) => can(ability, 'correct', 'Official', row))
+      .map((row) => ({
+        label: {key: 'personnel.tile.exits'},
+        about: literalMessage(fullName(row)),
+        // On the personnel file, the user can record either the departure or an extension of service.
+        href: officialPath(row.id),
+        dueOn: row.dueOn,
+        // If the file's retirement date also breaches the rule, Today shows one row for both.
+        duty: formatResultKey({...retirementDateRule, subjectId: row.id}),
+      })),
+  summariseOverdue: (_, {ability}, overdue) =>
+    summariseAsOneLine(
+      'personnel.tile.unrecordedRetirements',
+      retirementsPath,
+      overdue.filter((row) => can(ability, 'read', 'Official', row, 'retiresOn')).length,
+    ),
+})
 
 export const orderNumberingTasks: TaskLoader = async ({db}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []

@@ -1,13 +1,14 @@
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {cached} from '#core'
+import type {Day} from '#thai'
 
-const unanswered = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+/** Lists the unanswered letters that have a due date, without checking permissions. */
+export const listUnansweredCommissionLetters = cached((db) =>
   db
     .selectFrom('commissionLetter')
-    .select(['id', 'number', 'title', 'dueOn'])
-    .where(rows)
+    .select(['id', 'unitId', 'number', 'title', 'dueOn'])
     .where('dueOn', 'is not', null)
-    .where('answeredOn', 'is', null),
+    .where('answeredOn', 'is', null)
+    .orderBy('id')
+    .$narrowType<{dueOn: Day}>()
+    .execute(),
 )
-
-export const listUnansweredCommissionLetters = (db: Reader, ability: Ability) =>
-  unanswered(db, {rows: visible(ability, 'read', 'CommissionLetter', 'commissionLetter')})

@@ -1,13 +1,21 @@
-import {type Caller, canSome, type Deps} from '#core'
+import {type Caller, can, canSome, type Deps} from '#core'
 import {sumCounts} from '#lib'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, loadTaskItems, type Task} from '#services/tasks'
+import {
+  audienceWithPermission,
+  buildSummaryTask,
+  defineDeadlineSource,
+  loadTaskItems,
+  summariseAsOneLine,
+  type Task,
+} from '#services/tasks'
 import {formatOrderNumber} from '../order/order.ts'
 import {countDifferences} from './comparison.store.ts'
 import {countOrdersAwaitingDataEntry} from './keying.store.ts'
 import {listUnansweredCommissionLetters} from './letter.store.ts'
 import {
   commissionLetterPath,
+  commissionLettersPath,
   differencesExternalEntryPath,
   externalEntryPath,
   orderExternalEntryPath,
@@ -32,15 +40,23 @@ export async function externalEntryTasks({db}: Deps, {ability}: Caller): Promise
   ]
 }
 
-export async function commissionLetterTasks({db}: Deps, {ability}: Caller): Promise<Task[]> {
-  if (!canSome(ability, 'edit', 'CommissionLetter')) return []
-  const rows = await listUnansweredCommissionLetters(db, ability)
-  return rows.map(({id, number, title, dueOn}) => ({
-    label: {key: 'commissionLetter.task'},
-    about: {key: 'commissionLetter.taskAbout', values: {number, title}},
-    href: commissionLetterPath(id),
-    form: `${commissionLetterPath(id)}/answer`,
-    isAboutPublic: true,
-    dueOn,
-  }))
-}
+export const commissionLetterDeadlines = defineDeadlineSource(audienceWithPermission('edit', 'CommissionLetter'), {
+  list: ({db}) => listUnansweredCommissionLetters(db),
+  toTasks: (_, {ability}, open) =>
+    open
+      .filter((letter) => can(ability, 'edit', 'CommissionLetter', letter))
+      .map(({id, number, title, dueOn}) => ({
+        label: {key: 'commissionLetter.task'},
+        about: {key: 'commissionLetter.taskAbout', values: {number, title}},
+        href: commissionLetterPath(id),
+        form: `${commissionLetterPath(id)}/answer`,
+        isAboutPublic: true,
+        dueOn,
+      })),
+  summariseOverdue: (_, {ability}, overdue) =>
+    summariseAsOneLine(
+      'commissionLetter.unanswered',
+      commissionLettersPath,
+      overdue.filter((letter) => can(ability, 'read', 'CommissionLetter', letter)).length,
+    ),
+})

@@ -1,11 +1,12 @@
 import {type SqlBool, sql} from 'kysely'
 import {
   type Ability,
-  cachedQuery,
+  cached,
   preventIndexUse,
   type Reader,
   runQueryWithCache,
   type SqlCondition,
+  sqlTrue,
   visible,
 } from '#core'
 import {civilServant} from '../official/official.ts'
@@ -31,27 +32,28 @@ const selectProbationers = (db: Reader, rows: SqlCondition) =>
     .where('status', '<>', leftServiceStatus)
     .where(preventIndexUse(rows))
 
-const countByProgress = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  selectProbationers(db, rows)
-    .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
-    .select(({fn}) => fn.countAll<number>().as('count'))
-    .groupBy(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain']),
-)
+/** Loads everybody on probation, by ID, without checking permissions. */
+export const loadAllProbationers = cached(async (db) => {
+  const rows = await selectProbationers(db, sqlTrue)
+    .select(['id', 'unitId', 'title', 'firstName', 'surname', 'onProbationSince', 'probationEvaluations'])
+    .orderBy('sortKey')
+    .orderBy('id')
+    .execute()
+  return new Map(rows.map((row) => [row.id, row]))
+})
 
-/** Counts the officials on probation, grouped by start date, number of evaluations and extensions. */
-export const countProbationersByProgress = (db: Reader, ability: Ability) =>
-  countByProgress(db, {rows: visibleProbationers(ability)})
-
-const namesSince = cachedQuery((db: Reader, {rows, days}: {rows: SqlCondition; days: readonly string[]}) =>
-  selectProbationers(db, rows)
-    .select(['id', 'title', 'firstName', 'surname'])
-    .select(['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'])
-    .where('onProbationSince', 'in', days)
-    .orderBy('sortKey'),
-)
-
-export const listProbationersByStartDate = (db: Reader, ability: Ability, days: string[]) =>
-  namesSince(db, {rows: visibleProbationers(ability), days})
+/** Loads the IDs of the officials whose order on the result of their probation has been drafted, but not applied. */
+export const loadOfficialsWithResultOrder = cached(async (db) => {
+  const rows = await db
+    .selectFrom('personnelOrderLine')
+    .innerJoin('personnelOrder', 'personnelOrder.id', 'personnelOrderLine.orderId')
+    .select('personnelOrderLine.officialId')
+    .where('personnelOrderLine.officialId', 'in', selectProbationers(db, sqlTrue).select('official.id'))
+    .where('personnelOrderLine.action', 'in', ['probation-passed', 'probation-failed'])
+    .where('personnelOrder.state', 'in', ['draft', 'proposed', 'approved', 'in-force'])
+    .execute()
+  return new Set(rows.map(({officialId}) => officialId))
+})
 
 /** Loads all matching officials on probation, unsorted. There are always few, so no paging is needed. */
 export function listProbationers(db: Reader, ability: Ability, {units, may}: ProbationQuery) {

@@ -1,83 +1,71 @@
-import {type Ability, canSome, type Reader} from '#core'
-import {pluckIds, sumCounts} from '#lib'
+// The deadlines of a probation. The office sets the date of the first evaluation, and a rule gives all later dates.
+import {can, canSome} from '#core'
+import type {RuleSubject} from '#core/rules'
 import {literalMessage} from '#services/briefing'
-import {buildSummaryTask, maxTaskItems, type Task, type TaskLoader} from '#services/tasks'
-import {type Day, fullName} from '#thai'
+import {audienceWithPermission, defineDeadlineSource, summariseAsOneLine} from '#services/tasks'
+import {addMonths, fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
-import {findPendingOrdersByOfficial} from '../order/list/list.store.ts'
-import {countProbationersByProgress, listProbationersByStartDate} from './probation.store.ts'
-import {
-  calculateProbationSchedule,
-  loadProbationRules,
-  type ProbationProgress,
-  type ProbationTab,
-  probationEvaluationPath,
-  probationsPath,
-  resolveProbationStatus,
-} from './probation.ts'
+import {isProbationResultKey} from './occurrences.ts'
+import {loadAllProbationers, loadOfficialsWithResultOrder} from './probation.store.ts'
+import {probationEvaluationPath, probationRuleId, probationsPath, readFirstEvaluationMonths} from './probation.ts'
 
-/** Up to this many overdue evaluations get one notification each. A larger number is notified as one count. */
-const maxNotified = 3
+const evaluationLabel = {key: 'personnel.tile.probation'}
 
-/** The officials with one probation status. `named` is empty if there are too many to list on the Today page. */
-type Group = {count: number; dueOn: Day | null; named: {id: string; name: string; next: Day | null}[]}
+export const firstEvaluationDeadlines = defineDeadlineSource(audienceWithPermission('correct', 'Official'), {
+  async list(deps) {
+    const [all, months] = await Promise.all([loadAllProbationers(deps.db), readFirstEvaluationMonths(deps)])
+    return [...all.values()].flatMap((row) =>
+      row.onProbationSince && row.probationEvaluations === 0
+        ? {...row, dueOn: addMonths(row.onProbationSince, months)}
+        : [],
+    )
+  },
+  toTasks: (_, {ability}, open) =>
+    open
+      .filter((row) => can(ability, 'correct', 'Official', row))
+      .map((row) => ({
+        label: evaluationLabel,
+        about: {key: 'personnel.tile.probationStage.first', values: {name: fullName(row)}},
+        href: officialPath(row.id),
+        form: probationEvaluationPath(row.id),
+        dueOn: row.dueOn,
+      })),
+  summariseOverdue: (_, {ability}, overdue) =>
+    summariseAsOneLine(
+      'personnel.tile.firstEvaluations',
+      `${probationsPath}?tab=overdue`,
+      overdue.filter((row) => can(ability, 'read', 'Official', row, 'onProbationSince')).length,
+    ),
+})
 
-/**
- * Lists HR's tasks about officials on probation. They cover overdue evaluations, and officials who have been fully
- * evaluated but still need an order that states the result.
- */
-export const probationTasks: TaskLoader = async (deps, {ability}) => {
-  if (!canSome(ability, 'draft', 'Order')) return []
-  const [counts, law] = await Promise.all([countProbationersByProgress(deps.db, ability), loadProbationRules(deps)])
-  async function readGroup(status: ProbationTab): Promise<Group> {
-    const select = <Row extends ProbationProgress>(rows: Row[]) =>
-      rows
-        .map((row) => ({...row, ...calculateProbationSchedule(row, law)}))
-        .filter((row) => resolveProbationStatus(row, deps.clock.today()) === status)
-    const alike = select(counts)
-    const count = sumCounts(alike.map((each) => Number(each.count)))
-    const [dueOn = null] = alike.map(({next}) => next).sort()
-    const days = alike.flatMap(({onProbationSince}) => onProbationSince ?? [])
-    const rows =
-      count === 0 || count > maxTaskItems ? [] : select(await listProbationersByStartDate(deps.db, ability, days))
-    return {count, dueOn, named: rows.map((row) => ({id: row.id, name: fullName(row), next: row.next}))}
+/** Words the last evaluation of a probation or of an extension, and the order on the result. */
+export const wordProbationDeadline: RuleSubject['deadlineTask'] = async (deadline, {db}) => {
+  const {ruleId, subjectId: id, occurrence} = deadline
+  if (ruleId !== probationRuleId) return {}
+  const official = (await loadAllProbationers(db)).get(id)
+  const name = official ? fullName(official) : deadline.label
+  const about = literalMessage(name)
+  if (!isProbationResultKey(occurrence)) {
+    const [stage] = /(second-)?extension$/.exec(occurrence) ?? []
+    return {
+      label: evaluationLabel,
+      about: stage ? {key: `personnel.tile.probationStage.${stage}`, values: {name}} : about,
+      form: `${probationEvaluationPath(id)}?stage=${occurrence}`,
+    }
   }
-  const [overdue, evaluated] = await Promise.all([readGroup('overdue'), readGroup('evaluated')])
-  return [...evaluationTasks(overdue), ...(await resultOrderTasks(deps.db, ability, evaluated))]
+  if ((await loadOfficialsWithResultOrder(db)).has(id)) return {label: {key: 'personnel.tile.probationIssue'}, about}
+  return {
+    label: {key: 'personnel.tile.probationOrder'},
+    about,
+    // Evaluations do not record whether the official passed. On this list, HR drafts the order for either result.
+    form: `${probationsPath}?tab=evaluated`,
+    // The official waits for the order from the last evaluation on, although the rule allows months for it.
+    kind: 'request',
+    isNextStep: true,
+  }
 }
 
-function evaluationTasks({count, dueOn, named}: Group): Task[] {
-  if (count === 0) return []
-  const label = {key: 'personnel.tile.probation'}
-  const all = {label, count, href: `${probationsPath}?tab=overdue`, dueOn}
-  const itemOf = ({id, name, next}: Group['named'][number]) => ({
-    about: literalMessage(name),
-    form: probationEvaluationPath(id),
-    dueOn: next,
-  })
-  if (count > maxNotified) return [{...all, items: named.map(itemOf)}]
-  return [{...all, notice: 'none'}, ...named.map((row) => ({label, href: officialPath(row.id), ...itemOf(row)}))]
-}
-
-/**
- * Builds the tasks for officials who await the order on their probation result. Evaluations do not record whether the
- * official passed, so the tasks open the probation list, where HR can draft either a pass or a fail order.
- */
-async function resultOrderTasks(db: Reader, ability: Ability, {count, named}: Group): Promise<Task[]> {
-  const key = 'personnel.tile.probationOrder'
-  const list = `${probationsPath}?tab=evaluated`
-  if (named.length === 0) return buildSummaryTask(key, count, list)
-  const orders = await findPendingOrdersByOfficial(db, ability, pluckIds(named), [
-    'probation-passed',
-    'probation-failed',
-  ])
-  return named
-    .filter(({id}) => !orders.has(id))
-    .map(({id, name}) => ({
-      label: {key},
-      about: literalMessage(name),
-      href: officialPath(id),
-      form: list,
-      isNextStep: true,
-    }))
-}
+/** Whoever keeps an official's file records the evaluations, but only HR drafts the order on the result. */
+export const owesOfficialDeadline: RuleSubject['owesDeadline'] = ({ability}, {subjectId: id, unitId, occurrence}) =>
+  can(ability, 'correct', 'Official', {id, unitId}) &&
+  (!isProbationResultKey(occurrence) || canSome(ability, 'draft', 'Order'))

@@ -46,9 +46,12 @@ export function loadPersonnelRuleParameters(deps: Deps, ruleId: string): Promise
   return ask(deps, ruleId)
 }
 
+export const readFirstEvaluationMonths = ({db, clock}: Deps): Promise<number> =>
+  readSetting(db, 'probation.firstMonths', clock.today())
+
 export async function loadProbationRules(deps: Deps): Promise<ProbationDeadlineRules> {
   const [firstMonths, all] = await Promise.all([
-    readSetting(deps.db, 'probation.firstMonths', deps.clock.today()),
+    readFirstEvaluationMonths(deps),
     loadPersonnelRuleParameters(deps, probationRuleId),
   ])
   return {firstMonths, all}

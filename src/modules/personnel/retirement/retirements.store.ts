@@ -1,15 +1,20 @@
 import {type RawBuilder, sql} from 'kysely'
 import {
   type Ability,
+  cached,
   cachedQuery,
   preventIndexUse,
   type Reader,
   runQueryWithCache,
   type SqlCondition,
+  sqlTrue,
   visible,
 } from '#core'
+import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
 import type {DateCursor} from '../date-cursor.ts'
+import {loadServiceTimelines} from '../departure/departure.store.ts'
+import {findReachedRetirementDate} from '../departure/departure.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
 import {activeOrderStates, isDepartureAction, orderActions} from '../order/order.ts'
 import type {RetirementBreakdown, RetirementDateRange, RetirementFilterName} from './retirement-filter.ts'
@@ -71,20 +76,22 @@ export async function countAllRetirements(
   return Number(row?.count ?? 0)
 }
 
-const namesWithin = cachedQuery((db: Reader, within: Within) =>
-  leavingWithin(db, within).select(['id', 'title', 'firstName', 'surname']),
-)
-
 /**
- * Lists the officials whose files the user maintains and who are still recorded as serving on or after their retirement
- * date.
+ * Lists the officials who are still recorded as serving on or after their retirement date, which is `dueOn`. It checks
+ * no permission.
  */
-export const listOverdueRetirements = (db: Reader, ability: Ability, today: Day) =>
-  namesWithin(db, {
-    rows: visible(ability, 'correct', 'Official', 'official'),
-    from: '1900-01-01',
-    until: addDays(today, 1),
+export const listUnrecordedRetirements = cached(async (db: Reader, today: Day) => {
+  const rows = await leavingWithin(db, {rows: sqlTrue, from: '1900-01-01', until: addDays(today, 1)})
+    .select(['id', 'unitId', 'title', 'firstName', 'surname'])
+    .orderBy('retiresOn')
+    .orderBy('id')
+    .execute()
+  const timelineOf = await loadServiceTimelines(db, pluckIds(rows), 'expected')
+  return rows.flatMap((row) => {
+    const dueOn = findReachedRetirementDate(timelineOf(row.id), today)
+    return dueOn ? {...row, dueOn} : []
   })
+})
 
 const breakdownSql: Record<RetirementBreakdown, RawBuilder<string | null>> = {
   kind: sql`personnel_type`,

@@ -74,20 +74,22 @@ test('probation evaluations are due after 3 and 6 months, and after 9 if probati
   t.deepEqual(await listHtmlValidationErrors(text), [])
 })
 
-test('the Today page names officials with overdue evaluations, or shows a total if there are many, only to users who can draft orders', async (t) => {
+test('the Today page names each official whose first evaluation is due or overdue, and not to the governor', async (t) => {
   const {hr, as, begun} = await house(t)
   const first = async (client = hr) =>
-    (await client.getJson('/'))
-      .json()
-      .first.rows.map(({note, count, when, href}: Fields) => [count ?? note, when, href])
-  const {id} = await begun('เกินวัน', '2026-10-14')
-  await begun('พอดี', '2026-10-15')
-  const [[name, ...rest], ...others] = await first()
-  t.regex(name, /เกินวัน/)
-  t.deepEqual([rest, others], [['เกินกำหนด 1 วัน', `/personnel/officials/${id}`], []])
+    (await client.getJson('/')).json().first.rows.map(({note, when, href}: Fields) => [note, when, href])
+  const late = await begun('เกินวัน', '2026-10-14')
+  const due = await begun('พอดี', '2026-10-15')
+  const rows = await first()
+  t.regex(rows[0][0], /เกินวัน.*การประเมินครั้งแรก/)
+  t.deepEqual(
+    rows.map((row: string[]) => row.slice(1)),
+    [
+      ['เกินกำหนด 1 วัน', `/personnel/officials/${late.id}`],
+      ['ครบกำหนดวันนี้', `/personnel/officials/${due.id}`],
+    ],
+  )
   t.deepEqual(await first((await as('governor')).client), [])
-  for (const day of ['11', '12', '13']) await begun('นาน', `2026-10-${day}`)
-  t.deepEqual(await first(), [['4', 'เกินกำหนด 4 วัน', `${path}?tab=overdue`]])
 })
 
 test('each probation extension needs its own evaluation, and a probation with no final decision becomes a breach', async (t) => {
