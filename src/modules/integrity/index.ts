@@ -3,10 +3,10 @@
 import {canSome, type Module} from '#core'
 import {scheduleJob} from '#services/jobs'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
-import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
+import {allOfficialsAudience, audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {loadIntegrityActorLinks} from './actor-links.ts'
-import {docketDeadlineTasks} from './clock/tasks.ts'
+import {docketDeadlineFigures, docketDeadlines, undatedDocketTasks} from './clock/tasks.ts'
 import {findComplainantByReceiptHash, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
 import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
@@ -19,11 +19,12 @@ import {giftPolicies, gifts} from './gift/gift.store.ts'
 import {giftPolicyDocumentType, giftSubject, giftsPath} from './gift/gift.ts'
 import {giftPolicyLivePage, giftStatisticsLivePage} from './gift/live.ts'
 import {giftsRuleSubject} from './gift/rule-subject.ts'
-import {giftTasks} from './gift/tasks.ts'
+import {giftDeadlines, undatedGiftTasks} from './gift/tasks.ts'
 import {syncInquiryMembersNightly} from './inquiry/member-sync.ts'
 import {findGiftOrInterestConflicts} from './interest/conflicts.ts'
 import {interestsPanel} from './interest/interest.panel.ts'
 import {interests, postChanges} from './interest/interest.store.ts'
+import {interestDeclarationTasks, postChangeDeadlines} from './interest/interest.tasks.ts'
 import {interestsPath} from './interest/interest.ts'
 import {syncPostChangesWithOrders} from './interest/listener.ts'
 import {postChangesRuleSubject} from './interest/rule-subject.ts'
@@ -118,11 +119,13 @@ export const integrity: Module = {
     defineTaskSource(audienceWithPermission('assign', 'Docket'), custodianTasks),
     defineTaskSource(allOfficialsAudience, ownCaseTasks),
     {concerns: audienceWithPermission('assign', 'Docket'), read: listIdentityRevealReviewTasks},
-    defineTaskSource(({ability}) => canAccessSomeDocket(ability), docketDeadlineTasks),
-    defineTaskSource(
-      combineTaskAudiences(audienceWithPermission('read', 'Gift'), audienceWithPermission('read', 'PostChange')),
-      giftTasks,
-    ),
+    docketDeadlines,
+    undatedDocketTasks,
+    docketDeadlineFigures,
+    giftDeadlines,
+    undatedGiftTasks,
+    postChangeDeadlines,
+    interestDeclarationTasks,
   ],
   listeners: (deps) => [
     {hears: ['Account', 'RoleGrant', 'Mandate', 'OfficialFamily', 'FormerFile'], listen: syncDocketAccess},

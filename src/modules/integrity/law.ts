@@ -90,6 +90,9 @@ const clockRules = {
   carryOut: disciplineParameters.carryOutDays.rule,
 }
 
+/** The rules that set the deadlines of dockets. */
+export const docketDeadlineRuleIds: string[] = [...new Set(Object.values(clockRules))]
+
 type RuleClock = keyof typeof clockRules
 
 export const isRuleBasedDeadline = (clock: string): clock is RuleClock => clock in clockRules

@@ -1,9 +1,28 @@
-import {sql} from 'kysely'
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {type ExpressionBuilder, sql} from 'kysely'
+import {type Ability, cachedQuery, type Database, type Reader, type SqlCondition, visible} from '#core'
 import type {Day} from '#thai'
 import {type DocketAction, docketAccessCondition} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
 import type {DocketAssignmentTable} from '../docket/tables.ts'
+
+const isActive = (since: Day) => (where: ExpressionBuilder<Database, 'docket'>) =>
+  where('docket.closedOn', 'is', null).or('docket.closedOn', '>=', since)
+
+/**
+ * Lists all dockets that were not closed before `since`. `changes` is a counter for invalidating cached deadlines. It
+ * increases when the docket gets a new event or the office changes a rule parameter.
+ */
+export const countDocketChanges = cachedQuery((db: Reader, {since}: {since: Day}) =>
+  db
+    .selectFrom('docket')
+    .select('docket.id')
+    .select(
+      sql<number | string>`(select count(*) from event where subject = ${docketSubject} and subject_id = docket.id)
+        + (select count(*) from office_parameter)`.as('changes'),
+    )
+    .where('docket.destroyedOn', 'is', null)
+    .where(isActive(since)),
+)
 
 const activeDocketsQuery = cachedQuery(
   (db: Reader, {since, ...rows}: Record<DocketAction | 'duties', SqlCondition> & {since: Day}) => {
@@ -17,18 +36,13 @@ const activeDocketsQuery = cachedQuery(
       .select(['docket.id', 'docket.reference', 'docket.state', 'docket.closedOn'])
       .select([can('assign').as('assign'), can('edit').as('edit'), can('inquire').as('inquire')])
       .select([has('officer').as('officer'), has('investigator').as('investigator')])
-      .select(
-        sql<number | string>`(select count(*) from event where subject = ${docketSubject} and subject_id = docket.id)
-        + (select count(*) from office_parameter)`.as('changes'),
-      )
-      .where((where) => where.or([where('docket.closedOn', 'is', null), where('docket.closedOn', '>=', since)]))
+      .where(isActive(since))
   },
 )
 
 /**
  * Lists the dockets that the user may read and that were not closed before `since`, with the user's permissions and
- * assignments in each. `changes` is a counter for invalidating cached deadlines. It increases when the docket gets a
- * new event or the office changes a rule parameter.
+ * assignments in each.
  */
 export const listActiveDockets = (db: Reader, ability: Ability, since: Day) =>
   activeDocketsQuery(db, {

@@ -2,7 +2,7 @@
 import type {Facts} from '#core/rules'
 import {addDays, type Calendar, type Day, isWorkingDay, workingDayOnOrAfter} from '#thai'
 import type {DocketStepName} from '../docket/details.ts'
-import {type DisciplineLaw, type DisciplineParameterName, isRuleBasedDeadline} from '../law.ts'
+import {type DisciplineLaw, type DisciplineParameterName, disciplineParameters, isRuleBasedDeadline} from '../law.ts'
 
 export const docketDeadlinesPath = '/integrity/clocks'
 
@@ -95,6 +95,13 @@ export type DocketDeadline = {
   dueOn: Day
   metOn: Day | null
 }
+
+/** Docket deadlines that no compliance rule checks, although their length is defined as a parameter of a rule. */
+const uncheckedDeadlines: DocketDeadlineName[] = ['screen', 'object', 'answerObjection', 'askReview']
+
+/** Returns the ID of the rule that checks a deadline, or null if no rule does. */
+export const findRuleOfDeadline = ({name, number}: DocketDeadline): string | null =>
+  number === null || uncheckedDeadlines.includes(name) ? null : disciplineParameters[number].rule
 
 export const isTimeLimitParameterInYears = (number: DisciplineParameterName | null): boolean =>
   number?.endsWith('Years') ?? false

@@ -1,119 +1,145 @@
-// The docket tasks on the 'My work' page. Bystanders may see that page, so the tasks show references and steps, never
-// names.
+// The docket tasks on the Today page. Bystanders may see that page, so the tasks show references and steps, never names.
 import type {Caller, Deps} from '#core'
-import {buildSummaryTask, type Task, type TaskTone} from '#services/tasks'
+import {
+  buildSummaryTask,
+  defineDeadlineSource,
+  defineFigureSource,
+  defineTaskSource,
+  summariseAsOneLine,
+  type Task,
+} from '#services/tasks'
 import type {Day} from '#thai'
+import {canAccessSomeDocket} from '../docket/access.store.ts'
 import {complaintsPath, docketPath, newStepPath} from '../docket/docket.ts'
+import {disciplineParameters, docketDeadlineRuleIds} from '../law.ts'
 import type {ActiveDocket} from './clock.store.ts'
-import {type DocketDeadline, docketDeadlineState, docketDeadlinesPath, isDeadlineOpen} from './clock.ts'
-import {type DocketWithDeadlines, listDocketsWithDeadlines} from './unmet-deadlines.ts'
+import {docketDeadlinesPath} from './clock.ts'
+import {type DocketObligation, listDocketObligations} from './open-deadlines.ts'
+import {listDocketsWithDeadlines, loadReadableDockets} from './unmet-deadlines.ts'
 
-/**
- * The maximum number of docket tasks listed individually. The rest are counted, with a link to the list of deadlines.
- */
-const maxTasks = 30
+type ReadableObligation = DocketObligation & {docket: ActiveDocket}
 
-/**
- * Whether an open deadline obliges the office or its committee to act. Requesting a review is optional, so it does not
- * count.
- */
-const isObligation = (clock: DocketDeadline, today: Day) =>
-  (clock.whose === 'office' || clock.whose === 'committee') &&
-  clock.name !== 'askReview' &&
-  isDeadlineOpen(docketDeadlineState(clock, clock.dueOn, today))
-
-const isUserResponsible = ({edit, investigator}: ActiveDocket, {whose}: DocketDeadline) =>
-  (whose === 'committee' ? investigator : edit) === 1
-
-/**
- * Whether a deadline is a task for this user. Users who can edit a docket must also chase its committee's overdue
- * deadlines.
- */
-const isTaskForUser = (docket: ActiveDocket, clock: DocketDeadline, today: Day) =>
-  isObligation(clock, today) && (isUserResponsible(docket, clock) || (docket.edit === 1 && clock.dueOn < today))
-
-function buildDocketTasks(dockets: DocketWithDeadlines[], today: Day): Task[] {
-  const tasks = dockets.flatMap(({docket, clocks}): Task[] => {
-    const {reference, state} = docket
-    const href = docketPath(docket.id)
-    const own = clocks.filter(({clock}) => isTaskForUser(docket, clock, today))
-    const alike = Map.groupBy(own, ({clock}) => `${clock.name} ${clock.dueOn}`)
-    if (alike.size > 0)
-      return [...alike.values()].flatMap((some) =>
-        some.slice(-1).map(({clock}) => ({
-          ...buildTaskLabels(docket, clock),
-          href,
-          dueOn: clock.dueOn,
-          ...findTaskForm(docket, some),
-        })),
-      )
-    const hasDuty = docket.closedOn === null && (docket.officer === 1 || docket.investigator === 1)
-    const about = {key: 'deadline.aboutState', values: {reference, state}}
-    return hasDuty ? [{label: {key: 'deadline.duty'}, about, href}] : []
+async function filterReadable(deps: Deps, caller: Caller, all: readonly DocketObligation[]) {
+  const readable = await loadReadableDockets(deps, caller)
+  return all.flatMap((obligation): ReadableObligation[] => {
+    const docket = readable.get(obligation.docketId)
+    return docket ? [{...obligation, docket}] : []
   })
-  const dated = tasks.filter(({dueOn}) => dueOn).sort((one, other) => (`${one.dueOn}` < `${other.dueOn}` ? -1 : 1))
-  const undated = [...dockets.flatMap(payerTasks), ...tasks.filter(({dueOn}) => !dueOn)]
-  return [...dated.slice(0, maxTasks), ...undated.slice(0, maxTasks)]
 }
+
+const isUserResponsible = ({docket, unmet}: ReadableObligation) =>
+  (unmet?.clock.whose === 'committee' ? docket.investigator : docket.edit) === 1
+
+/**
+ * Whether an obligation is a task for this user. Users who can edit a docket chase its committee once the deadline has
+ * passed, or from the start if no member of the committee works in Mukda.
+ */
+const isTaskForUser = (obligation: ReadableObligation, today: Day) =>
+  isUserResponsible(obligation) ||
+  (obligation.docket.edit === 1 && (obligation.dueOn < today || !obligation.hasInvestigator))
 
 /**
  * Finds the form that a docket's deadline task links to. There is one only if a single docket step meets all the given
  * deadlines and the user may take that step.
  */
-function findTaskForm(docket: ActiveDocket, clocks: DocketWithDeadlines['clocks']): Pick<Task, 'form'> {
+function findTaskForm(obligations: readonly ReadableObligation[]): Pick<Task, 'form'> {
   const [form, ...others] = new Set(
-    clocks.map(({clock, way}) =>
-      way?.isOnly && docket[way.by] === 1 && isUserResponsible(docket, clock) ? way.href : null,
-    ),
+    obligations.map((obligation) => {
+      const way = obligation.unmet?.way
+      return way?.isOnly && obligation.docket[way.by] === 1 && isUserResponsible(obligation) ? way.href : null
+    }),
   )
   return form && others.length === 0 ? {form} : {}
 }
 
-function buildTaskLabels(docket: ActiveDocket, clock: DocketDeadline): Pick<Task, 'label' | 'about'> {
-  const {reference} = docket
-  return isUserResponsible(docket, clock)
-    ? {label: {key: `deadline.${clock.name}.name`}, about: {key: 'deadline.about', values: {reference}}}
-    : {label: {key: 'deadline.chase'}, about: {key: 'deadline.aboutClock', values: {reference, name: clock.name}}}
+const nameDocket = ({reference}: ActiveDocket) => ({key: 'deadline.about', values: {reference}})
+
+function buildTaskLabels(obligation: ReadableObligation): Pick<Task, 'label' | 'about'> {
+  const {docket, unmet} = obligation
+  if (!unmet) return {label: {key: 'deadline.duty'}, about: nameDocket(docket)}
+  const {name} = unmet.clock
+  if (name === 'ruleOnAppeal') return {label: {key: 'deadline.chaseAppeal'}, about: nameDocket(docket)}
+  return isUserResponsible(obligation)
+    ? {label: {key: `deadline.${name}.name`}, about: nameDocket(docket)}
+    : {label: {key: 'deadline.chase'}, about: {key: 'deadline.aboutClock', values: {reference: docket.reference, name}}}
 }
 
-const payerTasks = ({docket, payerUntold}: DocketWithDeadlines): Task[] =>
-  (docket.edit === 1 ? payerUntold : []).map((accusedId) => ({
-    label: {key: 'deadline.tellPayer'},
-    about: {key: 'deadline.about', values: {reference: docket.reference}},
-    href: newStepPath(docket.id, 'payer-told', accusedId),
-  }))
+/** Builds one task for each step and date, however many accused it concerns. */
+async function buildDeadlineTasks(deps: Deps, caller: Caller, open: readonly DocketObligation[]): Promise<Task[]> {
+  const today = deps.clock.today()
+  const own = (await filterReadable(deps, caller, open)).filter((each) => isTaskForUser(each, today))
+  const alike = Map.groupBy(own, ({docketId, unmet, dueOn}) => `${docketId} ${unmet?.clock.name} ${dueOn}`)
+  return [...alike.values()].flatMap((some) =>
+    some.slice(0, 1).map((first) => ({
+      ...buildTaskLabels(first),
+      href: docketPath(first.docketId),
+      dueOn: first.dueOn,
+      ...(first.duty && {duty: first.duty}),
+      ...findTaskForm(some),
+    })),
+  )
+}
 
-export async function docketDeadlineTasks(deps: Deps, caller: Caller): Promise<Task[]> {
+const docketReaders = ({ability}: Caller) => canAccessSomeDocket(ability)
+
+export const docketDeadlines = defineDeadlineSource(docketReaders, {
+  // The Damrongtham centre's matters share the rule on answering the complainant, so this source cannot claim it. The
+  // `deadlineTask` of dockets leaves its results to this source instead.
+  rules: docketDeadlineRuleIds.filter((id) => id !== disciplineParameters.tellComplainantDays.rule),
+  list: listDocketObligations,
+  toTasks: buildDeadlineTasks,
+  summariseOverdue: async (deps, caller, overdue) =>
+    summariseAsOneLine(
+      'deadline.tile.overdue',
+      docketDeadlinesPath,
+      (await filterReadable(deps, caller, overdue)).length,
+    ),
+})
+
+/** Lists the notices to the paying office, and the user's dockets that have no deadline for the user. */
+export const undatedDocketTasks = defineTaskSource(docketReaders, async (deps, caller) => {
   const all = await listDocketsWithDeadlines(deps, caller)
+  if (all.length === 0) return []
+  const dated = new Set(
+    (await buildDeadlineTasks(deps, caller, await listDocketObligations(deps))).map(({href}) => href),
+  )
+  const undated = all.map(({docket}) => docket).filter(({id}) => !dated.has(docketPath(id)))
+  const assigned = undated.filter(
+    ({closedOn, officer, investigator}) => !closedOn && (officer === 1 || investigator === 1),
+  )
+  const fresh = undated.filter(
+    (docket) => docket.assign === 1 && docket.state === 'received' && !assigned.includes(docket),
+  )
+  return [
+    ...buildSummaryTask('deadline.tile.fresh', fresh.length, complaintsPath, {
+      items: fresh.map((docket) => ({about: nameDocket(docket), form: docketPath(docket.id)})),
+    }),
+    ...all.flatMap(({docket, payerUntold}) =>
+      (docket.edit === 1 ? payerUntold : []).map((accusedId) => ({
+        label: {key: 'deadline.tellPayer'},
+        about: nameDocket(docket),
+        href: newStepPath(docket.id, 'payer-told', accusedId),
+      })),
+    ),
+    ...assigned.map(({id, reference, state}) => ({
+      label: {key: 'deadline.duty'},
+      about: {key: 'deadline.aboutState', values: {reference, state}},
+      href: docketPath(id),
+    })),
+  ]
+})
+
+/** Counts the running deadlines, and the missed deadlines that are not the user's tasks. */
+export const docketDeadlineFigures = defineFigureSource(docketReaders, async (deps, caller) => {
   const today = deps.clock.today()
   // A user who is only an investigator is not responsible for the office's deadlines.
-  const owed = all.flatMap(({docket, clocks}) =>
-    clocks
-      .filter(
-        ({clock}) => isObligation(clock, today) && (docket.edit === docket.inquire || isUserResponsible(docket, clock)),
-      )
-      .map(({clock}) => ({docket, clock})),
+  const owed = (await filterReadable(deps, caller, await listDocketObligations(deps))).filter(
+    (each) => each.docket.edit === each.docket.inquire || isUserResponsible(each),
   )
-  const overdue = owed.filter(({clock}) => clock.dueOn < today)
-  const own = overdue.filter(({docket, clock}) => isTaskForUser(docket, clock, today))
-  const fresh = all.filter(({docket}) => docket.assign === 1 && docket.state === 'received')
-  const tasks = buildDocketTasks(all, today)
-  const named = new Set(tasks.map(({href}) => href))
-  // Builds a summary task that shows a count of dockets. If each of those dockets already has its own task, the summary
-  // neither lists them nor triggers a notification.
-  const waiting = (key: string, some: {docket: ActiveDocket}[], href: string, tone: TaskTone) => {
-    const isNamed = some.every(({docket}) => named.has(docketPath(docket.id)))
-    const items = some.map(({docket: {id, reference}}) => ({
-      about: {key: 'deadline.about', values: {reference}},
-      form: docketPath(id),
-    }))
-    return buildSummaryTask(key, some.length, href, {tone, ...(isNamed ? {notice: 'none'} : {items})})
-  }
+  const overdue = owed.filter(({dueOn}) => dueOn < today)
+  const ofOthers = overdue.filter((each) => !isTaskForUser(each, today))
   return [
-    ...waiting('deadline.tile.overdue', own, docketDeadlinesPath, 'breached'),
-    ...waiting('deadline.tile.fresh', fresh, complaintsPath, 'due'),
-    ...buildSummaryTask('deadline.tile.passed', overdue.length - own.length, docketDeadlinesPath, {tone: 'info'}),
+    ...buildSummaryTask('deadline.tile.passed', ofOthers.length, docketDeadlinesPath, {tone: 'info'}),
     ...buildSummaryTask('deadline.tile.running', owed.length - overdue.length, docketDeadlinesPath, {tone: 'neutral'}),
-    ...tasks,
   ]
-}
+})

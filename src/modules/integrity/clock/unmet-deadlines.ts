@@ -1,5 +1,6 @@
-// Loads and caches the unmet deadlines of all dockets that a user may read.
+// Loads and caches the unmet deadlines of all dockets.
 import {type Caller, type Deps, inBatches, yieldToEventLoop} from '#core'
+import {pluckIds} from '#lib'
 import {addDays, type Day} from '#thai'
 import {canAccessSomeDocket, type DocketAction} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
@@ -10,7 +11,7 @@ import {findDocketStepKind} from '../kinds.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {findOrderToNotifyToPayingOffice} from '../penalty/case-status.ts'
 import {getStepAvailability} from '../step/step.actions.ts'
-import {type ActiveDocket, docketsById, listActiveDockets} from './clock.store.ts'
+import {type ActiveDocket, countDocketChanges, docketsById, listActiveDockets} from './clock.store.ts'
 import {type DocketDeadline, getDeadlineKind} from './clock.ts'
 import {listDocketDeadlines} from './clocks.ts'
 
@@ -45,12 +46,20 @@ export function findStepThatMeetsDeadline(
  * A deadline in a disciplinary case that has not been met yet. `way` links to the form for the step that would meet it.
  * If the docket has several accused, `place` is the number of the one concerned.
  */
-type UnmetDeadline = {clock: DocketDeadline; way: DeadlineStepLink | null; place: number | null}
+export type UnmetDeadline = {clock: DocketDeadline; way: DeadlineStepLink | null; place: number | null}
 /**
- * A docket with its unmet deadlines. `payerUntold` lists the accused whose paying office has yet to be notified of an
+ * The unmet deadlines of a docket. `payerUntold` lists the accused whose paying office has yet to be notified of an
  * order.
  */
-export type DocketWithDeadlines = {docket: ActiveDocket; clocks: UnmetDeadline[]; payerUntold: string[]}
+type DocketClocks = {
+  docketId: string
+  clocks: UnmetDeadline[]
+  accusedIds: string[]
+  payerUntold: string[]
+  hasInvestigator: boolean
+}
+
+export type DocketWithDeadlines = DocketClocks & {docket: ActiveDocket}
 
 export const docketDeadlinesAnchor = (docketId: string): string => `${docketPath(docketId)}#clocks`
 
@@ -60,45 +69,65 @@ export const docketDeadlinesAnchor = (docketId: string): string => `${docketPath
 const daysAfterClosing = 30
 const batchSize = 5000
 
-type CachedClocks = {today: Day; dockets: Map<string, {changes: number} & Omit<DocketWithDeadlines, 'docket'>>}
+type CachedClocks = {today: Day; dockets: Map<string, {changes: number; clocks: Promise<DocketClocks | undefined>}>}
 
 /**
- * The cached deadlines for each database. Only changed dockets are reloaded, but permissions are checked on every
- * request.
+ * The cached deadlines for each database. The general cache would reload every dossier after a change to one, whereas
+ * this one reloads only the changed dockets.
  */
 const cache = new WeakMap<object, CachedClocks>()
 
-export async function listDocketsWithDeadlines(deps: Deps, caller: Caller): Promise<DocketWithDeadlines[]> {
-  if (!canAccessSomeDocket(caller.ability)) return []
+async function loadClocks(deps: Deps, rows: {id: string}[], today: Day): Promise<Map<string, DocketClocks>> {
   const {db} = deps
+  const found = new Map<string, DocketClocks>()
+  const law = await loadDisciplineLaw({deps, db})
+  async function loadBatch(ids: string[]) {
+    for (const [at, dossier] of (await loadDossiers(db, await docketsById(db, ids))).entries()) {
+      const {docket, accused, duties} = dossier
+      found.set(docket.id, {
+        docketId: docket.id,
+        clocks: listUnmetDeadlines(dossier, listDocketDeadlines(dossier, law, today), today),
+        accusedIds: docket.state === 'withdrawn' ? [] : pluckIds(accused),
+        payerUntold: pluckIds(accused.filter((who) => findOrderToNotifyToPayingOffice({...dossier, who}))),
+        hasInvestigator: duties.some(({duty, restedOn}) => duty === 'investigator' && restedOn === null),
+      })
+      if (at % 100 === 99) await yieldToEventLoop()
+    }
+  }
+  await inBatches(pluckIds(rows), loadBatch, batchSize)
+  return found
+}
+
+/** Lists the unmet deadlines of every active docket in the office, without checking permissions. */
+export async function listAllDocketClocks(deps: Deps): Promise<DocketClocks[]> {
   const today = deps.clock.today()
-  const key = db.getExecutor().adapter
-  const rows = await listActiveDockets(db, caller.ability, addDays(today, -daysAfterClosing))
+  const key = deps.db.getExecutor().adapter
+  const rows = await countDocketChanges(deps.db, {since: addDays(today, -daysAfterClosing)})
   if (cache.get(key)?.today !== today) cache.set(key, {today, dockets: new Map()})
   const {dockets} = cache.get(key) as CachedClocks
   const stale = rows.filter(({id, changes}) => dockets.get(id)?.changes !== Number(changes))
-  await inBatches(
-    stale,
-    async (some) => {
-      const changes = new Map(some.map((row) => [row.id, Number(row.changes)]))
-      const [law, found] = await Promise.all([loadDisciplineLaw({deps, db}), docketsById(db, [...changes.keys()])])
-      for (const [at, dossier] of (await loadDossiers(db, found)).entries()) {
-        const {id} = dossier.docket
-        dockets.set(id, {
-          changes: changes.get(id) ?? 0,
-          clocks: listUnmetDeadlines(dossier, listDocketDeadlines(dossier, law, today), today),
-          payerUntold: dossier.accused
-            .filter((who) => findOrderToNotifyToPayingOffice({...dossier, who}))
-            .map((who) => who.id),
-        })
-        if (at % 100 === 99) await yieldToEventLoop()
-      }
-    },
-    batchSize,
-  )
-  return rows.map((docket) => {
-    const {clocks = [], payerUntold = []} = dockets.get(docket.id) ?? {}
-    return {docket, clocks, payerUntold}
+  if (stale.length > 0) {
+    // The promises are cached, so that sources which ask at the same time share one load.
+    const loading = loadClocks(deps, stale, today)
+    loading.catch(() => cache.delete(key))
+    for (const {id, changes} of stale)
+      dockets.set(id, {changes: Number(changes), clocks: loading.then((found) => found.get(id))})
+  }
+  return (await Promise.all(rows.map(({id}) => dockets.get(id)?.clocks))).flatMap((clocks) => clocks ?? [])
+}
+
+/** Loads the active dockets that the user may read, by ID. */
+export async function loadReadableDockets({db, clock}: Deps, {ability}: Caller): Promise<Map<string, ActiveDocket>> {
+  if (!canAccessSomeDocket(ability)) return new Map()
+  const rows = await listActiveDockets(db, ability, addDays(clock.today(), -daysAfterClosing))
+  return new Map(rows.map((docket) => [docket.id, docket]))
+}
+
+export async function listDocketsWithDeadlines(deps: Deps, caller: Caller): Promise<DocketWithDeadlines[]> {
+  const readable = await loadReadableDockets(deps, caller)
+  return (readable.size > 0 ? await listAllDocketClocks(deps) : []).flatMap((clocks) => {
+    const docket = readable.get(clocks.docketId)
+    return docket ? {...clocks, docket} : []
   })
 }
 

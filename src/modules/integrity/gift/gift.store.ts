@@ -1,15 +1,4 @@
-import {
-  type Ability,
-  buildNameLookup,
-  cachedQuery,
-  createRowPrecheck,
-  entity,
-  type Reader,
-  rowById,
-  type SqlCondition,
-  translator,
-  visible,
-} from '#core'
+import {type Ability, buildNameLookup, cached, createRowPrecheck, entity, type Reader, rowById, translator} from '#core'
 import {type Day, fiscalYearEnd, fiscalYearStart, formatBaht} from '#thai'
 import {
   giftName,
@@ -36,17 +25,15 @@ export const gifts = entity('gift', {
   page: {label: 'gift.one', messages: 'gift', href: giftPath, confidential: true},
 })
 
-const selectOpenGifts = (db: Reader) => db.selectFrom('gift').where('state', 'in', ['reported', 'decided'])
-const hasOpenGifts = createRowPrecheck((db) => selectOpenGifts(db).select(['accountId', 'officialId', 'unitId']))
-
-const openRows = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
-  selectOpenGifts(db).selectAll().where(rows).orderBy('id'),
+/** Lists the gifts that await a decision or their return, and those with the given IDs. It checks no permission. */
+export const listOpenGifts = cached((db: Reader, ids: string[]) =>
+  db
+    .selectFrom('gift')
+    .selectAll()
+    .where((where) => where('state', 'in', ['reported', 'decided']).or('id', 'in', ['', ...ids]))
+    .orderBy('id')
+    .execute(),
 )
-
-export const listOpenGifts = async (db: Reader, ability: Ability) =>
-  (await hasOpenGifts(db, ability.rulesFor('read', giftSubject)))
-    ? openRows(db, {rows: visible(ability, 'read', giftSubject, 'gift')})
-    : []
 
 const hasAnyGifts = createRowPrecheck((db) => db.selectFrom('gift').select(['accountId', 'officialId', 'unitId']))
 

@@ -1,16 +1,18 @@
 import type {Deps, Reader} from '#core'
 import {loadRuleDeadlines} from '#modules/compliance'
 
-const rules = {notify: 'anti-corruption/post-change-notified', giveUp: 'anti-corruption/interests-given-up'}
-const giftRuleParameter = (name: string) => ({rule: 'prime-minister/gift-reported', name})
+export const giftRuleId = 'prime-minister/gift-reported'
+export const positionChangeRules = {
+  notify: 'anti-corruption/post-change-notified',
+  giveUp: 'anti-corruption/interests-given-up',
+}
+const giftRuleParameter = (name: string) => ({rule: giftRuleId, name})
 const ruleParameters = {
   customaryBaht: giftRuleParameter('baht'),
   reportDays: giftRuleParameter('days'),
-  yearsAfterLeaving: {rule: rules.notify, name: 'yearsAfterLeaving'},
-  giveUpDays: {rule: rules.giveUp, name: 'days'},
+  yearsAfterLeaving: {rule: positionChangeRules.notify, name: 'yearsAfterLeaving'},
+  giveUpDays: {rule: positionChangeRules.giveUp, name: 'days'},
 }
-
-export const loadPositionChangeDeadlines = (deps: Deps, db: Reader) => loadRuleDeadlines(deps, db, rules)
 
 /**
  * Returns a function that reads a legal limit on gifts or interests, such as an amount or number of days, as in force

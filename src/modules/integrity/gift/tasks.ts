@@ -1,75 +1,76 @@
-// A user's pending tasks for gift declarations and for NACC-designated positions, whose holders must declare their
-// interests.
-import {type Action, can, canSome} from '#core'
-import type {Task, TaskLoader} from '#services/tasks'
-import type {Day} from '#thai'
-import {listInterestsOfOfficials, listOpenPostChanges} from '../interest/interest.store.ts'
+// The tasks of gift declarations. The next step has a deadline if the gift is above the customary limit.
+import {type Action, type Caller, can, type Deps} from '#core'
+import {formatResultKey, listRuleDeadlines} from '#modules/compliance'
 import {
-  isAwaitingInterestDeclaration,
-  listInterestsToDivest,
-  postChangePath,
-  postChangeSubject,
-} from '../interest/interest.ts'
+  audienceWithPermission,
+  defineDeadlineSource,
+  defineTaskSource,
+  summariseAsOneLine,
+  type Task,
+} from '#services/tasks'
 import {listOpenGifts} from './gift.store.ts'
-import {giftName, giftPath, giftSubject} from './gift.ts'
-import {loadPositionChangeDeadlines} from './law.ts'
+import {giftName, giftPath, giftSubject, giftsPath, isGiftReportIncomplete} from './gift.ts'
+import {giftRuleId} from './law.ts'
+import type {GiftTable} from './tables.ts'
 
-export const giftTasks: TaskLoader = async (deps, {ability, actor}) => {
-  const {db} = deps
-  const [gifts, changes] = await Promise.all([
-    canSome(ability, 'read', giftSubject) ? listOpenGifts(db, ability) : [],
-    canSome(ability, 'read', postChangeSubject)
-      ? listOpenPostChanges(db, ability, actor.officialId, deps.clock.today())
-      : [],
-  ])
-  const tasks: Task[] = []
-  for (const gift of gifts) {
-    const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
-    const add = (key: string, form?: string) =>
-      tasks.push({
-        label: {key: `gift.task.${key}`},
-        about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
-        href: giftPath(gift.id),
-        // The task has no due date, because the regulation requires immediate action.
-        cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
-        ...(form && {form: `${giftPath(gift.id)}/${form}`, isFromPaper: form === 'paper-decision'}),
-        ...(key === 'decide' && {notice: key, kind: 'request'}),
-      })
-    if (gift.state === 'decided' && may('report')) add(gift.ruling ?? '', 'settlement')
-    if (gift.state === 'reported' && may('decide')) add('decide', 'decision')
-    if (gift.state === 'reported' && gift.ofGovernor === 1 && may('record'))
-      add(gift.sentUpOn ? 'answer' : 'sendUp', gift.sentUpOn ? 'paper-decision' : undefined)
-  }
-  if (changes.length === 0) return tasks
-  const own = changes.find(({officialId}) => officialId === actor.officialId)
-  const [law, interests] = await Promise.all([
-    loadPositionChangeDeadlines(deps, db),
-    own ? listInterestsOfOfficials(db, [own.officialId]) : [],
-  ])
-  for (const change of changes) {
-    const {id, name, effectiveOn, orderedOn} = change
-    const facts = {orderedOn, tookPostOn: effectiveOn}
-    const add = (key: string, dueOn: Day | null = null) =>
-      tasks.push({
-        label: {key: `postChange.task.${key}`},
-        about: {key: 'postChange.task.about', values: {name, post: change.postTaken ?? change.postLeft ?? ''}},
-        href: postChangePath(id),
-        ...(key === 'declare' && {form: `${postChangePath(id)}/declaration`}),
-        ...(key === 'notify' && {form: `${postChangePath(id)}/notice`}),
-        ...(key === 'notify' && change.postTaken === null && {verb: {key: 'postChange.task.notifyLeft'}}),
-        dueOn,
-        cameOn: key === 'notify' ? orderedOn : effectiveOn,
-      })
-    const canNotify = can(ability, 'notify', postChangeSubject, change)
-    const isOwn = change.officialId === actor.officialId
-    // มาตรา 107 requires a notice to the NACC when a designated position is taken up or left, so the notice is still
-    // due after the official's death.
-    if (canNotify && change.naccToldOn === null) add('notify', law.dueOn('notify', facts))
-    // An official who has died or left the service can no longer be asked to declare or give up interests.
-    if (effectiveOn > deps.clock.today() || Number(change.hasLeft) === 1) continue
-    if ((canNotify || isOwn) && isAwaitingInterestDeclaration(change)) add(isOwn ? 'declare' : 'collect')
-    if (isOwn && listInterestsToDivest(change, interests).some(({givenUpOn}) => !givenUpOn))
-      add('giveUp', law.dueOn('giveUp', facts))
-  }
-  return tasks
+async function listGiftsWithDeadlines(deps: Deps) {
+  const deadlines = new Map((await listRuleDeadlines(deps, [giftRuleId])).map((each) => [each.subjectId, each]))
+  const gifts = await listOpenGifts(deps.db, [...deadlines.keys()])
+  return gifts.map((gift) => ({gift, deadline: deadlines.get(gift.id)}))
 }
+
+const buildGiftTask = (gift: GiftTable, key: string, form?: string): Task => ({
+  label: {key: `gift.task.${key}`},
+  about: {key: 'gift.task.about', values: {reporter: gift.reporter, what: giftName(gift)}},
+  href: giftPath(gift.id),
+  cameOn: gift.decidedOn ?? gift.sentUpOn ?? gift.reportedOn,
+  ...(form && {form: `${giftPath(gift.id)}/${form}`, isFromPaper: form === 'paper-decision'}),
+  ...(key === 'decide' && {notice: key, kind: 'request'}),
+})
+
+/**
+ * Lists the user's part in deciding on a gift or returning it. If the step has a deadline, HR also chases it, because
+ * the governor or the official may have no account.
+ */
+function listStepTasks({ability}: Caller, gift: GiftTable, hasDeadline: boolean): Task[] {
+  const may = (action: Action<'Gift'>) => can(ability, action, giftSubject, gift)
+  const task = (key: string, form?: string) => [buildGiftTask(gift, key, form)]
+  if (gift.state === 'decided') {
+    if (may('report')) return task(gift.ruling ?? '', 'settlement')
+    return hasDeadline && may('record') ? task('chase', 'settlement') : []
+  }
+  if (gift.state !== 'reported') return []
+  if (may('decide')) return task('decide', 'decision')
+  if (!(hasDeadline || gift.ofGovernor === 1) || !may('record')) return []
+  return gift.ofGovernor === 1 && !gift.sentUpOn ? task('sendUp') : task('answer', 'paper-decision')
+}
+
+const giftReaders = audienceWithPermission('read', giftSubject)
+
+export const giftDeadlines = defineDeadlineSource(giftReaders, {
+  rules: [giftRuleId],
+  list: async (deps) =>
+    (await listGiftsWithDeadlines(deps)).flatMap(({gift, deadline}) =>
+      deadline ? {gift, dueOn: deadline.dueOn, duty: formatResultKey(deadline)} : [],
+    ),
+  toTasks: (_, caller, open) =>
+    open.flatMap(({gift, dueOn, duty}) => {
+      if (!isGiftReportIncomplete(gift))
+        return listStepTasks(caller, gift, true).map((task) => ({...task, dueOn, duty}))
+      const mayComplete = can(caller.ability, 'record', giftSubject, gift)
+      return mayComplete ? {...buildGiftTask(gift, 'complete', 'completeness'), dueOn, duty} : []
+    }),
+  summariseOverdue: (_, {ability}, overdue) =>
+    summariseAsOneLine(
+      'gift.many',
+      giftsPath,
+      overdue.filter(({gift}) => can(ability, 'read', giftSubject, gift)).length,
+    ),
+})
+
+/** The steps without a deadline. While a report is incomplete, its deadline is for completing it. */
+export const undatedGiftTasks = defineTaskSource(giftReaders, async (deps, caller) =>
+  (await listGiftsWithDeadlines(deps)).flatMap(({gift, deadline}) =>
+    deadline && !isGiftReportIncomplete(gift) ? [] : listStepTasks(caller, gift, false),
+  ),
+)

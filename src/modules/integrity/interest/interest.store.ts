@@ -1,13 +1,4 @@
-import {
-  type Ability,
-  buildNameLookup,
-  cachedQuery,
-  createRowPrecheck,
-  entity,
-  type Reader,
-  type SqlCondition,
-  visible,
-} from '#core'
+import {buildNameLookup, cached, entity, type Reader} from '#core'
 import {outOfServiceCondition} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import {interestSubject, officialInterestsPath, postChangePath, postChangeSubject} from './interest.ts'
@@ -43,38 +34,22 @@ export const listInterestsOfOfficials = (db: Reader, officialIds: readonly strin
 export const selectActivePostChanges = (db: Reader) =>
   db.selectFrom('postChange').selectAll().where('state', '=', 'standing')
 
-type OpenQuery = {rows: SqlCondition; officialId: string; today: Day}
+/** Selects the position changes, each with whether its official is out of service on `day`. */
+export const selectPostChangesWithDeparture = (db: Reader, day: Day) =>
+  selectActivePostChanges(db).select(({ref}) => outOfServiceCondition(ref('postChange.officialId'), day).as('hasLeft'))
 
-const openChanges = cachedQuery((db: Reader, {rows, officialId, today}: OpenQuery) =>
-  db
-    .selectFrom('postChange')
-    .selectAll()
-    .select(({ref}) => outOfServiceCondition(ref('postChange.officialId'), today).as('hasLeft'))
-    .where(rows)
-    .where('state', '=', 'standing')
+/** Lists the position changes that await a declaration, and those with the given IDs. It checks no permission. */
+export const listOpenPostChanges = cached((db: Reader, ids: string[], today: Day) =>
+  selectPostChangesWithDeparture(db, today)
     .where((where) =>
       where.or([
-        where('officialId', '=', officialId),
-        where('naccToldOn', 'is', null),
+        where('id', 'in', ['', ...ids]),
         where.and([where('postTaken', 'is not', null), where('declaredOn', 'is', null)]),
       ]),
     )
-    .orderBy('id'),
+    .orderBy('id')
+    .execute(),
 )
-
-const hasChanges = createRowPrecheck((db) => db.selectFrom('postChange').select(['officialId', 'unitId']))
-
-/**
- * Lists the position changes that still need a notice or a declaration, plus all of the user's own position changes.
- */
-export const listOpenPostChanges = async (db: Reader, ability: Ability, officialId: string | null, today: Day) =>
-  (await hasChanges(db, ability.rulesFor('read', postChangeSubject)))
-    ? openChanges(db, {
-        rows: visible(ability, 'read', postChangeSubject, 'postChange'),
-        officialId: officialId ?? '',
-        today,
-      })
-    : []
 
 export const postChangesOfOrder = (db: Reader, orderId: string) =>
   db.selectFrom('postChange').selectAll().where('orderId', '=', orderId).execute()

@@ -2,7 +2,8 @@ import {can, readBatch} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {appointmentSubject, naccPositionRuleIds} from '#modules/personnel'
-import {listInterestsOfOfficials, selectActivePostChanges} from './interest.store.ts'
+import {positionChangeRules} from '../gift/law.ts'
+import {listInterestsOfOfficials, selectActivePostChanges, selectPostChangesWithDeparture} from './interest.store.ts'
 import {interestSubject, listInterestsToDivest, postChangeSubject} from './interest.ts'
 import {findFormToFixPositionChangeBreach} from './resolving-forms.ts'
 
@@ -36,8 +37,10 @@ export const postChangesRuleSubject: RuleSubject = {
       ]
     },
   },
-  async facts({db}, which, on) {
-    const all = selectActivePostChanges(db).$if(Boolean(on), (query) => query.where('orderedOn', '<=', on ?? ''))
+  async facts({db, clock}, which, on) {
+    const all = selectPostChangesWithDeparture(db, on ?? clock.today()).$if(Boolean(on), (query) =>
+      query.where('orderedOn', '<=', on ?? ''),
+    )
     const changes = await readBatch(all, 'id', which)
     const interests = await listInterestsOfOfficials(
       db,
@@ -53,7 +56,11 @@ export const postChangesRuleSubject: RuleSubject = {
         ...((change.declaredOn !== null || days.length > 0) && {interestsToGiveUp: days.length}),
         interestsGivenUpOn: days.includes(null) ? null : (days.sort().at(-1) ?? null),
       }
-      return {id: change.id, label: change.name, unitId: change.unitId, facts}
+      // An official who has left the service can no longer give up interests as the holder of the position.
+      const occurrences = {
+        [positionChangeRules.giveUp]: [{key: '', name: '', facts: {}, hasLapsed: Number(change.hasLeft) === 1}],
+      }
+      return {id: change.id, label: change.name, unitId: change.unitId, facts, occurrences}
     })
   },
 }

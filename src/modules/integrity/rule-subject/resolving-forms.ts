@@ -3,7 +3,7 @@
 import type {Caller} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findFormToAdvanceApproval} from '#services/approvals'
-import {type DocketDeadline, type DocketDeadlineName, getDeadlineKind} from '../clock/clock.ts'
+import {type DocketDeadline, findRuleOfDeadline, getDeadlineKind} from '../clock/clock.ts'
 import {listDocketDeadlines} from '../clock/clocks.ts'
 import {canWithdrawDocketStep} from '../correction/correction.ts'
 import {type DocketPermissions, findReadableDocket} from '../docket/access.store.ts'
@@ -13,7 +13,7 @@ import {appendQueryParam, complaintsPath, docketPath, docketStepPath, newStepPat
 import type {DocketStep} from '../docket/dossier.ts'
 import {findLastStep, listStepsApplyingToAccused, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import {findDocketStepKind} from '../kinds.ts'
-import {type DisciplineLaw, disciplineParameters, loadDisciplineLaw} from '../law.ts'
+import {type DisciplineLaw, loadDisciplineLaw} from '../law.ts'
 import {findStepAvailableDate, getStepAvailability} from '../step/step.actions.ts'
 import type {DocketSnapshot} from '../step/step.ts'
 import {caseObligations} from './case-duties.ts'
@@ -143,17 +143,12 @@ async function nextForm(
   )
 }
 
-/** Docket deadlines that no compliance rule checks, although their length is defined as a parameter of a rule. */
-const uncheckedDeadlines: DocketDeadlineName[] = ['screen', 'object', 'answerObjection', 'askReview']
-
 const clocksOfRule = (now: Case, ruleId: string): DocketDeadline[] =>
   listDocketDeadlines(now, now.law, now.today).filter(
-    ({name, number, accusedId, whose, metOn}) =>
-      number !== null &&
-      disciplineParameters[number].rule === ruleId &&
-      !uncheckedDeadlines.includes(name) &&
-      (accusedId === null || accusedId === now.who?.id) &&
-      (whose !== 'person' || metOn !== null),
+    (clock) =>
+      findRuleOfDeadline(clock) === ruleId &&
+      (clock.accusedId === null || clock.accusedId === now.who?.id) &&
+      (clock.whose !== 'person' || clock.metOn !== null),
   )
 
 /** Finds the step that fulfilled one of the given deadlines after its due date. */

@@ -6,6 +6,7 @@ import type {RuleSubject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {canAccessSomeDocket, selectAccessibleDockets} from '../docket/access.store.ts'
 import {docketSubject} from '../docket/docket.ts'
+import {docketDeadlineRuleIds} from '../law.ts'
 import {docketFactReaders} from './records.ts'
 import {listStepDatesByAccused, listStepDatesByDocket, selectAccusedIds} from './rule-subject.store.ts'
 import {docketSubjectDefinitions} from './subjects.ts'
@@ -40,6 +41,9 @@ const defineDocketRuleSubject = (name: keyof typeof docketSubjectDefinitions): R
   secret: true,
   facts: docketFactReaders[name],
   turningDays: listStepDatesByDocket,
+  // `clock/tasks.ts` presents the shipped deadlines. That of a rule which the office adds goes to the docket's staff.
+  deadlineTask: ({ruleId}) => (docketDeadlineRuleIds.includes(ruleId) ? null : {}),
+  owesDeadline: ({ability}) => canAccessSomeDocket(ability, 'edit'),
   mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findFormToFixDocketBreach(id, context),
 })
 

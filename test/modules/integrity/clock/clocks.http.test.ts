@@ -6,10 +6,12 @@ import type {DocketStepDetails, InquiryMember} from '#modules/integrity/docket/d
 import {assignPersonToDocket} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {calculateDeemedServiceDate} from '#modules/integrity/step/serving.ts'
+import {summariseAsOneLine, summariseOverdueDeadlines} from '#services/tasks'
 import {buildDefaultHolidayCalendar} from '#thai'
 import type {Client} from '../../../support/app.ts'
 import {countQueries} from '../../../support/databases/queries.ts'
 import {setUpComplaintCaseOffice} from '../../../support/modules/integrity/dockets.ts'
+import {loadCallerOfClient} from '../../../support/services/tasks.ts'
 
 type Shown = {name: string; lastDay: string; state: string; reference: string; way: {href: string} | null}
 
@@ -249,10 +251,23 @@ test('My work lists the user’s own case deadlines, identified only by referenc
   await inquiry.inquired(true, '2027-01-11')
   t.deepEqual(await work(investigator), [`ประชุมคณะกรรมการครั้งแรก ${inquiry.address}`])
   const owed = [`กลั่นกรองเรื่อง ${fresh.address}`, `ตอบผู้ร้องหรือแจ้งความคืบหน้า ${fresh.address}`]
-  t.deepEqual(await work(head), ['กลั่นกรองเรื่องร้องเรียนใหม่ /integrity/complaints', ...owed])
+  t.deepEqual(await work(head), owed)
   t.deepEqual((await work(officer)).slice(0, 2), owed)
   t.deepEqual([...(await work(governor)), ...(await work(accused))], [])
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)
+})
+
+test('the briefing counts a docket’s overdue deadlines without naming it, and only for those who may read the docket', async (t) => {
+  const {deps, docket, colleague, head, governor, accused} = await office(t)
+  await docket({receivedOn: '2026-12-01'})
+  const counted = async (who: Client) =>
+    (await summariseOverdueDeadlines(deps, await loadCallerOfClient(deps, who))).filter(({href}) =>
+      href.startsWith('/integrity'),
+    )
+  const [list, href] = ['deadline.tile.overdue', '/integrity/clocks']
+  t.deepEqual(await counted(head), summariseAsOneLine(list, href, 2))
+  for (const other of [governor, accused, await colleague('อื่น ไกลเรื่อง', ['hr-officer'])])
+    t.deepEqual(await counted(other), [])
 })
 
 test('a time limit set by the office applies from its start date, and only limits that come from the law are labelled as legal', async (t) => {

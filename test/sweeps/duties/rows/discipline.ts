@@ -30,6 +30,9 @@ import {
 } from '../../../support/services/disciplinary-decisions.ts'
 import type {DeadlineRuleTestCase, RuleTestCases} from '../row.ts'
 
+/** The steps that the inquiry committee owes. The case officer only chases them once they are overdue. */
+const committeeSteps: (string | undefined)[] = ['first meeting', 'report']
+
 /**
  * Builds the test case for a deadline in a disciplinary procedure. `before` lists the procedural steps that start the
  * deadline, and `acts` lists the steps that meet it. The compliance result must link to the form of the first step in
@@ -45,10 +48,11 @@ const caseRow = (
   rule,
   ...(step && {step}),
   async arrange(t) {
-    const {deps, owner, id, record} = await setUpCaseSignedOnPaper(t, before)
+    const {deps, owner, chair, id, record} = await setUpCaseSignedOnPaper(t, before)
     return {
       deps,
       owner,
+      debtor: committeeSteps.includes(step) ? chair : owner,
       dueOn,
       async perform(doneOn, {href}) {
         t.is(href.split('?')[0], newStepPath(id, acts[0]?.[0] ?? ''))
