@@ -6,6 +6,7 @@ import {createExportJob} from '#services/exports'
 import {allOfficialsAudience, audienceWithPermission, combineTaskAudiences, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {loadPerformanceActorLinks} from './actor-links.store.ts'
+import {agreementDeadlines, overdueReportFigure, reportDeadlines} from './agreement/agreement.deadlines.ts'
 import {agreementRecords} from './agreement/agreement.record.ts'
 import {agreementRuleSubject} from './agreement/agreement.rule-subject.ts'
 import {agreementTasks} from './agreement/agreement.tasks.ts'
@@ -19,7 +20,7 @@ import {agreementAgendaProposalKind} from './agreement/agreement-offer.ts'
 import {appraisalAbilities} from './appraisal/appraisal.abilities.ts'
 import {listAppraisalCalendarEntries} from './appraisal/appraisal.calendar.ts'
 import {appraisalRecords} from './appraisal/appraisal.record.ts'
-import {appraisalTasks} from './appraisal/appraisal.tasks.ts'
+import {appraisalDeadlines} from './appraisal/appraisal.tasks.ts'
 import {appraisalFormsPath, createAppraisalsJob, syncAppraisalsJob} from './appraisal/appraisal.ts'
 import {createRoundAppraisals, syncAppraisalsNightly} from './appraisal/forms.actions.ts'
 import {performanceCalendarDuties} from './calendar-duties.store.ts'
@@ -124,6 +125,9 @@ export const performance: Module = {
     entries: listAppraisalCalendarEntries,
   },
   tasks: [
+    agreementDeadlines,
+    reportDeadlines,
+    overdueReportFigure,
     defineTaskSource(
       combineTaskAudiences(audienceWithPermission('read', 'Agreement'), allOfficialsAudience),
       agreementTasks,
@@ -134,15 +138,7 @@ export const performance: Module = {
       ({actor, ability}) => actor.grants.length > 0 && canSome(ability, 'report', 'Agreement'),
       closingTasks,
     ),
-    defineTaskSource(
-      combineTaskAudiences(
-        audienceWithPermission('assess', 'AppraisalShare'),
-        audienceWithPermission('self-assess', 'AppraisalShare'),
-        audienceWithPermission('review', 'Appraisal'),
-        audienceWithPermission('edit', 'AppraisalRound'),
-      ),
-      appraisalTasks,
-    ),
+    appraisalDeadlines,
   ],
   briefing: agreementBriefingItems,
   overview: agreementOverviewCards,

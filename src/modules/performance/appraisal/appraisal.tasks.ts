@@ -1,5 +1,15 @@
-import {canSome} from '#core'
-import {buildTaskItemsIfSingle, type Task, type TaskLoader} from '#services/tasks'
+import {can, canSome, type Deps} from '#core'
+import {sumCounts} from '#lib'
+import {
+  audienceWithPermission,
+  buildTaskItemsIfSingle,
+  type CallerWithAccount,
+  combineTaskAudiences,
+  defineDeadlineSource,
+  summariseAsOneLine,
+  type Task,
+} from '#services/tasks'
+import {appraisalProgressPath} from '../calibration/calibration.ts'
 import {appraisalReminderTasks} from '../calibration/progress/index.ts'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {countReleasableResults} from './appraisal.store.ts'
@@ -13,15 +23,18 @@ import {
 import {
   countAppraisalSegmentsAwaitingAssessor,
   countAppraisalSegmentsAwaitingOfficial,
+  countOpenAppraisalSteps,
   countPendingAppraisals,
   type PendingAppraisalCount,
 } from './tasks.store.ts'
 
+type OpenSteps = Awaited<ReturnType<typeof countOpenAppraisalSteps>>[number]
+
 /**
- * Lists the user's appraisal tasks as official, appraiser, reviewer or HR. A task is marked late from the day after its
- * due date.
+ * Lists the user's appraisal tasks as official, appraiser, reviewer or HR. A step is one counted row, because a
+ * round has thousands of appraisals. Only the steps that are `open` anywhere in the office are counted.
  */
-export const appraisalTasks: TaskLoader = async (deps, caller) => {
+async function listAppraisalTasks(deps: Deps, caller: CallerWithAccount, open: readonly OpenSteps[]) {
   const {db, clock} = deps
   const {ability} = caller
   const today = clock.today()
@@ -39,26 +52,33 @@ export const appraisalTasks: TaskLoader = async (deps, caller) => {
         form: `${appraisalSegmentPath(sole)}/${ownForm}`,
       })),
   })
+  const isOpen = (...states: string[]) => open.some(({state}) => states.includes(state))
+  const hasOpenSegments = isOpen('agreeing', 'under-way')
   const assesses = canSome(ability, 'assess', appraisalSegmentSubject)
   const assessed = canSome(ability, 'self-assess', appraisalSegmentSubject)
   const tasks = await Promise.all([
-    assesses &&
+    hasOpenSegments &&
+      assesses &&
       countAppraisalSegmentsAwaitingAssessor(db, ability, today).then(({agreeing, ended}) => [
         task('agree', agreeing, appraisalsToAssessPath),
         task('score', ended, appraisalsToAssessPath),
       ]),
-    canSome(ability, 'review', appraisalSubject) &&
+    isOpen('scored', 'forwarded') &&
+      canSome(ability, 'review', appraisalSubject) &&
       countPendingAppraisals(db, ability, 'review').then((waiting) => task('review', waiting, appraisalsToReviewPath)),
-    assessed &&
+    hasOpenSegments &&
+      assessed &&
       countAppraisalSegmentsAwaitingOfficial(db, caller, today).then(({agreeing, ended}) => [
         task('write', agreeing, appraisalsPath, 'indicators'),
         task('self', ended, appraisalsPath, 'self-assessment'),
       ]),
-    assessed &&
+    isOpen('told') &&
+      assessed &&
       countPendingAppraisals(db, ability, 'acknowledge').then((waiting) =>
         task('acknowledge', waiting, appraisalsPath),
       ),
-    canSome(ability, 'edit', roundSubject) &&
+    isOpen('reviewed') &&
+      canSome(ability, 'edit', roundSubject) &&
       countReleasableResults(db, ability).then((rounds) => {
         const count = rounds.reduce((sum, round) => sum + Number(round.count), 0)
         const [first, ...others] = rounds
@@ -66,6 +86,26 @@ export const appraisalTasks: TaskLoader = async (deps, caller) => {
         return task('tell', {count, dueOn: first?.acknowledgedBy ?? null}, href)
       }),
   ])
-  const open = tasks.flatMap((some) => some || []).filter(({count}) => count !== 0)
-  return open.length === 0 ? [] : [...open, ...(await appraisalReminderTasks(deps, caller))]
+  const own = tasks.flatMap((some) => some || []).filter(({count}) => count !== 0)
+  return own.length === 0 ? [] : [...own, ...(await appraisalReminderTasks(deps, caller))]
 }
+
+export const appraisalDeadlines = defineDeadlineSource(
+  combineTaskAudiences(
+    audienceWithPermission('assess', appraisalSegmentSubject),
+    audienceWithPermission('self-assess', appraisalSegmentSubject),
+    audienceWithPermission('review', appraisalSubject),
+    audienceWithPermission('edit', roundSubject),
+  ),
+  {
+    list: ({db, clock}) => countOpenAppraisalSteps(db, clock.today()),
+    toTasks: listAppraisalTasks,
+    summariseOverdue(_, {ability}, overdue) {
+      const counted = overdue.filter(({unitId}) =>
+        (['follow', 'calibrate'] as const).some((action) => can(ability, action, appraisalSubject, {unitId})),
+      )
+      const href = canSome(ability, 'follow', appraisalSubject) ? appraisalProgressPath : appraisalsPath
+      return summariseAsOneLine('appraisal.tile.overdue', href, sumCounts(counted.map(({count}) => count)))
+    },
+  },
+)

@@ -4,6 +4,7 @@ import {
   type Ability,
   type Action,
   type Caller,
+  cached,
   cachedQuery,
   can,
   createRowPrecheck,
@@ -221,6 +222,40 @@ export async function countPendingAppraisals(
   if (!(await hasFormsDue(db, ability.rulesFor(action, 'Appraisal')))) return toPendingCount([])
   return toPendingCount(await formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}))
 }
+
+/**
+ * Counts the open steps of all appraisals by unit, status and due date, without checking permissions. The status is that
+ * of a segment or of a whole appraisal.
+ */
+export const countOpenAppraisalSteps = cached(async (db: Reader, today: Day) => {
+  const [ofShares, ofForms] = await Promise.all([
+    openShares(db, sqlTrue, today)
+      .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
+      .select(({fn}) => ['appraisal.unitId', 'appraisalShare.state', 'agreedBy', 'scoredBy', fn.countAll().as('count')])
+      .groupBy(['appraisal.unitId', 'appraisalShare.state', 'agreedBy', 'scoredBy'])
+      .execute(),
+    db
+      .selectFrom('appraisal')
+      .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
+      .select(({fn}) => [
+        'appraisal.unitId',
+        'appraisal.state',
+        'reviewedBy',
+        'acknowledgedBy',
+        fn.countAll().as('count'),
+      ])
+      .where('appraisal.state', 'in', ['scored', 'forwarded', 'reviewed', 'told'])
+      .groupBy(['appraisal.unitId', 'appraisal.state', 'reviewedBy', 'acknowledgedBy'])
+      .execute(),
+  ])
+  return [
+    ...ofShares.map((row) => ({...row, dueOn: row.state === 'agreeing' ? row.agreedBy : row.scoredBy})),
+    ...ofForms.map((row) => ({
+      ...row,
+      dueOn: row.state === 'scored' || row.state === 'forwarded' ? row.reviewedBy : row.acknowledgedBy,
+    })),
+  ].map(({unitId, state, dueOn, count}) => ({unitId, state, dueOn, count: Number(count)}))
+})
 
 /** Counts a round's appraisals by status. */
 export async function countAppraisalsByStatus(

@@ -1,24 +1,20 @@
 import {canSome, type Module} from '#core'
-import {buildOverdueByAgencyBriefing} from '#services/briefing'
 import {agreementSubject} from '../agreement/agreement.ts'
-import {countOverdueReportsByUnit, listRecentOutdatedReports} from '../report/report.store.ts'
+import {listRecentOutdatedReports} from '../report/report.store.ts'
 import {agreementReportPath} from '../report/report.ts'
 import {loadProvinceAgreementScores} from './province-scores.ts'
 import {dashboardPath as href} from './year-context.ts'
 
 /**
- * Builds the Monday briefing's items on agreements: agencies with overdue reports, outdated reports, and the number of
+ * Builds the Monday briefing's items on agreements: outdated reports, and the number of
  * provincial indicators that were weak when last reported.
  */
 export const agreementBriefingItems: NonNullable<Module['briefing']> = async ({db}, {ability}, {from}) => {
   if (!canSome(ability, 'read', agreementSubject)) return []
-  const [overdue, {present, lastYear}, outdated] = await Promise.all([
-    countOverdueReportsByUnit(db, ability, from),
+  const [{present, lastYear}, outdated] = await Promise.all([
     loadProvinceAgreementScores(db, ability, from),
     listRecentOutdatedReports(db, ability, 'read', from),
   ])
-  const waiting = `${href}#waiting`
-  const late = overdue.map(({name, count}) => ({agency: name, count: Number(count), href: waiting}))
   const weak = [...lastYear, ...present].flatMap(({measured}) => measured).filter(({weakness}) => weakness)
   const count = weak.length
   const periods = new Set(weak.flatMap(({results}) => results.at(-1)?.period ?? []))
@@ -34,7 +30,6 @@ export const agreementBriefingItems: NonNullable<Module['briefing']> = async ({d
     href: agreementReportPath(agreementId, period),
   }))
   return [
-    buildOverdueByAgencyBriefing('monday.list.agreements', waiting, late),
     {part: 'risks', count: lines.length, list: 'agreement.outdated.list', href, lines},
     {part: 'risks', count, list, href: row.href, lines: [row]},
   ]

@@ -5,14 +5,13 @@ import {
   createRowPrecheck,
   lockRow,
   type Reader,
+  readInBatches,
   type SqlCondition,
-  sqlTrue,
   visible,
   type Writer,
   withEvents,
 } from '#core'
 import {type Day, fiscalYearOf} from '#thai'
-import {maxUnfinishedWorkItems} from '#web'
 import {agreementSubject} from '../agreement/agreement.ts'
 import {loadCascadedResults} from '../cascade/roll-up.store.ts'
 import {formatScore} from '../decimal.ts'
@@ -68,34 +67,29 @@ export async function listPeriodsWithData(db: Reader, agreementId: string): Prom
   return [...new Set([...results, ...reports].map(({period}) => period))]
 }
 
-const selectOverdueReports = (db: Reader, rows: SqlCondition, today: Day) =>
+const selectOverdueReports = (db: Reader, today: Day) =>
   db
     .selectFrom('agreementReport')
     .innerJoin('agreement', 'agreement.id', 'agreementReport.agreementId')
     .where('agreementReport.sentOn', 'is', null)
     .where('agreementReport.endsOn', '<', today)
     .where('agreement.state', 'in', ['signed', 'half-signed'])
-    .where(rows)
 
-/** The units with overdue reports, those with most first. */
-export const countOverdueReportsByUnit = (db: Reader, ability: Ability, today: Day) =>
-  selectOverdueReports(db, visible(ability, 'read', 'Agreement', 'agreement'), today)
+/**
+ * Lists the unsubmitted reports of periods that have ended, without checking permissions. Those of offices come before
+ * those of individuals, and then the oldest first.
+ */
+export const listOverdueAgreementReports = cached((db: Reader, today: Day) =>
+  selectOverdueReports(db, today)
     .innerJoin('unit', 'unit.id', 'agreement.unitId')
-    .select(({fn}) => ['unit.name', fn.countAll().as('count')])
-    .groupBy(['unit.id', 'unit.name'])
-    .orderBy('count', 'desc')
-    .orderBy('unit.id')
-    .execute()
-
-/** Lists overdue reports, with those of offices before those of individuals, and then oldest first. */
-export const listOverdueAgreementReports = (db: Reader, ability: Ability, today: Day, may: 'report' | 'read') =>
-  selectOverdueReports(db, visible(ability, may, 'Agreement', 'agreement'), today)
     .select(['agreementReport.agreementId', 'agreementReport.period', 'agreementReport.returnReason'])
+    .select(['agreement.unitId', 'agreement.level', 'agreement.officialId', 'agreement.makerName'])
+    .select(['agreement.fiscalYear', 'unit.name as unitName', 'agreementReport.endsOn as dueOn'])
     .orderBy((is) => is('agreement.level', '=', 'person'))
     .orderBy('agreementReport.endsOn')
     .orderBy('agreementReport.id')
-    .limit(maxUnfinishedWorkItems)
-    .execute()
+    .execute(),
+)
 
 /**
  * Returns true if every full-year report that the user may submit for a fiscal year has been submitted, or undefined if
@@ -115,43 +109,18 @@ export async function areFinalReportsSent(db: Reader, ability: Ability, year: nu
   return rows.length === 0 ? undefined : rows.every(({sentOn}) => sentOn !== null)
 }
 
-const countOverdue = cachedQuery((db: Reader, {rows, today}: {rows: SqlCondition; today: Day}) =>
-  selectOverdueReports(db, rows, today).select(({fn}) => [
-    fn.countAll().as('count'),
-    fn.count('agreementReport.returnReason').as('returned'),
-    fn.min('agreementReport.agreementId').as('agreementId'),
-  ]),
+/** Loads what names each agreement on the Today page, and the columns that its permissions test. */
+export const loadAgreementTitleParts = cached((db: Reader, ids: string[]) =>
+  readInBatches(ids, (batch) =>
+    db
+      .selectFrom('agreement')
+      .innerJoin('unit', 'unit.id', 'agreement.unitId')
+      .select(['agreement.id', 'agreement.officialId', 'agreement.makerName', 'agreement.fiscalYear'])
+      .select(['agreement.unitId', 'agreement.level', 'agreement.state', 'unit.name as unitName'])
+      .where('agreement.id', 'in', batch)
+      .orderBy('agreement.id'),
+  ),
 )
-
-const hasOverdue = createRowPrecheck((db, today) =>
-  selectOverdueReports(db, sqlTrue, today).select(['agreement.officialId', 'agreement.unitId']),
-)
-
-/**
- * Counts the overdue reports that the user may submit or read, depending on `may`. Also returns how many of those
- * reports were returned for correction, and the ID of one affected agreement.
- */
-export async function countOverdueAgreementReports(
-  db: Reader,
-  ability: Ability,
-  today: Day,
-  may: 'report' | 'read' = 'report',
-) {
-  const [row] = (await hasOverdue(db, ability.rulesFor(may, 'Agreement'), today))
-    ? await countOverdue(db, {rows: visible(ability, may, 'Agreement', 'agreement'), today})
-    : []
-  return {count: Number(row?.count ?? 0), returned: Number(row?.returned ?? 0), agreementId: row?.agreementId ?? null}
-}
-
-/** Loads the party's name, the unit's name and the fiscal year of each agreement, for task titles on the Today page. */
-export const loadAgreementTitleParts = (db: Reader, ids: string[]) =>
-  db
-    .selectFrom('agreement')
-    .innerJoin('unit', 'unit.id', 'agreement.unitId')
-    .select(['agreement.id', 'agreement.officialId', 'agreement.makerName', 'agreement.fiscalYear'])
-    .select('unit.name as unitName')
-    .where('agreement.id', 'in', ['', ...ids])
-    .execute()
 
 const queryUnverifiedReports = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
@@ -202,7 +171,7 @@ export const listMissingIndicatorResults = (db: Reader, ability: Ability, today:
     .execute()
 
 const hasIndicatorsDue = createRowPrecheck((db, today) =>
-  selectOverdueReports(db, sqlTrue, today)
+  selectOverdueReports(db, today)
     .innerJoin('indicator', 'indicator.agreementId', 'agreement.id')
     .select('indicator.ownerOfficialId')
     .distinct(),

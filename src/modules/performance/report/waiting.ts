@@ -1,6 +1,6 @@
 // Lists individually, across all years, the pending reports that the Today page and the Monday briefing count.
-import {canSome, type Reader} from '#core'
-import {buildOpenWorkCard, type PageViewerContext} from '#web'
+import {can, canSome, type Reader} from '#core'
+import {buildOpenWorkCard, maxUnfinishedWorkItems, type PageViewerContext} from '#web'
 import {agreements} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
 import {listOverdueAgreementReports, listRecentOutdatedReports, listReportsToVerify} from './report.store.ts'
@@ -15,11 +15,12 @@ export async function buildPendingReportsList(
   {ability, today, lang, t}: PageViewerContext,
   may: 'report' | 'read',
 ) {
-  const [outdated, unverified, unsent] = await Promise.all([
+  const [outdated, unverified, overdue] = await Promise.all([
     canSome(ability, 'reopen', 'Agreement') ? listRecentOutdatedReports(db, ability, 'reopen', today) : [],
     canSome(ability, 'verify', 'Agreement') ? listReportsToVerify(db, ability) : [],
-    listOverdueAgreementReports(db, ability, today, may),
+    listOverdueAgreementReports(db, today),
   ])
+  const unsent = overdue.filter((report) => can(ability, may, 'Agreement', report)).slice(0, maxUnfinishedWorkItems)
   const ids = new Set([...outdated, ...unverified, ...unsent].map(({agreementId}) => agreementId))
   if (ids.size === 0) return null
   const names = await agreements.names(db, [...ids], lang)
