@@ -1,9 +1,10 @@
 import type {Reader} from '#core'
-import type {FormToFixBreachContext} from '#core/rules'
+import type {FormToFixBreachContext, RuleSubject} from '#core/rules'
 import {defineCalendarDuty, defineSingleActionDutyFacts} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 import {civilServantStaffKind, employeeStaffKind, type RoundKey, roundPath, roundsPath} from './round/round.ts'
 import {findFormToFixSalaryOrderBreach} from './rule-subject/resolving-forms.store.ts'
+import {orderDuties, wordNextRoundStep} from './tasks.ts'
 
 /**
  * Builds the common settings for the recurring legal duty to issue salary increase orders. A salary round fulfils the
@@ -27,11 +28,17 @@ const buildRoundDuty = (staffKind: RoundKey['staffKind']) =>
     recordHref: roundPath,
   }) as const
 
+/** Once a period has a round, the Today page words the period's deadline as that round's next step. */
+const withRoundWording = (duty: RuleSubject): RuleSubject => ({
+  ...duty,
+  deadlineTask: async (deadline, deps) =>
+    (await wordNextRoundStep(deadline, deps)) ?? (await duty.deadlineTask?.(deadline, deps)) ?? null,
+})
+
 export const calendarDuties = [
   defineCalendarDuty({
     ...buildRoundDuty(civilServantStaffKind),
-    rule: 'civil-service/pay-rise-ordered',
-    months: 6,
+    ...orderDuties.civilServants,
     subject: defineSingleActionDutyFacts('pay-rise-half-year', {
       th: 'การออกคำสั่งเลื่อนเงินเดือน',
       en: 'order of salary increases',
@@ -42,7 +49,7 @@ export const calendarDuties = [
   }),
   defineCalendarDuty({
     ...buildRoundDuty(employeeStaffKind),
-    rule: 'civil-service/employee-rise-ordered',
+    ...orderDuties.employees,
     subject: defineSingleActionDutyFacts('employee-rise-year', {
       th: 'การออกคำสั่งเลื่อนค่าตอบแทน',
       en: 'order of wage increases',
@@ -52,4 +59,4 @@ export const calendarDuties = [
     facts: ({row}) => (row ? {countsFrom: row.effectiveOn, doneOn: row.orderedOn} : null),
     task: 'calendarDuty.task.wages',
   }),
-]
+].map(withRoundWording)

@@ -6,6 +6,7 @@ import {personnelTypeFact} from '#modules/personnel'
 import {subjectsTriggeringSalaryRecheck} from '../amendment/amendment.store.ts'
 import {calculateIncrease, type SalaryIncrease} from '../increase.ts'
 import {civilServantStaffKind, employeeStaffKind} from '../round/round.ts'
+import {wordNotificationDeadline} from '../tasks.ts'
 import {findFormToFixSalaryLineBreach, findFormToFixSalaryRoundBreach} from './resolving-forms.store.ts'
 import {
   findAffectedLineIds,
@@ -159,6 +160,7 @@ export const ruleSubjects: RuleSubject[] = [
     keeper: 'hr-head',
     facts: loadRoundRuleRecords,
     mend: findFormToFixSalaryRoundBreach,
+    deadlineTask: wordNotificationDeadline,
     mayMend: (ability, record) => can(ability, 'edit', 'SalaryRound', record),
     touchedBy: {hears: ['SalaryRound', 'AppraisalRound'], ids: findAffectedRoundIds},
   },
