@@ -19,7 +19,7 @@ import {developmentPanels} from './panels.ts'
 import {syncPlanSuperiors} from './plan/plan.actions.ts'
 import {individualPlans, syncSuperiorsJob} from './plan/plan.ts'
 import {developmentRecordKeepingStartSource} from './records-begin.store.ts'
-import {developmentTasks} from './tasks.ts'
+import {developmentTasks, planFollowUpDeadlines} from './tasks.ts'
 import {developmentPlanLivePage, developmentReportLivePage} from './year/year.live.ts'
 import {findPlanCompletionDate} from './year/year.store.ts'
 import {developmentPath, developmentYearSubject, developmentYears} from './year/year.ts'
@@ -69,6 +69,7 @@ export const development: Module = {
       ),
       developmentTasks,
     ),
+    planFollowUpDeadlines,
   ],
   panels: async (deps, caller, of, lang) =>
     ['Duty', 'AppraisalResult'].includes(of.subject) ? developmentPanels(deps, caller, of, lang) : [],

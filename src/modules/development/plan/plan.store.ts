@@ -1,5 +1,13 @@
-import {sql} from 'kysely'
-import {type Ability, type Action, cachedQuery, createRowPrecheck, type Reader, type SqlCondition, visible} from '#core'
+import {
+  type Ability,
+  type Action,
+  cached,
+  cachedQuery,
+  createRowPrecheck,
+  type Reader,
+  type SqlCondition,
+  visible,
+} from '#core'
 import {selectCompetencyGaps, selectReleasedAppraisals, selectStatedDevelopmentNeeds} from '#modules/performance'
 import {leftServiceStatus, provinceOfUnit} from '#modules/personnel'
 import {defineDisposalByDeletion, extractRowTexts, wipeDataAttachedToRecords} from '#services/disposal'
@@ -86,56 +94,59 @@ export const listOpenPlansBySuperior = (db: Reader, superiorId: string) =>
     .orderBy('individualPlan.id')
     .execute()
 
-const waitingPlans = cachedQuery(
-  (db: Reader, {accept, approve, today}: {accept: SqlCondition; approve: SqlCondition; today: Day}) => {
-    const overdue = db
-      .selectFrom('planActivity')
-      .select('planActivity.id')
-      .where('planId', '=', sql.ref<string>('individualPlan.id'))
-      .where('progress', 'in', ['open', 'running'])
-      .where('endsOn', '<=', today)
-    return selectPlansWithNames(db)
-      .select(({selectFrom}) =>
-        selectFrom('planActivity')
-          .select(({fn}) => fn.min('endsOn').as('dueOn'))
-          .whereRef('planId', '=', 'individualPlan.id')
-          .where('progress', 'in', ['open', 'running'])
-          .as('dueOn'),
-      )
-      .where('official.status', '!=', leftServiceStatus)
-      .where((is) =>
-        is.or([
-          is.and([accept, is('officialAgreedOn', 'is', null)]),
-          is.and([approve, is('state', '=', 'proposed'), is('superiorAgreedOn', 'is', null)]),
-          is.and([approve, is('state', '=', 'agreed'), is.exists(overdue)]),
-        ]),
-      )
-      .orderBy('fiscalYear')
-      .orderBy('individualPlan.id')
-      .limit(50)
-  },
+const selectPlansOfServingOfficials = (db: Reader) =>
+  selectPlansWithNames(db)
+    .where('official.status', '!=', leftServiceStatus)
+    .orderBy('fiscalYear')
+    .orderBy('individualPlan.id')
+
+const waitingPlans = cachedQuery((db: Reader, {accept, approve}: {accept: SqlCondition; approve: SqlCondition}) =>
+  selectPlansOfServingOfficials(db)
+    .where((is) =>
+      is.or([
+        is.and([accept, is('officialAgreedOn', 'is', null)]),
+        is.and([approve, is('state', '=', 'proposed'), is('superiorAgreedOn', 'is', null)]),
+      ]),
+    )
+    .limit(50),
 )
 
-const hasPlans = createRowPrecheck((db) =>
+const hasPlansToAgree = createRowPrecheck((db) =>
   db
     .selectFrom('individualPlan')
     .select(['officialId', 'superiorId', 'unitId'])
-    .where((is) => is('officialAgreedOn', 'is', null).or('state', 'in', ['proposed', 'agreed'])),
+    .where((is) => is('officialAgreedOn', 'is', null).or('state', '=', 'proposed')),
 )
 
-/**
- * Lists the plans that await the user's agreement or follow-up. `dueOn` is the earliest end date of a plan's unfinished
- * activities.
- */
-export async function listPlansAwaitingUser(db: Reader, ability: Ability, today: Day) {
+/** Lists the plans that await the user's agreement. */
+export async function listPlansAwaitingUser(db: Reader, ability: Ability) {
   const rules = [
     ...ability.rulesFor('accept', individualPlanSubject),
     ...ability.rulesFor('approve', individualPlanSubject),
   ]
-  if (!(await hasPlans(db, rules))) return []
+  if (!(await hasPlansToAgree(db, rules))) return []
   const may = (action: Action<'IndividualPlan'>) => visible(ability, action, individualPlanSubject, 'individualPlan')
-  return waitingPlans(db, {accept: may('accept'), approve: may('approve'), today})
+  return waitingPlans(db, {accept: may('accept'), approve: may('approve')})
 }
+
+/**
+ * Lists the agreed plans with an unfinished activity that ends by `until`, without checking permissions. `dueOn` is the
+ * earliest such end date.
+ */
+export const listPlansToFollowUp = cached((db: Reader, until: Day) => {
+  const unfinished = db
+    .selectFrom('planActivity')
+    .select(({fn}) => ['planId', fn.min('endsOn').as('dueOn')])
+    .where('progress', 'in', ['open', 'running'])
+    .where('endsOn', '<=', until)
+    .groupBy('planId')
+  return selectPlansOfServingOfficials(db)
+    .innerJoin(unfinished.as('unfinished'), 'unfinished.planId', 'individualPlan.id')
+    .select('unfinished.dueOn')
+    .where('state', '=', 'agreed')
+    .$narrowType<{dueOn: Day}>()
+    .execute()
+})
 
 /**
  * Lists the year's courses for which the plan's official is nominated, and the planned courses that cover one of
