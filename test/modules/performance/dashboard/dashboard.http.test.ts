@@ -216,19 +216,19 @@ test('the dashboard runs the same number of queries however many agreements ther
   const governor = await as({roles: ['governor']})
   const queries = countQueries(deps)
   await governor.getJson('/agreements/dashboard')
-  const cost = async () => {
+  async function costAfterAdding(count: number) {
+    for (let at = 0; at < count; at++) {
+      const more = await insertTestAgreement(deps, id('สำนักงานแรงงานจังหวัดมุกดาหาร'), {
+        framework: 'governor',
+        level: 'agency',
+      })
+      for (const number of [1, 2, 3]) await insertTestIndicator(deps, more, {number})
+    }
     queries.reset()
     await governor.getJson('/agreements/dashboard')
     return queries.count()
   }
-  const few = await cost()
-  for (let at = 0; at < 10; at++) {
-    const more = await insertTestAgreement(deps, id('สำนักงานแรงงานจังหวัดมุกดาหาร'), {
-      framework: 'governor',
-      level: 'agency',
-    })
-    for (const number of [1, 2, 3]) await insertTestIndicator(deps, more, {number})
-  }
-  t.is(await cost(), few)
+  const few = await costAfterAdding(1)
+  t.is(await costAfterAdding(10), few)
   t.true(few <= 9, `${few}`)
 })
