@@ -76,7 +76,6 @@ export {
 export {loadBuiltInRuleCatalogue} from './catalogue.ts'
 export {refreshOfficeRuleChanges} from './change/office-law.ts'
 export {checkSecretRecords, runComplianceCheck} from './check.ts'
-export {filterReadableDeadlines} from './deadline/deadline.tasks.ts'
 export type {DeadlineWording, RuleDeadline} from './deadline/deadline.ts'
 export {listRuleDeadlines} from './deadline/open-deadlines.ts'
 export {deleteResultsOfRecords} from './delete-results.store.ts'

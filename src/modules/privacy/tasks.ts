@@ -1,8 +1,10 @@
 // A user's pending tasks for data subject requests and data breaches.
+
 import {can} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {formatResultKey, listRuleDeadlines, type RuleDeadline} from '#modules/compliance'
 import type {DeadlineList, Task, TaskLoader} from '#services/tasks'
+import {summariseAsOneLine} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {listBreachesWithRisk} from './breach/breach.store.ts'
 import {type BreachTable, breachPath, breachSubject, listPendingBreachNotices} from './breach/breach.ts'
@@ -51,10 +53,7 @@ export const dataRequestDeadlines: DeadlineList<RuleDeadline & {request: Request
 
   summariseOverdue(_deps, {ability}, overdue) {
     const count = overdue.filter(({request}) => can(ability, 'read', requestSubject, request)).length
-    const [list, href] = ['dataRequest.many', requestsPath]
-    return [
-      {count, list, href, lines: [{text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}]},
-    ]
+    return summariseAsOneLine('dataRequest.many', requestsPath, count)
   },
 }
 

@@ -1,9 +1,11 @@
 // The deadlines of preparation steps and improvement actions.
+
 import {type Caller, cached, can} from '#core'
 import {pluckIds} from '#lib'
 import {listOpenAuditUnits} from '#modules/audit'
 import {literalMessage} from '#services/briefing'
-import type {DeadlineList, OverdueSummary} from '#services/tasks'
+import type {DeadlineList} from '#services/tasks'
+import {summariseAsOneLine} from '#services/tasks'
 import {addMonths, type Day} from '#thai'
 import {assessmentPath, assessmentsPath} from './assessment/assessment.ts'
 import {listDueCycleSteps} from './cycle/cycle.store.ts'
@@ -18,10 +20,8 @@ const isOwedBy = ({actor, ability}: Caller, {unitId, ownerId, dueOn}: Owned, tod
   (ownerId !== null && ownerId === actor.officialId && can(ability, 'improve', 'ImprovementAction', {unitId})) ||
   ((ownerId === null || dueOn < today) && can(ability, 'plan', 'ImprovementAction', {unitId}))
 
-function summariseCount(list: string, href: string, {length: count}: readonly Owned[]): OverdueSummary[] {
-  const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}
-  return count > 0 ? [{count, list, href, lines: [line]}] : []
-}
+const summariseCount = (list: string, href: string, late: readonly Owned[]) =>
+  summariseAsOneLine(list, href, late.length)
 
 const listComingSteps = cached(async (db, today: Day) =>
   listDueCycleSteps(db, pluckIds(await listOpenAuditUnits(db)), addMonths(today, 1)),

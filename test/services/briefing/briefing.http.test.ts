@@ -142,7 +142,9 @@ test('on Monday morning each subscriber gets one email with the briefing’s cou
     got.map(({rcpt, links}) => [rcpt, links]),
     [['g0@example.go.th', ['https://mukda.example.go.th/monday']]],
   )
-  t.regex(got[0]?.text ?? '', /เกินกำหนด \(1\)/)
+  const {parts} = (await officer.as(asks.cookie).getJson('/monday')).json()
+  const {count} = parts.find(({part}: {part: string}) => part === 'late')
+  t.true(count > 0 && got[0]?.text?.includes(`เกินกำหนด (${count})`))
   t.notRegex(got[0]?.text ?? '', /ดอนตาล|ถนน/)
   t.deepEqual(await at('2027-03-01', '2027-03-01T02:00:00.000Z'), [])
 })

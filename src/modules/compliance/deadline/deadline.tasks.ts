@@ -51,7 +51,7 @@ const listWordedDeadlines = cached(async (_db, deps: Deps, catalogue: Catalogue,
 })
 
 /** Selects the deadlines whose record the user may read, with every value that the rule tests. */
-export async function filterReadableDeadlines<Row extends RuleDeadline>(
+async function filterReadableDeadlines<Row extends RuleDeadline>(
   deps: Deps,
   {ability}: Caller,
   deadlines: readonly Row[],

@@ -1,8 +1,10 @@
 // The tasks for consumer disputes and permit applications on the Today page. They show case numbers and steps, never
 // names.
+
 import {type Caller, can, type Deps} from '#core'
 import type {RuleSubject} from '#core/rules'
 import type {DeadlineList, Task, TaskLoader} from '#services/tasks'
+import {summariseAsOneLine} from '#services/tasks'
 import type {Day} from '#thai'
 import {findDisputeWithNumber, listActiveDisputes} from '../consumer/consumer.store.ts'
 import {listDisputeDeadlines} from '../consumer/consumer.ts'
@@ -110,16 +112,11 @@ export const counterDeadlines: DeadlineList<CounterStep & {dueOn: Day}> = {
   list: async (deps) => (await listCounterSteps(deps)).flatMap(({dueOn, ...step}) => (dueOn ? {...step, dueOn} : [])),
   toTasks: (_deps, caller, open) => selectOwnTasks(caller, open),
   summariseOverdue: (_deps, {ability}, overdue) =>
-    briefingLists.map(({subject, list, href}) => {
+    briefingLists.flatMap(({subject, list, href}) => {
       const count = overdue.filter(
         (step) => step.subject === subject && can(ability, 'read', subject, step.record),
       ).length
-      return {
-        count,
-        list,
-        href,
-        lines: [{text: {key: list}, note: {key: 'monday.count', values: {count}}, href, count}],
-      }
+      return summariseAsOneLine(list, href, count)
     }),
 }
 

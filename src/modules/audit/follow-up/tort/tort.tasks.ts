@@ -1,6 +1,7 @@
 // The next step of each open tort case.
+
 import {type Ability, can, canSome, type Deps} from '#core'
-import {listOverdueDeadlines, type Task} from '#services/tasks'
+import {listOverdueDeadlines, summariseAsOneLine, type Task} from '#services/tasks'
 import type {Day} from '#thai'
 import {loadTeamCheck, type OpenWork, selectDeadlines} from '../../tasks/open-work.ts'
 import {listUnretiredAuditors} from '../../tasks/tasks.store.ts'
@@ -63,9 +64,7 @@ export const tortWork: OpenWork<OpenTort> = {
   /** Gives only the number, because the briefing is printed and a case concerns the liability of named people. */
   summariseOverdue(_, {ability}, overdue) {
     const {length: count} = overdue.filter((tort) => mayRead(ability, tort))
-    const list = 'myWork.late.tort'
-    const line = {text: {key: list}, note: {key: 'monday.count', values: {count}}, href: tortsPath, count}
-    return count > 0 ? [{count, list, href: tortsPath, lines: [line]}] : []
+    return summariseAsOneLine('myWork.late.tort', tortsPath, count)
   },
 }
 
