@@ -15,7 +15,7 @@ const expected = {
   secretary: ['/resolutions/tasks/ID', '/committees/ID/members/new?capacity=elected&replacesId=ID'],
 }
 
-test('a task on the Today page links to the form for its record, and a task that summarises many records links to their list', async (t) => {
+test('a task on the Today page links to the form for its record', async (t) => {
   const deps = await createSeededTestDeps(t, exampleProvince)
   const nobody = await serve(t, deps)
   async function addressesOf(account: string): Promise<string[]> {
@@ -38,7 +38,12 @@ test('a task on the Today page links to the form for its record, and a task that
     ofCentre.filter((address) => address.startsWith('/damrongtham/links?')),
     [],
   )
-  t.true(ofCentre.includes('/compliance/results?outcome=breached&missed=yes'))
+  t.true(ofCentre.includes('/damrongtham/links/ID'))
+  t.deepEqual(
+    ofCentre.filter((address) => address.startsWith('/compliance/results?')),
+    [],
+    'no count of breaches repeats the overdue referrals',
+  )
 })
 
 test('the Today page lists each role assignment and password reset that awaits confirmation, with a link to the confirmation page', async (t) => {

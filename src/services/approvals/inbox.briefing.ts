@@ -45,7 +45,12 @@ export const pendingSignatureOverviewCards: NonNullable<Module['overview']> = as
       href,
       rows: lines
         .slice(0, maxOverviewRows)
-        .map((row) => ({label: translateMessage(row.text), note: translateMessage(row.note), href: row.href})),
+        .map((row) => ({
+          label: translateMessage(row.text),
+          note: translateMessage(row.note),
+          href: row.href,
+          isLate: false,
+        })),
       note: count === 0 ? {label: t('overview.sign.none'), href: null} : null,
       isWide: true,
     }),

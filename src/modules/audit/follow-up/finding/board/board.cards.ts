@@ -48,7 +48,7 @@ export async function findingsCard(
     late: late.filter((row) => bandOf(row) === months).length,
   }))
   const lateRow = (label: string, count: number, href: string) =>
-    count > 0 ? [{label: t(label), note: t('chart.late', {count}), href, isLate: true as const}] : []
+    count > 0 ? [{label: t(label), note: t('chart.late', {count}), href, isLate: true}] : []
   return buildOverviewCard({
     ...heading,
     figure: formatNumber(open.length),
