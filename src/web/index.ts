@@ -109,7 +109,7 @@ export {
 } from './rendering/navigation.ts'
 export {type Crumb, type Page, redirectAfterChange, show, translatorFor, wantsJson} from './rendering/page.ts'
 export {getPageViewerContext, type PageViewerContext, type PageViewerContextWithActor} from './rendering/reader.ts'
-export {createRenderer, trustedHtml} from './rendering/render.ts'
+export {createRenderer, markModelReusable, trustedHtml} from './rendering/render.ts'
 export {listTours, setTourStep, type Tour, tourStepPath} from './rendering/tour.ts'
 export {callout, type Fact, fact, optionalFact, pageHead} from './rendering/view-model.ts'
 export {buildStageProgress} from './stages.ts'

@@ -8,10 +8,12 @@ import {
   listEnabledModules,
   type Reader,
   type Role,
+  type Translate,
   translator,
 } from '#core'
 import {createObjectCache} from '#lib'
 import type {Lang} from '#thai'
+import {markModelReusable} from './render.ts'
 
 /** The icon of each group in the navigation menu. The order of the keys is the order of the menu. */
 export const navigationGroupIcons = {
@@ -126,6 +128,9 @@ const groupOfRole: [Role[], NavEntry['group']][] = [
 const ownGroup = ({grants}: Actor): NavEntry['group'] =>
   groupOfRole.find(([roles]) => grants.some(({role}) => roles.includes(role)))?.[1] ?? 'people'
 
+/** Many users and pages have the same menu, so its view model and HTML are shared. The owner is the translator. */
+const cachedMenu = createObjectCache<Translate, ReturnType<typeof buildMenu>>(200)
+
 /**
  * Builds the view model of the navigation. The `work` group and the current group are expanded. On a page of the `work`
  * group, the main group of the user's role is expanded too.
@@ -143,6 +148,23 @@ export function buildNavigation(
   const isHidden = ({hidden, href}: NavEntry) =>
     hidden === 'always' || ((hidden || emptyInboxes?.has(href)) && counts && !counts.has(href))
   const entries = allowed.filter((entry) => entry === current || !isHidden(entry))
+  const second = current === null || current.group === 'work' ? ownGroup(actor) : current.group
+  let key = `${second} ${current && entries.indexOf(current)}`
+  for (const entry of entries) key += ` ${numberEntry(entry)}:${counts?.get(entry.href) ?? 0}`
+  return cachedMenu(t, key, () => markModelReusable(buildMenu(entries, current, second, counts, t)))
+}
+
+const entryNumbers = new WeakMap<NavEntry, number>()
+let lastEntryNumber = 0
+const numberEntry = (entry: NavEntry) => entryNumbers.getOrInsertComputed(entry, () => ++lastEntryNumber)
+
+function buildMenu(
+  entries: readonly NavEntry[],
+  current: NavEntry | null,
+  second: NavEntry['group'],
+  counts: NavCounts | undefined,
+  t: Translate,
+) {
   const all = [...Map.groupBy(entries, ({group}) => group)].map(([group, own]) => ({
     group,
     label: t(`layout.group.${group}`),
@@ -157,7 +179,6 @@ export function buildNavigation(
       countHref: `/?counted=${entry.href}`,
     })),
   }))
-  const second = current === null || current.group === 'work' ? ownGroup(actor) : current.group
   return all.map(({group, ...shown}) => ({
     ...shown,
     isLink: shown.entries.length === 1,

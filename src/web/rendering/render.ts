@@ -22,11 +22,20 @@ export const trustedHtml = (html: string) => ({toHTML: () => html, toJSON: () =>
 /** What Handlebars calls a partial with; `hash` holds the values given by name. */
 type RenderOptions = Handlebars.RuntimeOptions & {hash?: Record<string, unknown>}
 
+/** The HTML of each model that `markModelReusable` has marked, by template. */
+const htmlByModel = new WeakMap<object, Map<unknown, string>>()
+
 /**
- * Lets templates read inherited properties, such as the size of a set. This is safe because all templates are Mukda's
- * own.
+ * Marks a cached view model that is never changed. A partial that gets only this model is then rendered once, and its
+ * HTML is kept as long as the model.
  */
-const runtimeOptions = {allowProtoPropertiesByDefault: true}
+export function markModelReusable<Model extends object>(model: Model): Model {
+  htmlByModel.set(model, new Map())
+  return model
+}
+
+/** V8 keeps a concatenated string as a tree of its pieces, which every page would walk again. A copy has no pieces. */
+const flatten = (html: string): string => structuredClone(html)
 
 /** The templates in one language. Each is assembled and compiled when it is first shown. */
 function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<string, Handlebars.TemplateDelegate> {
@@ -37,6 +46,9 @@ function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<s
   }
   for (const name of forbiddenHandlebarsHelpers) handlebars.unregisterHelper(name)
   handlebars.registerHelper(helpers)
+  // Every template is called as a partial, because Handlebars otherwise wraps all helpers anew for each page and card.
+  const {partials, decorators} = handlebars
+  const runtimeOptions: RenderOptions = {partial: true, helpers: handlebars.helpers, partials, decorators}
   const t = translator(lang)
   const templates = new Map<string, Handlebars.TemplateDelegate>()
   for (const [path, source] of sources) {
@@ -48,7 +60,8 @@ function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<s
     })
     templates.set(path, (model, input: RenderOptions = runtimeOptions) => {
       for (const name in input.hash) requireTemplateValue(input.hash[name], `> ${path} ${name}`)
-      return template()(model, input)
+      const kept = htmlByModel.get(model)
+      return kept?.getOrInsertComputed(template, () => flatten(template()(model, input))) ?? template()(model, input)
     })
   }
   handlebars.registerPartial(Object.fromEntries(templates))

@@ -1,7 +1,7 @@
 import {readdirSync, readFileSync} from 'node:fs'
 import test from 'ava'
 import {langs} from '#core'
-import {createRenderer} from '#web'
+import {createRenderer, markModelReusable} from '#web'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
 import {allPartialsTemplate, buildSampleLayoutModel, copyViewsWithExtraTemplates, samplePageModel} from './sample.ts'
 
@@ -112,6 +112,19 @@ test('a partial renders the escaped values of the object passed to it, and throw
   t.is(render('sample/small-part', whole, 'th'), `${shown} <b class="bad"></b> ${shown}`)
   for (const none of [{tone: 'good'}, null, undefined])
     t.throws(() => render('sample/small-part', {...whole, rows: [{of: none}]}, 'th'), {message: /small-part/})
+})
+
+test('a reusable model is rendered once in each language', (t) => {
+  let reads = 0
+  const of = markModelReusable({
+    tone: 'good',
+    get label() {
+      return ++reads
+    },
+  })
+  const model = {rows: [{of}], rest: {last: of}}
+  t.is(render('sample/small-part', model, 'th'), '<b class="good">1</b> <b class="good">1</b>')
+  t.is(render('sample/small-part', model, 'en'), '<b class="good">2</b> <b class="good">2</b>')
 })
 
 test('formatting helpers render null as empty, and throw on undefined', (t) => {
