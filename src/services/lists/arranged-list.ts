@@ -1,5 +1,6 @@
 // Adds sorting and counting to the page of a list.
-import {buildPager, type Ctx, parseQueryParams, translatorFor, withQuery} from '#web'
+import {createObjectCache} from '#lib'
+import {buildPager, type Ctx, markModelReusable, parseQueryParams, translatorFor, withQuery} from '#web'
 import {type ListSource, readSortedFilteredRows} from './arrange-rows.ts'
 import {buildGroupCountsTable, buildSortAndGroupChips, buildSortAndGroupMenus} from './arrangement.page.ts'
 import {
@@ -43,6 +44,9 @@ type ListModel = {
  * to skip.
  */
 const skipParameter = 'skip'
+
+/** The sort and count menus, which have dozens of links. They are reused only if a list caches its array of columns. */
+const cachedMenus = createObjectCache<object, ReturnType<typeof buildSortAndGroupMenus>>(20)
 
 /**
  * Applies the sorting, counting and selection requested in the URL. `rows` is the page to show, or null if nothing was
@@ -106,7 +110,9 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
      * adds filter chips.
      */
     complete<Page extends ListModel>(page: Page) {
-      const model = buildSortAndGroupMenus(view)
+      const model = cachedMenus(source.columns, `${ctx.state.lang} ${linkTo({})}`, () =>
+        markModelReusable(buildSortAndGroupMenus(view)),
+      )
       const {columns} = page
       const sortLinks: object | undefined = columns && {
         headSort: model.headings.name ?? null,

@@ -74,6 +74,9 @@ export const rosterRangeFilters = ['age', 'service', 'retiresOn'] as const
 /** The default columns. The national ID and salary are shown only on request. */
 const defaultColumns: RosterColumnName[] = ['positionTitle', 'level', 'agency', 'age', 'service', 'retiresOn']
 
+export const listDefaultRosterColumns = (ability: Ability): RosterColumnName[] =>
+  defaultColumns.filter((name) => canReadRosterColumn(ability, name))
+
 export const validateRosterRanges = (choice: Partial<RosterOptionsInput>): Problem[] =>
   rosterRangeFilters.flatMap((name) => {
     const from = choice[`${name}From`] ?? null
@@ -86,12 +89,14 @@ export const validateRosterRanges = (choice: Partial<RosterOptionsInput>): Probl
  * @throws Refusal `invalid`
  */
 export function parseRosterColumnsAndFilters(query: Record<string, string>, ability: Ability): RosterOptionsInput {
-  const usual = defaultColumns.filter((name) => canReadRosterColumn(ability, name))
-  const columns = query.columns ? [...new Set(query.columns.split(','))] : usual
+  const columns = query.columns ? [...new Set(query.columns.split(','))] : listDefaultRosterColumns(ability)
   return parseFields(rosterColumnAndFilterFields, {...query, columns}, validateRosterRanges)
 }
 
-export const toRosterQueryParams = ({columns, ...filters}: RosterOptionsInput) => ({
+export const toRosterQueryParams = <Options extends Pick<RosterOptionsInput, 'columns'>>({
+  columns,
+  ...filters
+}: Options) => ({
   ...filters,
   columns: columns.join(','),
 })

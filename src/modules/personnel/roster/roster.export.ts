@@ -33,7 +33,7 @@ export const rosterSheet: SpreadsheetExportLoader = async (deps, {ability}, {que
     arrangedBy = columnNames as RosterColumnName[]
     return roster.rowsWith(arrangedBy)
   }
-  const source = {columns: rosterListColumns(ability, roster.directory, t), readAll}
+  const source = {columns: rosterListColumns(ability, roster.directory, lang), readAll}
   return buildSortedOrGroupedExport(source, {query, lang}, (arranged) => ({
     name: `${t('roster.title')} ${formatDay(roster.day, lang, 'short')}`,
     sheet: t('roster.title'),

@@ -1,6 +1,8 @@
 // Defines how the staff list and its exported workbook can be sorted and grouped by each roster column.
-import type {Ability, Translate} from '#core'
+import {type Ability, type Translate, translator} from '#core'
+import {createObjectCache} from '#lib'
 import type {ListColumn} from '#services/lists'
+import type {Lang} from '#thai'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {rosterFilterValues} from './choice.ts'
 import {
@@ -27,29 +29,39 @@ const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWith
   salary: {sortOnly: true},
 }
 
+const cachedNames = createObjectCache<Ability, RosterColumnName[]>(1)
+const cachedColumns = createObjectCache<UnitDirectory, readonly ListColumn<RosterRowWithValues>[]>(20)
+
 /**
  * Lists the columns by which the staff roster can be sorted and grouped. A column is included if the user may read it
- * for at least one unit. Its values are hidden for officials of the other units.
+ * for at least one unit. Its values are hidden for officials of the other units. Users with the same columns share the
+ * list, and so the menus that are built from it.
  */
-export const rosterListColumns = (
-  ability: Ability,
+export function rosterListColumns(ability: Ability, directory: UnitDirectory, lang: Lang) {
+  const names = cachedNames(ability, '', () =>
+    rosterColumnNames.filter((name) => !unsortableColumns.includes(name) && canReadRosterColumn(ability, name)),
+  )
+  return cachedColumns(directory, `${lang} ${names}`, () =>
+    names.map((name) => buildListColumn(name, directory, translator(lang))),
+  )
+}
+
+function buildListColumn(
+  name: RosterColumnName,
   directory: UnitDirectory,
   t: Translate,
-): ListColumn<RosterRowWithValues>[] =>
-  rosterColumnNames
-    .filter((name) => !unsortableColumns.includes(name) && canReadRosterColumn(ability, name))
-    .map((name) => {
-      const {as: kind} = rosterColumns[name]
-      // The URL can contain any value, but only the known education levels have a translation.
-      const hasLabel = (value: string) =>
-        name !== 'educationLevel' || rosterFilterValues.educationLevel.some((each) => each === value)
-      return {
-        name,
-        label: t(`roster.field.${name}`),
-        value: ({values}) => values[name] ?? null,
-        ...(kind
-          ? {kind}
-          : {valueLabel: (value) => (hasLabel(value) ? formatRosterValue(name, value, directory, t) : value)}),
-        ...options[name],
-      }
-    })
+): ListColumn<RosterRowWithValues> {
+  const {as: kind} = rosterColumns[name]
+  // The URL can contain any value, but only the known education levels have a translation.
+  const hasLabel = (value: string) =>
+    name !== 'educationLevel' || rosterFilterValues.educationLevel.some((each) => each === value)
+  return {
+    name,
+    label: t(`roster.field.${name}`),
+    value: ({values}) => values[name] ?? null,
+    ...(kind
+      ? {kind}
+      : {valueLabel: (value) => (hasLabel(value) ? formatRosterValue(name, value, directory, t) : value)}),
+    ...options[name],
+  }
+}

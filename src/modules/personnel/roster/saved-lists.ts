@@ -1,10 +1,14 @@
-import type {Deps} from '#core'
+import {cachedQuery, type Deps, type Reader, type SqlCondition, visible} from '#core'
 import {confirmButton, type PageViewerContext} from '#web'
-import {rosterPath, savedRosterLists} from './roster.ts'
+import {rosterPath} from './roster.ts'
+
+const listSavedLists = cachedQuery((db: Reader, {own}: {own: SqlCondition}) =>
+  db.selectFrom('savedList').select(['id', 'name', 'query']).where(own).orderBy('name'),
+)
 
 /** Reads the choices of columns and filters that the reader has saved, each with its link and its delete button. */
 export async function readSavedLists({db}: Deps, {ability, t}: PageViewerContext) {
-  const lists = await savedRosterLists.all(db, ability).orderBy('name').execute()
+  const lists = await listSavedLists(db, {own: visible(ability, 'read', 'SavedList', 'savedList')})
   return lists.map(({id, name, query}) => ({
     name,
     href: `${rosterPath}?${query}`,

@@ -7,7 +7,7 @@ import {withQuery} from '#web'
 import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 import {allStatusesFilterValue, inServiceStatusFilterValue} from '../official/official-status.ts'
-import {parseRosterColumnsAndFilters, type RosterOptionsInput} from './choice.ts'
+import {listDefaultRosterColumns, parseRosterColumnsAndFilters, type RosterOptionsInput} from './choice.ts'
 
 /** The roster options (extra columns and filters) that the staff list supports in addition to its basic filters. */
 const detailFields = [
@@ -51,14 +51,21 @@ export function staffListToRosterOptions(
   asOf: Day | null,
   ability: Ability,
 ) {
+  const {status, within} = toRosterFilters(filter)
+  const details = Object.fromEntries(detailFields.map((name) => [name, query[toStaffListParameter(name)] ?? '']))
+  return parseRosterColumnsAndFilters({...details, status, asOf: asOf ?? '', within}, ability)
+}
+
+/** Builds the roster options of a staff list that has no extra columns or filters. */
+export function buildPlainRosterOptions(filter: OfficialListFilter, asOf: Day | null, ability: Ability) {
+  const {status, within} = toRosterFilters(filter)
+  return {status, asOf, within, columns: listDefaultRosterColumns(ability)}
+}
+
+function toRosterFilters(filter: OfficialListFilter) {
   const {status = allStatusesFilterValue} = filter.only
   const own = officialFilterToParams(filter, ['status', ...(readNationalId(filter.text).ok ? ['q'] : [])])
-  const details = Object.fromEntries(detailFields.map((name) => [name, query[toStaffListParameter(name)] ?? '']))
-  const within = String(new URLSearchParams(own))
-  return parseRosterColumnsAndFilters(
-    {...details, status: status === inServiceStatusFilterValue ? '' : status, asOf: asOf ?? '', within},
-    ability,
-  )
+  return {status: status === inServiceStatusFilterValue ? '' : status, within: String(new URLSearchParams(own))}
 }
 
 /** Returns the URL that shows the staff list with the given roster columns and filters. */

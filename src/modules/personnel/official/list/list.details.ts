@@ -12,7 +12,12 @@ import {buildRosterCells, buildRosterHeadings, listRosterCaveats, rosterFilterLa
 import {createRosterLoader} from '../../roster/roster.read.ts'
 import {rosterListColumns} from '../../roster/roster.source.ts'
 import {canListOfficials, rosterOptionsFormPath, rosterPath} from '../../roster/roster.ts'
-import {pickRosterParameters, staffListToRosterOptions, toStaffListParameter} from '../../roster/staff-list.ts'
+import {
+  buildPlainRosterOptions,
+  pickRosterParameters,
+  staffListToRosterOptions,
+  toStaffListParameter,
+} from '../../roster/staff-list.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
 import {officialsPath} from '../official.ts'
 import {allStatusesFilterValue, atWorkStatus, inServiceStatusFilterValue, studyLeaveStatus} from '../official-status.ts'
@@ -66,7 +71,7 @@ export async function prepareStaffListColumnsAndFilters(
     return rows.filter(({id}) => holders.includes(id))
   }
 
-  const columns = hasRoster ? rosterListColumns(ability, directory, t) : []
+  const columns = hasRoster ? rosterListColumns(ability, directory, reader.lang) : []
   const source = {columns, readAll, filtersInMemory: details.length > 0 || dependsOnLeave}
   const list = await applyListSortAndGrouping(ctx, source, {pageSize: officialListPageSize})
 
@@ -110,7 +115,8 @@ export async function prepareStaffListColumnsAndFilters(
    * order.
    */
   function choiceLink(): string {
-    const choice = choose()
+    // Validating the options is slow, and only the extra columns and filters need it.
+    const choice = details.length > 0 ? choose() : buildPlainRosterOptions(filter, moment?.asOf ?? null, ability)
     const within = String(new URLSearchParams([...new URLSearchParams(choice.within ?? ''), ...list.parameters]))
     return withQuery(rosterOptionsFormPath, toRosterQueryParams({...choice, within}))
   }
