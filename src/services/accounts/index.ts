@@ -37,6 +37,7 @@ export {
   invalidateAllAbilities,
   loadActorByUsername,
   maxCachedCallers,
+  withAbilitiesBuiltOnce,
 } from './account/account-actor.ts'
 export {requireSignedInAccount} from './account/own-account.routes.ts'
 export {addLanguageToPath, buildPublicFormView, buildRefusalNotice} from './form-page.ts'

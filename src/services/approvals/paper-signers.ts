@@ -1,6 +1,6 @@
 // Determines who may sign on paper: everyone who may sign on screen, and the officials whom a module's records show as
 // holding the office.
-import type {Actor, Deps, Mandate, Office, Reader} from '#core'
+import {type Actor, cached, type Deps, type Mandate, type Office, type Reader} from '#core'
 import {excludeDepartedOfficials} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
 import {decisionById, findOpenAccountIdByOfficial} from './decision.store.ts'
@@ -41,22 +41,26 @@ export type EligibleSigner = Omit<AuthorisedApprover, 'accountId'> & {
 
 type HoldersDeps = Pick<Deps, 'abilityOf' | 'modules'>
 
-/** Lists everyone who may sign a step on paper on a date, with or without an account. */
-export async function listEligibleSigners(
-  deps: HoldersDeps,
+/** `_today` is part of the cache key, because abilities depend on the current date. */
+const listCachedSigners = cached(
+  async (db, abilityOf: Deps['abilityOf'], modules: Deps['modules'], stepJson: string, day: Day, _today: Day) => {
+    const deps = {abilityOf, modules}
+    const step = await withConcernedUnits(deps, db, JSON.parse(stepJson) as SignableStep)
+    return addRegisteredHolders(deps, db, step, {from: day, to: day}, await listAuthorisedSigners(deps, db, step, day))
+  },
+)
+
+/**
+ * Lists everyone who may sign a step on paper on a date, with or without an account. Outside a transaction the list is
+ * cached, because it takes an ability for each candidate.
+ */
+export const listEligibleSigners = async (
+  {abilityOf, modules, clock}: HoldersDeps & Pick<Deps, 'clock'>,
   db: Reader,
   step: SignableStep,
   day: Day,
-): Promise<EligibleSigner[]> {
-  const signed = await withConcernedUnits(deps, db, step)
-  return addRegisteredHolders(
-    deps,
-    db,
-    signed,
-    {from: day, to: day},
-    await listAuthorisedSigners(deps, db, signed, day),
-  )
-}
+): Promise<EligibleSigner[]> =>
+  structuredClone(await listCachedSigners(db, abilityOf, modules, JSON.stringify(step), day, clock.today()))
 
 /** Lists everyone who could sign on paper on any date since the request reached this step. */
 export async function listSignersSinceStepBegan(deps: HoldersDeps, db: Reader, step: DecisionStepTable, today: Day) {

@@ -67,7 +67,7 @@ export async function findOfficeHolderName(
 
 /** Finds an office's actual holder on a date, even while someone else acts for them. */
 export async function findOfficeHolderOn(
-  deps: Pick<Deps, 'abilityOf' | 'modules'>,
+  deps: Pick<Deps, 'abilityOf' | 'modules' | 'clock'>,
   db: Reader,
   office: Office,
   unitId: string,

@@ -1,6 +1,6 @@
 // Determines who may sign an approval step, and in what capacity: as the post holder, as a delegate within the
 // delegation's limits, or acting for the office.
-import {type Actor, can, type Deps, type Mandate, type Reader} from '#core'
+import {type Ability, type Actor, can, type Deps, grantProvinceKey, type Mandate, type Reader} from '#core'
 import {
   findHistoricalActor,
   listGrantsHeldOn,
@@ -23,7 +23,7 @@ export type AuthorisedApprover = {
   isByConcernedUnits?: true
 }
 
-type AuthorityDeps = Pick<Deps, 'abilityOf'>
+type AuthorityDeps = Pick<Deps, 'abilityOf' | 'modules'>
 
 /** The part of a step that decides who may sign it. */
 export type SignableStep = Pick<DecisionStepTable, 'office' | 'unitId' | 'matter' | 'amount' | 'proposedBy'> &
@@ -40,21 +40,26 @@ export type AffectedUnitIds = readonly string[] | 'any'
  * over any mandate.
  */
 export async function findSigningAuthority(
-  {abilityOf}: AuthorityDeps,
+  {abilityOf}: Pick<Deps, 'abilityOf'>,
   db: Reader,
   actor: Actor,
   step: SignableStep,
 ): Promise<AuthorisedApprover | null> {
   if (actor.accountId === null) return null
   const who = {accountId: actor.accountId, officialId: actor.officialId, name: actor.name}
-  const may = async (as: Actor) => can(await abilityOf(as, db), 'decide', 'DecisionStep', step)
-  if (await may({...actor, mandates: []})) return {...who, capacity: 'holder', mandate: null}
-  for (const mandate of actor.mandates)
-    if (await may({...actor, grants: [], mandates: [mandate]})) return {...who, capacity: mandate.kind, mandate}
-  for (const mandate of actor.mandates) {
+  // Only the step's own office gives the right to decide, so no ability is built for other roles and mandates.
+  const holdsOffice = actor.grants.some(({role}) => role === step.office)
+  if (holdsOffice && can(await abilityOf({...actor, mandates: []}, db), 'decide', 'DecisionStep', step))
+    return {...who, capacity: 'holder', mandate: null}
+  const abilities = new Map<Mandate, Ability>()
+  for (const mandate of actor.mandates.filter(({office}) => office === step.office)) {
+    const ability = await abilityOf({...actor, grants: [], mandates: [mandate]}, db)
+    if (can(ability, 'decide', 'DecisionStep', step)) return {...who, capacity: mandate.kind, mandate}
+    abilities.set(mandate, ability)
+  }
+  for (const [mandate, ability] of abilities) {
     const unitIds = await unitsToCover(db, step, mandate)
     if (unitIds.length === 0) continue
-    const ability = await abilityOf({...actor, grants: [], mandates: [mandate]}, db)
     if (unitIds.every((unitId) => can(ability, 'decide', 'DecisionStep', {...step, unitId})))
       return {...who, capacity: mandate.kind, mandate, isByConcernedUnits: true}
   }
@@ -67,6 +72,22 @@ async function unitsToCover(db: Reader, {unitId, concernedUnits = []}: SignableS
   return agencyIds.filter((agencyId) => units.some(({id}) => id === agencyId))
 }
 
+/**
+ * Lists the grants of the step's office that reach its unit. The heads of all other agencies cannot sign, and building
+ * an ability for each of them would be slow.
+ */
+async function listGrantsOverUnit({modules}: AuthorityDeps, db: Reader, {office, unitId}: SignableStep, day: string) {
+  const grants = await listGrantsHeldOn(db, office, day)
+  const resolveUnits = modules.find(({scopes}) => scopes?.unit)?.scopes?.unit
+  if (grants.length < 2 || !resolveUnits) return grants
+  const reach = await resolveUnits(db, grants, day)
+  const reaches = (key: string) => reach.get(key)?.includes(unitId)
+  return grants.filter(
+    ({id, scopeKind}) =>
+      scopeKind !== 'unit' || reaches(id) || (office === 'head-of-office' && reaches(grantProvinceKey(id))),
+  )
+}
+
 /** Lists the accounts that may sign a step on a date. */
 export async function listAuthorisedSigners(
   params: AuthorityDeps,
@@ -74,7 +95,7 @@ export async function listAuthorisedSigners(
   step: SignableStep,
   day: string,
 ): Promise<AuthorisedApprover[]> {
-  const grants = await listGrantsHeldOn(db, step.office, day)
+  const grants = await listGrantsOverUnit(params, db, step, day)
   const accounts = [...grants.map(({accountId}) => accountId), ...(await listMandateHolderIds(db, step.office, day))]
   const found: AuthorisedApprover[] = []
   for (const id of new Set(accounts)) {

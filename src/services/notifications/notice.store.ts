@@ -33,7 +33,7 @@ const reachable = (db: Reader) =>
     .selectFrom('account')
     .innerJoin('mailAddress', 'mailAddress.accountId', 'account.id')
     .where('closedAt', 'is', null)
-    .select(['account.id', 'name', 'officialId', 'lang'])
+    .select(['account.id', 'name', 'officialId', 'lang', 'accessVersion'])
 
 export type NoticeRecipient = Awaited<ReturnType<typeof loadNoticeRecipients>>[number]
 

@@ -3,7 +3,7 @@
 
 import {type Deps, inBatches, runReadOnlyRequest, transact} from '#core'
 import {readJson} from '#lib'
-import {buildAccountActor} from '#services/accounts'
+import {getCachedActorAndAbility} from '#services/accounts'
 import type {JobRun, JobRunner} from '#services/jobs'
 import {buildAbsoluteMailUrl, isMailEnabled, queueMail} from '#services/mail'
 import {holidayCalendar} from '#services/settings'
@@ -90,7 +90,8 @@ async function notify(
   if (people.length === 0) return
   const ids = people.map(({id}) => id)
   const found = new Map<string, PendingNoticeItem[] | null>()
-  for (const person of people) found.set(person.id, await runReadOnlyRequest(() => tryLoadPendingItems(deps, person)))
+  for (const person of people)
+    found.set(person.id, await runReadOnlyRequest(() => tryLoadPendingItems(deps, person, morning)))
   const chosen = await loadNoticePreferences(deps.db, ids)
   await transact(deps, caller, async (tx) => {
     const rows = await lockNotificationStates(tx.db, ids)
@@ -122,13 +123,16 @@ const maxWaitMs = 40
  * Loads a person's pending items with that person's permissions. Returns null if a module throws, so that one failure
  * does not stop other people's notifications.
  */
-async function tryLoadPendingItems(deps: Deps, person: NoticeRecipient): Promise<PendingNoticeItem[] | null> {
+async function tryLoadPendingItems(
+  deps: Deps,
+  person: NoticeRecipient,
+  morning: Day | null,
+): Promise<PendingNoticeItem[] | null> {
   const between = createServerIdleWaiter(maxWaitMs)
   try {
     await between()
-    const actor = await buildAccountActor(deps.db, person, deps.clock.today())
-    const caller = {actor, ability: await deps.abilityOf(actor, deps.db), address: null, requestId: null}
-    return await collectPendingNoticeItems(deps, caller, between)
+    const caller = await getCachedActorAndAbility(deps, person, deps.clock.today(), {stores: morning === null})
+    return await collectPendingNoticeItems(deps, {...caller, address: null, requestId: null}, between)
   } catch (error) {
     deps.log.error({err: error}, 'notices')
     return null

@@ -1,6 +1,7 @@
 // Actions that request leave, record it from paper, and decide, cancel or correct it.
 import {assertVersionUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound} from '#lib'
+import {withAbilitiesBuiltOnce} from '#services/accounts'
 import {withdrawSignatures} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import type {Day, Lang} from '#thai'
@@ -122,9 +123,10 @@ export async function recordLeave(
     approvedHalves: await countHalfDays(tx, request),
   } as const
   const leave = {...request, ...approval, officialId, cancelFromNoon: 0}
-  const asSigned = await snapshotLeaveForm({...deps, db: tx.db}, person, leave)
+  const signing = withAbilitiesBuiltOnce(deps)
+  const asSigned = await snapshotLeaveForm({...signing, db: tx.db}, person, leave)
   const id = await leaves.add(tx, {...leave, asSigned}, 'recorded', {unitId: person.unitId})
-  await recordApproverSignature(tx, deps, {...leave, id, unitId: person.unitId})
+  await recordApproverSignature(tx, signing, {...leave, id, unitId: person.unitId})
   return id
 }
 
@@ -166,13 +168,14 @@ export async function decideLeave(
     outcome === 'approve' && row.cancelFrom === null ? validateLeaveWithinService(person, row, 'outcome') : []
   if (problems.length > 0) throw invalid(problems)
   const decided = {decidedOn: input.decidedOn ?? tx.today, decidedByName: input.decidedByName ?? tx.actor.name}
-  if (isOnPaper) await recordApproverSignature(tx, deps, {...placed, ...decided, signedAs: input.signedAs}, outcome)
+  const signing = withAbilitiesBuiltOnce(deps)
+  if (isOnPaper) await recordApproverSignature(tx, signing, {...placed, ...decided, signedAs: input.signedAs}, outcome)
   else if (await isOwnPersonnelFile(tx, row.officialId)) throw forbidden()
   if (row.cancelFrom === null) {
     const state = outcome === 'approve' ? 'approved' : 'refused'
     const signedAs = isOnPaper ? input.signedAs : findLeaveSignerCapacity(tx.ability, placed, directory)
     const approvedHalves = await countHalfDays(tx, row)
-    const asSigned = await snapshotLeaveForm({...deps, db: tx.db}, person, {...row, ...decided})
+    const asSigned = await snapshotLeaveForm({...signing, db: tx.db}, person, {...row, ...decided})
     return leaves.change(tx, row, {...decided, signedAs, remark, state, approvedHalves, asSigned}, state, at)
   }
   // The cancellation's date and signer go only into the audit event; the leave keeps those of its original approval.
@@ -227,12 +230,14 @@ export async function correctLeave(tx: Tx, deps: LeaveDeps, id: string, input: C
     row,
   )
   const approvedHalves = row.state === 'approved' ? await countHalfDays(tx, request) : null
-  const asSigned = row.decidedOn && (await snapshotLeaveForm({...deps, db: tx.db}, person, {...row, ...request}, row))
+  const signing = withAbilitiesBuiltOnce(deps)
+  const asSigned =
+    row.decidedOn && (await snapshotLeaveForm({...signing, db: tx.db}, person, {...row, ...request}, row))
   const changes = {...request, ...noCancellation, asSigned, approvedHalves, signedAs: input.signedAs ?? row.signedAs}
   await leaves.change(tx, row, changes, 'corrected', {...at, reason: input.why})
   if (row.decidedByName === null || (changes.signedAs ?? changes.approver) === (row.signedAs ?? row.approver)) return
   await withdrawSignatures(tx, {subjectId: id, partId: null})
-  await recordApproverSignature(tx, deps, {...row, ...changes, ...at}, 'approve', 'signedAs')
+  await recordApproverSignature(tx, signing, {...row, ...changes, ...at}, 'approve', 'signedAs')
 }
 
 /**

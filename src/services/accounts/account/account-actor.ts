@@ -67,8 +67,14 @@ const caches = new WeakMap<Deps, Map<string, {stamp: string; caller: CachedCalle
  * Returns an account's actor and ability from a cache, because building them takes longer than most pages. An entry
  * expires when `accessVersion` rises, as it does on every change of access, or when the date changes, since roles begin
  * and end by date.
+ * @param stores false in a job that goes through all accounts, which would push the signed-in users out of the cache
  */
-export async function getCachedActorAndAbility(deps: Deps, account: Account, today: string): Promise<CachedCaller> {
+export async function getCachedActorAndAbility(
+  deps: Deps,
+  account: Account,
+  today: string,
+  {stores = true} = {},
+): Promise<CachedCaller> {
   const cache = caches.getOrInsertComputed(deps, () => new Map())
   const stamp = `${account.accessVersion} ${today}`
   const known = cache.get(account.id)
@@ -76,10 +82,22 @@ export async function getCachedActorAndAbility(deps: Deps, account: Account, tod
   const {db} = deps
   const actor = await buildAccountActor(db, account, today)
   const caller = {actor, ability: await deps.abilityOf(actor, db)}
+  if (!stores) return caller
   cache.delete(account.id)
   if (cache.size >= maxCachedCallers) cache.delete(cache.keys().next().value ?? '')
   cache.set(account.id, {stamp, caller})
   return caller
+}
+
+/**
+ * Returns `deps` with an `abilityOf` that builds each actor's ability only once. Use it within one action that changes
+ * nobody's access, and that asks several times who may sign.
+ */
+export function withAbilitiesBuiltOnce<With extends Pick<Deps, 'abilityOf'>>(deps: With): With {
+  const built = new Map<string, ReturnType<Deps['abilityOf']>>()
+  const abilityOf: Deps['abilityOf'] = (actor, db) =>
+    built.getOrInsertComputed(JSON.stringify(actor), () => deps.abilityOf(actor, db))
+  return {...deps, abilityOf}
 }
 
 /**
