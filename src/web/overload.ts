@@ -7,12 +7,19 @@ import {failoverRetryTimeoutMs} from '#core'
 import {Refusal} from '#lib'
 import {wasRedirectedAfterChange} from './rendering/flash.ts'
 
-const overloadLimits = {
+type OverloadLimits = {batch: number; underWay: number; waitMs: number; atStart?: {forMs: number; waitMs: number}}
+
+const overloadLimits: OverloadLimits = {
   /** The number of queued requests started at once. Between batches, the server accepts new requests. */
   batch: 4,
   /** The maximum number of concurrent read requests. Any more would only wait for the database. */
   underWay: 24,
   waitMs: 1500,
+  /**
+   * After a start, code is not yet loaded or optimised, and the caches are empty. The queue that this causes ends by
+   * itself, so requests may wait longer.
+   */
+  atStart: {forMs: 60_000, waitMs: 10_000},
 }
 
 /**
@@ -44,6 +51,13 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
   let underWay = 0
   let isServing = false
   let patientUntil = 0
+  const startedAt = performance.now()
+
+  function maxWaitMs(): number {
+    const now = performance.now()
+    if (now < patientUntil) return failoverRetryTimeoutMs
+    return limits.atStart && now - startedAt < limits.atStart.forMs ? limits.atStart.waitMs : limits.waitMs
+  }
 
   /**
    * Yields to the event loop until all pending connections are accepted. Node.js accepts only one connection per turn.
@@ -65,7 +79,7 @@ export function shedLoad(limits = overloadLimits, isHeldUp = () => false): Middl
       await takeInArrivals()
       const room = Math.min(limits.batch, limits.underWay - underWay)
       if (room === 0 && isHeldUp()) patientUntil = performance.now() + catchingUpMs
-      const waitMs = performance.now() < patientUntil ? failoverRetryTimeoutMs : limits.waitMs
+      const waitMs = maxWaitMs()
       // Reject requests that have waited too long, but only while the queue is more than twice the free capacity. A
       // shorter queue is about to be served. A delay from one slow step, such as loading code, is not an overload.
       while (queue.length > 2 * room && performance.now() - (queue[0]?.since ?? 0) > waitMs)

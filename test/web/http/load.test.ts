@@ -83,6 +83,15 @@ test('while a database cluster recovers from a failure, GET requests wait instea
   t.deepEqual(await Promise.all([first, ask(), ask()]), [200, 200, 200])
 })
 
+test('just after a start, GET requests wait longer before they are rejected', async (t) => {
+  const limits = {batch: 1, underWay: 1, waitMs: 1, atStart: {forMs: 600_000, waitMs: 600_000}}
+  const url = await served(t, shedLoad(limits), async (ctx) => {
+    ctx.body = await pause(50, 'done')
+  })
+  const ask = async () => (await fetch(url)).status
+  t.deepEqual(await Promise.all([ask(), ask(), ask()]), [200, 200, 200])
+})
+
 test('a slow request that releases its concurrency slot early does not block other requests', async (t) => {
   const stuck = Promise.withResolvers<void>()
   const begun = Promise.withResolvers<void>()
