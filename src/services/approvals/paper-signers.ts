@@ -41,9 +41,17 @@ export type EligibleSigner = Omit<AuthorisedApprover, 'accountId'> & {
 
 type HoldersDeps = Pick<Deps, 'abilityOf' | 'modules'>
 
-/** `_today` is part of the cache key, because abilities depend on the current date. */
+/**
+ * A candidate's ability, shared by all steps and dates that a form asks about. `_today` is part of the cache key,
+ * because abilities depend on the current date.
+ */
+const loadCandidateAbility = cached((db, build: Deps['abilityOf'], actorJson: string, _today: Day) =>
+  build(JSON.parse(actorJson) as Actor, db),
+)
+
 const listCachedSigners = cached(
-  async (db, abilityOf: Deps['abilityOf'], modules: Deps['modules'], stepJson: string, day: Day, _today: Day) => {
+  async (db, build: Deps['abilityOf'], modules: Deps['modules'], stepJson: string, day: Day, today: Day) => {
+    const abilityOf = (actor: Actor) => loadCandidateAbility(db, build, JSON.stringify(actor), today)
     const deps = {abilityOf, modules}
     const step = await withConcernedUnits(deps, db, JSON.parse(stepJson) as SignableStep)
     return addRegisteredHolders(deps, db, step, {from: day, to: day}, await listAuthorisedSigners(deps, db, step, day))
