@@ -68,7 +68,7 @@ function describeTiming({section, kind, dueOn, cameOn}: QueuedTask, {today, lang
 }
 
 export const isInMenu = (href: string, entries: readonly NavEntry[]): boolean =>
-  entries.some((entry) => entry.href === href)
+  entries.some((entry) => entry.href === href && entry.hidden === undefined)
 
 const groupLabelOf = (task: Task): Message => task.groupLabel ?? task.verb ?? task.label
 
@@ -156,9 +156,7 @@ export function todayPage(data: TodayData, reader: TodayPageContext) {
       const own = queued.filter(({heading}) => heading === id)
       const count = countTaskRecords(own)
       const isFolded = id === 'later' && hasCloserWork
-      return own.length > 0
-        ? {id, label: t(`home.heading.${id}`, {count}), count, isFolded, rows: groupedRowsOf(own)}
-        : []
+      return own.length > 0 ? {id, label: t(`home.heading.${id}`), count, isFolded, rows: groupedRowsOf(own)} : []
     }),
     footLinks: notes
       .filter(({href, isReminder}) => isReminder || !isInMenu(href, entries))

@@ -18,6 +18,8 @@ type Changes = {counts: readonly YearlyRuleOutcomeCount[]; rows: readonly Yearly
 /** What a year's page shows: the results at its end (or today's), and what changed during the year. */
 export type ComplianceYearData = {
   counts: readonly YearlyRuleOutcomeCount[]
+  /** The query parameters with which the list of results shows what `counts` counts. */
+  filter: [string, string][]
   breaches: readonly YearlyRuleResultRow[]
   begun: Changes
   mended: Changes
@@ -32,7 +34,7 @@ export function yearPage(
   reading: ResultViewContext,
   of: ComplianceYear,
   reach: ResultHistoryCoverage,
-  {counts, breaches, begun, mended, spans}: ComplianceYearData,
+  {counts, filter, breaches, begun, mended, spans}: ComplianceYearData,
 ) {
   const {t} = reading
   const {year, asOf, source} = of
@@ -40,9 +42,10 @@ export function yearPage(
   const to = fiscalYearEnd(year)
   const {previous, next} = findAdjacentYears(year, reach)
   const current = source === 'standing'
-  const stood = sumCountsByOutcome(counts, reading, current ? [] : null)
+  const linked = current ? filter : null
+  const stood = sumCountsByOutcome(counts, reading, linked)
   const hasResults = source !== 'none'
-  const rules = hasResults ? buildRuleRows(reading, current, counts, begun.counts, mended.counts) : []
+  const rules = hasResults ? buildRuleRows(reading, linked, counts, begun.counts, mended.counts) : []
   return {
     ...pageHead(t('compliance.year.title', {year}), {label: t('compliance.title'), href: compliancePaths.overview}),
     year,
@@ -135,7 +138,7 @@ function buildSourceNotice(
 /** All rules with results or changes, in the order of the catalogue. */
 function buildRuleRows(
   reading: ResultViewContext,
-  current: boolean,
+  linked: ComplianceYearData['filter'] | null,
   counts: readonly YearlyRuleOutcomeCount[],
   begun: readonly YearlyRuleOutcomeCount[],
   mended: readonly YearlyRuleOutcomeCount[],
@@ -155,7 +158,7 @@ function buildRuleRows(
       doubt: formatUnconfirmedRuleWarning(rule, t),
       begun: came,
       mended: went,
-      counts: sumCountsByOutcome(stood, reading, current ? [['rule', rule.id]] : null),
+      counts: sumCountsByOutcome(stood, reading, linked && [['rule', rule.id], ...linked]),
     }
   })
 }

@@ -11,6 +11,7 @@ import {buildStatementRuleTables, loadYearStatementSummary} from './statement/ed
 import {loadVisibleStatementFigures} from './statement/figures.ts'
 import {buildRuleReport, summariseStatementFigures} from './statement/rule-report.ts'
 import {type StatementFigures, statementColumns, sumByRuleGroup, sumStatementTotals} from './statement/statement.ts'
+import {subtractRepeatedRounds} from './urgent-counts.store.ts'
 import {buildRecordLookupCondition} from './visible-results.store.ts'
 import {type ComplianceYearData, maxYearListRows, yearPage} from './year.page.ts'
 import {countResultsOnDate, listBreachesOnDate, loadNewBreaches, loadResolvedBreaches} from './year.store.ts'
@@ -37,7 +38,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
   const hasHistory = year.source !== 'none' && year.source !== 'checked'
   const read = {
     ...(await loadYearBreaches(deps.db, visible, year.year, year.asOf, year.source)),
-    counts: await countYearResults(deps, ability, year),
+    ...(await countYearResults(deps, ability, year)),
     spans: hasHistory ? await countBreachesByDateRange(deps.db, deps, ability, fiscalYearStart(year.year)) : [],
   }
   const reading = buildResultViewContext(deps, ability, ctx.state.lang, known.asOf)
@@ -70,13 +71,13 @@ function ownFiguresModel(figures: StatementFigures, {lang, t}: ResultViewContext
 
 /** Counts the results that the user may see as they stood at the end of a year, or as they stand now. */
 async function countYearResults(deps: Deps, ability: Ability, {asOf, source}: ComplianceYear) {
-  if (source === 'none') return []
-  return source === 'standing'
-    ? countResultsFoundBy(deps.db, deps, ability)
-    : countResultsOnDate(deps.db, deps, ability, asOf, source)
+  const {db} = deps
+  if (source === 'none') return {counts: [], filter: []}
+  if (source !== 'standing') return {counts: await countResultsOnDate(db, deps, ability, asOf, source), filter: []}
+  return subtractRepeatedRounds(db, deps, ability, {counts: await countResultsFoundBy(db, deps, ability), filter: []})
 }
 
-type YearBreaches = Omit<ComplianceYearData, 'counts' | 'spans'>
+type YearBreaches = Omit<ComplianceYearData, 'counts' | 'filter' | 'spans'>
 
 const noBreaches: YearBreaches = {
   breaches: [],

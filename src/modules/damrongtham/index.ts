@@ -143,7 +143,8 @@ export const damrongtham: Module = {
     define.allow('read', 'Reading', {subject: {$in: subjects}})
     define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
   },
-  calendar: {deadline: defaultDeadlineLabel},
+  // The centre's calendar leaves out the answers that agencies owe.
+  calendar: {deadline: (task) => (task.label.key.startsWith('link.tile.') ? null : defaultDeadlineLabel(task))},
   discreet: true,
   healthChecks: {matters: matterReadersHealthCheck},
   tasks: [

@@ -57,7 +57,7 @@ export const duties: Module = {
   calendar: {
     deadline(task) {
       // An editor's calendar does not list the items that are other people's work.
-      if (task.label.key.startsWith('duty.')) return null
+      if (task.label.key === 'duty.tile') return null
       if (task.label.key !== 'dutyItem.task') return defaultDeadlineLabel(task)
       const {kind = '', year = ''} = task.about?.values ?? {}
       return {label: {key: 'calendar.duty', values: {kind, year, ...task.label.values}}}

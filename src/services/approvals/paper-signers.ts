@@ -1,6 +1,8 @@
 // Determines who may sign on paper: everyone who may sign on screen, and the officials whom a module's records show as
 // holding the office.
+
 import {type Actor, cached, type Deps, type Mandate, type Office, type Reader} from '#core'
+import {readJson} from '#lib'
 import {excludeDepartedOfficials} from '#services/accounts'
 import {type Day, isSameName} from '#thai'
 import {decisionById, findOpenAccountIdByOfficial} from './decision.store.ts'
@@ -46,14 +48,14 @@ type HoldersDeps = Pick<Deps, 'abilityOf' | 'modules'>
  * because abilities depend on the current date.
  */
 const loadCandidateAbility = cached((db, build: Deps['abilityOf'], actorJson: string, _today: Day) =>
-  build(JSON.parse(actorJson) as Actor, db),
+  build(readJson<Actor>(actorJson), db),
 )
 
 const listCachedSigners = cached(
   async (db, build: Deps['abilityOf'], modules: Deps['modules'], stepJson: string, day: Day, today: Day) => {
     const abilityOf = (actor: Actor) => loadCandidateAbility(db, build, JSON.stringify(actor), today)
     const deps = {abilityOf, modules}
-    const step = await withConcernedUnits(deps, db, JSON.parse(stepJson) as SignableStep)
+    const step = await withConcernedUnits(deps, db, readJson<SignableStep>(stepJson))
     return addRegisteredHolders(deps, db, step, {from: day, to: day}, await listAuthorisedSigners(deps, db, step, day))
   },
 )

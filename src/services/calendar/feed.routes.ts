@@ -132,10 +132,11 @@ async function feedPage(ctx: Ctx, deps: Deps, formState: FormState, link: string
 
 /** Lists the user's calendar entries that overlap a date range, including cancelled entries, in chronological order. */
 export async function listCalendarEntries(deps: Deps, caller: Caller, days: CalendarRange): Promise<CalendarEntry[]> {
-  const pending = listEnabledModules(deps, caller).flatMap((module) => [
-    module.calendar?.entries?.(deps, caller, days) ?? [],
-    listDeadlineEntries(module, deps, caller),
-  ])
+  const modules = listEnabledModules(deps, caller)
+  const pending = [
+    ...modules.map((module) => module.calendar?.entries?.(deps, caller, days) ?? []),
+    listDeadlineEntries(modules, deps, caller),
+  ]
   const order = ({day, startsAt = '', key}: CalendarEntry) => `${day} ${startsAt} ${key}`
   return (await Promise.all(pending))
     .flat()
@@ -144,16 +145,18 @@ export async function listCalendarEntries(deps: Deps, caller: Caller, days: Cale
 }
 
 /**
- * Converts a module's tasks with due dates to calendar entries. An entry's key is derived from the task's page and
+ * Converts the tasks with due dates to calendar entries. An entry's key is derived from the task's page and
  * label, so that it stays the same when the due date changes.
  */
-async function listDeadlineEntries(module: Module, deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
-  const {calendar} = module
-  if (!calendar?.deadline) return []
-  const tasks = filterActionableTasks(await collectTasks(deps, caller, {modules: [module]}))
+async function listDeadlineEntries(modules: readonly Module[], deps: Deps, caller: Caller): Promise<CalendarEntry[]> {
+  const ofModules = modules.map(async (module) => {
+    const {calendar} = module
+    const tasks = calendar?.deadline ? await collectTasks(deps, caller, {modules: [module]}) : []
+    return filterActionableTasks(tasks).map((task) => ({task, calendar}))
+  })
   const alike = new Map<string, number>()
-  return tasks.flatMap((task): CalendarEntry[] => {
-    const deadline = task.dueOn && !task.hasCalendarEntry && calendar.deadline?.(task)
+  return (await Promise.all(ofModules)).flat().flatMap(({task, calendar}): CalendarEntry[] => {
+    const deadline = task.dueOn && !task.hasCalendarEntry && calendar?.deadline?.(task)
     if (!task.dueOn || !deadline) return []
     const name = `${caller.actor.accountId} ${task.href} ${task.label.key}`
     alike.set(name, (alike.get(name) ?? 0) + 1)

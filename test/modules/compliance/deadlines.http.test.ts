@@ -3,11 +3,14 @@ import type {Deps} from '#core'
 import {formatResultKey} from '#modules/compliance'
 import {buildTaskQueue, collectTasks} from '#services/tasks'
 import type {Client} from '../../support/app.ts'
+import {serve} from '../../support/app.ts'
+import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
+import {signedInClient} from '../../support/people.ts'
 import {loadCallerOfClient} from '../../support/services/tasks.ts'
 import {assertOpensForm} from '../../sweeps/duties/linked-form.ts'
 import {checkAndListRuleResults, setToday} from '../../sweeps/duties/scenarios.ts'
 import {absenceRuleId, setUpComplianceOffice} from './law-office.ts'
-import {followUpRuleId, setUpNeglectedFindings} from './neglected-finding.ts'
+import {setUpNeglectedFindings} from './neglected-finding.ts'
 import {insertProvinceOrAgency} from './support.ts'
 
 const ownRule = {
@@ -110,19 +113,24 @@ test('a result’s address with open=form leads to the form only for a user who 
   t.is((await stranger.client.get(`${path}?open=form`)).status, 404)
 })
 
-test('the overdue rounds of a record share one row, which has the date of the oldest', async (t) => {
-  const {deps, chief, missed} = await setUpNeglectedFindings(t)
-  t.deepEqual(
-    (await listRows(deps, chief.client, missed)).map(({heading, dueOn}) => `${heading} ${dueOn}`),
-    ['overdue 2027-03-11', 'overdue 2027-03-11'],
+test('the overdue rounds of a duty share one row, which has the date of the oldest', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  setToday(deps, '2027-04-20')
+  const head = await signedInClient(deps, await serve(t, deps), 'centre-head')
+  const missed = (await checkAndListRuleResults({deps}, 'interior/monthly-report-sent')).filter(
+    ({state}) => state === 'open',
   )
+  t.is(missed.length, 3)
+  t.like(await listRows(deps, head, missed), {length: 1, 0: {heading: 'overdue', dueOn: '2027-02-10'}})
 })
 
 test('overdue results reach the governor’s briefing instead of their Today page, counted as in the linked list', async (t) => {
-  const {deps, governor, missed} = await setUpNeglectedFindings(t)
-  t.deepEqual(await listRows(deps, governor.client, missed), [])
-  const lines = await listOverdueInBriefing(governor.client)
-  const line = lines.find(({href}) => decodeURIComponent(href).includes(followUpRuleId))
-  t.regex(line?.note ?? '', /^2 /)
-  t.is((await governor.client.getJson(line?.href ?? '')).json().items.length, 2)
+  const {governor, rowsOf, passDeadline} = await setUpOwnRule(t)
+  const findLine = async () => (await listOverdueInBriefing(governor)).find(({label}) => label === ownRule.title)
+  t.is(await findLine(), undefined)
+  await passDeadline()
+  t.deepEqual(await rowsOf(governor), [])
+  const line = await findLine()
+  t.regex(line?.note ?? '', /^1 /)
+  t.is((await governor.getJson(line?.href ?? '')).json().items.length, 1)
 })

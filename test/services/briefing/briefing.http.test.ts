@@ -11,7 +11,7 @@ import {insertTestCommittee} from '../../support/modules/committee/committees.ts
 import {postAcceptedForm, seatTestMember, setUpCommitteeWithMembers} from '../../support/modules/committee/meetings.ts'
 import {setUpSubcommitteeOffice} from '../../support/modules/committee/subcommittee.ts'
 import {setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
-import {createTestPerson, signedInClient} from '../../support/people.ts'
+import {clientForAccountId, createTestPerson, signedInClient} from '../../support/people.ts'
 import {buildBriefingContribution, fullBriefingContributions} from '../../support/services/briefing.ts'
 import {setConfirmedEmail, startTestMailServer} from '../../support/services/smtp.ts'
 
@@ -142,7 +142,7 @@ test('on Monday morning each subscriber gets one email with the briefing’s cou
     got.map(({rcpt, links}) => [rcpt, links]),
     [['g0@example.go.th', ['https://mukda.example.go.th/monday']]],
   )
-  const {parts} = (await officer.as(asks.cookie).getJson('/monday')).json()
+  const {parts} = (await (await clientForAccountId(deps, officer, asks.accountId)).getJson('/monday')).json()
   const {count} = parts.find(({part}: {part: string}) => part === 'late')
   t.true(count > 0 && got[0]?.text?.includes(`เกินกำหนด (${count})`))
   t.notRegex(got[0]?.text ?? '', /ดอนตาล|ถนน/)

@@ -108,13 +108,10 @@ onceOf(test)(
   },
 )
 
-onceOf(test)(
-  'the keys that identify already notified tasks and deadlines are the same as in released versions',
-  async (t) => {
-    const {deps, people} = await exampleAccounts(t)
-    const chief = people.find(({name}) => name === 'chief-auditor')
-    const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
-    for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5', '26b154e9fe1246d9', 'd5b08407a8222ac8'])
-      t.true(keys.includes(released), released)
-  },
-)
+onceOf(test)('the keys that identify already notified tasks are the same as in released versions', async (t) => {
+  const {deps, people} = await exampleAccounts(t)
+  const chief = people.find(({name}) => name === 'chief-auditor')
+  const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
+  for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5', 'd5b08407a8222ac8'])
+    t.true(keys.includes(released), released)
+})

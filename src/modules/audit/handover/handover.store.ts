@@ -45,7 +45,7 @@ export const listRemainingAuditorSlots = (db: Reader, officialId: string, day: D
     .where('engagement.state', 'in', unfinishedFieldworkStates)
     .where('slot.officialId', '=', officialId)
     .where('slot.toDay', '>=', day)
-    .where(slotCounts('slot', null))
+    .where(slotCounts(db, 'slot', null))
     .orderBy('slot.fromDay')
     .execute()
 

@@ -29,7 +29,7 @@ export const listOwnAuditTeams = cachedQuery((db: Reader, member: Member) =>
 
 const ledEngagementsQuery = cachedQuery((db: Reader, {rows, ...member}: Member & {rows: SqlCondition}) => {
   const leading = teams(db, member).where('engagementMember.role', '=', 'lead')
-  const slots = db.selectFrom('engagementSlot').where(slotCounts('engagementSlot', member.today))
+  const slots = db.selectFrom('engagementSlot').where(slotCounts(db, 'engagementSlot', member.today))
   return db
     .selectFrom('engagement')
     .select(['id', 'title', 'state', 'responseDueOn', 'notifiedOn'])

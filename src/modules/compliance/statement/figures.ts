@@ -93,16 +93,17 @@ type RoundTally = {repeatedId: string | null; tally: ResultTally}
 const roundStatuses: readonly ResultTally['status'][] = ['open', 'late', 'past']
 
 /**
- * Counts a record's missed rounds of a repeating duty once in the year, and once among the earlier years. The duty is
+ * Counts a record's missed rounds of a repeating duty once, in the year if it has such a round. The duty is
  * open if any round is open, and excepted only if every round is.
  */
 function countMissedRoundsOnce<Group extends RoundTally>(groups: Group[]): Group[] {
   const isMissedRound = ({repeatedId, tally}: Group) => repeatedId !== null && isBreachTally(tally)
   const compare = ({tally: one}: Group, {tally: other}: Group) =>
+    Number(one.isOlder) - Number(other.isOlder) ||
     Number(one.isExcepted) - Number(other.isExcepted) ||
     roundStatuses.indexOf(one.status) - roundStatuses.indexOf(other.status)
   const duties = Map.groupBy(groups.filter(isMissedRound).sort(compare), ({repeatedId, tally}) =>
-    [tally.ruleId, repeatedId, tally.isOlder, tally.isPractice].join(),
+    [tally.ruleId, repeatedId, tally.isPractice].join(),
   )
   return [
     ...groups.filter((group) => !isMissedRound(group)),

@@ -208,5 +208,5 @@ test('a pay rise order for government employees becomes due only after their sal
   await begin('2026-10-01-employees')
   await runComplianceCheck(deps)
   t.deepEqual(await breachedOn(deps, 'employee-rise-ordered'), ['2026-12-30'])
-  t.regex((await hr.get('/')).text, /ออกคำสั่งเลื่อนค่าตอบแทนพนักงานราชการ/)
+  t.regex((await hr.get('/')).text, /id="overdue".*การเลื่อนค่าตอบแทนพนักงานราชการ.*เกินกำหนด \d+ วัน/s)
 })

@@ -145,15 +145,20 @@ test('the statement lists every breach that a setting change removes from the ex
   t.deepEqual(await raised.execute(), [])
   const failed = ({total, olderOpen, olderPast}: Record<'total' | 'olderOpen' | 'olderPast', StatementLine>) =>
     total.breached + total.missed + total.excepted + olderOpen.checked + olderPast.checked
+  const countBreaches = async () =>
+    (await deps.db.selectFrom('ruleResult').select('id').where('outcome', '=', 'breached').execute()).length
   for (const [key, value] of [
     ['records.audit', '15/1/2570'],
     ['modules.off', 'audit'],
   ] as const) {
     const before = await statementFor(governor)
+    const breachesBefore = await countBreaches()
     await admin.post(`/settings/${key}`, {value, reason: 'ทดลอง'})
     await runComplianceCheck(deps)
     const after = await statementFor(governor)
-    const count = failed(before) - failed(after)
+    // The statement's figures count a repeating duty once, but its list has every round that was removed.
+    const count = breachesBefore - (await countBreaches())
+    t.true(failed(after) < failed(before) && failed(before) - failed(after) <= count)
     t.is(after.removed.length - before.removed.length, count)
     t.regex(
       String((await readOpenAlertTexts(governor))[0]),

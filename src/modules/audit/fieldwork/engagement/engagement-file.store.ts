@@ -122,7 +122,7 @@ export async function selectEngagementDetails(
     ${sql.join(
       unionBranches.map(({kind, from, columns}) => {
         const of = (name: ColumnName) => sql.raw(columns[name] ?? 'null')
-        const counts = kind === 'slot' ? sql`and ${slotCounts('it', today)}` : sql``
+        const counts = kind === 'slot' ? sql`and ${slotCounts(db, 'it', today)}` : sql``
         return sql`select ${sql.lit(kind)} as kind, it.id as id, ${sql.join(
           columnNames.map((name) => sql`${of(name)} as ${sql.ref(name)}`),
         )} from ${sql.raw(from)} where it.engagement_id = ${engagementId} ${counts}`

@@ -205,7 +205,7 @@ async function selectSourceRows(
     where it.official_id in (${officials}) and given.kind = 'consulting' and given.state <> 'cancelled'
     union all
     select 'slot', null, it.engagement_id, null, null, null, min(it.from_day), null, ${nullColumnsSql}
-    from engagement_slot it where it.engagement_id in (${all('id')}) and ${slotCounts('it', today)}
+    from engagement_slot it where it.engagement_id in (${all('id')}) and ${slotCounts(db, 'it', today)}
     group by it.engagement_id
     union all
     select 'chief', it.official_id, it.id, null, null, null, null, null, ${nullColumnsSql}

@@ -74,7 +74,7 @@ const listSlotsWithWorkedFlag = (db: Reader, engagementIds: string[], today: Day
       ).as('isWorked'),
     )
     .where('slot.engagementId', 'in', ['', ...engagementIds])
-    .where(slotCounts('slot', today))
+    .where(slotCounts(db, 'slot', today))
     .execute()
 
 /** Lists the months (1 to 12) and person-days of these audits in the approved plans, latest year first. */
@@ -172,7 +172,7 @@ const slotsUntil = cachedQuery((db: Reader, {rows, officialId, today, until}: Up
     .where('engagementSlot.fromDay', '<=', until)
     .where('engagement.state', 'in', unfinishedFieldworkStates)
     .where(rows)
-    .where(slotCounts('engagementSlot', today))
+    .where(slotCounts(db, 'engagementSlot', today))
     .orderBy('engagementSlot.fromDay'),
 )
 

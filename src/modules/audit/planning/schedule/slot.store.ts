@@ -30,7 +30,7 @@ const selectSlotsWithNames = (db: Reader, today: Day) =>
     .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
     .select(['engagement.unitId', 'engagement.notifiedOn', 'official.title', 'official.firstName', 'official.surname'])
     .where('engagement.state', '<>', 'cancelled')
-    .where(slotCounts('engagementSlot', today))
+    .where(slotCounts(db, 'engagementSlot', today))
 
 type Named<R> = Omit<R, 'work' | 'title' | 'firstName' | 'surname'> & {title: string; name: string}
 
@@ -94,7 +94,7 @@ export async function listAuditorCalendarSlots(
     .where(visible(ability, 'read', 'Engagement', 'engagement'))
     .where('engagementSlot.fromDay', '<=', days.to)
     .where('engagementSlot.toDay', '>=', days.from)
-    .where(slotCounts('engagementSlot', today))
+    .where(slotCounts(db, 'engagementSlot', today))
     .execute()
   return rows[0] ? trimSlotsAtDeparture(db, rows[0].unitId, rows.map(withAgencyName)) : []
 }
@@ -116,7 +116,7 @@ export const listEngagementSlots = (
   today: Day,
 ) =>
   selectEngagementSlots(db, id)
-    .where(slotCounts('engagementSlot', today, notifiedOn))
+    .where(slotCounts(db, 'engagementSlot', today, notifiedOn))
     .execute()
 
 export const listSlotsTrimmedAtDeparture = async (db: Reader, engagement: EngagementTable, today: Day) =>
@@ -130,7 +130,7 @@ export const listAuditorSlotsInPeriod = (db: Reader, officialId: string, {fromDa
     .selectAll('engagementSlot')
     .select('engagement.title')
     .where('engagement.state', '<>', 'cancelled')
-    .where(slotCounts('engagementSlot', today))
+    .where(slotCounts(db, 'engagementSlot', today))
     .where('engagementSlot.officialId', '=', officialId)
     .where('engagementSlot.fromDay', '<=', toDay)
     .where('engagementSlot.toDay', '>=', fromDay)

@@ -1,5 +1,6 @@
 // Decides which slots of the schedule count. Every query that shows or adds up slots has this condition.
 import {sql} from 'kysely'
+import {type Reader, sqlBangkokDay} from '#core'
 import type {Day} from '#thai'
 
 /**
@@ -12,10 +13,10 @@ import type {Day} from '#thai'
  * @param today null if the caller has no clock. A slot must then have ended before it was replaced.
  * @param notifiedOn the date of a draft notice, which is not stored yet
  */
-export function slotCounts(table: string, today: Day | null, notifiedOn: Day | null = null) {
+export function slotCounts(db: Reader, table: string, today: Day | null, notifiedOn: Day | null = null) {
   const slot = (column: string) => sql.ref(`${table}.${column}`)
-  const enteredOn = sql`substr(${slot('recordedAt')}, 1, 10)`
-  const replacedOn = sql`coalesce(later.scheduled_on, substr(later.recorded_at, 1, 10))`
+  const enteredOn = sqlBangkokDay(db, sql.ref<string>(`${table}.recordedAt`))
+  const replacedOn = sql`coalesce(later.scheduled_on, ${sqlBangkokDay(db, sql.ref<string>('later.recordedAt'))})`
   const noticeOn = notifiedOn ?? sql`its_audit.notified_on`
   return sql<boolean>`not exists (
     select 1 from engagement its_audit join engagement_slot later on later.engagement_id = its_audit.id

@@ -176,7 +176,7 @@ async function cameFromAgency(
 ): Promise<boolean> {
   const {rows} = await sql<{startedOn: string | null; planned: string | null; left: string | null}>`
     select engagement.started_on,
-      (select min(from_day) from engagement_slot it where engagement_id = engagement.id and ${slotCounts('it', day)}) as planned,
+      (select min(from_day) from engagement_slot it where engagement_id = engagement.id and ${slotCounts(db, 'it', day)}) as planned,
       (select min(next.valid_from) from official_posting next where next.official_id = there.official_id
         and next.superseded_at is null and next.valid_from is not null) as "left"
     from engagement join official_posting there on there.unit_id = engagement.agency_id and there.superseded_at is null
