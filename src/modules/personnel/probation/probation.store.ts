@@ -36,7 +36,8 @@ const selectProbationers = (db: Reader, rows: SqlCondition) =>
 export const loadAllProbationers = cached(async (db) => {
   const rows = await selectProbationers(db, sqlTrue)
     .select(['id', 'unitId', 'title', 'firstName', 'surname', 'onProbationSince', 'probationEvaluations'])
-    .orderBy('sortKey')
+    // An order by name would make the database read every official from the index of names.
+    .orderBy('onProbationSince')
     .orderBy('id')
     .execute()
   return new Map(rows.map((row) => [row.id, row]))
