@@ -43,14 +43,12 @@ export const pendingSignatureOverviewCards: NonNullable<Module['overview']> = as
       id: 'sign',
       title: t('overview.sign.title', {count}),
       href,
-      rows: lines
-        .slice(0, maxOverviewRows)
-        .map((row) => ({
-          label: translateMessage(row.text),
-          note: translateMessage(row.note),
-          href: row.href,
-          isLate: false,
-        })),
+      rows: lines.slice(0, maxOverviewRows).map((row) => ({
+        label: translateMessage(row.text),
+        note: translateMessage(row.note),
+        href: row.href,
+        isLate: false,
+      })),
       note: count === 0 ? {label: t('overview.sign.none'), href: null} : null,
       isWide: true,
     }),

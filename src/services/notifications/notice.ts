@@ -49,8 +49,8 @@ function isNews({key, count, latest}: PendingNoticeItem, known: NotifiedItems): 
 const deadlineListMark = 'deadline-list'
 
 /**
- * Earlier releases notified the same deadlines under other keys. Returns the notified items with the deadlines added
- * that such a release must have announced, so that an upgrade does not announce them again.
+ * Earlier releases notified the same deadlines, and some other tasks of the digest, under other keys. Adds the items
+ * that such a release must have announced to the notified items, so that an upgrade does not announce them again.
  * @param lastMorning the date of the user's last morning email
  */
 export function adoptEarlierDeadlines(
@@ -61,7 +61,7 @@ export function adoptEarlierDeadlines(
 ): NotifiedItems {
   if (deadlineListMark in before) return before
   const wasAnnounced = ({kind, isDeadline, when, day}: PendingNoticeItem) => {
-    if (kind !== 'deadline' || day === null) return isDeadline
+    if (kind !== 'deadline' || day === null) return isDeadline || kind === 'other'
     return when === 'late' ? day < lastMorning : day <= today || lastMorning === today
   }
   const adopted = all.filter(wasAnnounced).map(({key, count, latest}) => [key, [count, latest]])

@@ -112,6 +112,5 @@ onceOf(test)('the keys that identify already notified tasks are the same as in r
   const {deps, people} = await exampleAccounts(t)
   const chief = people.find(({name}) => name === 'chief-auditor')
   const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
-  for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5'])
-    t.true(keys.includes(released), released)
+  for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5']) t.true(keys.includes(released), released)
 })
