@@ -25,15 +25,19 @@ export async function listOverdueDeadlines<Row extends Deadline>(
   return (await deadlines.list(deps)).filter(({dueOn}) => dueOn < today)
 }
 
-/** Summarises every kind of overdue deadline that the user may read. */
+/** Summarises every kind of overdue deadline that the user may read. The kind with the oldest deadline comes first. */
 export async function summariseOverdueDeadlines(deps: Deps, caller: Caller): Promise<OverdueSummary[]> {
   const lists = listEnabledModules(deps, caller).flatMap(({tasks = []}) => tasks.flatMap((it) => it.deadlines ?? []))
   const summaries = lists.map(async (deadlines) => {
     if (!deadlines.summariseOverdue) return []
     const overdue = await listOverdueDeadlines(deps, deadlines)
-    return overdue.length > 0 ? deadlines.summariseOverdue(deps, caller, overdue) : []
+    const [oldest] = overdue.map(({dueOn}) => dueOn).sort()
+    return oldest ? {oldest, own: await deadlines.summariseOverdue(deps, caller, overdue)} : []
   })
-  return (await Promise.all(summaries)).flat()
+  return (await Promise.all(summaries))
+    .flat()
+    .sort((one, other) => one.oldest.localeCompare(other.oldest))
+    .flatMap(({own}) => own)
 }
 
 /** Summarises overdue deadlines as a count that names no record. `list` is the message key that names them. */

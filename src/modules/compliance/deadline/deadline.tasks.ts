@@ -3,7 +3,7 @@ import {type Caller, cached, can, type Deps, hasRole, type Module, recordKinds} 
 import type {RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {literalMessage} from '#services/briefing'
-import type {DeadlineList, OverdueSummary, Task} from '#services/tasks'
+import type {DeadlineList, Task} from '#services/tasks'
 import {addYears, type Day} from '#thai'
 import {withQuery} from '#web'
 import {compliancePaths} from '../addresses.ts'
@@ -114,7 +114,7 @@ export const ruleDeadlines: DeadlineList<WordedDeadline> = {
     const {rules} = currentRuleCatalogue(deps)
     const listable = overdue.filter(({ruleSubject}) => !ruleSubject.secret)
     const byRule = Map.groupBy(await filterReadableDeadlines(deps, caller, listable), ({ruleId}) => ruleId)
-    return [...byRule].flatMap(([ruleId, own]): OverdueSummary[] => {
+    const lines = [...byRule].flatMap(([ruleId, own]) => {
       const rule = rules.get(ruleId)
       if (!rule) return []
       const repeats = listRepeatingRuleIds(deps.modules).includes(ruleId)
@@ -122,8 +122,9 @@ export const ruleDeadlines: DeadlineList<WordedDeadline> = {
       const filter = {rule: ruleId, outcome: 'breached', progress: 'open', rounds: repeats ? 'once' : null}
       const href = withQuery(compliancePaths.results, filter)
       const text = {key: 'compliance.deadline.task', values: rule.breachTitle ?? rule.title}
-      const line = {text, note: {key: 'monday.count', values: {count}}, href, count}
-      return [{count, list: 'compliance.title', href, lines: [line]}]
+      return {text, note: {key: 'monday.count', values: {count}}, href, count}
     })
+    const href = withQuery(compliancePaths.results, {outcome: 'breached', progress: 'open'})
+    return [{count: lines.reduce((sum, {count}) => sum + count, 0), list: 'compliance.title', href, lines}]
   },
 }

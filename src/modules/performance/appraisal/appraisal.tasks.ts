@@ -1,15 +1,12 @@
-import {can, canSome, type Deps} from '#core'
-import {sumCounts} from '#lib'
+import {canSome, type Deps} from '#core'
 import {
   audienceWithPermission,
   buildTaskItemsIfSingle,
   type CallerWithAccount,
   combineTaskAudiences,
   defineDeadlineSource,
-  summariseAsOneLine,
   type Task,
 } from '#services/tasks'
-import {appraisalProgressPath} from '../calibration/calibration.ts'
 import {appraisalReminderTasks} from '../calibration/progress/index.ts'
 import {appraisalsPath, roundPath, roundSubject} from '../round/round.ts'
 import {countReleasableResults} from './appraisal.store.ts'
@@ -100,12 +97,6 @@ export const appraisalDeadlines = defineDeadlineSource(
   {
     list: ({db, clock}) => countOpenAppraisalSteps(db, clock.today()),
     toTasks: listAppraisalTasks,
-    summariseOverdue(_, {ability}, overdue) {
-      const counted = overdue.filter(({unitId}) =>
-        (['follow', 'calibrate'] as const).some((action) => can(ability, action, appraisalSubject, {unitId})),
-      )
-      const href = canSome(ability, 'follow', appraisalSubject) ? appraisalProgressPath : appraisalsPath
-      return summariseAsOneLine('appraisal.tile.overdue', href, sumCounts(counted.map(({count}) => count)))
-    },
+    // The briefing leaves out the steps of single appraisals, because hundreds of them would swamp its total.
   },
 )
