@@ -117,14 +117,14 @@ test('Today has four headings, each sorted by date, and folds the last', async (
   t.deepEqual(
     headings.map((heading: Heading) => [heading.id, heading.isFolded, hrefs(heading)]),
     [
-      ['waiting', false, ['/request', '/sign', '/reply', '/undated']],
+      ['waiting', false, ['/request', '/sign', '/reply']],
       ['overdue', false, ['/late-request', '/yesterday']],
-      ['soon', false, ['/today', '/day-7']],
+      ['soon', false, ['/today', '/day-7', '/undated']],
       ['later', true, ['/day-8']],
     ],
   )
   const {text} = await client.get('/')
-  t.regex(text, /id="waiting".*\/undated.*id="overdue".*id="soon".*<details[^>]* id="later".*\/day-8/s)
+  t.regex(text, /id="waiting".*\/reply.*id="overdue".*id="soon".*<details[^>]* id="later".*\/day-8/s)
   t.false(text.includes(greeting))
   tasks.splice(0, tasks.length - 1)
   t.like((await client.getJson('/')).json().headings, [{id: 'later', isFolded: false}])

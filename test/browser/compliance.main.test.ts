@@ -15,8 +15,10 @@ test.serial(
     await page.goto('/')
     const breaches = page.locator('main details', {has: page.locator('summary', {hasText: 'แก้ไขให้เป็นไปตามเกณฑ์'})})
     await breaches.locator('summary').click()
-    t.is(await breaches.getByRole('link').count(), 6)
-    await breaches.getByRole('link', {name: misdated}).click()
+    t.is(await breaches.getByRole('link').count(), 3)
+    // This breach is assigned to the officer, so its row has the assignment's date.
+    await page.locator('#later > summary').click()
+    await page.locator('#later').getByRole('link', {name: misdated}).click()
     await mainHeading(page, 'วันพ้นจากราชการ').waitFor()
     const told = await page.locator('.law-breached').innerText()
     t.regex(told, /ต้องพ้นจากราชการวันที่ 1 ตุลาคม พ.ศ. 2571 แต่วันพ้นจากราชการที่บันทึกไว้: 1 ตุลาคม พ.ศ. 2572/)

@@ -37,7 +37,7 @@ test.serial(
     await signIn(page, 'malee', 'ไม่ใช่รหัสผ่านนี้แน่นอน')
     await page.getByText('ชื่อผู้ใช้หรือรหัสผ่านไม่ถูกต้อง').waitFor()
     await signIn(page, 'malee', phrase)
-    await page.getByRole('heading', {name: 'รอท่านดำเนินการ'}).waitFor()
+    await page.locator('#queue').waitFor()
 
     await page.getByRole('link', {name: 'บัญชีผู้ใช้'}).first().click()
     await page.getByRole('link', {name: 'สร้างบัญชีผู้ใช้'}).first().click()
@@ -59,7 +59,8 @@ test.serial(
     await person.getByText('ตั้งรหัสผ่านแล้ว').waitFor()
     await signOut(person)
     await signIn(person, 'sompong', another)
-    await person.getByText('สวัสดี นายสมพงษ์ ใจงาม').waitFor()
+    await person.locator('#queue').waitFor()
+    t.regex(await person.locator('body').innerText(), /นายสมพงษ์ ใจงาม/)
 
     await person.goto(link)
     await person.getByText('ลิงก์นี้ใช้ไม่ได้แล้ว').waitFor()

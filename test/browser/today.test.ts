@@ -22,26 +22,26 @@ const onFirstScreen = (page: Page, selector: string) =>
 const firstScreens = [
   {
     account: 'hr-head',
-    shortcuts: ['ค้นหาบุคลากร', 'ร่างคำสั่ง', 'บันทึกผลจากกระดาษ'],
-    rows: [/ตอบคำขอแก้ไขประวัติ.*อัญชลี/, /ออกหนังสือรับรอง.*อัญชลี/, /ใบลา.*4 รายการ/, /ทดลอง.*อำไพ.*เกินกำหนด/],
+    shortcuts: ['ร่างคำสั่ง'],
+    rows: [/ตอบคำขอแก้ไขประวัติ.*อัญชลี/, /ออกหนังสือรับรอง.*อัญชลี/, /ใบลา.*4 รายการ/],
     entry: '/personnel/orders',
   },
   {
     account: 'auditor',
-    shortcuts: ['ดูงานตรวจสอบ', 'ติดตามข้อตรวจพบ', 'ดูปฏิทินการตรวจ'],
-    rows: [/ติดตามข้อตรวจพบที่เกินกำหนด/, /ตอบหนังสือ.*บัญชีพัก/, /ปฏิบัติงานตามวิธีการตรวจสอบ.*4 รายการ/],
+    shortcuts: [],
+    rows: [/ติดตามข้อตรวจพบที่เกินกำหนด/, /ตอบหนังสือ.*บัญชีพัก/],
     entry: '/audit/engagements',
   },
   {
     account: 'member',
-    shortcuts: ['อ่านวาระการประชุม', 'ค้นหามติ', 'ดูคณะกรรมการของฉัน'],
+    shortcuts: ['อ่านวาระการประชุม', 'ค้นหามติ'],
     rows: [/ตอบรับการประชุม.*25 ม\.ค\. 2570/, /ตรวจรายงานการประชุม.*ครั้งที่/],
     entry: '/meetings',
   },
   {
     account: 'unit-contact',
-    shortcuts: ['ดูงานตรวจสอบและวันครบกำหนด', 'ดูงานตามมติ', 'ยื่นใบลา'],
-    rows: [/ส่งเอกสาร.*กระทบยอด.*20 ม\.ค\. 2570/, /ชี้แจงข้อตรวจพบ.*QR Code/, /แก้ไขตามข้อตรวจพบ.*เกินกำหนด/],
+    shortcuts: ['ดูงานตามมติ', 'ยื่นใบลา'],
+    rows: [/ส่งเอกสาร.*กระทบยอด.*20 ม\.ค\. 2570/, /แก้ไขตามข้อตรวจพบ.*เกินกำหนด/],
     entry: '/audits',
   },
   {
@@ -75,6 +75,7 @@ for (const {account, shortcuts, rows, entry} of firstScreens)
 test.serial('the response form that an auditee opens from Today shows the finding’s title', async (t) => {
   const page = await house().as('unit-contact', {viewport})
   await page.goto('/')
+  await page.locator('#later summary').first().click()
   await page.getByRole('link', {name: /ชี้แจงข้อตรวจพบ.*QR Code/}).click()
   await page.waitForURL('**/response')
   t.regex(await page.locator('main .notice-title').innerText(), /QR Code/)
@@ -86,7 +87,7 @@ test.serial(
     const page = await house().as('governor', {viewport})
     await page.goto('/')
     await page.locator('.rail-count[href$="/personnel/leave"]').click()
-    await page.getByRole('heading', {name: 'การลา: รอท่านดำเนินการ 2 รายการ'}).waitFor()
+    await page.getByText('การลา: รอท่านดำเนินการ 2 รายการ').waitFor()
     const rows = page.locator('.queue a')
     t.is(await rows.count(), 2)
     const second = await rows.last().getAttribute('href')

@@ -99,7 +99,6 @@ const roundStatuses: readonly ResultTally['status'][] = ['open', 'late', 'past']
 function countMissedRoundsOnce<Group extends RoundTally>(groups: Group[]): Group[] {
   const isMissedRound = ({repeatedId, tally}: Group) => repeatedId !== null && isBreachTally(tally)
   const compare = ({tally: one}: Group, {tally: other}: Group) =>
-    Number(one.isOlder) - Number(other.isOlder) ||
     Number(one.isExcepted) - Number(other.isExcepted) ||
     roundStatuses.indexOf(one.status) - roundStatuses.indexOf(other.status)
   const duties = Map.groupBy(groups.filter(isMissedRound).sort(compare), ({repeatedId, tally}) =>
@@ -107,7 +106,10 @@ function countMissedRoundsOnce<Group extends RoundTally>(groups: Group[]): Group
   )
   return [
     ...groups.filter((group) => !isMissedRound(group)),
-    ...[...duties.values()].flatMap(([first]) => (first ? {...first, tally: {...first.tally, count: 1}} : [])),
+    ...[...duties.values()].flatMap((rounds) => {
+      const isOlder = rounds.every(({tally}) => tally.isOlder)
+      return rounds.slice(0, 1).map((first) => ({...first, tally: {...first.tally, isOlder, count: 1}}))
+    }),
   ]
 }
 

@@ -53,8 +53,6 @@ export const tortWork: OpenWork<OpenTort> = {
           : {key: reassigns ? 'myWork.tortReassign' : 'myWork.tortNext', values: {title, next: tort.next ?? 'closing'}},
         href: tortPath(id),
         ...(records && step && otherSteps.length === 0 && {form: `${tortPath(id)}/steps/new/${step}`}),
-        // A case that needs another auditor is not hidden behind the finding's other steps.
-        ...(!reassigns && !hasLeft && {record: id}),
         dueOn,
         secret: true,
       }
