@@ -64,7 +64,7 @@ async function updatePendingResults(
 }
 
 /** Whether a duty of several steps, one of which was done late, has another step that is not done. */
-const hasStepLeft = (rule: Rule, result: OpenResult): boolean =>
+export const hasStepLeft = (rule: Rule, result: EvaluatedResult & {asOf: Day}): boolean =>
   breachState(rule, rebuildEvaluationFromResult(result), {facts: {}, asOf: endOfTime}) === 'open'
 
 const listCachedDeadlines = cached(async (db, deps: Deps, catalogue: Catalogue, today: Day, ruleIds: string[]) => {

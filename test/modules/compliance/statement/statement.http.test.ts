@@ -159,7 +159,6 @@ test('a statement limited to the user’s own scope says how many rules it omits
     await runComplianceCheck(later)
   }
   const after = (await then.getJson(printed(2570))).json()
-  t.true(after.total.late + after.olderPast.late > before.total.late + before.olderPast.late)
-  t.true(after.total.open + after.olderOpen.open < before.total.open + before.olderOpen.open)
+  t.is(after.total.late + after.olderPast.late, before.total.late + before.olderPast.late + 1)
   t.deepEqual(after.removed, before.removed)
 })

@@ -3,7 +3,7 @@
 import type {Deps} from '#core'
 import {formatResultKey, listRuleDeadlines} from '#modules/compliance'
 import {currentRuleCatalogue, listRulesOfSubject} from '#modules/compliance/catalogue.ts'
-import {listDeadlineRuleIds} from '#modules/compliance/deadline/open-deadlines.ts'
+import {hasStepLeft, listDeadlineRuleIds} from '#modules/compliance/deadline/open-deadlines.ts'
 import {evaluateRecords} from '#modules/compliance/evaluate-records.ts'
 import {loadEvaluationRules} from '#modules/compliance/evaluation-rules.ts'
 import {openUrgencyRanks} from '#modules/compliance/result.ts'
@@ -25,7 +25,15 @@ async function evaluateOpenDeadlines(deps: Deps, ruleIds: string[]): Promise<Dat
     if (rules.length === 0) continue
     const records = await ruleSubject.facts(deps, {after: null, limit: 100_000}, null)
     const results = await evaluateRecords(law, ruleSubject, rules, records)
-    found.push(...results.filter(({urgency, dueOn}) => dueOn && openUrgencyRanks.includes(urgency)))
+    for (const result of results) {
+      const {ruleId, urgency, late, dueOn} = result
+      const rule = catalogue.rules.get(ruleId)
+      if (!rule || !dueOn) continue
+      const isOpen = late
+        ? dueOn >= law.asOf && hasStepLeft(rule, {...result, asOf: law.asOf})
+        : openUrgencyRanks.includes(urgency)
+      if (isOpen) found.push(result)
+    }
   }
   return found
 }

@@ -17,7 +17,7 @@ import {type FindingStep, type FindingStepKind, findingStepRuleIds, listFindingS
 /** A round of follow-up is about two months, and appears this many days before its end. */
 const followUpReminderDays = calculateDutyReminderDays(2)
 
-/** A reply that is due within this many days takes the place of chasing the agency. */
+/** A reply that is due within this many days takes the place of following up and chasing the agency. */
 const replySoonDays = 7
 
 const taskBase = ({finding, dueOn, duty}: FindingStep) => ({
@@ -102,9 +102,10 @@ async function listAuditorTasks(deps: Deps, caller: Caller, open: readonly Findi
         hasCalendarEntry: false,
       })
     }
+    if (toReply.has(finding)) return false
     const form = `${href}/follow-ups`
     if (kind === 'followUp') return dueOn !== null && dueOn <= followUpSoonOn && task('myWork.followUp', {form})
-    return dueOn !== null && dueOn < today && !toReply.has(finding) && task(chaseLabels[kind], {form})
+    return dueOn !== null && dueOn < today && task(chaseLabels[kind], {form})
   }
   const isConcerned = ({finding}: FindingStep) =>
     can(ability, 'follow-up', 'Finding', finding) &&
