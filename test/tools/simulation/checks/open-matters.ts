@@ -28,7 +28,11 @@ export const unfinishedWorkVisibilityCheck = defineSimulationCheck({
         for (const href of await links(post, '/')) {
           if (followed.has(name + href)) continue
           followed.add(name + href)
-          compare('links of Today', `${post} ${href}`, (await (await office.client(post)).get(href)).status, 200)
+          const client = await office.client(post)
+          const first = await client.get(href)
+          // The link to a rule's result redirects to its form.
+          const {status} = href.endsWith('open=form') && first.location ? await client.get(first.location) : first
+          compare('links of Today', `${post} ${href}`, status, 200)
         }
       for (const [href, {title, list = '/', owners}] of matters)
         for (const post of owners()) {
