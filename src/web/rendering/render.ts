@@ -60,8 +60,10 @@ function buildTemplates(lang: Lang, sources: ReadonlyMap<string, string>): Map<s
     })
     templates.set(path, (model, input: RenderOptions = runtimeOptions) => {
       for (const name in input.hash) requireTemplateValue(input.hash[name], `> ${path} ${name}`)
-      const kept = htmlByModel.get(model)
-      return kept?.getOrInsertComputed(template, () => flatten(template()(model, input))) ?? template()(model, input)
+      const cachedHtml = htmlByModel.get(model)
+      return (
+        cachedHtml?.getOrInsertComputed(template, () => flatten(template()(model, input))) ?? template()(model, input)
+      )
     })
   }
   handlebars.registerPartial(Object.fromEntries(templates))

@@ -92,8 +92,8 @@ function dropRepeatedRounds(deadlines: readonly WordedDeadline[], today: Day): W
   const overdue = deadlines.filter(({dueOn}) => dueOn < today)
   const yearAgo = addYears(today, -1)
   const byDuty = Map.groupBy(overdue, (it) => `${it.ruleId} ${it.ruleSubject.duty ? it.unitId : it.subjectId}`)
-  const kept = [...byDuty.values()].flatMap((rounds) => rounds.find(({dueOn}) => dueOn >= yearAgo) ?? rounds.slice(-1))
-  return [...kept, ...deadlines.slice(overdue.length)]
+  const shown = [...byDuty.values()].flatMap((rounds) => rounds.find(({dueOn}) => dueOn >= yearAgo) ?? rounds.slice(-1))
+  return [...shown, ...deadlines.slice(overdue.length)]
 }
 
 export const ruleDeadlines: DeadlineList<WordedDeadline> = {
