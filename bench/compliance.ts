@@ -53,6 +53,7 @@ function official(keys: Deps['keys'], unitId: string, place: number) {
     probationEvaluations: place % 3,
     absentSince: place % 200 === 0 ? addDays(today, -20) : null,
     absenceExcused: 0,
+    noDisciplinaryCase: 1,
   }
 }
 

@@ -8,6 +8,7 @@ import {startTestDatabaseServer} from '../test/support/databases/servers/mariadb
 const measures = [
   'start',
   'people',
+  'one-person',
   'pages',
   'years',
   'today',
@@ -32,7 +33,16 @@ const measures = [
 ]
 
 /** The benchmarks that start their own MariaDB server. See the comment at the top of each file. */
-const withOwnServer = ['people', 'years', 'officials-list', 'staff-lists', 'import', 'ledger', 'report-flood']
+const withOwnServer = [
+  'people',
+  'one-person',
+  'years',
+  'officials-list',
+  'staff-lists',
+  'import',
+  'ledger',
+  'report-flood',
+]
 
 const {values, positionals} = parseArgs({options: {mariadb: {type: 'boolean'}}, allowPositionals: true})
 const offered = values.mariadb ? measures.filter((name) => !withOwnServer.includes(name)) : measures

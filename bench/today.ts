@@ -1,18 +1,14 @@
-// Compares each demo user's Today page with their account page, in offices of 5,000 and 50,000 officials. It also
-// measures Today without the cache for the heads of HR and audit. `node bench/today.ts --uncached` measures only that.
+// Compares each demo user's Today page with their account page, in offices of 5,000 and 50,000 officials.
 import {sql} from 'kysely'
 import type {Deps} from '#core'
 import {demoPeople} from '#example/people.ts'
-import {newId} from '#lib'
 import {type Client, serve} from '../test/support/app.ts'
 import {createSeededTestDeps, exampleProvince} from '../test/support/example.ts'
 import {signedInClient} from '../test/support/people.ts'
 import {copiedRowIdSql, copyOfficials, copyRows} from './copy-rows.ts'
 import {median, reportBenchmark} from './ratio.ts'
 
-const isUncachedOnly = process.argv.includes('--uncached')
-const usualSize = 5000
-const sizes = isUncachedOnly ? [usualSize] : [usualSize, 50_000]
+const sizes = [5000, 50_000]
 const findings = 30_000
 const rounds = 25
 /** The number of unmeasured rounds that let the JIT compiler warm up. */
@@ -42,36 +38,9 @@ async function timesOf(client: Client, ...paths: string[]): Promise<number[]> {
   return taken.map((all) => median(all.slice(warmUpRounds)))
 }
 
-/** The second statement ends every cached answer even if the first one finds no rows to delete. */
-async function dropCache({db}: Deps): Promise<void> {
-  await sql`delete from table_change`.execute(db)
-  await sql`insert into table_change (id, serial, by_table) values (${newId()}, 1, '{"table_change":1}')`.execute(db)
-}
-
-/** Prints the medians of Today with an empty cache. They have no limit, and serve to compare two versions. */
-async function reportUncachedToday(deps: Deps, nobody: Client, account: string): Promise<void> {
-  const client = await signedInClient(deps, nobody, account)
-  const taken: {ms: number; processorMs: number}[] = []
-  for (let round = 0; round < warmUpRounds + rounds; round++) {
-    await dropCache(deps)
-    const before = {at: performance.now(), usage: process.cpuUsage()}
-    const {status} = await client.get('/')
-    const {user, system} = process.cpuUsage(before.usage)
-    if (status !== 200) throw new Error(`Today answered ${status} to ${account}`)
-    if (round >= warmUpRounds) taken.push({ms: performance.now() - before.at, processorMs: (user + system) / 1000})
-  }
-  const show = (name: 'ms' | 'processorMs') => median(taken.map((each) => each[name])).toFixed(1)
-  process.stdout.write(
-    `takes  Today, not cached, ${account}: ${show('ms')} ms; ${show('processorMs')} ms of this process's processor time\n`,
-  )
-}
-
 for (const officials of sizes) {
   const deps = await office(officials)
   const nobody = await serve(t, deps)
-  if (officials === usualSize)
-    for (const account of ['hr-head', 'chief-auditor']) await reportUncachedToday(deps, nobody, account)
-  if (isUncachedOnly) break
   const measured = []
   for (const {account} of demoPeople) {
     const [today = Number.NaN, own = Number.NaN] = await timesOf(

@@ -176,6 +176,14 @@
 -- 0190-indexes-for-many-years
 -- 0191-indexes-for-open-work
 -- 0192-rescheduled-audits
+-- 0193-document-drafts
+-- 0194-orders-after-resolutions
+-- 0195-stated-answers
+-- 0196-unanswered-leave-and-meeting-questions
+-- 0197-done-before-records
+-- 0198-entry-date-indexes
+-- 0199-second-letter-numbers
+-- 0200-finding-category
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -497,7 +505,7 @@ CREATE TABLE IF NOT EXISTS official (
   disciplinary_case_opened_on text check (disciplinary_case_opened_on like '____-__-__'),
   created_at text not null,
   changed_at text not null,
-  version integer not null, probation_extended_again integer check (probation_extended_again in (0, 1)), sex text check (length(sex) <= 60 and substr(sex, -1) <> ' '), is_elsewhere integer check (is_elsewhere in (0, 1)),
+  version integer not null, probation_extended_again integer check (probation_extended_again in (0, 1)), sex text check (length(sex) <= 60 and substr(sex, -1) <> ' '), is_elsewhere integer check (is_elsewhere in (0, 1)), no_disciplinary_case integer check (no_disciplinary_case in (0, 1)),
   foreign key (unit_id) references unit (id),
   constraint official_by_national_id unique (national_id_index)
 ) strict;
@@ -511,8 +519,6 @@ CREATE INDEX official_by_unit on official (unit_id, sort_key, id, personnel_type
 CREATE INDEX official_by_kind on official (unit_id, personnel_type, position_type, position_level, status);
 
 CREATE INDEX official_by_position on official (position_number);
-
-CREATE INDEX official_by_post on official (position_id, status);
 
 CREATE TABLE IF NOT EXISTS official_trigram (
   trigram integer not null check (typeof(trigram) in ('integer', 'null')),
@@ -1030,7 +1036,7 @@ CREATE TABLE IF NOT EXISTS annual_audit_plan (
   published_on text check (published_on like '____-__-__'),
   published_letter text check (length(published_letter) <= 255 and substr(published_letter, -1) <> ' '),
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), without_risk_assessment integer check (without_risk_assessment in (0, 1)),
   foreign key (unit_id) references unit (id),
   constraint annual_audit_plan_of_year unique (unit_id, fiscal_year)
 ) strict;
@@ -1573,7 +1579,7 @@ CREATE TABLE IF NOT EXISTS finding (
   verified_on text check (verified_on like '____-__-__'),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, done_awaits_head_on text check (done_awaits_head_on like '____-__-__'), edition integer check (typeof(edition) in ('integer', 'null')), answer_due_on text check (answer_due_on like '____-__-__'), reissued_on text check (reissued_on like '____-__-__'), auditable_id text check (length(auditable_id) = 26), received_on text check (received_on like '____-__-__'), reply_due_on text check (reply_due_on like '____-__-__'), repeat_of text check (substr(repeat_of, -1) <> ' '),
+  version integer not null, done_awaits_head_on text check (done_awaits_head_on like '____-__-__'), edition integer check (typeof(edition) in ('integer', 'null')), answer_due_on text check (answer_due_on like '____-__-__'), reissued_on text check (reissued_on like '____-__-__'), auditable_id text check (length(auditable_id) = 26), received_on text check (received_on like '____-__-__'), reply_due_on text check (reply_due_on like '____-__-__'), repeat_of text check (substr(repeat_of, -1) <> ' '), category text check (length(category) <= 255 and substr(category, -1) <> ' '),
   foreign key (unit_id) references unit (id),
   foreign key (agency_id) references unit (id)
 ) strict;
@@ -2004,7 +2010,7 @@ CREATE TABLE IF NOT EXISTS official_circumstance_past (
   absence_excused integer check (absence_excused in (0, 1)),
   disciplinary_case_opened_on text check (disciplinary_case_opened_on like '____-__-__'),
   recorded_at text not null,
-  superseded_at text, probation_extended_again integer check (probation_extended_again in (0, 1)),
+  superseded_at text, probation_extended_again integer check (probation_extended_again in (0, 1)), no_disciplinary_case integer check (no_disciplinary_case in (0, 1)),
   foreign key (official_id) references official (id)
 ) strict;
 
@@ -2088,7 +2094,7 @@ CREATE TABLE IF NOT EXISTS meeting (
   ended_reason text check (substr(ended_reason, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, secret integer check (secret in (0, 1)), hours text check (length(hours) <= 60 and substr(hours, -1) <> ' '), link text check (substr(link, -1) <> ' '),
+  version integer not null, secret integer check (secret in (0, 1)), hours text check (length(hours) <= 60 and substr(hours, -1) <> ' '), link text check (substr(link, -1) <> ' '), missing_controls text,
   foreign key (committee_id) references committee (id),
   foreign key (recall_of) references meeting (id),
   constraint meeting_number unique (committee_id, year, number)
@@ -2261,7 +2267,7 @@ CREATE TABLE IF NOT EXISTS resolution (
   text text not null check (substr(text, -1) <> ' '),
   resolved_on text not null check (resolved_on like '____-__-__'),
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), instead text check (substr(instead, -1) <> ' '),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), instead text check (substr(instead, -1) <> ' '), order_kind text check (length(order_kind) <= 60 and substr(order_kind, -1) <> ' '),
   foreign key (item_id) references agenda_item (id),
   foreign key (meeting_id) references meeting (id),
   constraint resolution_of_item unique (item_id)
@@ -2287,7 +2293,7 @@ CREATE TABLE IF NOT EXISTS ballot (
   resolution_id text not null check (length(resolution_id) = 26),
   member_id text not null check (length(member_id) = 26),
   choice text not null check (length(choice) <= 60 and substr(choice, -1) <> ' '),
-  reason text check (substr(reason, -1) <> ' '),
+  reason text check (substr(reason, -1) <> ' '), without_reason integer check (without_reason in (0, 1)),
   foreign key (resolution_id) references resolution (id),
   foreign key (member_id) references committee_member (id),
   constraint ballot_of_member unique (resolution_id, member_id)
@@ -3745,7 +3751,7 @@ CREATE TABLE IF NOT EXISTS consumer_dispute (
   decision text check (substr(decision, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, notices_told_on text check (notices_told_on like '____-__-__'),
+  version integer not null, notices_told_on text check (notices_told_on like '____-__-__'), second_letter text check (length(second_letter) <= 255 and substr(second_letter, -1) <> ' '),
   foreign key (unit_id) references unit (id)
 ) strict;
 
@@ -3763,7 +3769,7 @@ CREATE TABLE IF NOT EXISTS mediation (
   offer text check (substr(offer, -1) <> ' '),
   result text check (length(result) <= 60 and substr(result, -1) <> ' '),
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), withdrawn_on text check (withdrawn_on like '____-__-__'),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), withdrawn_on text check (withdrawn_on like '____-__-__'), second_letter text check (length(second_letter) <= 255 and substr(second_letter, -1) <> ' '),
   foreign key (dispute_id) references consumer_dispute (id),
   constraint mediation_by_dispute unique (dispute_id, round)
 ) strict;
@@ -3827,7 +3833,7 @@ CREATE TABLE IF NOT EXISTS permission_delay (
   expected_on text check (expected_on like '____-__-__'),
   letter text check (length(letter) <= 255 and substr(letter, -1) <> ' '),
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), withdrawn_on text check (withdrawn_on like '____-__-__'), round_counts_from text check (round_counts_from like '____-__-__'),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), withdrawn_on text check (withdrawn_on like '____-__-__'), round_counts_from text check (round_counts_from like '____-__-__'), second_letter text check (length(second_letter) <= 255 and substr(second_letter, -1) <> ' '),
   foreign key (request_id) references permission_request (id)
 ) strict;
 
@@ -4674,7 +4680,7 @@ CREATE TABLE IF NOT EXISTS data_breach (
   remedy text check (substr(remedy, -1) <> ' '),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, destroyed_on text check (destroyed_on like '____-__-__'), completed_on text check (completed_on like '____-__-__'),
+  version integer not null, destroyed_on text check (destroyed_on like '____-__-__'), completed_on text check (completed_on like '____-__-__'), is_notice_complete integer check (is_notice_complete in (0, 1)),
   foreign key (unit_id) references unit (id)
 ) strict;
 
@@ -5183,41 +5189,6 @@ CREATE TABLE IF NOT EXISTS agenda_change_seen (
   primary key (account_id, change_id),
   foreign key (account_id) references account (id)
 ) strict;
-
-CREATE TABLE IF NOT EXISTS official_leave (
-  id text not null primary key check (length(id) = 26),
-  official_id text not null check (length(official_id) = 26),
-  kind text not null check (length(kind) <= 60 and substr(kind, -1) <> ' '),
-  from_day text not null check (from_day like '____-__-__'),
-  to_day text not null check (to_day like '____-__-__'),
-  starts_at_noon integer not null check (starts_at_noon in (0, 1)),
-  ends_at_noon integer not null check (ends_at_noon in (0, 1)),
-  reason text check (substr(reason, -1) <> ' '),
-  contact text check (length(contact) <= 255 and substr(contact, -1) <> ' '),
-  stand_in text check (length(stand_in) <= 255 and substr(stand_in, -1) <> ' '),
-  birth_on text check (birth_on like '____-__-__'),
-  has_certificate integer not null check (has_certificate in (0, 1)),
-  unpaid_from text check (unpaid_from like '____-__-__'),
-  state text not null check (length(state) <= 60 and substr(state, -1) <> ' '),
-  asked_on text not null check (asked_on like '____-__-__'),
-  approver text not null check (length(approver) <= 60 and substr(approver, -1) <> ' '),
-  decided_on text check (decided_on like '____-__-__'),
-  decided_by_name text check (length(decided_by_name) <= 255 and substr(decided_by_name, -1) <> ' '),
-  remark text check (substr(remark, -1) <> ' '),
-  approved_halves integer check (typeof(approved_halves) in ('integer', 'null')),
-  cancel_from text check (cancel_from like '____-__-__'),
-  cancel_from_noon integer not null check (cancel_from_noon in (0, 1)),
-  recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, signed_as text check (length(signed_as) <= 60 and substr(signed_as, -1) <> ' '), as_signed text, ceremony_on text check (ceremony_on like '____-__-__'), returned_from text check (length(returned_from) <= 60 and substr(returned_from, -1) <> ' '),
-  foreign key (official_id) references official (id)
-) strict;
-
-CREATE INDEX official_leave_by_official on official_leave (official_id, from_day);
-
-CREATE INDEX official_leave_by_state on official_leave (state, to_day);
-
-CREATE INDEX official_leave_by_cancellation on official_leave (cancel_from);
 
 CREATE TABLE IF NOT EXISTS official_leave_total (
   id text not null primary key check (length(id) = 26),
@@ -5775,7 +5746,7 @@ CREATE TABLE IF NOT EXISTS result_follow_up (
   explanation text check (substr(explanation, -1) <> ' '),
   action_taken text check (substr(action_taken, -1) <> ' '),
   corrected_on text check (corrected_on like '____-__-__'),
-  version integer not null, occurrence text not null default '' check (length(occurrence) <= 60 and substr(occurrence, -1) <> ' '),
+  version integer not null, occurrence text not null default '' check (length(occurrence) <= 60 and substr(occurrence, -1) <> ' '), done_before_records text check (length(done_before_records) <= 60 and substr(done_before_records, -1) <> ' '), answered_due_on text check (answered_due_on like '____-__-__'),
   foreign key (assignee_id) references account (id),
   constraint result_follow_up_by_record unique (subject_id, subject, rule_id, occurrence)
 ) strict;
@@ -5939,3 +5910,61 @@ CREATE INDEX rule_result_by_urgency on rule_result (urgency, since desc, id, sub
 CREATE INDEX salary_line_to_amend on salary_line (to_amend, state);
 
 CREATE INDEX personnel_order_by_salary_round on personnel_order (salary_round_id);
+
+CREATE TABLE IF NOT EXISTS document_draft (
+  id text not null primary key check (length(id) = 26),
+  kind text not null check (length(kind) <= 60 and substr(kind, -1) <> ' '),
+  subject_id text not null check (length(subject_id) = 26),
+  unit_id text not null check (length(unit_id) = 26),
+  signer_id text check (length(signer_id) <= 255 and substr(signer_id, -1) <> ' '),
+  chosen_id text check (length(chosen_id) = 26),
+  letters text,
+  wording_kind text check (length(wording_kind) <= 60 and substr(wording_kind, -1) <> ' '),
+  printed_id text check (length(printed_id) = 26),
+  printed_signer_id text check (length(printed_signer_id) <= 255 and substr(printed_signer_id, -1) <> ' '),
+  printed_hash text check (length(printed_hash) = 64),
+  constraint document_draft_once unique (subject_id, kind)
+) strict;
+
+CREATE INDEX document_draft_by_choice on document_draft (kind, unit_id, chosen_id);
+
+CREATE INDEX resolution_by_order_kind on resolution (order_kind);
+
+CREATE TABLE IF NOT EXISTS official_leave (
+  id text not null primary key check (length(id) = 26),
+  official_id text not null check (length(official_id) = 26),
+  kind text not null check (length(kind) <= 60 and substr(kind, -1) <> ' '),
+  from_day text not null check (from_day like '____-__-__'),
+  to_day text not null check (to_day like '____-__-__'),
+  starts_at_noon integer not null check (starts_at_noon in (0, 1)),
+  ends_at_noon integer not null check (ends_at_noon in (0, 1)),
+  reason text check (substr(reason, -1) <> ' '),
+  contact text check (length(contact) <= 255 and substr(contact, -1) <> ' '),
+  stand_in text check (length(stand_in) <= 255 and substr(stand_in, -1) <> ' '),
+  birth_on text check (birth_on like '____-__-__'),
+  has_certificate integer check (has_certificate in (0, 1)),
+  unpaid_from text check (unpaid_from like '____-__-__'),
+  state text not null check (length(state) <= 60 and substr(state, -1) <> ' '),
+  asked_on text not null check (asked_on like '____-__-__'),
+  approver text not null check (length(approver) <= 60 and substr(approver, -1) <> ' '),
+  decided_on text check (decided_on like '____-__-__'),
+  decided_by_name text check (length(decided_by_name) <= 255 and substr(decided_by_name, -1) <> ' '),
+  remark text check (substr(remark, -1) <> ' '),
+  approved_halves integer check (typeof(approved_halves) in ('integer', 'null')),
+  cancel_from text check (cancel_from like '____-__-__'),
+  cancel_from_noon integer not null check (cancel_from_noon in (0, 1)),
+  recorded_at text not null,
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
+  version integer not null, signed_as text check (length(signed_as) <= 60 and substr(signed_as, -1) <> ' '), as_signed text, ceremony_on text check (ceremony_on like '____-__-__'), returned_from text check (length(returned_from) <= 60 and substr(returned_from, -1) <> ' '), spouse_posted_on text check (spouse_posted_on like '____-__-__'),
+  foreign key (official_id) references official (id)
+) strict;
+
+CREATE INDEX official_leave_by_official on official_leave (official_id, from_day);
+
+CREATE INDEX official_leave_by_state on official_leave (state, to_day);
+
+CREATE INDEX official_leave_by_cancellation on official_leave (cancel_from);
+
+CREATE INDEX official_by_entry on official (entered_on);
+
+CREATE INDEX official_holding_post on official (position_id, status, entered_on);

@@ -134,6 +134,7 @@ function officialRow(at: number, of: ReturnType<typeof random>, unitIds: string[
     probationEvaluations: 0,
     probationExtended: 0,
     probationExtendedAgain: 0,
+    noDisciplinaryCase: null,
     absentSince: null,
     absenceExcused: null,
     disciplinaryCaseOpenedOn: null,

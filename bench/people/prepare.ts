@@ -22,7 +22,7 @@ if (officials) {
 if (folder) {
   const secret = Object.entries(exampleEncryptionKeys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
   writeFileSync(join(folder, 'secret'), secret.join(''), {mode: 0o600})
-  await runComplianceCheck(deps)
+  await runComplianceCheck(deps, {full: true})
   for (const module of deps.modules) await module.start?.(deps)
   await runJobs(deps)
   for (const module of deps.modules) await module.stop?.(deps)

@@ -5,6 +5,7 @@ import {once} from 'node:events'
 import * as fs from 'node:fs'
 import {tmpdir} from 'node:os'
 import {join} from 'node:path'
+import {DatabaseSync} from 'node:sqlite'
 import {openDatabase} from '#core'
 import {fixedDateClock} from '#lib'
 import {testDay} from '../../test/support/app.ts'
@@ -39,6 +40,11 @@ export function prepareCommitForLoadTest(name: string, officials: string): Bench
   if (!fs.existsSync(office)) {
     const unfinished = fs.mkdtempSync(`${office}-`)
     prepare(tree, urlIn(unfinished), unfinished, officials)
+    // Older commits check only what has changed, and would leave the copied officials without results.
+    const db = new DatabaseSync(join(unfinished, 'mukda.db'))
+    db.exec("update check_state set law = '{}'")
+    db.close()
+    prepare(tree, urlIn(unfinished), unfinished)
     fs.renameSync(unfinished, office)
   }
   return {name, tree, office}
@@ -105,5 +111,5 @@ export async function startVersionServer({tree, office}: BenchmarkedAppVersion, 
   const [output] = await once(program.stdout, 'data')
   program.stdout.pipe(process.stderr)
   const origin = /http:\S+/.exec(String(output))?.[0] ?? ''
-  return Object.assign(started.move(), {origin, people, pid: Number(program.pid), serverPid: server?.pid()})
+  return Object.assign(started.move(), {origin, url, people, pid: Number(program.pid), serverPid: server?.pid()})
 }

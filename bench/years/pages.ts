@@ -46,7 +46,8 @@ async function findEverydayPages(server: OfficeServer, role: MeasuredRole): Prom
 /** Linux adds up a thread's time only now and then while it runs, so the server is given a moment to become idle. */
 const readSettledProcessorMs = (server: OfficeServer) => pause(10).then(server.readProcessorMs)
 
-async function measureUncached(server: OfficeServer, role: MeasuredRole, path: string): Promise<number> {
+/** Returns the processor time of one page after the whole cache has been dropped. */
+export async function measureUncached(server: OfficeServer, role: MeasuredRole, path: string): Promise<number> {
   // The server drops its whole cache when a row of `table_change` names that table itself.
   await sql`delete from table_change`.execute(server.db)
   await sql`insert into table_change (id, serial, by_table) values (${newId()}, 1, '{"table_change":1}')`.execute(

@@ -42,48 +42,59 @@ async function findAccountId(db: Deps['db'], role: MeasuredRole): Promise<string
   return (await matching.executeTakeFirstOrThrow()).id
 }
 
-/** Starts the server and opens Today as the head of HR. `startMs` is the processor time that both took. */
-export async function startOfficeServer(office: BenchOffice, databaseServerPids: number[]) {
-  const db = openDatabase(office.databaseUrl)
+type RunningServer = {origin: string; databaseUrl: string; day: string; pids: number[]; clockShiftMs: number}
+
+/** Signs in a user of each role at a running server. `pids` are the processes whose processor time counts. */
+export async function connectToServer({origin, databaseUrl, day, pids, clockShiftMs}: RunningServer) {
+  const db = openDatabase(databaseUrl)
   const cookies = new Map<MeasuredRole, string>()
   for (const role of measuredRoles) {
-    const session = {now: `${office.day}T02:00:00.000Z`, address: '127.0.0.1', agent: 'bench'}
+    const session = {now: new Date(Date.now() + clockShiftMs).toISOString(), address: '127.0.0.1', agent: 'bench'}
     const token = await openSession(db, {...session, accountId: await findAccountId(db, role)})
     cookies.set(role, `${sessionCookie}=${token}`)
   }
-  const databaseServerMs = createCpuTimeReader(databaseServerPids)()
-  const {child, output, usage, clockShiftMs} = startProgram(office, '09:00', 'src/main.ts')
-  const readProcessorMs = createCpuTimeReader([Number(child.pid), ...databaseServerPids])
-  const [printed] = await once(output, 'data')
-  output.pipe(process.stderr)
   const agent = new Agent({keepAlive: true})
-  const nobody = createTestClient(/http:\S+/.exec(String(printed))?.[0] ?? '', agent, null)
-  const clientOf = (role: MeasuredRole) => nobody.as(cookies.get(role) ?? null)
-  const {status} = await clientOf('hr-head').get('/')
-  if (status !== 200) throw new Error(`Today answers ${status}`)
-
-  /** Waits until no job is running or due, such as the rule check that follows a save. */
-  async function waitForJobs(): Promise<void> {
-    const dueBy = () => new Date(Date.now() + clockShiftMs + 2000).toISOString()
-    const unfinished = db.selectFrom('job').select('id').where('state', 'in', ['waiting', 'running'])
-    while (await unfinished.where('runAt', '<=', dueBy()).executeTakeFirst()) await pause(100)
-  }
-
-  async function stop() {
-    agent.destroy()
-    child.kill()
-    await db.destroy()
-    return usage
-  }
+  const nobody = createTestClient(origin, agent, null)
   return {
     db,
-    day: office.day,
-    clientOf,
-    readProcessorMs,
-    startMs: readProcessorMs() - databaseServerMs,
-    waitForJobs,
-    stop,
+    day,
+    clientOf: (role: MeasuredRole) => nobody.as(cookies.get(role) ?? null),
+    readProcessorMs: createCpuTimeReader(pids),
+    /** Waits until no job is running or due, such as the rule check that follows a save. */
+    async waitForJobs(): Promise<void> {
+      const dueBy = () => new Date(Date.now() + clockShiftMs + 2000).toISOString()
+      const unfinished = db.selectFrom('job').select('id').where('state', 'in', ['waiting', 'running'])
+      while (await unfinished.where('runAt', '<=', dueBy()).executeTakeFirst()) await pause(100)
+    },
+    async [Symbol.asyncDispose]() {
+      agent.destroy()
+      await db.destroy()
+    },
   }
 }
 
-export type OfficeServer = Awaited<ReturnType<typeof startOfficeServer>>
+export type OfficeServer = Awaited<ReturnType<typeof connectToServer>>
+
+/** Starts the server and opens Today as the head of HR. `startMs` is the processor time that both took. */
+export async function startOfficeServer(office: BenchOffice, databaseServerPids: number[]) {
+  const databaseServerMs = createCpuTimeReader(databaseServerPids)()
+  const {child, output, usage, clockShiftMs} = startProgram(office, '09:00', 'src/main.ts')
+  const [printed] = await once(output, 'data')
+  output.pipe(process.stderr)
+  const origin = /http:\S+/.exec(String(printed))?.[0] ?? ''
+  const server = await connectToServer({
+    ...office,
+    origin,
+    pids: [Number(child.pid), ...databaseServerPids],
+    clockShiftMs,
+  })
+  const {status} = await server.clientOf('hr-head').get('/')
+  if (status !== 200) throw new Error(`Today answers ${status}`)
+
+  async function stop() {
+    await server[Symbol.asyncDispose]()
+    child.kill()
+    return usage
+  }
+  return {...server, startMs: server.readProcessorMs() - databaseServerMs, stop}
+}

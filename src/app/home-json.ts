@@ -6,6 +6,7 @@ import {readSetting} from '#services/settings'
 import {isTaskPending, type Task} from '#services/tasks'
 import {addDays, type Day, daysBetween, formatDay, type Lang} from '#thai'
 import {type Ctx, listNavEntries, navigationGroupIcons, translatorFor} from '#web'
+import {buildLegacySummaries} from './home-json-summaries.ts'
 import {formatDateWithWeekday} from './today.page.ts'
 
 /** How many upcoming days get their own heading. Tasks due later go into one collapsed group. */
@@ -34,7 +35,7 @@ export async function buildLegacyHomeFields(ctx: Ctx, deps: Deps, tasks: readonl
   const textOf = ({label}: Task) => t(label.key, label.values)
   const noteOf = ({about, dueOn}: Task) =>
     [about && t(about.key, about.values), dueOn && formatDay(dueOn, lang, 'long')].filter(Boolean).join(' · ') || null
-  const waiting = tasks.filter(isTaskPending)
+  const waiting = [...tasks, ...buildLegacySummaries(tasks, caller, today)].filter(isTaskPending)
   const awaits = waiting.filter(isInAwaits).map((task) => ({
     label: textOf(task),
     note: task.count === undefined ? noteOf(task) : t('home.count', {count: task.count}),

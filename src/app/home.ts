@@ -1,9 +1,10 @@
 // The first page, 'Today'. It collects the tasks of all modules through their hooks.
 
 import {type Deps, listEnabledModules, type Module} from '#core'
+import {isFormerOfficial} from '#services/accounts'
 import {buildSignatureBriefing, decisionsPath} from '#services/approvals'
 import {readSetting} from '#services/settings'
-import {collectAvailableTasks, listIncompleteSetupChecklists} from '#services/tasks'
+import {buildTaskQueue, collectAvailableTasks, listIncompleteSetupChecklists} from '#services/tasks'
 import {type Ctx, listNavEntries, show, translatorFor, wantsJson} from '#web'
 import {buildLegacyHomeFields} from './home-json.ts'
 import {buildLegacyHomeCards} from './home-json-cards.ts'
@@ -35,11 +36,13 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const {tasks, incomplete} = await collectAvailableTasks(deps, caller, wantsJson(ctx))
   const entries = listNavEntries(deps, caller)
   const reader = {actor: caller.actor, today: deps.clock.today(), lang, t: translatorFor(ctx)}
-  const firstSteps = await listIncompleteSetupChecklists(deps, caller, () => isNewOffice(deps), reader.t)
+  const hasLeft = isFormerOfficial(caller.ability)
+  const firstSteps = hasLeft ? [] : await listIncompleteSetupChecklists(deps, caller, () => isNewOffice(deps), reader.t)
   const openSteps = firstSteps.flatMap(({rows}) => rows.flatMap(({href, isDone}) => (isDone ? [] : href)))
   const counted = entries.find(({href}) => href === ctx.query.counted) ?? null
   const data = {
     tasks,
+    queue: buildTaskQueue(tasks, reader.today),
     entries,
     openSteps,
     counted,
@@ -49,13 +52,15 @@ async function showHome(ctx: Ctx, deps: Deps): Promise<void> {
   const shortcuts = isNarrowed ? [] : buildHomeShortcuts(caller, tasks, reader.t)
   const page = {
     ...todayPage(data, reader),
+    ...(hasLeft && {lost: reader.t('home.hasLeft')}),
+    hasLeft,
     shortcuts: shortcuts.filter(({href}) => !isInMenu(href, entries)),
     firstSteps: isNarrowed ? [] : firstSteps,
-    hasYearCalendar: listEnabledModules(deps, caller).some(({name}) => name === 'duties'),
+    hasYearCalendar: !hasLeft && listEnabledModules(deps, caller).some(({name}) => name === 'duties'),
     incomplete,
   }
   if (!wantsJson(ctx)) {
-    cacheNavCounts(ctx, deps, tasks)
+    cacheNavCounts(ctx, deps, data)
     return show(ctx, deps, 'home', page)
   }
   const [toSign = null] = tasks.some(({href}) => href === decisionsPath)

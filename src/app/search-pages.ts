@@ -1,6 +1,7 @@
 // The pages and forms that the search offers beside the entries of the navigation. Each is shown under the condition
 // that its route checks; test/services/search/pages.http.test.ts opens all of them as every person of the example.
 import {type Ability, type Action, canSome, type Subject} from '#core'
+import {isFormerOfficial} from '#services/accounts'
 import type {SearchablePage} from '#services/search'
 
 type VisibilityCheck = SearchablePage['shows']
@@ -34,11 +35,14 @@ const selfServicePages = [
     [`${ownFile}/certificates/new`, 'search.askCertificate', 'ขอใบรับรองเงินเดือน รับรองการทำงาน salary employment'],
     [`${ownFile}/correction-requests/new`, 'search.askCorrection', 'เปลี่ยนชื่อ เปลี่ยนที่อยู่ เพิ่มวุฒิ'],
   ),
-  pagesFor(may('ask', 'OfficialLeave'), [
-    '/personnel/leave/new',
-    'leave.form.ask.title',
-    'ขอลา เขียนใบลา ลาป่วย ลากิจ ลาพักผ่อน ลาพักร้อน ลาคลอด ลาบวช request apply sick vacation',
-  ]),
+  pagesFor(
+    (ability) => canSome(ability, 'ask', 'OfficialLeave') && !isFormerOfficial(ability),
+    [
+      '/personnel/leave/new',
+      'leave.form.ask.title',
+      'ขอลา เขียนใบลา ลาป่วย ลากิจ ลาพักผ่อน ลาพักร้อน ลาคลอด ลาบวช request apply sick vacation',
+    ],
+  ),
   pagesFor(may('report', 'Gift'), ['/integrity/gifts/new', 'gift.add', 'ของกำนัล']),
   pagesFor(may('read', 'GiftPolicy'), ['/integrity/gift-policies', 'giftPolicy.one']),
   pagesFor(may('read', 'Interest'), ['/integrity/interests', 'interest.many', 'ผลประโยชน์ทับซ้อน']),
@@ -52,7 +56,7 @@ const personnel = [
     ['/personnel/officials/retirements', 'personnel.retirement.many', 'ผู้เกษียณอายุราชการ retirement retirees'],
     ['/personnel/officials/probations', 'personnel.probation.many', 'ทดลองงาน ทดลองราชการ'],
     ['/personnel/officials/contracts', 'entry.kind.contract.title', 'ต่อสัญญา'],
-    ['/personnel/officials', 'personnel.nav.officials', 'ก.พ.7 แฟ้มประวัติ รายชื่อข้าราชการ'],
+    ['/personnel/officials', 'personnel.official.list.title', 'ก.พ.7 แฟ้มประวัติ รายชื่อข้าราชการ'],
     ['/personnel/statistics', 'staffStatistics.title'],
     ['/personnel/establishment', 'establishment.title', 'อัตราว่าง ตำแหน่งว่าง กรอบอัตรากำลัง vacancies vacant'],
   ),

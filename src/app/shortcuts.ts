@@ -1,5 +1,6 @@
 // The three shortcuts above the queue on the Today page: the activities that each role most often starts.
 import {type Action, type Caller, canSome, type Role, type Subject, type Translate} from '#core'
+import {isFormerOfficial} from '#services/accounts'
 import type {Task} from '#services/tasks'
 
 /**
@@ -18,8 +19,10 @@ function ownFile(label: string, icon: string, page: string): Shortcut {
   return {label, icon, href: ({actor}) => actor.officialId && `/personnel/officials/${actor.officialId}${page}`}
 }
 
-const officialShortcuts = [
-  link('home.shortcut.leave', 'calendar', '/personnel/leave/new', 'ask', 'OfficialLeave'),
+const askLeave = link('home.shortcut.leave', 'calendar', '/personnel/leave/new', 'ask', 'OfficialLeave')
+
+const officialShortcuts: Shortcut[] = [
+  {...askLeave, href: (caller, tasks) => (isFormerOfficial(caller.ability) ? null : askLeave.href(caller, tasks))},
   ownFile('home.shortcut.certificate', 'file', '/certificates/new'),
   ownFile('home.shortcut.ownFile', 'user', ''),
 ]

@@ -73,13 +73,16 @@ function offerNextTask(ctx: Pick<Ctx, 'state' | 'path'>, queue: readonly QueuedT
   if (next) ctx.state.nextTask = {label: next.verb ?? next.label, about: next.about ?? null, href: addressOf(next)}
 }
 
-/** Calculates and caches the user's navigation counts, and returns the task queue that was counted. */
-export function cacheNavCounts({state}: {state: RequestState}, deps: Deps, tasks: readonly Task[]): QueuedTask[] {
+/** Calculates and caches the user's navigation counts. */
+export function cacheNavCounts(
+  {state}: {state: RequestState},
+  deps: Deps,
+  {tasks, queue}: {tasks: readonly Task[]; queue: readonly QueuedTask[]},
+): void {
   const {account, caller} = state
-  if (!account) return []
+  if (!account) return
   const entries = listNavEntries(deps, caller)
   const counts = new Map<string, number>()
-  const queue = buildTaskQueue(tasks, deps.clock.today())
   const countsByHref = new Map(tasks.map(({href}) => [href, 0]))
   for (const {href, count = 1, isCounted} of queue)
     if (isCounted) countsByHref.set(href, (countsByHref.get(href) ?? 0) + count)
@@ -92,7 +95,6 @@ export function cacheNavCounts({state}: {state: RequestState}, deps: Deps, tasks
   const forms = new Set(queue.map((task) => pathOf(addressOf(task))))
   byAccount.set(account.id, {counts, totals: totalsByKind(queue), forms, ability: new WeakRef(caller.ability), until})
   state.navCounts = counts
-  return queue
 }
 
 /** Returns whether the request is for a full HTML page. Images, page fragments and API responses have no navigation. */
@@ -116,7 +118,9 @@ export const navCountsMiddleware = (deps: Deps): Middleware =>
     // `wasRedirectedAfterChange` also detects a change saved by another process in a cluster.
     const isStale = !isSameReader || performance.now() > cached.until || wasRedirectedAfterChange(ctx)
     if (isStale && ctx.path !== '/' && !caller.actor.token && wantsPage(ctx)) {
-      const queue = cacheNavCounts(ctx, deps, (await collectAvailableTasks(deps, caller)).tasks)
+      const {tasks} = await collectAvailableTasks(deps, caller)
+      const queue = buildTaskQueue(tasks, deps.clock.today())
+      cacheNavCounts(ctx, deps, {tasks, queue})
       // Suggest a next task only after the user has saved a form. `wasRedirectedAfterChange` is also true just after sign-in, so a
       // flash message or a recorded form path (`sentTo`) is required.
       if (hasFlash(ctx) || (wasRedirectedAfterChange(ctx) && cached?.sentTo)) offerNextTask(ctx, queue, cached)

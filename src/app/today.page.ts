@@ -3,7 +3,6 @@
 import type {Actor, Translate} from '#core'
 import type {Message} from '#lib'
 import {
-  buildTaskQueue,
   countTaskRecords,
   isTaskPending,
   maxTaskItems,
@@ -36,6 +35,8 @@ export type TodayPageContext = {actor: Actor; today: Day; lang: Lang; t: Transla
 
 export type TodayData = {
   tasks: readonly Task[]
+  /** The result of `buildTaskQueue` for `tasks`. */
+  queue: readonly QueuedTask[]
   entries: readonly NavEntry[]
   /**
    * The URLs of the unfinished items in the setup checklists. A task that only duplicates such an item is left out of
@@ -76,8 +77,8 @@ const groupKeyOf = (task: QueuedTask): string =>
   [task.heading, groupLabelOf(task).key, ...Object.values(groupLabelOf(task).values ?? {})].join(' ')
 
 /** Returns the queue, or the part of it that the user has asked for. */
-export const selectQueuedTasks = ({tasks, entries, openSteps, counted, group}: TodayData, today: Day): QueuedTask[] =>
-  buildTaskQueue(tasks, today).filter((task) => {
+export const selectQueuedTasks = ({queue, entries, openSteps, counted, group}: TodayData): QueuedTask[] =>
+  queue.filter((task) => {
     if (group) return groupKeyOf(task) === group
     if (counted) return task.isCounted && findTaskNavEntry(task.href, entries) === counted
     return task.count !== undefined || task.dueOn || !openSteps.includes(task.href)
@@ -110,9 +111,10 @@ export function createRowBuilder({entries, counted, group}: TodayData, reader: T
    * to show its tasks. A group of more than `maxItems` links to a page of its own instead.
    */
   const groupedRowsOf = (queued: readonly QueuedTask[], keyOf = groupKeyOf, maxItems = maxTaskItems) => {
-    const groups = Map.groupBy(queued, keyOf)
+    const groups = [...Map.groupBy(queued, keyOf).values()]
+    const groupOf = new Map(groups.flatMap((alike) => alike.map((task) => [task, alike])))
     return queued.flatMap((task) => {
-      const alike = groups.get(keyOf(task)) ?? []
+      const alike = groupOf.get(task) ?? []
       const minSize = minGroupSize[task.section === 'signature' ? 'signature' : 'other']
       if (counted || group || alike.length < minSize) return [{...rowOf(task), items: [] as ReturnType<typeof rowOf>[]}]
       if (task !== alike[0]) return []
@@ -132,22 +134,36 @@ function compareByDate(one: QueuedTask, other: QueuedTask): number {
   return Number(dayOf(one) > dayOf(other)) - Number(dayOf(one) < dayOf(other))
 }
 
+/** Work without a due date follows the week's deadlines, and their heading then says so. */
+function headingKey(id: QueuedTask['heading'], tasks: readonly QueuedTask[]): string {
+  if (id !== 'soon' || tasks.every(({dueOn}) => dueOn)) return `home.heading.${id}`
+  return tasks.some(({dueOn}) => dueOn) ? 'home.heading.soonOrUndated' : 'home.heading.undated'
+}
+
 const isNote = (task: Task) =>
   task.kind
     ? task.kind === 'note'
     : task.isReminder || (!isTaskPending(task) && task.count === undefined && !task.dueOn)
 
+/** Lists the tasks that are links below the queue. */
+export const selectNotes = ({tasks, counted, group}: TodayData): Task[] =>
+  counted || group ? [] : tasks.filter(isNote)
+
+export const toFootLink = ({label, about, href}: Task, t: Translate) => ({
+  label: [label, about].flatMap((part) => (part ? t(part.key, part.values) : [])).join(' · '),
+  href,
+})
+
 export function todayPage(data: TodayData, reader: TodayPageContext) {
-  const {tasks, entries, counted, group} = data
+  const {entries, counted, group} = data
   const {actor, today, lang, t} = reader
   const {groupedRowsOf} = createRowBuilder(data, reader)
-  const queued = selectQueuedTasks(data, today).sort(compareByDate)
+  const queued = selectQueuedTasks(data).sort(compareByDate)
   const isNarrowed = Boolean(counted || group)
   const hasCloserWork = queued.some(({heading}) => heading !== 'later')
-  const notes = isNarrowed ? [] : tasks.filter(isNote)
   return {
-    title: t('home.title'),
-    crumbs: [{label: t('home.title'), href: null}],
+    title: t('layout.today'),
+    crumbs: [{label: t('layout.today'), href: null}],
     date: formatDateWithWeekday(today, lang, t),
     today,
     isNarrowed,
@@ -156,14 +172,11 @@ export function todayPage(data: TodayData, reader: TodayPageContext) {
       const own = queued.filter(({heading}) => heading === id)
       const count = countTaskRecords(own)
       const isFolded = id === 'later' && hasCloserWork
-      return own.length > 0 ? {id, label: t(`home.heading.${id}`), count, isFolded, rows: groupedRowsOf(own)} : []
+      return own.length > 0 ? {id, label: t(headingKey(id, own)), count, isFolded, rows: groupedRowsOf(own)} : []
     }),
-    footLinks: notes
+    footLinks: selectNotes(data)
       .filter(({href, isReminder}) => isReminder || !isInMenu(href, entries))
-      .map(({label, about, href}) => ({
-        label: [label, about].flatMap((part) => (part ? t(part.key, part.values) : [])).join(' · '),
-        href,
-      })),
+      .map((note) => toFootLink(note, t)),
     lost: actor.grants.length === 0 && queued.length === 0 ? t('home.noRole') : null,
   }
 }

@@ -2,6 +2,7 @@
 
 import type {SelectQueryBuilder} from 'kysely'
 import {createObjectCache, forbidden, notFound} from '#lib'
+import type {Lang} from '#thai'
 import {buildCorrectionMethods} from './corrections.ts'
 import {cachedQuery} from './db/cached-query.ts'
 import type {Database, Reader} from './db/database.ts'
@@ -38,14 +39,14 @@ type EntityOptions<T extends TableName, S extends Subject> = Omit<EventOptions<T
 
 /** Creates a lookup of record names by ID, for names that `nameOf` builds from several columns. */
 export const buildNameLookup =
-  <T extends TableName>(table: T, nameOf: (row: RowOf<T>) => string): Names =>
-  async (db, ids) => {
+  <T extends TableName>(table: T, nameOf: (row: RowOf<T>, lang: Lang) => string): Names =>
+  async (db, ids, lang) => {
     const rows = await asUntypedDatabase(db)
       .selectFrom(table as 'any')
       .selectAll()
       .where('id', 'in', ids)
       .execute()
-    return new Map((rows as unknown as RowOf<T>[]).map((row) => [row.id, nameOf(row)]))
+    return new Map((rows as unknown as RowOf<T>[]).map((row) => [row.id, nameOf(row, lang)]))
   }
 
 export function entity<T extends TableName, S extends Subject>(table: T, about: EntityOptions<T, S>) {

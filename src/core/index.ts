@@ -24,7 +24,7 @@ export {batchLookups} from './db/batch-lookups.ts'
 export {awaitPipelinedStatements, inBatches, prefetchNext, readInBatches, yieldToEventLoop} from './db/batches.ts'
 export {createBucketIndex, sumByteLengths, type TrigramTable} from './db/bucket-index.ts'
 export type {SortedBucketNumbers} from './db/buckets.ts'
-export {cached, runReadOnlyRequest} from './db/cache.ts'
+export {cached, readWithoutDependencies, runReadOnlyRequest} from './db/cache.ts'
 export {insertMany, maxBatchRows, updateManyRows, upsertManyRows} from './db/cached-insert.ts'
 export {cachedQuery, runQueryWithCache} from './db/cached-query.ts'
 export {
@@ -87,6 +87,7 @@ export {retryOnLockConflict} from './db/try-again.ts'
 export {createWriteProbe} from './db/write-probe.ts'
 export {buildNameLookup, entity} from './entity.ts'
 export {translateCitation} from './i18n/citations.ts'
+export {nameImportColumn} from './i18n/import-names.ts'
 export {translateGlossaryTermsToEnglish} from './i18n/terms.ts'
 export {langs, readMessageAreas, type Translate, translator} from './i18n/translator.ts'
 export {
@@ -122,6 +123,7 @@ export {
   consoleActor,
   formatActorNameForAuditTrail,
   type Grant,
+  hasOfficeRole,
   hasRole,
   type Role,
   roles,
@@ -167,6 +169,7 @@ export {
   filterListenerEvents,
   type Listener,
   type RecordedEvent,
+  runAndRollBack,
   type Tx,
   transact,
 } from './transaction.ts'

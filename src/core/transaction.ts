@@ -11,7 +11,7 @@ import {
   TableNode,
   UpdateQueryNode,
 } from 'kysely'
-import {type Clock, conflict, forbidden, hasClockJumped, type Keys, Refusal} from '#lib'
+import {type Clock, conflict, forbidden, hasClockJumped, type Keys, type Message, Refusal} from '#lib'
 import {snakeCase} from './db/camel-case.ts'
 import type {Database, Writer} from './db/database.ts'
 import {isDuplicateKeyError, isLockConflictError} from './db/dialect.ts'
@@ -54,6 +54,11 @@ export type Tx = {
   record(...pending: NewEvent[]): void
   /** Writes the events recorded so far, so that work on many thousands of records need not keep them all in memory. */
   flush(): Promise<void>
+  /**
+   * Adds a question that the person must confirm before the transaction commits, about something that only the action
+   * can find out. It is missing where nobody can be asked, as for a job or an API client.
+   */
+  ask?: ((question: Message) => void) | undefined
 }
 
 /**
@@ -103,6 +108,23 @@ export const transact = <T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promi
   ).catch((error) => {
     throw isLockConflictError(error) ? new Refusal('busy', {key: 'refusal.busy'}) : error
   })
+
+/**
+ * Runs `act` in a transaction and rolls it back, to find out what it would do. `act` must have no effects outside the
+ * transaction.
+ * @throws Refusal as `transact` does
+ */
+export async function runAndRollBack<T>(deps: TxDeps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> {
+  const rollBack = new Error('only a trial')
+  let result!: T
+  await transact(deps, {...caller, submission: null}, async (tx) => {
+    result = await act(tx)
+    throw rollBack
+  }).catch((error) => {
+    if (error !== rollBack) throw error
+  })
+  return result
+}
 
 async function runAttempt<T>(deps: TxDeps, caller: Caller, raw: Writer, act: (tx: Tx) => Promise<T>): Promise<T> {
   let pending: NewEvent[] = []
@@ -207,6 +229,8 @@ export const housekeepingTables = new Set([
   // Archived copies of issued documents. They need no audit event of their own, because sending the document is already
   // logged.
   'issued_paper',
+  // How a draft was printed. The trail records a change of its signer or letter head with the document's record.
+  'document_draft',
   'submission',
   'job',
   // The email outbox. The trail records the events that the emails are about.

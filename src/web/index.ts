@@ -15,7 +15,14 @@ export {
 } from './forms/correction-form.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
-export {buildFormWidgets, type Fields, type Input, parseFields, type VersionedInput} from './forms/field-set.ts'
+export {
+  buildFormWidgets,
+  type Fields,
+  type Input,
+  parseFields,
+  type VersionedInput,
+  type WidgetOverrides,
+} from './forms/field-set.ts'
 export {
   buildTranslatedOptions,
   type FieldDefinition,
@@ -23,9 +30,10 @@ export {
   type FormValues,
   formModel,
   type Option,
+  toFiscalYearOptions,
   toUntranslatedOptions,
 } from './forms/form.ts'
-export type {FormDeclaration, FormSubmissionContext, FormViewContext} from './forms/form-declaration.ts'
+export type {FormDeclaration, FormPart, FormSubmissionContext, FormViewContext} from './forms/form-declaration.ts'
 export {createRecordByIdLoader, formGroup} from './forms/form-group.ts'
 export {confirmButton, type FormPageOptions} from './forms/form-page.ts'
 export {

@@ -5,15 +5,16 @@ import type {Lang} from '#thai'
 /**
  * A section that one module adds to another module's record page. `view` names the partial template that renders
  * `model`. API clients identify panels by that name, so it must not change after a release. `tab` names the page's tab
- * in which the panel appears; without it, the panel goes in the page's default place.
+ * in which the panel appears; without it, the panel goes in the page's default place. `isBookkeeping` marks a panel
+ * that a page may leave out for readers who do not keep the record.
  */
-export type Panel = {view: string; model: object; tab?: string}
+export type Panel = {view: string; model: object; tab?: string; isBookkeeping?: true}
 
 /** Loads the panels that the caller may see for one record. `subject` is the record's permission subject. */
 export type PanelLoader = (
   deps: Deps,
   caller: Caller,
-  of: {subject: string; id: string; paperAct?: string | undefined},
+  of: {subject: string; id: string; paperAct?: string | undefined; fiscalYear?: number},
   lang: Lang,
 ) => Promise<Panel[]>
 

@@ -26,7 +26,7 @@ test('in a new office the auditor, HR officer and secretary each get their own g
   t.deepEqual(await ticks(), ['000000', '100', '000'])
   t.is(await ticksOf(await as('governor', province)), '')
   for (const client of people)
-    for (const {href} of await stepsOf(client)) t.is((await client.get(href)).status, 200, href)
+    for (const {href} of await stepsOf(client)) t.true([200, 303].includes((await client.get(href)).status), href)
   await insertTestOfficial(deps, named('หน่วยงานตรวจสอบภายใน').id)
   t.deepEqual(await ticks(), ['100000', '110', '000'])
 })

@@ -9,7 +9,7 @@ import {createTestPerson} from '../support/people.ts'
 import {taskSourceForAllUsers} from '../support/services/tasks.ts'
 
 const task = (tone: TaskTone, count: number | null, href: string): Task => ({
-  label: {key: 'home.title'},
+  label: {key: 'layout.today'},
   ...(count !== null && {count}),
   href,
   tone,
@@ -29,7 +29,7 @@ test('the home page groups tasks into pending work, count tiles and links', asyn
   const page = (await client.getJson('/')).json()
   const hrefs = (list: {href: string}[]) => list.map(({href}) => href)
   t.deepEqual(hrefs(page.awaits), ['/d', '/b'])
-  t.deepEqual(page.awaits[1], {label: 'งานของฉัน', note: '1,234 รายการ', about: null, href: '/b', tone: 'danger'})
+  t.deepEqual(page.awaits[1], {label: 'วันนี้', note: '1,234 รายการ', about: null, href: '/b', tone: 'danger'})
   t.deepEqual(hrefs(page.tiles), ['/n', '/nothing'])
   t.deepEqual(hrefs(page.links), ['/way', '/jobs', '/line', '/account'])
   t.is(page.greeting, 'สวัสดี นางสาวมุกดา ใจดี')
@@ -56,7 +56,7 @@ test('the home page shows the user’s roles with their units, and the configure
     name: 'units',
     records: {
       Unit: {
-        label: 'home.title',
+        label: 'layout.today',
         readable: () => null,
         names: async (_, ids) => new Map(ids.map((id) => [id, 'สำนักงานคลังจังหวัดมุกดาหาร'])),
       },

@@ -1,6 +1,7 @@
 import test from 'ava'
 import {buildLegacyQueue} from '#app/home-json-queue.ts'
 import {anonymousActor, translator} from '#core'
+import {buildTaskQueue} from '#services/tasks'
 
 function rowSizes(sharedFields: object): number[] {
   const tasks = ['O1', 'O2', 'O3'].map((code) => ({
@@ -9,9 +10,10 @@ function rowSizes(sharedFields: object): number[] {
     ...sharedFields,
   }))
   const reader = {actor: anonymousActor, today: '2027-10-05', lang: 'en', t: translator('en')} as const
-  return buildLegacyQueue({tasks, entries: [], openSteps: [], counted: null}, reader).queue.map(
-    ({items}) => items.length,
-  )
+  return buildLegacyQueue(
+    {tasks, queue: buildTaskQueue(tasks, reader.today), entries: [], openSteps: [], counted: null},
+    reader,
+  ).queue.map(({items}) => items.length)
 }
 
 test('tasks with different labels share a row only if they have the same group label', (t) => {

@@ -19,7 +19,7 @@ import {createTestPerson, signedInClient} from '../support/people.ts'
 import {disablePermissionReplay} from '../support/permissions/replay.ts'
 import {taskSourceForAllUsers} from '../support/services/tasks.ts'
 
-const label = {key: 'home.title'}
+const label = {key: 'layout.today'}
 const count = (href: string, more: Partial<Task> = {}): Task => ({label, count: 1, href, ...more})
 const task = (href: string, dueOn: string | null): Task => ({label, about: label, href, dueOn})
 const entry = (href: string, group: NavEntry['group'], more: Partial<NavEntry> = {}): NavEntry => ({
@@ -125,6 +125,7 @@ test('Today has four headings, each sorted by date, and folds the last', async (
   )
   const {text} = await client.get('/')
   t.regex(text, /id="waiting".*\/reply.*id="overdue".*id="soon".*<details[^>]* id="later".*\/day-8/s)
+  t.is(headings[2].label, 'ภายใน 7 วัน หรือไม่มีวันครบกำหนด')
   t.false(text.includes(greeting))
   tasks.splice(0, tasks.length - 1)
   t.like((await client.getJson('/')).json().headings, [{id: 'later', isFolded: false}])
@@ -415,4 +416,14 @@ test('a committee member’s first shortcut links to the next meeting, and an ag
     (await (await signedInClient(deps, client, account)).getJson(path)).json()
   t.regex((await read('member', '/')).shortcuts[0].href, /^\/meetings\/\w{26}$/)
   t.is((await read('unit-contact', '/audits')).upcoming, 'ยังไม่มีหนังสือแจ้งการตรวจสอบครั้งต่อไป')
+})
+
+test('the JSON keeps a link that repeats the menu, and counts a late start beside its row', async (t) => {
+  const start = {...task('/a/audit', '2027-01-15'), verb: {key: 'myWork.step.begins'}}
+  const tasks = taskSourceForAllUsers(async () => [named('/a/list', {tone: 'neutral'}), start])
+  const {client} = await opened(t, moduleWith({nav: [entry('/a/list', 'audit')], tasks}))
+  const {footLinks, awaits} = (await client.getJson('/?lang=en')).json()
+  t.like(footLinks, [{href: '/a/list'}])
+  t.like(awaits, [{href: '/a/audit', note: '1 item'}])
+  t.is((await client.get('/')).text.split('href="/a/list"').length, 2)
 })

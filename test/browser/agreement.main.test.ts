@@ -47,7 +47,7 @@ test.serial(
     await add(hr, {name: 'ร้อยละของโครงการที่แล้วเสร็จ', weight: '40'})
     const agreement = await drafted(hr, 'governor.agency', treasury)
 
-    await hr.getByRole('link', {name: 'คำรับรองการปฏิบัติราชการ'}).first().click()
+    await hr.getByRole('link', {name: 'คำรับรอง', exact: true}).first().click()
     await hr.getByRole('link', {name: 'การถ่ายทอดตัวชี้วัด'}).click()
     await hr.getByText('ตัวชี้วัดที่ยังไม่มีผู้รับไปดำเนินการ 2 ตัว น้ำหนักรวมร้อยละ 100').waitFor()
     await hr.locator('.coverage tbody', {hasText: disbursement}).getByRole('link', {name: 'ถ่ายทอดตัวชี้วัด'}).click()

@@ -5,6 +5,7 @@ import {setUpAppraisalScreeningCommittee} from '../support/modules/integrity/scr
 import {provinceName, runJobsOrFail, setUpAppraisalOffice} from '../support/modules/performance/appraisals.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
+import {openUnfoldedToday} from './user-actions.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
 const today = '5/4/2570'
@@ -12,7 +13,7 @@ const phone = {width: 375, height: 740}
 
 /** Opens an appraisal form by clicking the task `tile` on the home page, and then the list row that contains `line`. */
 async function take(page: Page, tile: string, line: string): Promise<void> {
-  await page.goto('/')
+  await openUnfoldedToday(page)
   await page.getByRole('link', {name: tile}).first().click()
   await page.locator('main a.row-link', {hasText: line}).first().click()
   await page.waitForURL(/\/appraisals\/\w{26}/)

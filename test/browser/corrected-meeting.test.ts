@@ -1,6 +1,8 @@
 import test from 'ava'
 import type {Page} from 'playwright-core'
 import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../support/modules/committee/meetings.ts'
+import {setUpMinutesToAdopt} from '../support/modules/committee/proceedings.ts'
+import {countForms} from './count-forms.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
@@ -41,6 +43,7 @@ test.serial(
     await page.getByLabel('เริ่มประชุมเวลา').fill('๐๙.๓๕ น.')
     await page.getByLabel('เลิกประชุมเวลา').fill('11.20')
     await vote(page, '2', '4')
+    await page.getByRole('textbox', {name: 'งดออกเสียง'}).fill('0')
     await page.getByRole('button', {name: 'บันทึกการแก้ไข'}).click()
     await page.getByText('บันทึกผลการประชุมแล้ว').waitFor()
 
@@ -70,8 +73,29 @@ test.serial(
     ])
       t.true(message.includes(text), `${text} in ${message}`)
     t.regex(message, /ไม่เห็นชอบข้อเสนอต่อไปนี้: ลงโทษปลดออกจากราชการ/)
-    t.regex(message, /เห็นชอบ 2 ไม่เห็นชอบ 4/)
+    t.regex(message, /เห็นชอบ 2 เสียง ไม่เห็นชอบ 4 เสียง/)
     await open(meeting)
     t.is(await page.getByRole('link', {name: 'แก้ไขผลการประชุม'}).count(), 0, 'the minutes stand')
   },
 )
+
+test.serial('adopting minutes with a correction takes two forms', async (t) => {
+  const {secretary, next} = await setUpMinutesToAdopt(t)
+  const page = await house().holding(secretary.cookie ?? '')
+  const forms = countForms(page)
+  await page.goto(`${secretary.url}${next}`)
+  await page.getByRole('link', {name: 'บันทึกผลการประชุม'}).first().click()
+  await page.getByLabel('เลิกประชุมเวลา').fill('10.30')
+  for (const present of await page.getByLabel('มาที่ห้องประชุม').all()) await present.check()
+  await page.getByLabel('มีมติโดยไม่มีผู้คัดค้าน').check()
+  await page.getByLabel('มติ หรือข้อเสนอ').fill('รับรอง โดยแก้จำนวนเงินเป็น 60,000 บาท')
+  await page.getByLabel('ที่ประชุมให้แก้ไขรายงาน').check()
+  await page.getByRole('button', {name: 'บันทึกและจัดทำร่างรายงานการประชุม'}).click()
+
+  await page.locator('.notice', {hasText: 'โดยแก้จำนวนเงินเป็น'}).waitFor()
+  await page.getByLabel('ข้ออภิปราย').fill('งบประมาณ 60,000 บาท')
+  await page.getByRole('button', {name: 'บันทึกและรับรองรายงาน'}).click()
+  await page.waitForURL(/minutes$/)
+  t.regex(await textOf(page), /รับรองแล้ว.*งบประมาณ 60,000 บาท.*แก้ไขตามมติที่ประชุม/s)
+  t.is(forms.length, 2)
+})

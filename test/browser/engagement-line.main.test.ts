@@ -118,14 +118,7 @@ test.serial(
     await followLinkTo(chief, '/opening')
     await fillAndSubmit(chief, {onDay: today})
 
-    await blocked(t, chief, engagement, /ยังไม่ได้ปฏิบัติ 1 ข้อ/, 'สิ้นสุดการปฏิบัติงาน')
-    const met = {heldOn: today, place: 'ห้องประชุม', attendees: 'นายหนึ่ง', minutes: 'ชี้แจงขอบเขต'}
-    const meet = async (kind: string) => {
-      await auditor.goto(`${engagement}/meetings`)
-      await followLinkTo(auditor, '/meetings/new')
-      await fillAndSubmit(auditor, {kind, ...met})
-    }
-    await meet('opening')
+    await blocked(t, governor, engagement, /ยังไม่ได้ปฏิบัติ 1 ข้อ/, 'สิ้นสุดการปฏิบัติงาน')
     await auditor.goto(`${engagement}/papers`)
     await followLinkTo(auditor, '/papers/new')
     const written = {purpose: 'ให้ทราบว่ามีหลักฐานครบ', source: 'ทะเบียนคุม', workDone: 'ตรวจ 25 ฉบับ', result: 'ขาด 12 ฉบับ'}
@@ -140,7 +133,7 @@ test.serial(
     await fillAndSubmit(auditor, {}, 'ใบสำคัญ.pdf')
     await confirmAction(auditor, '/signature')
     t.is(await auditor.locator('main a.btn-primary[href$="/review"]').count(), 0, 'not his own')
-    await blocked(t, chief, engagement, /สอบทาน/, 'สิ้นสุดการปฏิบัติงาน')
+    await blocked(t, governor, engagement, /สอบทาน/, 'สิ้นสุดการปฏิบัติงาน')
     await chief.goto(paper)
     await followLinkTo(chief, '/review')
     await fillAndSubmit(chief, {note: 'ครบถ้วน'})
@@ -158,8 +151,6 @@ test.serial(
     await fillAndSubmit(chief, {endedOn: today})
     t.is(await state(chief), 'ร่างรายงาน')
 
-    await blocked(t, chief, engagement, /ประชุมปิด/, 'ส่งร่างรายงาน')
-    await meet('closing')
     const sent = {onDay: today, letter: 'มห 0017.6/3', responseDueOn: '14/2/2570'}
     await take(chief, engagement, 'ส่งร่างรายงานให้หน่วยรับตรวจ', sent)
     await blocked(t, chief, engagement, /คำชี้แจง/, 'เสนอรายงาน')

@@ -3,11 +3,12 @@ import type {Page} from 'playwright-core'
 import {writeWorkbook} from '#lib/sheets'
 import {positionImportFields, positionImportHeadings} from '#modules/personnel/position/position-import.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
-import type {Day} from '#thai'
+import {type Day, formatDay} from '#thai'
 import {readWordXml} from '../support/formats/word.ts'
 import {insertTestOfficial} from '../support/modules/personnel/officials.ts'
 import {seedTestUnits} from '../support/modules/personnel/units.ts'
 import {createTestPerson} from '../support/people.ts'
+import {countForms} from './count-forms.ts'
 import {setUpBrowserApp} from './support.ts'
 import {confirmAction, fillAndSubmit, followLinkTo} from './typing.ts'
 import {mainHeading, openTab, xlsxMimeType} from './user-actions.ts'
@@ -31,7 +32,7 @@ const house = setUpBrowserApp({
     const born = {เกษียณ: '1967-10-01', ปีถัดไป: '1967-10-02', สุดท้าย: '1971-10-01', หลังจากนั้น: '1971-10-02'}
     for (const [firstName, birthDate] of Object.entries(born))
       ids[firstName] = await insertTestOfficial(deps, unit, {firstName, birthDate, enteredOn: '1992-10-01'})
-    for (const firstName of ['มานะ', 'มานี', 'ปิติ', 'ชูใจ', 'วีระ'])
+    for (const firstName of ['มานะ', 'มานี', 'ปิติ', 'ชูใจ', 'วีระ', 'ก้าวหน้า', 'อำลา'])
       ids[firstName] = await insertTestOfficial(deps, unit, {firstName})
     const staff = async (who: string, name: string, input: Parameters<typeof createTestPerson>[1]) => {
       cookies[who] = (await createTestPerson(deps, {unitId: province, name, ...input})).cookie
@@ -75,8 +76,7 @@ async function decided(hr: Page, order: string, subject: string): Promise<void> 
   await governor.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
   await hr.goto(order)
   await followLinkTo(hr, '/issue')
-  const signed = {signedByName: 'นายผู้ว่า ราชการดี', signedByPost: 'ผู้ว่าราชการจังหวัดมุกดาหาร'}
-  await fillAndSubmit(hr, {manner: 'next', ...signed})
+  await fillAndSubmit(hr, {manner: 'next'})
 }
 
 async function drafted(page: Page, kind: string, subject: string, effectiveOn: string): Promise<string> {
@@ -208,12 +208,7 @@ test.serial(
     await deputy.getByText('บันทึกผลการพิจารณาแล้ว').waitFor()
     await hr.goto(acting)
     await followLinkTo(hr, '/issue')
-    await fillAndSubmit(hr, {
-      manner: 'next',
-      orderedOn: '18/1/2570',
-      signedByName: 'นายวีระ ใจดี',
-      signedByPost: position,
-    })
+    await fillAndSubmit(hr, {manner: 'next', orderedOn: '18/1/2570'})
     await hr.goto(`/personnel/units/${ids.treasury}`)
     const text = await hr.locator('#acting').innerText()
     t.regex(text, /ชูใจ[\s\S]*18 ม\.ค\. 2570 ถึง 31 ม\.ค\. 2570/)
@@ -239,6 +234,46 @@ test.serial('retirements in the fiscal years 2570 to 2574 are listed and can be 
   const [file] = await Promise.all([hr.waitForEvent('download'), hr.getByRole('link', {name: /Excel/}).click()])
   t.regex(file.suggestedFilename(), /\.xlsx$/)
 })
+
+const singleOrders: {kind: string; who: string; typed: Record<string, string>; day: Day; shows: string}[] = [
+  {
+    kind: 'promote',
+    who: 'ก้าวหน้า',
+    typed: {effectiveOn: '18/1/2570', toPositionLevel: 'ชำนาญการพิเศษ'},
+    day: '2027-01-18',
+    shows: 'ชำนาญการพิเศษ',
+  },
+  {
+    kind: 'resign',
+    who: 'อำลา',
+    typed: {effectiveOn: '1/3/2570', submittedOn: today},
+    day: '2027-03-01',
+    shows: 'พ้นจากราชการ',
+  },
+  {kind: 'retire', who: 'เกษียณ', typed: {}, day: '2027-10-01', shows: 'พ้นจากราชการ'},
+]
+
+for (const {kind, who, typed, day, shows} of singleOrders)
+  test.serial(
+    `an order to ${kind} takes three forms from the personnel file, with the signature on paper`,
+    async (t) => {
+      const hr = await as('hr')
+      const file = `/personnel/officials/${ids[who]}`
+      await hr.goto(file)
+      const sent = countForms(hr)
+      await followLinkTo(hr, `kind=${kind}&officialId=${ids[who]}`)
+      await fillAndSubmit(hr, typed)
+      await followLinkTo(hr, '/proposal')
+      await fillAndSubmit(hr, {route: 'governor'})
+      await followLinkTo(hr, '/paper')
+      const signedOn = formatDay(house().deps.clock.today(), 'th', 'numeric')
+      await fillAndSubmit(hr, {signer: 'นายผู้ว่า ราชการดี', signedOn, outcome: 'approve', manner: 'next'}, 'คำสั่ง.pdf')
+      t.is(sent.length, 3)
+      await night(day)
+      await hr.goto(file)
+      t.true((await hr.locator('main').innerText()).includes(shows))
+    },
+  )
 
 /** Selects a year in a filter, using the search box that replaces the select when there are many options. */
 async function chooseYear(page: Page, name: string, year: string): Promise<void> {

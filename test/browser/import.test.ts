@@ -13,6 +13,7 @@ import {insertExampleUnits} from '../support/modules/personnel/province.ts'
 import {listHtmlValidationErrors} from '../support/pages/html.ts'
 import {createTestPerson} from '../support/people.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {officeScreen} from './content-first.ts'
 import {setUpBrowserApp} from './support.ts'
 import {xlsxMimeType} from './user-actions.ts'
 
@@ -68,7 +69,7 @@ test.serial('an oversized import file shows a field error before it is uploaded'
 })
 
 test.serial('HR uploads the personnel workbook, previews the result, and confirms the import', async (t) => {
-  const page = await house().holding(cookie, {refusals: 'expected'})
+  const page = await house().holding(cookie, {...officeScreen, refusals: 'expected'})
   await page.goto('/personnel/officials')
   await page.getByText('ยังไม่มีข้อมูลบุคลากรในหน่วยงานที่ท่านมีสิทธิ์เข้าถึง').waitFor()
   await page.goto('/personnel/imports')
@@ -79,12 +80,21 @@ test.serial('HR uploads the personnel workbook, previews the result, and confirm
   await page.route('**/personnel/imports', (route) => route.fulfill(proxy), {times: 1})
   await page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click()
   await page.getByText('พร็อกซีเซิร์ฟเวอร์ไม่รับไฟล์เนื่องจากมีขนาดใหญ่เกินไป').waitFor()
-  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
+  await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'รอคำตอบ')
 
   await tab(page, 'ทั้งหมด 420').waitFor()
   await tab(page, 'ใหม่ 390').waitFor()
-  await tab(page, 'ไม่รับ 30').click()
-  t.is(await page.locator('tbody tr:has(.problems)').count(), 30)
+  t.regex(await page.locator('.page-main > *').first().innerText(), /^โปรดตรวจสอบก่อนนำเข้า\s+แถว/)
+  t.true((await page.evaluate<number>('document.documentElement.scrollHeight')) <= 3 * officeScreen.viewport.height)
+  await tab(page, 'ดูแถวที่จะไม่นำเข้าทั้ง 30 แถว').click()
+  await page.waitForURL(/view=refused/)
+  const rejected = page.locator('tbody tr:has(.problems):visible')
+  t.is(await rejected.count(), 10)
+  await page.emulateMedia({media: 'print'})
+  t.is(await rejected.count(), 30, 'folded rows are printed')
+  await page.emulateMedia({media: 'screen'})
+  await page.locator('.page-main .more-rows summary').click()
+  t.is(await rejected.count(), 30)
   await page.locator('tr:has(.problems)', {hasText: '31 เม.ย. 2518'}).getByText('เดือนเมษายนมี 30 วัน').waitFor()
 
   await describeUntil(page, () => confirm(page, 'นำข้อมูลเข้าทะเบียนบุคลากร', 'ยืนยันการนำเข้า'), 'นำเข้าแล้ว')
@@ -118,13 +128,13 @@ test.serial(
     const buffer = writeThirdPartyWorkbook(
       applyTableLayouts(kept, ['cover', 'title', 'twoRows', 'sheets', 'merged', 'total', 'signature']),
     )
-    const send = async (page: Page) => {
+    const send = async (page: Page, status: string) => {
       await page.goto('/personnel/imports')
       await page.getByLabel('ไฟล์บุคลากร').setInputFiles({name: 'ทะเบียน.xlsx', mimeType: xlsxMimeType, buffer})
-      await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), 'พร้อมนำเข้า')
+      await describeUntil(page, () => page.getByRole('button', {name: 'ส่งไฟล์เพื่อตรวจสอบ'}).click(), status)
     }
     const first = await house().holding(cookie)
-    await send(first)
+    await send(first, 'รอคำตอบ')
     await first.getByText('มี 4 แถวรอคำตอบนี้').waitFor()
     const office = (page: Page) => page.getByRole('combobox', {name: '“คลังฯ มห.” ในคอลัมน์หน่วยงาน'})
     await office(first).fill('คลัง')
@@ -145,7 +155,7 @@ test.serial(
     const stored = house().deps.db.selectFrom('official').selectAll().where('surname', '=', 'พลอยงาม')
     t.like(await stored.executeTakeFirst(), {salary: 1_890_000, positionLevel: 'ปฏิบัติการ'})
 
-    await send(page)
+    await send(page, 'พร้อมนำเข้า')
     await tab(page, 'ไม่เปลี่ยนแปลง 8').waitFor()
     t.is(await page.getByText('คำถามที่รอคำตอบ').count(), 0)
   },

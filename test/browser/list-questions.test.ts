@@ -73,10 +73,42 @@ test.serial(
 
 test.serial('an auditor finds the open findings and the money owed by agency within five clicks', async (t) => {
   const page = await ask(t, 'chief-auditor', '/audit/findings', (main) => {
-    const menu = main.locator('.list-arrange', {hasText: 'นับจำนวนและรวมยอดแยกตาม'})
-    return [menu.locator('summary'), linkNamed(menu, 'หน่วยรับตรวจ')]
+    const label = 'นับจำนวนและรวมยอดแยกตาม'
+    return [linkNamed(main, label), linkNamed(main.locator('.arrange-group', {hasText: label}), 'หน่วยรับตรวจ')]
   })
   t.regex((await countHeadings(page)).join(), /^หน่วยรับตรวจ,จำนวน,.*ค้าง/)
   t.regex(await page.locator('.list-counts tfoot td').last().innerText(), /^[1-9][\d,]+/)
   await openFirstCount(t, page)
 })
+
+test.serial(
+  'on a phone, the button that reveals a list’s controls stays in place, and the search hint is not cut',
+  async (t) => {
+    const faults: string[] = []
+    const mainLists = sortableListCases.filter(({isMain}) => isMain)
+    for (const [account, lists] of Map.groupBy(mainLists, (list) => list.account)) {
+      const page = await house().as(account, {viewport: {width: 375, height: 667}})
+      for (const {path} of lists) {
+        await page.goto(path)
+        const button = page.locator('.list-more > summary')
+        if ((await button.count()) === 0) continue
+        const before = await button.boundingBox()
+        await button.click()
+        const after = await button.boundingBox()
+        const [right, down] = [(after?.x ?? 0) - (before?.x ?? 0), (after?.y ?? 0) - (before?.y ?? 0)]
+        if (Math.hypot(right, down) > 1) faults.push(`${path}: the button moves by ${right}, ${down}`)
+        const overflow = await page.evaluate<number>(`(() => {
+        const box = document.querySelector('.list-search #q')
+        if (!box) return 0
+        box.focus()
+        if (getComputedStyle(box.form, '::after').content.includes(box.placeholder)) return 0
+        box.type = 'text'
+        box.value = box.placeholder
+        return box.scrollWidth - box.clientWidth
+      })()`)
+        if (overflow > 0) faults.push(`${path}: ${overflow} pixels of the hint are cut`)
+      }
+    }
+    t.deepEqual(faults, [])
+  },
+)

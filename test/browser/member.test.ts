@@ -3,7 +3,9 @@ import type {Page} from 'playwright-core'
 import type {Client} from '../support/app.ts'
 import {agendaItemInput, postAcceptedForm, setUpCommitteeWithMembers} from '../support/modules/committee/meetings.ts'
 import {setUpUpcomingMeeting} from '../support/modules/committee/member-acts.ts'
+import {attachItemEnclosures} from '../support/modules/committee/packs.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
+import {officeScreen} from './content-first.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({seed: async () => undefined})
@@ -104,6 +106,49 @@ test.serial(
     t.true(((await page.getByRole('searchbox').boundingBox())?.width ?? 0) > 300)
   },
 )
+
+test.serial(
+  'a member’s first screen of a meeting has a reply of one line, and then several agenda items',
+  async (t) => {
+    const {secretary, mali, meeting} = await setUpUpcomingMeeting(t)
+    for (const title of ['สาม', 'สี่', 'ห้า'])
+      await postAcceptedForm(t, secretary, `${meeting}/items`, agendaItemInput({title}))
+    const page = await pageOf(mali.client, meeting, officeScreen)
+    await press(page, 'รับทราบการเปลี่ยนแปลง')
+    await page.locator('#unseen').waitFor({state: 'detached'})
+    await page.reload()
+    const reply = await page.locator('#reply').boundingBox()
+    t.true((reply?.height ?? Number.NaN) <= 56)
+    const last = await page.locator('.agenda-items > li').nth(4).boundingBox()
+    t.true(last !== null && last.y + last.height <= 768)
+    t.is(await page.locator('.way-steps, .record-tabs').count(), 0)
+  },
+)
+
+test.serial('on a phone the fixed bars leave while a paper is read, and return on scrolling up', async (t) => {
+  const {secretary, mali, item} = await setUpUpcomingMeeting(t)
+  const pictures = ['ก', 'ข', 'ค', 'ง'].map((name) => ({
+    field: 'files',
+    name: `${name}.png`,
+    bytes: sampleFileBytes.png,
+  }))
+  await attachItemEnclosures(t, secretary, item, pictures)
+  const page = await pageOf(mali.client, item, phone)
+  const waitForBar = (position: string) =>
+    page.waitForFunction((wanted) => {
+      const bar = Reflect.get(globalThis, 'document').querySelector('.item-turn')
+      return Reflect.get(globalThis, 'getComputedStyle')(bar).position === wanted
+    }, position)
+  await waitForBar('sticky')
+  await page
+    .locator('.enclosure-pages')
+    .nth(1)
+    .evaluate((pages) => pages.scrollIntoView({block: 'center'}))
+  await waitForBar('static')
+  t.true(((await page.locator('.item-turn').boundingBox())?.y ?? 0) > phone.viewport.height)
+  await page.mouse.wheel(0, -40)
+  await waitForBar('sticky')
+})
 
 test.serial('on a phone a committee member adds a photo to a site visit, and then withdraws the photo', async (t) => {
   const {secretary, members, committeeId} = await setUpCommitteeWithMembers(t, {kind: 'good-governance'})

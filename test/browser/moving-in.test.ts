@@ -102,7 +102,8 @@ async function setUp(): Promise<Page> {
     ...password,
   })
   const {modules: _, ...start} = yasothonSetupInput
-  await send(await open(admin, '/', '/start'), {...start, recordsBegin: '25/1/2570'})
+  await (await open(admin, '/', '/start')).locator('[name=standardUnits]').uncheck()
+  await send(admin, {...start, recordsBegin: '25/1/2570'})
   const units = readFileSync(exampleUnitsCsvUrl, 'utf8').replaceAll('มุกดาหาร', 'ยโสธร').replaceAll('.มห,', '.ยส,')
   await followLink(await open(admin, '/', '/start/units'), '/personnel/units/import')
   await send(admin, {}, table(units))

@@ -20,7 +20,7 @@ const house = setUpBrowserApp({
     const unitId = named('จังหวัดมุกดาหาร').id
     const office = named('สำนักงานคลังจังหวัดมุกดาหาร').id
     const absent = await insertTestOfficial(deps, office, {firstName: 'หายไป'})
-    await changeOfficial(deps, absent, {absentSince: '2027-01-05', absenceExcused: 0})
+    await changeOfficial(deps, absent, {absentSince: '2027-01-05', absenceExcused: 0, noDisciplinaryCase: 1})
     const onProbation = await insertTestOfficial(deps, office, {firstName: 'ทดลอง'})
     await changeOfficial(deps, onProbation, {onProbationSince: '2026-08-01', probationEvaluations: 1})
     cookies = {

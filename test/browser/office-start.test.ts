@@ -8,6 +8,7 @@ import {createTestPerson} from '../support/people.ts'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
 import {setUpBrowserApp} from './support.ts'
+import {setFieldValue} from './typing.ts'
 
 const house = setUpBrowserApp({demo: false, seed: async () => {}})
 
@@ -18,7 +19,7 @@ test.serial(
     const page = await holding((await createTestPerson(deps, {roles: ['administrator']})).cookie)
     await page.goto('/')
     await page.getByRole('link', {name: 'กรอกข้อมูลเริ่มต้นของสำนักงาน'}).click()
-    await page.getByLabel('จังหวัด', {exact: true}).fill('ยโสธร')
+    await setFieldValue(page, page.locator('[name=province]'), 'ยโสธร')
     await page.getByLabel('เลขประจำหนังสือของสำนักงาน').fill('ยส 0017.1')
     await page.getByLabel('คำสั่งจังหวัด').fill('120')
     await page.getByLabel('ศูนย์ดำรงธรรม').uncheck()
@@ -26,9 +27,7 @@ test.serial(
     await page.getByText('บันทึกข้อมูลเริ่มต้นของสำนักงานแล้ว').waitFor()
     t.deepEqual(await deps.modulesOff(), ['damrongtham'])
 
-    await page.getByRole('link', {name: 'สร้างหน่วยงานของจังหวัด'}).click()
-    await page.getByRole('button', {name: 'สร้างหน่วยงานมาตรฐาน'}).click()
-    await page.getByRole('link', {name: 'สร้างบัญชีหัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล'}).click()
+    await page.goto('/accounts/new')
     const [role, scope] = ['บทบาท', 'ขอบเขต'].map((name) => page.getByRole('combobox', {name}).first())
     async function choose(picker: typeof role, text: string) {
       await picker?.fill(text)

@@ -6,6 +6,7 @@ import {seedProvince} from '#example/province.ts'
 import {buildTestPdf, extractPdfPages} from '../support/formats/pdf.ts'
 import {secretItemPattern} from '../support/modules/committee/packs.ts'
 import {findAxeViolations, findHorizontalOverflow} from './checks.ts'
+import {countForms} from './count-forms.ts'
 import {setUpBrowserApp} from './support.ts'
 
 const house = setUpBrowserApp({
@@ -93,6 +94,9 @@ test.serial(
     await chair.locator('canvas[data-drawn]').first().waitFor()
     t.true((await chair.evaluate<number>(inked)) > 20)
     await chair.locator('canvas').first().scrollIntoViewIfNeeded()
+    // The bar with the note's button leaves while a paper is read, and returns on scrolling up.
+    await chair.evaluate('new Promise(requestAnimationFrame).then(() => scrollBy({top: -40, behavior: "instant"}))')
+    await chair.locator('body:not(.is-reading)').waitFor()
     const place = await chair.evaluate('scrollY')
     await chair.getByRole('link', {name: 'เขียนบันทึก'}).click()
     await chair.getByRole('textbox', {name: 'บันทึกส่วนตัว'}).fill('ถามเรื่องน้ำหนัก')
@@ -114,10 +118,20 @@ test.serial(
     t.notRegex(without.join(), secretItemPattern)
     t.is(without.at(-1), whole.at(-1), 'the last page has the same number')
 
-    await secretary.goto(`${meeting}/pack/paper`)
-    await secretary.getByRole('combobox', {name: 'กรรมการ'}).fill('มาลี')
-    await secretary.getByRole('option', {name: /มาลี/}).click()
+    const forms = countForms(secretary)
+    await secretary.goto(meeting)
+    await secretary.locator('summary', {hasText: 'เพิ่มเติม'}).click()
+    await secretary.getByRole('link', {name: 'พิมพ์เล่มเอกสารให้กรรมการ'}).click()
+    await secretary.waitForURL(/paper$/)
+    const members = await secretary.getByRole('checkbox', {checked: true}).count()
     await secretary.getByRole('button', {name: 'จัดทำเล่มเอกสาร'}).click()
     await secretary.getByText('จัดทำเล่มเอกสารเสร็จแล้ว').waitFor({timeout: 60_000})
+    t.is(await secretary.locator('#pack a[download]').count(), members)
+    const [paper] = await Promise.all([
+      secretary.waitForEvent('download'),
+      secretary.getByRole('link', {name: /มาลี/}).click(),
+    ])
+    t.notRegex((await extractPdfPages(readFileSync(await paper.path()))).join(), secretItemPattern)
+    t.is(forms.length, 1, 'one form hands out all paper packs')
   },
 )

@@ -81,6 +81,7 @@ test.serial('on a phone the menu opens as an overlay, and the filters expand ins
   t.deepEqual(await findAxeViolations(page), [])
   await page.keyboard.press('Escape')
   await page.locator('#rail').waitFor({state: 'hidden'})
+  await page.locator('.list-more > summary').click()
   await page.locator('#filters > *').first().click()
   await page.getByRole('button', {name: 'ใช้ตัวกรอง'}).waitFor()
   t.deepEqual([...(await findAxeViolations(page)), ...(await findHorizontalOverflow(page))], [])

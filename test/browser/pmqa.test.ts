@@ -3,6 +3,7 @@ import type {Page} from 'playwright-core'
 import {seedProvince} from '#example/province.ts'
 import {setUpBrowserApp} from './support.ts'
 import {fillAndSubmit, followLinkTo} from './typing.ts'
+import {openUnfoldedToday} from './user-actions.ts'
 
 const house = setUpBrowserApp({seed: seedProvince})
 
@@ -31,9 +32,8 @@ test.serial(
     await followLinkTo(hr, '/pmqa/owners')
     await fillAndSubmit(hr, {'category-1': ownerId})
 
-    await owner.goto('/')
-    for (const more of await owner.locator('details.card-more > summary').all()) await more.click()
-    await owner.getByRole('link', {name: /1\.1.*ระบบการนำองค์การ/}).click()
+    await openUnfoldedToday(owner)
+    await owner.getByRole('link', {name: /ระบบการนำองค์การ/}).click()
     await followLinkTo(owner, '/file')
     await fillAndSubmit(owner, {title: 'คำสั่งคณะทำงาน'}, 'คำสั่ง.pdf')
     await followLinkTo(owner, '/pmqa/answer')
@@ -59,8 +59,7 @@ test.serial(
     await hr.getByRole('heading', {name: 'คะแนนรวม 10.00'}).waitFor()
     t.regex(await hr.locator('.way-current').innerText(), /ดำเนินการตามแผน/)
 
-    await owner.goto('/')
-    for (const more of await owner.locator('details.card-more > summary').all()) await more.click()
+    await openUnfoldedToday(owner)
     await owner.getByRole('link', {name: /ทบทวนทิศทางประจำปี/}).click()
     await owner.getByText('ปิดช่องว่างของข้อ 1.1: ผู้บริหารทบทวนผลและปรับทิศทางทุกปี').first().waitFor()
   },

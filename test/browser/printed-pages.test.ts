@@ -1,6 +1,7 @@
 import {execFileSync} from 'node:child_process'
 import test from 'ava'
 import type {Page} from 'playwright-core'
+import {translator} from '#core'
 import {thaiDigits} from '#thai'
 import {
   buildLongDocuments,
@@ -47,4 +48,37 @@ onPaper('a secret document has its classification mark at the top and bottom of 
     t.true(pages.length > 2)
     for (const text of pages) t.deepEqual(text.match(/ลับ\S*/g), [mark, mark])
   }
+})
+
+onPaper('the totals of a table that is longer than a sheet are printed once, after the last row', async (t) => {
+  const page = await house().as('hr-head')
+  const rows = '<tr><td>row</td><td>1</td></tr>'.repeat(120)
+  for (const address of ['/personnel/officials?countBy=agency,level', '/personnel/officials/retirements']) {
+    await page.goto(address)
+    for (const name of ['list', 'list list-counts', 'years-table']) {
+      const table = `<table class="${name}"><tbody>${rows}</tbody><tfoot><tr><th>total</th><td>120</td></tr></tfoot></table>`
+      const sheets = await printed(page, table)
+      t.true(sheets.length > 1)
+      t.deepEqual(sheets.join('').match(/total/g), ['total'], name)
+      t.regex(sheets.at(-1) ?? '', /total/)
+    }
+  }
+})
+
+test.serial('a printed finding has no link that changes it, and no card that has nothing to say', async (t) => {
+  const page = await house().as('chief-auditor')
+  await page.goto('/audit/findings')
+  const links = await page.locator('a.row-link').all()
+  const addresses = await Promise.all(links.slice(0, 8).map((link) => link.getAttribute('href')))
+  const thai = translator('th')
+  const prompts = ['auditCorrection.withdrawal.link', 'finding.category.title', 'offer.never'].map((key) => thai(key))
+  await page.emulateMedia({media: 'print'})
+  const found = new Set<string>()
+  for (const address of addresses) {
+    await page.goto(address ?? '')
+    const text = await page.locator('main').innerText()
+    for (const prompt of prompts) if (text.includes(prompt)) found.add(prompt)
+  }
+  t.true(addresses.length > 3)
+  t.deepEqual([...found], [])
 })

@@ -29,7 +29,7 @@ for (const width of [1366, 375])
       await voted.getByLabel('ลงคะแนน', {exact: true}).check()
       await voted.getByRole('textbox', {name: 'เห็นชอบ', exact: true}).fill('4')
       await voted.getByRole('textbox', {name: 'ไม่เห็นชอบ', exact: true}).fill('1')
-      await voted.locator('summary').first().click()
+      await voted.locator('.proceedings-rare > summary').click()
       await voted.getByRole('combobox', {name: 'นายปิติ ยินดี'}).selectOption('out')
       await first.locator('[data-said]').getByText('บันทึกร่างแล้ว').waitFor()
       t.deepEqual([await findHorizontalOverflow(first), await findAxeViolations(first)], [[], []])
@@ -68,3 +68,30 @@ test.serial('a form that is saved after confirming a warning leaves no draft in 
     t.deepEqual(await drafts(), [], path)
   }
 })
+
+test.serial(
+  'the sheet for ten items shows only the usual controls, and its Save button takes the first press',
+  async (t) => {
+    const agenda = Array.from({length: 10}, () => agendaItemInput())
+    const {secretary, meeting} = await setUpUnrecordedPastMeeting(t, agenda)
+    const page = await house().holding(secretary.cookie ?? '')
+    await page.goto(`${secretary.url}${meeting}/proceedings`)
+    const controls = await page
+      .locator('form.proceedings :is(input, select, textarea, button, summary):visible')
+      .count()
+    t.is(controls, 77)
+    await page.getByLabel('เลิกประชุมเวลา').fill('11.45')
+    for (const label of ['มาที่ห้องประชุม', 'รับทราบ'])
+      for (const choice of await page.getByLabel(label, {exact: true}).all()) await choice.check()
+    await page.locator('[name=takenBy]').fill('นางจด ครบถ้วน')
+    await page.locator('[data-said]').getByText('บันทึกร่างแล้ว').waitFor()
+    await page.evaluate(`scrollTo({top: 1e6, behavior: 'instant'})`)
+    const save = page.getByRole('button', {name: 'บันทึกและจัดทำร่างรายงานการประชุม'})
+    const box = await save.boundingBox()
+    await page.mouse.move((box?.x ?? 0) + 20, (box?.y ?? 0) + 5)
+    await page.mouse.down()
+    t.deepEqual(await save.boundingBox(), box)
+    await page.mouse.up()
+    await page.waitForURL(/minutes$/)
+  },
+)

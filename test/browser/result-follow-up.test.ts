@@ -1,7 +1,7 @@
 import test from 'ava'
 import {sampleFileBytes} from '../support/services/files.ts'
 import {setUpBrowserApp} from './support.ts'
-import {mainHeading, openActionsMenu, textboxByLabel} from './user-actions.ts'
+import {mainHeading, openActionsMenu, openUnfoldedToday, textboxByLabel} from './user-actions.ts'
 
 const house = setUpBrowserApp()
 
@@ -9,7 +9,7 @@ test.serial(
   'an officer opens an assigned rule violation from the Today page, explains it, and records an exception that was approved on paper',
   async (t) => {
     const page = await house().as('hr-officer')
-    await page.goto('/')
+    await openUnfoldedToday(page)
     await page.getByRole('link', {name: 'ตามที่ได้รับมอบหมาย'}).click()
     await page.getByRole('link', {name: 'ชี้แจงหรือรายงานการแก้ไข'}).click()
     await textboxByLabel(page, 'คำชี้แจง').fill('วันเกิดใน ก.พ.7 ไม่ตรงกับทะเบียนราษฎร')

@@ -147,8 +147,6 @@ test.serial('an official can see their own personnel file and no one else’s', 
     '/appraisal',
     '/integrity/gifts',
     '/duties/ethics',
-    '/settings/holidays',
-    '/trail',
   ])
   await clickMenuEntry(page, '/personnel/officials/own')
   await mainHeading(page, 'นางอัญชลี สิงห์ราชสาย').waitFor()

@@ -9,6 +9,7 @@ import {
   setUpUnscheduledAuditPlan,
   setUpUnscheduledEngagement,
 } from '../support/modules/audit/schedule.ts'
+import {officeScreen, smallPhoneScreen} from './content-first.ts'
 import {desktopScreen, findPageProblems} from './screen-checks.ts'
 import {setUpBrowserApp} from './support.ts'
 
@@ -104,7 +105,9 @@ async function chartOfNovember(t: ExecutionContext) {
    * Moves the mouse to a day of November in an auditor's row. `day` may be fractional: 5.9 is near the end of the 5th.
    */
   async function pointAt(officialId: string, day: number) {
-    const track = (await page.locator(`[data-auditor="${officialId}"] .gantt-track`).boundingBox())!
+    // The lane of the auditor's audit, or else the lane of the row's heading.
+    const lanes = page.locator(`[data-auditor="${officialId}"] .gantt-track:not(:has(.gantt-away))`)
+    const track = (await lanes.last().boundingBox())!
     await page.mouse.move(track.x + ((day - 1) * track.width) / 30, track.y + 14, {steps: 2})
   }
   return {
@@ -249,22 +252,59 @@ test.serial('the scheduling form finds the first period in which the whole team 
   await page.getByText('จัดเวลาตรวจของปีนี้ครบทุกเรื่องแล้ว').waitFor()
 })
 
-test.serial('a schedule of 60 audits and 12 auditors prints on one A4 page without overlapping labels', async (t) => {
-  const {chief} = await setUpUnscheduledAuditPlan(t, {items: 60, auditors: 12})
-  await postAndAssertAccepted(
-    t,
-    chief,
-    scheduleProposal2571Path,
-    acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)),
-  )
-  const page = await house().holding(chief.cookie)
-  for (const view of ['', '&by=agency']) {
-    await page.goto(chief.client.url + schedule2571Path + view)
-    const collisions = await page.evaluate(`document.fonts.ready.then(() => {
-      const boxes = [...document.querySelectorAll('.gantt-label')].map((each) => each.getBoundingClientRect())
-      return boxes.filter((a) => boxes.some((b) => a !== b && Math.abs(a.top - b.top) < 8 && a.left < b.right && b.left < a.right)).length
-    })`)
-    t.is(collisions, 0)
-    t.deepEqual(await sheetsOf(page), ['21.0 × 29.7'])
-  }
-})
+/** Lists the bars without a visible whole name, and the names that are cut or that overlap a name or a bar. */
+const findLabelProblems = (page: Page) =>
+  page.evaluate(`document.fonts.ready.then(() => {
+    const boxOf = (label) => {
+      const range = document.createRange()
+      range.selectNodeContents(label)
+      return range.getBoundingClientRect()
+    }
+    const labels = [...document.querySelectorAll('.gantt-label')]
+    const bars = [...document.querySelectorAll('.gantt-bar')]
+    const boxes = [...labels.map(boxOf), ...bars.map((bar) => bar.getBoundingClientRect())]
+    const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top + 1 < b.bottom && b.top + 1 < a.bottom
+    const isInside = (a, b) => a.left >= b.left && a.right <= b.right + 1 && a.top >= b.top - 1 && a.bottom <= b.bottom + 1
+    const nameOf = (bar) => bar.closest('.gantt-lane').querySelector('.gantt-label').innerText
+    return [
+      ...(bars.length > 0 ? [] : ['no bars']),
+      ...bars.filter((bar) => !nameOf(bar).startsWith(bar.ariaLabel.split(' · ')[0])).map((bar) => bar.ariaLabel),
+      ...labels
+        .filter((label, at) => !label.checkVisibility() || !isInside(boxes[at], label.getBoundingClientRect()) ||
+          boxes.some((other) => overlap(boxes[at], other)))
+        .map((label) => label.textContent),
+    ]
+  })`)
+
+test.serial(
+  'every bar of 60 audits and 12 auditors has its whole name, on a desk, on a phone and in print',
+  async (t) => {
+    const {deps, chief} = await setUpUnscheduledAuditPlan(t, {items: 60, auditors: 12})
+    const longTitle = 'Disbursement of provincial and cluster strategy budgets for the Mekong embankment project'
+    const {id} = await deps.db.selectFrom('planItem').select('id').executeTakeFirstOrThrow()
+    await deps.db.updateTable('planItem').set({what: longTitle}).where('id', '=', id).execute()
+    const page = await house().holding(chief.cookie)
+    async function checkLabels(path: string) {
+      await page.goto(chief.client.url + path)
+      for (const [media, {viewport}] of [
+        ['screen', officeScreen],
+        ['screen', smallPhoneScreen],
+        ['print', officeScreen],
+      ] as const) {
+        await page.setViewportSize(viewport)
+        await page.emulateMedia({media})
+        t.deepEqual(await findLabelProblems(page), [], `${path} ${media} ${viewport.width}`)
+      }
+    }
+    await checkLabels(`${scheduleProposal2571Path}&lang=en`)
+    await postAndAssertAccepted(
+      t,
+      chief,
+      scheduleProposal2571Path,
+      acceptScheduleInput(await readPageJson(chief, scheduleProposal2571Path)),
+    )
+    for (const view of ['&month=2027-11', '&by=agency', '&lang=th']) await checkLabels(schedule2571Path + view)
+    t.truthy(await page.locator('.gantt-label', {hasText: longTitle}).count())
+    t.deepEqual([...new Set(await sheetsOf(page))], ['21.0 × 29.7'])
+  },
+)

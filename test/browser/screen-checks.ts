@@ -9,7 +9,7 @@ export const desktopScreen = {viewport: {width: 1280, height: 800}, colorScheme:
  * Builds a script that replaces the current page's body with the body of `html`, which is ten times faster than
  * navigating. It then fires htmx's swap event, so that the page's scripts initialise the new content.
  */
-const bring = (html: string) => `{
+export const replaceBodyScript = (html: string) => `{
     const {body} = new DOMParser().parseFromString(${JSON.stringify(html)}, 'text/html')
     document.body.replaceWith(document.adoptNode(body))
     document.dispatchEvent(new Event('htmx:after:swap'))
@@ -50,7 +50,7 @@ type Layout = {html: string | undefined; on: 'phone' | 'desk'; leave: 'all' | 'c
  */
 export const renderAndFindOverflow = (page: Page, {html, on, leave}: Layout): Promise<string[]> =>
   page.evaluate(`(() => {
-    ${html === undefined ? '' : bring(html)}
+    ${html === undefined ? '' : replaceBodyScript(html)}
     ${on === 'phone' ? openAll() : openAll('but menus')}
     const problems = ${on === 'phone' ? horizontalOverflowScript : '[]'}
     ${{all: '', content: contentOnly, nothing: 'document.body.style.display = "none"'}[leave]}

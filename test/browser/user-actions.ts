@@ -54,6 +54,12 @@ export async function clickMenuEntry(page: Page, path: string): Promise<void> {
 }
 
 /** Locates the text input with this label. */
+/** Opens Today with its later work and its groups unfolded. */
+export async function openUnfoldedToday(page: Page): Promise<void> {
+  await page.goto('/')
+  for (const fold of await page.locator('main details:not([open]) > summary').elementHandles()) await fold.click()
+}
+
 export const textboxByLabel = (page: Page, label: string) => page.getByRole('textbox', {name: label})
 
 /** Chooses a tab of a record by the name of its panel, such as `history`. */

@@ -22,7 +22,8 @@ test('an encrypted value decrypts only with the same key and field name, and onl
   t.not(encryptFieldText(key, 'official.nationalId', '1234567890121'), sealed)
   t.throws(() => decryptFieldText(key, 'official.phone', sealed))
   t.throws(() => decryptFieldText({field: randomBytes(32)}, 'official.nationalId', sealed))
-  t.throws(() => decryptFieldText(key, 'official.nationalId', `${sealed.slice(0, -2)}AA`))
+  const altered = `${sealed.slice(0, -6)}${sealed.at(-6) === 'A' ? 'B' : 'A'}${sealed.slice(-5)}`
+  t.throws(() => decryptFieldText(key, 'official.nationalId', altered))
 })
 
 test('a blind index is deterministic, and depends on both the key and the field name', (t) => {

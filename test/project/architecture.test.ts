@@ -101,7 +101,9 @@ function loadedWith(...files: string[]): string[] {
 }
 
 test('the server and the command line import no heavy library at startup', (t) => {
-  const packages = loadedWith('src/main.ts', 'src/cli.ts').filter((name) => !/^(src\/|rules\/|node:)/.test(name))
+  const packages = loadedWith('src/main.ts', 'src/cli.ts').filter(
+    (name) => !/^(src\/|rules\/|node:|package\.json$)/.test(name),
+  )
   t.is(
     packages.sort().join(' '),
     '@casl/ability d3-scale d3-shape i18next ical-generator koa koa-helmet kysely otpauth pino qr ulid yauzl yazl zod',
@@ -191,7 +193,7 @@ test('stored JSON is read with readJson, so only the listed files call JSON.pars
     'src/app/cli/rules.ts',
     'src/core/db/mysql/url.ts',
     'src/core/i18n/citations.ts',
-    'src/core/i18n/terms.ts',
+    'src/core/i18n/message-folders.ts',
     'src/core/i18n/translator.ts',
     'src/core/rules/engine/catalogue.ts',
     'src/example/workbook.ts',
@@ -208,6 +210,7 @@ test('stored JSON is read with readJson, so only the listed files call JSON.pars
     'src/services/backup/existing-files.ts',
     'src/services/backup/restore.ts',
     'src/services/backup/sealed-file.ts',
+    'src/services/documents/draft/signing.ts',
     'src/services/documents/withheld.ts',
     'src/web/http/body.ts',
     'src/web/rendering/flash.ts',

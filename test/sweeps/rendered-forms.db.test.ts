@@ -9,9 +9,10 @@ import {serve} from '../support/app.ts'
 import {onceOf} from '../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {watchNumbersInTemplateConditions} from '../support/pages/figures.ts'
+import {fillAndSend} from '../support/pages/fill-form.ts'
 import {signedInClient} from '../support/people.ts'
-import {jsonMimeType, sendPost} from '../tools/compare/client.ts'
-import {type CrawledForm, Crawler} from '../tools/compare/crawler.ts'
+import {sendPost} from '../tools/compare/client.ts'
+import {Crawler} from '../tools/compare/crawler.ts'
 import {createRouteMatcher} from '../tools/compare/routes.ts'
 
 const thai = translator('th')
@@ -70,31 +71,6 @@ async function crawlExample(t: ExecutionContext) {
   return {deps, figures, declared, forms}
 }
 
-/** Values to try in turn in each rejected field. */
-const guesses = ['1', '15/1/2570', 'ข้อความสำหรับทดลองกรอกแบบฟอร์ม']
-
-/**
- * Submits the form as rendered, then retries with guessed values in the rejected fields. The input must be valid for
- * the test to reach the record's version check, which runs only after validation.
- */
-async function fillAndSend({user, form}: CrawledForm) {
-  let {fields} = form
-  for (let turn = 0; ; turn++) {
-    const {status, body, headers} = await sendPost(user, {...form, fields}, jsonMimeType)
-    const error =
-      status >= 400 && headers['content-type']?.startsWith(jsonMimeType) ? JSON.parse(String(body)).error : null
-    const refused = Object.keys(error?.fields ?? {}).filter(Boolean)
-    const unseen = refused.filter((name) => !form.controls.some((control) => control.name === name))
-    const guess = guesses[turn]
-    if (!guess || refused.length === 0 || unseen.length > 0) return {status, message: String(error?.message), unseen}
-    const typed = refused.map((name) => {
-      const choices = form.controls.flatMap((control) => (control.name === name ? control.choices : [])).filter(Boolean)
-      return {name, value: choices[turn] ?? choices[0] ?? guess, fixed: false}
-    })
-    fields = [...fields.filter(({name}) => !refused.includes(name)), ...typed]
-  }
-}
-
 const intended = [
   // A button without fields, which nothing can make invalid.
   '/account/calendar does not say why it is refused',
@@ -111,11 +87,13 @@ const intended = [
  */
 const zeroMeansNone = [
   'audit/analysis/_hits: more',
+  'audit/follow-up/board: total',
   'audit/risk/index: unscored',
   'audit/schedule/_timeline: height',
   'audit/schedule/_timeline: total.proposed',
   'audit/schedule/proposal: personDays',
   'committee/agenda/_papers: pages',
+  'compliance/result/_panel: earlier',
   'compliance/result/_panel: folded',
   'compliance/result/_panel: met',
   'compliance/result/_panel: open',

@@ -16,3 +16,20 @@ function holdPage() {
 // Only on a fresh navigation: after going back or reloading, the browser restores the user's scroll position.
 if (performance.getEntriesByType('navigation')[0]?.type === 'navigate') holdPage()
 addEventListener('hashchange', holdPage)
+
+/** A shorter scroll, in pixels, is taken for an unsteady finger. */
+const minScroll = 12
+let lastTop = scrollY
+
+/** Lets the fixed bars leave while the user scrolls down through an enclosure. Scrolling up brings them back. */
+function markReading() {
+  if (Math.abs(scrollY - lastTop) < minScroll) return
+  const isInPaper = [...document.querySelectorAll('details[open] > .enclosure-pages')].some((pages) => {
+    const {top, bottom} = pages.getBoundingClientRect()
+    return top < innerHeight / 2 && bottom > innerHeight / 2
+  })
+  document.body.classList.toggle('is-reading', isInPaper && scrollY > lastTop)
+  lastTop = scrollY
+}
+
+addEventListener('scroll', markReading, {passive: true})

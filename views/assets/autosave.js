@@ -71,7 +71,7 @@ function say(action, words) {
     form.querySelector('[data-said]').textContent = words
   } else if (words) {
     const link = Object.assign(document.createElement('a'), {href: action, textContent: words.split('\n')[0]})
-    const told = Object.assign(document.createElement('div'), {className: 'flash', role: 'alert'})
+    const told = Object.assign(document.createElement('div'), {className: 'flash status-float', role: 'alert'})
     told.append(link)
     document.querySelector('.page-head')?.before(told)
   }

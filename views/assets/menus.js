@@ -11,3 +11,14 @@ document.addEventListener('keydown', (event) => {
   menu.open = false
   menu.querySelector('summary').focus()
 })
+
+// A list's 'Options' button also reveals controls above itself. The page scrolls by their height, so that the button
+// stays under the finger.
+document.addEventListener('click', (event) => {
+  const button = event.target.closest('.list-more > summary')
+  if (!button) return
+  event.preventDefault()
+  const {top} = button.getBoundingClientRect()
+  button.parentElement.toggleAttribute('open')
+  scrollBy({top: button.getBoundingClientRect().top - top, behavior: 'instant'})
+})

@@ -102,7 +102,10 @@ function lineOf(matter) {
   part('code').textContent = code
   part('why').textContent = Object.values(errors ?? {}).join(' · ')
   const when = {dateStyle: 'medium', timeStyle: 'short', timeZone: 'Asia/Bangkok'}
-  line.querySelector('time').textContent = new Date(takenAt).toLocaleString('th-TH', when)
+  line.querySelector('time').textContent = new Date(takenAt).toLocaleString(
+    document.documentElement.lang === 'th' ? 'th-TH' : 'en-GB',
+    when,
+  )
   if (receipt) Object.assign(part('number'), {href: receipt.back, textContent: receipt.number})
   part('receipt').addEventListener('click', () => showReceipt(receipt, [], '_blank'))
   part('mend').addEventListener('click', () => mend(matter))

@@ -2,10 +2,12 @@ import type {Reader, Tx} from '#core'
 import {conflict} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {seedUnits} from '#modules/personnel'
+import {type AccountSlip, createFirstHrHead} from '#services/accounts'
 import {listUnusedRegisters, provinceName, setInitialRegisterNumber} from '#services/registers'
 import {changeSettings, listSettingVersions, optionalModules} from '#services/settings'
 import type {Day} from '#thai'
 import {lastNumberFieldName, type OfficeSetupInput} from './office-start.fields.ts'
+import {buildStandardUnits, parseDistrictNames} from './standard-units.ts'
 
 /**
  * Loads the data for the office setup form: the province's ID, and the registers that have not yet issued a document
@@ -20,9 +22,10 @@ export async function loadOfficeSetupState(db: Reader, today: Day) {
 
 /**
  * Saves the values of the office setup form that differ from the current state.
+ * @returns the slip of the head of HR, if that account was created
  * @throws Refusal conflict if someone else changed them in the meantime
  */
-export async function saveOfficeSetup(tx: Tx, input: OfficeSetupInput, version: number): Promise<void> {
+export async function saveOfficeSetup(tx: Tx, input: OfficeSetupInput, version: number): Promise<AccountSlip[]> {
   tx.require('change', 'Setting', {})
   const before = await loadOfficeSetupState(tx.db, tx.today)
   if (before.version !== version) throw conflict('refusal.changed')
@@ -43,6 +46,12 @@ export async function saveOfficeSetup(tx: Tx, input: OfficeSetupInput, version: 
   for (const {key: code, last} of input.lastNumbers)
     if (last !== null && last !== before.registers.find((register) => register.code === code)?.lastNumber)
       await setInitialRegisterNumber(tx, provinceId, {code, lastNumber: last, field: lastNumberFieldName(code)})
+  const name = await provinceName(tx.db, provinceId)
+  const districts = parseDistrictNames(places)
+  if (input.standardUnits)
+    await seedUnits(tx, await buildStandardUnits({name, letterPrefix: input.letterPrefix, districts}))
+  if (input.hrName === null) return []
+  return [await createFirstHrHead(tx, {id: provinceId, name}, {name: input.hrName, accountName: input.hrAccountName})]
 }
 
 /** Creates the province as the root unit, which owns the number registers. The other units are added below it later. */

@@ -1,6 +1,8 @@
 // The form in which the administrator enters all details of a new office. It can be reopened to change them.
 import {can, type Deps} from '#core'
 import {forbidden} from '#lib'
+import {hasUnits} from '#modules/personnel'
+import {canCreateFirstHrHead, showAccountSlips} from '#services/accounts'
 import {
   isSettingStored,
   listDisabledModules,
@@ -9,7 +11,7 @@ import {
   readSettings,
   settingKeys,
 } from '#services/settings'
-import {formGroup, type PageRouteRegistrar} from '#web'
+import {formGroup, type PageRouteRegistrar, redirectAfterChange} from '#web'
 import {loadOfficeSetupState, saveOfficeSetup} from './office-start.actions.ts'
 import {
   buildLastIssuedNumberFields,
@@ -28,7 +30,9 @@ export const officeSetupRoutes: PageRouteRegistrar = (router, deps) => {
       return loadOfficeSetupState(deps.db, deps.clock.today())
     },
     fields: officeSetupFields,
-    adapt: ({provinceId, registers}, ctx) => ({
+    adapt: async ({provinceId, registers}, ctx) => ({
+      ...((await hasUnits(deps.db)) && {standardUnits: null}),
+      ...(!(await canCreateFirstHrHead(deps.db)) && {hrName: null, hrAccountName: null}),
       ...(provinceId !== null && {province: null}),
       lastNumbers: buildLastIssuedNumberFields(registers, ctx.state.lang),
     }),
@@ -36,11 +40,16 @@ export const officeSetupRoutes: PageRouteRegistrar = (router, deps) => {
       ...(await storedValues(deps)),
       ...Object.fromEntries(registers.map(({code, lastNumber}) => [lastNumberFieldName(code), lastNumber || null])),
     }),
+    suggest: ({provinceId}) => ({standardUnits: provinceId === null}),
     version: ({version}) => version,
     page: (_, t) => ({above: [{label: t('setting.title'), href: '/settings'}], back: '/'}),
     check: (input) => validateOfficeSetup(input, deps.clock.today()),
     run: (tx, _, input, {version}) => saveOfficeSetup(tx, input, version),
     redirect: () => '/',
+    respond: (slips, _, ctx) =>
+      slips.length > 0
+        ? showAccountSlips(ctx, deps, slips, '/')
+        : redirectAfterChange(ctx, '/', {key: 'start.form.start.said'}),
   })
 }
 

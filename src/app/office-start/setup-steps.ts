@@ -1,7 +1,7 @@
 // What a new installation still lacks. Its administrator sees the steps as one numbered list until all are done.
 import {type Ability, can, type Deps} from '#core'
 import {hasUnits} from '#modules/personnel'
-import {listRoleHolderIds} from '#services/accounts'
+import {canCreateFirstHrHead, listRoleHolderIds, staffRolesPath} from '#services/accounts'
 import {findLastBackupTime, isKeyFileCopyConfirmed} from '#services/backup'
 import {isSettingStored, officeSetupPath} from '#services/settings'
 import type {SetupChecklist, TaskLoader} from '#services/tasks'
@@ -9,6 +9,7 @@ import type {SetupChecklist, TaskLoader} from '#services/tasks'
 export const standardUnitsPath = `${officeSetupPath}/units`
 
 const newAccountPath = '/accounts/new'
+const firstHrHeadPath = `${officeSetupPath}#f-hrName`
 
 /**
  * Loads the setup steps in order. The head of HR's account comes before other accounts, because the head of HR confirms
@@ -25,17 +26,18 @@ async function readSteps({db, clock, config}: Deps, ability: Ability) {
     listRoleHolderIds(db, 'hr-head', today),
     listRoleHolderIds(db, 'administrator', today),
   ])
+  const hrPath = heads.length === 0 && (await canCreateFirstHrHead(db)) ? firstHrHeadPath : newAccountPath
   const backupLabel = config.backupDir ? 'health.first.backupNow' : 'health.first.backup'
   return [
     {label: 'health.first.office', about: 'start.step.office', href: officeSetupPath, isDone: isNamed},
     {label: 'health.first.key', about: 'start.step.key', href: '/health', isDone: isCopied},
     {label: backupLabel, about: 'start.step.backup', href: '/health', isDone: backup !== null},
     {label: 'personnel.first.units', about: 'start.step.units', href: standardUnitsPath, isDone: areUnitsThere},
-    {label: 'health.first.hr', about: 'start.step.hr', href: newAccountPath, isDone: heads.length > 0},
+    {label: 'health.first.hr', about: 'start.step.hr', href: hrPath, isDone: heads.length > 0},
     {
       label: 'health.first.administrator',
       about: 'start.step.administrator',
-      href: newAccountPath,
+      href: staffRolesPath,
       isDone: administrators.length > 1,
     },
   ]
@@ -54,6 +56,6 @@ export const setupTasks: TaskLoader = async (deps, {ability}) => {
   const open = (await readSteps(deps, ability)).filter(({isDone}) => !isDone)
   const lacksUnits = open.some(({href}) => href === standardUnitsPath)
   return open
-    .filter(({href}) => !lacksUnits || href !== newAccountPath)
+    .filter(({href}) => !lacksUnits || ![firstHrHeadPath, newAccountPath, staffRolesPath].includes(href))
     .map(({label, href}) => ({label: {key: label}, about: {key: 'health.first.about'}, href}))
 }

@@ -7,11 +7,8 @@ import {provinceName} from '#services/registers'
 import {officeSetupPath, readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {field, formGroup, type Routes} from '#web'
-import {buildFieldError} from '#web/fields'
 import {standardUnitsPath} from './setup-steps.ts'
-import {buildStandardUnits, parseDistrictNames} from './standard-units.ts'
-
-const maxDistrictLength = 30
+import {buildStandardUnits, parseDistrictNames, validateDistrictNames} from './standard-units.ts'
 
 /** Loads the province's name and letter prefix. Returns null until the office has named its province. */
 async function findProvince(db: Reader, today: Day) {
@@ -43,10 +40,7 @@ export function standardUnitsRoutes(router: Routes, deps: Deps): void {
       const groupsOf = (office: string) => units.filter(({parent}) => parent === office).map(({name}) => name)
       return {...(await page()), offices: offices.map(({name}) => ({name, groups: groupsOf(name).join(' · ')}))}
     },
-    check: ({districts}) =>
-      typedDistricts(districts).some(({length}) => length > maxDistrictLength)
-        ? [buildFieldError('districts', 'start.districtTooLong', {most: maxDistrictLength})]
-        : [],
+    check: ({districts}) => validateDistrictNames('districts', districts),
     async run(tx, _, {districts}) {
       const province = await findProvince(tx.db, tx.today)
       if (!province) throw conflict('start.provinceFirst')

@@ -2,6 +2,7 @@
 import {readFile} from 'node:fs/promises'
 import {exampleUnitsCsvUrl, parseUnitsCsv} from '#modules/personnel'
 import {cleanText} from '#thai'
+import {buildFieldError} from '#web/fields'
 
 /** The names of districts, from a text with one district on each line. Subdistricts may follow a district's name. */
 export const parseDistrictNames = (lines: readonly string[]): string[] => [
@@ -14,6 +15,13 @@ export const parseDistrictNames = (lines: readonly string[]): string[] => [
     ),
   ),
 ]
+
+const maxDistrictLength = 30
+
+export const validateDistrictNames = (field: string, text: string | null | undefined) =>
+  parseDistrictNames(text?.split('\n') ?? []).some(({length}) => length > maxDistrictLength)
+    ? [buildFieldError(field, 'start.districtTooLong', {most: maxDistrictLength})]
+    : []
 
 /**
  * A province for which units are generated. `name` starts with จังหวัด (province). `letterPrefix` starts with the

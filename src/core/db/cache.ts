@@ -56,6 +56,12 @@ export function trackTableReads<Rows extends unknown[]>(sql: string, rows: Rows)
   return rows
 }
 
+/**
+ * Runs `read` without making the surrounding cached answer depend on its tables. Use it only if every change to what
+ * `read` returns also writes a table on which that answer depends.
+ */
+export const readWithoutDependencies = <T>(read: () => T): T => currentReading.run({tables: new Set(), rows: 0}, read)
+
 /** Runs a read-only request, in which the cache checks for table changes once instead of before every lookup. */
 export function runReadOnlyRequest<T>(act: () => Promise<T>): Promise<T> {
   const request = {since: performance.now(), isOver: false}

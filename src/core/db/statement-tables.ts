@@ -1,5 +1,5 @@
 // Which tables a statement reads or writes.
-import {once} from '#lib'
+import {createObjectCache, once} from '#lib'
 import {expectedSchemaLines} from './schema-file.ts'
 
 /**
@@ -41,14 +41,17 @@ const tables = once(
     ]),
 )
 
+/** Searching a statement's text takes longer than running most statements. */
+const cachedReadTables = createObjectCache<object, readonly string[]>(1000)
+
 /**
  * Lists the table names that occur in an SQL text, skipping words next to a dot (aliases and qualified columns). A
  * column named like a table only causes an unnecessary cache invalidation.
  */
-export function listReadTables(sql: string): string[] {
-  const known = tables()
-  return (sql.match(/(?<![\w.]|\.["`])\w+\b(?!["`]?\.)/g) ?? []).filter((word) => known.has(word))
-}
+export const listReadTables = (sql: string): readonly string[] =>
+  cachedReadTables(tables(), sql, () =>
+    (sql.match(/(?<![\w.]|\.["`])\w+\b(?!["`]?\.)/g) ?? []).filter((word) => tables().has(word)),
+  )
 
 const writeStatementPattern =
   /^\s*(?:(?:insert|replace)\b[\w\s]*?\binto|update|delete\s+from|drop table(?: if exists)?)\s+["`]?(\w+)/i

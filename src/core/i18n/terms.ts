@@ -1,19 +1,8 @@
 // English for values that are stored in Thai, such as levels, topics and the known units.
-import {existsSync, readFileSync} from 'node:fs'
-import {join} from 'node:path'
 import {once} from '#lib'
-import {messageFolders} from './translator.ts'
-
-/**
- * Reads the `[thai, english]` pairs from every `messages/terms.json` into one flat list, ignoring how the files group
- * them.
- */
-export const readTermTranslations = (): [string, string][] =>
-  messageFolders()
-    .map((folder) => join(folder, 'terms.json'))
-    .filter((file) => existsSync(file))
-    .flatMap((file) => Object.values<Record<string, string>>(JSON.parse(readFileSync(file, 'utf8'))))
-    .flatMap((group) => Object.entries(group))
+import {formatFiscalYear, formatYear} from '#thai'
+import {readTermTranslations} from './message-folders.ts'
+import {translateStoredLabel} from './stored-labels.ts'
 
 const glossary = once(() => {
   const english = new Map(readTermTranslations())
@@ -28,16 +17,30 @@ const thai = /\p{Script=Thai}/u
 /** Matches Thai in quotation marks. It is not translated, because it is text that a user typed or must type. */
 const quotedThai = /[“"][^”"]*\p{Script=Thai}/u
 
+/** The Buddhist Era year that follows a translated term, such as 'Performance agreement for fiscal year'. */
+const yearAfterTerm = /(fiscal year |(?<=\d [A-Z][a-z]+ ))(2[4-6]\d\d)\b/g
+
+const toGregorianYears = (text: string): string =>
+  text.replace(yearAfterTerm, (_, fiscal, year) => (fiscal ? formatFiscalYear : formatYear)(Number(year), 'en'))
+
 function partInEnglish(part: string): string {
   const {english, term} = glossary()
   if (quotedThai.test(part) || thai.test(part.replace(term, ''))) return part
-  return part.replace(term, (_, known, gap) => english.get(known) + (gap === undefined ? '' : ', '))
+  const translated = part.replace(term, (_, known, gap) => english.get(known) + (gap === undefined ? '' : ', '))
+  return translated === part ? part : toGregorianYears(translated)
 }
 
 /**
- * Translates Thai glossary terms in a text into English. The text is split at ` · `, and a part is translated only if
- * all its Thai words are in the glossary. A name or free text therefore stays unchanged, even if it contains a glossary
- * term.
+ * Translates Thai glossary terms and stored labels in a text into English. The text is split at ` · `, and a part is
+ * translated only if it is a stored label or all its Thai words are in the glossary. A name or free text therefore stays
+ * unchanged, even if it contains a glossary term.
  */
 export const translateGlossaryTermsToEnglish = (text: string): string =>
-  thai.test(text) ? text.split(' · ').map(partInEnglish).join(' · ') : text
+  thai.test(text) ? text.split(' · ').map(termsOrLabelInEnglish).join(' · ') : text
+
+function termsOrLabelInEnglish(part: string): string {
+  const english = partInEnglish(part)
+  return !thai.test(part) || english !== part || quotedThai.test(part)
+    ? english
+    : translateStoredLabel(part, translateGlossaryTermsToEnglish)
+}

@@ -1,9 +1,20 @@
 // The text of all pages: one file per area and language, found by key and filled in by i18next.
-import {existsSync, readdirSync, readFileSync} from 'node:fs'
+import {readdirSync, readFileSync} from 'node:fs'
 import {basename, join} from 'node:path'
 import {createInstance} from 'i18next'
 import {once} from '#lib'
-import {formatBaht, formatDay, formatInstant, formatMonth, formatNumber, type Lang} from '#thai'
+import {
+  formatBaht,
+  formatDay,
+  formatFiscalYear,
+  formatInstant,
+  formatMonth,
+  formatNumber,
+  formatYear,
+  type Lang,
+} from '#thai'
+import {nameImportColumn, nameImportColumns} from './import-names.ts'
+import {messageFolders} from './message-folders.ts'
 import {type CompiledMessage, compileMessage, type MessageFormatters} from './phrase.ts'
 
 export type {Lang}
@@ -14,18 +25,6 @@ type Values = Record<string, string | number>
 export type Translate = (key: string, values?: Values) => string
 
 const strict = process.env.NODE_ENV === 'test'
-
-/**
- * Lists the `messages` folders of all layers, services and modules. In each, a file such as `th/finding.json` holds the
- * keys `finding.*`.
- */
-export const messageFolders = once(() => {
-  const src = join(import.meta.dirname, '..', '..')
-  const within = (layer: string) => readdirSync(join(src, layer)).map((name) => join(layer, name))
-  return ['core', 'web', 'app', ...within('services'), ...within('modules')]
-    .map((owner) => join(src, owner, 'messages'))
-    .filter((folder) => existsSync(folder))
-})
 
 /** The paths of all message files of a language. */
 export const messageFiles = (lang: Lang): string[] =>
@@ -62,19 +61,44 @@ function reportMissingMessage(what: string): string {
   return what
 }
 
+const byCount = (one: string, other: string) => (count: unknown) => (Number(count) === 1 ? one : other)
+
+/**
+ * Formats that make an English word agree with a count: `row{{count, plural}}`, `entr{{count, ies}}`,
+ * `{{count, people}}`, `{{count, is}}`, `need{{count, verb}}`.
+ */
+const englishWordForms: MessageFormatters = {
+  plural: byCount('', 's'),
+  es: byCount('', 'es'),
+  ies: byCount('y', 'ies'),
+  people: byCount('person', 'people'),
+  is: byCount('is', 'are'),
+  was: byCount('was', 'were'),
+  has: byCount('has', 'have'),
+  verb: byCount('s', ''),
+}
+
 /**
  * Formats that messages may use: `{{dueOn, day}}`, `{{amount, baht}}` (satang), `{{count, number}}`, `{{count, days}}`.
- * `row{{count, plural}}` adds the English plural ending unless the count is 1.
+ * A Buddhist Era year is written in English as `FY 2027 (2570)` by `fy`, `FY 2027` by `shortFy`, `2027` by
+ * `calendarYear` and `2027 (2570)` by `bothYears`. `importName` and `importNames` add English to an import's Thai
+ * headings and accepted words.
  */
 const formats = (lang: Lang): MessageFormatters => ({
   day: (value) => formatDay(String(value), lang, 'short'),
   longDay: (value) => formatDay(String(value), lang, 'long'),
   month: (value) => formatMonth(String(value), lang),
   instant: (value) => formatInstant(String(value), lang),
+  fy: (value) => formatFiscalYear(Number(value), lang),
+  shortFy: (value) => formatFiscalYear(Number(value), lang, 'short'),
+  calendarYear: (value) => formatYear(Number(value), lang),
+  bothYears: (value) => formatYear(Number(value), lang, 'long'),
   baht: (value) => formatBaht(Number(value)),
   days: (value) => `${formatNumber(Number(value))} ${lang === 'th' ? 'วัน' : Number(value) === 1 ? 'day' : 'days'}`,
   number: (value) => formatNumber(Number(value)),
-  plural: (value) => (Number(value) === 1 ? '' : 's'),
+  importName: (value) => nameImportColumn(String(value), lang),
+  importNames: (value) => nameImportColumns(String(value), lang),
+  ...englishWordForms,
 })
 
 function load(lang: Lang): Translate {

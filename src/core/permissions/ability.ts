@@ -127,17 +127,21 @@ const matchesNoRows = (condition: unknown): boolean =>
   condition !== null &&
   Object.values(condition).some((wanted) => wanted?.$in?.length === 0)
 
-/**
- * Whether the ability allows an action on one row. The row is copied, because CASL tags the object with its subject
- * type.
- */
-export const can = <S extends Subject>(
+/** Whether the ability allows an action on one row. */
+export function can<S extends Subject>(
   ability: Ability,
   action: Action<S>,
   type: S,
   row: object,
   field?: string,
-): boolean => ability.can(action, tagged(type, {...row}), field)
+): boolean {
+  // CASL would answer for the whole type if it were given something other than an object.
+  const input = Object(row)
+  const decisive = ability
+    .possibleRulesFor(action, type)
+    .find((rule) => rule.matchesField(field) && rule.matchesConditions(input))
+  return decisive !== undefined && !decisive.inverted
+}
 
 /**
  * Returns a function that checks whether the action is allowed on a field of one row. The row's conditions are

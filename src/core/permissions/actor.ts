@@ -56,6 +56,20 @@ export type Actor = {
 export const formatActorNameForAuditTrail = ({name, token}: Pick<Actor, 'name' | 'token'>): string =>
   token ? `${name.slice(0, 179)} (API: ${token.name} #${token.id.slice(-6)})` : name
 
+/** The roles of people who take part in the office's work from outside, such as a committee's members. */
+const participantRoles: readonly Role[] = [
+  'committee-member',
+  'external-assessor',
+  'peer-reviewer',
+  'auditee-contact',
+  'centre-contact',
+  'control-contact',
+]
+
+/** Whether the actor keeps or oversees records, and so has a use for the office's own pages. Never a permission. */
+export const hasOfficeRole = ({grants}: Pick<Actor, 'grants'>): boolean =>
+  grants.some(({role}) => !participantRoles.includes(role))
+
 export const anonymousActor: Actor = {
   kind: 'nobody',
   accountId: null,

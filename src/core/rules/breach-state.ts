@@ -77,6 +77,17 @@ export function listUnmentionedLateCompletions(
     )
 }
 
+/** Lists the comparisons that keep a version's `requires` from holding. A failed alternative of a true `any` is none. */
+export function listDecisiveFailures(version: RuleVersion, reasons: readonly EvaluationReason[]): EvaluationReason[] {
+  const failed = failedComparisons(version, reasons)
+  function failuresIn(condition: RuleCondition): EvaluationReason[] {
+    if (evaluateConditionWithPredicate(condition, (leaf) => !failed.has(leaf))) return []
+    if ('all' in condition) return condition.all.flatMap(failuresIn)
+    return 'any' in condition ? condition.any.flatMap(failuresIn) : [failed.get(condition) ?? []].flat()
+  }
+  return failuresIn(version.requires)
+}
+
 const breachedVersion = ({versions}: Rule, {outcome, version}: Breach): RuleVersion | undefined =>
   outcome === 'breached' ? versions.find(({from}) => from === version) : undefined
 

@@ -18,9 +18,15 @@ export type EvaluationReason = {
 /**
  * The missing data that left a rule result undecided. `facts` names the values that are not recorded, and
  * `holidayYears` the Gregorian years without a holiday table. Both lists are empty for a decided result.
- * `recordsBeginOn` is the date on which the office's records start, and is set if the duty arose before that date.
+ * `recordsBeginOn` is the date on which the office's records start, and is set if the duty may have been done before
+ * that date. `doneBeforeRecords` is the office's answer to whether it was.
  */
-export type MissingRuleData = {facts: readonly string[]; holidayYears: readonly number[]; recordsBeginOn?: Day}
+export type MissingRuleData = {
+  facts: readonly string[]
+  holidayYears: readonly number[]
+  recordsBeginOn?: Day
+  doneBeforeRecords?: 'yes' | 'no' | 'unknown'
+}
 
 /**
  * The result of checking one record against a rule. `version` is the start date of the rule version used, or null if

@@ -1,7 +1,7 @@
 // Compliance rules, which express legal requirements as data files. Covers the files' format, the facts that modules
 // provide for the rules to check, and the wording of the results.
 
-export {breachState} from './breach-state.ts'
+export {breachState, listDecisiveFailures} from './breach-state.ts'
 export {
   CatalogueError,
   type CatalogueProblem,

@@ -19,6 +19,10 @@ export type Occurrence = {
    * reported under the fiscal year of that date.
    */
   beganOn?: Day
+  /** The first day on which the duty can be done. See `RuleRecord`. */
+  opensOn?: Day
+  /** The unit that had this duty, if that may differ from the record's unit. See `RuleRecord`. */
+  owedBy?: {unitId: string | null}
 }
 
 /**

@@ -11,6 +11,7 @@ import type {
   RecordBatchSelector,
   RecordedEvent,
   Role,
+  Tx,
 } from '#core'
 import type {Day} from '#thai'
 import type {Occurrence} from './occurrence.ts'
@@ -51,8 +52,22 @@ export interface RuleSubject {
   mend(subjectId: string, fact: string, context: FormToFixBreachContext): FormToFixBreach | Promise<FormToFixBreach>
   /** Whether the user may correct the record. By default, this requires the action `correct` on `record`. */
   mayMend?(ability: Ability, record: {id: string; unitId: string | null}): boolean
+  /**
+   * Set if access to a record follows a person after a transfer, while the results of `rules` (by default, all rules)
+   * can stay with the former unit. A user then also needs the permission to read in the result's unit, unless the record
+   * is the user's own. `selectRecordIds` selects the records of the given officials.
+   */
+  staysWithUnit?: {rules?: readonly string[]; selectRecordIds(db: Reader, officialIds: string[]): Expression<unknown>}
   /** The role that is responsible for these records, and may change the settings of their rules. */
   keeper?: Role
+  /**
+   * Set if the office's own values of these `rules` record an order that delegates a power. Such a value may start on
+   * the order's past date, and `apply` then updates the records that were entered in the meantime.
+   */
+  delegation?: {
+    rules: readonly string[]
+    apply(tx: Tx, deps: Deps, change: {name: string; from: Day}): Promise<void>
+  }
   /**
    * Selects the IDs of the child records whose compliance results are also shown on `page`. For example, the page of a
    * personnel order shows the results of its entries. All `RuleSubject`s with the same `record` must return the same
@@ -143,6 +158,12 @@ export type RuleRecord = {
    * `occurrences` still have their results.
    */
   onlyOccurrences?: boolean
+  /**
+   * The first day on which the duty can be done, such as the first day of its year. By default, it is the day from which
+   * the deadline counts. If it is before the office's records begin, the office is asked whether the duty was done. A
+   * recurring duty whose previous act is recorded needs no question, so it opens no earlier than the records.
+   */
+  opensOn?: Day
 }
 
 /**

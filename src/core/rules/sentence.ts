@@ -11,6 +11,10 @@ import {type Fact, findFactDeclaration, type RecordedFactValue} from './subject.
 /** Matches a `{{name}}` placeholder in a sentence template. */
 export const sentencePlaceholderPattern = /\{\{\s*([^}]*?)\s*\}\}/g
 
+/** Matches '1 days' and the like. A rule file has one English sentence for all counts, so it uses the plural. */
+const pluralAfterOne =
+  /((?<![\d.,])\b1 (?:[a-z]+ )?(?:day|month|year|hour|time|member|expert|committee|standard|meeting|evaluation|vote))s\b/g
+
 /**
  * Formats a result with the rule's sentence for its outcome. A placeholder is a fact, `expected.<fact>` (the value it
  * was compared with), `late.<fact>` (the days late), a parameter, `dueOn` or `nextOn`. An undecided result lists what
@@ -18,6 +22,7 @@ export const sentencePlaceholderPattern = /\{\{\s*([^}]*?)\s*\}\}/g
  */
 export function formatResultSentence(rule: Rule, evaluation: Evaluation, lang: Lang): string {
   if (evaluation.outcome === 'undecided') return undecidedSentence(rule, evaluation, lang)
+  if (evaluation.missing.doneBeforeRecords === 'yes') return describeTimeBeforeRecords(evaluation, lang).join(' ')
   if (evaluation.version === null) return translator(lang)('rules.sentence.noVersion')
   const template = selectRuleSentence(rule.sentences[evaluation.outcome] ?? rule.title, evaluation)[lang]
   const factNamed = (name: string) => findFactDeclaration(rule.subject, name.replace(/^expected\./, ''))
@@ -31,7 +36,7 @@ export function formatResultSentence(rule: Rule, evaluation: Evaluation, lang: L
     const label = (factNamed(fact)?.label[lang] ?? fact).replace(/^./, (initial) => initial.toUpperCase())
     return translator(lang)('rules.sentence.actDate', {label, day: formatFactValue(actual, lang)})
   })
-  return [sentence, ...lateDates].join(' ')
+  return [sentence.replace(pluralAfterOne, '$1'), ...lateDates].join(' ')
 }
 
 /**
@@ -70,16 +75,29 @@ export const isSameComparison = (
 
 function undecidedSentence(rule: Rule, {missing}: Evaluation, lang: Lang): string {
   const t = translator(lang)
-  const facts = missing.facts.map((name) => rule.subject.facts[name]?.label[lang] ?? name)
+  const facts = missing.facts.map((name) => {
+    const fact = rule.subject.facts[name]
+    return (fact?.question ?? fact?.label)?.[lang] ?? name
+  })
   const years = missing.holidayYears.map((year) => String(lang === 'th' ? year + 543 : year))
   const parts = [
     ...(facts.length > 0 ? [t('rules.sentence.missingFacts', {facts: facts.join(', ')})] : []),
     ...(years.length > 0 ? [t('rules.sentence.missingHolidays', {years: years.join(', ')})] : []),
-    ...(missing.recordsBeginOn
-      ? [t('rules.sentence.beforeRecords', {day: formatDay(missing.recordsBeginOn, lang, 'long')})]
-      : []),
+    ...describeTimeBeforeRecords({missing}, lang),
   ]
   return [t('rules.sentence.undecided'), ...parts].join(' ')
+}
+
+const beforeRecordsKeys = {
+  yes: 'rules.sentence.doneBeforeRecords',
+  no: 'rules.sentence.beforeRecords',
+  unknown: 'rules.sentence.unknownBeforeRecords',
+}
+
+function describeTimeBeforeRecords({missing}: Pick<Evaluation, 'missing'>, lang: Lang): string[] {
+  if (!missing.recordsBeginOn) return []
+  const day = formatDay(missing.recordsBeginOn, lang, 'long')
+  return [translator(lang)(beforeRecordsKeys[missing.doneBeforeRecords ?? 'no'], {day})]
 }
 
 function resolvePlaceholder(name: string, evaluation: Evaluation): RecordedFactValue {

@@ -41,10 +41,14 @@ type Kind =
  * Declares a value of a record (a fact) that compliance rules can check. If `confidential`, the value never appears in
  * a stored result or message. If `disciplinary`, rules that use it are reported only in the compliance statement's
  * confidential annex. If `ofOccurrence`, it exists only for each repetition of a duty, so office-defined rules cannot
- * use it. `valueKeys` maps coded values to the message keys of their labels.
+ * use it. `valueKeys` maps coded values to the message keys of their labels. If `ofEntries`, the value only tells what
+ * has been entered so far, so a failing value may mean that the work is on paper. `question` replaces the label in the
+ * list of what is not recorded.
  */
 export type Fact = Kind & {
   label: Bilingual
+  question?: Bilingual
+  ofEntries?: true
   confidential?: true
   disciplinary?: true
   ofOccurrence?: true

@@ -17,7 +17,7 @@ import {
   incrementLetterNumber,
   lockScenarioEngagement,
 } from './engagement-scenario.ts'
-import type {DemoFinding} from './engagement-story.ts'
+import {type DemoFinding, demoFindingCategories} from './engagement-story.ts'
 import {buildTextFileUpload} from './text-file.ts'
 import {workText} from './texts/engagements.ts'
 
@@ -53,6 +53,7 @@ async function createFinding(tx: Tx, scenario: EngagementScenario, finding: Demo
   return addFinding(tx, ids.engagement, {
     title,
     severity: severities[severity] ?? '',
+    category: demoFindingCategories[finding.category],
     seriousNotedOn: null,
     agencyId: ids.agency,
     criteria,

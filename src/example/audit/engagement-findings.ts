@@ -7,6 +7,7 @@ type EngagementFindingsPayload = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
 export const lateDeliveryFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.lateDelivery,
+  category: 'procurement',
   severity: 1,
   damage: 186_000,
   toReturn: 186_000,
@@ -15,6 +16,7 @@ export const lateDeliveryFinding: EngagementFindingsPayload = {
 export const thinWallFinding: EngagementFindingsPayload = {
   paper: 2,
   ...findingsText.thinWall,
+  category: 'projects',
   severity: 0,
   damage: 640_000,
   toReturn: 640_000,
@@ -23,18 +25,21 @@ export const thinWallFinding: EngagementFindingsPayload = {
 export const siteDiaryFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.siteDiary,
+  category: 'projects',
   severity: 2,
 }
 
 export const splitPurchaseFinding: EngagementFindingsPayload = {
   paper: 0,
   ...findingsText.splitPurchase,
+  category: 'procurement',
   severity: 1,
 }
 
 export const medicineNearExpiryFinding: EngagementFindingsPayload = {
   paper: 2,
   ...findingsText.nearExpiry,
+  category: 'procurement',
   severity: 2,
   damage: 84_500,
 }
@@ -42,12 +47,14 @@ export const medicineNearExpiryFinding: EngagementFindingsPayload = {
 export const higherPriceFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.higherPrice,
+  category: 'procurement',
   severity: 2,
 }
 
 export const overdueLoansFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.overdueLoans,
+  category: 'finance',
   severity: 1,
   toReturn: 214_000,
 }
@@ -55,12 +62,14 @@ export const overdueLoansFinding: EngagementFindingsPayload = {
 export const missingReceiptsFinding: EngagementFindingsPayload = {
   paper: 0,
   ...findingsText.missingReceipts,
+  category: 'finance',
   severity: 3,
 }
 
 export const duplicatePaymentFinding: EngagementFindingsPayload = {
   paper: 0,
   ...findingsText.paidTwice,
+  category: 'finance',
   severity: 1,
   damage: 45_000,
   toReturn: 45_000,
@@ -69,6 +78,7 @@ export const duplicatePaymentFinding: EngagementFindingsPayload = {
 export const unsettledAdvancesFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.unsettled,
+  category: 'finance',
   severity: 1,
   toReturn: 312_000,
 }
@@ -76,5 +86,6 @@ export const unsettledAdvancesFinding: EngagementFindingsPayload = {
 export const vehicleRepairsFinding: EngagementFindingsPayload = {
   paper: 1,
   ...findingsText.repairs,
+  category: 'control',
   severity: 3,
 }

@@ -13,7 +13,9 @@ import {
 } from '#modules/audit/fieldwork/engagement/engagement.actions.ts'
 import {readEngagementWithRelatedRecords} from '#modules/audit/fieldwork/engagement/read-engagement.ts'
 import {issueAuditNotice} from '#modules/audit/fieldwork/engagement/step.actions.ts'
+import {distributeDueDatesEvenly} from '#modules/audit/fieldwork/programme/due-days.ts'
 import {addProcedure} from '#modules/audit/fieldwork/programme/procedure.actions.ts'
+import {loadScheduledWorkingDays} from '#modules/audit/fieldwork/programme/procedure.store.ts'
 import {reviewProgramme, submitProgramme} from '#modules/audit/fieldwork/programme/programme-review.actions.ts'
 import {programmeFingerprint} from '#modules/audit/fieldwork/programme/programme-review.ts'
 import {assignTeamMember} from '#modules/audit/fieldwork/team/team.actions.ts'
@@ -30,8 +32,8 @@ import {workText} from './texts/engagements.ts'
  * of them with one reason.
  */
 function addSchedulingSteps({story, ids, officials, put, later}: EngagementScenario): void {
-  for (const {who, from, to, days, inYear} of story.slots ?? [])
-    put(-24, 'chief-auditor', (tx) => {
+  for (const {who, from, to, days, inYear, scheduledOn = -24} of story.slots ?? [])
+    put(scheduledOn, 'chief-auditor', (tx) => {
       const start = fiscalYearStart(story.year)
       // With `inYear`, `from` and `to` count days from the start of the fiscal year. If that would schedule the auditor
       // before the fieldwork begins, both dates are shifted later.
@@ -144,8 +146,13 @@ const addNoticeStep = (scenario: EngagementScenario): void =>
  * may not approve their own programme.
  */
 function addProgrammeSteps(scenario: EngagementScenario): void {
-  const {ids, kit, officials, put, at} = scenario
+  const {ids, kit, officials, put, later} = scenario
   put(-15, 'auditor', async (tx) => {
+    const days = await loadScheduledWorkingDays(tx.db, await lockScenarioEngagement(tx, scenario), tx.today)
+    const dueDates = distributeDueDatesEvenly(
+      kit.procedures.map(() => null),
+      {days},
+    )
     for (const [index, {subject, purpose, what, population, sample}] of kit.procedures.entries())
       ids.procedures.push(
         await addProcedure(tx, ids.engagement, {
@@ -155,7 +162,7 @@ function addProgrammeSteps(scenario: EngagementScenario): void {
           population,
           sample,
           officialId: index < 2 ? officials.auditor : officials.chief,
-          dueOn: at(15 + index * 5),
+          dueOn: dueDates[index] ?? later(15 + index * 5),
           version: 0,
         }),
       )

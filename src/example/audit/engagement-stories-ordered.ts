@@ -9,24 +9,28 @@ type FindingContent = Omit<DemoFinding, 'answer' | 'steps' | 'dueIn'>
 const lateRemittance: FindingContent = {
   paper: 1,
   ...findingsText.lateRemittance,
+  category: 'finance',
   severity: 1,
 }
 
 const unsignedReports: FindingContent = {
   paper: 0,
   ...findingsText.unsignedReports,
+  category: 'control',
   severity: 2,
 }
 
 const keyHolders: FindingContent = {
   paper: 0,
   ...findingsText.keyHolders,
+  category: 'control',
   severity: 2,
 }
 
 const narrowTerms: FindingContent = {
   paper: 0,
   ...findingsText.narrowTerms,
+  category: 'procurement',
   severity: 1,
 }
 
@@ -43,6 +47,8 @@ export const specialOrderEngagements = (year: number): DemoEngagement[] => [
     of: 'year',
     until: 'follow-up',
     agency: treasury,
+    // The follow-up visit, in October of the next fiscal year.
+    slots: [{who: 'auditor', from: 180, to: 201, days: 12, scheduledOn: 170}],
     kit: 'cash',
     ordered: {
       ...storiesText.ordered.cash.opening,
@@ -129,12 +135,14 @@ export const specialOrderEngagements = (year: number): DemoEngagement[] => [
       {
         ...unsignedReports,
         ...findingsText.outdatedAccess,
+        category: 'systems',
         dueIn: 45,
         answer: {stance: 'agree', action: storiesText.ordered.electronicReceipts.accessAction, waits: true},
       },
       {
         ...keyHolders,
         ...findingsText.cancelledReceipts,
+        category: 'systems',
         severity: 3,
         dueIn: 45,
         answer: {stance: 'agree', action: storiesText.ordered.electronicReceipts.cancellationAction},
@@ -166,13 +174,16 @@ export const specialOrderEngagements = (year: number): DemoEngagement[] => [
     of: 'today',
     until: 'notified',
     agency: 'ที่ทำการปกครองอำเภอดอนตาล',
-    slots: [{who: 'second', from: 29, to: 39, days: 7}],
+    slots: [
+      {who: 'second', from: 305, to: 344, days: 20, inYear: true},
+      {who: 'auditor', from: 326, to: 358, days: 15, inYear: true},
+    ],
     kit: 'assets',
     ordered: {
       ...storiesText.ordered.inventoryCheck,
       kind: 'compliance',
       letter: 'มห 0017/4302',
-      days: 8,
+      days: 36,
     },
     findings: [],
   },
@@ -182,13 +193,16 @@ export const specialOrderEngagements = (year: number): DemoEngagement[] => [
     of: 'today',
     until: 'planned',
     agency: 'สำนักงานเกษตรและสหกรณ์จังหวัดมุกดาหาร',
-    slots: [{who: 'second', from: 30, to: 39, days: 7}],
+    slots: [
+      {who: 'second', from: 217, to: 267, days: 25, inYear: true},
+      {who: 'chief', from: 256, to: 288, days: 14, inYear: true},
+    ],
     kit: 'vehicles',
     ordered: {
       ...storiesText.ordered.vehicles,
       kind: 'management',
       letter: 'มห 0017/4377',
-      days: 8,
+      days: 40,
     },
     findings: [],
   },

@@ -12,6 +12,15 @@ export type FindingStep = {
   returned?: number
 }
 
+/** The default categories of findings that the example uses. */
+export const demoFindingCategories = {
+  finance: 'การเงินและบัญชี',
+  procurement: 'การจัดซื้อจัดจ้างและพัสดุ',
+  projects: 'การดำเนินโครงการ',
+  control: 'ระบบการควบคุมภายใน',
+  systems: 'ระบบสารสนเทศ',
+} as const
+
 /**
  * A finding of an example engagement. `severity` is an index into the office's severity levels, 0 being the most
  * severe. `dueIn` counts days after the draft report. Amounts are in baht.
@@ -19,6 +28,7 @@ export type FindingStep = {
 export type DemoFinding = {
   title: string
   severity: 0 | 1 | 2 | 3
+  category: keyof typeof demoFindingCategories
   criteria: string
   found: string
   cause: string
@@ -60,6 +70,8 @@ type DemoSlot = {
   to: number
   days: number
   inYear?: true
+  /** The day on which the slot is entered, counted from the start of fieldwork. By default, before the notice. */
+  scheduledOn?: number
 }
 
 /**

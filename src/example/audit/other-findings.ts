@@ -13,6 +13,7 @@ import {loadSeverityLevels} from '#modules/audit/follow-up/finding/severity.ts'
 import {addDays} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
 import {demoWorkProgrammes} from './engagement-kits.ts'
+import {demoFindingCategories} from './engagement-story.ts'
 import {buildTextFileUpload} from './text-file.ts'
 import {otherFindingsText as text, universeText} from './texts/index.ts'
 
@@ -26,6 +27,7 @@ const externalFindings = [
     ago: 170,
     dueIn: 120,
     severity: 1,
+    category: demoFindingCategories.projects,
     title: text.idleEquipment.title,
     conditionFound: text.idleEquipment.conditionFound,
     recommendation: text.idleEquipment.recommendation,
@@ -40,6 +42,7 @@ const externalFindings = [
     ago: 40,
     dueIn: 70,
     severity: 2,
+    category: demoFindingCategories.finance,
     title: text.suspenseAccount.title,
     conditionFound: text.suspenseAccount.conditionFound,
     recommendation: text.suspenseAccount.recommendation,

@@ -194,6 +194,7 @@ async function recordItemOutcome(
     way: 'assent',
     for: null,
     against: null,
+    abstained: null,
     casting: null,
     text: matter.proposal ?? '',
     instead: null,

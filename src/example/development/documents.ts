@@ -1,10 +1,10 @@
 // The governor of the example province has approved this year's development plan and decorations list.
 import type {Deps} from '#core'
 import {toBuddhistCalendarYear} from '#modules/development/decoration/list.ts'
-import {ensureDevelopmentDocument, proposeDevelopmentDocument} from '#modules/development/document/document.actions.ts'
+import {ensureDevelopmentDocument, yearlyDevelopmentDocument} from '#modules/development/document/document.actions.ts'
 import {decorationListDocumentType, developmentPlanDocumentType} from '#modules/development/document/document.ts'
 import {findUnitByName} from '#modules/personnel'
-import {signApprovalRequest} from '#services/approvals'
+import {proposeYearlyDocument, signApprovalRequest} from '#services/approvals'
 import {addDays, fiscalYearOf, fiscalYearStart} from '#thai'
 import {createBackdatedRunner} from '../acting.ts'
 
@@ -18,10 +18,16 @@ export async function seedApprovedDevelopmentDocuments(deps: Deps): Promise<void
   ] as const) {
     const act = createBackdatedRunner(deps, day)
     const requestId = await act('hr-officer', async (tx, then) =>
-      proposeDevelopmentDocument(tx, then, await ensureDevelopmentDocument(tx, {unitId, matter, year}), {
-        route: 'governor',
-        note: null,
-      }),
+      proposeYearlyDocument(
+        tx,
+        then,
+        yearlyDevelopmentDocument,
+        await ensureDevelopmentDocument(tx, {unitId, matter, year}),
+        {
+          route: 'governor',
+          note: null,
+        },
+      ),
     )
     await act('governor', (tx, then) =>
       signApprovalRequest(tx, then, requestId, {outcome: 'approve', words: null, returnTo: null, version: 1}),

@@ -2,7 +2,7 @@
 
 import type {Deps} from '#core'
 import {type DutyTable, dutySubject} from '#modules/duties/duty.ts'
-import {proposeEthicsDocument} from '#modules/duties/ethics/document.actions.ts'
+import {yearlyEthicsDocuments} from '#modules/duties/ethics/document.actions.ts'
 import {
   addEthicsActivity,
   answerEthicsQuestion,
@@ -14,7 +14,7 @@ import {conductBreaches} from '#modules/duties/ethics/ethics.store.ts'
 import {type EthicsDocumentKind, ethicsStandardsInForce} from '#modules/duties/ethics/ethics.ts'
 import {planEthicsActivity} from '#modules/duties/ethics/plan.actions.ts'
 import {loadActorByUsername} from '#services/accounts'
-import {findOpenDecision, signApprovalRequest} from '#services/approvals'
+import {findOpenDecision, proposeYearlyDocument, signApprovalRequest} from '#services/approvals'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {isTodayOrEarlier} from '../acting.ts'
 import {ethicsText as text} from './texts/index.ts'
@@ -28,7 +28,7 @@ const activities = [
 
 async function approveDocument(all: Deps, dutyId: string, kind: EthicsDocumentKind, day: Day): Promise<void> {
   await createDatedAccountActionRunner(all, 'hr-officer')(day, (tx, deps) =>
-    proposeEthicsDocument(tx, deps, dutyId, kind, {route: 'governor', note: null}),
+    proposeYearlyDocument(tx, deps, yearlyEthicsDocuments[kind], dutyId, {route: 'governor', note: null}),
   )
   await createDatedAccountActionRunner(all, 'governor')(day, async (tx, deps) => {
     const request = await findOpenDecision(tx.db, dutySubject, dutyId)

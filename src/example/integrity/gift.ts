@@ -73,7 +73,14 @@ export async function seedGiftDeclarations(deps: Deps, provinceId: string): Prom
   })
   const letter = {sentUpTo: text.clock.sentUpTo, sentUpLetter: 'มห 0017.5/112', sentUpOn: ago(8)}
   await as('hr-officer', ago(8), (tx, then) =>
-    sendGiftReportToMinistry(tx, then, clock, {...letter, scan: null, signerChanges: null, files: [], version: 1}),
+    sendGiftReportToMinistry(tx, then, clock, {
+      ...letter,
+      signerId: null,
+      scan: null,
+      signerChanges: null,
+      files: [],
+      version: 1,
+    }),
   )
   await report('official', ago(3), {
     ...{what1: text.hamper.what, value1: '1,500', giver: text.hamper.giver},

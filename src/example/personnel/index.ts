@@ -51,7 +51,7 @@ const listFileEdits = (today: Day): FileEdit[] => [
   {
     nationalId: '9490612551903',
     reason: text.reasons.absent,
-    fields: {absentSince: addDays(today, -20), absenceExcused: 'no'},
+    fields: {absentSince: addDays(today, -20), absenceExcused: 'no', noDisciplinaryCase: 'yes'},
   },
   {
     nationalId: '9490415165172',

@@ -52,8 +52,9 @@ const request = (kind: LeaveKind, from: Day, to: Day, reason: string | null = nu
   ...{
     birthOn: null,
     ceremonyOn: null,
+    spousePostedOn: null,
     returnedFrom: null,
-    hasCertificate: false,
+    hasCertificate: null,
     contact: '042-000-000',
     standIn: null,
   },

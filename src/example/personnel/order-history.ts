@@ -93,11 +93,16 @@ async function setInitialSalaries(tx: Tx, officials: readonly OfficialRow[], day
   }
 }
 
-/** Gives everybody who changed posts after entering service an earlier post one level lower. */
+/**
+ * Gives those who changed posts after entering service an earlier post one level lower. Directors and officials at the
+ * lowest level get none: nobody enters the service as a director, and a post at the same level would backdate the level.
+ */
 async function earlierPosts(tx: Tx, officials: readonly OfficialRow[]): Promise<void> {
-  const moved = officials.filter(
-    ({enteredOn, positionSince}) => positionSince !== null && positionSince > enteredOn && positionSince <= tx.today,
-  )
+  const moved = officials
+    .filter(hasEarlierLevel)
+    .filter(
+      ({enteredOn, positionSince}) => positionSince !== null && positionSince > enteredOn && positionSince <= tx.today,
+    )
   await insertMany(
     tx.db,
     'officialPosting',
@@ -114,6 +119,10 @@ async function earlierPosts(tx: Tx, officials: readonly OfficialRow[]): Promise<
     ),
   )
 }
+
+const hasEarlierLevel = (official: OfficialRow): boolean =>
+  official.positionLevel === null ||
+  (levelBelow(official) !== official.positionLevel && !['อำนวยการ', 'บริหาร'].includes(official.positionType ?? ''))
 
 function levelBelow({positionType, positionLevel}: OfficialRow): string | null {
   if (positionType === null || positionLevel === null) return positionLevel

@@ -3,7 +3,7 @@
 
 import {type Deps, transact, translator} from '#core'
 import {answerCertificateRequest, requestCertificate} from '#modules/personnel/certificate/certificate.actions.ts'
-import {listCertificateSigners} from '#modules/personnel/certificate/certificate.paper.ts'
+import {loadCertificateSigning} from '#modules/personnel/certificate/certificate.paper.ts'
 import {buildEntryFormValues} from '#modules/personnel/entry/entry.page.ts'
 import {listOfficialEntries} from '#modules/personnel/entry/entry.store.ts'
 import {findEntryKind} from '#modules/personnel/entry/entry-kind.ts'
@@ -45,7 +45,7 @@ export async function seedCertificateRequests(deps: Deps): Promise<void> {
   const id = owner.actor.officialId ?? ''
   const row = await findVisibleOfficial(deps.db, hr.ability, id)
   if (!row) throw new Error('the example official has no file')
-  const [signer] = await listCertificateSigners(deps, deps.db, row)
+  const [signer] = (await loadCertificateSigning(deps, deps.db, row)).signers
   const issued = await transact(deps, owner, (tx) =>
     requestCertificate(tx, id, {purpose: text.certificates.mortgage, withSalary: true}),
   )

@@ -10,6 +10,8 @@ type Workbook = {
   widths?: readonly (number | undefined)[]
   /** Long texts wrap. */
   wrap?: boolean
+  /** Footnotes under the rows. They begin with an asterisk, by which an import knows that they are not data. */
+  notes?: readonly string[]
   rows: Iterable<readonly ExportCellValue[]> | AsyncIterable<readonly ExportCellValue[]>
 }
 
@@ -42,6 +44,8 @@ async function* sheetPieces(workbook: Workbook): AsyncGenerator<Buffer> {
     yield Buffer.from(xml)
     xml = ''
   }
+  for (const [index, note] of (workbook.notes ?? []).entries())
+    xml += buildXlsxRowXml(row + 2 + index, [`* ${note}`], cellStyleIds.text)
   yield Buffer.from(`${xml}</sheetData>${filter(headings.length, row)}</worksheet>`)
 }
 

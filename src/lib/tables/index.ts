@@ -39,4 +39,4 @@ export {
 } from './target.ts'
 export {cleanCell, isBlankOrDash, normaliseForMatching, truncateAndMaskIds} from './texts.ts'
 export {joinThaiLineBreaks} from './values.ts'
-export {buildAllowedValuesMatcher, sortChoicesBySimilarity} from './vocabulary.ts'
+export {buildAcceptedWordsHint, buildAllowedValuesMatcher, sortChoicesBySimilarity} from './vocabulary.ts'

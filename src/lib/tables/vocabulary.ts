@@ -18,6 +18,11 @@ export function sortChoicesBySimilarity(text: string, words: readonly AllowedVal
   return words.toSorted((one, other) => rank(one) - rank(other)).map(({value, label}) => ({value, label}))
 }
 
+export const buildAcceptedWordsHint = (words: readonly {label: string}[]) => ({
+  key: 'workbook.choices',
+  values: {choices: words.map(({label}) => label).join(', ')},
+})
+
 /**
  * Builds the matcher for an imported column with a fixed set of allowed values. A cell may contain a value, its label
  * or an alias. Other text gets the error from `wrong` until the user chooses which value was meant.
@@ -32,7 +37,7 @@ export function buildAllowedValuesMatcher(
       [value, label, ...also].map((each) => [normaliseForMatching(each) || each, value]),
     ),
   )
-  const hint = {key: 'workbook.choices', values: {choices: words.map(({label}) => label).join(', ')}}
+  const hint = buildAcceptedWordsHint(words)
   return {
     name,
     all: words.map(({value, label}) => ({value, label})),

@@ -35,3 +35,17 @@ export function formatMonth(day: string, lang: Lang, style: 'short' | 'long' = '
   const year = lang === 'th' ? yearOf(day) + buddhistEraYearOffset : yearOf(day)
   return `${months[lang][style][monthOf(day) - 1]} ${year}`
 }
+
+/**
+ * Formats a Buddhist Era year: `2570` in Thai, `2027` in English. The long style, `2027 (2570)`, is for a year that
+ * also appears in document numbers.
+ */
+export function formatYear(year: number, lang: Lang, style: 'short' | 'long' = 'short'): string {
+  if (lang === 'th') return String(year)
+  const gregorian = year - buddhistEraYearOffset
+  return style === 'long' ? `${gregorian} (${year})` : String(gregorian)
+}
+
+/** Formats a fiscal year: `2570` in Thai, `FY 2027 (2570)` in English; short `FY 2027`. */
+export const formatFiscalYear = (year: number, lang: Lang, style: 'short' | 'long' = 'long'): string =>
+  `${lang === 'th' ? '' : 'FY '}${formatYear(year, lang, style)}`

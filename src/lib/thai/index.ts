@@ -1,7 +1,7 @@
 // Thai dates, fiscal years, working days, numbers, money, names, national ids, and text for searching and sorting.
 
 export {spellOutBahtAmount} from './baht-words.ts'
-export {formatDay, formatInstant, formatMonth} from './buddhist-date.ts'
+export {formatDay, formatFiscalYear, formatInstant, formatMonth, formatYear} from './buddhist-date.ts'
 export {cleanLines, cleanText, cleanTextKeepingTabs, isCleanText, isSameNormalisedText} from './clean-text.ts'
 export {readClockTime} from './clock-time.ts'
 export {
@@ -89,6 +89,7 @@ export {
 export {buildNormalisedSearchText, listSpellingVariants} from './search-key.ts'
 export {sortKey} from './sort-key.ts'
 export {englishTitles, personTitles, readTitle, splitTitle} from './title.ts'
+export {translateThaiDate} from './translate-date.ts'
 export {
   findFirstMisalignedTableRow,
   type ListBlock,

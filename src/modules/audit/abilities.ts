@@ -71,7 +71,15 @@ export const abilities: DefineAbilities = ({actor, allow, has, units, provinces}
   if (has('chief-auditor')) {
     allow('read', 'Reading', {subject: {$in: accessMonitoredSubjects}})
     allow('read', 'Reading', {
-      type: {$in: ['audit.universe.exported', 'audit.findings.exported', 'audit.schedule.exported']},
+      type: {
+        $in: [
+          'audit.universe.exported',
+          'audit.findings.exported',
+          'audit.schedule.exported',
+          'audit.engagements.exported',
+          'audit.torts.exported',
+        ],
+      },
     })
   }
   if (has(...audience)) {

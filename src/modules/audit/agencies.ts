@@ -2,6 +2,7 @@
 
 import {cached, type Reader} from '#core'
 import {unitDirectory} from '#modules/personnel'
+import {fiscalYearEnd} from '#thai'
 import type {Option} from '#web'
 
 /**
@@ -41,6 +42,17 @@ const loadAgencyCache = cached(async (db): Promise<CachedAgencies> => {
 export const listAuditableAgencies = async (db: Reader): Promise<Agency[]> => (await loadAgencyCache(db)).list
 
 export const agenciesById = async (db: Reader): Promise<ReadonlyMap<string, Agency>> => (await loadAgencyCache(db)).byId
+
+/** The agencies by id, under the names that they had at the end of a fiscal year. */
+export const loadAgenciesOfYear = cached(async (db: Reader, year: number): Promise<ReadonlyMap<string, Agency>> => {
+  const then = await unitDirectory(db, fiscalYearEnd(year))
+  return new Map(
+    (await listAuditableAgencies(db)).map((agency) => {
+      const unit = then.get(agency.id)
+      return [agency.id, unit ? {...agency, name: unit.label, plainName: unit.name} : agency]
+    }),
+  )
+})
 
 /** All internal audit units, including closed ones. */
 export const auditUnitIds = async (db: Reader): Promise<string[]> => (await loadAgencyCache(db)).auditUnitIds

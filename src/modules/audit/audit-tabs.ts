@@ -18,7 +18,10 @@ export type AuditTab = (typeof tabDefinitions)[number]['tab']
 /** The tabs this reader may open, and which of them is current. */
 export const auditTabs = (current: AuditTab, ability: Ability, t: Translate) => ({
   crumbs: [
-    {label: t('audit.nav'), href: auditPath},
+    // The menu opens the overview, or the plans for audited agencies, so both pages have the menu entry's name.
+    ...(current !== 'overview' && current !== 'plans' && canSome(ability, 'read', 'RiskAssessment')
+      ? [{label: t('audit.nav'), href: auditPath}]
+      : []),
     {label: t(`audit.tab.${current}`), href: null},
   ],
   tabsLabel: t('audit.nav'),

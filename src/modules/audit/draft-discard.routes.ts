@@ -39,7 +39,7 @@ type DraftKind = {
 const draftKinds: DraftKind[] = [
   {
     list: plansPath,
-    label: 'audit.plan.many',
+    label: 'audit.nav',
     async find(db, ability, id, t) {
       const plan = await annualAuditPlans.one(db, ability, id)
       if (!plan) return undefined

@@ -1,19 +1,26 @@
 import {type Ability, canSome} from '#core'
 import type {SetupChecklist} from '#services/tasks'
-import {engagementsPath} from './fieldwork/engagement/engagement.ts'
 import {selectCurrentAuditors} from './planning/auditor/auditor.store.ts'
 import {auditorsPath} from './planning/auditor/auditor.ts'
 import {chartersPath} from './planning/charter/audit-charter.ts'
 import {plansPath} from './planning/plan/annual-audit-plan.ts'
 import {riskPath} from './planning/risk/risk-assessment.ts'
+import {schedulePath} from './planning/schedule/slot.ts'
 import {universePath} from './planning/universe/auditable.ts'
 
+// An office starts in the middle of a year, with a plan that is already signed. That plan therefore comes first.
 const steps: SetupChecklist['steps'] = [
   {
     messages: 'auditStart.auditors',
     href: auditorsPath,
     doneBy: (db) => selectCurrentAuditors(db).select('official.id'),
   },
+  {
+    messages: 'auditStart.plan',
+    href: plansPath,
+    doneBy: (db) => db.selectFrom('annualAuditPlan').select('id').where('approvedOn', 'is not', null),
+  },
+  {messages: 'auditStart.engagement', href: schedulePath, doneBy: (db) => db.selectFrom('engagement').select('id')},
   {
     messages: 'auditStart.charter',
     href: chartersPath,
@@ -25,12 +32,6 @@ const steps: SetupChecklist['steps'] = [
     href: riskPath,
     doneBy: (db) => db.selectFrom('riskAssessment').select('id').where('completedOn', 'is not', null),
   },
-  {
-    messages: 'auditStart.plan',
-    href: plansPath,
-    doneBy: (db) => db.selectFrom('annualAuditPlan').select('id').where('approvedOn', 'is not', null),
-  },
-  {messages: 'auditStart.engagement', href: engagementsPath, doneBy: (db) => db.selectFrom('engagement').select('id')},
 ]
 
 export const firstSteps = async (ability: Ability): Promise<SetupChecklist | null> =>

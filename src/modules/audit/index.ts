@@ -103,6 +103,7 @@ export const audit: Module = {
   recordWarnings: async (...args) => (await import('./record-warnings.ts')).recordWarnings(...args),
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   pages: {under: ['audit', 'audits'], read: async () => (await import('./routes.ts')).routes},
+  delegableDocuments: {matter: 'audit-letters', label: 'audit.delegableDocuments'},
   issuedDocuments: async () => [
     (await import('./planning/charter/audit-charter.paper.ts')).charterMemoTemplate,
     (await import('./planning/long-term-plan/long-term-audit-plan.paper.ts')).longTermPlanMemoTemplate,
@@ -204,14 +205,14 @@ export const audit: Module = {
   ],
   nav: [
     {
-      label: 'audit.entry',
+      label: 'audit.nav',
       href: auditPath,
       group: 'audit',
       order: 1,
       shows: (ability) => canSome(ability, 'read', 'AnnualAuditPlan'),
     },
     {
-      label: 'engagement.entry',
+      label: 'engagement.many',
       href: engagementsPath,
       group: 'audit',
       order: 3,
@@ -226,7 +227,7 @@ export const audit: Module = {
       shows: (ability) => canSome(ability, 'read', 'Engagement'),
     },
     {
-      label: 'engagement.tab.schedule',
+      label: 'schedule.title',
       href: '/audit/schedule',
       group: 'audit',
       order: 2,
@@ -241,7 +242,7 @@ export const audit: Module = {
       shows: (ability) => canSome(ability, 'read', 'Engagement') && canSome(ability, 'read', 'Finding'),
     },
     {
-      label: 'auditee.nav',
+      label: 'auditee.title',
       href: agencyAuditsPath,
       group: 'audit',
       order: 5,

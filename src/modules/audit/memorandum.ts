@@ -6,6 +6,7 @@ import {
   type ApprovalRequest,
   buildMemorandumModel,
   formatOfficePosition,
+  formatSignerNameLine,
   isSuccessfulDecisionState,
   listRecordDecisions,
   loadLetterhead,
@@ -19,10 +20,11 @@ import {
   type DocumentBody,
   type DocumentTemplate,
   loadBodyWithCustomWording,
+  toSignatureModel,
   type Wording,
 } from '#services/documents'
-import type {Day} from '#thai'
-import {findChiefAuditorName} from './chief-auditor.store.ts'
+import {type Day, isSameName} from '#thai'
+import {loadChiefAuditorSigning} from './letter-signing.ts'
 
 type MemorandumContent = Pick<ApprovalRequest, 'unitId' | 'title' | 'document' | 'wording'>
 type MemorandumOptions = {
@@ -73,7 +75,9 @@ export const defineAuditMemorandum = ({
     const signerName = namesProposer && proposed ? proposed.proposedByName : null
     if (!content) return null
     const wording = content.wording && {...content.wording, followsDefault: true}
-    return buildMemoToGovernor(deps, db, {...content, wording}, {day, back: back(id), signerName})
+    const memo = await buildMemoToGovernor(deps, db, {...content, wording}, {day, back: back(id), signerName})
+    // Whoever submits such a memorandum signs it, so its draft offers no choice of a signer.
+    return namesProposer ? {...memo, signing: undefined} : memo
   },
   async requireAuthor(deps, db, caller, id) {
     const {unitId, isDraft} = await requireProposer(db, caller, id, deps)
@@ -96,7 +100,7 @@ export const applyOfficeTemplateEdits = async (
 
 type MemoDetails = {day: Day; back: string; letter?: string | null; signerName?: string | null}
 
-/** Builds the print model of a memorandum to the governor, signed by default by the chief audit executive. */
+/** Builds a memorandum to the governor from the head of the audit unit. With `signerName`, nobody else can sign it. */
 export async function buildMemoToGovernor(
   deps: Deps,
   db: Reader,
@@ -106,7 +110,11 @@ export async function buildMemoToGovernor(
   const names = await loadOfficeNames(deps, db, unitId, day)
   const from = await loadLetterhead(deps, db, unitId, day)
   const sheet = buildMemorandumModel({title, day, to: formatOfficePosition('governor', names), from, document, letter})
-  signerName ??= await findChiefAuditorName(db, unitId, day)
-  const model = {...sheet, signer: formatOfficePosition('unit-head', names), signerName, back}
-  return {model, wording, named: [{kind: 'Unit', id: unitId, name: from}]}
+  const signing = await loadChiefAuditorSigning(deps, db, unitId, day)
+  const named = [{kind: 'Unit', id: unitId, name: from}]
+  if (signerName === null) return {model: {...sheet, ...signing.model, back}, wording, signing, named}
+  const signer = signing.signers.find(({name}) => name !== null && isSameName(name, signerName))
+  const position = signer?.lines.slice(1) ?? [formatOfficePosition('unit-head', names)]
+  const signature = toSignatureModel({name: signerName, lines: [formatSignerNameLine(signerName), ...position]})
+  return {model: {...sheet, ...signature, back}, wording, named}
 }

@@ -1,4 +1,4 @@
-import {type Ability, can} from '#core'
+import {type Ability, can, type Translate} from '#core'
 import type {ResponsibilityKind} from '#services/handover'
 import {formatDay} from '#thai'
 import {programmePath} from './fieldwork/programme/procedure.ts'
@@ -85,14 +85,14 @@ const draftAudit: ResponsibilityKind = {
   label: 'auditHandover.draftItems',
   columns: ['plan_item.auditors'],
   dated: true,
-  of: async (db, {officialId}, day) =>
+  of: async (db, {officialId}, day, t) =>
     (await store.listAuditorDraftPlanItems(db, officialId, day))
       .filter(
         (row) => day <= (firstPlannedMonth(row.fiscalYear, parsePlanItemMonthsAndAuditors(row).months)?.toDay ?? day),
       )
       .map(({id, what, planId, unitId, fiscalYear}) => ({
         id,
-        label: `${what} · ${fiscalYear}`,
+        label: `${what} · ${t('date.fy', {year: fiscalYear})}`,
         href: `${planPath(planId)}#items`,
         mayRead: (ability) => can(ability, 'inspect', 'AnnualAuditPlan', {unitId}),
         mayPass: (ability) => can(ability, 'draft', 'AnnualAuditPlan', {unitId}),
@@ -100,9 +100,12 @@ const draftAudit: ResponsibilityKind = {
   pass: act.handOverDraftPlanItem,
 }
 
-const toPlannedItemResponsibility = (row: Awaited<ReturnType<typeof store.listAuditorItemsWithoutTeam>>[number]) => ({
+const toPlannedItemResponsibility = (
+  row: Awaited<ReturnType<typeof store.listAuditorItemsWithoutTeam>>[number],
+  t: Translate,
+) => ({
   id: row.id,
-  label: `${row.what} · ${row.fiscalYear}`,
+  label: `${row.what} · ${t('date.fy', {year: row.fiscalYear})}`,
   href: `${planPath(row.planId)}#items`,
   ...engagementPermissions(row),
 })
@@ -110,12 +113,14 @@ const toPlannedItemResponsibility = (row: Awaited<ReturnType<typeof store.listAu
 const plannedAudit: ResponsibilityKind = {
   label: 'auditHandover.plannedItems',
   columns: ['plan_item.auditors'],
-  of: async (db, {officialId}, day) =>
-    (await store.listAuditorItemsWithoutTeam(db, officialId, day)).map(toPlannedItemResponsibility),
+  of: async (db, {officialId}, day, t) =>
+    (await store.listAuditorItemsWithoutTeam(db, officialId, day)).map((row) => toPlannedItemResponsibility(row, t)),
   pass: act.handOverApprovedPlanItem,
   back: {
-    of: async (db, {officialId}) =>
-      (await store.listAuditorPlanItemsWithEngagement(db, officialId)).map(toPlannedItemResponsibility),
+    of: async (db, {officialId}, t) =>
+      (await store.listAuditorPlanItemsWithEngagement(db, officialId)).map((row) =>
+        toPlannedItemResponsibility(row, t),
+      ),
     pass: act.restoreApprovedPlanItem,
   },
 }

@@ -17,15 +17,18 @@ import {engagementReportRoutes} from './fieldwork/report/report.routes.ts'
 import {documentRequestRoutes} from './fieldwork/request/document-request.routes.ts'
 import {engagementClosingRoutes} from './fieldwork/stage/closing.routes.ts'
 import {fieldworkRoutes} from './fieldwork/stage/fieldwork.routes.ts'
+import {paperReviewsRoutes} from './fieldwork/stage/paper-reviews.routes.ts'
 import {preparationRoutes} from './fieldwork/stage/preparation.routes.ts'
 import {reportingRoutes} from './fieldwork/stage/reporting.routes.ts'
 import {responsesRoutes} from './fieldwork/stage/responses.routes.ts'
+import {resultsRoutes} from './fieldwork/stage/results.routes.ts'
 import {auditorRelativeRoutes} from './fieldwork/team/auditor-kin.routes.ts'
 import {teamRoutes} from './fieldwork/team/team.routes.ts'
 import {annualReportRoutes} from './follow-up/annual-report/annual-report.routes.ts'
 import {auditeeRoutes} from './follow-up/auditee/notice.routes.ts'
 import {replyRoutes} from './follow-up/finding/answer/answer.routes.ts'
 import {findingsBoardRoutes} from './follow-up/finding/board/board.routes.ts'
+import {findingCategoryRoutes} from './follow-up/finding/category/category.routes.ts'
 import {findingDraftRoutes, findingFromResultsRoutes} from './follow-up/finding/draft/draft.routes.ts'
 import {findingEditionRoutes} from './follow-up/finding/edition/edition.routes.ts'
 import {findingRoutes} from './follow-up/finding/finding.routes.ts'
@@ -90,11 +93,14 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   auditeeRoutes(router, deps)
   preparationRoutes(router, deps)
   fieldworkRoutes(router, deps)
+  resultsRoutes(router, deps)
+  paperReviewsRoutes(router, deps)
   responsesRoutes(router, deps)
   reportingRoutes(router, deps)
   engagementClosingRoutes(router, deps)
   findingFromResultsRoutes(router, deps)
   findingDraftRoutes(router, deps)
+  findingCategoryRoutes(router, deps)
   findingEditionRoutes(router, deps)
   replyRoutes(router, deps)
   urgentReportRoutes(router, deps)

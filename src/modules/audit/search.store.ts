@@ -3,7 +3,7 @@
 import {type SqlBool, sql} from 'kysely'
 import {type Ability, can, canSome, type Reader, translator, visible} from '#core'
 import {createIndexedSource, parseSearchCursor, type SearchSource} from '#services/search'
-import {bangkokDay, buildNormalisedSearchText} from '#thai'
+import {bangkokDay, buildNormalisedSearchText, formatFiscalYear} from '#thai'
 import {agencyColumns, withAgencyName} from './agency.store.ts'
 import {engagementPath} from './fieldwork/engagement/engagement.ts'
 import {workingPaperPath} from './fieldwork/paper/working-paper.ts'
@@ -119,10 +119,10 @@ const engagements = createIndexedSource({
   may: (ability) => canSome(ability, 'read', 'Engagement') || canSome(ability, 'read', 'AuditNotice'),
   readable: (ability) =>
     sql<SqlBool>`(${visible(ability, 'read', 'Engagement', 'engagement')} or ${visible(ability, 'read', 'AuditNotice', 'engagement')})`,
-  show: (row, ability) => ({
+  show: (row, ability, lang) => ({
     href: (can(ability, 'read', 'Engagement', row) ? engagementPath : auditeeNoticePath)(row.id),
     title: row.title,
-    under: `${withAgencyName(row).agencyName} · ${row.fiscalYear}`,
+    under: `${withAgencyName(row).agencyName} · ${formatFiscalYear(row.fiscalYear, lang)}`,
   }),
 })
 
@@ -143,10 +143,10 @@ const papers = createIndexedSource({
   may: (ability) => canSome(ability, 'read', 'WorkingPaper'),
   readable: (ability) =>
     sql<SqlBool>`(${visible(ability, 'read', 'WorkingPaper', 'workingPaper')} and ${visible(ability, 'read', 'Engagement', 'engagement')})`,
-  show: (row) => ({
+  show: (row, _ability, lang) => ({
     href: workingPaperPath(row),
     title: `${row.reference} ${row.title}`,
-    under: `${row.engagementTitle} · ${row.fiscalYear}`,
+    under: `${row.engagementTitle} · ${formatFiscalYear(row.fiscalYear, lang)}`,
   }),
 })
 

@@ -1,5 +1,6 @@
 // Turns the warnings of a record's page into notes that are printed for the signer of its document.
 import {type Deps, listEnabledModules, type Translate, translator} from '#core'
+import {toWarningLines} from '#services/approvals'
 import type {DocumentNote} from '#services/documents'
 import type {Lang} from '#thai'
 import type {Ctx} from '#web'
@@ -27,7 +28,10 @@ export const loadRecordWarningNotes = (ctx: Ctx, deps: Deps, subject: string, id
     const warnings = await Promise.all(
       listEnabledModules(deps, caller).map((each) => each.recordWarnings?.(deps, caller, {subject, id}, {lang}) ?? []),
     )
-    return warnings.flat().map(({text, isSecret}) => (isSecret ? t('decision.warnings.unprinted') : text))
+    return toWarningLines(
+      warnings.flat().map((each) => (each.isSecret ? {text: t('decision.warnings.unprinted')} : each)),
+      t,
+    )
   })
 
 type Callout = {title: string | null; text?: string | null; items?: readonly {text: string}[]}

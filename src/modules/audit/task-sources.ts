@@ -15,7 +15,9 @@ import {tortWork} from './follow-up/tort/tort.tasks.ts'
 import {scheduleTaskSources} from './planning/schedule/schedule.tasks.ts'
 import {procedureWork, reportDeadlines} from './tasks/engagement-deadlines.ts'
 import {defineOpenWorkSources} from './tasks/open-work.ts'
+import {scheduledDates} from './tasks/scheduled-dates.ts'
 import {auditorTasks} from './tasks/tasks.ts'
+import {unopenedAudits} from './tasks/unopened-audits.ts'
 
 const auditors = audienceWithPermission('work', 'Engagement')
 const auditorsAndAgencies = combineTaskAudiences(auditors, audienceWithPermission('read', 'AuditNotice'))
@@ -29,7 +31,9 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(audienceWithPermission('confirm', 'Finding'), agencyConfirmationTasks),
   defineTaskSource(audienceWithPermission('follow-up', 'Finding'), findingDecisionTasks),
   defineTaskSource(audienceWithPermission('review', 'Engagement'), reviewTasks),
+  defineDeadlineSource(audienceWithPermission('lead', 'Engagement'), unopenedAudits),
   ...scheduleTaskSources,
+  ...defineOpenWorkSources(auditors, scheduledDates),
   defineTaskSource(auditors, auditorTasks),
   defineFigureSource(audienceWithPermission('inspect', 'Finding'), findingFigures),
 ]

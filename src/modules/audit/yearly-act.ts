@@ -19,7 +19,11 @@ export const trainingYearField = field.integer(2500, 2700, {
   optional: true,
 })
 
-export const correctedYearField = field.integer(2500, 2700, {label: 'audit.yearlyAct.year', optional: true})
+export const correctedYearField = field.integer(2500, 2700, {
+  label: 'audit.yearlyAct.year',
+  help: 'audit.yearlyAct.correctedYearHelp',
+  optional: true,
+})
 
 /**
  * The date and fiscal year that a user entered for a yearly duty, such as training. `dateField` names the form field

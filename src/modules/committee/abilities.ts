@@ -55,8 +55,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units, ti
     allow('place', 'AgendaOffer', ownUnits)
     allow('propose', 'Committee', ownUnits)
     allow('read', 'Reading', {...ownUnits, subject: {$in: [...subjects]}})
+    allow('read', 'Reading', {type: {$in: ['committee.meetings.exported', 'committee.assignments.exported']}})
     // `seat` lets the secretary choose officials and positions for a committee seat, and reveals only their names.
     for (const subject of ['Official', 'Position'] as const) allow('seat', subject, ownUnits)
+    allow('request', 'Invitation', ownUnits)
     allow(['grant', 'revoke'], 'RoleGrant', {...ownUnits, role: 'committee-member', scopeKind: 'committee'})
   }
   if (has('committee-member')) {

@@ -8,7 +8,7 @@ import {meetingsPath, pastMeetingPath} from './meeting/meeting.ts'
 
 const facts = {
   periodEndsOn: {type: 'date', plan: true, label: {th: 'วันสิ้นรอบ', en: 'last day of the period'}},
-  meetingsHeld: {type: 'int', label: {th: 'จำนวนครั้งที่ประชุม', en: 'meetings held'}},
+  meetingsHeld: {type: 'int', ofEntries: true, label: {th: 'จำนวนครั้งที่ประชุม', en: 'meetings held'}},
 } as const
 
 const meetingDutyBase = {

@@ -30,7 +30,7 @@ export const lists: Record<string, ApiListDescription> = {
       badge,
     },
     page: {
-      ...pickListFields('first', 'pager', 'lead', 'add', 'chips', 'clear', 'arrangement', 'counts'),
+      ...pickListFields('first', 'pager', 'lead', 'add', 'chips', 'clear', 'export', 'arrangement', 'counts'),
       addPast: buildOptionalPathSchema('the form for a meeting from paper'),
       coming: opaqueObjects.describe('On the first page the next three meetings, as items with `days` in words.'),
       committees: opaqueObjects.describe('A link for each committee.'),

@@ -40,6 +40,7 @@ import {renderPendingEnclosures, renumberMeetingPackPages} from './pack/pack.job
 import {schedulePackNumbering} from './pack/pack.listener.ts'
 import {packPageNumberingJobName} from './pack/pack.ts'
 import {panels} from './panels.ts'
+import {listResolutionsForOrder} from './register/citation.ts'
 import {resolutionsPath} from './register/register.ts'
 import {resolutionRuleSubject} from './resolution/resolution.rule-subject.ts'
 import {resolutions} from './resolution/resolution.store.ts'
@@ -115,6 +116,7 @@ export const committee: Module = {
     sources: async () => (await import('./search.store.ts')).sources,
   },
   ruleSubjects: [committeeRuleSubject, meetingRuleSubject, resolutionRuleSubject, ...calendarDuties],
+  resolutionsForOrder: listResolutionsForOrder,
   panels,
   firstSteps,
   tasks: taskSources,
@@ -134,6 +136,7 @@ export const committee: Module = {
     {hears: ['Official'], listen: scheduleSeatAccessSync},
     {hears: ['Order'], listen: handleOrderSecrecyEvents},
   ],
+  delegableDocuments: {matter: 'committee-letters', label: 'resolutionLetter.many'},
   issuedDocuments: async () => [
     (await import('./meeting/agenda.paper.ts')).agendaTemplate,
     (await import('./meeting/invitation.paper.ts')).invitationTemplate,
@@ -162,7 +165,7 @@ export const committee: Module = {
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Committee'),
     },
     {
-      label: 'meeting.nav',
+      label: 'meeting.many',
       href: meetingsPath,
       group: 'committees',
       order: 2,

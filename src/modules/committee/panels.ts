@@ -4,6 +4,7 @@ import {minutesPanels} from './minutes/minutes.panel.ts'
 import {loadAgendaProposalPanels, memberProposalPanels} from './offer/offer.panel.ts'
 import {oversightPanels} from './oversight/oversight.panel.ts'
 import {questionPanels} from './question/question.panel.ts'
+import {orderRequestPanels} from './resolution/order-request.ts'
 import {resolutionLetterPanels} from './resolution/resolution-letter.panel.ts'
 import {statisticsPanels} from './statistics/statistics.panel.ts'
 
@@ -14,6 +15,7 @@ export const panels: PanelLoader = async (...args) => [
   ...(await loadAgendaProposalPanels(...args)),
   ...(await minutesPanels(...args)),
   ...(await resolutionLetterPanels(...args)),
+  ...(await orderRequestPanels(...args)),
   ...(await oversightPanels(...args)),
   ...(await statisticsPanels(...args)),
   ...(await questionPanels(...args)),

@@ -7,6 +7,7 @@ import {packPageRoutes} from './agenda/pack-page.routes.ts'
 import {assignmentRoutes} from './assignment/assignment.routes.ts'
 import {committeeRoutes} from './committee/committee.routes.ts'
 import {memberRoutes} from './committee/member.routes.ts'
+import {seatingRoutes} from './committee/seating.routes.ts'
 import {correctionRoutes} from './correction/correction.routes.ts'
 import {pastMeetingRoutes, resolutionImportRoutes} from './from-paper/past-meeting.routes.ts'
 import {meetingRoutes} from './meeting/meeting.routes.ts'
@@ -21,6 +22,7 @@ import {proceedingsRoutes} from './proceedings/proceedings.routes.ts'
 import {questionRoutes} from './question/question.routes.ts'
 import {citationRoutes} from './register/citation.routes.ts'
 import {resolutionRegisterRoutes} from './register/register.routes.ts'
+import {orderRequestRoutes} from './resolution/order-request.routes.ts'
 import {resolutionRoutes} from './resolution/resolution.routes.ts'
 import {resolutionLetterRoutes} from './resolution/resolution-letter.routes.ts'
 import {roomRoutes} from './room/room.routes.ts'
@@ -29,6 +31,7 @@ import {statisticsRoutes} from './statistics/statistics.routes.ts'
 /** All pages of this module, in the order in which addresses are matched. */
 export const routes: PageRouteRegistrar = (router, deps) => {
   memberRoutes(router, deps)
+  seatingRoutes(router, deps)
   committeeRoutes(router, deps)
   statisticsRoutes(router, deps)
   proposedAgendaItemRoutes(router, deps)
@@ -50,6 +53,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   resolutionRegisterRoutes(router, deps)
   assignmentRoutes(router, deps)
   citationRoutes(router, deps)
+  orderRequestRoutes(router, deps)
   resolutionRoutes(router, deps)
   resolutionLetterRoutes(router, deps)
   minutesRoutes(router, deps)

@@ -39,6 +39,7 @@ export type CommitteeTable = CommitteeRecordMetadataColumns & {
  * A seat on a committee, and its holder.
  * `positionId` marks an ex officio seat, which belongs to the holder of that position. `office` does so for the
  * governor, the Chief of the Provincial Office and the inspector. `name` is then the position's title.
+ * The office `other` states that an external chair is not an inspector.
  * `toDay` is the end of the term, after which the member stays until a successor is appointed.
  * `endedOn` is the first date on which the person was no longer a member.
  * `fields` is a JSON list. `otherCommittees` counts an expert's seats on committees elsewhere. `replacesId` is the
@@ -49,7 +50,7 @@ export type CommitteeMemberTable = CommitteeRecordMetadataColumns & {
   committeeId: string
   capacity: string
   positionId: string | null
-  office: 'governor' | 'head-of-office' | 'inspector' | null
+  office: 'governor' | 'head-of-office' | 'inspector' | 'other' | null
   officialId: string | null
   name: string
   post: string | null
@@ -85,6 +86,8 @@ export type MeetingTable = CommitteeRecordMetadataColumns & {
   place: string | null
   electronic: number
   electronicControls: Json<string[]> | null
+  /** The controls of an electronic meeting that somebody stated to be missing. */
+  missingControls: Json<string[]> | null
   /** The address at which members join an electronic meeting. It may hold a passcode, so no document prints it. */
   link?: string | null
   state: MeetingState
@@ -243,6 +246,8 @@ export type ResolutionTable = CommitteeRecordMetadataColumns & {
   text: string
   instead: string | null
   resolvedOn: string
+  /** The type of personnel order that the secretary asked HR to draft. Asking lets HR read and cite the resolution. */
+  orderKind?: string | null
 }
 
 /**

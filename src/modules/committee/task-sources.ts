@@ -17,11 +17,12 @@ import {
 import {committeeTasks} from './committee/committee.tasks.ts'
 import {loadFormerMemberNoticeTasks} from './meeting/leaver.mail.ts'
 import {meetingTasks} from './meeting/meeting.tasks.ts'
-import {minutesReviewTasks, unansweredRemarkTasks} from './minutes/minutes.tasks.ts'
+import {minutesReviewTasks, pendingAdoptionTasks, unansweredRemarkTasks} from './minutes/minutes.tasks.ts'
 import {loadPendingAgendaOfferTasks, proposalOutcomeTasks} from './offer/offer.panel.ts'
 import {oversightFigures, unreportedVisitTasks} from './oversight/oversight.tasks.ts'
 import {proceedingsTasks} from './proceedings/proceedings.tasks.ts'
 import {loadAgendaQuestionTasks} from './question/question.tasks.ts'
+import {loadResolutionOrderTasks} from './register/citation.ts'
 import {loadOutdatedLetterTasks} from './resolution/resolution-letter.panel.ts'
 
 const taskOwners = audienceWithPermission('answer', 'ResolutionTask')
@@ -32,8 +33,10 @@ export const taskSources: TaskSource[] = [
   defineTaskSource(({actor}) => hasRole(actor, 'committee-member'), agendaChangeTasks),
   defineTaskSource(audienceWithPermission('edit', 'Minutes'), proceedingsTasks),
   defineTaskSource(audienceWithPermission('edit', 'Minutes'), unansweredRemarkTasks),
+  defineTaskSource(audienceWithPermission('edit', 'Minutes'), pendingAdoptionTasks),
   defineTaskSource(audienceWithPermission('comment', 'Minutes'), minutesReviewTasks),
   defineTaskSource(audienceWithPermission('edit', 'Resolution'), loadOutdatedLetterTasks),
+  defineTaskSource(audienceWithPermission('draft', 'Order'), loadResolutionOrderTasks),
   defineTaskSource(audienceWithPermission('place', 'AgendaOffer'), loadPendingAgendaOfferTasks),
   defineTaskSource(audienceWithPermission('edit', 'Committee'), committeeTasks),
   defineTaskSource(audienceWithPermission('edit', 'Resolution'), orphanedResolutionTasks),

@@ -12,6 +12,7 @@ export const compliancePaths = {
   year: (year: number) => `/compliance/years/${year}`,
   result: (id: string) => `/compliance/results/${id}`,
   resultForm: (id: string) => `/compliance/results/${id}?open=form`,
+  beforeRecords: (id: string) => `/compliance/results/${id}/before-records`,
   rule: (id: string) => `/compliance/rules/${id}`,
   parameter: (rule: string, name: string) => `/compliance/rules/${rule}/parameters/${name}`,
 }

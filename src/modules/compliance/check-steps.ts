@@ -6,6 +6,7 @@ import type {Day} from '#thai'
 import {listRulesOfSubject} from './catalogue.ts'
 import {acquireCheckLock, type CheckState} from './check.store.ts'
 import {type EvaluationRules, evaluateRecords} from './evaluate-records.ts'
+import {addBeforeRecordsAnswers} from './follow-up/before-records.store.ts'
 import type {RecordIdsOrRange} from './result.store.ts'
 import type {EvaluatedResult} from './result.ts'
 
@@ -149,7 +150,7 @@ export async function loadFactsForCheck(
 ) {
   const records = await ruleSubject.facts({...deps, db, clock: {...deps.clock, today: () => asOf}}, which, on)
   await setImmediate()
-  return records
+  return addBeforeRecordsAnswers(db, ruleSubject, records)
 }
 
 /** Evaluates the rules, then yields to the event loop so that page requests can run before the results are written. */

@@ -32,6 +32,7 @@ import {updateFollowUpOccurrenceKeys} from './follow-up/index.ts'
 import {isForecastStored, refreshForecast, refreshStaleForecast} from './forecast/forecast.actions.ts'
 import {markForecastStale} from './forecast/forecast.store.ts'
 import {maxStaleRecords} from './forecast/forecast.ts'
+import {isNewRelease} from './law.ts'
 import {selectNightlyRecords} from './nightly-records.store.ts'
 import {recordRemovedBreaches} from './removal/removal.actions.ts'
 import {
@@ -132,7 +133,7 @@ async function checkRecordType(check: CheckContext, ruleSubject: RuleSubject, {m
   const isNewDay = ruleSubject.duty !== undefined && asOf !== before.asOf
   const isOutdated = isNewDay || before.asOf === null || asOf < before.asOf || marksOfAll.length > 0
   const all = options.full || isOutdated
-  const changedRules = rules.filter(({id}) => before.law[id] !== law[id])
+  const changedRules = rules.filter(({id}) => isNewRelease(check) || before.law[id] !== law[id])
   const anew = all ? rules : changedRules
   const tonight = isOutdated || changedRules.length > 0 ? null : await selectNightlyRecords(check, ruleSubject)
   const isPartial =
@@ -170,6 +171,7 @@ async function checkAllOrResume(
   const fingerprint = computeJsonFingerprint({
     asOf: check.asOf,
     law: rules.map(({id}) => [id, check.law[id]]),
+    release: check.law.release,
     marks: marks.toSorted(),
     isRecentOnly: after !== null,
   })

@@ -58,16 +58,44 @@ async function countAllResults(
 }
 
 /**
- * Lists the records of a subject that have results but fail the condition `readable`, which includes deleted records.
+ * Lists the records of a subject that have a result which fails the condition `readable`, including deleted records.
  * Returns null if there are more than `maxHiddenRecords`.
  */
 const findHiddenRecordIds = cached(async (db, subject: string, readable: SqlCondition) => {
   const query = `select subject_id as id
-    from (select distinct subject_id from rule_result where subject = ?) as rule_result
+    from (select distinct subject_id, unit_id from rule_result where subject = ?) as rule_result
     where (${readable.text}) is not true limit ${maxHiddenRecords + 1}`
   const rows = await rawQuery<{id: string}>(db, query, [subject, ...readable.values])
   return rows.length > maxHiddenRecords ? null : rows.map(({id}) => id)
 })
+
+/** Lists the subjects that have more than `maxIndividualLookups` results, without reading more than that of each. */
+const listLargeSubjects = cached(async (db, subjects: string[]) => {
+  const probe = `select subject from (select subject from rule_result where subject = ?
+    limit 1 offset ${maxIndividualLookups}) as beyond`
+  const rows = await rawQuery<{subject: string}>(db, subjects.map(() => probe).join(' union all '), subjects)
+  return rows.map(({subject}) => subject)
+})
+
+/** Lists the large subjects in which too many records are hidden from the user for totals to be of any use. */
+async function listMostlyHiddenSubjects(db: Reader, deps: RuleCatalogueDeps, ability: Ability, among: string[]) {
+  const large = among.length > 0 ? await listLargeSubjects(db, among) : []
+  const allRules = new Map([...currentRuleCatalogue(deps).rules.keys()].map((id) => [id, 0]))
+  const mostlyHidden = new Set(large)
+  for (const {subject, readable} of listRecordLookups(db, deps, ability, large, allRules))
+    if (await findHiddenRecordIds(db, subject, readable)) mostlyHidden.delete(subject)
+  return [...mostlyHidden]
+}
+
+/** Counts the results of these subjects without checking permissions. Naming the units lets the index skip the rest. */
+async function countResultsOfSubjects(db: Reader, subjects: string[]): Promise<ResultCount[]> {
+  if (subjects.length === 0) return []
+  const counts = ['unit_id in (select id from unit)', 'unit_id is null'].map((ofUnits) => {
+    const where = new SqlCondition(`${ofUnits} and subject in (${placeholders(subjects)})`, subjects)
+    return loadCachedResultCounts(db, where, 'rule_result_totals')
+  })
+  return (await Promise.all(counts)).flat()
+}
 
 const groupKey = ({subject, ruleId, unitId, outcome, missed}: ResultCount) =>
   [subject, ruleId, unitId, outcome, missed].join(' ')
@@ -92,8 +120,17 @@ export async function countVisibleCurrentResults(
   ability: Ability,
   options: CountOptions = {},
 ): Promise<ResultCount[]> {
-  const {foundBy, withoutSubject} = options
-  const totals = (await countAllResults(db, deps, options)).filter(({subject}) => subject !== withoutSubject)
+  const {ruleId, foundBy, withoutSubject} = options
+  const subjects = listRuleSubjects(deps.modules).filter(({subject}) => subject.name !== withoutSubject)
+  const names = subjects.map(({subject}) => subject.name)
+  const skipped = ruleId || foundBy ? [] : await listMostlyHiddenSubjects(db, deps, ability, names)
+  const totals =
+    skipped.length > 0
+      ? await countResultsOfSubjects(
+          db,
+          names.filter((name) => !skipped.includes(name)),
+        )
+      : (await countAllResults(db, deps, options)).filter(({subject}) => subject !== withoutSubject)
   const largeSubjects = [...Map.groupBy(totals, ({subject}) => subject)]
     .filter(([, of]) => sumCounts(of) > maxIndividualLookups)
     .map(([subject]) => subject)
@@ -104,10 +141,10 @@ export async function countVisibleCurrentResults(
   for (const {subject, ruleIds, readable} of lookups) {
     const hiddenIds = await findHiddenRecordIds(db, subject, readable)
     if (!hiddenIds) continue
-    const ofHidden = new SqlCondition(`subject = ? and subject_id in (${placeholders(hiddenIds)})`, [
-      subject,
-      ...hiddenIds,
-    ])
+    const ofHidden = new SqlCondition(
+      `subject = ? and subject_id in (${placeholders(hiddenIds)}) and (${readable.text}) is not true`,
+      [subject, ...hiddenIds, ...readable.values],
+    )
     const hidden =
       hiddenIds.length > 0
         ? await loadCachedResultCounts(db, limitToFoundBy(ofHidden, foundBy), 'rule_result_counted')
@@ -117,7 +154,10 @@ export async function countVisibleCurrentResults(
     for (const id of ruleIds) counted.add(`${subject} ${id}`)
   }
   const uncounted = sumCountsByRule(totals.filter(isUncounted))
-  for (const visible of listVisibleResultsConditions(db, deps, ability, uncounted, largeSubjects))
+  for (const ruleSubject of subjects.filter(({subject}) => skipped.includes(subject.name)))
+    for (const {id} of listRulesOfSubject(currentRuleCatalogue(deps), ruleSubject))
+      uncounted.set(id, maxIndividualLookups + 1)
+  for (const visible of listVisibleResultsConditions(db, deps, ability, uncounted, [...largeSubjects, ...skipped]))
     counts.push(...(await loadCachedResultCounts(db, limitToFoundBy(visible, foundBy))).filter(isUncounted))
   return counts.sort((one, other) => (groupKey(one) < groupKey(other) ? -1 : 1))
 }

@@ -15,7 +15,7 @@ import {
 import {type Calendar, type Day, isDay} from '#thai'
 import {type RecordToEvaluate, splitByOccurrence} from './occurrences.ts'
 import {findNextFactChangeDate, nextRecheckDate, snapshotFacts} from './recheck-date.ts'
-import {downgradeBreachPredatingRecordKeeping} from './records-begin.ts'
+import {allowForTimeBeforeRecords} from './records-begin.ts'
 import {buildUndecidedEvaluations, type EvaluatedResult, toEvaluatedResult} from './result.ts'
 
 /** Everything needed to evaluate records on a date: the rules, holidays and office-defined values. */
@@ -133,25 +133,21 @@ function toResults(
       return [evaluationId(record), {record, standing, event: standing && findNextFactChangeDate(subject, standing)}]
     }),
   )
-  return evaluations.flatMap((evaluation) => {
-    const of = known.get(evaluation.id)
-    const rule = catalogue.rules.get(evaluation.rule)
+  return evaluations.flatMap((found) => {
+    const of = known.get(found.id)
+    const rule = catalogue.rules.get(found.rule)
     if (!of || !rule) return []
-    const again = of.standing && nextRecheckDate(periods.get(rule.id) ?? [], of.standing, of.event)
+    const {record, standing} = of
+    const own = periods.get(rule.id) ?? []
     const beginsOn = recordsBegin.get(subject.name)
-    const unrecorded =
-      beginsOn &&
-      of.standing &&
-      downgradeBreachPredatingRecordKeeping(rule, periods.get(rule.id) ?? [], evaluation, of.standing, beginsOn)
-    if (unrecorded) {
-      const [next = null] = [again, unrecorded.endsOn].filter((day) => day !== null).sort()
-      return [
-        {...toEvaluatedResult(rule, of.record, unrecorded.evaluation, next, false, of.standing), subject: subject.name},
-      ]
-    }
+    const adjusted =
+      beginsOn && standing ? allowForTimeBeforeRecords({rule, periods: own, record, standing}, found, beginsOn) : null
+    const evaluation = adjusted?.evaluation ?? found
+    const next = standing && nextRecheckDate(own, standing, of.event)
+    const again = adjusted?.endsOn && (next === null || adjusted.endsOn < next) ? adjusted.endsOn : next
     const missed =
-      isBreachWithoutLegalViolation(rule, evaluation) || breachesOnlyOfficeValue(rule, evaluation, of.standing)
-    return [{...toEvaluatedResult(rule, of.record, evaluation, again, missed, of.standing), subject: subject.name}]
+      isBreachWithoutLegalViolation(rule, evaluation) || breachesOnlyOfficeValue(rule, evaluation, standing)
+    return [{...toEvaluatedResult(rule, record, evaluation, again, missed, standing), subject: subject.name}]
   })
 }
 

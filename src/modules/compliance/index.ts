@@ -18,6 +18,7 @@ import {
 } from './change/office-law.ts'
 import {hasRoleBeyondSingleRecord} from './compliance-roles.ts'
 import {ruleDeadlines} from './deadline/deadline.tasks.ts'
+import {beforeRecordsTasks} from './follow-up/before-records.tasks.ts'
 import {canListExceptions, loadRuleExceptionTasks} from './follow-up/exception-list.ts'
 import {ruleExceptionApprovalKindName} from './follow-up/follow-up.ts'
 import {followUpMergeListener, resultFollowUpRecordKinds} from './follow-up/index.ts'
@@ -51,7 +52,12 @@ export {
   dutyPeriodId,
   dutyPeriodOnDate,
 } from './calendar-duty/calendar-duty.ts'
-export {buildNumberedOccurrenceLabel, type IntervalOccurrence, listDutyIntervals} from './calendar-duty/intervals.ts'
+export {
+  buildNumberedOccurrenceLabel,
+  type IntervalOccurrence,
+  listDutyIntervals,
+  openAfterRecordedAct,
+} from './calendar-duty/intervals.ts'
 export {findOldestOverdueDutyYear, type YearlyDutyRef} from './calendar-duty/overdue-year.ts'
 export {calculateDutyReminderDays, dutyPeriodName, loadRecordStartDates} from './calendar-duty/periods.ts'
 export {
@@ -77,7 +83,7 @@ export {loadBuiltInRuleCatalogue} from './catalogue.ts'
 export {refreshOfficeRuleChanges} from './change/office-law.ts'
 export {checkSecretRecords, runComplianceCheck} from './check.ts'
 export type {DeadlineWording, RuleDeadline} from './deadline/deadline.ts'
-export {listRuleDeadlines} from './deadline/open-deadlines.ts'
+export {findNextRequiredFact, listExceptedResults, listRuleDeadlines} from './deadline/open-deadlines.ts'
 export {deleteResultsOfRecords} from './delete-results.store.ts'
 export {formatResultKey} from './follow-up/follow-up.ts'
 export {
@@ -127,6 +133,7 @@ export const compliance: Module = {
     defineTaskSource(allUsersAudience, assignedResultTasks),
     defineDeadlineSource(allUsersAudience, ruleDeadlines),
     defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), undatedBreachTasks),
+    defineTaskSource(({actor}) => hasRoleBeyondSingleRecord(actor), beforeRecordsTasks),
     defineFigureSource(({actor}) => hasRoleBeyondSingleRecord(actor), resultFigures),
     defineTaskSource(
       ({ability}) => canListExceptions(ability),

@@ -6,6 +6,7 @@ import {
   type RulePeriod,
 } from '#core/rules/engine'
 import {addDays, type Calendar, type Day} from '#thai'
+import manifest from '../../../package.json' with {type: 'json'}
 
 /** Returns each rule's periods of validity with the office-defined values applied, keyed by rule ID. */
 export const buildValidityPeriodsByRule = (
@@ -20,9 +21,16 @@ export const buildValidityPeriodsByRule = (
 const resultFormat = 3
 
 /**
+ * Whether the stored results were calculated by another release. A release can derive different facts from the same
+ * records without changing a rule file, so its first check recalculates every result.
+ */
+export const isNewRelease = ({before, law}: {before: {law: Record<string, string>}; law: Record<string, string>}) =>
+  before.law.release !== law.release
+
+/**
  * Returns a hash for each rule that changes whenever its results must be recalculated even though no record changed.
  * The hash covers the rule's versions and parameters, the holidays, whether the rule is law or only good practice, and
- * the settings in `office` that decide what is checked.
+ * the settings in `office` that decide what is checked. The key `release` holds Mukda's version.
  */
 export function fingerprintRules(
   rules: readonly Rule[],
@@ -48,7 +56,7 @@ export function fingerprintRules(
       }),
     ]
   })
-  return Object.fromEntries(law)
+  return {...Object.fromEntries(law), release: manifest.version}
 }
 
 const firstYear = 1990

@@ -42,7 +42,6 @@ const changesLaw = ({subject, subjectId}: RecordedEvent): boolean =>
  */
 export function createComplianceRecheckListener(modules: readonly Module[]): Listener {
   const subjects = listRuleSubjects(modules)
-  const secret = secretRuleSubjectNames(modules)
   return {
     hears: [
       ...ruleChangingSubjects,
@@ -54,14 +53,25 @@ export function createComplianceRecheckListener(modules: readonly Module[]): Lis
       for (const ruleSubject of subjects) marks.push(...(await buildRecheckMarks(tx, ruleSubject, changes)))
       const isLawChanged = changes.some(changesLaw)
       if (marks.length === 0 && !isLawChanged) return
-      await markForRecheck(tx, marks)
-      const kind =
-        isLawChanged || marks.some(({subject}) => !secret.includes(subject))
-          ? incrementalCheckJobName
-          : secretRecordCheckJobName
-      await scheduleJob(tx.db, {kind, slot: kind})
+      await scheduleRecheck(tx, modules, marks, isLawChanged)
     },
   }
+}
+
+/** Marks records for a recheck, and schedules the job that checks them. */
+export async function scheduleRecheck(
+  tx: Tx,
+  modules: readonly Module[],
+  marks: Parameters<typeof markForRecheck>[1],
+  isLawChanged = false,
+): Promise<void> {
+  await markForRecheck(tx, marks)
+  const secret = secretRuleSubjectNames(modules)
+  const kind =
+    isLawChanged || marks.some(({subject}) => !secret.includes(subject))
+      ? incrementalCheckJobName
+      : secretRecordCheckJobName
+  await scheduleJob(tx.db, {kind, slot: kind})
 }
 
 async function buildRecheckMarks(

@@ -1,12 +1,13 @@
 // A compliance rule checks a record either once, or once for each time that a recurring duty applies to it. This file
 // splits a record into those occurrences.
 import type {Occurrence, Rule, RuleRecord} from '#core/rules'
+import type {BeforeRecordsAnswer} from './follow-up/tables.ts'
 
 /**
  * A record to check against a compliance rule. For a recurring duty, `occurrence` says which instance is checked, such
- * as one year of an auditor's training.
+ * as one year of an auditor's training. `answers` says which of its duties were done before the records begin.
  */
-export type RecordToEvaluate = RuleRecord & {occurrence?: Occurrence}
+export type RecordToEvaluate = RuleRecord & {occurrence?: Occurrence; answers?: readonly BeforeRecordsAnswer[]}
 
 export const maxLabelLength = 255
 

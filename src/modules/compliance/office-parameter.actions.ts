@@ -1,7 +1,8 @@
-import {type Alert, isDuplicateKeyError, type Tx} from '#core'
+import {type Alert, type Deps, isDuplicateKeyError, type Tx} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {conflict, invalidField, newId} from '#lib'
 import {validateSettingPeriod} from '#services/settings'
+import type {Day} from '#thai'
 import {field, type Input} from '#web'
 import {optionalWholeNumber, wholeNumber} from '#web/fields'
 import {findRootUnitId, insertOfficeParameter, listParameterHistory} from './office-parameter.store.ts'
@@ -11,6 +12,7 @@ import {
   type RuleSetting,
   resolveParameterPeriods,
 } from './office-parameter.ts'
+import {isApproverParameter} from './text.ts'
 
 const maxParameterValue = 100_000
 const texts = (name: string) => ({
@@ -37,21 +39,41 @@ export const officeParameterFields = {
 type ParameterChange = Input<typeof officeParameterFields>
 
 /**
- * Whether a rule parameter is a yes/no switch (1 or 0) instead of a quantity. The name of such a parameter ends in
- * `Counts`.
+ * Returns the range of a rule parameter that is a coded choice, or null if it is a quantity. A name that ends in
+ * `Counts` is a yes/no switch, and one that ends in `Approver` is one of four levels of authority.
  */
-export const isYesNoRuleParameter = (name: string): boolean => name.endsWith('Counts')
+export function findCodedParameterRange(name: string): {min: number; max: number} | null {
+  if (name.endsWith('Counts')) return {min: 0, max: 1}
+  return isApproverParameter(name) ? {min: 1, max: 4} : null
+}
 
-export const yesNoParameterValueField = field.custom({kind: 'number'}, optionalWholeNumber(0, 1))
+/** Returns the drop-down list of offices for a parameter that names an approver, or else undefined. */
+export const findApproverWidget = (name: string) =>
+  isApproverParameter(name)
+    ? field.select(['1', '2', '3', '4'], 'compliance.approver', {blank: null}).widget
+    : undefined
 
 /**
  * Asks for confirmation if a value is over twice or under half the default, because a mistyped value cannot be undone
  * for the days on which it applied.
  */
 export function listUnusualValueWarnings(name: string, value: number, shipped: number) {
-  const isFar = shipped !== 0 && !isYesNoRuleParameter(name) && (value > shipped * 2 || value < shipped / 2)
+  const isFar = shipped !== 0 && !findCodedParameterRange(name) && (value > shipped * 2 || value < shipped / 2)
   return isFar ? [{key: 'compliance.parameterPage.far', values: {value, shipped}}] : []
 }
+
+export const findRuleDelegation = ({delegation}: RuleSubject, ruleId: string) =>
+  delegation?.rules.includes(ruleId) ? delegation : undefined
+
+/**
+ * Validates the period of an office-defined value. A target cannot start in the past, because it would excuse what was
+ * already missed. A delegation starts on the date of its order, whenever it is entered.
+ */
+export const validateParameterPeriod = (
+  {ruleSubject, rule, today}: {ruleSubject: RuleSubject; rule: {id: string}; today: Day},
+  from: Day,
+  to: Day | null,
+) => validateSettingPeriod(from, to, findRuleDelegation(ruleSubject, rule.id) ? from : today)
 
 /**
  * Sets an office-defined value from a date (today by default), or restores the shipped value. Earlier dates keep the
@@ -60,6 +82,7 @@ export function listUnusualValueWarnings(name: string, value: number, shipped: n
  */
 export async function setOfficeParameter(
   tx: Tx,
+  deps: Deps,
   ruleSubject: RuleSubject,
   setting: RuleSetting,
   change: ParameterChange,
@@ -69,7 +92,7 @@ export async function setOfficeParameter(
   const own = change.shipped ? null : change.value
   if (!change.shipped && own === null) throw invalidField('value', 'form.required')
   const from = change.from ?? tx.today
-  const wrong = validateSettingPeriod(from, change.to, tx.today)
+  const wrong = validateParameterPeriod({ruleSubject, rule, today: tx.today}, from, change.to)
   if (wrong) throw invalidField(wrong.field, wrong.key)
   if (own !== null && isSettingLockedOnDate(setting, from)) throw conflict('compliance.parameterPage.fixed')
   const rows = (await listParameterHistory(tx.db, rule.id)).filter((row) => row.name === name)
@@ -97,11 +120,12 @@ export async function setOfficeParameter(
   const days: Alert = change.to
     ? {key: 'compliance.alert.fromTo', values: {from, to: change.to}}
     : {key: 'compliance.alert.from', values: {from}}
+  const shown = (value: number) => (isApproverParameter(name) ? {key: `compliance.approver.${value}`} : value)
   const values = {
     rule: rule.title.th,
     name: {key: `compliance.parameter.${name}`},
-    old,
-    now: own ?? setting.shipped,
+    old: shown(old),
+    now: shown(own ?? setting.shipped),
     days,
   }
   tx.record({
@@ -114,6 +138,7 @@ export async function setOfficeParameter(
     // Every change raises an alert, up or down, because a higher value loosens some rules and tightens others.
     alert: {key: 'compliance.alert.parameter', values},
   })
+  await findRuleDelegation(ruleSubject, rule.id)?.apply(tx, deps, {name, from})
 }
 
 const changedMeanwhile = (theirs: unknown) => conflict('refusal.changed', {theirs})

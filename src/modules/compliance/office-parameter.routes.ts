@@ -1,18 +1,19 @@
 import {can, type Deps} from '#core'
-import {formatFactValue} from '#core/rules'
 import {listUnconfirmedRuleParameters} from '#core/rules/engine'
 import {notFound} from '#lib'
 import {buildRejectedChangeCallout} from '#services/settings'
 import {type Day, formatDay} from '#thai'
-import {type Ctx, type FormViewContext, formGroup, pageHead, type Routes, translatorFor} from '#web'
+import {type Ctx, type FormViewContext, field, formGroup, pageHead, type Routes, translatorFor} from '#web'
+import {optionalWholeNumber} from '#web/fields'
 import {compliancePaths} from './addresses.ts'
 import {currentRuleCatalogue} from './catalogue.ts'
 import {
-  isYesNoRuleParameter,
+  findApproverWidget,
+  findCodedParameterRange,
+  findRuleDelegation,
   listUnusualValueWarnings,
   officeParameterFields,
   setOfficeParameter,
-  yesNoParameterValueField,
 } from './office-parameter.actions.ts'
 import {findRootUnitId, listParameterHistory} from './office-parameter.store.ts'
 import {
@@ -27,18 +28,31 @@ import {buildCitationView} from './result.page.ts'
 import {buildResultViewContext, type ResultViewContext} from './result-view.ts'
 import {listRuleSubjects} from './rule-subject.ts'
 import type {OfficeParameterTable} from './tables.ts'
-import {parameterLabel} from './text.ts'
+import {formatParameterValue, parameterLabel} from './text.ts'
 
 export function parameterRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'compliance.parameterPage'})('set', {
     path: '/compliance/rules/:authority/:rule/parameters/:name',
     load: (ctx: Ctx) => loadParameter(ctx, deps),
     fields: officeParameterFields,
-    adapt: ({setting}) => (isYesNoRuleParameter(setting.name) ? {value: yesNoParameterValueField} : {}),
-    widgets({setting, rows}, _, ctx) {
+    adapt({setting}) {
+      const range = findCodedParameterRange(setting.name)
+      return range
+        ? {
+            value: field.custom(
+              findApproverWidget(setting.name) ?? {kind: 'number'},
+              optionalWholeNumber(range.min, range.max),
+            ),
+          }
+        : {}
+    },
+    widgets({setting, ruleSubject, rows}, _, ctx) {
       const isOwn = findOfficeParameterOnDate(resolveParameterPeriods(rows), setting, deps.clock.today()) !== undefined
       return {
         value: {label: `compliance.parameter.${setting.name}`},
+        ...(findRuleDelegation(ruleSubject, setting.rule.id) && {
+          from: {help: 'compliance.parameterPage.orderDateHelp'},
+        }),
         ...(!isOwn && !ctx.state.body.shipped && {shipped: null}),
       }
     },
@@ -61,7 +75,7 @@ export function parameterRoutes(router: Routes, deps: Deps): void {
       })
     },
     async run(tx, {setting, ruleSubject}, input, {ctx}) {
-      await setOfficeParameter(tx, ruleSubject, setting, input)
+      await setOfficeParameter(tx, deps, ruleSubject, setting, input)
       return parameterLabel(setting.name, translatorFor(ctx))
     },
     redirect: (_, {setting}) => compliancePaths.parameter(setting.rule.id, setting.name),
@@ -108,8 +122,8 @@ function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet
     rule: {id: rule.id, title: rule.title[lang], href: compliancePaths.rule(rule.id)},
     name,
     href,
-    value: formatFactValue(now, lang),
-    shipped: formatFactValue(shipped, lang),
+    value: formatParameterValue(name, now, lang),
+    shipped: formatParameterValue(name, shipped, lang),
     own: own !== undefined,
     fixed: isSettingLockedOnDate(setting, today),
     since: own?.from ?? null,
@@ -125,7 +139,10 @@ function parameterPage(reading: ResultViewContext, {setting, rows, today, maySet
     form: maySet ? shown.form : null,
     refused: shown.form.summary ? null : buildRejectedChangeCallout(shown.state, t),
     items: rows.toReversed().map((row) => ({
-      value: row.value === null ? t('compliance.parameterPage.shippedAgain') : formatFactValue(Number(row.value), lang),
+      value:
+        row.value === null
+          ? t('compliance.parameterPage.shippedAgain')
+          : formatParameterValue(name, Number(row.value), lang),
       stretch: formatValidityPeriod(row, reading),
       from: row.fromDay,
       to: row.toDay,

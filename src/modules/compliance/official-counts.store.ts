@@ -12,7 +12,8 @@ import {
 import type {Day} from '#thai'
 import {currentRuleCatalogue, loadBuiltInRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
 import {buildUrgentResultsSql, type ResultCount, type UrgentResults} from './result.ts'
-import {ruleVisibilityRequirements} from './visible-results.store.ts'
+import {listRuleSubjects} from './rule-subject.ts'
+import {resultsStayWithUnit, ruleVisibilityRequirements} from './visible-results.store.ts'
 
 /** A count of results. It has the date on which they were found, if that was asked for. */
 type DatedResultCount = ResultCount & {asOf?: Day}
@@ -81,14 +82,25 @@ export async function countOfficialResults(
   const knows = createRuleVisibilityCheck(deps)
   const unitIds = new Set(valuesOf('unitId'))
   const known: DatedResultCount[] = []
-  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, urgentSql, byDate) : []) {
-    const inUnit = unitIds.has(unitId) && sees(unitId)
-    if (inUnit) known.push(...counts.filter(({ruleId}) => knows(ruleId, inUnit)))
+  const officials = listRuleSubjects(deps.modules).find(({subject}) => subject.name === officialRuleSubjectName)
+  /** Keeps the counts that the user may see of the officials who are in `ownUnitId` today. */
+  function filterByUnit(counts: DatedResultCount[], ownUnitId: string) {
+    const inUnit = sees(ownUnitId)
+    return counts.filter(({ruleId, unitId}) => {
+      if (unitId === null || unitId === ownUnitId || !officials || !resultsStayWithUnit(officials, ruleId))
+        return knows(ruleId, inUnit)
+      const inResultUnit = sees(unitId)
+      return knows(ruleId, (field) => inUnit(field) && inResultUnit(field))
+    })
   }
+  for (const {unitId, counts} of unitIds.size > 0 ? await countsByUnit(db, urgentSql, byDate) : [])
+    if (unitIds.has(unitId)) known.push(...filterByUnit(counts, unitId))
   // A user may see more fields in their own personnel file than in their colleagues' files. Add the counts for the
   // rules whose results they may see only for their own file.
   for (const id of valuesOf('id'))
-    for (const {unitId, counts} of await countsByUnit(db, urgentSql, byDate, id))
-      known.push(...counts.filter(({ruleId}) => knows(ruleId, sees(unitId, id)) && !knows(ruleId, sees(unitId))))
+    for (const {unitId, counts} of await countsByUnit(db, urgentSql, byDate, id)) {
+      const counted = filterByUnit(counts, unitId)
+      known.push(...counts.filter((count) => knows(count.ruleId, sees(unitId, id)) && !counted.includes(count)))
+    }
   return known
 }

@@ -15,6 +15,22 @@ import {listRuleSubjects} from './rule-subject.ts'
  */
 const maxListedMetResults = 6
 
+/** A panel with more results that are not met folds those that are over or repeated. */
+const maxUnfoldedResults = 3
+
+/**
+ * Finds the results that a long panel folds: breaches that leave nothing to do, and all but the latest result of a
+ * recurring duty with the same outcome.
+ */
+function findEarlierResults(rows: readonly ResultRow[]): Set<ResultRow> {
+  const unmet = rows.filter(({outcome}) => actionableOutcomes.includes(outcome))
+  if (unmet.length <= maxUnfoldedResults) return new Set()
+  const open = unmet.filter(resultNeedsAction).toSorted((a, b) => (a.dueOn ?? '').localeCompare(b.dueOn ?? ''))
+  const latest = new Map(open.map((row) => [[row.ruleId, row.subject, row.subjectId, row.outcome].join(' '), row]))
+  const shown = new Set(latest.values())
+  return new Set(unmet.filter((row) => !shown.has(row)))
+}
+
 /**
  * Builds the compliance panel of a record's page. Results that need action come first, and non-applicable results are
  * omitted. Results of related records, such as the people in an order, appear with their names.
@@ -32,12 +48,14 @@ export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
   const breaches = rows.filter(({outcome}) => outcome === 'breached')
   const marks = await loadFollowUpStatusLookup(db, breaches, deps.clock.today())
   const pageHref = reading.records.get(of.subject)?.href?.(of.id)
+  const earlier = findEarlierResults(rows)
   const items = await Array.fromAsync(rows, async (row) => {
     const {mend} = await findResultResolutionLink(deps, caller, reading, row)
     return {
       ...buildResultPanelItem(reading, row, own),
       mend: mend?.href === pageHref ? null : mend,
       exceptedUntil: marks(row).exceptedUntil,
+      isEarlier: earlier.has(row),
     }
   })
   // The panel also shows the compliance results of related records. If such a record has its own page, list only its
@@ -56,6 +74,7 @@ export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
     // those of a complaint and of its consumer dispute.
     anchor: `law-${of.subject}`,
     lines: listed,
+    earlier: earlier.size,
     folded: listed.filter(({isMet}) => isMet).length,
     met: more ? 0 : concerned.length - listed.length,
     open: rows.filter(resultNeedsAction).length,
@@ -63,7 +82,7 @@ export const resultsPanel: PanelLoader = async (deps, caller, of, lang) => {
     more,
     awaited,
   }
-  return [{view: 'compliance/result/_panel', model, tab: 'overview'}]
+  return [{view: 'compliance/result/_panel', model, tab: 'overview', isBookkeeping: true}]
 }
 
 /** Describes one result for a record's page. A breached, due or undecided result also gets its legal citation. */

@@ -1,7 +1,14 @@
-// Handles duties that fell due before the office began keeping its records in Mukda. Such a duty may have been
-// performed on paper, so a missing entry gives the result 'undecided' instead of a breach.
+// Handles duties that could be done before the office began keeping its records in Mukda. Such a duty may have been
+// done on paper, so a missing entry is a breach only if the office says that the duty was not done.
 import type {Module, Reader} from '#core'
-import {type EvaluationReason, listReferencedFacts, type Rule, type RuleVersion} from '#core/rules'
+import {
+  type EvaluationReason,
+  listDecisiveFailures,
+  listReferencedFacts,
+  listRuleComparisons,
+  type Rule,
+  type RuleVersion,
+} from '#core/rules'
 import {
   evaluateCompiledRule,
   type RuleEvaluationInput,
@@ -9,8 +16,9 @@ import {
   type SubjectEvaluation,
 } from '#core/rules/engine'
 import {readSettings, type SettingKey, settingKeys} from '#services/settings'
-import {addDays, type Day, isDay} from '#thai'
+import {addDays, bangkokDay, type Day, isDay, isInstant} from '#thai'
 import {findComparisonsWithCheckDate} from './grounds.ts'
+import {occurrenceKey, type RecordToEvaluate} from './occurrences.ts'
 
 /**
  * An office sets one date from which its records in Mukda are complete, and can override it for individual areas. This
@@ -48,32 +56,149 @@ export async function loadRecordKeepingStartDates(
   return days
 }
 
+type Judged = {rule: Rule; periods: readonly RulePeriod[]; record: RecordToEvaluate; standing: RuleEvaluationInput}
+
 /**
- * Changes a breach to 'undecided' if the duty may have been performed before the office began keeping records in Mukda.
- * Returns null if the breach stands. The returned `endsOn` is the date on which the doubt ends: by then the duty is
- * overdue again, even if it was performed the day before the records began.
+ * Adjusts the evaluation of a duty that may have been done before the office's records begin. Until the office says
+ * that the duty was not done, a breach is 'undecided'. If the office says that it was done, the rule is met. Returns null
+ * if the records decide the result. `endsOn` is the date on which a recurring duty is overdue again, even if it was
+ * done on the day before the records began.
  */
-export function downgradeBreachPredatingRecordKeeping(
-  rule: Rule,
-  periods: readonly RulePeriod[],
-  evaluation: SubjectEvaluation,
-  standing: RuleEvaluationInput,
+export function allowForTimeBeforeRecords(
+  judged: Judged,
+  found: SubjectEvaluation,
   beginsOn: Day,
 ): {evaluation: SubjectEvaluation; endsOn: Day | null} | null {
-  const version = rule.versions.find(({from}) => from === evaluation.version)
-  if (evaluation.outcome !== 'breached' || !version) return null
-  const failed = evaluation.reasons.filter(({holds}) => holds === false)
-  const facts = failed.flatMap(({fact, actual}) => (!actual && fact in rule.subject.facts ? fact : []))
-  const missing = {facts: [...new Set(facts)], holidayYears: [], recordsBeginOn: beginsOn}
-  const undecided = {...evaluation, outcome: 'undecided' as const, missing}
-  if (version.nextOn.length > 0) {
-    const {outcome, nextOn} = evaluateCompiledRule(rule, periods, assumeDoneBeforeRecords(version, standing, beginsOn))
-    return outcome === 'met' ? {evaluation: undecided, endsOn: nextOn && addDays(nextOn, 1)} : null
+  const {rule, record} = judged
+  const evaluation = assumeYearlyActMissing(judged, found, beginsOn)
+  const doubt = ['breached', 'due'].includes(evaluation.outcome) && findDoubt(judged, evaluation, beginsOn)
+  if (!doubt) return null
+  // An answer is about one deadline. The next step of a duty has another deadline, and is asked about again.
+  const stored = record.answers?.find(
+    ({ruleId, occurrence}) => ruleId === rule.id && occurrence === occurrenceKey(record),
+  )
+  const answer = stored?.answeredDueOn === evaluation.dueOn ? stored.doneBeforeRecords : undefined
+  // A later step is asked about only after a 'yes' for this step, and its answer replaces that one.
+  const isStepDone = answer === 'yes' || (stored?.answeredDueOn ?? '') > (evaluation.dueOn ?? '')
+  const nextStep = isStepDone && evaluateNextStep(judged, evaluation, beginsOn)
+  if (nextStep) return nextStep
+  const isOpenQuestion = evaluation.outcome === 'breached' && answer !== 'no'
+  const outcome = answer === 'yes' ? 'met' : isOpenQuestion ? 'undecided' : evaluation.outcome
+  const lacking = evaluation.reasons.filter(
+    ({fact, actual, holds}) => holds === false && !actual && fact in rule.subject.facts,
+  )
+  const missing = {
+    facts: outcome === 'undecided' ? [...new Set(lacking.map(({fact}) => fact))] : [],
+    holidayYears: [],
+    recordsBeginOn: beginsOn,
+    ...(answer && {doneBeforeRecords: answer}),
   }
-  if (failed.some((reason) => isComparisonOfRecordedDates(rule, reason))) return null
+  return {evaluation: {...evaluation, outcome, missing}, endsOn: doubt.endsOn}
+}
+
+/**
+ * Evaluates the next step of a duty whose present step was done before the records begin. Returns null if the duty has no
+ * further step that is still open.
+ */
+function evaluateNextStep(
+  judged: Judged,
+  {id, version, dueOn, reasons}: SubjectEvaluation,
+  beginsOn: Day,
+): ReturnType<typeof allowForTimeBeforeRecords> {
+  const {rule, periods, standing} = judged
+  const deadlines = rule.versions.find(({from}) => from === version)?.dueOn ?? []
+  const step = reasons.find(
+    ({fact, actual, holds}) => holds === false && actual === null && rule.subject.facts[fact]?.type === 'date',
+  )?.fact
+  if (!step || !dueOn || deadlines.length < 2 || standing.facts[step] !== null) return null
+  const latestDay = [dueOn, addDays(beginsOn, -1)].sort()[0]
+  const assumed = {...standing, facts: {...standing.facts, [step]: latestDay}}
+  const next = {...evaluateCompiledRule(rule, periods, assumed), id}
+  if (!['breached', 'due'].includes(next.outcome) || !next.dueOn || next.dueOn <= dueOn) return null
+  // Until its deadline, the next step is simply due. Only then is the office asked about it.
+  const isOverdue = next.outcome === 'breached'
+  const evaluation =
+    (isOverdue && allowForTimeBeforeRecords({...judged, standing: assumed}, next, beginsOn)?.evaluation) || next
+  // The assumed date is not a fact, so the result must not show it.
+  const shown = evaluation.reasons.map((reason) => (reason.fact === step ? {...reason, actual: null} : reason))
+  return {evaluation: {...evaluation, reasons: shown}, endsOn: isOverdue ? null : addDays(next.dueOn, 1)}
+}
+
+const getStatedOpeningDay = (record: RecordToEvaluate) => record.occurrence?.opensOn ?? record.opensOn
+
+/**
+ * A yearly duty leaves `doneOn` out in the year in which the records begin. Evaluates that year as not done, so that the
+ * office's answer can decide it.
+ */
+function assumeYearlyActMissing(
+  {rule, periods, record, standing}: Judged,
+  evaluation: SubjectEvaluation,
+  beginsOn: Day,
+): SubjectEvaluation {
+  if (evaluation.missing.facts.join() !== 'doneOn' || (getStatedOpeningDay(record) ?? beginsOn) >= beginsOn)
+    return evaluation
+  const facts = {...standing.facts, doneOn: null}
+  return {...evaluateCompiledRule(rule, periods, {...standing, facts}), id: evaluation.id}
+}
+
+/** Decides whether an unmet duty may have been done before the records begin. Returns null if it cannot have been. */
+function findDoubt(judged: Judged, evaluation: SubjectEvaluation, beginsOn: Day): {endsOn: Day | null} | null {
+  const {rule, periods, record, standing} = judged
+  const version = rule.versions.find(({from}) => from === evaluation.version)
+  if (!version) return null
+  const failed = listDecisiveFailures(version, evaluation.reasons)
+  const isLate = failed.some((reason) => isComparisonOfRecordedDates(rule, reason))
   const day = evaluation.dueOn ?? (version.onDay && standing.facts[version.onDay])
   const isBefore = typeof day === 'string' ? day < beginsOn : lacksEarlierStep(rule, evaluation.reasons, beginsOn)
-  return isBefore ? {evaluation: undecided, endsOn: null} : null
+  if (version.nextOn.length > 0 && !(version.onDay && isBefore && !isLate)) {
+    if (evaluation.outcome !== 'breached') return null
+    const {outcome, nextOn} = evaluateCompiledRule(rule, periods, assumeDoneBeforeRecords(version, standing, beginsOn))
+    return outcome === 'met' ? {endsOn: nextOn && addDays(nextOn, 1)} : null
+  }
+  if (!lacksOnlyEntries(judged, version, evaluation)) return null
+  // Work that was recorded since the start, and lacks no date, is judged as it was recorded.
+  const isAct = ({fact}: EvaluationReason) =>
+    rule.subject.facts[fact]?.type === 'date' && !rule.subject.facts[fact].plan
+  const isRecordedSince =
+    evaluation.reasons.some((reason) => isAct(reason) && String(reason.actual ?? '') >= beginsOn) &&
+    failed.every(({actual}) => actual !== null)
+  const opensOn =
+    getStatedOpeningDay(record) ?? (isRecordedSince ? null : findOpeningDay(version, evaluation, standing))
+  return !isLate && (isBefore || (opensOn ?? beginsOn) < beginsOn) ? {endsOn: null} : null
+}
+
+/**
+ * Whether entering what is missing could meet a rule. If not, the breach rests on something that was stated, such as a
+ * signer or the answer 'no'.
+ */
+function lacksOnlyEntries({rule, standing}: Judged, version: RuleVersion, {reasons}: SubjectEvaluation): boolean {
+  function isMissing({fact, actual, expected}: EvaluationReason): boolean {
+    if (expected === null) return true
+    const declared = rule.subject.facts[fact]
+    if (declared) return declared.ofEntries === true || standing.facts[fact] === null
+    const inputs = listRuleComparisons(version.requires)
+      .filter((comparison) => comparison.fact === fact)
+      .flatMap((comparison) => listReferencedFacts(comparison, version.terms))
+    return actual === null || (inputs.length > 0 && inputs.every((name) => rule.subject.facts[name]?.ofEntries))
+  }
+  const ifEntered = reasons.map((reason) => (isMissing(reason) ? {...reason, holds: true} : reason))
+  return listDecisiveFailures(version, ifEntered).length === 0
+}
+
+/** Finds the first day on which a duty could be done: the latest of the dates from which its deadline counts. */
+function findOpeningDay(
+  {dueOn: deadlines, onDay, terms}: RuleVersion,
+  {dueOn}: SubjectEvaluation,
+  {facts}: RuleEvaluationInput,
+): Day | undefined {
+  const days = [onDay ?? '', ...deadlines.flatMap(({day}) => listReferencedFacts(day, terms))].flatMap((name) => {
+    const value = facts[name]
+    const day = typeof value === 'string' && isInstant(value) ? bangkokDay(value) : value
+    if (typeof day !== 'string' || !isDay(day) || dueOn === null || day >= dueOn) return []
+    // `countsFrom` is the last day of the previous round.
+    return name === 'countsFrom' ? addDays(day, 1) : day
+  })
+  return days.sort().at(-1)
 }
 
 /**

@@ -4,6 +4,7 @@ import {
   type Fact,
   findFactDeclaration,
   formatFactValue,
+  isFactReference,
   isLegalBasisUnconfirmed,
   listRuleComparisons,
   type Rule,
@@ -23,7 +24,7 @@ import {
   toOutcomeView,
 } from './result-view.ts'
 import type {RuleResultHistoryTable} from './tables.ts'
-import {describeExpectedValue, describeFactReference, parameterLabel} from './text.ts'
+import {describeExpectedValue, describeFactReference, formatParameterValue, parameterLabel} from './text.ts'
 
 /**
  * Builds the page of one compliance result, with the comparisons that led to its outcome. The compared values are shown
@@ -39,6 +40,9 @@ export function resultPage(
   const rule = catalogue.rules.get(row.ruleId) as Rule
   const item = buildResultItem(reading, row)
   const evaluation = canSeeRuleValues(reading, rule, row) ? rebuildEvaluationFromResult(row) : null
+  // The rule's remedy is for a breach, and would mislead where only an answer is missing.
+  const lacksAnswer = evaluation && evaluation.missing.facts.length > 0 && !evaluation.missing.recordsBeginOn
+  const remedy = lacksAnswer ? t('compliance.result.recordMissing') : rule.remedy[lang]
   return {
     ...item,
     title: item.heading,
@@ -52,10 +56,13 @@ export function resultPage(
     asOf: row.asOf,
     judgedAt: row.judgedAt,
     reasons: evaluation ? buildReasonRows(rule, evaluation, reading) : [],
+    // The office's answer has settled the result, so the comparisons with the records would only contradict it.
+    showsReasons:
+      evaluation !== null && evaluation.reasons.length > 0 && evaluation.missing.doneBeforeRecords !== 'yes',
     citation: buildCitationView(rule, reading),
     law: evaluation ? describeAppliedVersion(rule, evaluation, reading) : null,
     citedThen: formerCitation(deps, rule, row.since),
-    remedy: resultNeedsAction(row) ? rule.remedy[lang] : null,
+    remedy: resultNeedsAction(row) ? remedy : null,
     staysInStatement: item.isPast && !resultNeedsAction(row),
     history: past.map((each) => ({
       id: each.id,
@@ -85,33 +92,42 @@ function buildReasonRows(rule: Rule, evaluation: Evaluation, reading: ResultView
     const part = findRuleSectionOfComparison(rule, evaluation, place)
     const heading = part === before ? null : reading.t(`compliance.result.part.${part}`)
     before = part
-    const label = reasonLabel(rule, evaluation, place, reading)
-    return {part, heading, label, ...buildReasonRow(rule, reason, part, reading)}
+    const comparison = findComparison(rule, evaluation, place)
+    const wording = {rule, parameters: evaluation.parameters, lang: reading.lang}
+    // A calculated value has no label of its own, so it gets the description shown on the rule's page.
+    const label =
+      findFactDeclaration(rule.subject, reason.fact)?.label[reading.lang] ??
+      (comparison ? describeFactReference(comparison, wording) : reading.t('compliance.term.value'))
+    const source =
+      comparison && isFactReference(comparison.value) ? describeFactReference(comparison.value, wording) : null
+    return {part, heading, label, ...buildReasonRow(rule, reason, part, source, reading)}
   })
 }
 
-/**
- * Returns the label of the value that one of a rule's comparisons checks. A calculated value has no label of its own,
- * so it gets the description shown on the rule's page.
- */
-function reasonLabel(rule: Rule, evaluation: Evaluation, place: number, {lang, t}: ResultViewContext): string {
-  const fact = evaluation.reasons[place]?.fact ?? ''
-  const declared = findFactDeclaration(rule.subject, fact)
-  if (declared) return declared.label[lang]
+/** Finds the rule's comparison behind one of a result's reasons. Returns null if the rule has changed since. */
+function findComparison(rule: Rule, evaluation: Evaluation, place: number) {
   const version = rule.versions.find(({from}) => from === evaluation.version)
-  const leaf = [version?.applies, version?.requires].flatMap((part) => (part ? listRuleComparisons(part) : []))[place]
-  if (leaf?.fact !== fact) return t('compliance.term.value')
-  return describeFactReference(leaf, {rule, parameters: evaluation.parameters, lang})
+  if (!version) return null
+  const conditions = [version.applies, version.requires, ...version.dueOn.map(({when}) => when), version.tooLateWhen]
+  const comparison = conditions.flatMap((part) => (part ? listRuleComparisons(part) : []))[place]
+  return comparison && comparison.fact === evaluation.reasons[place]?.fact ? comparison : null
 }
 
-function buildReasonRow(rule: Rule, reason: EvaluationReason, part: RulePart, {lang, t}: ResultViewContext) {
+/** @param source describes where the expected value comes from, if it comes from the record */
+function buildReasonRow(
+  rule: Rule,
+  reason: EvaluationReason,
+  part: RulePart,
+  source: string | null,
+  {lang, t}: ResultViewContext,
+) {
   const {holds} = reason
   const fact = findFactDeclaration(rule.subject, reason.fact)
   const hidden = fact?.confidential === true
   const plain = holds === false && part !== 'requires'
   return {
     fact: reason.fact,
-    mustBe: describeExpectedValue(reason, fact, lang),
+    mustBe: describeExpectedValue(reason, fact, lang, source),
     is: hidden ? t('compliance.result.confidential') : formatActualValue(reason, fact, {lang, t}),
     holds,
     answer: t(`compliance.result.holds.${holds ?? 'unknown'}`),
@@ -167,9 +183,9 @@ export function buildParameterView(
   return {
     name,
     label: parameterLabel(name, t),
-    value: formatFactValue(value, lang),
+    value: formatParameterValue(name, value, lang),
     own,
-    shipped: formatFactValue(shipped, lang),
+    shipped: formatParameterValue(name, shipped, lang),
     setting: version.settings.includes(name),
     href: compliancePaths.parameter(rule.id, name),
   }

@@ -24,7 +24,7 @@ import {isSecretResult} from './follow-up/record.store.ts'
 import type {ResultCount} from './result.ts'
 import {sumResultCounts} from './result-counts.store.ts'
 import {outcomeFilterParams} from './result-list.ts'
-import {buildResultItem, buildResultViewContext} from './result-view.ts'
+import {buildResultItem, buildResultViewContext, formatBreachTitle} from './result-view.ts'
 import {canSeeAnyResults} from './rule-subject.ts'
 import {
   countOpenProblems,
@@ -34,7 +34,7 @@ import {
 } from './urgent-counts.store.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
-async function loadViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
+export async function loadTaskViewContext(deps: Deps, {actor, ability}: CallerWithAccount) {
   const account = await accountById(deps.db, actor.accountId)
   return buildResultViewContext(deps, ability, account?.lang === 'en' ? 'en' : 'th')
 }
@@ -51,12 +51,16 @@ async function breachItems(
 ): Promise<TaskItem[]> {
   const [rows, reading] = await Promise.all([
     listOpenBreaches(deps.db, deps, caller.ability, {counts, missed, limit: maxTaskItems, progress: 'undated'}),
-    loadViewContext(deps, caller),
+    loadTaskViewContext(deps, caller),
   ])
   return rows.map((row) => {
-    const {href, heading} = buildResultItem(reading, row)
-    const about = {key: 'resultFollowUp.task.about', values: {record: row.label, rule: heading}}
-    return {about, form: href, duty: formatResultKey(row)}
+    const rule = reading.catalogue.rules.get(row.ruleId)
+    if (!rule) throw new Error(`no such rule: ${row.ruleId}`)
+    const about = {
+      key: 'resultFollowUp.task.about',
+      values: {record: row.label, rule: formatBreachTitle(rule, reading)},
+    }
+    return {about, form: compliancePaths.result(row.id), duty: formatResultKey(row)}
   })
 }
 
@@ -116,7 +120,7 @@ export const assignedResultTasks: TaskLoader = async (deps, caller) => {
   if (open.length === 0) return []
   const subjects = open.map(({subject}) => subject)
   const visible = buildVisibleResultsCondition(db, deps, ability, subjects)
-  const reading = await loadViewContext(deps, caller)
+  const reading = await loadTaskViewContext(deps, caller)
   const found = (await selectFollowUpResults(db, pluckIds(open)).where(visible).execute()).map(
     async (row): Promise<Task> => {
       const followUp = open.find(({id}) => id === row.followUpId)

@@ -126,7 +126,8 @@ export function toEvaluatedResult(
   missed: boolean,
   standing: RuleEvaluationInput | null = null,
 ): EvaluatedResult {
-  const other = record.owedBy?.rules?.includes(rule.id) === false ? null : (record.owedBy ?? null)
+  const other =
+    record.occurrence?.owedBy ?? (record.owedBy?.rules?.includes(rule.id) === false ? null : (record.owedBy ?? null))
   const state = standing && breachState(rule, evaluation, standing)
   const isOpen = state === 'open' && !record.occurrence?.hasLapsed
   const beganOn = state && record.occurrence?.beganOn

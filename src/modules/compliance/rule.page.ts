@@ -27,7 +27,13 @@ import {outcomesByUrgency} from './result.ts'
 import {sumResultCounts} from './result-counts.store.ts'
 import {getRuleIssuingAuthority, outcomeFilterParams} from './result-list.ts'
 import {formatUnconfirmedRuleWarning, type ResultViewContext} from './result-view.ts'
-import {describeCondition, describeFactReference, formatRuleCaseFacts, formatRuleSummary} from './text.ts'
+import {
+  describeCondition,
+  describeFactReference,
+  formatRuleCaseFacts,
+  formatRuleSummary,
+  labelRuleCase,
+} from './text.ts'
 import type {LinkedResultCounts} from './urgent-counts.store.ts'
 
 /**
@@ -135,13 +141,14 @@ export function rulePage(reading: ResultViewContext, {rule, results, numbers, ca
     judged: sumResultCounts(results.counts, {}),
     counts: sumCountsByOutcome(results.counts, reading, [['rule', rule.id], ...results.filter]),
     versions: rule.versions.toReversed().map((version) => buildVersionView(rule, version, numbers, today, reading)),
-    cases: rule.cases.map((each) => {
+    cases: rule.cases.map((each, at) => {
       const failure = failed.get(each.name)
       const expectedText = t(
         `outcome.${toDisplayedOutcome(each.expect, each.missed ?? isPracticeOnlyBreachCase(rule, each))}`,
       )
       return {
         name: each.name,
+        label: labelRuleCase(each.name, at, reading),
         asOf: each.asOf,
         facts: formatRuleCaseFacts(rule, each, lang),
         expected: each.expect,
@@ -193,6 +200,7 @@ function buildVersionView(
     from: version.from,
     to: version.to,
     inForce: version.from <= today && (version.to === null || version.to >= today),
+    isSuperseded: version.to !== null && version.to < today && rule.versions.at(-1) !== version,
     sentence: formatRuleSummary(version, wording),
     onDay: version.onDay ? (rule.subject.facts[version.onDay]?.label[lang] ?? version.onDay) : null,
     applies: version.applies ? describeCondition(version.applies, wording) : null,

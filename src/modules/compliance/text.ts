@@ -61,12 +61,21 @@ export const formatRuleSummary = (version: RuleVersion, wording: RuleTextContext
     describeParameter(name, wording),
   ) ?? describeRuleVersion(version, wording)
 
-/** Describes what a comparison required of a fact: its operator and expected value. */
-export const describeExpectedValue = (
+/**
+ * Describes what a comparison required of a fact: its operator and expected value.
+ * @param source describes where the expected value comes from, and stands in for a value that is missing
+ */
+export function describeExpectedValue(
   {operator, expected}: EvaluationReason,
   fact: Fact | undefined,
   lang: Lang,
-): string => describeDemand(operator, formatFactValue(expected, lang, fact), expected, translator(lang))
+  source: string | null,
+): string {
+  const t = translator(lang)
+  if (expected !== null) return describeDemand(operator, formatFactValue(expected, lang, fact), expected, t)
+  const missing = source ? t('compliance.condition.missingOf', {source}) : t('compliance.condition.missing')
+  return describeDemand(operator, missing, expected, t)
+}
 
 /**
  * Operators that are described by their label alone when a rule expects `true`. For example, the text says that a date
@@ -138,6 +147,14 @@ function describeArgument(argument: RuleFunctionArgument, wording: RuleTextConte
 const describeParameter = (name: string, {parameters, lang}: RuleTextContext): string =>
   formatFactValue(parameters[name] ?? null, lang)
 
+export const isApproverParameter = (name: string): boolean => name.endsWith('Approver')
+
+/** Formats a parameter's value. An approver is stored as a number, and shown as its office. */
+export const formatParameterValue = (name: string, value: RecordedFactValue, lang: Lang): string =>
+  isApproverParameter(name) && typeof value === 'number'
+    ? translator(lang)(`compliance.approver.${value}`)
+    : formatFactValue(value, lang)
+
 /** Returns the translated label of a rule parameter. */
 export const parameterLabel = (name: string, t: Translate): string => t(`compliance.parameter.${name}`)
 
@@ -150,3 +167,7 @@ export const formatRuleCaseFacts = ({subject}: Rule, {facts}: RuleTestCase, lang
         : []
     })
     .join(' · ')
+
+/** Labels the test case at the index `at`. A Thai name is replaced by the case's number on an English page. */
+export const labelRuleCase = (name: string, at: number, {lang, t}: {lang: Lang; t: Translate}): string =>
+  lang === 'en' && /\p{Script=Thai}/u.test(name) ? t('compliance.rule.caseNumber', {number: at + 1}) : name

@@ -6,7 +6,6 @@ import type {RuleCatalogueDeps} from './catalogue.ts'
 import {loadCachedResultCounts} from './current-counts.store.ts'
 import {countOfficialResults, officialRuleSubjectName} from './official-counts.store.ts'
 import {
-  actionableOutcomes,
   breachNeedsNoActionSql,
   buildUrgentResultsSql,
   type ResultCount,
@@ -18,17 +17,17 @@ import {listResults, type ResultRow} from './result-list.store.ts'
 import {listRepeatingRuleIds} from './rule-subject.ts'
 import {buildVisibleResultsCondition} from './visible-results.store.ts'
 
-type RuleCount = {subject: string; ruleId: string; outcome: Outcome; progress: UrgentResults['progress']; count: number}
+type RuleCount = {subject: string; ruleId: string; progress: UrgentResults['progress']; count: number}
 
 /**
- * Counts the urgent results of each rule, without checking permissions. The SQL for a rule's permission check is costly
+ * Counts each rule's results with these outcomes, without checking permissions. The SQL for a rule's permission check is costly
  * to build, so these counts are used to skip the rules that have no results.
  */
-const countByRule = cached((db) => {
-  const query = `select subject, rule_id as ruleId, outcome, count(*) as count,
+const countByRule = cached((db, outcomes: readonly Outcome[]) => {
+  const query = `select subject, rule_id as ruleId, count(*) as count,
       case when ${breachNeedsNoActionSql} then 'finished' when due_on is null then 'undated' else 'open' end as progress
-    from rule_result where ${buildUrgentResultsSql({outcomes: actionableOutcomes})}
-    group by subject, rule_id, outcome, progress`
+    from rule_result where ${buildUrgentResultsSql({outcomes})}
+    group by subject, rule_id, progress`
   return rawQuery<RuleCount>(db, query, [])
 })
 
@@ -41,11 +40,11 @@ export async function buildVisibleUrgentCondition(
   {withoutSubject, ruleIds}: {withoutSubject?: string; ruleIds?: readonly string[]} = {},
 ): Promise<SqlCondition> {
   const counts = new Map<string, number>()
-  for (const {subject, ruleId, outcome, progress, count} of await countByRule(db)) {
+  for (const {subject, ruleId, progress, count} of await countByRule(db, wanted.outcomes)) {
     if (subject === withoutSubject || (ruleIds && !ruleIds.includes(ruleId))) continue
     const hasProgress =
       progress === (wanted.progress ?? progress) || (progress === 'undated' && wanted.progress === 'open')
-    if (wanted.outcomes.includes(outcome) && hasProgress) counts.set(ruleId, (counts.get(ruleId) ?? 0) + Number(count))
+    if (hasProgress) counts.set(ruleId, (counts.get(ruleId) ?? 0) + Number(count))
   }
   return buildVisibleResultsCondition(db, deps, ability, undefined, counts)
 }

@@ -108,7 +108,7 @@ export const buildRecordLookupCondition = (
 
 /**
  * Lists the groups of rules whose results the user may see, among the given subjects and rules. A group's `readable`
- * condition tests only `rule_result.subject_id`.
+ * condition tests only `rule_result.subject_id` and `rule_result.unit_id`.
  */
 export const listRecordLookups = (
   db: Reader,
@@ -246,6 +246,26 @@ export function ruleVisibilityRequirements(shipped: Catalogue) {
   return {needsAll, factsOf: (rule: Rule) => (needsAll(rule) ? usedRuleFacts(rule) : requiredRuleFacts(rule))}
 }
 
+export const resultsStayWithUnit = ({staysWithUnit}: RuleSubject, ruleId: string): boolean =>
+  staysWithUnit !== undefined && (staysWithUnit.rules?.includes(ruleId) ?? true)
+
+/**
+ * Builds the SQL condition that a result names no unit or one in which the user may read `field`, or concerns the user's own
+ * record. Returns null if the user's access is not defined by units.
+ */
+function buildResultUnitCondition(db: Reader, ability: Ability, {record, staysWithUnit}: RuleSubject, field: string) {
+  const filters = listPermissionRowFilters(ability, 'read', record, field)
+  if (!filters || !staysWithUnit) return null
+  const conditions = filters
+    .filter(({values}) => values.length > 0)
+    .map((filter) =>
+      filter.field === 'id'
+        ? subqueryHasId(staysWithUnit.selectRecordIds(db, filter.values), sql.ref('ruleResult.subjectId'))
+        : sql`rule_result.unit_id in (${sql.join(filter.values)})`,
+    )
+  return preventIndexUse(sql<SqlBool>`(${sql.join([sql`rule_result.unit_id is null`, ...conditions], sql` or `)})`)
+}
+
 /**
  * Builds the SQL conditions for the compliance results that the user may see on one type of record. Rules share a
  * condition if the user has the same access to the fields that they test. There is usually only one condition.
@@ -253,11 +273,12 @@ export function ruleVisibilityRequirements(shipped: Catalogue) {
 function buildSubjectConditions(
   db: Reader,
   ability: Ability,
-  {subject, record, duty}: RuleSubject,
+  ruleSubject: RuleSubject,
   kind: RecordKind,
   rules: readonly Rule[],
   {oneByOne, shipped}: {oneByOne: boolean; shipped: Catalogue},
 ): VisibleRuleGroup[] {
+  const {subject, record, duty} = ruleSubject
   if (rules.length === 0) return []
   if (duty) {
     const readable = buildReadableDutyPeriodCondition(db, ability, record, duty, sql.ref('ruleResult.subjectId'))
@@ -265,17 +286,29 @@ function buildSubjectConditions(
   }
   const reachOf = createFieldVisibilityKeyLookup(ability, record)
   const {needsAll, factsOf} = ruleVisibilityRequirements(shipped)
-  const alike = Map.groupBy(rules, (rule) => [needsAll(rule), ...new Set(factsOf(rule).map(reachOf))].sort().join('|'))
+  const alike = Map.groupBy(rules, (rule) =>
+    [needsAll(rule), `stays ${resultsStayWithUnit(ruleSubject, rule.id)}`, ...new Set(factsOf(rule).map(reachOf))]
+      .sort()
+      .join('|'),
+  )
   return [...alike.values()].flatMap((group) => {
     const first = group[0] as Rule
     // Fields with identical permissions would give identical SQL conditions, so only one field of each such group is
     // used.
     const fields = [...new Map(factsOf(first).map((field) => [reachOf(field), field])).values()]
-    const readable = fields.flatMap((field) => kind.readable(db, ability, field) ?? [])
+    const readable = fields.flatMap((field) => {
+      const ids = kind.readable(db, ability, field)
+      return ids ? [{ids, field}] : []
+    })
     if (readable.length === 0 || (needsAll(first) && readable.length < fields.length)) return []
     const id = sql.ref('ruleResult.subjectId')
     const looksUp = oneByOne || (record === 'Official' && fields.some((field) => readsManyOfficials(ability, field)))
-    const records = readable.map((ids) => (looksUp ? subqueryHasId(ids, id) : sql`${id} in ${ids}`))
+    const records = readable.map(({ids, field}) => {
+      const ofRecord = looksUp ? subqueryHasId(ids, id) : sql`${id} in ${ids}`
+      const ofUnit =
+        resultsStayWithUnit(ruleSubject, first.id) && buildResultUnitCondition(db, ability, ruleSubject, field)
+      return ofUnit ? sql`(${ofRecord} and ${ofUnit})` : ofRecord
+    })
     const condition = sql<SqlBool>`(${sql.join(records, needsAll(first) ? sql` and ` : sql` or `)})`
     return [{subject: subject.name, ruleIds: pluckIds(group), readable: condition}]
   })

@@ -14,20 +14,18 @@ export async function resolveRecordIds(db: Reader, {ids}: ResultRecordFilter): P
 const maxTerms = 200
 
 /** Filters in-memory results with the SQL condition that decides which stored results the user may see. */
-export async function filterVisibleResults<Result extends Pick<EvaluatedResult, 'subject' | 'subjectId' | 'ruleId'>>(
-  db: Reader,
-  visible: SqlCondition,
-  results: Result[],
-): Promise<Result[]> {
+export async function filterVisibleResults<
+  Result extends Pick<EvaluatedResult, 'subject' | 'subjectId' | 'ruleId' | 'unitId'>,
+>(db: Reader, visible: SqlCondition, results: Result[]): Promise<Result[]> {
   const places = new Set<number>()
   const key = getAsciiSqlPlaceholder(db)
   for (let from = 0; from < results.length; from += maxTerms) {
     const batch = results.slice(from, from + maxTerms)
     // The first `select` of the union returns no rows. It only makes the union's columns take their types and
     // collations from `rule_result`.
-    const query = `select place from (select 0 as place, subject, subject_id, rule_id from rule_result where 1 = 0
-      ${batch.map((_, at) => `union all select ${from + at}, ${key}, ${key}, ${key}`).join(' ')}) as rule_result where ${visible.text}`
-    const keys = batch.flatMap(({subject, subjectId, ruleId}) => [subject, subjectId, ruleId])
+    const query = `select place from (select 0 as place, subject, subject_id, rule_id, unit_id from rule_result where 1 = 0
+      ${batch.map((_, at) => `union all select ${from + at}, ${key}, ${key}, ${key}, ${key}`).join(' ')}) as rule_result where ${visible.text}`
+    const keys = batch.flatMap(({subject, subjectId, ruleId, unitId}) => [subject, subjectId, ruleId, unitId])
     for (const {place} of await rawQuery<{place: number}>(db, query, [...keys, ...visible.values]))
       places.add(Number(place))
   }

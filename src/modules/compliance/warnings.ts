@@ -1,8 +1,9 @@
 // Builds the compliance warnings shown to the person who is asked to sign a record. There is a warning for each rule
-// that the record or one of its parts breaches, or that could not be decided.
+// that the record or one of its parts breaches. The proposer also learns which rules could not be decided.
 import {type Module, SqlCondition} from '#core'
-import {formatResultSentence} from '#core/rules'
+import {formatRuleWarning} from '#services/approvals'
 import {formatDay} from '#thai'
+import {awaitsOnlySignature} from './awaited-signature.ts'
 import {hasPendingRecheck} from './check.store.ts'
 import {loadCheckContext} from './check.ts'
 import {type CheckContext, listRulesToCheck, loadFactsForCheck} from './check-steps.ts'
@@ -24,11 +25,15 @@ const withoutFilter = (query: ResultRecordFilter): ResultRecordFilter => ({
 })
 
 export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps, caller, record, options) => {
-  const {lang, isUnfiltered} = options
+  const {lang, isUnfiltered, isForProposer, matter} = options
   const {own, queries} = await findCheckedRecordsForPage(deps, caller.ability, record)
   if (queries.length === 0) return []
   const check = await loadCheckContext(deps, caller)
-  const rows = (await currentResults(check, isUnfiltered ? queries.map(withoutFilter) : queries)).filter(isWarning)
+  const found = (await currentResults(check, isUnfiltered ? queries.map(withoutFilter) : queries)).filter(isWarning)
+  const rows = found.filter(
+    (row) =>
+      (row.outcome === 'breached' || isForProposer) && !awaitsOnlySignature(rebuildEvaluationFromResult(row), matter),
+  )
   const reading = buildResultViewContext(deps, caller.ability, lang)
   const {t} = reading
   const marks = await loadFollowUpStatusLookup(
@@ -40,25 +45,21 @@ export const recordWarnings: NonNullable<Module['recordWarnings']> = async (deps
     const {outcomeName, of, heading, sentence, citation, doubt} = buildResultPanelItem(reading, row, own)
     const {exceptedUntil} = marks(row)
     const exception = exceptedUntil && t('compliance.panel.excepted', {day: formatDay(exceptedUntil, lang, 'long')})
-    // An undecided result is headed by the rule's title, which states what is required. It is put in quotation marks,
-    // so that it does not read as a claim that the requirement was met.
-    const title = `“${heading}”`
-    const textWith = (values: string | null) =>
-      `${t(`outcome.${outcomeName}`)}: ${[of, title, values, citation, doubt, exception].filter(Boolean).join(' · ')}`
+    // The title of an undecided rule states what is required. It is quoted, so that it does not read as a claim. The
+    // explanation of missing data begins with the name of the outcome.
+    const statement = row.outcome === 'breached' ? heading : `“${heading}”: ${sentence ?? t(`outcome.${outcomeName}`)}`
+    const parts = {statement, name: of, note: [citation, doubt, exception].filter(Boolean).join('; ')}
+    const text = formatRuleWarning([parts], t)
     const {subject, subjectId, ruleId} = row
-    const definition = reading.catalogue.rules.get(ruleId)
-    const explanation =
-      isUnfiltered && definition ? formatResultSentence(definition, rebuildEvaluationFromResult(row), lang) : sentence
-    // When data is missing, the explanation starts with the name of the rule's outcome. The warning already states that
-    // outcome, so this prefix is removed below.
-    const repeated = `${t(`outcome.${outcomeName}`)} `
     return {
-      text: textWith(explanation?.startsWith(repeated) ? explanation.slice(repeated.length) : explanation),
-      result: {subject, subjectId, ruleId, unitId: resultRecordUnitId(row), textWithoutValues: textWith(null)},
+      text,
+      parts,
+      // A breach is stated without values, and an undecided result is never stored.
+      result: {subject, subjectId, ruleId, unitId: resultRecordUnitId(row), textWithoutValues: text},
       isSecret: reading.judged.get(row.subject)?.secret === true,
     }
   })
-  return rows.length < maxResultsOnRecordPage
+  return found.length < maxResultsOnRecordPage || rows.length === 0
     ? warnings
     : [...warnings, {text: t('compliance.panel.more'), isSecret: false}]
 }
@@ -79,7 +80,7 @@ export const filterVisibleComplianceWarnings: NonNullable<Module['visibleWarning
   return (await filterVisibleResults(deps.db, visible, results)).map((result) => {
     const rule = reading.catalogue.rules.get(result.ruleId)
     const text = rule && canSeeRuleValues(reading, rule, result) ? result.text : result.textWithoutValues
-    return {text, isSecret: result.isSecret}
+    return {text, isSecret: result.isSecret, parts: result.parts}
   })
 }
 

@@ -60,7 +60,7 @@ async function buildOverviewSections(
 }
 
 const overviewPage = async (deps: Deps, caller: Caller, t: Translate) => ({
-  title: t('duty.kind.control'),
+  title: t('control.nav'),
   crumbs: [{label: t('control.nav'), href: null}],
   sections: (await buildOverviewSections(deps, caller, t)).map(buildControlSectionView),
 })

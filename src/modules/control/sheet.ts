@@ -2,14 +2,7 @@
 // Thai.
 
 import {type Reader, type Translate, translator} from '#core'
-import {
-  type DocumentBlock,
-  documentCell,
-  formatSignerNameLine,
-  headingBlock,
-  linesToBlocks,
-  toBlockViews,
-} from '#services/approvals'
+import {type DocumentBlock, documentCell, headingBlock, linesToBlocks, toBlockViews} from '#services/approvals'
 import {type BuiltDocument, type DocumentNote, readSignatureLines, signerNote} from '#services/documents'
 import {isBuiltInTextVerified} from '#services/settings'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
@@ -32,9 +25,9 @@ export type ControlFormPage = {form: string | null; head: string[]; to?: string;
 /**
  * The signature block of a printed form. `on` is the date of signing. An unsigned form is marked as a draft, unless
  * `isUp` is true, meaning that it has been submitted and may be signed by hand. `signature` holds the signer's name and
- * title lines as JSON. Until the form is signed, the job title `post` is printed instead.
+ * title lines as JSON. Until the form is signed, the lines in `unsigned` are printed instead.
  */
-type Signing = {name?: string | null; signature: string | null; on: Day | null; post: string; isUp?: boolean}
+type Signing = {signature: string | null; on: Day | null; unsigned: string[]; isUp?: boolean}
 
 /**
  * Builds a warning that the wording of Mukda's internal control (ปค.) forms has not been verified. It appears until the
@@ -66,11 +59,11 @@ export function buildControlDocument(
   title: string,
   back: string,
   leaves: ControlFormPage[],
-  {signature, on, post, name, isUp}: Signing,
+  {signature, on, unsigned, isUp}: Signing,
 ): BuiltDocument {
   const signed = {
     draft: on === null && !isUp,
-    signature: on && signature ? readSignatureLines(signature) : [formatSignerNameLine(name), post],
+    signature: on && signature ? readSignatureLines(signature) : unsigned,
     date: on ? formatLongThaiDate(on) : '.'.repeat(32),
   }
   const model = {

@@ -48,6 +48,7 @@ export const lists: Record<string, ApiListDescription> = {
     },
     page: {
       ...pickListFields('pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'add', 'arrangement', 'counts'),
+      ...pickListFields('export'),
       person: anyObjectSchema.describe('The box that searches for a petitioner.'),
     },
   },

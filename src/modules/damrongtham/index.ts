@@ -27,6 +27,7 @@ import {
 } from './field/committee-offer.ts'
 import {visitRecords} from './field/visit.store.ts'
 import {createDocketToMatterListener} from './handover/listener.ts'
+import {centreDelegableDocuments} from './letters/delegable.ts'
 import * as link from './link/index.ts'
 import {referralAnswerDeadlines, referralFigures, referralTasks} from './link/tasks.ts'
 import {matterRecords} from './matter/matter.store.ts'
@@ -61,7 +62,7 @@ export const damrongtham: Module = {
   },
   nav: [
     {
-      label: 'desk.nav',
+      label: 'desk.title',
       href: centreHomePath,
       group: 'complaints',
       order: 3,
@@ -141,7 +142,7 @@ export const damrongtham: Module = {
       'Outing',
     ]
     define.allow('read', 'Reading', {subject: {$in: subjects}})
-    define.allow('read', 'Reading', {type: 'damrongtham.outside.exported'})
+    define.allow('read', 'Reading', {type: {$in: ['damrongtham.outside.exported', 'damrongtham.matters.exported']}})
   },
   // The centre's calendar leaves out the answers that agencies owe.
   calendar: {deadline: (task) => (task.label.key.startsWith('link.tile.') ? null : defaultDeadlineLabel(task))},
@@ -173,6 +174,7 @@ export const damrongtham: Module = {
   },
   approvalKinds: link.referralApprovals,
   dispatches: link.referralMailSourceLoaders,
+  delegableDocuments: centreDelegableDocuments,
   issuedDocuments: async () => [
     ...Object.values((await import('./consumer/consumer.papers.ts')).disputeTemplates),
     ...Object.values((await import('./permission/permission.papers.ts')).permitTemplates),

@@ -100,8 +100,8 @@ export const duties: Module = {
     'misconduct-ordered': async () => ({label: 'misconduct.one', subject: conductBreachSubject}),
   },
   approvalKinds: {
-    'ethics-plan': async () => (await import('./ethics/document.paper.ts')).ethicsApprovals.plan,
-    'ethics-report': async () => (await import('./ethics/document.paper.ts')).ethicsApprovals.report,
+    'ethics-plan': async () => (await import('./ethics/document.approval.ts')).ethicsApprovals.plan,
+    'ethics-report': async () => (await import('./ethics/document.approval.ts')).ethicsApprovals.report,
     [pmqaDocumentType]: async () => (await import('./pmqa/pmqa.paper.ts')).pmqaApproval,
   },
   issuedDocuments: async () => [

@@ -42,6 +42,7 @@ const subject: Subject = {
     },
     disclosureItemsUnpublished: {
       type: 'int',
+      ofEntries: true,
       label: {th: 'จำนวนข้อที่ยังไม่ได้เผยแพร่', en: 'items not published'},
     },
   },
@@ -88,6 +89,7 @@ export const yearlyDutyRuleSubjects = [
     rule: disclosureRule,
     subject,
     name: 'openness-year',
+    isJudgedOnDueDate: true,
     facts: loadDisclosureComplianceFacts,
     form: findFormToFixDisclosureBreach,
     task: 'calendarDuty.task.openness',

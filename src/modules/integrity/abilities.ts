@@ -86,7 +86,10 @@ export const abilities: DefineAbilities = (define) => {
   allow('heed', 'DocketBar', {$or: [{accountId}, ...(officialId ? [{officialId}] : [])], liftedReason: null})
   approvalAbilities(define)
   if (define.has(...caseManagerRoles)) allow('read', 'Reading', {subject: {$in: [docketSubject, 'DocketStep']}})
-  if (define.has('hr-head', 'hr-officer')) allow('read', 'Reading', {subject: {$in: ['Gift', 'PostChange']}})
+  if (define.has('hr-head', 'hr-officer')) {
+    allow('read', 'Reading', {subject: {$in: ['Gift', 'PostChange']}})
+    allow('read', 'Reading', {type: 'integrity.gifts.exported'})
+  }
   agendaExclusionAbilities(define)
   giftAbilities(define)
   interestAbilities(define)

@@ -10,7 +10,13 @@ import {docketDeadlineFigures, docketDeadlines, undatedDocketTasks} from './cloc
 import {findComplainantByReceiptHash, listIdentityRevealReviewTasks} from './complainant/complainant.store.ts'
 import {canAccessSomeDocket} from './docket/access.store.ts'
 import {docketRecords, hasUnmanagedOrWithdrawnDockets} from './docket/docket.store.ts'
-import {complaintsPath, disciplineDocumentType, docketStepSubject, docketSubject} from './docket/docket.ts'
+import {
+  complaintsPath,
+  disciplineDocumentType,
+  docketLettersMatter,
+  docketStepSubject,
+  docketSubject,
+} from './docket/docket.ts'
 import {accountConfirmationTasks, custodianTasks} from './docket/people/people.tasks.ts'
 import {docketReadersHealthCheck} from './docket/readers.store.ts'
 import {canListDockets} from './docket/tabs.ts'
@@ -72,7 +78,7 @@ export const integrity: Module = {
   ruleSubjects: [...docketRuleSubjects, giftsRuleSubject, postChangesRuleSubject],
   nav: [
     {
-      label: 'dockets.nav',
+      label: 'docket.listTitle',
       href: complaintsPath,
       group: 'complaints',
       order: 1,
@@ -89,7 +95,7 @@ export const integrity: Module = {
       shows: (ability, actor) => actor.kind === 'account' && canSeePublicComplaintStatistics(ability),
     },
     {
-      label: 'gift.entry',
+      label: 'gift.nav',
       href: giftsPath,
       group: 'complaints',
       order: 5,
@@ -99,7 +105,7 @@ export const integrity: Module = {
     // The link to a user's own disciplinary cases is never shown in the menu. If it appeared only for accused
     // officials, anyone who saw their screen would know that they were accused.
     {
-      label: 'dockets.own.nav',
+      label: 'dockets.own.title',
       href: ownCasesPath,
       group: 'work',
       order: 6,
@@ -175,6 +181,7 @@ export const integrity: Module = {
     (await import('./step/step-author.ts')).editableCoveringMemo,
     (await import('./gift/gift.paper.ts')).editableGiftReport,
   ],
+  delegableDocuments: {matter: docketLettersMatter, label: 'docket.delegableDocuments'},
   issuedDocuments: async () => [
     (await import('./step/issued-paper.ts')).issuedStepDocumentTemplate,
     (await import('./gift/policy.paper.ts')).giftPolicyTemplate,

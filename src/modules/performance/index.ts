@@ -82,7 +82,13 @@ export const performance: Module = {
     calibrationAbilities(define)
     if (define.has('hr-head', 'hr-officer'))
       define.allow('read', 'Reading', {
-        type: {$in: ['performance.appraisals.exported', 'performance.agreements.exported']},
+        type: {
+          $in: [
+            'performance.appraisals.exported',
+            'performance.agreements.exported',
+            'performance.agreements.list-exported',
+          ],
+        },
       })
   },
   ties: loadPerformanceActorLinks,
@@ -149,6 +155,7 @@ export const performance: Module = {
     [exportScoresJob]: createExportJob(appraisalScoresSheet),
     [exportScoreDistributionJob]: createExportJob(scoreDistributionSheet),
   },
+  delegableDocuments: {matter: 'performance-documents', label: 'appraisalRound.delegableDocuments'},
   issuedDocuments: async () => [
     (await import('./paper/agreement.paper.ts')).agreementDocumentTemplate,
     (await import('./paper/report.paper.ts')).agreementReportTemplate,
@@ -161,7 +168,7 @@ export const performance: Module = {
   ],
   nav: [
     {
-      label: 'agreement.nav',
+      label: 'agreement.many',
       href: agreementsPath,
       group: 'performance',
       order: 1,
@@ -169,7 +176,7 @@ export const performance: Module = {
       shows: (ability, actor) => actor.kind === 'account' && canSome(ability, 'read', 'Agreement'),
     },
     {
-      label: 'appraisalRound.nav',
+      label: 'appraisalRound.many',
       href: appraisalsPath,
       group: 'performance',
       order: 2,

@@ -57,7 +57,7 @@ const fieldGroups = {
   career: ['formerNames', 'training', 'decorations', 'licences', 'contract', 'belonging'],
   salary: ['salary'],
   appraisals: ['appraisals'],
-  conduct: ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn', 'penalties'],
+  conduct: ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn', 'noDisciplinaryCase', 'penalties'],
   birthDate: ['birthDate'],
   nationalId: ['nationalId'],
   documents: ['documents'],
@@ -89,6 +89,7 @@ const registerExports = [
   'personnel.statistics.exported',
   'personnel.position.exported',
   'personnel.order.exported',
+  'personnel.commission-letters.exported',
 ]
 
 /**

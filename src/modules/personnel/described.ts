@@ -148,6 +148,7 @@ export const lists: Record<string, ApiListDescription> = {
     page: {
       ...pickListFields('total', 'pager', 'lead', 'search', 'filters', 'chips', 'clear', 'tabs', 'export', 'add'),
       ...pickListFields('arrangement', 'counts'),
+      appoint: buildOptionalPathSchema('the form that appoints a newcomer'),
       record: buildOptionalPathSchema('the form for an order that is already issued'),
     },
   },

@@ -2,6 +2,7 @@ import {type Deps, type Reader, type RecordBatchSelector, readBatch, readInBatch
 import {type FactChangeDate, type RuleRecord, type RuleSubject, readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import {addDays, type Day, fullName} from '#thai'
+import {loadServiceTimelines} from './departure/departure.store.ts'
 import {applyPostingsOnDate, loadDatedRowsInForce} from './official/moment/moment.store.ts'
 import {tryDecryptNationalId} from './official/official-row.ts'
 import {leftServiceStatus} from './official/official-status.ts'
@@ -13,7 +14,7 @@ import {
   reconstructProbationAndAbsence,
 } from './official/rule-subject/rule-subject.ts'
 import {listOfficialsInProbationOrders, readProbations} from './probation/history.store.ts'
-import {listRequiredProbationSteps} from './probation/occurrences.ts'
+import {findProbationStepEndDate, listRequiredProbationSteps} from './probation/occurrences.ts'
 import {owesOfficialDeadline, wordProbationDeadline} from './probation/probation.tasks.ts'
 import {loadPersonnelRuleParameters, probationRuleId} from './probation/probation.ts'
 
@@ -36,6 +37,7 @@ const columns = [
   'absentSince',
   'absenceExcused',
   'disciplinaryCaseOpenedOn',
+  'noDisciplinaryCase',
   'enteredOn',
   'status',
   'createdAt',
@@ -118,12 +120,24 @@ async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null
   const leavers = rows.filter((row) => row.status === leftServiceStatus && (probations.has(row.id) || row.absentSince))
   const exits = await loadDatedRowsInForce(db, 'officialStatus', pluckIds(leavers), day)
   const absenceLaw = leavers.length > 0 ? await loadPersonnelRuleParameters(deps, absenceRule) : null
+  const withDatedEvents = rows.filter((row) => probations.has(row.id) || row.absentSince)
+  const timelineOf = await loadServiceTimelines(db, pluckIds(withDatedEvents), 'recorded')
   return rows.flatMap((row): RuleRecord[] => {
     const leftOn = (exits.get(row.id)?.validFrom ?? null) as Day | null
     if (row.status === leftServiceStatus && leftOn === null) return []
+    // Work that is still to be done follows the official. Finished work stays with the unit of its date.
+    const unitOn = (date: Day) => {
+      const {postings} = timelineOf(row.id)
+      return {unitId: (postings.findLast((each) => (each.day ?? '') <= date) ?? postings[0])?.unitId ?? row.unitId}
+    }
     const record = buildRuleRecord(row, keys)
+    if (row.absentSince && (row.disciplinaryCaseOpenedOn || leftOn))
+      record.owedBy = {...unitOn(row.absentSince), rules: [absenceRule]}
     const begun = probations.get(row.id)
-    const steps = law && begun ? listRequiredProbationSteps(begun, law, leftOn) : []
+    const steps = (law && begun ? listRequiredProbationSteps(begun, law, leftOn) : []).map((step) => {
+      const endedOn = law && findProbationStepEndDate(step, law)
+      return endedOn ? {...step, owedBy: unitOn(endedOn)} : step
+    })
     if (leftOn === null) return [steps.length > 0 ? {...record, occurrences: {[probationRuleId]: steps}} : record]
     const wasAbsent = absenceLaw?.evaluate(record.facts, addDays(leftOn, -1)).outcome === 'breached'
     const wasLate = steps.some(({facts}) => law?.evaluate({...record.facts, ...facts}, day).outcome === 'breached')
@@ -139,7 +153,7 @@ async function buildRuleRecords(deps: Deps, stored: RowOfToday[], on: Day | null
 /**
  * Builds the data about an official that compliance rules check. Null means 'none': the event has not happened, or the
  * official has no position type or level (rules.md 2, null). An unknown value is omitted instead. This can apply to
- * whether an absence is excused, to a national ID whose encryption key is lost, and to the number of probation
+ * whether an absence is excused or has led to a case, to a national ID whose encryption key is lost, and to the number of probation
  * evaluations on a past date.
  */
 const buildRuleRecord = (row: Row, keys: Deps['keys']): RuleRecord => ({
@@ -159,7 +173,8 @@ const buildRuleRecord = (row: Row, keys: Deps['keys']): RuleRecord => ({
     probationExtendedAgain: row.probationExtendedAgain === 1,
     absentSince: row.absentSince,
     ...(row.absenceExcused === null ? {} : {absenceExcused: row.absenceExcused === 1}),
-    disciplinaryCaseOpenedOn: row.disciplinaryCaseOpenedOn,
+    disciplinaryCaseOpenedOn:
+      row.disciplinaryCaseOpenedOn ?? (row.absentSince === null || row.noDisciplinaryCase === 1 ? null : undefined),
   },
 })
 
@@ -201,5 +216,9 @@ export const officialRuleSubject: RuleSubject = {
   mend: findFormToFixOfficialBreach,
   deadlineTask: wordProbationDeadline,
   owesDeadline: owesOfficialDeadline,
+  staysWithUnit: {
+    rules: [absenceRule, probationRuleId],
+    selectRecordIds: (db, ids) => db.selectFrom('official').select('id').where('id', 'in', ids),
+  },
   keeper: 'hr-head',
 }

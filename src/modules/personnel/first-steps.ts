@@ -2,7 +2,8 @@ import {type Ability, canSome} from '#core'
 import type {SetupChecklist, Task, TaskLoader} from '#services/tasks'
 import {isRegisterEmpty} from './first-steps.store.ts'
 import {importsPath} from './import/import.ts'
-import {positionsPath} from './position/position.ts'
+import {selectPositionOfCompleteRegister} from './position/position-fill.store.ts'
+import {createPositionsFromOfficialsPath} from './position/position-import.ts'
 import {unitsPath} from './unit/unit.ts'
 
 const buildTask = (name: string, href: string): Task[] => [
@@ -23,7 +24,7 @@ const steps: SetupChecklist['steps'] = [
     doneBy: (db) => db.selectFrom('unit').select('id').where('parentId', 'is not', null),
   },
   {messages: 'hrStart.officials', href: importsPath, doneBy: (db) => db.selectFrom('official').select('id')},
-  {messages: 'hrStart.positions', href: positionsPath, doneBy: (db) => db.selectFrom('position').select('id')},
+  {messages: 'hrStart.positions', href: createPositionsFromOfficialsPath, doneBy: selectPositionOfCompleteRegister},
 ]
 
 export const loadHrSetupChecklist = async (ability: Ability): Promise<SetupChecklist | null> =>

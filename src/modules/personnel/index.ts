@@ -7,6 +7,7 @@ import {skipUnderLegalHold} from '#services/jobs'
 import {withUnrecordedPeriodNote} from '#services/live-pages'
 import {abilities, exportOfficialsJob, exportRosterJob} from './abilities.ts'
 import {certificateAbilities, certificateRecord} from './certificate/certificate.record.ts'
+import {loadOwnDeparture, ownDepartureAbilities} from './departure/own-departure.ts'
 import {mergedOrVoidedFiles} from './duplicate/former-file.ts'
 import {personnelEntryRecordKinds} from './entry/entry.record.ts'
 import {officialRuleSubject} from './facts.ts'
@@ -57,7 +58,12 @@ import {scopes} from './scopes.ts'
 import {taskSources} from './task-sources.ts'
 import {createUnitImportHandler} from './unit/unit-seed.actions.ts'
 
-export {findOfficialsByName, type OfficialNameMatch, splitNameAndPositionNumber} from '#services/accounts'
+export {
+  findOfficialsByName,
+  formatNameWithPositionNumber,
+  type OfficialNameMatch,
+  splitNameAndPositionNumber,
+} from '#services/accounts'
 export {
   assertOfficialRemainsInUnit,
   findDepartedOfficialIds,
@@ -74,6 +80,7 @@ export {
   listOfficeTransferDates,
 } from './departure/departure.ts'
 export {firstOfficeTransferDateSql, outOfServiceCondition} from './departure/filters.store.ts'
+export {hasActorLeft} from './departure/own-departure.ts'
 export {
   type AppraisalEntrySyncHandlers,
   recordAppraisalResults,
@@ -101,9 +108,13 @@ export {listOfficeHoldersFromRegister} from './office-holders.store.ts'
 export {checkSalaryPlausibility} from './official/implausible-salary.ts'
 export {exportOfficials} from './official/list/list.export.ts'
 export {switchToCurrentEncryptionKeys} from './official/lost-keys/index.ts'
-export {loadFormerNameParts, loadFormerOfficialNames} from './official/moment/moment.names.ts'
 export {
-  listUnitStaffOnDate,
+  loadFormerNameLookup,
+  loadFormerNameParts,
+  loadFormerOfficialNames,
+  withNamesOnDate,
+} from './official/moment/moment.names.ts'
+export {
   loadOfficialPositionsOnDate,
   type OfficialPositionSummary,
 } from './official/moment/moment.store.ts'
@@ -123,6 +134,7 @@ export {
 export {personnelTypeFact} from './official/rule-subject/rule-subject.ts'
 export {matchesCurrentOfficialText} from './official/search/index.ts'
 export {isOwnPersonnelFile, listOfficialIdsAndNames, recordSuperiorSignature} from './official/signers.ts'
+export {inServiceCondition, listUnitStaff} from './official/staff.store.ts'
 export {
   adjustStartForServiceBreaks,
   loadOfficialTenures,
@@ -134,6 +146,7 @@ export {
 } from './official/tenure/index.ts'
 export type {DisciplinaryOrderInput, DisciplinePlan} from './order/discipline/index.ts'
 export {
+  correctDisciplinaryOrderSigner,
   findPayingOffice,
   listAbsenteesWithoutCase,
   planDisciplinaryOrderEffects,
@@ -142,6 +155,7 @@ export {
 } from './order/discipline/index.ts'
 export {setOrderResolutionCitation} from './order/draft/draft.actions.ts'
 export {findDraftOrderForResolution} from './order/draft/draft.offer.ts'
+export type {ResolutionForOrder, ResolutionsForOrderFilter} from './order/draft/draft.resolutions.ts'
 export type {SalaryIncreaseOrderInput} from './order/increase/increase.actions.ts'
 export {
   discardSalaryIncreaseOrder,
@@ -160,10 +174,13 @@ export {
 export {type ExpectedDeparture, listExpectedDepartures, selectSalariesWithSourceOrder} from './order/line/line.store.ts'
 export {pickValuesSetByOrderLine} from './order/line-values.ts'
 export {
+  activeOrderStates,
   appointmentOrderActions,
   formatOrderNumber,
+  orderActions,
   orderPath,
   orderStatusBadge,
+  ordersPath,
   vacatesPosition,
 } from './order/order.ts'
 export {listPendingOrderedDepartures} from './order/ordered-exits.store.ts'
@@ -179,7 +196,7 @@ export {
   searchPermittedPositions,
 } from './position/position.store.ts'
 export {administrationLevels} from './position/position.ts'
-export {levelsByPositionType, positionTypes} from './position/position-level.ts'
+export {levelsByPositionType, positionTypes, rankedPositionLevels} from './position/position-level.ts'
 export {
   findCallerAgencyName,
   findSuccessorUnit,
@@ -200,6 +217,7 @@ export {fiscalYearEndSql, loadFormerUnitNames, unitNameOn} from './unit/unit-nam
 export {importUnits, seedUnits} from './unit/unit-seed.actions.ts'
 export {parseUnitsCsv} from './unit/unit-table.ts'
 export {loadExpectedImportAgency} from './workbook/agency-target.ts'
+export {loadImportUnits} from './workbook/import-units.store.ts'
 export {createImportRowOfficialFinder} from './workbook/official-finder.ts'
 export {joinImportRowName, officialIdentityColumns} from './workbook/person-columns.ts'
 export {buildUnitColumnAllowedValues, toImportUnits} from './workbook/unit-vocabulary.ts'
@@ -222,7 +240,9 @@ export const personnel: Module = {
     certificateAbilities(define)
     liaisonAbilities(define)
     leaveAbilities(define)
+    ownDepartureAbilities(define)
   },
+  ties: loadOwnDeparture,
   scopes,
   pages: {under: ['personnel'], read: async () => (await import('./routes.ts')).routes},
   records: {
@@ -264,6 +284,7 @@ export const personnel: Module = {
     'leave-totals': createLeaveTotalsImportHandler,
   },
   ruleSubjects: [officialRuleSubject, appointmentRuleSubject, resignationRuleSubject, leaveRuleSubject],
+  delegableDocuments: {matter: 'personnel-documents', label: 'personnel.delegableDocuments'},
   issuedDocuments: async () => [
     (await import('./order/paper/paper.page.ts')).orderDocumentTemplate,
     (await import('./certificate/certificate.paper.ts')).certificateTemplate(),

@@ -15,7 +15,7 @@ import {canReadStaffDirectory, staffDirectoryPath} from './staff-directory/staff
 
 export const nav: NavEntry[] = [
   {
-    label: 'personnel.nav.officials',
+    label: 'personnel.official.list.title',
     href: '/personnel/officials',
     under: [certificatesPath, correctionRequestsPath, importsPath, rosterPath, staffStatisticsPath],
     group: 'people',
@@ -24,7 +24,7 @@ export const nav: NavEntry[] = [
   },
   {label: 'staffDirectory.title', href: staffDirectoryPath, group: 'people', order: 10, shows: canReadStaffDirectory},
   {
-    label: 'order.nav',
+    label: 'order.title',
     href: ordersPath,
     group: 'people',
     order: 2,
@@ -38,7 +38,7 @@ export const nav: NavEntry[] = [
     shows: (ability) => canListOfficials(ability) || canSome(ability, 'import', 'Unit'),
   },
   {
-    label: 'personnel.nav.positions',
+    label: 'position.many',
     href: positionsPath,
     under: [establishmentPath],
     group: 'people',
@@ -53,7 +53,7 @@ export const nav: NavEntry[] = [
     shows: (ability) => canSome(ability, 'read', 'OfficialLeave'),
   },
   {
-    label: 'liaison.nav',
+    label: 'liaison.title',
     href: liaisonPath,
     group: 'people',
     order: 7,

@@ -157,7 +157,13 @@ async function findHoldersByOrder(
             .whereRef('later.correctsOrderId', '=', 'paper.id')
             .where('later.kind', 'in', ['correct', 'cancel'])
             .where('later.issued', '=', 1)
-            .where('later.effectiveOn', '<=', from),
+            .where('later.state', '<>', 'cancelled')
+            .where(({or, eb}) =>
+              or([
+                eb('later.effectiveOn', '<=', from),
+                eb('later.kind', '=', 'correct').and('later.orderedOn', '<=', from),
+              ]),
+            ),
         ),
       ),
     )

@@ -15,6 +15,7 @@ import {orderDraftRoutes} from './order/draft/draft.routes.ts'
 import {orderLineFactRoutes} from './order/facts/facts.routes.ts'
 import {orderLineRoutes} from './order/line/line.routes.ts'
 import {orderListRoutes} from './order/list/list.routes.ts'
+import {newcomerRoutes} from './order/newcomer/newcomer.routes.ts'
 import {orderRoutes} from './order/order.routes.ts'
 import {fileOwnerRoutes} from './owner/owner.routes.ts'
 import {establishmentRoutes} from './position/establishment.routes.ts'
@@ -23,6 +24,7 @@ import {positionFillRoutes} from './position/position-fill.routes.ts'
 import {positionImportRoutes} from './position/position-import.routes.ts'
 import {probationEvaluationRoutes} from './probation/evaluation.routes.ts'
 import {probationRoutes} from './probation/probation.routes.ts'
+import {unstartedProbationRoutes} from './probation/unstarted.routes.ts'
 import {personnelRecordRoutes} from './record/official-record.routes.ts'
 import {retirementRoutes} from './retirement/retirements.routes.ts'
 import {rosterRoutes} from './roster/roster.routes.ts'
@@ -39,6 +41,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   staffDirectoryRoutes(router, deps)
   contractRoutes(router, deps)
   probationRoutes(router, deps)
+  unstartedProbationRoutes(router, deps)
   probationEvaluationRoutes(router, deps)
   importRoutes(router, deps)
   duplicateRoutes(router, deps)
@@ -55,6 +58,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   personnelRecordRoutes(router, deps)
   unitRoutes(router, deps)
   orderListRoutes(router, deps)
+  newcomerRoutes(router, deps)
   orderLineRoutes(router, deps)
   annexRoutes(router, deps)
   orderDraftRoutes(router, deps)

@@ -84,7 +84,7 @@ export type OfficialTable = {
   phone: string | null
   email: string | null
   status: string
-  /** 1 if an official stored as having left is in fact serving outside the province. See `servingElsewhereStatus`. */
+  /** For an official stored as having left: 1 if serving outside the province, 0 if not appointed yet. */
   isElsewhere?: number | null
   retiresOn: string | null
   onProbationSince: string | null
@@ -94,6 +94,8 @@ export type OfficialTable = {
   absentSince: string | null
   absenceExcused: number | null
   disciplinaryCaseOpenedOn: string | null
+  /** 1 if HR stated that no disciplinary action has been started. An empty date alone may hide a case that is secret. */
+  noDisciplinaryCase: number | null
   createdAt: string
   changedAt: string
   version: number
@@ -112,6 +114,7 @@ export type ProbationAndAbsenceHistoryTable = Pick<
   | 'absentSince'
   | 'absenceExcused'
   | 'disciplinaryCaseOpenedOn'
+  | 'noDisciplinaryCase'
 > & {id: string; officialId: string; untilDay: string; recordedAt: string; supersededAt: string | null}
 
 /** The date of one evaluation of the probation that began on `probationSince`. */

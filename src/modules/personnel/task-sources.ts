@@ -10,12 +10,14 @@ import {initialImportTasks} from './first-steps.ts'
 import {handoverTasks} from './handover/handover.tasks.ts'
 import {commissionLetterDeadlines, externalEntryTasks} from './liaison/tasks.ts'
 import {wronglyRevokedRoleTasks} from './official/forthcoming/index.ts'
-import {firstEvaluationDeadlines} from './probation/probation.tasks.ts'
+import {firstEvaluationDeadlines, unstartedProbationTasks} from './probation/probation.tasks.ts'
 import {
   certificateRequestTasks,
   correctionRequestTasks,
   expiringContractTasks,
+  heldOrderTasks,
   leaveBalanceShortcutTasks,
+  missingContractTasks,
   orderNumberingTasks,
   pendingLeaveTasks,
   rejectedLeaveTasks,
@@ -29,8 +31,11 @@ export const taskSources: TaskSource[] = [
   defineFigureSource(audienceWithPermission('read', 'Official'), retirementCountTasks),
   retirementDeadlines,
   defineTaskSource(audienceWithPermission('draft', 'Order'), orderNumberingTasks),
+  defineTaskSource(audienceWithPermission('draft', 'Order'), heldOrderTasks),
+  defineTaskSource(audienceWithPermission('draft', 'Order'), missingContractTasks),
   defineTaskSource(audienceWithPermission('draft', 'Order'), expiringContractTasks),
   firstEvaluationDeadlines,
+  defineTaskSource(audienceWithPermission('draft', 'Order'), unstartedProbationTasks),
   defineTaskSource(audienceWithPermission('answer', 'CorrectionRequest'), correctionRequestTasks),
   defineTaskSource(audienceWithPermission('issue', 'Certificate'), certificateRequestTasks),
   defineTaskSource(

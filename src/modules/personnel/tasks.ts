@@ -1,5 +1,6 @@
 import {can, canSome} from '#core'
 import {formatResultKey} from '#core/rules'
+import {isFormerOfficial} from '#services/accounts'
 import {literalMessage} from '#services/briefing'
 import {
   audienceWithPermission,
@@ -12,15 +13,16 @@ import {
 } from '#services/tasks'
 import {fiscalYearOf, fullName} from '#thai'
 import {certificatesPath} from './certificate/certificate.ts'
-import {countDueContracts} from './contract/contract.store.ts'
+import {countUnrenewedContracts} from './contract/contract.store.ts'
 import {contractsPath, getContractRenewalCutoff} from './contract/contract.ts'
 import {listUnreadLeaveRejections} from './leave/leave.store.ts'
 import {leavePath, leavesPath, officialLeavePath} from './leave/leave.ts'
-import {hasLeavePermission, listLeaveAwaitingUser} from './leave/waiting.ts'
+import {listLeaveAwaitingUser} from './leave/pending.ts'
+import {hasLeavePermission} from './leave/waiting.ts'
 import {resolveOfficialScope} from './official/list/list.ts'
 import {officialPath} from './official/official.ts'
 import {officialSubjectDefinition} from './official/rule-subject/rule-subject.ts'
-import {countOrdersAwaitingNumber, listOrdersAwaitingNumber} from './order/list/list.store.ts'
+import {countOrdersAwaitingNumber, listHeldOrders, listOrdersAwaitingNumber} from './order/list/list.store.ts'
 import {orderPath, ordersPath} from './order/order.ts'
 import {correctionRequestsPath} from './owner/correction-request.ts'
 import {
@@ -80,9 +82,20 @@ export const orderNumberingTasks: TaskLoader = async ({db}, {ability}) => {
   })
 }
 
+export const heldOrderTasks: TaskLoader = async ({db}, {ability}) => {
+  const held = await listHeldOrders(db, ability)
+  const items = held.map(({id, subject}) => ({about: literalMessage(subject), form: orderPath(id)}))
+  return buildSummaryTask('personnel.tile.heldOrders', held.length, `${ordersPath}?state=in-force`, {items})
+}
+
+export const missingContractTasks: TaskLoader = async ({db, clock}, {ability}) => {
+  const none = await countUnrenewedContracts(db, ability, 'none', getContractRenewalCutoff(clock.today()))
+  return buildSummaryTask('personnel.tile.missingContracts', none, `${contractsPath}?tab=none`)
+}
+
 export const expiringContractTasks: TaskLoader = async ({db, clock}, {ability}) => {
   if (!canSome(ability, 'draft', 'Order')) return []
-  const due = await countDueContracts(db, ability, getContractRenewalCutoff(clock.today()))
+  const due = await countUnrenewedContracts(db, ability, 'due', getContractRenewalCutoff(clock.today()))
   return infoCountTask('personnel.tile.contracts', due, contractsPath).map((task) => ({...task, kind: 'note' as const}))
 }
 
@@ -107,8 +120,8 @@ export const certificateRequestTasks: TaskLoader = async ({db}, {ability}) => {
   return buildSummaryTask('certificate.tile', rows.length, certificatesPath, {kind: 'request', items})
 }
 
-export const pendingLeaveTasks: TaskLoader = async ({db}, caller) => {
-  const items = (await listLeaveAwaitingUser(db, caller)).map((row) => ({
+export const pendingLeaveTasks: TaskLoader = async (deps, caller) => {
+  const items = (await listLeaveAwaitingUser(deps, caller)).map((row) => ({
     about: {
       key: row.cancelFrom === null ? 'leave.task.about' : 'leave.task.aboutCancellation',
       values: {name: fullName(row), day: row.cancelFrom ?? row.fromDay},
@@ -129,8 +142,8 @@ export const unreadHrAnswerTasks: TaskLoader = async ({db, clock}, {actor: {offi
   })
 }
 
-export const leaveBalanceShortcutTasks: TaskLoader = async (_, {actor: {officialId}}) =>
-  officialId === null
+export const leaveBalanceShortcutTasks: TaskLoader = async (_, {ability, actor: {officialId}}) =>
+  officialId === null || isFormerOfficial(ability)
     ? []
     : [{label: {key: 'leave.task.balance'}, href: officialLeavePath(officialId), tone: 'neutral', kind: 'note'}]
 

@@ -9,7 +9,7 @@ import {processingActivities} from './activity/activity.store.ts'
 import {breaches} from './breach/breach.store.ts'
 import {breachSubject} from './breach/breach.ts'
 import {processingActivitiesReport, yearlyPrivacyReport} from './live.store.ts'
-import {privacyPath} from './privacy.ts'
+import {privacyDelegableDocuments, privacyPath} from './privacy.ts'
 import {privacyRecordsStartDateSource} from './records-begin.store.ts'
 import {dataRequests} from './request/request.store.ts'
 import {ownDataRequestLinks} from './request/request.ts'
@@ -51,6 +51,7 @@ export const privacy: Module = {
     'processing-record': processingActivitiesReport,
     'privacy-report': withUnrecordedPeriodNote(privacyRecordsStartDateSource, yearlyPrivacyReport),
   },
+  delegableDocuments: privacyDelegableDocuments,
   async issuedDocuments() {
     const {breachNoticeTemplate, breachSupplementDraftTemplate, dataSubjectNotificationTemplate} = await import(
       './breach/breach.papers.ts'

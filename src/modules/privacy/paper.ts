@@ -1,6 +1,6 @@
 // The shared template of the personal data module's documents. Official documents are in Thai for every reader.
 import type {Deps, Reader} from '#core'
-import {loadLetterSignatureBlock, loadOfficeNames} from '#services/approvals'
+import {loadDocumentSigning, loadOfficeNames} from '#services/approvals'
 import {
   applyWording,
   blockToPlainLines,
@@ -11,6 +11,7 @@ import {
 } from '#services/documents'
 import {buildReportBlocksModel, type GeneratedReportBlock} from '#services/live-pages'
 import {type Day, formatDay} from '#thai'
+import {privacyDelegableDocuments} from './privacy.ts'
 
 export const privacyDocumentView = 'privacy/paper'
 
@@ -58,15 +59,18 @@ export async function buildPrivacyLetter(
   wording: Wording,
 ) {
   const {model: frame} = await buildPrivacyDocument(deps, db, wording.unitId, {...sheet, blocks: []})
-  const signed = await loadLetterSignatureBlock(deps, db, {unitId: wording.unitId, day: sheet.on})
+  const {matter} = privacyDelegableDocuments
+  const signing = await loadDocumentSigning(deps, db, {unitId: wording.unitId, matter, day: sheet.on})
   const shipped = {
     ...frame,
-    ...signed,
+    ...signing.model,
     to,
     letter,
     refers,
     document: toDocumentView(buildBodyFromStandardWording(wording).document),
   }
-  const {model} = await applyWording(db, name, subjectId, {model: shipped, wording, named: []})
-  return {model: {...model, blocks: buildReportBlocksModel(convertBodyToBlocks(model.document))}, wording, named: []}
+  // Take only the body. The editor reads Mukda's own proposal for the head from this model.
+  const {document} = (await applyWording(db, name, subjectId, {model: shipped, wording, named: []})).model
+  const blocks = buildReportBlocksModel(convertBodyToBlocks(document))
+  return {model: {...shipped, document, blocks}, wording, signing, named: []}
 }

@@ -26,3 +26,6 @@ export type PrivacyRecordColumns = {
   recordedByName: string
   version: number
 }
+
+/** Names the letters about personal data in a delegation order. */
+export const privacyDelegableDocuments = {matter: 'privacy-letters', label: 'privacy.delegableDocuments'}

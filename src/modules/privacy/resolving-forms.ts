@@ -8,6 +8,7 @@ import {
   breachPath,
   getBreachNoticeCompletionDate,
   isBreachLetterOnTime,
+  isNoticeContentUnknown,
   listBlankBreachNoticeParts,
   listPendingBreachNotices,
 } from './breach/breach.ts'
@@ -32,7 +33,9 @@ export const findFormToFixDataRequestViolation: RuleSubject['mend'] = async (id,
 }
 
 function findBreachStep(breach: BreachTable): BreachStepName {
-  const [next] = listPendingBreachNotices(breach)
+  const pending = listPendingBreachNotices(breach)
+  if (isNoticeContentUnknown(breach)) return pending.includes('telling') ? 'telling' : 'facts'
+  const [next] = pending
   if (next) return next === 'supplement' && listBlankBreachNoticeParts(breach).length > 0 ? 'facts' : next
   const completedOn = getBreachNoticeCompletionDate(breach)
   return completedOn && isBreachLetterOnTime(breach, completedOn) ? 'mistake' : 'facts'

@@ -8,6 +8,7 @@ import {
   addHoursToInstant,
   breachSubject,
   getBreachNoticeCompletionDate,
+  isNoticeContentUnknown,
   listMissingNoticeParts,
   requiredBreachNoticeParts,
 } from './breach/breach.ts'
@@ -85,7 +86,7 @@ const breach: Subject = {
     riskToPersons: {type: 'flag', ...label('มีความเสี่ยงต่อสิทธิและเสรีภาพของบุคคล', 'a risk to persons')},
     highRisk: {type: 'flag', ...label('มีความเสี่ยงสูง', 'a high risk')},
     notifiedAt: {type: 'instant', ...label('เวลาที่แจ้งเหตุ', 'the moment of the notice')},
-    lateReasonGiven: {type: 'flag', ...label('ชี้แจงเหตุที่แจ้งล่าช้า', 'reasons for the delay given')},
+    lateReasonGiven: {type: 'flag', ofEntries: true, ...label('ชี้แจงเหตุที่แจ้งล่าช้า', 'reasons for the delay given')},
     partsMissing: {
       type: 'list',
       values: requiredBreachNoticeParts,
@@ -113,8 +114,10 @@ export const breachRuleSubject: RuleSubject = {
         highRisk: row.risk === 'high',
         notifiedAt: row.notifiedAt,
         lateReasonGiven: row.lateReason !== null,
-        partsMissing: listMissingNoticeParts(row),
-        noticeCompletedOn: getBreachNoticeCompletionDate(row),
+        ...(!isNoticeContentUnknown(row) && {
+          partsMissing: listMissingNoticeParts(row),
+          noticeCompletedOn: getBreachNoticeCompletionDate(row),
+        }),
         subjectsToldOn: row.toldOn,
       },
     })),

@@ -45,7 +45,7 @@ export const quality: Module = {
   pages: {under: ['audit'], read: async () => (await import('./routes.ts')).routes},
   nav: [
     {
-      label: 'quality.entry',
+      label: 'quality.nav',
       href: qualityPath,
       group: 'audit',
       order: 6,
@@ -62,6 +62,7 @@ export const quality: Module = {
     ...qualityProgrammeRecordKinds,
   },
   recordWarnings: assessorWarnings,
+  delegableDocuments: {matter: 'quality-letters', label: 'quality.delegableDocuments'},
   issuedDocuments: async () => [
     (await import('./assessment/assessment.paper.ts')).assessmentMemorandumTemplate,
     (await import('./assessment/assessment-letter.paper.ts')).assessmentResultsLetterTemplate,

@@ -22,7 +22,10 @@ export type QualityTab = (typeof tabDefinitions)[number]['tab']
 /** The tabs that this reader may open, and the breadcrumbs of the present one. */
 export const qualityTabs = (current: QualityTab, ability: Ability, t: Translate) => ({
   crumbs: [
-    {label: t('quality.nav'), href: canSome(ability, 'read', 'StandardEvidence') ? qualityPath : null},
+    // The menu opens readiness, or the assessments for external assessors, so both pages have the menu entry's name.
+    ...(current !== 'readiness' && current !== 'assessments' && canSome(ability, 'read', 'StandardEvidence')
+      ? [{label: t('quality.nav'), href: qualityPath}]
+      : []),
     {label: t(`quality.tab.${current}`), href: null},
   ],
   tabsLabel: t('quality.nav'),

@@ -47,7 +47,7 @@ const qualityAssessor: ResponsibilityKind = {
   of: async (db, {accountId}, day, t) =>
     (await listAssignedAssessments(db, accountId ?? '', day)).map((row) => ({
       id: row.id,
-      label: `${t('quality.handover.assessor')} · ${row.fiscalYear}`,
+      label: `${t('quality.handover.assessor')} · ${t('date.fy', {year: row.fiscalYear})}`,
       href: assessmentPath(row.id),
       mayRead: (ability) => can(ability, 'read', 'QualityAssessment', row),
       mayPass: (ability) => can(ability, 'edit', 'QualityAssessment', row),

@@ -27,6 +27,7 @@ export const salary: Module = {
   records: {...salaryTables.record, ...salaryRoundEntity.record, ...salaryLines.record},
   ruleSubjects: [...ruleSubjects, ...calendarDuties],
   imports: {'salary-scores': createSalaryScoreImportHandler},
+  delegableDocuments: {matter: 'salary-documents', label: 'salaryRound.delegableDocuments'},
   issuedDocuments: async () => [(await import('./order/publication.paper.ts')).increaseRatesAnnouncementTemplate],
   editableDocuments: async () => [(await import('./line/letter.paper.ts')).editableSalaryLetters],
   listeners: (deps) => [

@@ -2,7 +2,13 @@
 import {type Caller, can, type Deps, rowById} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {sumCounts} from '#lib'
-import {dutyPeriodId, dutyPeriodOnDate, listRuleDeadlines, type RuleDeadline} from '#modules/compliance'
+import {
+  dutyPeriodId,
+  dutyPeriodOnDate,
+  findNextRequiredFact,
+  listRuleDeadlines,
+  type RuleDeadline,
+} from '#modules/compliance'
 import {orderPath} from '#modules/personnel'
 import type {Task} from '#services/tasks'
 import {addDays} from '#thai'
@@ -63,7 +69,8 @@ export const wordNotificationDeadline: RuleSubject['deadlineTask'] = async (dead
   const nextStep = await wordNextRoundStep(deadline, deps)
   if (nextStep) return nextStep
   const round = await rowById(deps.db, 'salaryRound', deadline.subjectId)
-  const step = !deadline.occurrence && deadline.fact === 'resultsPublishedOn' ? 'results' : 'letters'
+  const step =
+    !deadline.occurrence && findNextRequiredFact(deps, deadline) === 'resultsPublishedOn' ? 'results' : 'letters'
   return {label: {key: `salaryRound.task.${step}`}, ...(round && {about: nameRound(round), isAboutPublic: true})}
 }
 

@@ -16,7 +16,8 @@ declare module '#core' {
      */
     RoleGrant: 'read' | 'grant' | 'revoke' | 'replace' | 'confirm' | 'refuse' | 'record' | 'follow' | 'recover'
     AccountLink: 'read' | 'confirm'
-    Invitation: 'make'
+    /** `request` creates an account whose password setup link works only once an oversight officer confirms it. */
+    Invitation: 'make' | 'request'
   }
 }
 
@@ -74,6 +75,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     allow('read', 'RoleGrant', {...grants, accountId: {$ne: me}})
     allow('confirm', 'RoleGrant', {...grants, ...byAnother})
     allow('recover', 'RoleGrant', grants)
+  }
+  if (isOverseer) {
+    allow('read', 'RoleGrant', {role: 'administrator', awaitsSecond: true})
+    allow('confirm', 'RoleGrant', {role: 'administrator', ...byAnother})
   }
   if (isOverseer) allow('recover', 'RoleGrant')
   // If there is only one oversight officer, no colleague in that role can approve their password reset link. An HR

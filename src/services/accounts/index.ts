@@ -19,7 +19,7 @@ import {signInRoutes} from './sign-in/sign-in.routes.ts'
 
 export {listAccountsNewlyUsingTwoFactor, listAccountsWithAccessReset} from './account/access-reset.ts'
 export {buildOfficialLinkAlert, createAccount} from './account/account.actions.ts'
-export {newAccountFields} from './account/account.fields.ts'
+export {newAccountFields, optionalAccountNameField} from './account/account.fields.ts'
 export {
   accountById,
   accountNames,
@@ -41,6 +41,9 @@ export {
 } from './account/account-actor.ts'
 export {requireSignedInAccount} from './account/own-account.routes.ts'
 export {addLanguageToPath, buildPublicFormView, buildRefusalNotice} from './form-page.ts'
+export {type AccountSlip, requestInvitation} from './invitation/invitation.actions.ts'
+export {showAccountSlips} from './invitation/invitation.page.ts'
+export {staffRolesPath} from './invitation/invitation.ts'
 export {createPasswordLink} from './link/account-link.actions.ts'
 export {getPublicBaseUrl} from './link/account-link.page.ts'
 export {
@@ -53,9 +56,10 @@ export type {MandateTable} from './mandate/mandate.tables.ts'
 export {mfa, resetSecondFactors} from './mfa/index.ts'
 export {isSecondFactorRequired, lacksRequiredFactor} from './mfa/mfa.store.ts'
 export {loadMfaContext, reauthenticationPath, requireRecentAuthentication} from './mfa/mfa-context.ts'
-export {excludeDepartedOfficials, hasDeparted} from './official/departed.ts'
+export {excludeDepartedOfficials, hasDeparted, isFormerOfficial} from './official/departed.ts'
 export {
   findOfficialsByName,
+  formatNameWithPositionNumber,
   type OfficialNameMatch,
   officialSearchIndex,
   splitNameAndPositionNumber,
@@ -93,11 +97,16 @@ export {
 export {checkSignaturesAfterEndDate} from './role-grant/signed-after.store.ts'
 export {listDuplicateHolderWarnings} from './role-grant/two-holders.ts'
 export {listUnitsInRoleScope} from './role-grant/unit-reach.store.ts'
-export {listOversightOfficerAccounts, selectUnexpiredMandates} from './second-person/second-person.store.ts'
+export {
+  canCreateFirstHrHead,
+  listOversightOfficerAccounts,
+  selectUnexpiredMandates,
+} from './second-person/second-person.store.ts'
 export {buildAccountAlert} from './second-person/second-person.ts'
 export {authenticate, createAbilityBuilder, requireSignIn, sessionCookie} from './session/authenticate.ts'
 export {purgeExpiredSessionData} from './session/cleanup.ts'
 export {endAccountSessions, recentlySeenAccounts, wasSessionUsedRecently} from './session/session.store.ts'
+export {createFirstHrHead} from './setup/first-hr-head.actions.ts'
 export {confirmSetupCode, getInitialSetupCode} from './setup/setup.actions.ts'
 export {recordSignIn} from './sign-in/sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'

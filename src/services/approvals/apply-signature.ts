@@ -41,6 +41,17 @@ const endings: Partial<Record<StepOutcome, ApprovalEndState>> = {
   decline: 'rejected',
 }
 
+export const isRefusingOutcome = (outcome: StepOutcome): boolean =>
+  outcome === 'return' || endings[outcome] === 'rejected'
+
+export const toSignerColumns = ({accountId, name, capacity, mandate}: StepSigner, signature: string[]) => ({
+  signedBy: accountId,
+  signedByName: name,
+  capacity,
+  mandateId: mandate?.id ?? null,
+  signature: JSON.stringify(signature),
+})
+
 /**
  * Records a signature and then advances, returns or closes the request.
  * @throws Refusal conflict if the request is signed on screen and no longer matches the records
@@ -56,8 +67,8 @@ export async function applySignature(
   const {outcome, words} = input
   const filter = await loadApprovalCommentRedactor({...deps, db: tx.db}, tx.ability, decision)
   const text = words && filter ? filter.mask(words) : words
-  const refuses = outcome === 'return' || endings[outcome] === 'rejected'
-  if (!refuses && !signing.onPaper) assertNoDifferences(await listRequestDifferences(deps, tx.db, decision))
+  if (!isRefusingOutcome(outcome) && !signing.onPaper)
+    assertNoDifferences(await listRequestDifferences(deps, tx.db, decision))
   const returnedTo = outcome === 'return' ? Number(input.returnTo) : null
   const {signer, signedOn, onPaper} = signing
   if (outcome === 'sign') assertOtherSide(steps, step, signer)
@@ -68,11 +79,7 @@ export async function applySignature(
     outcome,
     words: text,
     returnedTo,
-    signedBy: signer.accountId,
-    signedByName: signer.name,
-    capacity: signer.capacity,
-    mandateId: signer.mandate?.id ?? null,
-    signature: JSON.stringify(signature),
+    ...toSignerColumns(signer, signature),
     signedOn,
     onPaper: onPaper ? 1 : 0,
     recordedAt: tx.now,
@@ -122,7 +129,7 @@ export async function applySignature(
  * that person holds or acts in both positions.
  * @throws Refusal forbidden
  */
-function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: StepSigner): void {
+export function assertOtherSide(steps: DecisionStepTable[], {place}: DecisionStepTable, signer: StepSigner): void {
   const sides = listLatestApprovalSteps(steps).filter((step) => step.outcome === 'sign' && step.place !== place)
   const isSameSigner = ({signedBy, signedByName}: DecisionStepTable) =>
     signedBy && signer.accountId ? signedBy === signer.accountId : isSameName(signedByName ?? '', signer.name)

@@ -10,11 +10,14 @@ import type {
   DocumentNote,
   DocumentTemplate,
   DocumentViewAndModel,
+  PendingDocument,
+  SignatureBlock,
   Wording,
 } from '#services/documents'
 import type {DocumentInterestedParties, SignerCheckContext} from '#services/from-paper'
 import {type Day, type Lang, parseTextIntoBlocks} from '#thai'
 import type {Fact} from '#web'
+import type {RecordNumbering} from './record-numbering.ts'
 
 export {type DocumentBlock, type DocumentBody, toBlockViews, toDocumentView} from '#services/documents'
 
@@ -98,6 +101,9 @@ export type ApprovalResult = {
    */
   letter?: string | null | undefined
 }
+
+/** A corrected signer of an approved request. `on` is the date of the signature. */
+export type SignerCorrection = {decisionId: string; on: Day; from: SignatureBlock; to: SignatureBlock; reason: string}
 
 type FrozenText = {document: DocumentBody; names: ApprovalRequest['names']}
 type SubmittedRequest = FrozenText & {subjectId: string; proposedOn: Day}
@@ -216,6 +222,8 @@ export type ApprovalKind = {
   summarise?(db: Reader, subjectId: string, t: Translate): Promise<Fact[]>
   /** The template of the document that is archived when the request is approved or noted. */
   printed?: DocumentTemplate
+  /** Lists the documents that are signed with the request but archived later, such as orders that await a number. */
+  archivedLater?(db: Reader, subjectId: string): Promise<PendingDocument[]>
   /**
    * Returns the record's own document number, if the record itself is the memorandum being approved. That number is
    * printed unless another was entered for the approval request.
@@ -226,6 +234,18 @@ export type ApprovalKind = {
    * so, the printed approval request mentions them. Used only by request types that have no `printed` template.
    */
   isChangedBySigner?(db: Reader, subjectId: string): Promise<boolean>
+  /** Set if the module numbers the approved document in a step of its own, which the paper form then includes. */
+  numbering?: RecordNumbering
+  /**
+   * Returns a request's text for printing, with its signers' names where the text speaks for them. The stored text does
+   * not change. `signatures` holds the lines under each step's signature, made or expected.
+   */
+  nameSigners?(
+    db: Reader,
+    request: {subjectId: string; state: string; names: string | null},
+    text: DocumentBody,
+    signatures: string[][],
+  ): Promise<DocumentBody>
   /**
    * Builds the final order or letter for the approver to sign, with `signature` as the lines of its signature block.
    * While the approval request is pending, this document is printed after the request's own pages.
@@ -279,6 +299,12 @@ export type ApprovalKind = {
    * @throws Refusal conflict if a later action cannot be undone
    */
   reopen?(tx: Tx, subjectId: string): Promise<void>
+  /**
+   * Follows a corrected signer of an approved request. Implement this if `ended` checks or stores the signer, or if the
+   * signature is archived in a document other than `printed`.
+   * @throws Refusal if `ended` would have refused this signer
+   */
+  correctSigner?(tx: Tx, subjectId: string, correction: SignerCorrection, deps: Deps): Promise<void>
 }
 
 /** Adds the number of an amendment to a document's title. The original has the number 0. */

@@ -20,6 +20,7 @@ import {listDecisionSteps, listRecordDecisions, updateDecision, updateDecisionSt
 import {isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
 import {loadOfficeNames, withPersonNameOnDate} from './office-names.ts'
 import {listEligibleSigners} from './paper-signers.ts'
+import {compareWithPrintedStep} from './request-signer.ts'
 import {buildSignatureBlockLines} from './signature.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
 import {buildDecisionEvent} from './steps.ts'
@@ -141,6 +142,7 @@ export async function recordPriorPaperApproval(
     const after = {office: step.office, outcome, signedBy: signer, signedOn: on}
     tx.record({...buildDecisionEvent('signed-on-paper', decision), after})
     if (!isLast) continue
+    await compareWithPrintedStep(tx, step, decision.subjectId, signature)
     const state = endings[outcome]
     const ended = {decisionId: decision.id, state, on, office: step.office, words: null, signature}
     await supersedeEarlierRequests(tx, decision)

@@ -18,7 +18,9 @@ import {
   listLatestApprovalSteps,
   listStepOutcomes,
   parseDecisionContent,
+  signerCorrectionPath,
 } from './decision.ts'
+import {isLongDocument, splitLongDocument} from './long-document.ts'
 import type {EligibleSigner} from './paper-signers.ts'
 import {getSignedRequestId, isRecalledForSignerEdits, type RequestStateAndNames} from './signer-changes.ts'
 import type {AuthorisedApprover} from './signing-authority.ts'
@@ -89,13 +91,14 @@ type Route = {
   able: readonly EligibleSigner[]
   readable: boolean
   noteOn: SignerNotes
+  mayCorrectSigner(step: DecisionStepTable): boolean
 }
 
 /**
  * Builds the display rows for a request's approval steps. `able` lists the people who may sign the current step.
  * Signers' comments are shown only to users who may read the request's content.
  */
-function stepItems({steps, able, readable, noteOn}: Route, today: Day, t: Translate) {
+function stepItems({steps, able, readable, noteOn, mayCorrectSigner}: Route, today: Day, t: Translate) {
   return steps
     .filter(({state}) => state !== 'dropped')
     .map((step) => ({
@@ -110,6 +113,7 @@ function stepItems({steps, able, readable, noteOn}: Route, today: Day, t: Transl
       signedOn: step.signedOn,
       onPaper: step.onPaper === 1 ? t('decision.onPaperBy', {name: step.recordedByName ?? ''}) : null,
       signerNote: step.onPaper === 1 ? noteOn(step.signedByName, step.signedOn) : null,
+      correctSigner: mayCorrectSigner(step) ? signerCorrectionPath(step.decisionId, step.id) : null,
       words: readable ? step.words : null,
       waits: step.state === 'current' ? describeWait(step, able, today, t) : null,
     }))
@@ -175,7 +179,7 @@ type DecisionPageData = {
   mine: AuthorisedApprover | null
   /** The oldest request in the user's inbox, offered when the displayed request needs no action from the user. */
   next: {title: string; href: string} | null
-  may: {recall: boolean; record: boolean; addScan: boolean; takeBack: boolean}
+  may: {recall: boolean; record: boolean; addScan: boolean; takeBack: boolean; correctSigner: Route['mayCorrectSigner']}
   kindLabel: string
   wordsHelp?: string | undefined
   subjectHref: string | null
@@ -191,12 +195,18 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
   const {decision, steps, able, mine, may, formState} = read
   const step = currentStep(steps)
   const path = decisionPath(decision.id)
-  const items = stepItems({steps, able, readable: decision.readable, noteOn: read.noteOn}, today, t)
+  const items = stepItems(
+    {steps, able, readable: decision.readable, noteOn: read.noteOn, mayCorrectSigner: may.correctSigner},
+    today,
+    t,
+  )
   const isCorrection = getSignedRequestId(decision) !== undefined
   const typedOn = bangkokDay(decision.proposedAt)
   const lead = typedOn > decision.proposedOn ? 'decision.leadTypedLater' : 'decision.lead'
   const lacksScan = decision.readable && read.files.length === 0 && steps.some(({onPaper}) => onPaper === 1)
   const sign = mine && step ? {...signForm(mine, step, read, t), said: items.filter(({who}) => who)} : null
+  const content = decision.readable ? parseDecisionContent(decision) : null
+  const body = content && isCorrection ? correctedFacts(decision) : content
   return {
     ...pageHead(decision.title, {label: t('decision.nav'), href: decisionsPath}),
     lead: t(isCorrection ? 'decision.byHand.lead' : lead, {
@@ -214,10 +224,11 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
         ? {tone: 'attention', title: t('decision.changedAfter'), text: null, items: read.since}
         : null,
     note: decision.readable ? decision.note : null,
-    document: decision.readable
-      ? toDocumentView(isCorrection ? correctedFacts(decision) : parseDecisionContent(decision))
-      : null,
-    attached: decision.readable ? toBlockViews(parseDecisionContent(decision).attached ?? []) : [],
+    document: body && toDocumentView(body),
+    // Whoever is to sign sees the whole text.
+    foldedDocument: body && !sign ? splitLongDocument(body.blocks) : null,
+    attached: toBlockViews(content?.attached ?? []),
+    isAttachedLong: isLongDocument(content?.attached ?? []),
     subjectHref: read.subjectHref,
     hash: decision.contentHash.slice(0, 16),
     steps: items,

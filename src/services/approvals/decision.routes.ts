@@ -34,6 +34,7 @@ import {
   createRequestForms,
   loadDecisionFromPath,
 } from './request-forms.ts'
+import {signerCorrectionRoutes} from './signer-correction.routes.ts'
 
 const requestPathPattern = `${decisionsPath}/:id`
 
@@ -53,6 +54,7 @@ export function decisionRoutes(router: Routes, deps: Deps): void {
     flash: 'decision.said.signed',
   })
   paperSignatureRoutes(form, deps)
+  signerCorrectionRoutes(form, deps)
   memorandumNumberRoutes(form, deps)
   async function loadOwnOpenRequest(ctx: Ctx) {
     const decision = await loadDecisionFromPath(ctx, deps)

@@ -257,3 +257,25 @@ export async function listRequestsSharingScan(db: Reader, id: string, fileId?: s
     .execute()
   return rows.map(({subjectId}) => subjectId)
 }
+
+/**
+ * Finds the latest signature of a step's office on a request of the same type. The governor signs for every unit, so
+ * only the other offices are looked up within the step's unit.
+ */
+export const findLastSignedStep = (
+  db: Reader,
+  {office, matter, unitId}: Pick<DecisionStepTable, 'office' | 'matter' | 'unitId'>,
+) =>
+  db
+    .selectFrom('decisionStep as step')
+    .innerJoin('decision', 'decision.id', 'step.decisionId')
+    .select(['step.id', 'step.signedBy', 'step.signedByName'])
+    .where('step.state', '=', 'done')
+    .where('step.office', '=', office)
+    .where('step.matter', '=', matter)
+    .$if(office !== 'governor', (query) => query.where('step.unitId', '=', unitId))
+    .where('decision.state', '!=', 'withdrawn')
+    .orderBy('step.signedOn', 'desc')
+    .orderBy('step.id', 'desc')
+    .limit(1)
+    .executeTakeFirst()

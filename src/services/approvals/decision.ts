@@ -2,7 +2,7 @@
 // can be returned, with reasons, to any earlier office.
 import {createHash} from 'node:crypto'
 import {z} from 'zod'
-import type {Module} from '#core'
+import {type Ability, can, type Module} from '#core'
 import {createImmutableJsonReader} from '#lib'
 import {readDocumentBody} from '#services/documents'
 import type {
@@ -53,6 +53,13 @@ export async function loadApprovalKind(modules: readonly Module[], matter: strin
   if (!kind) throw new Error(`no kind of paper: ${matter}`)
   return kind
 }
+
+/**
+ * Whether the user may record this step's signature from paper. The signer's front office may do so without a scan, but
+ * the submitting office needs a scan.
+ */
+export const canRecordPaperSignature = (ability: Ability, decision: DecisionTable, step: DecisionStepTable): boolean =>
+  can(ability, 'record', 'DecisionStep', step) || can(ability, 'record', 'Decision', decision)
 
 type FrozenContent = Pick<ApprovalRequest, 'title' | 'amount' | 'document'>
 
@@ -145,3 +152,5 @@ export const parseSignedDocumentDifferences = createImmutableJsonReader(
   'signed differences',
   z.array(z.object({key: z.string(), values: z.record(z.string(), z.union([z.string(), z.number()])).optional()})),
 )
+
+export const signerCorrectionPath = (id: string, stepId: string): string => `${decisionPath(id)}/signers/${stepId}`

@@ -72,7 +72,7 @@ export function batchSigningRoutes(router: Routes, deps: Deps): void {
     },
     values: ({papers, offices}) => ({
       papers: papers.map(({decision}) => checkboxValue(decision)),
-      ...Object.fromEntries(offices.map(({key, able}) => [rowField('signer', key), defaultSignerOption(able)])),
+      ...Object.fromEntries(offices.map((office) => [rowField('signer', office.key), defaultSignerOption(office)])),
     }),
     lead: ({left}, t) => ({
       more: left > 0 ? t('decision.folder.left', {count: left, most: maxRequestsPerSigningBatch}) : '',
@@ -124,9 +124,16 @@ async function loadFolder(ctx: Ctx, deps: Deps) {
     .flatMap(({stops}) => stops)
     .sort((one, other) => approverOffices.indexOf(one.step.office) - approverOffices.indexOf(other.step.office))
   const offices = [...Map.groupBy(lowestFirst, ({step}) => signerGroupKey(step))].map(async ([key, stops]) => {
-    const {step} = stops[0] as StepOpenForPaperSignature
+    const {step, printedId: first} = stops[0] as StepOpenForPaperSignature
+    const printedId = stops.every((stop) => stop.printedId === first) ? first : null
     const able = [...new Map(stops.flatMap((stop) => stop.able).map((each) => [each.id, each])).values()]
-    return {key, step, able, post: formatOfficePosition(step.office, await loadOfficeNames(deps, deps.db, step.unitId))}
+    return {
+      key,
+      step,
+      able,
+      printedId,
+      post: formatOfficePosition(step.office, await loadOfficeNames(deps, deps.db, step.unitId)),
+    }
   })
   return {papers, offices: await Promise.all(offices), left: asked - papers.length}
 }

@@ -28,6 +28,7 @@ export {
   headingBlock,
   linesToBlocks,
   numericCell,
+  type SignerCorrection,
   textBlock,
   toBlockViews,
   toDocumentView,
@@ -70,7 +71,6 @@ export {
   listRequestDifferences,
 } from './differences.ts'
 export {buildSignatureBriefing} from './inbox.briefing.ts'
-export {findDelegatedLetterSignature, findSignerTitleLines, loadLetterSignatureBlock} from './letter-signature.ts'
 export {toDocumentBlocks} from './live-blocks.ts'
 export {
   assessDutyWaiverConflictOfInterest,
@@ -87,6 +87,14 @@ export {listEligibleSigners, type OfficeHolder, type OfficeHolderQuery} from './
 export {buildMemorandumModel} from './print.page.ts'
 export {resolveSubmissionDate} from './proposal-day.ts'
 export {buildSubmitForApprovalForm, submissionDateField} from './proposal-form.ts'
+export type {RecordNumbering} from './record-numbering.ts'
+export {
+  findExpectedSigner,
+  findPendingSigner,
+  findPrintedOrExpectedSigner,
+  offerRequestSigners,
+  type RequestDocument,
+} from './request-document.ts'
 export {buildApprovalRequest, requestDocumentName} from './request-wording.ts'
 export {findFormToAdvanceApproval, findFormToCorrectSignature, findPendingSignatureForm} from './resolving-forms.ts'
 export {
@@ -96,27 +104,32 @@ export {
   type SignatureBlockUnitNames,
 } from './signature.ts'
 export {correctPaperSignatureDate, findPaperApprovalStep} from './signed-day.actions.ts'
+export {buildApprovalScanNotes} from './signed-original.ts'
 export {listPartySignatures, type PartySignature} from './signed-sides.ts'
 export {copyPaperApprovalToNewRequest, withdrawPaperApproval} from './signer-changes.actions.ts'
 export {
-  type DocumentSigner,
-  findOfficeHolderName,
   findOfficeHolderOn,
   listDocumentSigners,
-  pickLikelySigner,
+  loadDocumentSigning,
+  type SignerQuery,
 } from './signers.ts'
 export type {DecisionTable} from './tables.ts'
 export {isBeingCorrected, type TextCorrection} from './text-correction.actions.ts'
 export {withTextCorrection} from './text-correction.routes.ts'
-export {addYearlyDocumentApprovalForms} from './yearly-document.routes.ts'
+export {formatRuleWarning, toWarningLines} from './warning-lines.ts'
+export {buildYearlyApprovalHooks, buildYearlyPaperHandler, proposeYearlyDocument} from './yearly-document.actions.ts'
 export {
-  describeDocumentRequests,
-  findPaperApproval,
+  loadYearlyDocumentPage,
+  loadYearlySignature,
+  noteYearlyDraftPrinted,
+  readApprovingSignature,
+} from './yearly-document.page.ts'
+export {addYearlyDocumentApprovalForms, buildYearlyApprovalForms} from './yearly-document.routes.ts'
+export {
+  buildYearlyAuthorGuard,
   readDocumentApprovalRequests,
-  validateAmendmentDate,
-  validateAmendmentReason,
-  type YearlyDocumentSubmission,
-  yearlyDocumentApprovalRoutes,
+  storeYearlyDocumentIn,
+  type YearlyDocument,
 } from './yearly-document.ts'
 
 export const approvals: Module = {

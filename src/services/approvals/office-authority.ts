@@ -1,7 +1,7 @@
 // Determines who was authorised to sign a document. This is checked when a user enters a signature that was made on
 // paper.
 
-import {asUntypedDatabase, type Office, type TableName} from '#core'
+import {asUntypedDatabase, type Office, type TableName, translator} from '#core'
 import type {
   AuthorisedSigner,
   DocumentInterestedParties,
@@ -13,6 +13,8 @@ import {addYears} from '#thai'
 import {type DocumentBody, toDocumentView} from './approval-request.ts'
 import {loadApprovalKind} from './decision.ts'
 import {listEligibleSigners} from './paper-signers.ts'
+import {findPrintedOrExpectedSigner} from './request-document.ts'
+import {formatMandatePosition} from './signature.ts'
 import type {AffectedUnitIds} from './signing-authority.ts'
 
 /**
@@ -25,6 +27,8 @@ type AuthorityQuery = {
   matter: string
   amount?: number | null
   concernedUnits?: AffectedUnitIds
+  /** The record, if the document is signed through an approval request of the type `matter`. */
+  subjectId?: string
 }
 
 /**
@@ -33,16 +37,27 @@ type AuthorityQuery = {
  */
 export const buildSigningPolicyForOffices = (
   typing: SignerCheckContext,
-  {offices, unitId, matter, amount = null, concernedUnits}: AuthorityQuery,
+  {offices, unitId, matter, amount = null, concernedUnits, subjectId}: AuthorityQuery,
 ): SigningPolicy => ({
   agencyId: (offices.includes('unit-head') && unitId) || undefined,
   async holders(day) {
     const found: AuthorisedSigner[] = []
     for (const office of new Set(offices)) {
       const step = {office, unitId: unitId ?? '', matter, amount, concernedUnits, proposedBy: null}
-      for (const holder of await listEligibleSigners(typing, typing.db, step, day)) found.push({...holder, office})
+      for (const holder of await listEligibleSigners(typing, typing.db, step, day)) {
+        const post = holder.mandate
+          ? formatMandatePosition(holder.mandate)
+          : translator('th')(`decision.office.${office}`)
+        found.push({...holder, office, post})
+      }
     }
     return found
+  },
+  async findExpectedName(day) {
+    const [office] = offices
+    if (subjectId === undefined || !office || !unitId) return null
+    const document = {offices: [office], unitId, matter, subjectId, day} as const
+    return (await findPrintedOrExpectedSigner(typing, typing.db, document)).name
   },
 })
 
@@ -85,6 +100,7 @@ export const createApprovalSigningPolicyLoader =
       ...buildSigningPolicyForOffices(typing, {
         offices,
         matter,
+        subjectId,
         unitId: drawn?.unitId ?? unitId,
         amount: drawn?.amount ?? null,
       }),

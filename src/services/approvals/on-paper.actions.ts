@@ -2,7 +2,7 @@
 
 import {type Ability, can, type Deps, type MandateKind, type Tx} from '#core'
 import {forbidden, invalid, invalidField, notFound, type Problem} from '#lib'
-import type {RegistryNumberAndSignerChanges} from '#services/documents'
+import {compareSubmittedWithPrintout, type RegistryNumberAndSignerChanges} from '#services/documents'
 import {storeFile} from '#services/files'
 import {
   buildSignerCheckContext,
@@ -17,13 +17,19 @@ import {
 import type {Day} from '#thai'
 import {mentionsName} from '#thai'
 import type {Upload} from '#web'
-import {applySignature, type StepSigner} from './apply-signature.ts'
+import {applySignature, isRefusingOutcome, type StepSigner} from './apply-signature.ts'
 import {lockOpenRequest} from './decision.actions.ts'
 import {type SignatureInput, validateSignatureInput} from './decision.fields.ts'
 import {findVisibleDecision, listDecisionSteps, lockDecision} from './decision.store.ts'
-import {currentStep, isSuccessfulDecisionState, listLatestApprovalSteps, loadApprovalKind} from './decision.ts'
+import {
+  canRecordPaperSignature,
+  currentStep,
+  isSuccessfulDecisionState,
+  listLatestApprovalSteps,
+  loadApprovalKind,
+} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
-import {withPersonNameOnDate} from './office-names.ts'
+import {loadOfficeNames, withPersonNameOnDate} from './office-names.ts'
 import {
   buildApprovalStepSigningPolicy,
   loadRequestConflictsOfInterest,
@@ -31,8 +37,10 @@ import {
 } from './paper-signature.ts'
 import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
 import {maskRequestReason} from './remarks.ts'
+import {compareWithPrintedStep} from './request-signer.ts'
 import {isSecretRequest} from './secret-request.ts'
-import {registerApprovedOriginal} from './signed-original.ts'
+import {buildSignatureBlockLines} from './signature.ts'
+import {listDocumentsToSign, registerApprovedOriginal} from './signed-original.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 /** The value of the `signer` field when the signer's name is entered by hand instead of chosen from the list. */
@@ -67,13 +75,6 @@ type SignedPrintout = {
 }
 
 /**
- * Whether the user may record this step's signature from paper. The signer's front office may do so without a scan, but
- * the submitting office needs a scan.
- */
-export const canRecordPaperSignature = (ability: Ability, decision: DecisionTable, step: DecisionStepTable): boolean =>
-  can(ability, 'record', 'DecisionStep', step) || can(ability, 'record', 'Decision', decision)
-
-/**
  * Records the signatures on one printout, from the request's current step onwards, in one transaction.
  * @throws Refusal invalid if a date is in the future or before the request reached the step, a signer was not
  * authorised on that date, an office is skipped, or a required scan is missing
@@ -95,6 +96,15 @@ export async function recordPaperSignatures(
     {decision, stake, signed, earliest: first.sinceOn ?? decision.proposedOn},
     printout,
   )
+  const last = signatures.find(({step}) => step.id === listLatestApprovalSteps(steps).at(-1)?.id)
+  if (last && !isRefusingOutcome(last.pen.outcome)) {
+    for (const document of await listDocumentsToSign(deps, tx.db, decision))
+      await compareSubmittedWithPrintout(tx, deps, document)
+    const {step, signer} = last
+    const names = await loadOfficeNames(deps, tx.db, step.unitId)
+    const lines = buildSignatureBlockLines(signer.name, step.office, signer.mandate, names)
+    await compareWithPrintedStep(tx, step, decision.subjectId, lines)
+  }
   for (const {step, pen, signer} of signatures) {
     const now = {decision: (await lockDecision(tx.db, id)) ?? decision, steps: await listDecisionSteps(tx.db, id)}
     if (currentStep(now.steps)?.id !== step.id)
@@ -150,12 +160,18 @@ type SignedSteps = {
   stake: DocumentInterestedParties
   signed: DecisionStepTable[]
   earliest: Day
+  /** Set if the request already has a scan of these signatures. */
+  isScanned?: boolean
 }
 
-async function validateSignatures(
+/**
+ * Checks the dates, the signers' authority and conflicts of interest, and whether a scan is required.
+ * @throws Refusal invalid
+ */
+export async function validateSignatures(
   tx: Tx,
   deps: Deps,
-  {decision, stake, signed, earliest}: SignedSteps,
+  {decision, stake, signed, earliest, isScanned}: SignedSteps,
   printout: SignedPrintout,
 ) {
   const {pens, scan, fieldOf} = printout
@@ -198,7 +214,8 @@ async function validateSignatures(
   // If the user has a personal interest in a request, its signature cannot be entered as part of a batch. A second
   // person must verify it against the scan, and a batch's scan would also show that person all the other documents.
   if (isOwn && printout.inFolder) problems.push({field: 'scan', message: {key: 'decision.folder.ownMatter'}})
-  if (!scan && (isOwn || stake.alert || signed.some(needsScan)))
+  // The second person sees only the files that are sent with the form.
+  if (!scan && (isOwn || (!isScanned && (stake.alert || signed.some(needsScan)))))
     problems.push({field: 'scan', message: {key: 'decision.problem.scan'}})
   if (problems.length > 0) throw invalid(problems)
   return signatures
@@ -241,7 +258,7 @@ export async function addRequestScan(tx: Tx, deps: Deps, id: string, {scan, ...w
   await storeScan(tx, deps, decision, scan)
 }
 
-async function storeScan(
+export async function storeScan(
   tx: Tx,
   {modules, keys}: Deps,
   decision: DecisionTable,

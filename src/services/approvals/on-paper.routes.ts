@@ -1,14 +1,15 @@
 // The forms for signatures on paper: recording them, adding a scan, and taking back what was recorded wrongly.
 import {can, type Deps} from '#core'
-import {conflict, forbidden} from '#lib'
+import {conflict, forbidden, invalidField} from '#lib'
 import {canEnterRegistryNumber, listDuplicateRegistryNumberQuestions} from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
 import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
+import type {Day} from '#thai'
 import {type Ctx, correctionReason, field, rowField, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {defaultApprovalFormValues, signatureWidgets} from './decision.page.ts'
-import {listDecisionSteps} from './decision.store.ts'
-import {decisionPath, listLatestApprovalSteps, loadApprovalKinds} from './decision.ts'
+import {listDecisionSteps, lockDecision} from './decision.store.ts'
+import {decisionPath, isSuccessfulDecisionState, listLatestApprovalSteps, loadApprovalKinds} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {addRequestScan, canAddRequestScan, type PaperSignatureInput, recordPaperSignatures} from './on-paper.actions.ts'
 import {
@@ -22,6 +23,7 @@ import {
   scanField,
   signerWidgets,
 } from './paper-form.ts'
+import {isNumberEntered} from './record-numbering.ts'
 import {
   approvalRequestViewPath,
   buildGuardedApprovalFormOptions,
@@ -41,6 +43,10 @@ const requestPathPattern = decisionPath(':id')
 const stepFieldNamer = (stops: readonly StepOpenForPaperSignature[], step: DecisionStepTable) => (part: string) =>
   step.place === stops[0]?.step.place ? part : rowField(part, step.place)
 
+/** Returns the date of the last signature that the form states. */
+const findLastSignatureDate = ({signedOn, later}: {signedOn: Day; later: {signedOn: Day | null}[]}): Day =>
+  later.findLast((each) => each.signedOn)?.signedOn ?? signedOn
+
 export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
   const guarded = buildGuardedApprovalFormOptions(deps)
   async function load(ctx: Ctx) {
@@ -55,19 +61,21 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
       const stops = await listStepsOpenForPaperSignature(deps, ability, decision, steps)
       const needsScan = stops.some(({step}) => !can(ability, 'record', 'DecisionStep', step))
       const reachesLastStep = stops.at(-1)?.step.id === listLatestApprovalSteps(steps).at(-1)?.id
-      const printed = reachesLastStep
-        ? (await loadApprovalKinds(deps.modules)).get(decision.matter)?.printed
-        : undefined
-      const takesNumber = printed && (await canEnterRegistryNumber(deps, deps.db, printed, decision.subjectId))
-      return {decision, steps, stops, needsScan, printed, takesNumber, allowed: stops.length > 0}
+      const kind = reachesLastStep ? (await loadApprovalKinds(deps.modules)).get(decision.matter) : undefined
+      const {subjectId} = decision
+      const printed = kind?.printed
+      const takesNumber = printed && (await canEnterRegistryNumber(deps, deps.db, ctx.state.caller, printed, subjectId))
+      const numbering = (await kind?.numbering?.isAllowed(deps.db, ability, subjectId)) ? kind?.numbering : undefined
+      return {decision, steps, stops, needsScan, printed, takesNumber, numbering, allowed: stops.length > 0}
     },
     fields: paperSignatureFields,
-    adapt: ({stops, printed, takesNumber}) => ({
+    adapt: ({stops, printed, takesNumber, numbering}) => ({
+      ...numbering?.fields,
       later: buildLaterApproverFields(stops.slice(1).map(({step}) => step.place)),
       ...(!takesNumber && {letter: null}),
-      ...(!printed && {signerChanges: null}),
+      ...(!printed && !numbering && {signerChanges: null}),
     }),
-    async widgets({decision, steps, stops, needsScan}, t, ctx) {
+    async widgets({decision, steps, stops, needsScan, numbering}, t, ctx) {
       const help = (await loadApprovalKinds(deps.modules)).get(decision.matter)?.remarks?.help
       const offices = stops.map(async (stop) => {
         const named = stepFieldNamer(stops, stop.step)
@@ -83,18 +91,20 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
         }
       })
       const scan = needsScan ? {optional: false} : {help: 'decision.paper.scanLater'}
-      return Object.assign({scan}, ...(await Promise.all(offices)))
+      const label = numbering && {label: 'decision.paper.scanWithDocument'}
+      const own = await numbering?.widgets?.(deps, decision.subjectId, t)
+      return Object.assign({scan: {...scan, ...label}}, own, ...(await Promise.all(offices)))
     },
     values: ({stops}) =>
       Object.assign(
         {...defaultApprovalFormValues},
-        ...stops.map(({step, able}) => ({
-          [stepFieldNamer(stops, step)('signer')]: defaultSignerOption(able),
+        ...stops.map((stop) => ({
+          [stepFieldNamer(stops, stop.step)('signer')]: defaultSignerOption(stop),
         })),
       ),
     view: ({allowed}) => (allowed ? 'approvals/paper/record' : approvalRequestViewPath),
     async model(record, shown, ctx) {
-      const {stops} = record
+      const {stops, numbering} = record
       const t = translatorFor(ctx)
       const sections = stops.map(({step}) =>
         buildSignatureSection(shown.form, t(`decision.office.${step.office}`), stepFieldNamer(stops, step)),
@@ -110,21 +120,35 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
         differences,
         first: null,
         sections,
-        last: pickFormFields(shown.form, 'letter', 'scan', 'signerChanges'),
+        last: {
+          list: [
+            ...pickFormFields(shown.form, 'letter', ...Object.keys(numbering?.fields ?? {})).list,
+            ...pickFormFields(shown.form, 'scan', 'signerChanges').list,
+          ],
+        },
       }
     },
-    check: ({later = []}) =>
-      later.flatMap(({key, signedOn, outcome}) =>
+    check: ({later = [], ...input}, {numbering}) => [
+      ...later.flatMap(({key, signedOn, outcome}) =>
         signedOn && !outcome ? [buildFieldError(rowField('outcome', key), 'form.choiceRequired')] : [],
       ),
-    async questions({decision, printed}, {letter, signedOn}) {
+      ...(numbering && input.signerChanges && !isNumberEntered(numbering, input)
+        ? [buildFieldError('signerChanges', 'decision.problem.changesNeedNumber')]
+        : []),
+    ],
+    async questions({decision, printed, numbering}, input) {
+      const {letter} = input
+      const signedOn = findLastSignatureDate(input)
+      if (numbering && isNumberEntered(numbering, input))
+        return numbering.questions(deps, decision.subjectId, {...input, signedOn})
       if (!printed || letter === (await readMemorandumNumber(deps, deps.db, decision)).letter) return []
       return listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn, {
         kind: printed.name,
         subjectId: decision.subjectId,
       })
     },
-    async run(tx, {decision, stops}, {later, scan, letter, signerChanges, ...first}, {version}) {
+    async run(tx, {decision, stops, numbering}, input, {version}) {
+      const {later, scan, letter, signerChanges, ...first} = input
       const pens = new Map<number, PaperSignatureInput>(stops[0] && [[stops[0].step.place, first]])
       for (const {key, signedOn, outcome, ...rest} of later)
         if (signedOn && outcome) pens.set(Number(key), {...rest, ...defaultApprovalFormValues, signedOn, outcome})
@@ -132,9 +156,14 @@ export function paperSignatureRoutes(form: RequestForms, deps: Deps): void {
         version,
         pens,
         scan,
-        registration: {letter, signerChanges},
+        ...(!numbering && {registration: {letter, signerChanges}}),
         fieldOf: (part, at) => stepFieldNamer(stops, at)(part),
       })
+      if (!numbering || !isNumberEntered(numbering, input)) return
+      const ended = await lockDecision(tx.db, decision.id)
+      if (!ended || !isSuccessfulDecisionState(ended.state))
+        throw invalidField(Object.keys(numbering.fields)[0] ?? '', 'decision.problem.notIssued')
+      await numbering.issue(tx, deps, decision.subjectId, {...input, signedOn: findLastSignatureDate(input)})
     },
     flash: 'decision.said.recorded',
   })

@@ -1,30 +1,29 @@
 // The form in which signatures on paper are recorded: a part for each office, and one scan.
 
 import {type Ability, type Deps, mandateKinds} from '#core'
-import {buildAcceptAttribute} from '#lib/file-kinds'
-import {signedOriginalFields} from '#services/documents'
-import {scanFileExtensions} from '#services/from-paper'
+import {signedOriginalFields, signedPaperFieldOptions} from '#services/documents'
 import {isSameName} from '#thai'
 import {type Ctx, type FormModel, field, translatorFor} from '#web'
 import {optionalChoice} from '#web/fields'
 import {signatureFields} from './decision.fields.ts'
 import {listPreviousSignerNames} from './decision.store.ts'
-import {allStepOutcomes, currentStep, listLatestApprovalSteps} from './decision.ts'
-import {canRecordPaperSignature, unlistedSignerOption} from './on-paper.actions.ts'
+import {allStepOutcomes, canRecordPaperSignature, currentStep, listLatestApprovalSteps} from './decision.ts'
+import {unlistedSignerOption} from './on-paper.actions.ts'
 import {type EligibleSigner, listSignersSinceStepBegan} from './paper-signers.ts'
+import {findPrintedSignerId} from './request-signer.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 export const scanField = {
+  ...signedPaperFieldOptions.scan,
   label: 'decision.paper.scan',
   help: 'decision.paper.scanHelp',
-  accept: buildAcceptAttribute(scanFileExtensions),
 }
 
 /**
  * The fields that identify the signer. Name, capacity and position are read only if the signer is not chosen from the
  * list.
  */
-const signerFields = {
+export const signerFields = {
   signer: field.reference({kind: 'radios', label: 'decision.paper.signer', optional: true}),
   signerName: field.text(200, {label: 'decision.paper.signerName', optional: true}),
   signerCapacity: field.select(['holder', ...mandateKinds], 'decision.capacity', {
@@ -65,20 +64,25 @@ export const buildLaterApproverFields = (places: readonly number[]) =>
 
 export const paperSignatureFields = {
   ...signerFields,
-  signedOn: field.date({label: 'decision.paper.signedOn', help: 'decision.paper.signedOnHelp', usualWithin: 330}),
+  signedOn: field.date({
+    ...signedPaperFieldOptions.date,
+    label: 'decision.paper.signedOn',
+    help: 'decision.paper.signedOnHelp',
+  }),
   ...signatureFields,
   words: commentField,
   later: buildLaterApproverFields([]),
-  letter: field.text(120, {label: 'original.field.letter', help: 'original.help.letter', optional: true}),
+  letter: field.text(120, signedPaperFieldOptions.number),
   scan: field.file({...scanField, optional: true}),
   signerChanges: signedOriginalFields.signerChanges,
 }
 
 /**
  * An approval step for which the user can now enter a handwritten signature. `able` lists the step's possible signers.
- * It includes anyone who had that authority at some time since the request reached its current approver.
+ * It includes anyone who had that authority at some time since the request reached its current approver. `printedId` is
+ * the signer whom the latest printout named.
  */
-export type StepOpenForPaperSignature = {step: DecisionStepTable; able: EligibleSigner[]}
+export type StepOpenForPaperSignature = {step: DecisionStepTable; able: EligibleSigner[]; printedId: string | null}
 
 /**
  * Lists the approval steps for which the user can enter a paper signature. The list starts at the current step and
@@ -98,7 +102,7 @@ export async function listStepsOpenForPaperSignature(
     const able = await listSignersSinceStepBegan(deps, deps.db, {...step, sinceOn: current.sinceOn}, deps.clock.today())
     if (step !== current && step.kind === 'opinion' && able.length === 0) continue
     if (!canRecordPaperSignature(ability, decision, step)) break
-    stops.push({step, able})
+    stops.push({step, able, printedId: await findPrintedSignerId(deps.db, step, decision.subjectId)})
   }
   return stops
 }
@@ -110,7 +114,7 @@ export async function listStepsOpenForPaperSignature(
 export async function signerWidgets(
   ctx: Ctx,
   {db}: Deps,
-  {step, able}: StepOpenForPaperSignature,
+  {step, able}: Pick<StepOpenForPaperSignature, 'step' | 'able'>,
   named: (part: string) => string,
 ) {
   const t = translatorFor(ctx)
@@ -132,11 +136,11 @@ export async function signerWidgets(
 }
 
 /**
- * Returns the preselected signer option: the only eligible signer, manual entry if there is none, or null if there are
- * several.
+ * Returns the preselected signer option: the only eligible signer, manual entry if there is none, and among several the
+ * one who was printed, or else null.
  */
-export const defaultSignerOption = (able: readonly EligibleSigner[]) =>
-  able.length > 1 ? null : (able[0]?.id ?? unlistedSignerOption)
+export const defaultSignerOption = ({able, printedId}: Omit<StepOpenForPaperSignature, 'step'>) =>
+  able.length > 1 ? (able.find(({id}) => id === printedId)?.id ?? null) : (able[0]?.id ?? unlistedSignerOption)
 
 const typedParts = ['signerName', 'signerCapacity', 'signerPost']
 

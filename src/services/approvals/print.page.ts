@@ -6,12 +6,9 @@ import {formatDay} from '#thai'
 import {type DocumentBlock, type DocumentBody, linesToBlocks, toBlockViews, toDocumentView} from './approval-request.ts'
 import {decisionPath, listLatestApprovalSteps, parseDecisionContent, parseNamesAtSubmission} from './decision.ts'
 import type {EligibleSigner} from './paper-signers.ts'
-import {
-  blankNameLine,
-  buildSignatureBlockLines,
-  formatOfficePosition,
-  type SignatureBlockUnitNames,
-} from './signature.ts'
+import {buildExpectedSignature} from './request-signer.ts'
+import {formatOfficePosition, type SignatureBlockUnitNames} from './signature.ts'
+import {findSigningSnapshot} from './signed-snapshot.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
 
 const outcomeLabels = {
@@ -37,8 +34,8 @@ const choices = {
 type PrintPageData = {
   decision: DecisionTable
   steps: readonly DecisionStepTable[]
-  /** Who is expected to sign, by the id of the step. */
-  signers: ReadonlyMap<string, EligibleSigner | undefined>
+  /** Who may sign, by the id of the step. The expected signer comes first. */
+  signers: ReadonlyMap<string, EligibleSigner[]>
   names: SignatureBlockUnitNames
   from: string
   origin: string
@@ -47,9 +44,11 @@ type PrintPageData = {
   isChangedBySigner: boolean
   warnings: string[]
   particulars: DocumentBlock[]
+  /** Adapts the request's text to the lines under its signatures. */
+  nameSigners(text: DocumentBody, signatures: string[][]): Promise<DocumentBody> | undefined
 }
 
-export function requestPrintPage({
+export async function requestPrintPage({
   decision,
   steps,
   signers,
@@ -61,9 +60,16 @@ export function requestPrintPage({
   isChangedBySigner,
   warnings,
   particulars,
+  nameSigners,
 }: PrintPageData) {
-  const content = parseDecisionContent(decision)
   const route = listLatestApprovalSteps(steps).filter(({state}) => state !== 'dropped' && state !== 'passed-over')
+  const slip = route.map((step) => buildSlipEntry(step, names, signers.get(step.id)?.[0]))
+  const submitted = parseDecisionContent(decision)
+  const content =
+    (await nameSigners(
+      submitted,
+      slip.map(({lines}) => lines),
+    )) ?? submitted
   const last = route.at(-1)
   const frozen = parseNamesAtSubmission(decision)
   return {
@@ -89,7 +95,8 @@ export function requestPrintPage({
     // version's layout. That layout omits two labels: the subject line on the signature slip, and the line that follows
     // a quoted draft.
     hasPartLabels: decision.state === 'open' || Boolean(frozen?.signedSnapshot),
-    slip: route.map((step) => buildSlipEntry(step, names, signers.get(step.id))),
+    hasCompactSlip: decision.state === 'open' || Boolean(findSigningSnapshot(decision)?.hasCompactSlip),
+    slip,
     reference: {
       draftCode: frozen?.draftCode ?? null,
       hash: decision.contentHash.slice(0, 16),
@@ -127,15 +134,12 @@ export const buildMemorandumModel = ({title, day, to, from, document, letter = n
 
 function buildSlipEntry(step: DecisionStepTable, names: SignatureBlockUnitNames, signer?: EligibleSigner) {
   const signed = step.state === 'done'
-  const expected = signer
-    ? buildSignatureBlockLines(signer.name, step.office, signer.mandate, names)
-    : [blankNameLine, formatOfficePosition(step.office, names)]
   return {
     post: formatOfficePosition(step.office, names),
     choices: signed ? [] : choices[step.kind],
     outcome: step.outcome ? outcomeLabels[step.outcome] : null,
     words: step.words,
-    lines: signed && step.signature ? readSignatureLines(step.signature) : expected,
+    lines: signed && step.signature ? readSignatureLines(step.signature) : buildExpectedSignature(step, signer, names),
     when: step.signedOn ? formatDay(step.signedOn, 'th', 'long') : null,
     how: signed ? (step.onPaper === 1 ? 'ลงนามบนกระดาษ' : 'ลงนามในระบบ') : null,
   }

@@ -7,24 +7,30 @@ import {
   type DocumentNote,
   type DocumentViewAndModel,
   inferDocumentAppearanceOnDate,
+  noteCopyForSigning,
   showCombinedDocuments,
   showDocumentWithStationery,
 } from '#services/documents'
 import {type Ctx, parseQueryParams, translatorFor, wantsJson} from '#web'
 import type {VisibleDecision} from './decision.page.ts'
-import {decisionPath, listLatestApprovalSteps, loadApprovalKinds, parseNamesAtSubmission} from './decision.ts'
+import {
+  canRecordPaperSignature,
+  decisionPath,
+  listLatestApprovalSteps,
+  loadApprovalKinds,
+  parseNamesAtSubmission,
+} from './decision.ts'
 import {readMemorandumNumber} from './memorandum-number.ts'
 import {loadLetterhead, loadOfficeNames} from './office-names.ts'
-import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
+import type {EligibleSigner} from './paper-signers.ts'
 import {requestPrintPage} from './print.page.ts'
 import {loadRedactedApprovalSteps} from './remarks.ts'
 import {listPostDecisionNotes, loadMemorandumRequest} from './request-forms.ts'
+import {buildExpectedSignature, listExpectedSigners, notePrintedSigner} from './request-signer.ts'
 import {buildRoutingSlipWarnings} from './request-warnings.ts'
 import {redactRequestForUser} from './secret-request.ts'
-import {blankNameLine, buildSignatureBlockLines, formatOfficePosition} from './signature.ts'
-import {isChangedBySigner} from './signed-original.ts'
+import {isChangedBySigner, listDocumentsToSign} from './signed-original.ts'
 import {findSigningSnapshot} from './signed-snapshot.ts'
-import {pickLikelySigner} from './signers.ts'
 
 export async function showRequestPrint(ctx: Ctx, deps: Deps): Promise<void> {
   const decision = await loadMemorandumRequest(ctx, deps)
@@ -59,11 +65,19 @@ export async function buildApprovalRequestPrintout(ctx: Ctx, deps: Deps, decisio
   const now = await loadOfficeNames(deps, deps.db, unitId)
   const steps = await loadRedactedApprovalSteps(deps, ctx.state.caller.ability, decision, translator('th'))
   const kind = (await loadApprovalKinds(deps.modules)).get(matter)
-  const signers = new Map<string, EligibleSigner | undefined>()
+  const signers = new Map<string, EligibleSigner[]>()
   for (const step of state === 'open' ? listLatestApprovalSteps(steps) : []) {
-    const able = step.state === 'done' ? [] : await listEligibleSigners(deps, deps.db, step, deps.clock.today())
-    signers.set(step.id, able.find((each) => each.id === parseQueryParams(ctx).signer) ?? pickLikelySigner(able))
+    if (step.state === 'done') continue
+    const expected = await listExpectedSigners(deps, deps.db, step, parseQueryParams(ctx).signer)
+    signers.set(step.id, expected)
+    // An approver opens this page to read the document, which must not change whom the office printed.
+    if (canRecordPaperSignature(ctx.state.caller.ability, decision, step))
+      await notePrintedSigner(ctx, deps, step, expected)
   }
+  const isPrintedByOffice = steps.some((step) => canRecordPaperSignature(ctx.state.caller.ability, decision, step))
+  if (state === 'open' && isPrintedByOffice)
+    for (const document of await listDocumentsToSign(deps, deps.db, decision))
+      await noteCopyForSigning(ctx, deps, document, unitId)
   const {warnings, isOutdated} = await buildRoutingSlipWarnings(
     deps,
     ctx.state.caller,
@@ -74,7 +88,8 @@ export async function buildApprovalRequestPrintout(ctx: Ctx, deps: Deps, decisio
     ? [{text: translatorFor(ctx)('decision.difference.print', {title: decision.title}), href: decisionPath(id)}]
     : []
   const {letter, datedOn} = await readMemorandumNumber(deps, deps.db, decision)
-  const model = requestPrintPage({
+  const model = await requestPrintPage({
+    nameSigners: (text, signatures) => kind?.nameSigners?.(deps.db, decision, text, signatures),
     datedOn,
     isChangedBySigner: await isChangedBySigner(deps.db, kind, decision),
     warnings,
@@ -90,19 +105,17 @@ export async function buildApprovalRequestPrintout(ctx: Ctx, deps: Deps, decisio
   const memo = {view: 'approvals/paper/print', model: {...model, secrecy: kind?.secrecy ?? null}}
   const sheets: [DocumentViewAndModel, ...DocumentViewAndModel[]] = [memo]
   const last = listLatestApprovalSteps(steps).at(-1)
-  if (state !== 'open' || !last || !kind?.toSign) return {sheets, outdated, others: []}
-  const able = await listEligibleSigners(deps, deps.db, last, deps.clock.today())
-  const signer = signers.get(last.id)
-  const signature = signer
-    ? buildSignatureBlockLines(signer.name, last.office, signer.mandate, now)
-    : [blankNameLine, formatOfficePosition(last.office, now)]
-  const clean = await kind.toSign(deps.db, subjectId, signature, ctx.state.caller, deps)
-  if (!clean) return {sheets, outdated, others: []}
-  memo.model.attached = []
-  sheets.push(...[clean].flat())
+  if (state !== 'open' || !last) return {sheets, outdated, others: []}
+  const [signer, ...others] = signers.get(last.id) ?? []
+  const signature = buildExpectedSignature(last, signer, now)
+  const clean = await kind?.toSign?.(deps.db, subjectId, signature, ctx.state.caller, deps)
+  if (clean) {
+    memo.model.attached = []
+    sheets.push(...[clean].flat())
+  }
   const linkFor = ({id: signerId, name}: EligibleSigner): DocumentNote => ({
-    text: translatorFor(ctx)('decision.forSigner', {name}),
+    text: translatorFor(ctx)('print.forSigner', {name}),
     href: `${decisionPath(id)}/print?signer=${signerId}`,
   })
-  return {sheets, outdated, others: able.filter((each) => each.id !== signer?.id).map(linkFor)}
+  return {sheets, outdated, others: clean || kind?.nameSigners ? others.map(linkFor) : []}
 }

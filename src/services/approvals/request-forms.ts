@@ -24,16 +24,25 @@ import type {ApprovalKind} from './approval-request.ts'
 import {markRequestRead} from './decision.actions.ts'
 import {decisionPage, type VisibleDecision} from './decision.page.ts'
 import {filterReadDecisionIds, findVisibleDecision, isRequestForAnyOfRecords} from './decision.store.ts'
-import {currentStep, decisionPath, decisionsPath, isSuccessfulDecisionState, loadApprovalKinds} from './decision.ts'
+import {
+  canRecordPaperSignature,
+  currentStep,
+  decisionPath,
+  decisionsPath,
+  isSuccessfulDecisionState,
+  loadApprovalKinds,
+} from './decision.ts'
 import {listWaitingRequests} from './inbox.store.ts'
-import {canAddRequestScan, canRecordPaperSignature} from './on-paper.actions.ts'
+import {canAddRequestScan} from './on-paper.actions.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {loadRedactedApprovalSteps} from './remarks.ts'
 import {loadApprovalRequestWarnings} from './request-warnings.ts'
 import {redactRequestForUser} from './secret-request.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
+import {canCorrectSigner} from './signer-correction.actions.ts'
 import {findSigningAuthority} from './signing-authority.ts'
+import {toWarningLines} from './warning-lines.ts'
 
 export const approvalRequestViewPath = 'approvals/paper/show'
 
@@ -114,7 +123,10 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
   const next = entitled ? undefined : (await listWaitingRequests(deps.db, caller.ability, 'decide', null))[0]
   const kind = (await loadApprovalKinds(deps.modules)).get(decision.matter)
   const subjects = kind && selectReadableIds(deps.db, caller.ability, recordKinds(deps).get(kind.subject))
-  const {results, doubt, differences} = await loadApprovalRequestWarnings(deps, caller, decision, lang)
+  const {results, doubt, differences} = await loadApprovalRequestWarnings(deps, caller, decision, {
+    lang,
+    isForProposer: decision.isOwn && !mine,
+  })
   const page = decisionPage(
     {
       decision: await redactRequestForUser(deps, caller.ability, decision),
@@ -132,6 +144,7 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
         record: step !== undefined && canRecordPaperSignature(caller.ability, decision, step),
         addScan: canAddRequestScan(caller.ability, decision, steps),
         takeBack: listWithdrawableSignatures(caller.ability, decision, steps).length > 0,
+        correctSigner: (signed) => canCorrectSigner(caller.ability, decision, signed),
       },
       kindLabel: kind ? t(kind.label) : decision.matter,
       wordsHelp: kind?.remarks?.help,
@@ -153,7 +166,7 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
   if (mine && !(await filterReadDecisionIds(deps.db, mine.accountId, [decision.id])).has(decision.id))
     await recordReadAccess(deps, caller, (tx) => markRequestRead(tx, decision))
   const amend = decision.isOwn && decision.toAmendSince ? `${decisionPath(decision.id)}/amendment` : null
-  const items = results.map(({text}) => ({text, href: null}))
+  const items = toWarningLines(results, t).map((text) => ({text, href: null}))
   const warnings = items.length > 0 ? {tone: 'attention', title: t('decision.warnings.title'), text: null, items} : null
   const signer = mine ? `&signer=${mine.accountId}` : ''
   const toSign = step && kind?.toSign && page.print ? `${page.print}?part=document${signer}` : null

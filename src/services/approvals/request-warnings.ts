@@ -6,9 +6,12 @@ import {decisionPath, loadApprovalKinds, parseSignedDocumentDifferences} from '.
 import {canSeeApprovalRequestDifferences, differencesNotice, listRequestDifferences} from './differences.ts'
 import {isSecretRequest} from './secret-request.ts'
 import type {DecisionTable} from './tables.ts'
+import {type RuleWarningParts, toWarningLines} from './warning-lines.ts'
 
 type RecordWarning = {
   text: string
+  /** The parts of `text`, by which the warnings of one rule are joined into one sentence. */
+  parts?: RuleWarningParts | undefined
   /** The warning is about a secret record, so it is printed only on a secret document. */
   isSecret: boolean
   /**
@@ -18,11 +21,15 @@ type RecordWarning = {
   result?: {subject: string; subjectId: string; ruleId: string; unitId: string | null; textWithoutValues: string}
 }
 
-/**
- * Options for loading a record's warnings. Set `isUnfiltered` when they will be stored instead of shown. The result
- * then includes warnings that the current user may not see.
- */
-type WarningOptions = {lang: Lang; isUnfiltered?: boolean}
+type WarningOptions = {
+  lang: Lang
+  /** Includes warnings that the current user may not see, because the warnings are stored instead of shown. */
+  isUnfiltered?: boolean
+  /** Includes the rules that lack data. Only the proposer can add the data, and only on screen. */
+  isForProposer?: boolean
+  /** The type of the approval request, if there is one. */
+  matter?: string
+}
 
 export type SignerWarnings = {results: RecordWarning[]; doubt?: string | undefined}
 
@@ -75,7 +82,7 @@ export async function loadCurrentSignerWarnings(
   const results: RecordWarning[] = own.map((text) => ({text, isSecret: false}))
   for (const record of [{subject, id}, ...((await kind.parents?.(deps.db, id)) ?? [])])
     for (const module of listEnabledModules(deps, caller))
-      results.push(...((await module.recordWarnings?.(deps, caller, record, options)) ?? []))
+      results.push(...((await module.recordWarnings?.(deps, caller, record, {...options, matter})) ?? []))
   return {results, doubt: await kind.doubt?.(deps.db, id, translator(options.lang))}
 }
 
@@ -87,10 +94,10 @@ export const loadApprovalRequestWarnings = async (
   deps: Deps,
   caller: Caller,
   decision: VisibleDecision,
-  lang: Lang,
+  options: WarningOptions,
 ) => ({
-  ...(await loadCurrentSignerWarnings(deps, caller, decision, {lang})),
-  differences: await buildRequestDifferencesNotice(deps, caller.ability, decision, translator(lang)),
+  ...(await loadCurrentSignerWarnings(deps, caller, decision, options)),
+  differences: await buildRequestDifferencesNotice(deps, caller.ability, decision, translator(options.lang)),
 })
 
 async function slipLines(deps: Deps, decision: VisibleDecision, {results, doubt}: SignerWarnings): Promise<string[]> {
@@ -98,7 +105,7 @@ async function slipLines(deps: Deps, decision: VisibleDecision, {results, doubt}
   // the printed routing slip passes through other people's hands.
   const printable = (await isSecretRequest(deps, decision)) ? results : results.filter(({isSecret}) => !isSecret)
   return [
-    ...printable.map(({text}) => text),
+    ...toWarningLines(printable, translator('th')),
     ...(printable.length < results.length ? [translator('th')('decision.warnings.unprinted')] : []),
     ...(doubt ? [doubt] : []),
   ]
@@ -125,7 +132,7 @@ export async function buildRoutingSlipWarnings(
     return {warnings: await slipLines(deps, decision, {...stored, results}), isOutdated: false}
   }
   if (decision.state !== 'open') return {warnings: [], isOutdated: false}
-  const {differences, ...current} = await loadApprovalRequestWarnings(deps, caller, decision, 'th')
+  const {differences, ...current} = await loadApprovalRequestWarnings(deps, caller, decision, {lang: 'th'})
   const warnings = await slipLines(deps, decision, current)
   if (differences) warnings.push(differences.title, ...differences.items)
   return {warnings, isOutdated: differences !== null}

@@ -20,7 +20,7 @@ type BuildOptions = {names?: ApprovalRequest['names']; isCopy?: boolean; request
 /** Builds a request from its record, in the office's wording. Returns null if there is no such record. */
 export async function buildApprovalRequest(
   db: Reader,
-  kind: ApprovalKind,
+  kind: Pick<ApprovalKind, 'draw'>,
   subjectId: string,
   drawing: BuildOptions = {},
 ) {

@@ -2,8 +2,13 @@
 import {can} from '#core'
 import type {FormToFixBreach, FormToFixBreachContext} from '#core/rules'
 import {findOpenDecision, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
-import {currentStep, decisionPath, isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
-import {canRecordPaperSignature} from './on-paper.actions.ts'
+import {
+  canRecordPaperSignature,
+  currentStep,
+  decisionPath,
+  isSuccessfulDecisionState,
+  loadApprovalKind,
+} from './decision.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 
 /**

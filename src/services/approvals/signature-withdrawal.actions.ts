@@ -1,6 +1,6 @@
 // Withdraws a signature that was wrongly recorded from paper, so that it can be recorded again correctly.
 
-import type {Ability, Deps, Tx} from '#core'
+import type {Ability, Deps, Reader, Tx} from '#core'
 import {conflict, forbidden, invalidField} from '#lib'
 import {listPaperEntries, withdrawSignatures} from '#services/from-paper'
 import {
@@ -11,9 +11,8 @@ import {
   updateDecision,
   updateDecisionStep,
 } from './decision.store.ts'
-import {isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
+import {canRecordPaperSignature, isSuccessfulDecisionState, loadApprovalKind} from './decision.ts'
 import {findRequestTextDifferences} from './differences.ts'
-import {canRecordPaperSignature} from './on-paper.actions.ts'
 import {registerApprovedOriginal} from './signed-original.ts'
 import {buildDecisionEvent, unsignedStepColumns} from './steps.ts'
 import type {DecisionStepTable, DecisionTable} from './tables.ts'
@@ -73,12 +72,19 @@ export async function withdrawStepSignature(
   }
 }
 
-async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
-  const {id, matter, subject, subjectId, closedOn} = decision
-  // If the approval was entered on the record's own page as already signed on paper, it must be withdrawn there.
-  // Withdrawing it here would leave that entry on the record.
-  if ((await listPaperEntries(tx.db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
+/**
+ * If an approval was entered on the record's own page as already signed on paper, it must be corrected or withdrawn
+ * there. Changing it on the request would leave that entry on the record as it is.
+ * @throws Refusal conflict
+ */
+export async function assertNotEnteredOnRecord(db: Reader, {subject, subjectId, closedOn}: DecisionTable) {
+  if ((await listPaperEntries(db, {subject, id: subjectId})).some(({doneOn}) => doneOn === closedOn))
     throw conflict('decision.earlier.onRecord')
+}
+
+async function reopenRecord(tx: Tx, deps: Deps, decision: DecisionTable): Promise<void> {
+  const {id, matter, subject, subjectId} = decision
+  await assertNotEnteredOnRecord(tx.db, decision)
   const {reopen} = await loadApprovalKind(deps.modules, matter)
   const [latest] = await listRecordDecisions(tx.db, subject, subjectId)
   if (latest?.id !== id) throw conflict('decision.problem.proposedAgain')

@@ -30,6 +30,10 @@ const labels: Record<Exclude<SigningCapacity, 'holder'>, string> = {
   'acting-in': 'รักษาการในตำแหน่ง',
 }
 
+/** Formats the position and the capacity of somebody who signs under a mandate. */
+export const formatMandatePosition = ({kind, position}: Pick<Mandate, 'kind' | 'position'>): string =>
+  `${position} ${labels[kind]}`
+
 /**
  * Returns the lines under a signature: the name in brackets, then the office's position. Someone who signs on the
  * holder's behalf has a line in between, with their own position and type of mandate.
@@ -42,5 +46,5 @@ export function buildSignatureBlockLines(
 ): string[] {
   const own = `(${name})`
   if (!mandate) return [own, formatOfficePosition(post, names)]
-  return [own, `${mandate.position} ${labels[mandate.kind]}`, formatOfficePosition(post, names)]
+  return [own, formatMandatePosition(mandate), formatOfficePosition(post, names)]
 }

@@ -1,8 +1,9 @@
 // When a request is approved, its document is archived. These functions store and read details of that document's
 // signed paper copy, such as its number and the signer's handwritten changes.
 
-import {type Ability, type Deps, type Module, type Reader, type Tx, translator} from '#core'
+import {type Ability, type Deps, type Module, type Reader, type Translate, type Tx, translator} from '#core'
 import {
+  type DocumentNote,
   findSignedOriginal,
   listDocumentEditions,
   type RegistryNumberAndSignerChanges,
@@ -12,14 +13,20 @@ import {listFileViewsForUser} from '#services/files'
 import {listPaperEntries, parseScanIds} from '#services/from-paper'
 import {findReadableRecordIds} from '#services/history'
 import type {ApprovalKind} from './approval-request.ts'
-import {findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
+import {decisionById, findVisibleDecision, listDecisionSteps, listRecordDecisions} from './decision.store.ts'
 import {isSuccessfulDecisionState, loadApprovalKind, loadApprovalKinds} from './decision.ts'
 import {isRecalledForSignerEdits} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
+/** Lists the documents that an open request's last signature approves. */
+export async function listDocumentsToSign({modules}: Deps, db: Reader, {matter, subjectId}: DecisionTable) {
+  const kind = (await loadApprovalKinds(modules)).get(matter)
+  return kind?.printed ? [{template: kind.printed, subjectId}] : ((await kind?.archivedLater?.(db, subjectId)) ?? [])
+}
+
 /**
  * Saves the registry number and the signer's handwritten changes with the archived document of an approved request.
- * Does nothing if this type of request has no printed document.
+ * A record that has its own number receives it. Does nothing if this type of request has no printed document.
  */
 export async function registerApprovedOriginal(
   tx: Tx,
@@ -29,8 +36,14 @@ export async function registerApprovedOriginal(
 ) {
   const {id, matter, subjectId, unitId} = decision
   const {printed: template} = await loadApprovalKind(deps.modules, matter)
+  if (!template) return
   const record = {subject: 'Decision', subjectId: id, unitId}
-  if (template) await saveRegistryNumberAndSignerChanges(tx, deps, {template, subjectId, record}, registration)
+  await saveRegistryNumberAndSignerChanges(tx, deps, {template, subjectId, record}, registration)
+  // The number comes last, because it archives a further edition, which inherits the signer's changes. A record with a
+  // replaceable number has already received it with the approval.
+  const {letter} = registration
+  if (letter && !template.hasReplaceableNumber)
+    await template.recordNumber?.(tx, deps, subjectId, {letter, signedOn: decision.closedOn ?? tx.today})
 }
 
 /**
@@ -63,6 +76,21 @@ export const listSignedScanUrls: NonNullable<Module['signedScans']> = async (dep
     (each) =>
       each.matter === matter && each.id < edition.id && (!edition.afterwards || isSuccessfulDecisionState(each.state)),
   )
+  return listApprovalScanUrls(deps, ability, decision)
+}
+
+/** Links to the scans of the request that approved a document, for a request type without a `printed` template. */
+export async function buildApprovalScanNotes(
+  deps: Deps,
+  ability: Ability,
+  decisionId: string | null,
+  t: Translate,
+): Promise<DocumentNote[]> {
+  const urls = decisionId ? await listApprovalScanUrls(deps, ability, await decisionById(deps.db, decisionId)) : []
+  return urls.map((href) => ({text: t('original.note.scan'), href}))
+}
+
+async function listApprovalScanUrls(deps: Deps, ability: Ability, decision: DecisionTable | undefined) {
   if (!decision || !isSuccessfulDecisionState(decision.state)) return []
   const last = (await listDecisionSteps(deps.db, decision.id)).findLast(({state}) => state === 'done')
   const mayRead = (await findVisibleDecision(deps.db, ability, decision.id))?.readable

@@ -7,6 +7,7 @@ const appearanceSchema = z.object({stationery: stationerySchema, thaiDigits: z.b
 
 const recordWarningSchema = z.object({
   text: z.string(),
+  parts: z.object({statement: z.string(), name: z.string().nullable(), note: z.string()}).optional(),
   isSecret: z.boolean(),
   result: z
     .object({
@@ -21,4 +22,8 @@ const recordWarningSchema = z.object({
 
 const warningsSchema = z.object({results: z.array(recordWarningSchema), doubt: z.string().optional()})
 
-export const signedSnapshotSchema = z.object({appearance: appearanceSchema, warnings: warningsSchema})
+export const signedSnapshotSchema = z.object({
+  appearance: appearanceSchema,
+  warnings: warningsSchema,
+  hasCompactSlip: z.boolean().optional(),
+})

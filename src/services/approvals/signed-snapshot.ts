@@ -12,7 +12,8 @@ import {signedSnapshotSchema} from './signed-snapshot.schema.ts'
 import {isRecalledForSignerEdits} from './signer-changes.ts'
 import type {DecisionTable} from './tables.ts'
 
-type SignedSnapshot = {appearance: DocumentAppearance; warnings: SignerWarnings}
+/** `hasCompactSlip` is missing if the request was signed when a slip's steps stood one below the other. */
+type SignedSnapshot = {appearance: DocumentAppearance; warnings: SignerWarnings; hasCompactSlip?: boolean | undefined}
 
 export const readSignedSnapshot = createImmutableJsonReader<
   AssertSchemaAccepts<typeof signedSnapshotSchema, SignedSnapshot>
@@ -45,6 +46,7 @@ export async function buildSigningSnapshotJson(
   const snapshot: SignedSnapshot = {
     appearance: await readDocumentAppearanceSettings(tx.db, tx.today),
     warnings: {results: isSecret ? results : results.map(withoutSecretText), doubt},
+    hasCompactSlip: true,
   }
   // A request that only stores a signer's handwritten corrections has no signature of its own. Its `signedRequestId`
   // points to the request that was really signed. Signing on screen gives it its own signature, so remove that pointer.

@@ -37,7 +37,7 @@ export type AffectedUnitIds = readonly string[] | 'any'
 
 /**
  * Returns the capacity in which the actor may sign a step, or null if they may not. Holding the office takes precedence
- * over any mandate.
+ * over any mandate, and acting for the office over a delegation.
  */
 export async function findSigningAuthority(
   {abilityOf}: Pick<Deps, 'abilityOf'>,
@@ -52,7 +52,9 @@ export async function findSigningAuthority(
   if (holdsOffice && can(await abilityOf({...actor, mandates: []}, db), 'decide', 'DecisionStep', step))
     return {...who, capacity: 'holder', mandate: null}
   const abilities = new Map<Mandate, Ability>()
-  for (const mandate of actor.mandates.filter(({office}) => office === step.office)) {
+  const mandates = actor.mandates.filter(({office}) => office === step.office)
+  const isDelegation = ({kind}: Mandate) => Number(kind === 'delegated')
+  for (const mandate of mandates.sort((one, other) => isDelegation(one) - isDelegation(other))) {
     const ability = await abilityOf({...actor, grants: [], mandates: [mandate]}, db)
     if (can(ability, 'decide', 'DecisionStep', step)) return {...who, capacity: mandate.kind, mandate}
     abilities.set(mandate, ability)

@@ -17,12 +17,12 @@ type BriefingItem = {text: Message; note: Message; href: string; count?: number}
 
 /**
  * A module's contribution to one briefing section. `count` is the total number of records in the list at `href`, and
- * `list` is that list's message key. The most serious `lines` come first.
+ * `list` names that list. The most serious `lines` come first.
  */
 export type BriefingContribution = {
   part: (typeof briefingSections)[number]
   count: number
-  list: string
+  list: string | Message
   href: string
   lines: BriefingItem[]
 }
@@ -89,6 +89,21 @@ function truncateToTwoLines(text: string): string {
  */
 export function fitBriefingToPage(news: readonly BriefingContribution[], t: Translate) {
   const formatMessage = ({key, values}: Message) => t(key, values)
+  /** Names one kind of work. If its records are known, they are listed, because the page at `href` may have others too. */
+  function describeList({list, href, count, lines}: BriefingContribution) {
+    const isComplete =
+      total(lines.map(({count = 1}) => ({count}))) === count && lines.some((line) => line.href !== href)
+    return {
+      label: typeof list === 'string' ? t(list) : formatMessage(list),
+      href,
+      count,
+      records: (isComplete ? lines : []).map(({text, note, href}) => ({
+        label: formatMessage(text),
+        note: formatMessage(note),
+        href,
+      })),
+    }
+  }
   const sections = briefingSections.map((part) => {
     const own = news.filter((each) => each.part === part && each.count > 0)
     const items = interleave(own.map((each) => each.lines)).map(({text, note, href, count = 1}) => {
@@ -123,7 +138,7 @@ export function fitBriefingToPage(news: readonly BriefingContribution[], t: Tran
         tone: part === 'late' || part === 'sign' ? 'attention' : 'info',
       })),
       rest: count === 0 ? t('monday.none') : more > 0 ? t('monday.more', {count: more}) : null,
-      lists: more > 0 ? own.map(({list, href}) => ({label: t(list), href})) : [],
+      lists: more > 0 ? own.map(describeList) : [],
     }
   })
 }

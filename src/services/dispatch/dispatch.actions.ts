@@ -1,6 +1,6 @@
 // Emails a document. A document marked secret is never sent, even if its module lists it among the outgoing documents.
 
-import {type Caller, type Deps, type Tx, translator} from '#core'
+import type {Caller, Deps, Tx} from '#core'
 import {
   addMs,
   conflict,
@@ -15,14 +15,14 @@ import {
 import {findAccountActor} from '#services/accounts'
 import {buildIcsInvitation} from '#services/calendar'
 import {scheduleJob} from '#services/jobs'
-import {buildAbsoluteMailUrl, cancelQueuedMail, isMailEnabled, loadMailAddresses, queueMail} from '#services/mail'
+import {cancelQueuedMail, isMailEnabled, loadMailAddresses, queueMail} from '#services/mail'
 import {buildMailAttachments, removeSecretEnclosures} from './attachment-plan.ts'
 import {type AttachmentCache, convertEnclosures} from './attachments.ts'
+import {buildCoverNote, getMailFromAddress, loadSenderContact} from './cover-note.ts'
 import {type Delivery, insertDispatch, listRecordDeliveries, updateDispatchStatus} from './dispatch.store.ts'
 import {type DispatchContent, type DispatchRecordRef, dispatchTrackingJob, type OutgoingDocument} from './dispatch.ts'
 import {listOutgoingDocuments, loadDispatchSource} from './outgoing.ts'
 
-const thai = translator('th')
 const maxEnteredAddresses = 30
 
 /**
@@ -99,15 +99,15 @@ export async function sendDocumentByMail(
   const addressees = await resolveAddressees(deps, paper, input)
   if (input.stand !== null && input.stand !== stand) throw conflict('dispatch.problem.meanwhile')
   const {label, edition, unitId} = paper
-  for (const {name: recipient, address, accountId, content} of addressees) {
+  const contact = await loadSenderContact(deps, tx.actor)
+  const from = getMailFromAddress(deps)
+  for (const addressee of addressees) {
+    const {name: recipient, address, accountId, content} = addressee
     const attachments = await buildMailAttachments(deps, content, cache)
-    const urgency = content.enclosures[0]?.urgency
-    const from = deps.config.mail?.from.address ?? 'mukda@localhost'
     const entry = content.entry && (await buildIcsInvitation(deps, content.entry, {from, to: address}))
     const id = await queueMail(tx, deps, {
       to: accountId ? {accountId} : {address},
-      subject: urgency ? `${urgency} ${content.subject}` : content.subject,
-      text: buildMailText(deps, content, attachments.length, accountId !== null, tx.actor.name),
+      ...buildCoverNote(deps, addressee, contact, attachments.length),
       attachments,
       ...(entry && {calendar: {method: entry.method, text: entry.content}}),
       once: `dispatch ${of.id} ${name} ${stand}`,
@@ -190,20 +190,3 @@ async function resolveAddressees(
   }
   return found
 }
-
-const buildMailText = (
-  deps: Deps,
-  {subject, text, href}: DispatchContent,
-  attachmentCount: number,
-  signsIn: boolean,
-  sender: string,
-): string =>
-  [
-    subject,
-    text,
-    attachmentCount > 0 && thai('dispatch.text.enclosed', {count: attachmentCount}),
-    signsIn && href && `${thai('dispatch.text.open')}\n${buildAbsoluteMailUrl(deps, href)}`,
-    thai('dispatch.text.sender', {sender}),
-  ]
-    .filter(Boolean)
-    .join('\n\n')

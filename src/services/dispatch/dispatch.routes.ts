@@ -6,6 +6,7 @@ import {sealTrail} from '#services/seals'
 import {type Ctx, correctionReason, field, formGroup, getCallerWithSubmissionId, type Routes, translatorFor} from '#web'
 import {optionalCheckboxValuesSchema, optionalText} from '#web/fields'
 import {buildEmailAttachmentsNotice, removeSecretEnclosures} from './attachment-plan.ts'
+import {describeCoverNote, loadSenderContact} from './cover-note.ts'
 import {
   buildDispatchConcurrencyToken,
   convertMailAttachmentsToPdf,
@@ -60,10 +61,12 @@ export function dispatchRoutes(router: Routes, deps: Deps): void {
       const {paper, links} = await read()
       const {label, edition, back, help} = paper
       const kind = recordKinds(deps).get(subject)
+      const content = removeSecretEnclosures(await paper.contentFor(null))
+      const cover = describeCoverNote(content, await loadSenderContact(deps, ctx.state.caller.actor), t)
       return {
         above: [{label: (await kind?.names?.(deps.db, [id], ctx.state.lang))?.get(id) ?? label, href: back}],
-        lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')}`,
-        callout: await buildEmailAttachmentsNotice(deps, removeSecretEnclosures(await paper.contentFor(null)), t),
+        lead: `${t('dispatch.lead', {label, edition})} ${t(help ?? 'dispatch.help.word')} ${cover}`,
+        callout: await buildEmailAttachmentsNotice(deps, content, t),
         verb: t('dispatch.send'),
         back,
         hidden: [{name: 'stand', value: buildDispatchConcurrencyToken(paper, links)}],

@@ -2,7 +2,7 @@
 
 import {transact} from '#core'
 import type {JobRunner} from '#services/jobs'
-import {archiveIssuedDocument} from './issued.ts'
+import {archiveIssuedDocument} from './archive.ts'
 import {loadDocumentTemplates} from './template.ts'
 
 const batchSize = 20

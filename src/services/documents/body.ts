@@ -8,7 +8,7 @@ export type DocumentCell = z.infer<typeof documentCellSchema>
 /** The blocks of an official document. Their text is always Thai. */
 export const documentBlockSchema = z.discriminatedUnion('kind', [
   z.object({kind: z.literal('heading'), text: z.string()}),
-  z.object({kind: z.literal('text'), text: z.string()}),
+  z.object({kind: z.literal('text'), text: z.string(), indent: z.number().optional()}),
   z.object({kind: z.literal('labelled'), label: z.string(), text: z.string()}),
   z.object({
     kind: z.literal('list'),

@@ -10,6 +10,7 @@ export const buildDraftLinksNotice = (t: Translate, name: string, subjectId: str
   title: t('wording.beforeSigning'),
   text: null,
   items: [
+    // Only a drawn document shows whether its editor also has a signer or an addressee. Its print page says so.
     {text: t('wording.form.edit.title'), href: editDocumentWordingPath(name, subjectId)},
     ...(printHref ? [{text: t('wording.printDraft'), href: printHref}] : []),
   ],

@@ -1,10 +1,12 @@
 // Prepares documents for sending outside Mukda as files, such as email attachments.
 import type {Deps, Reader} from '#core'
 import type {Day} from '#thai'
-import {childElements, type DocumentElement, getNodeText, hasClass, hasSecrecyMark} from './elements.ts'
+import {childElements, type DocumentElement, getNodeText, hasClass, hasSecrecyMark, newElement} from './elements.ts'
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark, type DocumentVerificationMark} from './imprint.ts'
 import {listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
+import {hasSignatureLine, insertLabelAtTopOfDocument} from './layout/draft-mark.ts'
+import {type LetterFieldChanges, readLetterFields} from './layout/letter-fields.ts'
 import {
   blankStationery,
   defaultsToThaiDigits,
@@ -26,6 +28,10 @@ export type Enclosure = {
   /** The document's registry number and urgency marking, as printed in its letterhead. */
   number?: string | undefined
   urgency?: string | undefined
+  /** The addressee that a letter names. */
+  to?: string | undefined
+  /** A letter's subject, if its author changed the proposed one. */
+  editedSubject?: string | undefined
   /** Some passages are withheld from this copy. */
   isRedacted?: boolean
   /**
@@ -54,7 +60,12 @@ export async function loadLastEditionModel<Model>(db: Reader, kind: string, id: 
     : (parseArchivedDocumentViewModel((await loadDocumentEdition(db, kind, id, edition)).model) as Model)
 }
 
-type EnclosureOptions = {may?: (what: string) => boolean; fill?: RestrictedPassageTexts; withSeal?: boolean}
+type EnclosureOptions = {
+  may?: (what: string) => boolean
+  fill?: RestrictedPassageTexts
+  withholdsOnce?: boolean
+  withSeal?: boolean
+}
 
 /**
  * Loads the latest edition of an issued document, to enclose it with another document. Restricted passages are hidden
@@ -64,19 +75,25 @@ export async function loadIssuedEnclosure(
   deps: Deps,
   kind: string,
   id: string,
-  {may = () => false, fill = {}, withSeal = false}: EnclosureOptions = {},
+  {may = () => false, fill = {}, withholdsOnce, withSeal = false}: EnclosureOptions = {},
 ): Promise<Enclosure> {
   const row = await loadDocumentEdition(deps.db, kind, id, await findLastEditionNumber(deps.db, kind, id))
-  const {title} = parseArchivedDocumentViewModel(row.model) as DocumentPage
+  const {title, letterChanges} = parseArchivedDocumentViewModel(row.model) as DocumentPage & {
+    letterChanges?: LetterFieldChanges[]
+  }
+  const editedSubject = letterChanges?.[0]?.subject
   const sheet = fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText)
   const original = await findSignedOriginal(deps.db, row.id)
-  const main = addRegistryNumberAndSignerRemark(parseDocumentHtml(redactPassages(sheet, may)), original)
+  const redacted = redactPassages(sheet, may, withholdsOnce ? new Set() : undefined)
+  const main = addRegistryNumberAndSignerRemark(parseDocumentHtml(redacted), original)
   const template = (await loadDocumentTemplates(deps)).find(({name}) => name === kind)
   const isPrivate = !template || !canOpenEditionScan(template, row, null)
   const imprint = await buildDocumentVerificationMark(deps, row, main, {site: deps.config.mail?.site, withSeal})
   return {
-    title: redactPassages(fillRestrictedPassages(title, fill), may),
+    title: editedSubject ?? redactPassages(fillRestrictedPassages(title, fill), may),
     main,
+    to: readLetterFields(main)[0]?.to,
+    editedSubject,
     imprint,
     issuedOn: row.issuedOn,
     number: extractRegistryNumbers(main)[0]?.trim(),
@@ -96,8 +113,14 @@ export const renderEnclosure = (deps: Pick<Deps, 'render'>, view: string, model:
   main: renderDocumentForArchive(deps, view, model, blankStationery),
 })
 
-/** Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. */
+const unsignedCopyMark = newElement('p', 'draft-mark', '(สำเนาจากระบบ ไม่มีลายมือชื่อ)')
+
+/**
+ * Makes the Word file of an enclosure, with the emblem and the digits that its print page has by default. A document
+ * with a place for a signature is marked as an unsigned copy.
+ */
 export async function convertEnclosureToWord(deps: Deps, {title, main, imprint, issuedOn}: Enclosure): Promise<Buffer> {
   const thaiDigits = await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today())
-  return buildOfficeWordFile(deps, await prepareDocumentForOutput(deps, main, thaiDigits), title, imprint)
+  const marked = hasSignatureLine(main) ? insertLabelAtTopOfDocument(main, unsignedCopyMark) : main
+  return buildOfficeWordFile(deps, await prepareDocumentForOutput(deps, marked, thaiDigits), title, imprint)
 }

@@ -7,15 +7,15 @@ export const readSignatureLines = createImmutableJsonReader('signature lines', z
 
 /**
  * Parses the stored view model of an archived document. Each document template has further fields of its own. An
- * archive entry that only records a signed paper copy has no fields.
+ * archive entry that only records a signed paper copy has at most its `signature`.
  */
 export const parseArchivedDocumentViewModel = createImmutableJsonReader(
   'archived model',
   z.looseObject({title: z.string().optional(), back: z.string().optional()}),
 )
 
-/** Reads the number of a letter from its archived view model. */
+/** Reads the number of a letter from its archived view model. A sheet of several letters has them in `leaves`. */
 export const parseArchivedLetterNumber = createImmutableJsonReader(
   'archived letter',
-  z.object({letter: z.string().nullish()}),
+  z.object({letter: z.string().nullish(), leaves: z.array(z.object({letter: z.string().nullish()})).optional()}),
 )

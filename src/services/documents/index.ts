@@ -15,6 +15,7 @@ export {
   readDocumentAppearanceSettings,
   showDocumentWithStationery,
 } from './appearance.ts'
+export {archiveIssuedDocument} from './archive.ts'
 export {
   blockToPlainLines,
   type DocumentBlock,
@@ -27,6 +28,20 @@ export {
   toDocumentView,
 } from './body.ts'
 export {estimateTextWidthInLetters} from './column-widths.ts'
+export {applyWording} from './draft/apply-choices.ts'
+export {findStatedSignerId, pickDocumentSigner} from './draft/chosen-signer.ts'
+export {chooseDocumentSigner} from './draft/draft.actions.ts'
+export {findLastSignerChoice} from './draft/draft.store.ts'
+export {copyLetterFieldChanges, loadLetterFieldChanges, resetLetterFields} from './draft/letter-changes.ts'
+export {
+  compareSubmittedWithPrintout,
+  noteCopyForSigning,
+  notePrintedDraft,
+  type PendingDocument,
+} from './draft/printed-draft.ts'
+export {compareWithPrintedSignature, findPrintedBlockSignerId, notePrintedSignature} from './draft/printed-signature.ts'
+export {buildSignerLinks, offerSignerLinks} from './draft/signer-links.ts'
+export {type DocumentSigner, type DocumentSigning, type SignatureBlock, toSignatureModel} from './draft/signing.ts'
 export {buildDraftLinksNotice} from './draft-callout.ts'
 export {
   convertEnclosureToWord,
@@ -40,12 +55,24 @@ export {
 export {parseArchivedDocumentViewModel, parseArchivedLetterNumber, readSignatureLines} from './frozen-content.ts'
 export {buildTrailSealMarginLine} from './imprint.ts'
 export {listDocumentEditions, loadDocumentEdition, unarchivedDocumentsQuery} from './issued.store.ts'
-export {archiveIssuedDocument, showIssuedDocument} from './issued.ts'
+export {showIssuedDocument} from './issued.ts'
 export {signerNote} from './layout/signer-notes.ts'
 export {emptyLayoutModel} from './layout/stationery.ts'
-export {attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
-export {type SignedOriginalScanInput, scanFileExtensions, signedOriginalFields} from './original/original.fields.ts'
-export {deleteSignedOriginal, findSignedOriginal, unarchivedDocumentType} from './original/original.store.ts'
+export {replaceArchivedSignature} from './original/approved-signature.ts'
+export {showWithSignedCopies} from './original/copies.page.ts'
+export {archiveSignedDocument, attachSignedOriginal, saveSignedOriginal} from './original/original.actions.ts'
+export {
+  type SignedOriginalScanInput,
+  scanFileExtensions,
+  signedOriginalFields,
+  signedPaperFieldOptions,
+} from './original/original.fields.ts'
+export {
+  deleteSignedOriginal,
+  findSignedOriginal,
+  listSignedCopies,
+  unarchivedDocumentType,
+} from './original/original.store.ts'
 export {listDuplicateRegistryNumberQuestions} from './original/original.ts'
 export {
   canEnterRegistryNumber,
@@ -55,6 +82,7 @@ export {
   type RegistryNumberAndSignerChanges,
   saveRegistryNumberAndSignerChanges,
 } from './original/registration.ts'
+export {signedDocumentPart} from './original/signed-document-part.ts'
 export {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 export {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 export {
@@ -67,17 +95,21 @@ export {
   toSafeFileName,
   wordMediaType,
 } from './show-document.ts'
-export {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
-export {listSignedCopies} from './signed-copy/signed-copy.store.ts'
-export {
-  applyWording,
-  type BuiltDocument,
-  type DocumentAuthorAccess,
-  type DocumentAuthorGuard,
-  type DocumentTemplate,
-  type NamedEntity,
+export type {
+  BuiltDocument,
+  DocumentAuthorAccess,
+  DocumentAuthorGuard,
+  DocumentTemplate,
+  NamedEntity,
 } from './template.ts'
-export {fillRestrictedPassagesInModel, markRestrictedPassage, redactModelPassages, redactPassages} from './withheld.ts'
+export {nullIfRefused} from './template.ts'
+export {
+  fillRestrictedPassagesInModel,
+  mapStrings,
+  markRestrictedPassage,
+  redactModelPassages,
+  redactPassages,
+} from './withheld.ts'
 export {loadBodyWithCustomWording} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
 export {createRestrictedAmountMarker} from './wording/typed-facts.ts'

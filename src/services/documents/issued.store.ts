@@ -63,3 +63,6 @@ export const loadDocumentEdition = (
 
 export const issuedDocumentById = (db: Reader, id: string): Promise<IssuedDocumentTable | undefined> =>
   rowById(db, 'issuedPaper', id)
+
+/** Returns the kind under which the signed copies of a never-archived document are listed, apart from any editions. */
+export const signedCopyKind = (kind: string): string => `signed-${kind}`

@@ -1,28 +1,21 @@
-// An issued document is archived as it was; later changes are shown as notes beside it.
+// Shows an issued document as it was archived, with later changes as notes beside it, or else its draft.
 
-import {hash} from 'node:crypto'
-import type {Deps, Translate, Tx} from '#core'
+import type {Deps, Translate} from '#core'
 import {recordKinds} from '#core'
-import {newId, notFound, orNotFound, pluckIds} from '#lib'
-import type {Day} from '#thai'
+import {notFound, orNotFound, pluckIds} from '#lib'
 import {type Ctx, parseQueryParams, show, translatorFor} from '#web'
+import {applyWording} from './draft/apply-choices.ts'
+import {noteCopyForSigning, notePrintedDraft} from './draft/printed-draft.ts'
 import {newElement} from './elements.ts'
 import {parseArchivedDocumentViewModel} from './frozen-content.ts'
 import {buildDocumentVerificationMark} from './imprint.ts'
-import {type EditionSummary, insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
+import {type EditionSummary, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
 import {insertLabelAtTopOfDocument} from './layout/draft-mark.ts'
-import {hasSameContent} from './layout/same-content.ts'
+import {readLetterFields} from './layout/letter-fields.ts'
 import {withWarningsForSigner} from './layout/signer-notes.ts'
-import {
-  blankStationery,
-  defaultsToThaiDigits,
-  readStationery,
-  renderDocumentForArchive,
-  usesThaiDigits,
-  withDefaultNumeralStyle,
-} from './layout/stationery.ts'
+import {showWithSignedCopies} from './original/copies.page.ts'
 import {buildSignedOriginalNotes, sendEditionScan} from './original/original.page.ts'
-import {copySignedOriginal, findSignedOriginal} from './original/original.store.ts'
+import {findSignedOriginal} from './original/original.store.ts'
 import {
   addRegistryNumberAndSignerRemark,
   canEditDocumentWording,
@@ -31,7 +24,7 @@ import {
 } from './original/original.ts'
 import {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 import {type DocumentPeriod, periodLabel} from './period.ts'
-import {escapeDocumentHtmlText, parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
+import {escapeDocumentHtmlText, parseDocumentHtml} from './sheet-html.ts'
 import {
   currentPathWithQuery,
   type DocumentNote,
@@ -40,9 +33,8 @@ import {
   sendDocument,
   sendPrintOrWordDocument,
 } from './show-document.ts'
-import {showWithSignedCopies} from './signed-copy/signed-copy.page.ts'
 import type {IssuedDocumentTable} from './tables.ts'
-import {applyWording, type DocumentTemplate, nullIfRefused, readNamedRecords} from './template.ts'
+import {type DocumentTemplate, nullIfRefused, readNamedRecords} from './template.ts'
 import {
   fillRestrictedPassages,
   fillRestrictedPassagesInModel,
@@ -50,66 +42,14 @@ import {
   redactModelPassages,
   redactPassages,
 } from './withheld.ts'
-
-type IssueOptions = {
-  on: Day
-  reason?: string | null
-  afterwards?: boolean
-  /** If true, a new edition is archived even if its text equals the previous edition's. */
-  isAnew?: boolean
-  /**
-   * Set if the new edition corrects only Mukda's copy and no new paper is signed. The edition then inherits the
-   * previous edition's numeral style, scan and note of the signer's handwritten changes.
-   */
-  isSamePaper?: boolean
-}
-
-/**
- * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
- * the next edition.
- */
-export async function archiveIssuedDocument(
-  tx: Tx,
-  deps: Deps,
-  form: DocumentTemplate,
-  subjectId: string,
-  issued: IssueOptions,
-) {
-  const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
-  const drawn = issued.afterwards ? shipped : await applyWording(tx.db, form.name, subjectId, shipped)
-  const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
-  const main = renderDocumentForArchive(deps, form.view, drawn.model, stationery)
-  const last = (await listDocumentEditions(tx.db, form.name, subjectId)).at(-1)
-  const before = last && !issued.isAnew && (await loadDocumentEdition(tx.db, form.name, subjectId, last.edition))
-  if (before && hasSameContent(parseDocumentHtml(before.sheet), main)) return
-  const thaiDigits =
-    before && issued.isSamePaper
-      ? await defaultsToThaiDigits(tx.db, parseDocumentHtml(before.sheet), before.issuedOn)
-      : await usesThaiDigits(tx.db, issued.on)
-  const sheet = serialiseDocumentHtml(withDefaultNumeralStyle(main, thaiDigits))
-  const id = newId()
-  await insertIssuedDocument(tx.db, {
-    id,
-    kind: form.name,
-    subjectId,
-    edition: (last?.edition ?? 0) + 1,
-    issuedOn: issued.on,
-    reason: issued.reason ?? null,
-    afterwards: issued.afterwards ? 1 : 0,
-    model: JSON.stringify(drawn.model),
-    sheet,
-    hash: hash('sha256', sheet),
-    named: JSON.stringify(drawn.named),
-    recordedAt: tx.now,
-    recordedByName: tx.actor.name,
-  })
-  if (last && issued.isSamePaper) await copySignedOriginal(tx.db, last.id, id)
-}
+import {listEditorLinks} from './wording/editor-title.ts'
 
 type ShowIssuedOptions = {
   /** Returns whether the user may read the restricted passage of the document that `what` identifies. */
   may?: (what: string) => boolean
   fill?: RestrictedPassageTexts
+  /** If true, only the first withheld passage of each name gets a notice, and the others are left out. */
+  withholdsOnce?: boolean
   /** If true, a new edition is being drafted, and the draft is shown unless an archived edition is requested. */
   drafting?: boolean
   /** If true, the document has been submitted and will be signed as it is, so it has no draft mark. */
@@ -148,6 +88,7 @@ export async function showIssuedDocument(
   {
     may = () => true,
     fill = {},
+    withholdsOnce,
     drafting = false,
     isProposed = false,
     since = [],
@@ -160,17 +101,19 @@ export async function showIssuedDocument(
   }: ShowIssuedOptions = {},
 ): Promise<void> {
   const editions = (await listDocumentEditions(deps.db, form.name, subjectId)).slice(latestOnly ? -1 : 0)
+  const announced = () => (withholdsOnce ? new Set<string>() : undefined)
   const shown = (model: DocumentPage) =>
     redactModelPassages(
       fillRestrictedPassagesInModel({...model, ...(back && {back}), ...(secretTitle && {secretTitle})}, fill),
       may,
+      announced(),
     )
   const requested = Number(parseQueryParams(ctx).edition)
   const edition = editions.find((each) => each.edition === requested) ?? (drafting ? undefined : editions.at(-1))
   const {as} = parseQueryParams(ctx)
   const t = translatorFor(ctx)
   const author = (await form.requireAuthor?.(deps, deps.db, ctx.state.caller, subjectId).catch(nullIfRefused)) ?? null
-  const reword = {label: t('wording.form.edit.title'), href: editDocumentWordingPath(form.name, subjectId)}
+  const editor = editDocumentWordingPath(form.name, subjectId)
   if (!edition) {
     if (as === 'scan') throw notFound()
     const drawn = await applyWording(
@@ -185,12 +128,18 @@ export async function showIssuedDocument(
         ...sheet,
         period: period && periodLabel(period),
         wordingPeriod: period,
+        editable: drawn,
       })
     }
-    const actions = drawn.wording && author && author.stage !== 'frozen' ? [reword] : []
+    const unitId = author?.record.unitId
+    if (isProposed && unitId) await noteCopyForSigning(ctx, deps, {template: form, subjectId}, unitId)
+    const printed = isProposed
+      ? []
+      : await notePrintedDraft(ctx, deps, {kind: form.name, subjectId}, drawn, {view: form.view, model: drawn.model})
+    const mayEdit = author !== null && author.stage !== 'frozen'
     return sendDocument(ctx, deps, form.view, shown(drawn.model), {
-      notes: since,
-      actions,
+      notes: [...since, ...(mayEdit ? printed : [])],
+      listActions: (main) => (mayEdit ? listEditorLinks(t, editor, {...drawn, letters: readLetterFields(main)}) : []),
       isDraft: !isProposed,
     })
   }
@@ -209,16 +158,19 @@ export async function showIssuedDocument(
     label: t('original.form.record.title'),
     href: signedOriginalPath(form.name, subjectId, row.edition),
   }
+  const main = addRegistryNumberAndSignerRemark(
+    parseDocumentHtml(
+      redactPassages(fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText), may, announced()),
+    ),
+    original,
+  )
+  const parts = {wording: true, signing: 'signature' in model, letters: readLetterFields(main)}
   const actions = [
     ...(author?.stage === 'unsigned' && (await canEditDocumentWording(deps.db, author.stage, editions.at(-1)))
-      ? [reword]
+      ? listEditorLinks(t, editor, parts)
       : []),
     ...(author && canOpenEditionScan(form, row, author) ? [recordOriginal] : []),
   ]
-  const main = addRegistryNumberAndSignerRemark(
-    parseDocumentHtml(redactPassages(fillRestrictedPassages(row.sheet, fill, escapeDocumentHtmlText), may)),
-    original,
-  )
   const site = deps.config.publicUrl ?? `${ctx.protocol}://${ctx.host}`
   const imprint = await buildDocumentVerificationMark(deps, row, main, {site, withSeal})
   const {issuedOn} = row

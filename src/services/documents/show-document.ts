@@ -47,6 +47,9 @@ export const wordMediaType = 'application/vnd.openxmlformats-officedocument.word
 /** Whether the request asks for a document's view model as JSON, instead of its page or Word file. */
 export const isDocumentJsonRequested = (ctx: Ctx): boolean => parseQueryParams(ctx).as !== 'word' && wantsJson(ctx)
 
+/** Whether the request asks for a draft without its mark, which is the copy to sign. */
+export const isCleanCopyRequested = (ctx: Ctx): boolean => parseQueryParams(ctx).copy === 'clean'
+
 /**
  * The view model of a printable document (template `layouts/sheet`). `back` is the URL of the page to return to. The
  * title is also used as the name of the downloaded file.
@@ -131,6 +134,12 @@ type Extras = {
   actions?: {label: string; href: string}[]
 }
 
+type DraftExtras = Extras & {
+  isDraft?: boolean
+  /** Replaces `actions` where they depend on the rendered sheet. */
+  listActions?(main: DocumentElement): NonNullable<Extras['actions']>
+}
+
 /**
  * Sends a document as a page, Word file or JSON model. A draft with a signature line gets a draft mark, unless its
  * clean copy is requested.
@@ -140,22 +149,23 @@ export async function sendDocument(
   deps: Deps,
   view: string,
   model: DocumentPage,
-  {isDraft = false, ...extras}: Extras & {isDraft?: boolean},
+  {isDraft = false, listActions, ...extras}: DraftExtras,
 ): Promise<void> {
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
   const stationery = await readStationery(deps.db, deps.clock.today())
   const main = withWarningsForSigner(renderDocumentForArchive(deps, view, model, stationery), extras.notes)
-  if (!isDraft || !hasSignatureLine(main)) return sendPrintOrWordDocument(ctx, deps, main, model, {...extras, view})
-  const isClean = parseQueryParams(ctx).copy === 'clean'
+  const actions = listActions?.(main) ?? extras.actions ?? []
+  if (!isDraft || !hasSignatureLine(main))
+    return sendPrintOrWordDocument(ctx, deps, main, model, {...extras, view, actions})
+  const isClean = isCleanCopyRequested(ctx)
   const otherCopy = {
     label: translatorFor(ctx)(isClean ? 'print.draftCopy' : 'print.cleanCopy'),
     href: currentPathWithQuery(ctx, {copy: isClean ? null : 'clean'}),
   }
-  const actions = [otherCopy, ...(extras.actions ?? [])]
   await sendPrintOrWordDocument(ctx, deps, isClean ? withoutDraftMark(main) : withDraftMark(main), model, {
     ...extras,
     view,
-    actions,
+    actions: [otherCopy, ...actions],
   })
 }
 

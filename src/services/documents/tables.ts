@@ -1,10 +1,13 @@
+import type {Json} from '#lib'
 import type {Day} from '#thai'
 import type {Urgency} from './body.ts'
+import type {LetterFieldChanges} from './layout/letter-fields.ts'
 
 declare module '#core' {
   interface Database {
     issuedPaper: IssuedDocumentTable
     documentWording: WordingTable
+    documentDraft: DocumentDraftTable
     signedOriginal: SignedOriginalTable & ClosingBalance
   }
 }
@@ -55,6 +58,30 @@ export type WordingTable = {
   urgency: Urgency | null
   recordedAt: string
   recordedByName: string
+}
+
+/**
+ * What was chosen for one document beside its wording, and how its draft was printed. `chosenId` and `printedId` are new
+ * IDs that serve as timestamps, so that they can be compared with the IDs of editions and wording versions.
+ */
+export type DocumentDraftTable = {
+  id: string
+  /** The name of the document's template. */
+  kind: string
+  subjectId: string
+  unitId: string
+  /** The ID of the `DocumentSigner` whom a person chose. */
+  signerId: string | null
+  chosenId: string | null
+  /** The changes to the head and foot of each letter on the sheet. */
+  letters: Json<LetterFieldChanges[]> | null
+  /** The `Wording.kind` of the printed draft. */
+  wordingKind: string | null
+  printedId: string | null
+  /** The signer whom the latest printout named, until that draft is archived. */
+  printedSignerId: string | null
+  /** The `hashDocumentText` of the latest copy for signing, until that draft is archived. */
+  printedHash: string | null
 }
 
 /**

@@ -4,13 +4,13 @@ import {z} from 'zod'
 import type {Caller, Deps, Reader, Tx} from '#core'
 import {createImmutableJsonReader, type Message, Refusal} from '#lib'
 import type {Day} from '#thai'
-import {toDocumentView} from './body.ts'
-import {listDocumentEditions, type UnarchivedDocument} from './issued.store.ts'
+import type {DocumentSigning} from './draft/signing.ts'
+import type {UnarchivedDocument} from './issued.store.ts'
+import type {LetterFieldName} from './layout/letter-fields.ts'
 import type {DocumentPeriod} from './period.ts'
 import type {DocumentPage} from './show-document.ts'
 import type {ClosingBalance} from './tables.ts'
 import type {RestrictedPassageTexts} from './withheld.ts'
-import {loadBodyWithCustomWording} from './wording/current-wording.ts'
 import type {Wording} from './wording/wording.ts'
 
 /** A person or unit that a document names. `kind` is the record's permission subject name. */
@@ -32,6 +32,8 @@ export type BuiltDocument<Model extends DocumentPage = DocumentPage> = {
    * then used.
    */
   requestId?: string | null | undefined
+  /** Set this if the document is signed in the name of an office. The view model must contain its `model`. */
+  signing?: DocumentSigning | undefined
 }
 
 /** An author's current rights and restrictions on a document. */
@@ -54,6 +56,11 @@ export type DocumentAuthorAccess = {
    */
   may?: (passage: string) => boolean
   fill?: RestrictedPassageTexts
+  /**
+   * Overrides which lines of a letter's head the editor offers. False suits a line that the record's own form sets. True
+   * suits a line whose restricted passage is only a placeholder, so that its text is no secret.
+   */
+  editableLetterFields?: Partial<Record<LetterFieldName, boolean>>
   /**
    * Extra validation for text that a user enters as the document's wording or as the signer's handwritten changes. For
    * example, it can reject text that names a petitioner. Returns the error messages.
@@ -134,7 +141,16 @@ export type DocumentTemplate = {
    * Saves the registry number and date in the module's own record, and archives a new edition that shows them. If this
    * hook is omitted, they are stored beside the existing archived edition.
    */
-  recordNumber?(tx: Tx, deps: Deps, subjectId: string, numbered: {letter: string; signedOn: Day}): Promise<void>
+  recordNumber?(
+    tx: Tx,
+    deps: Deps,
+    subjectId: string,
+    numbered: {letter: string; secondLetter?: string | null; signedOn: Day},
+  ): Promise<void>
+  /** Set if the record has its own form for correcting a number or date. `recordNumber` then only fills a blank number. */
+  hasOwnNumberCorrection?: boolean
+  /** Set if the document is a pair of letters, each with its own number. `recordNumber` then receives both. */
+  hasSecondLetter?: boolean
   /**
    * Set if Mukda generates the document's number when the user enters none. `recordNumber` can later replace it with
    * the official registry number.
@@ -164,28 +180,4 @@ export const loadDocumentTemplates = async ({modules}: Pick<Deps, 'modules'>): P
 export function nullIfRefused(error: unknown): null {
   if (error instanceof Refusal) return null
   throw error
-}
-
-/**
- * Replaces a built document's standard text with the office's custom wording, if there is any. `name` is the name of
- * the document's template.
- */
-export async function applyWording<D extends BuiltDocument>(
-  db: Reader,
-  name: string,
-  subjectId: string,
-  drawn: D,
-): Promise<D> {
-  const {wording, requestId, model} = drawn
-  if (!wording) return drawn
-  const [first] = await listDocumentEditions(db, name, subjectId)
-  const body = await loadBodyWithCustomWording(db, wording, subjectId, {requestId, firstEditionId: first?.id})
-  if (!body) return drawn
-  // Some models repeat the opening and closing paragraphs outside `document` for API clients, so those copies are
-  // updated too.
-  const copies = {
-    ...('opening' in model && {opening: body.opening}),
-    ...('closing' in model && {closing: body.closing}),
-  }
-  return {...drawn, model: {...model, ...copies, document: toDocumentView(body)}}
 }

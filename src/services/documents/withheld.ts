@@ -23,18 +23,28 @@ export function markRestrictedPassage(passageName: string, text: string): string
 export const listWithheldPassages = (text: string): {name: string; text: string}[] =>
   [...text.matchAll(passage)].map(([, name = '', text = '']) => ({name, text}))
 
-/** Replaces the restricted passages that the user may not read with a 'withheld' notice. */
-export const redactPassages = (text: string, may: (passageName: string) => boolean): string =>
-  text.replace(passage, (_, passageName: string, text: string) =>
-    may(passageName) ? text : translator('th')('print.withheld'),
-  )
+/**
+ * Replaces the restricted passages that the user may not read with a 'withheld' notice.
+ * @param announced collects the names that have had their notice. If given, later passages of those names are removed.
+ */
+export const redactPassages = (text: string, may: (passageName: string) => boolean, announced?: Set<string>): string =>
+  text.replace(passage, (_, passageName: string, text: string) => {
+    if (may(passageName)) return text
+    if (announced?.has(passageName)) return ''
+    announced?.add(passageName)
+    return translator('th')('print.withheld')
+  })
 
-const mapStrings = <Model extends object>(model: Model, change: (text: string) => string): Model =>
+/** Returns a copy of a view model or a document in which every string has passed through `change`. */
+export const mapStrings = <Model extends object>(model: Model, change: (text: string) => string): Model =>
   JSON.parse(JSON.stringify(model), (_, value) => (typeof value === 'string' ? change(value) : value))
 
 /** Redacts the restricted passages that the user may not read in every string of a view model. */
-export const redactModelPassages = <Model extends object>(model: Model, may: (passageName: string) => boolean): Model =>
-  mapStrings(model, (text) => redactPassages(text, may))
+export const redactModelPassages = <Model extends object>(
+  model: Model,
+  may: (passageName: string) => boolean,
+  announced?: Set<string>,
+): Model => mapStrings(model, (text) => redactPassages(text, may, announced))
 
 /**
  * Sensitive text that is inserted when a document is shown but is never archived, such as a complainant's protected

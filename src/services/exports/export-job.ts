@@ -11,11 +11,13 @@ import {
   type SpreadsheetExportLoader,
   type SpreadsheetExportParams,
   streamSheetChunks,
+  translateSheet,
 } from '#services/lists'
 import {readSetting} from '#services/settings'
+import type {Lang} from '#thai'
 import {listExportGrantIds, listExportJobKinds, selectReadableExportIds} from './export.store.ts'
 
-export type ExportPayload = SpreadsheetExportParams & {form: ExportFileFormat}
+export type ExportPayload = SpreadsheetExportParams & {form: ExportFileFormat; termsLang?: Lang}
 
 const rowsPerProgressUpdate = 500
 
@@ -23,8 +25,8 @@ const rowsPerProgressUpdate = 500
 export const createExportJob =
   (sheetOf: SpreadsheetExportLoader): JobRunner =>
   async (deps, {id, payload, caller, progress, conclude, signal}) => {
-    const {form, ...params} = payload as ExportPayload
-    const sheet = await sheetOf(deps, caller, params)
+    const {form, termsLang = 'th', ...params} = payload as ExportPayload
+    const sheet = translateSheet(await sheetOf(deps, caller, params), termsLang, form)
     let count = 0
     async function* rows() {
       for await (const row of sheet.rows) {
@@ -43,7 +45,7 @@ export const createExportJob =
       const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
       const until = addMs(tx.now, days * dayMs)
       await completeStreamedFile(tx, file, until)
-      tx.record(sheet.eventOf(count))
+      for (const event of [sheet.eventOf(count)].flat()) tx.record(event)
       const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
       const grantIds = pluckIds(caller.actor.grants)
       const result = {

@@ -4,9 +4,11 @@ import {scheduleJob} from '#services/jobs'
 import {
   type ExportFileFormat,
   exportSheetFile,
+  getExportTermsLanguage,
   maxDirectExportRows,
   mediaTypes,
   type SpreadsheetExportLoader,
+  translateSheet,
 } from '#services/lists'
 import {readSetting} from '#services/settings'
 import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes} from '#web'
@@ -42,7 +44,11 @@ async function sendFile(
   form: ExportFileFormat,
 ): Promise<void> {
   const {caller, lang} = ctx.state
-  const sheet = await sheetOf(deps, caller, {query: parseQueryParams(ctx), lang})
+  const sheet = translateSheet(
+    await sheetOf(deps, caller, {query: parseQueryParams(ctx), lang}),
+    getExportTermsLanguage(ctx.state),
+    form,
+  )
   const taken = await exportSheetFile(deps, caller, sheet, {form, most: maxDirectExportRows})
   if (!taken) {
     ctx.status = 303
@@ -72,7 +78,12 @@ function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}:
     async load(ctx) {
       const {caller, lang, body} = ctx.state
       const chosen = parseFields(fields, ctx.method === 'POST' ? body : parseQueryParams(ctx))
-      const payload: ExportPayload = {query: parseQueryParams({querystring: chosen.list}), form: chosen.form, lang}
+      const payload: ExportPayload = {
+        query: parseQueryParams({querystring: chosen.list}),
+        form: chosen.form,
+        lang,
+        termsLang: getExportTermsLanguage(ctx.state),
+      }
       return {chosen, payload, name: (await sheetOf(deps, caller, payload)).name}
     },
     fields,

@@ -29,14 +29,8 @@ export async function attachUploads(
   uploads: readonly Upload[],
   {earlier = [], ...owner}: Owner,
 ): Promise<AttachResult> {
-  const known = uploads.length > 0 ? await filesOfRecords(tx.db, owner.subject, [owner.subjectId, ...earlier]) : []
-  const knownHashes = new Set(known.map(({sha256}) => sha256))
-  // Encrypted files are decrypted for the comparison, because their stored hash is that of the ciphertext.
-  for (const {id, sealed, size} of known) {
-    if (!owner.sealWith || !sealed || !uploads.some(({content}) => content.size === size)) continue
-    const sha256 = await hashChunks(streamFileContent({db: tx.db, keys: owner.sealWith}, id)).catch(() => null)
-    if (sha256) knownHashes.add(sha256)
-  }
+  const records = {subject: owner.subject, ids: [owner.subjectId, ...earlier], keys: owner.sealWith}
+  const knownHashes = await loadComparableFileHashes(tx.db, records, uploads)
   const attached: AttachResult = {kept: 0, repeated: []}
   for (const {name, content} of uploads) {
     const {sha256} = content
@@ -49,6 +43,25 @@ export async function attachUploads(
     attached.kept += 1
   }
   return attached
+}
+
+/**
+ * Loads the SHA-256 hashes of some records' files, to recognise an upload that is stored already. An encrypted file is
+ * decrypted if an upload has its size, because its stored hash is that of the ciphertext.
+ */
+export async function loadComparableFileHashes(
+  db: Deps['db'],
+  {subject, ids, keys}: {subject: string; ids: string[]; keys: Owner['sealWith']},
+  uploads: readonly Upload[],
+): Promise<Set<string>> {
+  const known = uploads.length > 0 ? await filesOfRecords(db, subject, ids) : []
+  const hashes = new Set(known.map(({sha256}) => sha256))
+  for (const {id, sealed, size} of known) {
+    if (!keys || !sealed || !uploads.some(({content}) => content.size === size)) continue
+    const sha256 = await hashChunks(streamFileContent({db, keys}, id)).catch(() => null)
+    if (sha256) hashes.add(sha256)
+  }
+  return hashes
 }
 
 async function hashChunks(chunks: AsyncIterable<Uint8Array>): Promise<string> {

@@ -10,6 +10,7 @@ export {
   attachUploads,
   buildUploadSuccessMessage,
   filterUploadsByField,
+  loadComparableFileHashes,
   readFilesAsUploads,
 } from './attachments.ts'
 export {

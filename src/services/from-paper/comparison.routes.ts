@@ -39,9 +39,15 @@ const comparisonList = (deps: Deps) =>
       {label: 'paperRecord.field.signer', arranged: {name: 'signer'}, of: (it) => it.signer},
       {label: 'paperRecord.field.doneOn', arranged: {name: 'doneOn'}, of: (it) => it.doneOn, isDay: true, as: 'nowrap'},
       {label: 'paperRecord.column.recordedBy', arranged: {name: 'recordedBy'}, of: (it) => it.recordedBy},
-      {label: 'alert.column.state', arranged: {name: 'state'}, of: (it) => it.badge},
+      {
+        label: 'alert.column.state',
+        arranged: {name: 'state'},
+        ranks: ['waiting', 'confirmed', 'rejected', 'withdrawn'].map((name) => `paperComparison.state.${name}`),
+        of: (it) => it.badge,
+      },
     ],
     perPage: 50,
+    exportEvent: {type: 'paper.comparisons.exported'},
   })
 
 /**

@@ -137,5 +137,5 @@ export const defineLateEntriesListPage = (deps: Deps, {isOwn = false} = {}) =>
       {label: 'paperRecord.field.signer', arranged: {name: 'signer'}, of: (it) => it.signer},
     ],
     perPage: 50,
-    ...(!isOwn && {exportEvent: {type: 'paper.record.exported', subject: 'PaperRecord'}}),
+    exportEvent: isOwn ? {type: 'paper.record.own-exported'} : {type: 'paper.record.exported', subject: 'PaperRecord'},
   })

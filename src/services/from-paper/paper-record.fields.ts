@@ -1,21 +1,25 @@
 import {z} from 'zod'
-import {buildAcceptAttribute} from '#lib/file-kinds'
-import {scanFileExtensions} from '#services/documents'
+import {scanFileExtensions, signedPaperFieldOptions} from '#services/documents'
 import {field, type Upload} from '#web'
 import {optionalCheckboxValuesSchema} from '#web/fields'
 
 /** The upload field for scans or photographs of a document. */
 export {scanFileExtensions}
 
-const scans = field.files({label: 'paperRecord.field.scans', accept: buildAcceptAttribute(scanFileExtensions)})
+const scans = field.files({...signedPaperFieldOptions.scan, label: 'paperRecord.field.scans'})
 
-/**
- * The fields shared by all forms that record an action done on paper. The user is asked to confirm a date that is about
- * a year old or older, because its year is probably mistyped.
- */
+/** The fields shared by all forms that record an action done on paper. */
 export const commonPaperRecordFields = {
-  doneOn: field.date({label: 'paperRecord.field.doneOn', help: 'paperRecord.help.doneOn', usualWithin: 330}),
-  paperNumber: field.text(100, {label: 'paperRecord.field.paperNumber', optional: true, width: 'medium'}),
+  doneOn: field.date({
+    ...signedPaperFieldOptions.date,
+    label: 'paperRecord.field.doneOn',
+    help: 'paperRecord.help.doneOn',
+  }),
+  paperNumber: field.text(100, {
+    ...signedPaperFieldOptions.number,
+    label: 'paperRecord.field.paperNumber',
+    width: 'medium',
+  }),
   signer: field.text(200, {label: 'paperRecord.field.signer'}),
   scans: field.custom({...scans.widget, help: 'paperRecord.help.scans'}, scans.schema),
 }

@@ -1,15 +1,29 @@
 // Form widgets and page notes about the signer of a document recorded from paper.
 import type {Deps, Reader, Translate} from '#core'
-import {addDays, type Day} from '#thai'
+import {addDays, type Day, isSameName} from '#thai'
 import type {Ctx} from '#web'
 import {thaiDate} from '#web/fields'
 import {listPaperSignatures} from './paper-record.store.ts'
 import {loadPaperActionHandler, type PaperRecordTable} from './paper-record.ts'
-import {findSignerConflict, isSamePerson, type SignerCheckContext, type SigningPolicy} from './signer.ts'
+import {
+  type AuthorisedSigner,
+  findSignerConflict,
+  isSamePerson,
+  type SignerCheckContext,
+  type SigningPolicy,
+} from './signer.ts'
+
+/** Picks the holder of the first office that has one, or whoever acts for that holder, who is then away. */
+function pickUsualSigner(signers: readonly AuthorisedSigner[]): AuthorisedSigner | undefined {
+  const usual = signers.find(({mandate}) => mandate?.kind !== 'delegated') ?? signers[0]
+  return (
+    signers.find(({office, mandate}) => office === usual?.office && mandate && mandate.kind !== 'delegated') ?? usual
+  )
+}
 
 /**
  * Builds the widget that suggests signer names. Until a date is entered, it suggests the authorised signers of today
- * and of the past year.
+ * and of the past year. It proposes the signer whom the document names, or else the usual signer.
  */
 export async function signerWidget({actor, clock}: SignerCheckContext, power: SigningPolicy, typedDay?: unknown) {
   if (power.isOutside) return {}
@@ -22,8 +36,14 @@ export async function signerWidget({actor, clock}: SignerCheckContext, power: Si
   const suggestions = [...new Set(free.map(({name}) => name))]
   if (suggestions.length === 0) return {help: 'paperRecord.signer.noneKnown'}
   const present = free.filter((holder) => byDay[0]?.includes(holder))
-  const initial = (present.find(({mandate}) => !mandate) ?? present[0])?.name
-  return {suggestions, initial, help: 'paperRecord.signer.offered', values: {names: suggestions.join(', ')}}
+  const expected = await power.findExpectedName?.(day ?? clock.today())
+  const initial = (free.find(({name}) => expected && isSameName(name, expected)) ?? pickUsualSigner(present))?.name
+  const names = suggestions.map((name) => {
+    const own = free.filter((each) => each.name === name)
+    const post = pickUsualSigner(own.some(({mandate}) => mandate) ? own.filter(({mandate}) => mandate) : own)?.post
+    return post ? `${name} (“${post}”)` : name
+  })
+  return {suggestions, initial, help: 'paperRecord.signer.offered', values: {names: names.join(', ')}}
 }
 
 /**

@@ -1,5 +1,5 @@
 // Determines whose signature may be recorded from paper. Every form that accepts a signer's name uses these checks.
-import type {Actor, Alert, AlertValue, Deps, Office, Reader} from '#core'
+import type {Actor, Alert, AlertValue, Deps, MandateKind, Office, Reader} from '#core'
 import type {Message} from '#lib'
 import {excludeDepartedOfficials} from '#services/accounts'
 import {type Day, isSameName, mentionsName, normalisePersonName} from '#thai'
@@ -15,7 +15,9 @@ export type PersonIdentity = {name: string; accountId?: string | null; officialI
 export type AuthorisedSigner = PersonIdentity & {
   id: string | null
   office?: Office
-  mandate?: object | null
+  mandate?: {kind: MandateKind} | null
+  /** The position and capacity, in Thai, that tell this signer from the others in a form. */
+  post?: string
   isByConcernedUnits?: true
 }
 
@@ -76,6 +78,8 @@ export type DocumentInterestedParties = {
 export type SigningPolicy = DocumentInterestedParties & {
   /** Lists the people authorised to sign on a date, the usual signer first. */
   holders(day: Day): Promise<AuthorisedSigner[]>
+  /** Finds the name that the document's printout bears, or would bear on a date. A form proposes this signer. */
+  findExpectedName?: ((day: Day) => Promise<string | null | undefined>) | undefined
   /**
    * The agency whose head should sign. If Mukda does not know who headed it on the signing date, any official of the
    * agency is accepted, and the signer is marked as unverified.

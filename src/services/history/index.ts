@@ -34,5 +34,15 @@ export const history: Module = {
   abilities({actor: {accountId}, allow}) {
     if (accountId) allow('read', 'Reading', {accountId})
   },
-  nav: [{label: 'trail.title', href: '/trail', under: ['/seals'], group: 'office', order: 4, shows: () => true}],
+  nav: [
+    {
+      label: 'trail.title',
+      href: '/trail',
+      under: ['/seals'],
+      group: 'office',
+      order: 4,
+      isForOffice: true,
+      shows: () => true,
+    },
+  ],
 }

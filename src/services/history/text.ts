@@ -2,7 +2,7 @@
 import {type RecordKind, readMessageAreas, type Translate, translator} from '#core'
 import {idPattern, once} from '#lib'
 import {mediaTypeLabel} from '#lib/file-kinds'
-import {formatBaht, formatDay, formatInstant, isDay, type Lang} from '#thai'
+import {formatBaht, formatDay, formatFiscalYear, formatInstant, formatYear, isDay, type Lang} from '#thai'
 
 const listKeyPaths = (labels: unknown, before = ''): string[] =>
   typeof labels === 'object' && labels !== null
@@ -104,6 +104,8 @@ const booleanFields = new Set([
   'awaitsSecond',
   'carried',
   'localExecutive',
+  'isNoticeComplete',
+  'withoutRiskAssessment',
   'electronic',
   'announcedBefore',
   'recallStated',
@@ -116,6 +118,10 @@ const booleanFields = new Set([
   'politicalOrElection',
 ])
 const plainNumbers = /years?$/i
+/** Fields that hold a year of document numbers or of the calendar. The other fields of years hold fiscal years. */
+const calendarYearFields = new Set(['year', 'numberYear'])
+/** Tells a year from a number of years, because a field named `years` can hold either. */
+const minBuddhistYear = 2400
 const instantForm = /^\d{4}-\d\d-\d\dT/
 
 /** Fields that hold a unit's id although they are not named `unitId`. */
@@ -182,13 +188,16 @@ function describeList(
 
 function describeNumber(field: string, value: number, lang: Lang): string {
   if (moneyFields.test(field)) return `${formatBaht(value)} ${translator(lang)('form.moneyUnit')}`
-  return plainNumbers.test(field) ? String(value) : value.toLocaleString('en')
+  if (!plainNumbers.test(field)) return value.toLocaleString('en')
+  if (value < minBuddhistYear) return String(value)
+  return calendarYearFields.has(field) ? formatYear(value, lang, 'long') : formatFiscalYear(value, lang)
 }
 
 function describeText(field: string, value: string, lang: Lang, names: RecordNameLookup): string | undefined {
   if (isDay(value)) return formatDay(value, lang, 'long')
   if (instantForm.test(value) && !Number.isNaN(Date.parse(value))) return formatInstant(value, lang)
   if (idPattern.test(value)) return names(getReferencedRecordType(field) ?? '', value) ?? undefined
+  if (plainNumbers.test(field) && /^\d{4}$/.test(value)) return describeNumber(field, Number(value), lang)
   if (field === 'mediaType') return mediaTypeLabel(value)
   const key = `${field}.${value}`
   return translatedKeys().values.has(key) ? translator(lang)(`trail.value.${key}`) : value

@@ -38,7 +38,7 @@ const cachedEvents = createObjectCache<Ability, ReturnType<typeof createRecordEv
 
 /** Returns the display tone of an event: `info` for viewing or copying a record, and `neutral` for changes. */
 export const getEventTone = (type: string) =>
-  /\.(viewed|revealed|downloaded|exported)$/.test(type) ? 'info' : 'neutral'
+  /\.(viewed|revealed|downloaded|([a-z]+-)?exported)$/.test(type) ? 'info' : 'neutral'
 
 /**
  * Loads a record's newest `limit` events for the `timeline` partial, translated and restricted to what the reader may

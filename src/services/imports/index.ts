@@ -4,6 +4,7 @@ import {savedImportAnswers} from './answer/answer.ts'
 import {uploadedTables} from './upload/upload.ts'
 
 export {hashQuestionKey, type ImportScope, loadSavedImportAnswers, saveImportAnswers} from './answer/answer.ts'
+export {checkImportConfirmation} from './confirmation-check.ts'
 export {buildQuestionViews, matchAnswersToQuestions, type QuestionView} from './question-views.ts'
 export {buildRejectedRowsWorkbook} from './refused-workbook.ts'
 export {

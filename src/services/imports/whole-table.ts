@@ -40,7 +40,6 @@ export async function readAllRowsOrReject<T>(
   columns: readonly Column[],
   read: (values: TableRow['values'], row: TableRow) => RowCheckResult<T> | Promise<RowCheckResult<T>>,
 ): Promise<T[]> {
-  const thai = translator('th')
   const keys = columns.filter(({key}) => key)
   const all: T[] = []
   const problems: Problem[] = []
@@ -62,9 +61,13 @@ export async function readAllRowsOrReject<T>(
     if (known) addAlreadyExistsRowNote(reading, about, columns, known === true ? [] : known)
     isWrong ||= row.problems.length + found.length > 0
     for (const cell of collectColumnProblems(row, columns, found.concat(unmatched ?? skipped ?? []))) {
-      const what = formatColumnProblem({...cell, column: cell.column || (keys[0]?.heading ?? '')}, thai)
-      const values = {place: formatRowPositions([row.place], reading.sheets), what}
-      problems.push({field: 'file', message: {key: 'table.problem.inRow', values}})
+      const named = {...cell, column: cell.column || (keys[0]?.heading ?? '')}
+      const values = {
+        place: formatRowPositions([row.place], reading.sheets),
+        th: formatColumnProblem(named, translator('th')),
+        en: formatColumnProblem(named, translator('en')),
+      }
+      problems.push({field: 'file', message: {key: 'table.problem.inCell', values}})
     }
   }
   if (isWrong || (problems.length > 0 && !reading.trial)) throw invalid(problems)
@@ -97,7 +100,7 @@ export function collectColumnProblems(
 }
 
 export const formatColumnProblem = ({column, message, hint}: ColumnProblem, t: Translate): string =>
-  `${column}: ${t(message.key, message.values)}${hint ? ` · ${t(hint.key, hint.values)}` : ''}`
+  `${t('table.problem.column', {column})}: ${t(message.key, message.values)}${hint ? ` · ${t(hint.key, hint.values)}` : ''}`
 
 const previewVersionFields = {version: field.integer(0, 1_000_000, {optional: true})}
 

@@ -1,5 +1,6 @@
 // Filters, sorts and groups the rows of a list in memory. The rows are already limited to those that the user may see.
 import {type ListSortGroupAndFilters, listSortAndGroupColumns} from './arrangement.ts'
+import {isWithinBound} from './date-range.ts'
 import {getRowGroupKey, hiddenValue, isKnownGroupKey, type ListColumn, sortDistinctColumnValues} from './list-column.ts'
 
 /** The columns and data source that a list provides, so that users can sort its rows or count them by group. */
@@ -15,18 +16,24 @@ export type ListSource<Row> = {
    * user has not asked for sorting or grouped counts.
    */
   filtersInMemory?: boolean
+  /** Set this if a record can have several rows. The record is then counted once in each group, and once in the total. */
+  recordIdOf?: ((row: Row) => string) | undefined
 }
 
 /**
  * Returns the selected rows in the requested order, or null if the user requested no sorting, counting or selection.
  */
 export async function readSortedFilteredRows<Row>(source: ListSource<Row>, arrangement: ListSortGroupAndFilters<Row>) {
-  const {sort, countBy, selections} = arrangement
+  const {sort, countBy, selections, dateBounds} = arrangement
   const inUse = listSortAndGroupColumns(arrangement)
   if (inUse.length === 0 && !source.filtersInMemory) return null
   const summed = countBy.length > 0 ? listSummedColumns(source) : []
   const all = await source.readAll([...inUse, ...summed].map(({name}) => name))
-  const rows = all.filter((row) => selections.every(({column, key}) => getRowGroupKey(column, row) === key))
+  const rows = all.filter(
+    (row) =>
+      selections.every(({column, key}) => getRowGroupKey(column, row) === key) &&
+      dateBounds.every((bound) => isWithinBound(row, bound)),
+  )
   return sort && countBy.length === 0 ? sortRows(rows, sort.column, sort.isDescending) : rows
 }
 
@@ -60,17 +67,23 @@ export function countRowsByGroup<Row>(
   rows: readonly Row[],
   [column, ...further]: readonly ListColumn<Row>[],
   summed: readonly ListColumn<Row>[],
+  recordIdOf?: ListSource<Row>['recordIdOf'],
 ): RowGroupTotals {
-  const sums = summed.map(({value}) => rows.map(value).reduce(addNumber, 0))
-  if (!column) return {key: '', count: rows.length, sums, groups: []}
+  const records = recordIdOf && [...Map.groupBy(rows, recordIdOf).values()]
+  const count = (records ?? rows).length
+  const sums = summed.map(({value, summedOncePerRecord}) => {
+    const highestOf = (own: Row[]) => Math.max(...own.map((row) => addNumber(0, value(row))))
+    return (records && summedOncePerRecord ? records.map(highestOf) : rows.map(value)).reduce(addNumber, 0)
+  })
+  if (!column) return {key: '', count, sums, groups: []}
   const byKey = Map.groupBy(rows, (row) => getRowGroupKey(column, row))
-  const countKey = (key: string) => ({...countRowsByGroup(byKey.get(key) ?? [], further, summed), key})
+  const countKey = (key: string) => ({...countRowsByGroup(byKey.get(key) ?? [], further, summed, recordIdOf), key})
   const keys = [...byKey.keys()]
   const known = sortDistinctColumnValues(column, keys.filter(isKnownGroupKey)).map(countKey)
   // Values without an order of their own, such as agencies, are listed with the largest group first.
   if (!column.kind && !column.order) known.sort((one, other) => other.count - one.count)
   const unknown = keys.filter((key) => !isKnownGroupKey(key)).map(countKey)
-  return {key: '', count: rows.length, sums, groups: [...known, ...unknown]}
+  return {key: '', count, sums, groups: [...known, ...unknown]}
 }
 
 const addNumber = (sum: number, value: unknown): number => (typeof value === 'number' ? sum + value : sum)

@@ -9,6 +9,7 @@ import {
   parseListSortAndGrouping,
   toSortAndGroupParams,
 } from './arrangement.ts'
+import {buildListPanels, findOpenPanel, panelParameter} from './panels.page.ts'
 
 type Paging = {
   /** The number of rows on a page. Without it, all rows are on one page. */
@@ -46,7 +47,10 @@ type ListModel = {
 const skipParameter = 'skip'
 
 /** The sort and count menus, which have dozens of links. They are reused only if a list caches its array of columns. */
-const cachedMenus = createObjectCache<object, ReturnType<typeof buildSortAndGroupMenus>>(20)
+const cachedMenus = createObjectCache<
+  object,
+  ReturnType<typeof buildSortAndGroupMenus> & ReturnType<typeof buildListPanels>
+>(20)
 
 /**
  * Applies the sorting, counting and selection requested in the URL. `rows` is the page to show, or null if nothing was
@@ -60,7 +64,8 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
   const arrangement = parseListSortAndGrouping(query, source.columns)
   const all = await readSortedFilteredRows(source, arrangement)
   const ownParameters = Object.entries(query).filter(
-    ([name]) => !isSortOrGroupingParameter(name) && name !== skipParameter && !pagingParameters.includes(name),
+    ([name]) =>
+      !isSortOrGroupingParameter(name) && ![skipParameter, panelParameter, ...pagingParameters].includes(name),
   )
   // A page has dozens of these links, so the part that they share is encoded once.
   const ownAddress = withQuery(path, ownParameters)
@@ -70,13 +75,20 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
   const skipped = /^\d{1,9}$/.test(query[skipParameter] ?? '') ? Number(query[skipParameter]) : 0
   const isCounted = arrangement.countBy.length > 0
 
+  function buildControls(openPanel: ReturnType<typeof findOpenPanel>) {
+    const links = buildSortAndGroupMenus(view)
+    return {...links, ...buildListPanels(view, links.menus, openPanel, query)}
+  }
+
   function arrangedParts(page: ListModel, total: number): object {
     const hasNext = !isCounted && skipped + pageSize < total
     const next = hasNext ? linkTo({}, [skipParameter, String(skipped + pageSize)]) : null
     const carried = carryParameters(page, path, toSortAndGroupParams(arrangement))
     return {
       ...carried,
-      ...(arrangement.selections.length > 0 && {lead: t('list.selected', {count: total})}),
+      ...(arrangement.selections.length + arrangement.dateBounds.length > 0 && {
+        lead: t('list.selected', {count: total}),
+      }),
       chips: [...carried.chips, ...buildSortAndGroupChips(view)],
       ...(carried.export && 'href' in carried.export && {export: {...carried.export, count: isCounted ? null : total}}),
       total,
@@ -110,9 +122,10 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
      * adds filter chips.
      */
     complete<Page extends ListModel>(page: Page) {
-      const model = cachedMenus(source.columns, `${ctx.state.lang} ${linkTo({})}`, () =>
-        markModelReusable(buildSortAndGroupMenus(view)),
-      )
+      const openPanel = findOpenPanel(view, query)
+      const model = openPanel
+        ? buildControls(openPanel)
+        : cachedMenus(source.columns, `${ctx.state.lang} ${linkTo({})}`, () => markModelReusable(buildControls(null)))
       const {columns} = page
       const sortLinks: object | undefined = columns && {
         headSort: model.headings.name ?? null,
@@ -125,10 +138,19 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
         ...sortLinks,
         ...(all && arrangedParts(page, all.length)),
         arrangement: model,
-        counts: isCounted && all?.length ? buildGroupCountsTable(view, all) : null,
+        counts:
+          isCounted && all?.length
+            ? buildGroupCountsTable(view, all, findExportHref(page, toSortAndGroupParams(arrangement)))
+            : null,
       }
     },
   }
+}
+
+/** Returns the address of a list's export with the given arrangement. Of several exports, the first is taken. */
+function findExportHref(page: ListModel, parameters: [string, string][]): string | undefined {
+  const link = (Array.isArray(page.export) ? page.export[0] : page.export) as Partial<Link> | null | undefined
+  return link?.href && withArrangement(link.href, parameters)
 }
 
 function withArrangement(href: string, parameters: [string, string][]): string {

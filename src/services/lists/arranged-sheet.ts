@@ -9,6 +9,7 @@ import {
   readSortedFilteredRows,
 } from './arrange-rows.ts'
 import {parseListSortAndGrouping} from './arrangement.ts'
+import {crossTableExportQuery, crossTabulate, formatCrossTableLabel} from './cross-table.ts'
 import {formatRowGroupLabel, type ListColumn} from './list-column.ts'
 import type {SpreadsheetExport, SpreadsheetExportParams} from './sheet.ts'
 
@@ -29,19 +30,41 @@ export async function buildSortedOrGroupedExport<Row>(
   if (countBy.length === 0) return {...(await build(rows)), count: rows.length}
   const t = translator(lang)
   const summed = listSummedColumns(source)
-  const total = countRowsByGroup(rows, countBy, summed)
+  const {name, sheet, notes, eventOf} = await build([])
+  const table = query.layout === crossTableExportQuery.layout ? crossTabulate(source, rows, countBy) : null
+  if (table) return {name, sheet, notes, eventOf, ...buildCrossTableSheet(table, summed, t)}
+  const total = countRowsByGroup(rows, countBy, summed, source.recordIdOf)
   const totalLabels = countBy.map((_, index) => (index === 0 ? t('list.total') : null))
   const lines = [...countLines(total, countBy, summed, t), [...totalLabels, ...figureCells(total, summed)]]
-  const {name, sheet, eventOf} = await build([])
   return {
     name,
     sheet,
+    notes,
     eventOf,
     headings: [...countBy.map(({label}) => label), t('list.count'), ...summed.map(({label}) => label)],
     widths: countBy.map(() => 40),
     rows: lines,
     count: lines.length,
   }
+}
+
+/** Lays out the table of counts, and below it one table for each summed column. */
+function buildCrossTableSheet<Row>(
+  {down, across, downKeys, acrossKeys, cellAt}: NonNullable<ReturnType<typeof crossTabulate<Row>>>,
+  summed: readonly ListColumn<Row>[],
+  t: Translate,
+) {
+  const labels = acrossKeys.map((key) => formatCrossTableLabel(across, key, t))
+  const linesOf = (figure: number): ExportCellValue[][] =>
+    downKeys.map((downKey) => [
+      formatCrossTableLabel(down, downKey, t),
+      ...acrossKeys.map((acrossKey) => {
+        const cell = cellAt(downKey, acrossKey)
+        return (cell && figureCells(cell, summed)[figure]) ?? 0
+      }),
+    ])
+  const rows = [...linesOf(0), ...summed.flatMap(({label}, index) => [[], [label, ...labels], ...linesOf(index + 1)])]
+  return {headings: [`${down.label} / ${across.label}`, ...labels], widths: [40], rows, count: rows.length}
 }
 
 /** Splits rows into batches, for an export that loads further data for each batch. */

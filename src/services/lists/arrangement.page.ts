@@ -1,8 +1,10 @@
 // View models for sorting and counting a list: the menus, heading links, chips and table of counts.
 import type {Translate} from '#core'
 import {formatWithCommas} from '#thai'
+import {withQuery} from '#web'
 import {countRowsByGroup, type ListSource, listSummedColumns, type RowGroupTotals} from './arrange-rows.ts'
 import {type ListSortGroupAndFilters, maxGroupByColumns} from './arrangement.ts'
+import {crossTableExportQuery, crossTabulate, formatCrossTableLabel, totalKey} from './cross-table.ts'
 import {formatRowGroupLabel, formatSum, type ListColumn} from './list-column.ts'
 
 /**
@@ -16,18 +18,22 @@ export type SortAndGroupContext<Row> = {
   t: Translate
 }
 
-/** A link that sorts by a column. `direction` is the value of `aria-sort`, or null if the list is not sorted by it. */
+/**
+ * A link that sorts by a column. `direction` is the value of `aria-sort`, or null if the list is not sorted by it.
+ * `isRanked` says that the texts sort in an order of their own, and not alphabetically.
+ */
 function sortLink<Row>({arrangement: {sort}, linkTo}: SortAndGroupContext<Row>, column: ListColumn<Row>) {
   const isSorted = sort?.column === column
   // The first click sorts numeric columns in descending order, and other columns in ascending order. Clicking the
   // sorted column again reverses its order.
   const isDescending = isSorted ? !sort.isDescending : column.kind === 'money' || column.kind === 'number'
   const direction = isSorted ? (sort.isDescending ? 'descending' : 'ascending') : null
-  return {label: column.label, href: linkTo({sort: {column, isDescending}, countBy: []}), direction}
+  const href = linkTo({sort: {column, isDescending}, countBy: []})
+  return {label: column.label, href, direction, isRanked: column.order !== undefined}
 }
 
 /**
- * Builds the sort and count menus for `partials/list/arrange`. Each entry of `headings` is passed as `sort` to a
+ * Builds the sort and count menus. Each entry of `headings` is passed as `sort` to a
  * `{{#column}}` helper.
  */
 export function buildSortAndGroupMenus<Row>(view: SortAndGroupContext<Row>) {
@@ -55,11 +61,60 @@ export function buildSortAndGroupMenus<Row>(view: SortAndGroupContext<Row>) {
   }
 }
 
-/** The model of `partials/list/counts`. Every count links to the rows that it counts. */
-export function buildGroupCountsTable<Row>(
+/** The model of `partials/list/cross-tables`: a table of the counts, and one for each summed column. */
+function buildCrossTables<Row>(
   {source, arrangement, linkTo, t}: SortAndGroupContext<Row>,
   rows: readonly Row[],
+  exportHref: string | undefined,
 ) {
+  const table = crossTabulate(source, rows, arrangement.countBy)
+  if (!table) return null
+  const {down, across, downKeys, acrossKeys, cellAt} = table
+  const select = (selections: typeof arrangement.selections, column: ListColumn<Row>, key: string | null) =>
+    key === totalKey ? selections : [...selections.filter((other) => other.column !== column), {column, key}]
+  const buildTable = (title: string, format: (cell: RowGroupTotals) => string) => {
+    const lines = downKeys.map((downKey) => ({
+      label: formatCrossTableLabel(down, downKey, t),
+      cells: acrossKeys.map((acrossKey) => {
+        const cell = cellAt(downKey, acrossKey)
+        const selections = select(select(arrangement.selections, down, downKey), across, acrossKey)
+        return {
+          label: formatCrossTableLabel(across, acrossKey, t),
+          count: cell?.count ?? 0,
+          text: cell ? format(cell) : '0',
+          href: cell ? linkTo({countBy: [], selections}) : null,
+        }
+      }),
+    }))
+    return {
+      title: t('list.crossTitle', {figure: title, down: down.label, across: across.label}),
+      heading: down.label,
+      columns: acrossKeys.map((key) => formatCrossTableLabel(across, key, t)),
+      lines: lines.slice(0, -1),
+      total: lines.at(-1),
+    }
+  }
+  return {
+    tables: [
+      buildTable(t('list.count'), ({count}) => formatWithCommas(count)),
+      ...listSummedColumns(source).map((column, index) =>
+        buildTable(column.label, ({sums}) => formatSum(column, sums[index] ?? 0)),
+      ),
+    ],
+    export: exportHref ? withQuery(exportHref, crossTableExportQuery) : null,
+  }
+}
+
+/**
+ * The model of `partials/list/counts`. Every count links to the rows that it counts. Counts by two columns are shown
+ * from `cross`, and their nested `lines` serve API clients.
+ */
+export function buildGroupCountsTable<Row>(
+  view: SortAndGroupContext<Row>,
+  rows: readonly Row[],
+  exportHref: string | undefined,
+) {
+  const {source, arrangement, linkTo, t} = view
   const {countBy} = arrangement
   const summed = listSummedColumns(source)
   const lineOf = (
@@ -88,21 +143,22 @@ export function buildGroupCountsTable<Row>(
       return [line, ...linesOf(group, depth + 1, narrowed)]
     })
   }
-  const total = countRowsByGroup(rows, countBy, summed)
+  const total = countRowsByGroup(rows, countBy, summed, source.recordIdOf)
   return {
     heading: countBy.map(({label}) => label).join(' / '),
     sumHeadings: summed.map(({label}) => label),
     lines: linesOf(total, 0, arrangement.selections),
     total: lineOf(total, t('list.total'), arrangement.selections),
+    cross: buildCrossTables(view, rows, exportHref),
   }
 }
 
 /**
- * Builds one removable filter chip for each active sort, grouping or group filter. Clicking a chip opens the list
+ * Builds one removable filter chip for each active sort, grouping, group filter or date. Clicking a chip opens the list
  * without that setting.
  */
 export function buildSortAndGroupChips<Row>({
-  arrangement: {sort, countBy, selections},
+  arrangement: {sort, countBy, selections, dateBounds},
   linkTo,
   t,
 }: SortAndGroupContext<Row>) {
@@ -111,6 +167,10 @@ export function buildSortAndGroupChips<Row>({
     ...selections.map((selection) => ({
       label: `${selection.column.label} · ${formatRowGroupLabel(selection.column, selection.key, t)}`,
       href: linkTo({selections: selections.filter((other) => other !== selection)}),
+    })),
+    ...dateBounds.map((bound) => ({
+      label: t(bound.end === 'from' ? 'list.fromDay' : 'list.toDay', {column: bound.column.label, day: bound.day}),
+      href: linkTo({dateBounds: dateBounds.filter((other) => other !== bound)}),
     })),
     ...countBy.map((column) => ({
       label: t('list.countedBy', {column: column.label}),

@@ -1,6 +1,7 @@
 // An arrangement is a user's view settings for a list: the column to sort by, up to two columns to group and count by,
-// and filters that show only the rows of one group. The settings are in the URL, as in
+// and filters that show only the rows of one group or of a range of dates. The settings are in the URL, as in
 // `?sort=-dueOn&countBy=agency,state&is.severity=high`.
+import {type DateBound, dateBoundParameter, isDateRangeParameter, parseDateBounds} from './date-range.ts'
 import type {ListColumn} from './list-column.ts'
 
 export type ListQueryParameters = Readonly<Record<string, string>>
@@ -10,13 +11,14 @@ export type ListSortGroupAndFilters<Row> = {
   countBy: ListColumn<Row>[]
   /** Filters of the form 'this column has this value'. A row is listed or counted only if it matches all of them. */
   selections: {column: ListColumn<Row>; key: string}[]
+  dateBounds: DateBound<Row>[]
 }
 
 const selectionPrefix = 'is.'
 export const maxGroupByColumns = 2
 
 export const isSortOrGroupingParameter = (name: string): boolean =>
-  name === 'sort' || name === 'countBy' || name.startsWith(selectionPrefix)
+  name === 'sort' || name === 'countBy' || name.startsWith(selectionPrefix) || isDateRangeParameter(name)
 
 /**
  * Parses the sorting, counting and selection from a query string. Column names not available to the reader are ignored.
@@ -38,6 +40,7 @@ export function parseListSortAndGrouping<Row>(
       const key = query[selectionPrefix + column.name]
       return key ? {column, key} : []
     }),
+    dateBounds: parseDateBounds(query, columns).bounds,
   }
 }
 
@@ -46,8 +49,10 @@ export function toSortAndGroupParams<Row>({
   sort,
   countBy,
   selections,
+  dateBounds,
 }: ListSortGroupAndFilters<Row>): [string, string][] {
   const parameters = selections.map(({column, key}): [string, string] => [selectionPrefix + column.name, key])
+  for (const bound of dateBounds) parameters.push([dateBoundParameter(bound), bound.day])
   if (sort) parameters.push(['sort', `${sort.isDescending ? '-' : ''}${sort.column.name}`])
   if (countBy.length > 0) parameters.push(['countBy', countBy.map(({name}) => name).join(',')])
   return parameters
@@ -61,6 +66,7 @@ export const listSortAndGroupColumns = <Row>({
   sort,
   countBy,
   selections,
+  dateBounds,
 }: ListSortGroupAndFilters<Row>): ListColumn<Row>[] => [
-  ...new Set([...(sort ? [sort.column] : []), ...countBy, ...selections.map(({column}) => column)]),
+  ...new Set([...(sort ? [sort.column] : []), ...countBy, ...[...selections, ...dateBounds].map(({column}) => column)]),
 ]

@@ -4,13 +4,17 @@ export {applyListSortAndGrouping} from './arranged-list.ts'
 export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './arranged-sheet.ts'
 export {exportSheetFile, listRoutes, sendSpreadsheetExport} from './list.routes.ts'
 export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
+export {buildListExport, buildListExportLink} from './list-export.ts'
 export {defineSimpleListPage} from './plain-list.ts'
 export {
   type ExportFileFormat,
+  getExportTermsLanguage,
   maxDirectExportRows,
   mediaTypes,
   type SpreadsheetExport,
   type SpreadsheetExportLoader,
   type SpreadsheetExportParams,
   streamSheetChunks,
+  translateSheet,
+  translateTable,
 } from './sheet.ts'

@@ -1,5 +1,6 @@
 // The columns by which a list can be sorted and counted, and the order and labels of their values.
 import type {Translate} from '#core'
+import type {ExportCellValue} from '#lib/sheets'
 import {fiscalYearOf, formatBaht, formatNumber, sortInThaiOrder} from '#thai'
 
 /** Stands for a value that this reader may not see. Null stands for a value that is not recorded. */
@@ -23,6 +24,10 @@ export type ListColumn<Row> = {
   kind?: 'day' | 'number' | 'money'
   /** Returns the label of a text value that is an id or a code. Rows are sorted by this label. */
   valueLabel?(value: string): string
+  /** The label of the rows without a value, if the list has words of its own for them. */
+  unrecordedLabel?: string
+  /** Returns the row's cell in `buildListExport`, where `value` is only a sort key. It is not called for a hidden value. */
+  exported?(row: Row): ExportCellValue
   /** The order of text values that have one, such as levels or states. Other values follow alphabetically. */
   order?: readonly string[]
   /**
@@ -34,6 +39,8 @@ export type ListColumn<Row> = {
    * If true, the view that counts rows by group also shows this column's total. The column must hold numbers or money.
    */
   summed?: boolean
+  /** If true, the total takes only the highest value among the rows of one record. See `ListSource.recordIdOf`. */
+  summedOncePerRecord?: boolean
 }
 
 const unrecordedKey = '(none)'
@@ -49,9 +56,10 @@ export function getRowGroupKey<Row>(column: ListColumn<Row>, row: Row): string {
 
 export const isKnownGroupKey = (key: string): boolean => key !== hiddenKey && key !== unrecordedKey
 
-export function formatRowGroupLabel<Row>({kind, valueLabel}: ListColumn<Row>, key: string, t: Translate): string {
+export function formatRowGroupLabel<Row>(column: ListColumn<Row>, key: string, t: Translate): string {
+  const {kind, valueLabel, unrecordedLabel} = column
   if (key === hiddenKey) return t('list.hiddenValue')
-  if (key === unrecordedKey) return t('layout.none')
+  if (key === unrecordedKey) return unrecordedLabel ?? t('layout.none')
   if (kind === 'day') return t('list.ofYear', {year: key})
   return valueLabel?.(key) ?? key
 }

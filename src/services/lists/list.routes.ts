@@ -11,9 +11,17 @@ import {
   sendWorkbook,
   show,
   translatorFor,
+  wantsJson,
 } from '#web'
 import {isSortOrGroupingParameter} from './arrangement.ts'
-import {type ExportFileFormat, type SpreadsheetExport, streamSheetChunks} from './sheet.ts'
+import {describePrintedRows} from './printed-rows.ts'
+import {
+  type ExportFileFormat,
+  getExportTermsLanguage,
+  type SpreadsheetExport,
+  streamSheetChunks,
+  translateSheet,
+} from './sheet.ts'
 
 type Awaitable<T> = T | Promise<T>
 
@@ -50,7 +58,9 @@ export function listRoutes(
   router.get(path, async (ctx) => {
     const shown = await page(ctx)
     const answer: ListResponse = 'title' in shown ? {model: shown} : shown
-    show(ctx, deps, answer.view ?? view, answer.model, answer.status)
+    const printedRows = !wantsJson(ctx) && describePrintedRows(answer.model, parseQueryParams(ctx), translatorFor(ctx))
+    const model = printedRows ? {...answer.model, printedRows} : answer.model
+    show(ctx, deps, answer.view ?? view, model, answer.status)
   })
   if (filters)
     router.get(`${path}/filters`, async (ctx) => {
@@ -86,12 +96,15 @@ export async function exportSheetFile(
   }
   const bytes = Buffer.concat(await Array.fromAsync(streamSheetChunks({...sheet, rows: rows()}, form)))
   if (more) return null
-  await transact(deps, caller, async (tx) => tx.record(sheet.eventOf(count)))
+  await transact(deps, caller, async (tx) => {
+    for (const event of [sheet.eventOf(count)].flat()) tx.record(event)
+  })
   return {count, bytes}
 }
 
 /** Sends the whole list as a workbook, and records that in the trail. */
 export async function sendSpreadsheetExport(ctx: Ctx, deps: Deps, sheet: SpreadsheetExport): Promise<void> {
-  const taken = await exportSheetFile(deps, ctx.state.caller, sheet, {form: 'xlsx'})
-  if (taken) sendWorkbook(ctx, sheet.name, taken.bytes)
+  const translated = translateSheet(sheet, getExportTermsLanguage(ctx.state), 'xlsx')
+  const taken = await exportSheetFile(deps, ctx.state.caller, translated, {form: 'xlsx'})
+  if (taken) sendWorkbook(ctx, translated.name, taken.bytes)
 }

@@ -23,6 +23,7 @@ import {applyListSortAndGrouping} from './arranged-list.ts'
 import {buildSortedOrGroupedExport} from './arranged-sheet.ts'
 import type {ListDefinition} from './list.routes.ts'
 import type {ListColumn} from './list-column.ts'
+import {buildListExportEvent} from './list-export.store.ts'
 
 /**
  * A column of a list built with `defineSimpleListPage`. The function `of` returns a row's cell value. If `isDay` is set, that
@@ -33,6 +34,8 @@ type PlainColumn<Item> = Omit<Column<Item>, 'of' | 'name'> & {
   isDay?: true
   /** Lets the reader sort and count by the column. Without `value`, the cell's text or date is used. */
   arranged?: Omit<ListColumn<Item>, 'label' | 'value'> & Partial<Pick<ListColumn<Item>, 'value'>>
+  /** The message keys of the cell's possible texts in their order, if they have one, as states do. */
+  ranks?: readonly string[]
 }
 
 type PlainList<Item extends NamedListItem> = {
@@ -44,6 +47,8 @@ type PlainList<Item extends NamedListItem> = {
   messages: string
   /** The message key of the title. Defaults to `<messages>.many`. */
   title?: string
+  /** The message key of the exported workbook's name. Defaults to the title. */
+  exportName?: string
   /** The message under the title. */
   lead?: string
   /** The message key of the advice shown when the list is empty. */
@@ -62,14 +67,17 @@ type PlainList<Item extends NamedListItem> = {
   add?: {path: string; label: string; allows(ability: Ability): boolean}
   /** Adds or overrides parts of the page around the table, such as tabs. */
   place?(reader: PageViewerContext, items: readonly NoInfer<Item>[], ctx: Ctx): Partial<ListPageOptions>
-  /** Enables the workbook export, and names the audit event recorded for each download. */
-  exportEvent?: {type: string; subject: string}
+  /**
+   * Enables the workbook export, and names the audit event recorded for each download. A list that can be counted needs
+   * it. Without `subject`, the event belongs to the province.
+   */
+  exportEvent?: {type: string; subject?: string}
 }
 
 const unlimitedRange = {offset: 0, limit: Number.MAX_SAFE_INTEGER}
 
 const toPageColumn = <Item>(
-  {of, isDay, arranged, ...column}: PlainColumn<Item>,
+  {of, isDay, arranged, ranks, ...column}: PlainColumn<Item>,
   reader: PageViewerContext,
 ): Column<Item> => ({
   ...column,
@@ -87,14 +95,17 @@ function toSheetCell<Item>({of, isDay}: PlainColumn<Item>, item: Item, reader: P
 }
 
 function listColumn<Item>(
-  {label, of, isDay, arranged}: PlainColumn<Item>,
+  {label, of, isDay, arranged, ranks}: PlainColumn<Item>,
   reader: PageViewerContext,
 ): ListColumn<Item>[] {
   function value(item: Item) {
     const cell = of(item, reader)
     return typeof cell === 'string' ? cell : (cell?.label ?? null)
   }
-  return arranged ? [{label: reader.t(label), value, ...(isDay && {kind: 'day'}), ...arranged}] : []
+  const order = ranks?.map((key) => reader.t(key))
+  return arranged
+    ? [{label: reader.t(label), value, ...(isDay && {kind: 'day'}), ...(order && {order}), ...arranged}]
+    : []
 }
 
 export function defineSimpleListPage<Item extends NamedListItem>(deps: Deps, list: PlainList<Item>): ListDefinition {
@@ -142,21 +153,28 @@ export function defineSimpleListPage<Item extends NamedListItem>(deps: Deps, lis
     return canBeArranged ? arranged.complete(model) : model
   }
 
-  async function sheet(ctx: Ctx, event: NonNullable<typeof exportEvent>) {
+  async function sheet(ctx: Ctx, {type, subject}: NonNullable<typeof exportEvent>) {
     const reader = allowedReader(ctx)
-    const name = reader.t(titleKey)
+    const name = reader.t(list.exportName ?? titleKey)
     return buildSortedOrGroupedExport(
       sourceFor(reader, ctx),
       {query: parseQueryParams(ctx), lang: reader.lang},
       async (arranged) => {
         const items = arranged ?? (await list.items(reader, unlimitedRange, ctx))
+        const details = items.some(({under}) => under) ? ['list.details'] : []
         return {
           name,
           sheet: name,
-          headings: [head, ...columns.map(({label}) => label)].map((key) => reader.t(key)),
-          rows: items.map((item) => [item.name, ...columns.map((column) => toSheetCell(column, item, reader))]),
+          headings: [head, ...columns.map(({label}) => label), ...details].map((key) => reader.t(key)),
+          rows: items.map((item) => [
+            item.name,
+            ...columns.map((column) => toSheetCell(column, item, reader)),
+            ...details.map(() => item.under ?? null),
+          ]),
           count: items.length,
-          eventOf: (rows: number) => ({...event, subjectId: 'all', after: {rows}}),
+          eventOf: subject
+            ? (rows: number) => ({type, subject, subjectId: 'all', after: {rows}})
+            : await buildListExportEvent(deps.db, type),
         }
       },
     )

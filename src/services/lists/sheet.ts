@@ -1,6 +1,6 @@
 // A list for export: sent at once when it is short, written by a job when it is long.
 
-import type {Caller, Deps, Tx} from '#core'
+import {type Caller, type Deps, type NewEvent, translateGlossaryTermsToEnglish} from '#core'
 import {type ExportCellValue, streamCsv, streamWorkbook} from '#lib/sheets'
 import type {Lang} from '#thai'
 
@@ -17,11 +17,15 @@ export type SpreadsheetExport = {
   headings: readonly string[]
   widths?: readonly (number | undefined)[]
   wrap?: boolean
+  /** Footnotes under the rows of a workbook. A CSV file has none. */
+  notes?: readonly string[]
+  /** Keeps Thai terms in an English workbook, because an import reads the values or they are evidence. */
+  keepsStoredValues?: boolean
   rows: Iterable<readonly ExportCellValue[]> | AsyncIterable<readonly ExportCellValue[]>
   /** The number of rows, where it is known before they are read. */
   count: number | null
-  /** The event recorded when somebody exports this many rows. */
-  eventOf(count: number): Parameters<Tx['record']>[0]
+  /** The event recorded when somebody exports this many rows, or one event for each secret record among them. */
+  eventOf(count: number): NewEvent | NewEvent[]
 }
 
 /** The parameters of an export. `query` is the query string of the list as it was displayed. */
@@ -42,8 +46,41 @@ export const mediaTypes: Record<ExportFileFormat, string> = {
   csv: 'text/csv; charset=utf-8',
 }
 
+/** Returns the language of the stored terms in a workbook. A program with a token gets them as they are stored. */
+export const getExportTermsLanguage = ({caller, lang}: {caller: Caller; lang: Lang}): Lang =>
+  caller.actor.token ? 'th' : lang
+
+/**
+ * Translates the stored Thai terms in a workbook for an English reader, as pages do. A CSV file is for programs, and a
+ * sheet whose first heading is Thai is for an import or a Thai agency, so both keep their values.
+ */
+export function translateSheet(sheet: SpreadsheetExport, lang: Lang, form: ExportFileFormat): SpreadsheetExport {
+  const isThaiSheet = /\p{Script=Thai}/u.test(sheet.headings[0] ?? '')
+  if (lang === 'th' || form === 'csv' || isThaiSheet || sheet.keepsStoredValues) return sheet
+  return {...sheet, name: translateGlossaryTermsToEnglish(sheet.name), ...translateTable(sheet, lang)}
+}
+
+type Table = Pick<SpreadsheetExport, 'headings' | 'rows'>
+
+/** Translates the stored Thai terms in a table's headings and cells. */
+export function translateTable({headings, rows}: Table, lang: Lang): Table {
+  if (lang === 'th') return {headings, rows}
+  async function* translatedRows() {
+    for await (const row of rows)
+      yield row.map((cell) => (typeof cell === 'string' ? translateGlossaryTermsToEnglish(cell) : cell))
+  }
+  return {headings: headings.map(translateGlossaryTermsToEnglish), rows: translatedRows()}
+}
+
 /** Generates the CSV or XLSX file in chunks. */
 export const streamSheetChunks = (
-  {sheet, headings, widths, wrap, rows}: Pick<SpreadsheetExport, 'sheet' | 'headings' | 'widths' | 'wrap' | 'rows'>,
+  {
+    sheet,
+    headings,
+    widths,
+    wrap,
+    notes,
+    rows,
+  }: Pick<SpreadsheetExport, 'sheet' | 'headings' | 'widths' | 'wrap' | 'notes' | 'rows'>,
   form: ExportFileFormat,
-) => (form === 'csv' ? streamCsv({headings, rows}) : streamWorkbook({sheet, headings, widths, wrap, rows}))
+) => (form === 'csv' ? streamCsv({headings, rows}) : streamWorkbook({sheet, headings, widths, wrap, notes, rows}))

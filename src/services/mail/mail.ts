@@ -5,6 +5,7 @@ import {dayMs, minuteMs} from '#lib'
 export type MailContent = {
   subject: string
   text: string
+  replyTo?: string
   attachments?: {name: string; type: string; bytes: Uint8Array}[]
   /** An iCalendar entry that email clients offer to add to the calendar. `method` must match the METHOD in `text`. */
   calendar?: {method: 'PUBLISH' | 'REQUEST' | 'CANCEL'; text: string}

@@ -66,7 +66,7 @@ export async function openSmtpConnection(
     return failure
   }
   return {
-    send: ({to, key, date, subject, text, attachments = [], calendar}, signal) =>
+    send: ({to, key, date, subject, text, replyTo, attachments = [], calendar}, signal) =>
       transport
         .sendMail({
           from,
@@ -75,6 +75,7 @@ export async function openSmtpConnection(
           date: new Date(date),
           subject,
           text,
+          ...(replyTo && {replyTo: {name: '', address: replyTo}}),
           // These headers suppress automatic replies.
           headers: {'Auto-Submitted': 'auto-generated', 'X-Auto-Response-Suppress': 'OOF, AutoReply'},
           attachments: attachments.map((it) => ({

@@ -70,7 +70,7 @@ export const mandates: Module = {
   },
   nav: [
     {
-      label: 'mandate.nav',
+      label: 'mandate.title',
       href: mandatesPath,
       group: 'office',
       order: 1,

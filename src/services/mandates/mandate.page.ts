@@ -1,6 +1,6 @@
 import {type Action, type Caller, can, canSome, type Translate} from '#core'
 import {parseMandateAgencies, parseMandateDocumentTypes} from '#services/accounts'
-import {type ApprovalKind, buildSignatureBlockLines, type SignatureBlockUnitNames} from '#services/approvals'
+import {buildSignatureBlockLines, type SignatureBlockUnitNames} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatBaht, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, pageHead} from '#web'
@@ -12,7 +12,7 @@ export type MandatePageContext = {
   today: string
   lang: Lang
   units: ReadonlyMap<string, string>
-  kinds: ReadonlyMap<string, ApprovalKind>
+  kinds: ReadonlyMap<string, {label: string}>
   t: Translate
 }
 

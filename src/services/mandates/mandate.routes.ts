@@ -1,13 +1,14 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {checkSignaturesAfterEndDate} from '#services/accounts'
-import {loadApprovalKinds, loadOfficeNames} from '#services/approvals'
+import {loadOfficeNames} from '#services/approvals'
 import {listFileViews, storeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {buildEnteredNumberWarnings, orderRegisterCode} from '#services/registers'
 import {type Ctx, field, formGroup, idParam, type Routes, show, translatorFor, wantsJson} from '#web'
 import {buildFieldError} from '#web/fields'
+import {loadDelegableMatters} from './delegable.ts'
 import {canRecordMandate, confirmMandate, endMandate, recordMandate} from './mandate.actions.ts'
 import {mandateFields, mandateScanField, mandateScanKinds, validateMandateDates} from './mandate.fields.ts'
 import {type MandatePageContext, mandatePage, mandatesPage} from './mandate.page.ts'
@@ -39,7 +40,7 @@ export function mandateRoutes(router: Routes, deps: Deps): void {
       const units = (await listMandateUnitOptions(deps.db, deps.clock.today())).filter(({id}) =>
         canRecordMandate(caller.ability, id),
       )
-      return {units, kinds: await loadApprovalKinds(deps.modules)}
+      return {units, kinds: await loadDelegableMatters(deps.modules)}
     },
     fields: {...mandateFields([]), scan: mandateScanField},
     adapt: ({kinds}) => mandateFields([...kinds.keys()]),
@@ -116,7 +117,7 @@ async function loadPageContext(ctx: Ctx, deps: Deps): Promise<MandatePageContext
   const today = deps.clock.today()
   // Passing the earliest possible date also returns units that have since closed. An older order may still name them.
   const units = new Map((await listMandateUnitOptions(deps.db, '0001-01-01')).map(({id, label}) => [id, label]))
-  return {caller, lang, today, units, kinds: await loadApprovalKinds(deps.modules), t: translatorFor(ctx)}
+  return {caller, lang, today, units, kinds: await loadDelegableMatters(deps.modules), t: translatorFor(ctx)}
 }
 
 async function loadMandates(ctx: Ctx, deps: Deps) {

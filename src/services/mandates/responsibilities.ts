@@ -8,7 +8,7 @@ import {mandatePath, mandateState} from './mandate.ts'
  * because only a new order can authorise a successor.
  */
 const mandate: ResponsibilityKind = {
-  label: 'mandate.nav',
+  label: 'mandate.title',
   columns: ['mandate.account_id'],
   dated: true,
   mayLapse: true,

@@ -1,6 +1,8 @@
 // Document number registers, shared by all modules that issue documents or record the document numbers of other
 // offices.
+
 import {canSome, type Module} from '#core'
+import {formatYear} from '#thai'
 import {abilities} from './abilities.ts'
 import {listRegistersByIds, visibleRegisterIds} from './register.store.ts'
 import {registerPath} from './register.ts'
@@ -46,7 +48,7 @@ export const registers: Module = {
         new Map(
           (await listRegistersByIds(db, ids)).map(({id, nameTh, nameEn, year}) => [
             id,
-            `${lang === 'th' ? nameTh : nameEn} ${year}`,
+            `${lang === 'th' ? nameTh : nameEn} ${formatYear(year, lang, 'long')}`,
           ]),
         ),
       // An entry's `label` is the subject of the numbered document, so it is hidden in the register's history. The

@@ -1,6 +1,6 @@
 import {type Ability, canSome, type Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {formatNumber, type Lang} from '#thai'
+import {formatNumber, formatYear, type Lang} from '#thai'
 import {buildPager, type Column, confirmButton, listPage, pageHead, withQuery} from '#web'
 import {canEditRegister} from './register.actions.ts'
 import type {RegisterRow} from './register.store.ts'
@@ -13,7 +13,8 @@ export const registerNumberStates = Object.keys(tones) as NumberState[]
 const nameOf = ({nameTh, nameEn}: Pick<RegisterRow, 'nameTh' | 'nameEn'>, lang: Lang): string =>
   lang === 'th' ? nameTh : nameEn
 
-export const registerTitle = (row: RegisterRow, lang: Lang): string => `${nameOf(row, lang)} ${row.year}`
+export const registerTitle = (row: RegisterRow, lang: Lang): string =>
+  `${nameOf(row, lang)} ${formatYear(row.year, lang, 'long')}`
 
 type RegisterListData = {
   rows: readonly RegisterRow[]
@@ -52,7 +53,7 @@ export function registersPage({rows, counts, toBegin}: RegisterListData, ability
     released: counts.get(row.id)?.get('released') ?? 0,
   }))
   const columns: Column<(typeof items)[number]>[] = [
-    {label: 'register.year', of: ({year}) => String(year), as: 'number'},
+    {label: 'register.year', of: ({year}) => t('date.bothYears', {year}), as: 'number'},
     {label: 'register.last', of: ({last}) => String(last), as: 'number'},
     {label: 'register.reserved', of: ({reserved}) => formatNumber(reserved), as: 'number'},
     {label: 'register.released', of: ({released}) => formatNumber(released), as: 'number'},

@@ -45,6 +45,7 @@ export function holidaysPage({year, years, lines, may, t, lang}: YearPage) {
     year,
     lead: t('setting.holiday.lead', {year, count: open.length}),
     years: [...new Set([...years, year])].sort().map((each) => ({
+      year: each,
       label: t('setting.holiday.year', {year: each}),
       href: `${holidaysPath}?year=${each}`,
       current: each === year,
@@ -99,8 +100,7 @@ export function holidayPage({line, changes, may, shown: {form, state}, t, lang}:
   return {
     title,
     crumbs: [
-      {label: t('setting.holiday.title'), href: holidaysPath},
-      {label: t('setting.holiday.year', {year}), href: `${holidaysPath}?year=${year}`},
+      {label: t('setting.holiday.title'), href: `${holidaysPath}?year=${year}`},
       {label: formatDay(line.day, lang, 'short'), href: null},
     ],
     holiday: row,

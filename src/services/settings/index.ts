@@ -16,7 +16,7 @@ declare module '#core' {
 export {holidayCalendar} from './holiday.store.ts'
 export {listDisabledModules, moduleDependencies} from './optional-modules.ts'
 export {findUnrecordedPeriod, type RecordKeepingStartSource, type UnrecordedPeriod} from './records-begin.ts'
-export {changeSetting, changeSettings} from './setting.actions.ts'
+export {changeSetting, changeSettings, rewriteLetterhead} from './setting.actions.ts'
 export {buildRejectedChangeCallout} from './setting.page.ts'
 export {
   isBuiltInTextVerified,
@@ -49,7 +49,14 @@ export const settings: Module = {
   },
   tasks: [defineTaskSource(audienceWithPermission('change', 'Holiday'), holidayTasks)],
   nav: [
-    {label: 'setting.holiday.nav', href: '/settings/holidays', group: 'office', order: 3, shows: () => true},
+    {
+      label: 'setting.holiday.title',
+      href: '/settings/holidays',
+      group: 'office',
+      order: 3,
+      isForOffice: true,
+      shows: () => true,
+    },
     {
       label: 'setting.title',
       href: '/settings',
@@ -69,7 +76,7 @@ export const settings: Module = {
         new Map(keys.map((key) => [key, isSettingKey(key) ? settingLabel(key, translator(lang)) : key])),
     },
     Holiday: {
-      label: 'setting.holiday.title',
+      label: 'setting.holiday.recordKind',
       readable: (db) => db.selectFrom('event').select('subjectId as id').where('subject', '=', 'Holiday').distinct(),
       href: (day) => (isDay(day) ? `/settings/holidays/${day}` : `/settings/holidays?year=${day}`),
       names: async (_, days, lang) =>

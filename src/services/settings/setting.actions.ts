@@ -17,6 +17,10 @@ export async function changeSetting(
   {isSetUp = false} = {},
 ): Promise<void> {
   tx.require('change', 'Setting', {settingKey: key})
+  await storeSettingChange(tx, key, change, isSetUp)
+}
+
+async function storeSettingChange(tx: Tx, key: SettingKey, change: SettingChange, isSetUp: boolean): Promise<void> {
   const from = change.from ?? tx.today
   const wrong = validateSettingPeriod(from, change.to, tx.today)
   if (wrong) throw invalidField(wrong.field, wrong.key)
@@ -64,6 +68,20 @@ export async function changeSettings(
     if (JSON.stringify(value) === JSON.stringify(await readSetting(tx.db, key, tx.today))) continue
     const [latest] = await listSettingVersions(tx.db, key)
     await changeSetting(tx, key, {value, reason, from: null, to: null, version: latest?.version ?? 0}, options)
+  }
+}
+
+/**
+ * Rewrites the office's name and address, which letters print, when the province is renamed. The permission to rename
+ * the province covers this change, so the caller must have checked it.
+ */
+export async function rewriteLetterhead(tx: Tx, rewrite: (text: string) => string, reason: string): Promise<void> {
+  for (const key of ['office.name', 'office.address'] as const) {
+    const before = await readSetting(tx.db, key, tx.today)
+    const value = rewrite(before)
+    if (value === before) continue
+    const [latest] = await listSettingVersions(tx.db, key)
+    await storeSettingChange(tx, key, {value, reason, from: null, to: null, version: latest?.version ?? 0}, false)
   }
 }
 

@@ -1,6 +1,7 @@
 // The fields of the form that changes a setting.
 import {z} from 'zod'
 import {roles} from '#core'
+import {isMailAddress} from '#lib'
 import {normaliseIdentifierNumber, readClockTime} from '#thai'
 import {field, type Input} from '#web'
 import {
@@ -51,6 +52,12 @@ export function settingValueField(key: SettingKey) {
   if (definition.kind === 'modules') return field.checkboxes(optionalModules, 'setting.module', texts)
   if (definition.kind === 'number') return field.integer(definition.min, definition.max, texts)
   if (definition.kind === 'list') return field.custom({kind: 'textarea', ...texts}, requiredLineList(definition.max))
+  if (definition.kind === 'text' && definition.isMailAddress) {
+    const addressOrEmpty = optionalText(definition.max)
+      .transform((text) => text ?? '')
+      .refine((text) => text === '' || isMailAddress(text), 'mail.problem.address')
+    return field.custom({kind: 'email', ...texts, optional: true}, addressOrEmpty)
+  }
   if (definition.kind === 'text') return field.text(definition.max, texts)
   if (definition.kind === 'switch') return field.radios(onOffSettingValues, 'setting.switch', texts)
   if (definition.kind === 'roles') {

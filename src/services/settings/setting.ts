@@ -24,7 +24,7 @@ export const optionalModules = [
 export type OptionalModule = (typeof optionalModules)[number]
 
 type NumberSetting = {kind: 'number'; default: number; min: number; max: number}
-type TextSetting = {kind: 'text'; default: string; max: number}
+type TextSetting = {kind: 'text'; default: string; max: number; isMailAddress?: boolean}
 /** Lines of text in order, of at most `max` characters each. */
 type ListSetting = {kind: 'list'; default: string[]; max: number}
 /**
@@ -42,6 +42,7 @@ export const knownSettings = {
   'office.name': {kind: 'text', default: 'สำนักงานจังหวัด', max: 120},
   'office.address': {kind: 'text', default: '', max: 200},
   'office.phone': {kind: 'text', default: '', max: 60},
+  'office.email': {kind: 'text', default: '', max: 200, isMailAddress: true},
   // Microsoft Word limits font names to 31 characters.
   'office.typeface': {kind: 'text', default: 'TH SarabunPSK', max: 31},
   'office.thaiDigits': {kind: 'switch', default: 'off'},
@@ -98,6 +99,19 @@ export const knownSettings = {
   'audit.procurementLimit': {kind: 'number', default: 500_000, min: 1, max: 1_000_000_000},
   // The severity levels, most serious first. A finding of the first level is reported to the governor immediately.
   'audit.severities': {kind: 'list', default: ['ร้ายแรง', 'สูง', 'ปานกลาง', 'ต่ำ'], max: 60},
+  // The categories by which findings are counted. The default is only a suggestion, and comes from no regulation.
+  'audit.findingCategories': {
+    kind: 'list',
+    default: [
+      'การเงินและบัญชี',
+      'การบริหารงบประมาณ',
+      'การจัดซื้อจัดจ้างและพัสดุ',
+      'การดำเนินโครงการ',
+      'ระบบการควบคุมภายใน',
+      'ระบบสารสนเทศ',
+    ],
+    max: 120,
+  },
   // The overall ratings of an audit report, best first.
   'audit.ratings': {kind: 'list', default: ['ดี', 'พอใช้', 'ควรปรับปรุง', 'ต้องปรับปรุงโดยเร็ว'], max: 60},
   // The default recipients of each type of audit document, as chosen by the office.

@@ -13,10 +13,10 @@ export type TaskAudience = (caller: Caller, deps: Pick<Deps, 'config' | 'modules
 /** An obligation that is still open. A source adds what it needs to name the obligation and to find its owner. */
 export type Deadline = {dueOn: Day}
 
-/** Overdue deadlines of one kind, for the briefing. `list` is the message key that names the list at `href`. */
+/** Overdue deadlines of one kind, for the briefing. `list` is the message, or its key, that names the list at `href`. */
 export type OverdueSummary = {
   count: number
-  list: string
+  list: string | Message
   href: string
   lines: {text: Message; note: Message; href: string; count?: number}[]
 }

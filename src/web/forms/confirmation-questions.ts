@@ -17,8 +17,9 @@ export type LabelledDerivedValue = {label: string; value: string | null}
  */
 const confirmedField = 'confirmed'
 
-export const hasDistantDateCheck = (fields: ResolvedFields): boolean =>
-  Object.values(fields).some((field) => field?.widget.usualWithin !== undefined)
+/** Any date can raise a question: a distant date does, and so may the action that receives it (`Tx.ask`). */
+export const hasDateField = (fields: ResolvedFields): boolean =>
+  flattenFormFields(fields).some(([, {widget}]) => widget?.kind === 'date' || widget?.usualWithin !== undefined)
 
 const proseFields = (fields: ResolvedFields) => flattenFormFields(fields).filter(([, {widget}]) => widget?.keepsTables)
 

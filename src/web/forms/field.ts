@@ -100,6 +100,21 @@ export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras
 const translatedOptions = (values: readonly string[], keyPrefix: string) => (t: Translate) =>
   values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
 
+/**
+ * A question whose answer is yes, no, or null if nobody has given one. Use it in place of a checkbox wherever a rule
+ * would read an empty box as a breach. It accepts the values that a checkbox sends.
+ */
+export const yesNo = (extras?: Extras) =>
+  custom(
+    {
+      kind: 'radios',
+      optional: true,
+      options: (t) => [...translatedOptions(['yes', 'no'], 'layout')(t), {value: '', label: t('layout.notKnown')}],
+      ...extras,
+    },
+    parse.optionalYesNo(),
+  )
+
 /** Radio buttons for choosing one of `values`, each labelled by the message `<keyPrefix>.<value>`. */
 export const radios = <const V extends string, const E extends Extras>(
   values: readonly V[],

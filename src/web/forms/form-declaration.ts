@@ -1,4 +1,5 @@
 // The types with which a module declares its forms. `formGroup` turns a declaration into routes.
+
 import type {Reader, Translate, Tx} from '#core'
 import type {Message, Problem} from '#lib'
 import type {Ctx} from '../http/context.ts'
@@ -10,6 +11,16 @@ import type {FormPageOptions, formPage} from './form-page.ts'
 import type {FormState} from './form-route.ts'
 
 type Awaitable<T> = T | Promise<T>
+
+type AnyInput = Record<string, unknown>
+
+/** Hooks that run in addition to the form's own hooks of the same names. */
+export type FormPart<R> = {
+  widgets(record: R): Promise<WidgetOverrides<Fields>>
+  suggest(record: R): Promise<object>
+  check(input: AnyInput, record: R): Promise<readonly Problem[]>
+  questions(record: R, input: AnyInput): Promise<readonly Message[]>
+}
 
 /** The options shared by all forms of one record type. */
 export type FormGroupOptions<Base> = {
@@ -77,6 +88,8 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   requireOpen?(record: R, ctx: Ctx): Awaitable<unknown>
   /** Every field that the form can have; none for a mere confirmation. */
   fields?: F
+  /** A shared part, whose hooks run in addition to the form's own. */
+  part?: FormPart<R>
   /** The prefix of the fields' labels, if it is not the group's `messages`. */
   messages?: string
   /** Replaces the fields whose validation or presence depends on the record. */

@@ -1,6 +1,7 @@
 // Serves a declared form: load and authorise, show, validate, run in a transaction, redirect.
+
 import {z} from 'zod'
-import {type Ability, type Deps, type Reader, type Translate, transact} from '#core'
+import {type Ability, type Deps, type Reader, type Translate, type Tx, transact} from '#core'
 import {invalid, newId, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
@@ -12,7 +13,7 @@ import {
   buildConfirmationHashField,
   buildConfirmationQuestionsNotice,
   describeConsequenceChanges,
-  hasDistantDateCheck,
+  hasDateField,
   hasTablePreservingTextarea,
   listDistantDateQuestions,
   listTableRowQuestions,
@@ -32,6 +33,7 @@ import {
 import {formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
+import {includeFormPart} from './form-part.ts'
 import {type FormResult, type FormState, formRoute, getCallerWithSubmissionId, initialFormState} from './form-route.ts'
 import {
   type FormFieldsWithStoredValues,
@@ -79,8 +81,9 @@ export const formGroup =
   <Base>(router: Routes, deps: Deps, group: FormGroupOptions<Base>) =>
   <R extends Base = Base, F extends Fields = Record<never, never>, Result = unknown>(
     name: string,
-    form: FormDeclaration<R, F, Result>,
+    declared: FormDeclaration<R, F, Result>,
   ): void => {
+    const form = includeFormPart(declared)
     const key = form.wording ?? group.keyOf?.(name) ?? `${group.messages}.form.${name}`
     const messages = form.messages ?? group.messages
     const postTo = form.postTo ?? String(form.path)
@@ -198,7 +201,7 @@ export const formGroup =
       const values = {...stored, ...formatFormValues([...visible, ...hidden], {...suggested}, ctx.state.lang)}
       const shownValues = state.values ?? values
       const versioned = version === undefined ? {} : {version}
-      const mayAsk = form.follows || form.questions || hasDistantDateCheck(fields) || hasTablePreservingTextarea(fields)
+      const mayAsk = form.follows || form.questions || hasDateField(fields) || hasTablePreservingTextarea(fields)
       const askBack = mayAsk ? buildConfirmationHashField(state) : {}
       const page = async () => {
         const carried = hidden.flatMap(({name}) => [shownValues[name] ?? []].flat().map((value) => ({name, value})))
@@ -288,11 +291,19 @@ export const formGroup =
           ? locate()
           : await transact(deps, getCallerWithSubmissionId(ctx), async (tx) => {
               const before = await follows(tx.db)
-              result = await withPastDateHooks(tx, deps, newlyPast, (tx) => form.run(tx, record, input(), submission))
+              const raised = new Set<string>()
+              const asking: Tx = isAsked ? {...tx, ask: ({key, values}) => raised.add(t(key, values))} : tx
+              result = await withPastDateHooks(asking, deps, newlyPast, (tx) =>
+                form.run(tx, record, input(), submission),
+              )
               // The change has been applied but not committed, so derived values such as deadlines can be compared
               // before and after. If the user has not yet confirmed the differences, this call throws and the
               // transaction is rolled back.
-              requireConfirmed(ctx, [...questions, ...describeConsequenceChanges(before, await follows(tx.db), t)])
+              requireConfirmed(ctx, [
+                ...questions,
+                ...raised,
+                ...describeConsequenceChanges(before, await follows(tx.db), t),
+              ])
               return locate()
             })
       if (form.respond) {

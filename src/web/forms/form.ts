@@ -84,6 +84,10 @@ export const buildTranslatedOptions = (values: readonly string[], keyPrefix: str
 export const toUntranslatedOptions = (values: readonly string[]): Option[] =>
   values.map((value) => ({value, label: value}))
 
+/** Builds options whose values are Buddhist Era fiscal years, labelled in the reader's calendar. */
+export const toFiscalYearOptions = (years: readonly (string | number)[], t: Translate): Option[] =>
+  years.map((year) => ({value: String(year), label: t('date.fy', {year})}))
+
 /**
  * The fields and hidden values of a form. `submission` is a new one-time ID. `version` is the version of the row shown,
  * and is absent for a new record.

@@ -3,7 +3,7 @@ import type {Translate} from '#core'
 import type {Crumb} from '../rendering/page.ts'
 
 type Badge = {tone: string; label: string}
-export type NamedListItem = {href: string; name: string; under?: string | null}
+export type NamedListItem = {href: string | null; name: string; under?: string | null}
 
 export type Column<Item> = {
   /** The message key of the heading. */

@@ -1,6 +1,6 @@
 // The frame around every page: navigation, the reader's name, and a message after a change.
 
-import {canSome, type Deps, translator} from '#core'
+import {canSome, type Deps, hasOfficeRole, translator} from '#core'
 import {hasClockJumped} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import {consumeFormSavedCookie, takeFlash} from './flash.ts'
@@ -33,6 +33,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
       ? {
           name: account.name,
           roles: roleKeys.map((key) => t(key)).join(', '),
+          hasOfficeRole: hasOfficeRole(caller.actor),
           hasMail: deps.config.mail !== null || deps.config.demo,
         }
       : null,

@@ -5,6 +5,7 @@ import {
   type Actor,
   type Caller,
   type Deps,
+  hasOfficeRole,
   listEnabledModules,
   type Reader,
   type Role,
@@ -40,6 +41,8 @@ export type NavEntry = {
    * reached by a link on the Today page. A hidden entry still appears on its own pages and in search.
    */
   hidden?: 'when-empty' | 'always'
+  /** Hides the entry in the same way from users without an office role. See `hasOfficeRole`. */
+  isForOffice?: true
   /**
    * Returns whether this entry's list is an empty inbox for the user. If so, the menu hides the entry, unless the user
    * has a pending task on its pages. Define it for a list that some users use only as an inbox, and that can hold items
@@ -77,17 +80,24 @@ export function listNavEntries(
 const isUnder = (path: string, href: string) =>
   href === '/' ? path === '/' : path.startsWith(href) && (path[href.length] ?? '/') === '/'
 
+const cachedEntriesByPath = createObjectCache<readonly NavEntry[], Map<string, NavEntry>>(1)
+
 /** Finds the navigation entry whose `href` or `under` path is the longest prefix of `path`. */
 export function findNavEntry(path: string, entries: readonly NavEntry[]): NavEntry | null {
-  let found: NavEntry | null = null
-  let longest = 0
-  for (const entry of entries)
-    for (const href of [entry.href, ...(entry.under ?? [])])
-      if (href.length > longest && isUnder(path, href)) {
-        found = entry
-        longest = href.length
-      }
-  return found
+  const byPath = cachedEntriesByPath(entries, '', () => indexEntriesByPath(entries))
+  if (path === '/') return byPath.get(path) ?? null
+  for (let end = path.length; end > 1; end = path.lastIndexOf('/', end - 1)) {
+    const entry = byPath.get(path.slice(0, end))
+    if (entry) return entry
+  }
+  return null
+}
+
+/** If several entries have the same path, the first one is kept. */
+function indexEntriesByPath(entries: readonly NavEntry[]): Map<string, NavEntry> {
+  const byPath = new Map<string, NavEntry>()
+  for (const entry of entries) for (const href of [entry.href, ...(entry.under ?? [])]) byPath.getOrInsert(href, entry)
+  return byPath
 }
 
 /** Pages that are opened from the top bar or the account's menu. */
@@ -145,8 +155,10 @@ export function buildNavigation(
 ) {
   const t = translator(lang)
   const current = findHighlightedEntry(path, allowed)
-  const isHidden = ({hidden, href}: NavEntry) =>
-    hidden === 'always' || ((hidden || emptyInboxes?.has(href)) && counts && !counts.has(href))
+  const isHidden = ({hidden, isForOffice, href}: NavEntry) =>
+    hidden === 'always' ||
+    (isForOffice && !hasOfficeRole(actor)) ||
+    ((hidden || emptyInboxes?.has(href)) && counts && !counts.has(href))
   const entries = allowed.filter((entry) => entry === current || !isHidden(entry))
   const second = current === null || current.group === 'work' ? ownGroup(actor) : current.group
   let key = `${second} ${current && entries.indexOf(current)}`

@@ -32,11 +32,9 @@ export const appStylesheetNames = [
   'conditions',
   'calendar',
   'search',
-  'help',
   'settings',
   'plain',
   'identity',
-  'demo',
   'compliance',
   'personnel',
   'official',
@@ -64,6 +62,7 @@ export const appStylesheetNames = [
   'sheet',
   'imprint',
   'paper',
+  'list-print',
 ]
 
 /** The font files, by the name under which they are served, each with the characters it holds. */

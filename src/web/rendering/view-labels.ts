@@ -1,7 +1,7 @@
 // The helpers of our templates: messages, dates and money in one language. All refuse undefined, so that a misspelt
 // name is reported.
 import type {HelperOptions} from 'handlebars'
-import {translateCitation, translateGlossaryTermsToEnglish, translator} from '#core'
+import {nameImportColumn, translateCitation, translateGlossaryTermsToEnglish, translator} from '#core'
 import {
   formatBaht,
   formatDay,
@@ -111,6 +111,8 @@ export function createTemplateHelpers(lang: Lang) {
     },
     /** A citation or a clause without the Thai original, for places that show or link to the original elsewhere. */
     shortCitation: formatHelper<string>('shortCitation', (citation) => translateCitation(lang, citation)),
+    /** The name of an import's column, from its Thai heading. */
+    columnName: formatHelper<string>('columnName', (heading) => nameImportColumn(heading, lang)),
     /** Whether the page is in English, for content that only readers without Thai need: `{{#if (isEnglish)}}`. */
     isEnglish: () => lang === 'en',
     /**
@@ -124,11 +126,18 @@ export function createTemplateHelpers(lang: Lang) {
      */
     partial: (folder: string, name: string | undefined) => `${folder}${requireTemplateValue(name, 'partial')}`,
     /**
-     * Builds the year selector. If the template passes no year, the second argument is Handlebars' options object and
+     * Builds the selector of fiscal years. If the template passes no year, the second argument is Handlebars' options object and
      * is ignored.
      */
     yearChoice: (links: Parameters<typeof buildYearSelector>[0] | undefined, year: unknown) =>
-      buildYearSelector(requireTemplateValue(links, 'yearChoice'), typeof year === 'number' ? year : undefined),
+      buildYearSelector(
+        requireTemplateValue(links, 'yearChoice'),
+        'fiscal',
+        t,
+        typeof year === 'number' ? year : undefined,
+      ),
+    calendarYearChoice: (links: Parameters<typeof buildYearSelector>[0] | undefined) =>
+      buildYearSelector(requireTemplateValue(links, 'calendarYearChoice'), 'calendar', t),
     /** Filters the panels that belong to a tab or, if `tab` is null, those that have no tab. */
     ofTab: (panels: {tab?: string}[], tab: string | null) => panels.filter((panel) => (panel.tab ?? null) === tab),
     /**

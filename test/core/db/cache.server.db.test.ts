@@ -10,6 +10,7 @@ import {
   insertMany,
   openDatabase,
   type Reader,
+  readWithoutDependencies,
   runQueryWithCache,
   runReadOnlyRequest,
 } from '#core'
@@ -114,6 +115,17 @@ test('a request in read-only mode sees a row that it has just written, and mutat
     t.deepEqual(await rows(db, {}), [{subject: 'a'}])
   })
   t.deepEqual(await compared(), [{tables: 'check_pending', isSame: true}])
+})
+
+test('a read without dependencies leaves a result cached until one of its other tables changes', async (t) => {
+  const [db] = await twoPrograms(t)
+  const withSessions = cached(async (reader) => ({
+    subjects: await subjectsIn(reader),
+    sessions: await readWithoutDependencies(() => reader.selectFrom('session').select('id').execute()),
+  }))
+  t.is(await withSessions(db), await withSessions(db))
+  await add(db, 'a')
+  t.deepEqual((await withSessions(db)).subjects, ['a'])
 })
 
 test('a transaction neither uses the cache nor fills it', async (t) => {

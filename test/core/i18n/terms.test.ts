@@ -1,6 +1,6 @@
 import test from 'ava'
 import {translateGlossaryTermsToEnglish} from '#core'
-import {readTermTranslations} from '#core/i18n/terms.ts'
+import {readTermTranslations} from '#core/i18n/message-folders.ts'
 import {readText} from '#lib'
 import {penalties} from '#modules/committee/resolution/penalty.ts'
 import {decorationNames} from '#modules/personnel/entry/decorations.ts'
@@ -25,6 +25,7 @@ const closedLists: Record<string, readonly string[]> = {
   importances: knownSettings['centre.importances'].default,
   services: knownSettings['centre.services'].default,
   severities: knownSettings['audit.severities'].default,
+  findingCategories: knownSettings['audit.findingCategories'].default,
   ratings: knownSettings['audit.ratings'].default,
   units: found(unitTable, /\n([^,]+),/g),
   ministries: found(unitTable, /,([^,a-z]+),[a-z-]+$/gm),
@@ -62,4 +63,15 @@ test('terms are translated on their own, in sequence, and inside an English sent
 test('terms inside a person’s name, a Thai sentence or a quotation are not translated', (t) => {
   for (const text of ['นายต้น ดีมาก', 'ถนนหน้าสำนักงานจังหวัด', 'หนี้สิน นอกระบบ', 'Found for “นิติกร”', 'No "นิติกร"'])
     t.is(translateGlossaryTermsToEnglish(text), text)
+})
+
+test('a year after a translated term is shown in the Gregorian calendar, and a year in typed English is kept', (t) => {
+  t.is(
+    translateGlossaryTermsToEnglish('คำรับรองการปฏิบัติราชการ ปีงบประมาณ พ.ศ. 2570'),
+    'Performance agreement for FY 2027 (2570)',
+  )
+  t.is(
+    translateGlossaryTermsToEnglish('เลื่อนเงินเดือนข้าราชการ ณ วันที่ 1 ตุลาคม พ.ศ. 2569 · 1 October 2569'),
+    'Salary increases as of 1 October 2026 · 1 October 2569',
+  )
 })

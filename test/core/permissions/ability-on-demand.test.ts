@@ -1,6 +1,7 @@
 import {createMongoAbility, subject} from '@casl/ability'
 import test from 'ava'
 import fc from 'fast-check'
+import {can} from '#core'
 import {AbilityOnDemand, type UntypedAbility} from '#core/permissions/ability-on-demand.ts'
 
 const action = fc.constantFrom('read', 'edit', 'manage')
@@ -23,6 +24,7 @@ test('AbilityOnDemand gives the same results as a complete CASL ability, for sub
       for (const [verb, kind, values, name] of questions) {
         const about = values ? subject(kind, {...values}) : kind
         t.is(onDemand.can(verb, about, name), whole.can(verb, about, name))
+        if (values) t.is(can(onDemand, verb as never, kind as never, values, name), whole.can(verb, about, name))
         t.deepEqual(
           onDemand.rulesFor(verb, kind, name).map(({origin}) => origin),
           [...new Set(whole.rulesFor(verb, kind, name).map(({origin}) => origin))],

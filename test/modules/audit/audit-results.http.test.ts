@@ -59,7 +59,7 @@ test('the audit unit and the governor see the compliance results of engagements 
     t.is(serious?.outcome, 'breached')
     t.regex(serious?.sentence ?? '', /ยังไม่ได้รายงาน ทั้งที่พ้นกำหนด 5 มกราคม พ\.ศ\. 2570/)
     const [parts] = of('finding-five-parts')
-    t.regex(parts?.sentence ?? '', /ไม่ได้ระบุสาเหตุ/)
+    t.regex(parts?.sentence ?? '', /ยังไม่ได้บันทึก: การระบุสาเหตุ/)
     t.is(of('finding-responded')[0]?.outcome, 'breached')
     t.is(of('finding-followed-up')[0]?.outcome, 'due')
     t.is(of('agreed-action-on-time')[0]?.outcome, 'due')

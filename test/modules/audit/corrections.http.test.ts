@@ -145,15 +145,15 @@ onceOf(test)(
     for (const {state, come} of engagementLifecycleStages) {
       await come(t, office)
       if (state === 'notified') await resubmitForm(t, chief, form, {noticeLetter: 'ฉบับถูก', notifiedOn: '4/1/2570'})
-      if (state === 'response') await resubmitForm(t, chief, form, {draftLetter: 'ฉบับถูก', responseDueOn: '15/2/2570'})
+      if (state === 'response') await resubmitForm(t, chief, form, {draftLetter: 'ร่างถูก', responseDueOn: '15/2/2570'})
       if (state !== 'draft-report') continue
       await resubmitForm(t, chief, `${engagement}/mistake`)
       await resubmitForm(t, chief, `${engagement}/mistake`, {}, 409)
       await resubmitForm(t, chief, `${engagement}/fieldwork-end`)
     }
-    for (const letter of ['notice/print', 'report/draft-letter']) {
-      t.regex((await chief.client.get(`${engagement}/${letter}`)).text, /ฉบับถูก/)
-      t.notRegex((await chief.client.get(`${engagement}/${letter}?edition=1`)).text, /ฉบับถูก/)
+    for (const [letter, number] of Object.entries({'notice/print': /ฉบับถูก/, 'report/draft-letter': /ร่างถูก/})) {
+      t.regex((await chief.client.get(`${engagement}/${letter}`)).text, number)
+      t.notRegex((await chief.client.get(`${engagement}/${letter}?edition=1`)).text, number)
     }
     await resubmitForm(t, chief, form, {
       title: 'ชื่อใหม่',

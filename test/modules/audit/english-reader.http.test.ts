@@ -11,7 +11,12 @@ import {setUpEngagementReadyForReport, writeAndSubmitReport} from '../../support
 test('the English export of findings adds translated agency names and severities, and the file can be imported again', async (t) => {
   const {auditor, agency} = await setUpAuditedAgency(t)
   const {client} = auditor
-  await postAndAssertAccepted(t, auditor, '/audit/findings/others', externalFindingInput(agency, {severity: 'ต่ำ'}))
+  await postAndAssertAccepted(
+    t,
+    auditor,
+    '/audit/findings/others',
+    externalFindingInput(agency, {severity: 'ต่ำ', category: 'ระบบสารสนเทศ'}),
+  )
   async function download(lang: string) {
     const headers = {cookie: client.cookie ?? ''}
     const bytes = await (await fetch(`${client.url}/audit/findings/export.xlsx?lang=${lang}`, {headers})).bytes()
@@ -21,12 +26,22 @@ test('the English export of findings adds translated agency names and severities
   }
   const thai = await download('th')
   const {bytes, headings, row} = await download('en')
-  t.deepEqual(headings.slice(thai.headings.length), ['Agency in English', 'Severity in English'])
-  t.deepEqual(row.slice(thai.headings.length), ['Mukdahan Treasury Office', 'Low'])
+  t.deepEqual(headings.slice(thai.headings.length - 1), [
+    'Agency in English',
+    'Severity in English',
+    'Category',
+    'Category in English',
+  ])
+  t.deepEqual(row.slice(thai.headings.length - 1), [
+    'Mukdahan Treasury Office',
+    'Low',
+    'ระบบสารสนเทศ',
+    'Information systems',
+  ])
   t.deepEqual([row[0], row[4]], [thai.row[0], 'ต่ำ'], 'programs find the stored values in the same columns')
   const other = (await setUpAuditedAgency(t)).auditor
   await other.client.upload('/audit/findings/import', {}, {field: 'file', name: 'findings.xlsx', bytes})
-  t.like((await readPageJson(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}}])
+  t.like((await readPageJson(other, '/audit/findings')).items, [{severity: {label: 'ต่ำ'}, category: 'ระบบสารสนเทศ'}])
 })
 
 const summaryIn = (html: string) => /id="request-summary".*?<article class="paper"/s.exec(html)?.[0] ?? ''

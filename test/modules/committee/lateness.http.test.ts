@@ -47,7 +47,7 @@ async function minutesAfterDeadline(t: ExecutionContext, {there = 6, typedOn = '
 
 test('adding a member’s reason for absence after the deadline makes the minutes late, unless the secretary enters an earlier completion date', async (t) => {
   const {expectState, secretary, versionOf} = await minutesAfterDeadline(t, {there: 5})
-  await (await expectState('open')).send({answer: 'cannot', reason: 'ติดราชการ'})
+  await (await expectState('undecided')).send({answer: 'cannot', reason: 'ติดราชการ'})
   const form = await expectState('late')
   for (const completedOn of ['2027-01-14', '2027-02-21'])
     t.is((await secretary.post(form.href, {completedOn, version: await versionOf(form.href)})).status, 422)
@@ -62,9 +62,9 @@ test('the explanation of a compliance result names the recorded data from which 
   t.regex(reasons.find(({fact}: {fact: string}) => fact === 'countOf').label, /^จำนวน.*ขาด/)
 })
 
-test('minutes without the times of the meeting are incomplete', async (t) => {
+test('minutes without the times of the meeting are undecided until the times are entered', async (t) => {
   const {expectState} = await minutesAfterDeadline(t, {typedOn: '2027-01-16'})
-  await (await expectState('open')).send({opened: '09:30', ended: '11:00'})
+  await (await expectState('undecided')).send({opened: '09:30', ended: '11:00'})
   await expectState('late')
 })
 

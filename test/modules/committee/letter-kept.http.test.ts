@@ -10,7 +10,7 @@ test('a sent invitation keeps the committee’s name at that time, and a postpon
   })
   const letter = `${meeting}/invitation`
   const before = sheetOf((await secretary.get(letter)).text)
-  t.regex(before, /<strong>ลับ<\/strong>/, 'it bears the mark of what it encloses')
+  t.notRegex(before, /<strong>ลับ<\/strong>/, 'it does not mention the secret item')
   await deps.db.updateTable('committee').set({name: 'อ.ก.พ.จังหวัด (ชื่อใหม่)'}).execute()
   const page = (await secretary.get(letter)).text
   t.is(sheetOf(page), before)
@@ -77,7 +77,7 @@ test('sent minutes keep their attendance list when member records change afterwa
   t.false(sent.includes(ended.name))
   await postAcceptedForm(t, secretary, `${item}/tasks`, {what: 'ทำคำสั่ง', who: 'สำนักงานจังหวัด', dueOn: ''})
   const later = sheetOf((await secretary.get(minutes)).text)
-  t.regex(later, /มอบหมาย สำนักงานจังหวัด: ทำคำสั่ง/, 'what the meeting gave to do is added')
+  t.regex(later, /มอบหมายให้สำนักงานจังหวัด ทำคำสั่ง/, 'what the meeting gave to do is added')
   t.true(later.includes(dissenter?.name ?? '-'))
   t.false(later.includes(ended.name))
 })

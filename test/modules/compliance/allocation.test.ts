@@ -116,6 +116,20 @@ test('when a backdated action shifts a recurring duty’s periods, an on-time ac
   t.deepEqual(answeredStarts([1000, 600], [150, 0]), [550, 0])
 })
 
+test('the interval before the records begin stays listed after later intervals, later actions and the end of the duty', (t) => {
+  const duty = {
+    startsOn,
+    recordsBeginOn: addDays(startsOn, 500),
+    today: addDays(startsOn, 2000),
+    deadlineAfter: afterInterval,
+  }
+  const firstOf = (acts: IntervalDutyCompletion[], endsAfter: number | null) =>
+    listDutyIntervals({...duty, acts, endedOn: endsAfter === null ? null : addDays(startsOn, endsAfter)})[0]
+  for (const first of [firstOf([], null), firstOf([{day: addDays(startsOn, 600)}], null), firstOf([], 600)])
+    t.like(first, {key: '0', countsFrom: startsOn, act: null})
+  t.is(firstOf([], 400), undefined)
+})
+
 test('an action recorded for a future period of a recurring duty fulfils the period in progress on the action’s date instead', (t) => {
   t.deepEqual(answeredStarts([500, 800]), [400])
 })

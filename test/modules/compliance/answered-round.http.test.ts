@@ -34,12 +34,11 @@ async function skippedRounds(t: ExecutionContext, {rule, days}: typeof delay) {
 for (const duty of [followUp, report, delay]) {
   test(`${duty.rule}: each overdue occurrence is met by an action entered through its link and dated on its deadline, in any order of entry`, async (t) => {
     const {owner, answer, deadline, states} = await skippedRounds(t, duty)
-    const skipped = duty === delay ? 'open' : 'past'
     await answer(3, deadline(3))
     await answer(4, deadline(4))
-    t.is(await states(), `${skipped} ${skipped} met met due`)
+    t.is(await states(), 'past past met met due')
     const {location} = (await answer(1, deadline(1))) as {location: string}
-    t.is(await states(), `met ${skipped} met met due`)
+    t.is(await states(), 'met past met met due')
     t.regex((await owner.get(location)).text, /วันเริ่มนับเวลาของรอบที่(ดำเนินการ|เกี่ยวข้อง)/, 'the history names the round')
   })
 
@@ -74,8 +73,8 @@ test('correcting a letter that explains a delay can change the reporting period 
   }
   t.regex((await owner.get(href)).text, /selected>ครั้งที่ 2 /)
   t.true((await correct({})) < 400)
-  t.is(await states(), 'open late open due')
+  t.is(await states(), 'past late past due')
   t.is(await correct({roundCountsFrom: 'รอบสี่'}), 422)
   await correct({roundCountsFrom: deadline(3)})
-  t.is(await states(), 'open open open met due')
+  t.is(await states(), 'past past past met due')
 })

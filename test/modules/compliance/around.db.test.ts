@@ -11,7 +11,11 @@ import {insertCompliantOfficial, insertProvinceOrAgency} from './support.ts'
 test('a record’s page shows its compliance results, with those that need action first', async (t) => {
   const deps = await testDeps(t)
   const unit = await insertProvinceOrAgency(deps, 'จังหวัดมุกดาหาร')
-  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const id = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2026-12-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   await runComplianceCheck(deps, {full: true})
   const hr = await createTestPerson(deps, {roles: ['hr-head'], unitId: unit})
   const [panel] = (await compliance.panels?.(deps, hr.caller, {subject: 'Official', id}, 'th')) ?? []
@@ -43,7 +47,7 @@ test('the Today page counts only the breaches without a deadline within the user
   const here = await insertProvinceOrAgency(deps, 'หน่วย ก', province)
   const there = await insertProvinceOrAgency(deps, 'หน่วย ข', province)
   for (const unit of [here, there, there])
-    await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+    await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1})
   await insertCompliantOfficial(deps, here, {onProbationSince: '2026-06-15'})
   await runComplianceCheck(deps, {full: true})
   const counts = async (roles: Parameters<typeof createTestPerson>[1]) =>

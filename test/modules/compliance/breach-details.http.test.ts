@@ -88,8 +88,8 @@ test('the explanation of a breach of the electronic meeting rule lists only the 
   const office = await arrange(t)
   const [result] = await checkAndListRuleResults(office, rule)
   const {sentence} = (await office.owner.getJson(`/compliance/results/${result?.id}`)).json()
-  t.regex(sentence, /จัดซื้อจัดจ้าง.*ลงคะแนน.*เก็บข้อมูลจราจร/)
-  t.notRegex(sentence, /แสดงตน/)
+  t.regex(sentence, /ลงคะแนน.*เก็บข้อมูลจราจร/)
+  t.notRegex(sentence, /แสดงตน|บันทึกเสียง|จัดซื้อจัดจ้าง/)
 })
 
 test('compliance results for an unreviewed working paper and for a referral to the governor link to the forms that fix them, even without an occurrence key', async (t) => {
@@ -99,7 +99,7 @@ test('compliance results for an unreviewed working paper and for a referral to t
     purpose: 'ตรวจความครบถ้วน',
   })
   for (const [ruleId, fact, expected] of [
-    ['office/papers', 'workingPapersUnreviewed', /papers\/.+#signatures$/],
+    ['office/papers', 'workingPapersUnreviewed', /papers\/.+#page-actions$/],
     ['comptroller-general/obstruction-reported', '', /referrals\/new$/],
   ] as const) {
     const context = {deps, caller: chief.caller, ruleId, unitId: null, occurrence: '', isPast: false}

@@ -29,6 +29,7 @@ test('a check that changes no result does not invalidate the cached results', as
   const id = await insertCompliantOfficial(deps, await insertProvinceOrAgency(deps, 'จังหวัดทดสอบ'), {
     absentSince: '2026-09-10',
     absenceExcused: 0,
+    noDisciplinaryCase: 1,
   })
   await runComplianceCheck(deps)
   await ensureBreachForecastStored(deps, null, {})

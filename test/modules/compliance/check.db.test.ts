@@ -63,7 +63,7 @@ test('a breach appears when a record is edited, and disappears when the cause is
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
   t.is(await outcomeOf(deps, id), 'not-applicable')
-  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
+  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1})
   t.deepEqual(
     (await runJobs(deps)).map(({kind}) => kind),
     ['compliance.check'],
@@ -83,7 +83,7 @@ test('the check after a save is recorded without totals, unless the rules have c
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
   async function checkAfterEdit(checking: Deps, absentSince: string | null) {
-    await changeOfficial(deps, id, {absentSince, absenceExcused: 0})
+    await changeOfficial(deps, id, {absentSince, absenceExcused: 0, noDisciplinaryCase: 1})
     await runJobs(checking)
     const jobs = deps.db.selectFrom('job').select('result').where('kind', '=', 'compliance.check')
     return JSON.parse((await jobs.orderBy('id', 'desc').executeTakeFirstOrThrow()).result ?? '{}')
@@ -101,7 +101,11 @@ test('the check after a save is recorded without totals, unless the rules have c
 
 test('an unrecorded fact leaves a rule undecided, and the result names the missing fact', async (t) => {
   const {deps, unit} = await setUpProvinceWithAgency(t)
-  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: null})
+  const id = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2026-12-01',
+    absenceExcused: null,
+    noDisciplinaryCase: 1,
+  })
   await runComplianceCheck(deps, {full: true})
   const row = await rowOf(deps, id)
   t.is(row?.outcome, 'undecided')
@@ -113,7 +117,8 @@ test('a burst of changes schedules one check, which evaluates only the changed r
   const ids = []
   for (let place = 0; place < 6; place++) ids.push(await insertCompliantOfficial(deps, unit))
   await runComplianceCheck(deps, {full: true})
-  for (const id of ids.slice(0, 3)) await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
+  for (const id of ids.slice(0, 3))
+    await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1})
   const waiting = await deps.db.selectFrom('job').select('kind').where('state', '=', 'waiting').execute()
   t.deepEqual(waiting, [{kind: 'compliance.check'}])
   t.like(await runComplianceCheck(deps), {judged: 12, changed: 3})
@@ -132,7 +137,11 @@ test('viewing a record or changing an unrelated record schedules no check', asyn
 
 test('a new day re-evaluates only the records whose results depend on that date', async (t) => {
   const {deps, unit} = await setUpProvinceWithAgency(t, '2027-01-15')
-  const absent = await insertCompliantOfficial(deps, unit, {absentSince: '2027-01-02', absenceExcused: 0})
+  const absent = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2027-01-02',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   for (let place = 0; place < 5; place++) await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
   t.like(await runComplianceCheck(depsWithToday(deps, '2027-01-16')), {judged: 0, changed: 0})
@@ -146,6 +155,7 @@ test('a new day alone does not replace a result whose outcome is unchanged', asy
   const id = await insertCompliantOfficial(deps, unit, {
     absentSince: '2026-12-01',
     absenceExcused: 0,
+    noDisciplinaryCase: 1,
     onProbationSince: '2027-01-15',
   })
   await runComplianceCheck(deps, {full: true})
@@ -155,7 +165,11 @@ test('a new day alone does not replace a result whose outcome is unchanged', asy
 
 test('an official who has left is no longer checked, and their past results are kept', async (t) => {
   const {deps, unit} = await setUpProvinceWithAgency(t)
-  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const id = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2026-12-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   const stays = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
   await changeOfficial(deps, id, {status: 'พ้นจากราชการ'})
@@ -176,7 +190,11 @@ test('a full check removes the results of records that are no longer checked', a
 
 test('removing a rule from the catalogue removes its current results and keeps its past results', async (t) => {
   const {deps, unit} = await setUpProvinceWithAgency(t)
-  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const id = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2026-12-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   await runComplianceCheck(deps, {full: true})
   t.like(await runComplianceCheck(depsWithoutRule(deps, absence)), {evaluations: 3, changed: 1})
   t.is(await outcomeOf(deps, id), null)
@@ -186,7 +204,11 @@ test('removing a rule from the catalogue removes its current results and keeps i
 
 test('startup schedules one check and one forecast, because a new release may have changed the rules', async (t) => {
   const {deps, unit} = await setUpProvinceWithAgency(t)
-  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const id = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2026-12-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   await runComplianceCheck(depsWithoutRule(deps, absence), {full: true})
   await compliance.start?.(deps)
   await compliance.start?.(deps)
@@ -208,7 +230,7 @@ test('after a check of a single rule, changed records remain queued for checking
   const {deps, unit} = await setUpProvinceWithAgency(t)
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
-  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, retiresOn: null})
+  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1, retiresOn: null})
   t.like(await runComplianceCheck(deps, {rule: absence}), {subjects: 1, evaluations: 1, changed: 1})
   t.is(await outcomeOf(deps, id, 'civil-service/retirement-date'), 'met')
   await runComplianceCheck(deps)
@@ -235,7 +257,7 @@ test('a long check does not block other writes', async (t) => {
     checked = true
     return report
   })
-  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
+  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1})
   t.false(checked)
   await check
   await runJobs(deps)

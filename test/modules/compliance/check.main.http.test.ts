@@ -20,7 +20,7 @@ test('a long absence entered in a personnel file is reported as a breach, until 
   }
   t.deepEqual(await listBreaches(), [])
 
-  await enterAndCheck({absentSince: '1/12/2569', absenceExcused: 'no'})
+  await enterAndCheck({absentSince: '1/12/2569', absenceExcused: 'no', noDisciplinaryCase: 'yes'})
   const [breach, ...others] = await listBreaches()
   t.deepEqual([breach.record.id, others], [officialId, []])
   t.regex((await hr.get(breach.href)).text, /เกิน 15 วัน แต่ยังไม่มีการดำเนินการทางวินัย/)

@@ -35,7 +35,11 @@ const ofDay = async (deps: Deps, day: string, rule = absence) =>
 
 test('running a compliance check for a past or future date leaves the current results unchanged', async (t) => {
   const {deps, unit} = await office(t)
-  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const id = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2026-12-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   await runComplianceCheck(deps, {full: true})
   const before = await standing(deps)
   const state = await deps.db.selectFrom('checkState').select(['asOf', 'checkedAt', 'law']).execute()
@@ -66,14 +70,14 @@ test('changed records remain queued for the next compliance check after a check 
   const {deps, unit} = await office(t)
   const id = await insertCompliantOfficial(deps, unit)
   await runComplianceCheck(deps, {full: true})
-  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0})
+  await changeOfficial(deps, id, {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1})
   await runComplianceCheck(deps, {asOf: '2026-09-30'})
   t.like(await runComplianceCheck(deps), {standing: true, judged: 4, changed: 1})
 })
 
 test('a check for the date on which the stored results were calculated reuses those results, even if today is a different date', async (t) => {
   const {deps, unit} = await office(t)
-  await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1})
   await runComplianceCheck(deps, {full: true})
   t.like(await runComplianceCheck(depsWithToday(deps, '2026-11-23'), {asOf: '2027-01-15'}), {
     standing: true,
@@ -144,7 +148,11 @@ test('a date counts as checked only after all rules were checked, not after a si
 
 test('a superseded result records its end date and the outcome that followed', async (t) => {
   const {deps, unit} = await office(t)
-  const id = await insertCompliantOfficial(deps, unit, {absentSince: '2026-12-01', absenceExcused: 0})
+  const id = await insertCompliantOfficial(deps, unit, {
+    absentSince: '2026-12-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   await runComplianceCheck(deps, {full: true})
   await changeOfficial(deps, id, {disciplinaryCaseOpenedOn: '2027-01-20'})
   await runComplianceCheck(depsWithToday(deps, '2027-01-20'))

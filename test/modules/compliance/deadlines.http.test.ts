@@ -64,11 +64,11 @@ test('the deadline of an office’s own rule is on its owner’s Today page and 
   }
 })
 
-test('an approved exception takes a deadline off the Today page and out of the briefing, until it is revoked', async (t) => {
+test('an approved exception moves a deadline to the exception’s last day and out of the briefing, until it is revoked', async (t) => {
   const {hr, governor, save, path, rowsOf, passDeadline} = await setUpOwnRule(t)
   await passDeadline()
   const isShown = async () => [
-    (await rowsOf(hr)).length === 1,
+    (await rowsOf(hr))[0]?.heading === 'overdue',
     (await listOverdueInBriefing(governor)).some(({label}) => label.includes(ownRule.title)),
   ]
   const grounds = {justification: 'รอคำวินิจฉัยของกรม', evidence: 'หนังสือที่ 12/2570', untilOn: '2027-02-15'}
@@ -76,6 +76,7 @@ test('an approved exception takes a deadline off the Today page and out of the b
   t.deepEqual(await isShown(), [true, true])
   t.is((await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})).status, 303)
   t.deepEqual(await isShown(), [false, false])
+  t.like(await rowsOf(hr), {length: 1, 0: {dueOn: '2027-02-15'}})
   await save(`${path}/exception/end`, {reason: 'กรมตอบแล้ว'})
   t.deepEqual(await isShown(), [true, true])
 })

@@ -48,7 +48,7 @@ onceOf(test)(
     // Runs a check first, so that the stored results are dated with the test's date. The child process then treats that
     // date as current, regardless of its own clock.
     await runComplianceCheck(first)
-    const absent = {absentSince: '2026-12-01', absenceExcused: 0}
+    const absent = {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1}
     const ids: string[] = []
     for (let at = 0; at < 260; at++) ids.push(await insertCompliantOfficial(first, unit, at % 7 === 1 ? absent : {}))
     await first.db.destroy()

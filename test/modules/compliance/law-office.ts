@@ -22,6 +22,7 @@ export async function setUpComplianceOffice(t: ExecutionContext) {
     firstName: 'หายไป',
     absentSince: '2027-01-05',
     absenceExcused: 0,
+    noDisciplinaryCase: 1,
   })
   const nobody = await serve(t, deps)
   const as = async (who: Parameters<typeof createTestPerson>[1]) =>

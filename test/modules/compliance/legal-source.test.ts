@@ -53,7 +53,8 @@ test('the scan for legal reference codes reports unknown codes in every notation
 })
 
 test('every summary of a legal provision contains the same numbers in Thai and English, and can be displayed in both languages', (t) => {
-  const findNumbers = (text: string) => [...new Set(text.match(/\d+(?:[.,]\d+)*/g))].sort()
+  const withGregorianYears = (text: string) => text.replace(/\b25\d\d\b/g, (year) => String(Number(year) - 543))
+  const findNumbers = (text: string) => [...new Set(withGregorianYears(text).match(/\d+(?:[.,]\d+)*/g))].sort()
   for (const {code, statement} of getBuiltInLegalFacts().values()) {
     t.deepEqual(findNumbers(statement.th), findNumbers(statement.en), code)
     for (const lang of langs) t.is(describeLegalFacts(code, {lang, t: translator(lang)})[0]?.statement, statement[lang])

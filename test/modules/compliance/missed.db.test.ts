@@ -105,10 +105,13 @@ test('the command line reports the failure of a good-practice rule with the outc
 test('citations have the clause, certainty and start date that their sources support', (t) => {
   const {rules} = loadBuiltInRuleCatalogue({modules})
   const citation = (id: string) => rules.get(id)?.citation
-  for (const rule of rules.values()) if (rule.id.startsWith('interior/')) t.not(rule.citation.certainty, 'confirmed')
+  const confirmed = [...rules.keys()].filter(
+    (id) => id.startsWith('interior/') && citation(id)?.certainty === 'confirmed',
+  )
+  t.deepEqual(confirmed.sort(), ['interior/leave-approver', 'interior/leave-within-delegation'])
   t.is(citation('comptroller-general/internal-control-forms-complete')?.clause, 'ข้อ 8')
   t.is(citation('comptroller-general/annual-plan-from-risk-assessment')?.certainty, 'recalled')
-  t.is(citation('prime-minister/electronic-meeting-controls')?.certainty, 'recalled')
+  t.is(citation('prime-minister/electronic-meeting-controls')?.certainty, 'confirmed')
   t.is(rules.get('civil-service/ethics-report-in-october')?.versions[0]?.from, '2023-02-13')
   t.regex(rules.get('internal-auditors/assessors-independent-and-qualified')?.sentences.met.en ?? '', /departs/)
 })

@@ -15,7 +15,7 @@ async function overview(t: ExecutionContext, officials: Parameters<typeof insert
 }
 
 test('rules that need action come first, sorted by number of breaches; the rest are collapsed and counted', async (t) => {
-  const absent = {absentSince: '2026-12-01', absenceExcused: 0}
+  const absent = {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1}
   const {model, html} = await overview(t, [{retiresOn: '2050-10-01'}, absent, absent])
   const ids = (rules: {id: string}[]) => rules.map(({id}) => id)
   t.deepEqual(ids(model.pressedRules), ['civil-service/absence-over-15-days', 'civil-service/retirement-date'])

@@ -85,7 +85,8 @@ test('a duty that was due before record keeping began is undecided if nothing is
     ['charter-approved-and-published', charter, '2026-09-21', 'undecided'],
     ['charter-approved-and-published', charter, '2026-09-20', 'breached'],
     ['finding-followed-up', finding, '2026-11-17', 'undecided'],
-    ['finding-followed-up', finding, '2026-11-16', 'breached'],
+    ['finding-followed-up', finding, '2026-09-19', 'undecided'],
+    ['finding-followed-up', finding, '2026-09-18', 'breached'],
   ] as const)
     t.is(await outcomeOf(id, facts, beginsOn), expected, `${id} ${JSON.stringify(facts)} from ${beginsOn}`)
 })

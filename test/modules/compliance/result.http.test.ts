@@ -34,6 +34,7 @@ async function office(t: ExecutionContext) {
     surname: 'ขาดงาน',
     absentSince: '2026-12-01',
     absenceExcused: 0,
+    noDisciplinaryCase: 1,
   })
   const newcomer = await insertCompliantOfficial(deps, treasury, {surname: 'มาใหม่', onProbationSince: '2026-07-20'})
   const misdated = await insertCompliantOfficial(deps, health, {surname: 'ผิดวัน', retiresOn: '2050-10-01'})
@@ -359,6 +360,7 @@ test('pages run as many queries for many results as for few', async (t) => {
     await insertCompliantOfficial(few.deps, await insertProvinceOrAgency(few.deps, `หน่วย ${place}`, few.province), {
       absentSince: '2026-12-01',
       absenceExcused: 0,
+      noDisciplinaryCase: 1,
     })
   await runComplianceCheck(few.deps, {full: true})
   await counts()

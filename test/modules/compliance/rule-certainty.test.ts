@@ -25,7 +25,10 @@ const explained: Record<string, string> = {
   'civil-service/suspension-over-a-year DP-28': 'The rule uses the year in the Act, and not the grounds.',
   'comptroller-general/external-assessment-every-five-years IA-13': 'Only the number of the standard is unchecked.',
   'comptroller-general/finding-followed-up IA-11': 'A follow-up after the doubtful 60 days is reported as missed.',
+  'prime-minister/maternity-leave LV-13': 'The 90 days are the regulation’s, and an office can set a later number.',
   'prime-minister/minutes-form-11 SB-04': 'Minutes that were completed after the next meeting are reported as missed.',
+  'prime-minister/ordination-leave LV-16': 'The rule judges the notice in the regulation, and not the unchecked pay.',
+  'prime-minister/paternity-leave LV-13': 'The doubts concern maternity and ordination leave.',
   'prime-minister/sick-leave-certificate LV-13': 'The doubts concern maternity and ordination leave.',
   'prime-minister/vacation-after-six-months LV-13': 'The doubts concern maternity and ordination leave.',
 }

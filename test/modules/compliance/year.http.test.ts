@@ -20,6 +20,7 @@ async function office(t: ExecutionContext) {
     surname: 'ขาดงาน',
     absentSince: '2026-08-01',
     absenceExcused: 0,
+    noDisciplinaryCase: 1,
   })
   const misdated = await insertCompliantOfficial(begun, treasury, {surname: 'ผิดวัน'})
   const leaving = await insertCompliantOfficial(begun, health, {surname: 'ลาออก'})
@@ -40,7 +41,7 @@ async function office(t: ExecutionContext) {
   await then('2026-10-10', brief, {birthDate: '1980-05-02'})
   await then('2026-10-20', misdated, {retiresOn: '2052-10-01'})
   await then('2026-11-10', misdated, {retiresOn: '2040-10-01'})
-  await then('2026-12-05', brief, {absentSince: '2026-11-01', absenceExcused: 0})
+  await then('2026-12-05', brief, {absentSince: '2026-11-01', absenceExcused: 0, noDisciplinaryCase: 1})
   await then('2026-12-10', absent, {retiresOn: '2050-10-01'})
   await then('2026-12-10', absent, {retiresOn: '2040-10-01'})
   const deps = depsWithToday(begun, '2027-01-15')
@@ -153,7 +154,12 @@ test('a year before results were stored shows the command that checks it, and af
   t.is(before.previous, null)
   t.like(before.next, {href: '/compliance/years/2569'})
 
-  await insertCompliantOfficial(deps, treasury, {surname: 'ขาดนาน', absentSince: '2025-01-01', absenceExcused: 0})
+  await insertCompliantOfficial(deps, treasury, {
+    surname: 'ขาดนาน',
+    absentSince: '2025-01-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   const report = await runComplianceCheck(deps, {asOf: '2025-09-30'})
   const after = await year(2568)
   t.like(after, {source: 'checked', asOf: '2025-09-30', changes: null, command: null})

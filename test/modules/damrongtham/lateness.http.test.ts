@@ -64,11 +64,13 @@ test('an overdue reply to a petitioner remains a breach if the petition is merge
   t.deepEqual(await states(situation, answerRule), [])
 })
 
-test('solving a petition that should have gone to HR breaches the routing rule if the centre gave no reason for keeping it', async (t) => {
+test('solving a petition whose topic belongs to HR breaches the routing rule only if triage assigned it to HR', async (t) => {
   const office = await setUpTriagedPetition(t)
   await office.matter.put({state: 'closed', outcome: 'solved', closedOn: '2027-01-15'})
   t.deepEqual(await states(office, 'interior/complaint-routed'), ['met'])
   await office.matter.put({topic: 'การใช้อำนาจของเจ้าหน้าที่รัฐ'})
+  t.deepEqual(await states(office, 'interior/complaint-routed'), ['undecided'])
+  await office.matter.put({centreOnly: 1})
   t.like(await checkAndListRuleResults(office, 'interior/complaint-routed'), [{outcome: 'breached'}])
 })
 
@@ -106,16 +108,16 @@ test('a second mediation meeting that was held in time can be recorded after the
   t.deepEqual(await states(office, 'consumer-protection/mediation-in-90-days'), ['met'])
 })
 
-test('an overdue letter explaining a permit’s delay stays a task until the application is decided, and can be recorded after the decision', async (t) => {
+test('a letter explaining a permit’s delay settles the earlier weeks as missed, and one can still be recorded after the decision', async (t) => {
   const office = await setUpPermitApplication(t)
   const {deps, on, take} = office
   on('2027-02-14')
   await take('delay', {why: 'รอตรวจสถานที่', explainedOn: '2027-02-14'})
-  t.deepEqual(await states(office, delayRule), ['late', 'open', 'due'])
-  t.is((await loadServiceCounterTaskDeadlines(deps, office, 'permission.due.')).delay, '2027-02-13')
+  t.deepEqual(await states(office, delayRule), ['late', 'past', 'due'])
+  t.is((await loadServiceCounterTaskDeadlines(deps, office, 'permission.due.')).delay, '2027-02-21')
   on('2027-02-25')
   await take('decision', {decision: 'granted', decidedOn: '2027-02-18'})
   t.deepEqual(await states(office, delayRule), ['late', 'past'])
   await take('delay', {why: 'รอลงนาม', explainedOn: '2027-02-16', expectedOn: '2027-02-18'})
-  t.deepEqual(await states(office, delayRule), ['late', 'late'])
+  t.deepEqual(await states(office, delayRule), ['late', 'past', 'met'])
 })

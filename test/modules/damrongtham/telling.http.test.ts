@@ -163,7 +163,7 @@ test('the rules on replying to petitioners and on routing petitions to HR are ch
         .map(({outcome}) => outcome)
         .join(),
     ),
-    ['not-applicable,breached', 'met,met', 'not-applicable,not-applicable', 'breached,due'],
+    ['not-applicable,breached', 'met,met', 'not-applicable,not-applicable', 'undecided,due'],
   )
   t.regex((await officer.get(late.address)).text, /ไม่ได้แจ้งผู้ร้องเรียนภายใน/)
   const list = '/compliance/results?subject=centre-matter'

@@ -1,7 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import {newId} from '#lib'
 import {disposableMatters} from '#modules/damrongtham/disposal/matters.store.ts'
-import {referralApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
+import {referralApprovalKind} from '#modules/damrongtham/link/letter.proposal.ts'
 import {manualsPath} from '#modules/damrongtham/permission/permission.ts'
 import {complaintCategories} from '#modules/integrity'
 import {verifyTrail} from '#services/seals'
@@ -47,6 +47,15 @@ test('a referral, its memorandum and its reminder can be reworded, and later red
   for (const page of pages) t.true((await fetchPrintedDocumentText(contact, page)).includes(addedLetterSentence), page)
   t.is((await head.post(`${matter.address}/hiding`, {phrases: addedLetterSentence, reason: 'เจ้าตัวขอ'})).status, 303)
   for (const page of pages) t.false((await fetchPrintedDocumentText(contact, page)).includes(addedLetterSentence), page)
+})
+
+test('redaction covers text that was typed into the head of a letter', async (t) => {
+  const {sorted, addSentence, officer, head} = await centre(t)
+  const matter = await sorted()
+  const editor = await addSentence((await matter.proposed({asDraft: 'on'})).address, 'service-link/')
+  t.is((await submitEditedWording(officer, editor, String, {copies: 'ร้านข้างวัด'})).status, 303)
+  t.is((await head.post(`${matter.address}/hiding`, {phrases: 'ร้านข้างวัด', reason: 'เจ้าตัวขอ'})).status, 303)
+  t.false((await officer.get(editor)).text.includes('ร้านข้างวัด'))
 })
 
 test('an approval request created before letter wording became editable keeps its original closing sentence', async (t) => {

@@ -7,6 +7,7 @@ import {courseInput, developmentRootPath} from '../../support/modules/developmen
 import {isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
 import {setUpPersonnelOrderOffice} from '../../support/modules/personnel/hr-desk.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
 import {uploadAndPreview} from '../../support/services/sent-tables.ts'
 
 const paper = {doneOn: '20/11/2569', signer: 'นายอดีต ผู้ว่า', paperNumber: 'มห 0017/5'}
@@ -25,6 +26,26 @@ async function officeWithDocument(t: ExecutionContext, matter = 'development-pla
     setAims: (aims: string) => desk.send(`${developmentRootPath}/edit`, {aims, budget: '50000'}),
   }
 }
+
+for (const kind of [null, 'delegated', 'acting-for'] as const)
+  test(`under the mandate ${kind}, the draft and the request name the usual signer, and the archive the real one`, async (t) => {
+    const {deps, hr, propose, sign, print, setAims} = await officeWithDocument(t)
+    if (kind) await insertDeputyWithMandates(deps, {kind})
+    const usual = kind ? deputySignature(kind) : ['(นายเกรียง ไกรศรี)']
+    const namesUsual = (html: string) => usual.every((line) => html.includes(line))
+    const printRequest = async ({location}: {location: string | null}) =>
+      (await hr.get(`${location?.split('?')[0]}/print`)).text.split('class="slip"')[1] ?? ''
+    await setAims('พัฒนาทีม')
+    t.true(namesUsual(await print()))
+    const request = await propose()
+    t.true(namesUsual(await print()))
+    t.true(namesUsual(await printRequest(request)))
+    t.is((await sign(request)).status, 303)
+    t.regex(await print(), /เกรียง/)
+    const next = await printRequest(await propose('แก้ไข'))
+    t.is(next.includes(deputyName), kind === 'acting-for', 'the last signer is named again, unless he is away')
+    t.is(next.includes('เกรียง'), kind !== 'acting-for')
+  })
 
 test('the development plan can be reworded before submission, keeps its signed text after later edits, and requires a reason to be amended', async (t) => {
   const {hr, path, page, send: sendForm, propose, sign, print, setAims} = await officeWithDocument(t)
@@ -184,4 +205,12 @@ test('sending a signed nomination requires confirmation if the personnel file sh
   const {text} = await post()
   t.regex(text, /โปรดตรวจสอบว่าต้องถอนชื่อ/)
   t.is((await post(/name="confirmed" value="(\w{16})"/.exec(text)?.[1])).status, 303)
+})
+
+test('printing the draft notes its wording, so that a later default does not change it', async (t) => {
+  const {deps, print, setAims} = await officeWithDocument(t)
+  await setAims('พัฒนาทีม')
+  await print()
+  const {wordingKind, printedId} = await deps.db.selectFrom('documentDraft').selectAll().executeTakeFirstOrThrow()
+  t.truthy(wordingKind && printedId)
 })

@@ -4,6 +4,7 @@ import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
 import {readFormModel, readPmqaPanel} from '../../support/modules/duties/pmqa.ts'
 import {postExpectingRedirect} from '../../support/modules/performance/agreements.ts'
 import {sendWithScan} from '../../support/modules/performance/paper-rounds.ts'
+import {deputyName, insertDeputyWithMandates} from '../../support/services/deputy.ts'
 
 async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
   const office = await setUpYearlyDutiesOffice(t)
@@ -34,6 +35,18 @@ async function ethicsOffice(t: ExecutionContext, fiscalYear = 2569) {
 }
 
 const activity = {kind: 'training', title: 'อบรมที่จัดจริง', heldOn: '9/8/2569', staff: '40', citizens: '0'}
+
+for (const kind of [null, 'delegated', 'acting-for'] as const)
+  test(`under the mandate ${kind}, the drafts of the plan and report name the usual signer, and the archive the real one`, async (t) => {
+    const {deps, send, decide, printed} = await ethicsOffice(t)
+    if (kind) await insertDeputyWithMandates(deps, {kind})
+    for (const name of ['plan', 'report']) {
+      t.is((await printed(name)).includes(deputyName), kind !== null)
+      await send(`${name}/proposal`, {route: 'governor'})
+      t.is(await decide(), 303)
+      t.false((await printed(name)).includes(deputyName))
+    }
+  })
 
 test('an ethics plan accepts future activities, and is locked from its submission until it is returned or amended', async (t) => {
   const {hr, at, send, plan, planned, plannedId, decide, printed} = await ethicsOffice(t, 2570)

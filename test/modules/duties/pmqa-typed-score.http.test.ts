@@ -59,6 +59,7 @@ test('a score received after submission can be entered and corrected without cha
   const refused = await hr.postJson(`${year.address}/pmqa/score`, {overall: '500.01', 'category-2': 'มาก'})
   t.deepEqual(Object.keys(refused.json().error.fields), ['overall', 'category-2'])
   await step('score', {overall: '241.5'})
+  t.like(await facts(), {itemsIncomplete: undefined}, 'answers that were given elsewhere are unknown')
   await step('score', {overall: '421.5', 'category-2': '410'})
   t.regex(await livePage(), /410\.00.*421\.50/)
   await step('assessor', {assessedOn: '15/1/2570', 'score-1': '280'})

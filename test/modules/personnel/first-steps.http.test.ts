@@ -16,7 +16,7 @@ test('a new installation lists each remaining setup step for the administrator u
     'สร้างหน่วยงานของจังหวัด',
   ])
   const {units} = await seedTestUnits(deps)
-  t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล', 'สร้างบัญชีผู้ดูแลระบบคนที่สอง'])
+  t.deepEqual((await next()).slice(3), ['สร้างบัญชีหัวหน้ากลุ่มงานบริหารทรัพยากรบุคคล', 'สร้างบัญชีเจ้าหน้าที่และผู้ดูแลระบบคนที่สอง'])
   const unitId = units.find(({kind}) => kind === 'province')?.id ?? ''
   await createTestPerson(deps, {roles: ['administrator']})
   const hr = client.as((await createTestPerson(deps, {roles: ['hr-head'], unitId})).cookie)

@@ -18,6 +18,7 @@ import {writeFixtureInTransaction} from '../../support/modules/audit/findings.ts
 import {insertTestLedger} from '../../support/modules/audit/ledgers.ts'
 import {workingPaperInput} from '../../support/modules/audit/working-papers.ts'
 import {insertTestFinding} from '../../support/modules/compliance/rule-subjects.ts'
+import {downloadWorkbookAsCsv} from '../../support/modules/integrity/traces.ts'
 import {
   assessorAppointmentInput,
   assessorInput,
@@ -41,6 +42,7 @@ const lists = [
   'GET /audit/quality/assessments',
   'GET /audit/engagements',
   'GET /audit/engagements/filters',
+  'GET /audit/engagements/export.xlsx',
 ]
 
 onceOf(test)(
@@ -88,6 +90,8 @@ test('an assessor’s lists contain only the records that the assessor may open'
   t.deepEqual(hrefs(await readPageJson(outsider, '/audit/quality/assessments')), [assessment])
   const list = await readPageJson(outsider, '/audit/engagements?year=2569')
   t.deepEqual(hrefs(list), sampled.map((id) => `/audit/engagements/${id}`).sort())
+  const exported = await downloadWorkbookAsCsv(outsider.client, list.export.href)
+  t.is(exported.text.split('\n').length - 1, sampled.length)
   t.is(list.lead, 'งานตรวจสอบที่ท่านมีสิทธิ์ดู')
   const page = await readPageJson(outsider, `/audit/engagements/${sampled[0]}`)
   for (const {href} of page.rooms) t.is((await outsider.client.get(href)).status, 200, href)

@@ -1,4 +1,5 @@
 import test from 'ava'
+import {externalAssessmentRuleSubject} from '#modules/quality/assessment/external-assessment.rule-subject.ts'
 import {
   extractFormErrors,
   idFromPath,
@@ -194,4 +195,17 @@ test('a registered assessor’s name can be corrected', async (t) => {
   const path = `${assessorsUrl}/${await register()}`
   await postAndAssertAccepted(t, chief, `${path}/edit`, assessorInput({name: 'นางพิมพ์ใจ รัตนากร', version: '1'}))
   t.is((await readPageJson(chief, path)).title, 'นางพิมพ์ใจ รัตนากร')
+})
+
+test('a change to an official has a completed assessment checked again only if the official is its assessor', async (t) => {
+  const {deps, agencyId, assessment} = await setUpAssessmentWithAssessor(t)
+  const officialId = await insertTestOfficial(deps, agencyId, {firstName: 'อื่น'})
+  const touched = (subject = 'Official') =>
+    externalAssessmentRuleSubject.touchedBy?.ids(deps.db, [{type: 'test.happened', subject, subjectId: officialId}])
+  const ids = [idFromPath(assessment)]
+  t.deepEqual(await touched(), ids)
+  await deps.db.updateTable('qualityAssessment').set({completedOn: '2027-01-15'}).execute()
+  t.deepEqual([await touched(), await touched('Assessor')], [[], ids])
+  await deps.db.updateTable('assessor').set({officialId}).execute()
+  t.deepEqual(await touched(), ids)
 })

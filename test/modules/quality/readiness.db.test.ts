@@ -11,7 +11,12 @@ test('an audit report that was never submitted counts against readiness from the
   const {dueOn} = await loadRuleDeadlines(deps, deps.db, auditDeadlineRuleIds)
   const engagement = {id: 'E', kind: 'compliance', cancelledOn: null, startedOn: '2026-09-01', report: null}
   const ended = {...engagement, planItemId: null, fieldworkEndedOn: '2026-10-10', reportSubmittedOn: null}
-  const rows = {engagements: [ended], findings: [], looks: new Map()} as unknown as AuditUnitWorkRecords
+  const rows = {
+    engagements: [ended],
+    findings: [],
+    looks: new Map(),
+    listAuditorsOn: () => [],
+  } as unknown as AuditUnitWorkRecords
   const lateOn = (day: string) => {
     const grounds = {conduct: buildAuditUnitWorkSummary(rows, '2026-10-01', day), dueOn} as ConformanceCheckInput
     const {shows, against} = conformanceChecksByName.reportInTime(grounds)

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {generateAccountName} from '#services/accounts/invitation/invitation.ts'
+import {loadMailContent} from '#services/mail/mail.store.ts'
 import {serve, testDeps} from '../../support/app.ts'
 import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {seedTestUnits} from '../../support/modules/personnel/units.ts'
@@ -142,7 +143,10 @@ test('invitations are emailed to ordinary officials who have an email address, a
   t.deepEqual(names(await slips(admin, {[`take-${treasury}`]: 'yes', delivery: 'mail'})), [])
   const form = {[`take-${office}`]: 'yes', [`contact-${office}`]: clerk, contactRoles: ['centre-contact']}
   t.deepEqual(names(await slips(admin, {...form, delivery: 'mail'})), ['มาลี', 'สมพร', 'หัวหน้า'])
-  t.is((await deps.db.selectFrom('mail').select('id').execute()).length, 1)
+  const mails = await deps.db.selectFrom('mail').select('id').execute()
+  t.is(mails.length, 1)
+  const mail = await loadMailContent(deps.db, deps.keys, mails[0]?.id ?? '')
+  for (const text of [mail?.subject, mail?.text]) t.regex(text ?? '', /(?=.*ระบบมุกดา)(?=.*สำนักงานจังหวัด)/s)
 })
 
 test('a generated username is always unique, and falls back to a numbered name if the email address is unusable', (t) => {

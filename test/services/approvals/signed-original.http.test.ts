@@ -82,3 +82,18 @@ test('a request without an archived document asks for neither a number nor the s
   t.regex(text, /name="scan"/)
   t.notRegex(text, /name="(letter|signerChanges)"/)
 })
+
+for (const isPrintedAgain of [false, true])
+  test(`a paper approval of a changed document ${isPrintedAgain ? 'that was printed again raises no' : 'raises a'} question`, async (t) => {
+    const {deps, chief, charter, record, approved, versionOf} = await draftedCharter(t)
+    const propose = () => postAndAssertAccepted(t, chief, `${charter}/proposal`, {route: 'governor', note: ''})
+    const printed = await propose()
+    await chief.client.get(`${printed}/print`)
+    await postAndAssertAccepted(t, chief, `${printed}/recall`, {reason: 'แก้ข้อความ', version: await versionOf(printed)})
+    await deps.db.updateTable('auditCharter').set({text: 'กฎบัตรที่แก้แล้ว'}).execute()
+    const request = await propose()
+    if (isPrintedAgain) await chief.client.get(`${request}/print`)
+    const {text, status} = await record(request, {...approved, confirmed: 'none'}, chief)
+    t.is(text.includes('เปลี่ยนไปจากฉบับที่พิมพ์'), !isPrintedAgain)
+    t.is(status === 303, isPrintedAgain)
+  })

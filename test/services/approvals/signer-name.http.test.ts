@@ -1,6 +1,6 @@
 import test from 'ava'
 import {accountById} from '#services/accounts'
-import {findOfficeHolderName, loadUnitHeadSigningPolicy} from '#services/approvals'
+import {listDocumentSigners, loadUnitHeadSigningPolicy} from '#services/approvals'
 import {identifySigner} from '#services/from-paper'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {loadLastSignatureLines, signRequestOnScreen} from '../../support/services/paper-office.ts'
@@ -12,8 +12,10 @@ for (const foundBy of ['post', 'role'])
     const {deps, home, clerk, staff, governorId, waiting, record} = await setUpPaperSigningOffice(t)
     const account = foundBy === 'role' ? await staff('governor', 'นายวิชัย ใจดี', {officialId: governorId}) : null
     await deps.db.updateTable('official').set({retiresOn: '2027-01-12'}).where('id', '=', governorId).execute()
-    t.is(await findOfficeHolderName(deps, deps.db, 'governor', home, '2027-01-11'), 'นายวิชัย ใจดี')
-    t.is(await findOfficeHolderName(deps, deps.db, 'governor', home, '2027-01-12'), null)
+    const signerOn = async (day: string) =>
+      (await listDocumentSigners(deps, deps.db, {unitId: home, matter: '', day}))[0].name
+    t.is(await signerOn('2027-01-11'), 'นายวิชัย ใจดี')
+    t.is(await signerOn('2027-01-12'), null)
     const request = await waiting()
     t.notRegex(await fetchPrintedDocumentText(clerk.client, `${request}/print`), /วิชัย/)
     const approved = {signer: account?.accountId ?? governorId, outcome: 'approve'}

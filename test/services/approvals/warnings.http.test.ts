@@ -1,7 +1,11 @@
+import {readFile} from 'node:fs/promises'
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
+import {translator} from '#core'
+import type {Evaluation} from '#core/rules'
 import {runComplianceCheck} from '#modules/compliance'
-import {loadApprovalKinds} from '#services/approvals'
+import {awaitedSignaturesByRule, awaitsOnlySignature} from '#modules/compliance/awaited-signature.ts'
+import {loadApprovalKinds, toWarningLines} from '#services/approvals'
 import {buildRoutingSlipWarnings} from '#services/approvals/request-warnings.ts'
 import {findSigningSnapshot} from '#services/approvals/signed-snapshot.ts'
 import {parseDocumentHtml} from '#services/documents'
@@ -37,7 +41,7 @@ async function proposedPromotion(t: ExecutionContext) {
   return {...desk, governor, request: location?.split('?')[0] ?? ''}
 }
 
-const breach = /ใบสั่งการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*สมชาย[^\n]*ไม่ได้อ้างการมอบอำนาจ[^\n]*มาตรา 57/s
+const breach = /ใบสั่งการ.*สั่งเลื่อนหรือโอนโดยไม่อ้างการมอบอำนาจ ในกรณีของ [^\n]*สมชาย[^\n]*มาตรา 57/s
 
 test('a rule violation appears in Thai on the approval slip when printed alone, in a batch or as Word, whether or not the compliance check has run', async (t) => {
   const {deps, hr, request} = await proposedPromotion(t)
@@ -47,24 +51,24 @@ test('a rule violation appears in Thai on the approval slip when printed alone, 
   const word = await readWordXml(
     await buildWordFile(parseDocumentHtml((await hr.get(`${request}/print`)).text), 'คำสั่ง'),
   )
-  t.regex(word.replace(/\u200b|<[^>]*>/g, ''), /ไม่ได้อ้างการมอบอำนาจ/)
+  t.regex(word.replace(/\u200b|<[^>]*>/g, ''), /ไม่อ้างการมอบอำนาจ/)
   await runComplianceCheck(deps)
   await deps.db.updateTable('account').set({lang: 'en'}).execute()
   t.is(await fetchPrintedDocumentText(hr, `${request}/print`), unchecked)
 })
 
-test('the approval slip names its subject, quotes the rule and keeps the warnings on the same page as the signature', async (t) => {
+test('the approval slip names its subject and keeps the warnings on the same page as the signature', async (t) => {
   const {hr, request} = await proposedPromotion(t)
   t.regex(
     await fetchPrintedDocumentText(hr, `${request}/print`),
-    /ใบสั่งการ\s*เรื่อง [^\n]*เลื่อนข้าราชการ.*ไม่เป็นไปตามเกณฑ์: [^\n]*“[^”]+” · /s,
+    /ใบสั่งการ\s*เรื่อง [^\n]*เลื่อนข้าราชการ.*ไม่อ้างการมอบอำนาจ/s,
   )
   const word = await readWordXml(
     await buildWordFile(parseDocumentHtml((await hr.get(`${request}/print`)).text), 'คำสั่ง'),
   )
   const [, slip = ''] = word.replaceAll('\u200b', '').split('ใบสั่งการ')
   const paragraphs = slip.slice(0, slip.indexOf('นายวิชัย')).split('<w:p>').slice(1)
-  t.true(paragraphs.some((xml) => xml.includes('ไม่ได้อ้างการมอบอำนาจ')))
+  t.true(paragraphs.some((xml) => xml.includes('ไม่อ้างการมอบอำนาจ')))
   t.true(paragraphs.every((xml) => xml.includes('<w:keepNext/>')))
 })
 
@@ -76,6 +80,52 @@ test('an approval request’s page warns the signer of a rule breach, but hides 
     t.regex(JSON.stringify((await governor.getJson(request)).json().warnings), /มาตรา 57/)
     t.like((await front.getJson(request)).json(), {warnings: null, toSign: null})
   }
+})
+
+test('a rule that several people breach is one sentence, and warnings that an earlier release stored keep their text', (t) => {
+  const warn = (name: string) => ({text: name, parts: {statement: 'No consent', name, note: 'Act s. 1'}})
+  const stored = [{text: 'Breached: A'}, {text: 'Breached: A'}]
+  t.deepEqual(toWarningLines([...[...'ABCDE'].map(warn), ...stored], translator('en')), [
+    'No consent, in the case of A, B, C and 2 more (Act s. 1)',
+    'Breached: A',
+    'Breached: A',
+  ])
+})
+
+test('a slip that was signed before its steps stood side by side keeps its layout', async (t) => {
+  const {deps, hr, governor, request} = await proposedPromotion(t)
+  const print = async () => (await hr.get(`${request}/print`)).text
+  await governor.post(`${request}/signature`, {outcome: 'approve', version: '1'})
+  t.regex(await print(), /slip-columns/)
+  const {names} = await deps.db.selectFrom('decision').select('names').executeTakeFirstOrThrow()
+  const earlier = String(names).replace(/,\\"hasCompactSlip\\":true/, '')
+  await deps.db.updateTable('decision').set({names: earlier}).execute()
+  t.regex(await print(), /slip-route.*slip-reference/s)
+})
+
+test('a rule that lacks data is shown to the proposer on screen, but neither to the signer nor on the slip', async (t) => {
+  const {deps, hr, governor, request} = await proposedPromotion(t)
+  await runComplianceCheck(deps)
+  await deps.db.updateTable('ruleResult').set({outcome: 'undecided'}).where('outcome', '=', 'breached').execute()
+  t.regex(JSON.stringify((await hr.getJson(request)).json().warnings), /มาตรา 57/)
+  t.is((await governor.getJson(request)).json().warnings, null)
+  t.notRegex(await fetchPrintedDocumentText(hr, `${request}/print`), /ข้อควรทราบ/)
+})
+
+test('no listed rule warns that the proposed document is unsigned, but a late date or another fault still warns', async (t) => {
+  const kinds = await loadApprovalKinds(modules)
+  const result = (rule: string, ...reasons: object[]) => ({rule, reasons: reasons as Evaluation['reasons']})
+  for (const [rule, awaited] of Object.entries(awaitedSignaturesByRule))
+    for (const {matter, fact, otherFacts = []} of awaited) {
+      const file = await readFile(new URL(`../../../rules/${rule}.json`, import.meta.url), 'utf8')
+      t.true(kinds.has(matter) && [fact ?? [], otherFacts].flat().every((name) => file.includes(`"${name}"`)), rule)
+      const unsigned = {fact, actual: null, holds: false}
+      t.true(awaitsOnlySignature(result(rule, unsigned), matter), rule)
+      t.false(awaitsOnlySignature(result(rule, unsigned), 'finding-edition'), rule)
+      if (fact) t.false(awaitsOnlySignature(result(rule, {...unsigned, actual: '2027-01-01'}), matter), rule)
+      for (const other of otherFacts)
+        t.false(awaitsOnlySignature(result(rule, unsigned, {fact: other, actual: 0, holds: false}), matter), rule)
+    }
 })
 
 test('the request’s page links to the printable order, which bears the signer’s name', async (t) => {
@@ -141,7 +191,7 @@ test('the approval slip for a step in a disciplinary case lists the case’s rul
   const docket = await minor()
   t.true((await docket.send('penalty-ordered', salaryDeductionInput)).status < 300)
   const [{href}] = (await head.getJson('/decisions/proposed')).json().items
-  t.regex(await fetchPrintedDocumentText(head, `${href}/print`), /ข้อควรทราบก่อนลงนาม.*ไม่เป็นไปตามเกณฑ์/s)
+  t.regex(await fetchPrintedDocumentText(head, `${href}/print`), /ข้อควรทราบก่อนลงนาม.*ในกรณีของ/s)
 })
 
 test('an approval request to amend a finding refers to both the finding and its audit engagement as parent records', async (t) => {

@@ -148,3 +148,18 @@ test('on Monday morning each subscriber gets one email with the briefing’s cou
   t.notRegex(got[0]?.text ?? '', /ดอนตาล|ถนน/)
   t.deepEqual(await at('2027-03-01', '2027-03-01T02:00:00.000Z'), [])
 })
+
+onceOf(test)('a kind of overdue work that does not fit lists its own records, not a page that has others too', (t) => {
+  const text = {key: 'monday.title'}
+  const lines = Array.from({length: 30}, (_, at) => ({text, note: text, href: `/findings/${at}`}))
+  const named = {part: 'late', count: 30, list: 'monday.title', href: '/findings', lines} as const
+  const counted = {...named, count: 2, href: '/cases', lines: [{text, note: text, href: '/cases', count: 2}]}
+  const late = fitBriefingToPage([named, counted], translator('en')).find(({part}) => part === 'late')
+  t.deepEqual(
+    late?.lists.map(({count, records}) => [count, records.length]),
+    [
+      [30, 30],
+      [2, 0],
+    ],
+  )
+})

@@ -94,7 +94,11 @@ test('the breach trend includes only dates with stored results, and only breache
   const province = await insertProvinceOrAgency(begun, 'จังหวัดมุกดาหาร')
   const treasury = await insertProvinceOrAgency(begun, 'สำนักงานคลังจังหวัดมุกดาหาร', province)
   const health = await insertProvinceOrAgency(begun, 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร', province)
-  const absent = await insertCompliantOfficial(begun, treasury, {absentSince: '2026-08-01', absenceExcused: 0})
+  const absent = await insertCompliantOfficial(begun, treasury, {
+    absentSince: '2026-08-01',
+    absenceExcused: 0,
+    noDisciplinaryCase: 1,
+  })
   await insertCompliantOfficial(begun, treasury, {retiresOn: '2050-10-01'})
   async function breachesOn(day: string, role: 'governor' | 'agency-hr-clerk' = 'governor') {
     const deps = depsWithToday(begun, day)

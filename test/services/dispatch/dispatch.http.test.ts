@@ -3,6 +3,7 @@ import type {Deps} from '#core'
 import {referralMail} from '#modules/damrongtham/link/letter.mail.ts'
 import type {DispatchSource} from '#services/dispatch'
 import {wipeDataAttachedToRecords} from '#services/disposal'
+import {editDocumentWordingPath} from '#services/documents'
 import {filesOfRecord, storeFile} from '#services/files'
 import {runJobs} from '#services/jobs'
 import {changeSettings} from '#services/settings'
@@ -28,6 +29,7 @@ import {
   setConfirmedEmail,
   startTestMailServer,
 } from '../../support/services/smtp.ts'
+import {submitEditedWording} from '../../support/services/wording.ts'
 
 type Paper = {href: string; behind: object | null; secret: boolean; ways: {recipient: string; state: string}[]}
 
@@ -207,8 +209,8 @@ test('a secret agenda item is omitted from emailed invitations, minutes and lett
   const {deps, secretary, meeting, sent, items: pages} = await committee(t, {items})
   const invited = await sent()
   t.deepEqual(
-    wordFiles(invited.chair).map(({filename}) => filename?.slice(0, 11)),
-    ['ระเบียบวาระ'],
+    wordFiles(invited.chair).map(({filename}) => /ขอเชิญประชุม|ระเบียบวาระ/.exec(filename ?? '')?.[0]),
+    ['ขอเชิญประชุม', 'ระเบียบวาระ'],
   )
   await postAcceptedForm(t, secretary, `${meeting}/opening`)
   for (const page of pages) {
@@ -325,4 +327,48 @@ test('an emailed referral letter omits text that names a petitioner, even if tha
   const text = await textOf((await smtp.deliver())[0])
   t.true(text.includes(referralLetterInput.title))
   t.notRegex(text, /สมปอง/)
+})
+
+async function sendEditedInvitation(t: ExecutionContext, head: object, sentence = '') {
+  const office = await committee(t, {items: []})
+  const {secretary, committeeId} = office
+  const plan = {committeeId, heldOn: '26/2/2570', startsAt: '09:30', place: 'ที่เดิม'}
+  const meeting = await postAcceptedForm(t, secretary, '/meetings', plan)
+  for (const item of items) await postAcceptedForm(t, secretary, `${meeting}/items`, item)
+  const editor = editDocumentWordingPath('invitation', meeting.split('/').at(-1) ?? '')
+  t.is((await submitEditedWording(secretary, editor, (text) => text + sentence, head)).status, 303)
+  await postWithCurrentVersion(t, secretary, `${meeting}/notice`, {letter: 'ว 99', sentOn: '15/1/2570'})
+  return {
+    ...office,
+    send: () => office.sent(0, meeting),
+    invitation: (await secretary.getJson(`${meeting}/invitation`)).json(),
+  }
+}
+
+test('an emailed letter has its edited subject and addressee, the office’s contact details, and an unsigned copy', async (t) => {
+  const {deps, send, invitation} = await sendEditedInvitation(t, {subject: 'เชิญประชุมนัดพิเศษ', to: 'อนุกรรมการทุกท่าน'})
+  t.is(invitation.secrecy, null)
+  const contact = {
+    'office.name': 'สำนักงานจังหวัดน่าน',
+    'office.phone': '0 5400 0000',
+    'office.email': 'saraban@example.go.th',
+  }
+  await writeFixtureInTransaction(deps, (_, tx) => changeSettings(tx, 'ตั้งค่า', contact))
+  const {chair, outside} = await send()
+  for (const got of [chair, outside]) {
+    t.is(got?.subject, 'เชิญประชุมนัดพิเศษ')
+    t.is(got?.replyTo?.value[0]?.address, 'saraban@example.go.th')
+    t.regex(got?.text ?? '', /\nเรียน อนุกรรมการทุกท่าน\n.*สำนักงานจังหวัดน่าน\nผู้ส่ง .*โทร\. 0 5400 0000\nตอบกลับได้ที่ saraban@/s)
+    t.is((await textOf(got)).match(/ไม่มีลายมือชื่อ/g)?.length, 1, 'the agenda has no signature')
+  }
+  t.is((await textOf(outside)).match(/ไม่แสดง/g)?.length, 1)
+})
+
+test('an invitation that mentions a secret item is secret, and is not emailed', async (t) => {
+  const {send, invitation} = await sendEditedInvitation(t, {}, ' โดยจะพิจารณาเรื่องลงโทษทางวินัย')
+  t.is(invitation.secrecy, 'ลับ')
+  const {chair, outside} = await send()
+  t.notRegex(await textOf(chair), /ลงโทษทางวินัย/)
+  t.regex(chair?.text ?? '', /\nเรียน นายสมชาย/)
+  t.regex(outside?.text ?? '', /\nเรียน ผู้เกี่ยวข้อง.*ตอบกลับได้ที่ \S+@/s)
 })

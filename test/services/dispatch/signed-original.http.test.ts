@@ -114,3 +114,14 @@ test('the scan of a letter that refers a petition to an agency is never emailed'
   t.regex(await form.text(), /ต้นฉบับอาจมีข้อมูลที่ต้องปกปิด/)
   t.false(hasScan(await form.send()))
 })
+
+test('the scan of an invitation is not emailed if the meeting has a secret item', async (t) => {
+  const {deps, secretary, meeting} = await setUpMeetingForToday(t, {
+    items: [agendaItemInput({secrecy: 'secret'})],
+    there: 0,
+  })
+  const id = idFromPath(meeting)
+  const form = await mailForm(t, deps, secretary, dispatchPath({subject: 'Meeting', id}, 'invitation'))
+  await recordScan(deps, 'invitation', 'Meeting', id)
+  t.false(hasScan(await form.send()))
+})

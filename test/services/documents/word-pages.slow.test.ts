@@ -9,6 +9,7 @@ import {
   numberWrappingTestDocument,
 } from '../../support/formats/long-papers.ts'
 import {renderWordPages, testIfLibreOfficeInstalled} from '../../support/formats/word.ts'
+import {setUpApprovalOffice} from '../../support/services/paper-office.ts'
 
 const sheet = (inside: string) => parseDocumentHtml(`<main class="sheet">${inside}</main>`)
 
@@ -38,7 +39,7 @@ testIfLibreOfficeInstalled(test)(
     t.timeout(240_000)
     const step =
       '<section class="slip-step"><h3>post</h3><p>agreed</p><div class="sign-line"><p>(signer)</p></div></section>'
-    const slip = `<section class="slip"><h2 class="slip-name">slip</h2><p>warning</p>${step}${step}<div class="slip-reference"><p>code</p><p>hash</p></div></section>`
+    const slip = `<section class="slip"><h2 class="slip-name">slip</h2><p>warning</p><div class="slip-columns">${step}${step}<div class="slip-reference"><p>code</p><p>hash</p></div></div></section>`
     const lengths = [10, 15, 20, 25, 30]
     const inside = lengths.map((lines) => '<p>text</p>'.repeat(lines) + slip).join('<div class="page-break"></div>')
     const [pages = []] = renderWordPages([await buildWordFile(sheet(inside), 'บันทึกข้อความ')])
@@ -70,3 +71,11 @@ testIfLibreOfficeInstalled(test)(
     t.is(Math.min(...withTotal.map((page) => page.split('item').length - 1)), 1)
   },
 )
+
+testIfLibreOfficeInstalled(test)('a short approval slip shares the page of its memorandum', async (t) => {
+  t.timeout(240_000)
+  const office = await setUpApprovalOffice(t)
+  const {text} = await office.governor.client.get(`${await office.proposed()}/print`)
+  const [pages = []] = renderWordPages([await buildWordFile(parseDocumentHtml(text), 'บันทึกข้อความ')])
+  t.is(pages.length, 1)
+})

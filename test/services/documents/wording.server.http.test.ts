@@ -61,7 +61,8 @@ test('the office’s default wording applies to other drafts, may not contain ca
   t.false(printed.includes(title))
 
   t.is((await submitEditedWording(client, `${other}?from=shipped`, (text) => text, asDefault)).status, 303)
-  t.false((await fetchPrintedDocumentText(client, print)).includes(added))
+  t.false((await readEditorWording(client, other)).includes(added))
+  t.true((await fetchPrintedDocumentText(client, print)).includes(added), 'a printed draft keeps its wording')
   const {versions} = await readPageJson(chief, editor)
   t.is(versions.length, 2)
   t.true((await readEditorWording(client, versions[1].href)).includes(added))

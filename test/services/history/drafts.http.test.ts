@@ -182,8 +182,8 @@ test('a member keeps the history since the lifting of their own recusal when ano
   await recuseAndLift(member.name)
   await deleteText()
   await recuseAndLift(members[1]?.name)
-  t.true((await member.client.get(item)).text.includes(`${deletedText} → ${releasedText}`))
-  t.false((await members[1]?.client.get(item))?.text.includes(`${deletedText} → ${releasedText}`))
+  t.true((await member.client.getJson(item)).text.includes(`${deletedText} → ${releasedText}`))
+  t.false((await members[1]?.client.getJson(item))?.text.includes(`${deletedText} → ${releasedText}`))
 })
 
 test('an official keeps the correction of a told result when a colleague’s score is recorded later', async (t) => {

@@ -2,10 +2,24 @@
 // agency, and with the headings that Mukda itself exports.
 
 import test, {type ExecutionContext} from 'ava'
-import type {Deps} from '#core'
+import {type Deps, nameImportColumn, translator} from '#core'
 import {readSheets} from '#lib/sheets'
-import {readTable} from '#lib/tables'
+import {type Column, readTable} from '#lib/tables'
+import {ledgerKinds} from '#modules/audit/analytics/ledger/ledger.ts'
+import {buildLedgerImportDefinition} from '#modules/audit/analytics/ledger/ledger-form.ts'
+import {buildPopulationImportForm} from '#modules/audit/fieldwork/paper/sample-params.ts'
+import {committeeKinds, committeeRequirementsOn} from '#modules/committee/committee/committee-kind.ts'
+import {buildMemberImportFormat} from '#modules/committee/from-paper/member-import.actions.ts'
+import type {AgreementScale} from '#modules/performance/framework/framework.ts'
+import {
+  buildIndicatorImportColumns,
+  numeratorDenominatorColumns,
+  resultImportColumns,
+} from '#modules/performance/import/columns.ts'
+import {levelPointsByScale} from '#modules/performance/indicator/score.ts'
 import {leaveTotalsPath} from '#modules/personnel'
+import {annexHeadings} from '#modules/personnel/order/annex/annex.ts'
+import {buildPersonnelImportFormat} from '#modules/personnel/workbook/officials-form.ts'
 import {findUploadedTable} from '#services/imports'
 import {runJobs} from '#services/jobs'
 import {type Client, testDeps} from '../../support/app.ts'
@@ -304,15 +318,99 @@ once(
   },
 )
 
+/** Opens the handler of the file that was uploaded last. */
+async function loadLastImportHandler(deps: Deps, kind: string) {
+  const {id} = await deps.db.selectFrom('sentTable').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
+  const sent = (await findUploadedTable(deps, id))!
+  const open = deps.modules.map(({imports}) => imports?.[kind]).find(Boolean)!
+  return open(deps, await callerForTestAccount(deps, sent.accountId!, 'ผู้ส่ง', null), sent.about)
+}
+
+/**
+ * How each import with a preview page of its own finds what confirming would refuse. The others are previewed by
+ * running them (`atOnce`).
+ */
+const ownPreviews: Record<string, string> = {
+  agreement: 'tried',
+  positions: 'tried',
+  universe: 'tried',
+  annex: 'Both run `validateAnnexRows`.',
+  'appraisal-scores': 'Both run `validateScoreRows`.',
+  'duty-list': 'Both run `parseChecklistTable`.',
+  officials: 'Both run `findExceededImportChangeLimit`. The job that confirms it lists files that were changed since.',
+  ledger: 'Confirming validates only the control total, which is typed then.',
+  comparison: 'It has nothing to confirm.',
+}
+
+for (const [kind, sampleIn] of Object.entries(samples))
+  once(`the import ${kind} is validated before it is confirmed, and names the words that it accepts`, async (t) => {
+    const {deps, client, path, lines, fields} = await sampleIn(t)
+    const {location} = await uploadCsvLines(client, path, lines, fields)
+    const handler = await loadLastImportHandler(deps, kind)
+    t.is('atOnce' in handler, !(kind in ownPreviews))
+    if (ownPreviews[kind] === 'tried') t.is((await client.getJson(location ?? '')).json().blocked, null)
+    for (const {heading, kind: words} of 'form' in handler ? handler.form.columns : []) {
+      // Units are too many to name. Their error suggests the nearest ones.
+      if (typeof words === 'string' || ['unit', 'group'].includes(words.name)) continue
+      const error = words.read('ฮฮฮฮ', null)
+      const named = typeof error === 'string' ? '' : String(error.hint?.values?.choices ?? '')
+      t.true(
+        named !== '' && words.all.some(({label}) => named.split(', ').some((word) => String(label).includes(word))),
+        heading,
+      )
+    }
+  })
+
+/** Opens a preview, and returns why it cannot be confirmed and whether it offers the confirmation. */
+async function readConfirmation(client: Client, location: string | null) {
+  const {blocked, apply} = (await client.getJson(location ?? '')).json()
+  const isOffered = (await client.get(location ?? '')).text.includes(`action="${apply.action}"`)
+  return {reason: blocked?.items[0].text ?? null, isOffered, confirm: () => client.post(apply.action)}
+}
+
+test('the preview of indicators whose weights total 119.75 gives the refusal that confirming would', async (t) => {
+  const {client, path, lines} = await samples.agreement!(t)
+  const send = async (...weights: number[]) => {
+    const rows = weights.map((weight, at) => `ตัวชี้วัด ก${at},${weight},ร้อยละ,60,70,80,90,100,`)
+    return readConfirmation(client, (await uploadCsvLines(client, path, [lines[0]!, ...rows])).location)
+  }
+  const over = await send(60, 59.75)
+  t.regex(over.reason, /119\.75/)
+  t.false(over.isOffered)
+  t.is((await over.confirm()).status, 409)
+  t.like(await send(60, 40), {reason: null, isOffered: true})
+  t.is((await client.getJson(path.replace(/\/imports.*/, ''))).json().indicators.length, 0, 'a preview saves nothing')
+})
+
+test('the preview of positions says that their numbers were taken after the file was read', async (t) => {
+  const {deps, client, path, lines} = await samples.positions!(t)
+  const send = () => uploadCsvLines(client, path, [`${lines[0]},ระดับต่ำสุด,ระดับสูงสุด`, `${lines[1]},ปฏิบัติการ,ชำนาญการ`])
+  const [first, second] = [await send(), await send()]
+  await (await readConfirmation(client, first.location)).confirm()
+  await runJobs(deps)
+  const stale = await readConfirmation(client, second.location)
+  t.regex(stale.reason, /เลขที่ตำแหน่งมีการเปลี่ยนแปลง/)
+  t.false(stale.isOffered)
+})
+
+test('the preview of the audit universe says that an agency was closed after the file was read', async (t) => {
+  const {deps, client, path, lines, fields} = await samples.universe!(t)
+  const withBudget = [`${lines[0]},แหล่งเงิน,งบประมาณ`, `${lines[1]},งบจังหวัด,1000`]
+  const {location} = await uploadCsvLines(client, path, withBudget, fields)
+  t.like(await readConfirmation(client, location), {reason: null, isOffered: true})
+  await deps.db.updateTable('unit').set({closedOn: deps.clock.today()}).where('name', '=', agency).execute()
+  t.like(await readConfirmation(client, location), {
+    reason: translator('th')('audit.import.agencyGone'),
+    isOffered: false,
+  })
+})
+
 for (const [kind, {exports}] of Object.entries(importTestExpectations)) {
   if (typeof exports === 'string') continue
   once(`the import ${kind} reads the headings of Mukda's own files in both languages`, async (t) => {
     const {deps, client, path, lines, fields} = await samples[kind]!(t)
     await uploadCsvLines(client, path, lines, fields)
-    const {id} = await deps.db.selectFrom('sentTable').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()
-    const sent = (await findUploadedTable(deps, id))!
-    const open = deps.modules.map(({imports}) => imports?.[kind]).find(Boolean)!
-    const intake = await open(deps, await callerForTestAccount(deps, sent.accountId!, 'ผู้ส่ง', null), sent.about)
+    const intake = await loadLastImportHandler(deps, kind)
     if (!('form' in intake)) return t.fail('the import has no form')
     for (const [address, expected] of Object.entries(exports))
       for (const lang of ['th', 'en']) {
@@ -352,3 +450,51 @@ once(
     }
   },
 )
+
+/** Lists of accepted values that are names or official abbreviations, and headings that the user typed. */
+const thaiByDesign = {lists: /unit|group|district|decoration/i, headings: /^ข้อ \d+ |^ฎีกา$/}
+
+/** Lists the headings and accepted words of `columns` that have no English. */
+const listUntranslated = (columns: readonly (Pick<Column, 'heading'> & Partial<Column>)[]): string[] =>
+  columns
+    .flatMap(({heading, kind}) => [
+      ...(thaiByDesign.headings.test(heading) ? [] : [heading]),
+      ...(typeof kind === 'object' && !thaiByDesign.lists.test(kind.name) ? kind.all.map(({label}) => label) : []),
+    ])
+    .filter((text) => typeof text === 'string')
+    .filter((text) => /\p{Script=Thai}/u.test(nameImportColumn(text, 'en').replace(/“.*”/, '')))
+
+for (const [kind, sampleIn] of Object.entries(samples))
+  once(`every column and accepted word of the import ${kind} has English`, async (t) => {
+    const {deps, client, path, lines, fields} = await sampleIn(t)
+    await uploadCsvLines(client, path, lines, fields)
+    const handler = await loadLastImportHandler(deps, kind)
+    // The next test covers the imports that a job reads.
+    if (!('form' in handler)) return t.true(['officials', 'ledger'].includes(kind))
+    t.is(listUntranslated(handler.form.columns).join(' | '), '')
+  })
+
+once('every column and accepted word of the other variants of imports has English', (t) => {
+  const today = '2027-01-25'
+  const columns = [
+    ...buildPersonnelImportFormat([], today).columns,
+    ...ledgerKinds.flatMap((kind) => buildLedgerImportDefinition(kind).columns),
+    ...buildPopulationImportForm('').columns,
+    ...committeeKinds.flatMap((kind) => buildMemberImportFormat(committeeRequirementsOn(kind, today)).columns),
+    ...Object.keys(levelPointsByScale).flatMap((scale) => buildIndicatorImportColumns(scale as AgreementScale)),
+    ...resultImportColumns,
+    ...numeratorDenominatorColumns,
+    ...Object.values(annexHeadings).map((heading) => ({heading})),
+  ]
+  t.is([...new Set(listUntranslated(columns as Column[]))].join(' | '), '')
+})
+
+once('an import that is rejected as a whole states its errors in English on an English page', async (t) => {
+  const {client, path, lines} = await samples['earlier-findings']!(t)
+  const {text} = await uploadCsvLines(
+    client,
+    `${path}?lang=en`,
+    lines.with(1, lines[1]!.replace('31/3/2570', '31/13/2570')),
+  )
+  t.regex(text, /Row 2, Due date \(“กำหนดแล้วเสร็จ”\): [^<ก-๙]{10}/)
+})

@@ -81,7 +81,7 @@ test('filtering a list by a group returns exactly the rows counted in that group
             {column: first, key: group.key},
             {column: second, key},
           ]
-          const query = Object.fromEntries(toSortAndGroupParams({sort: null, countBy: [], selections}))
+          const query = Object.fromEntries(toSortAndGroupParams({sort: null, countBy: [], selections, dateBounds: []}))
           const selected = await readSortedFilteredRows(
             {columns, readAll: () => rows},
             parseListSortAndGrouping(query, columns),
@@ -102,4 +102,13 @@ test('sort, count and filter parameters are ignored for a column that is not off
   const query = {sort: '-pay', countBy: 'pay', 'is.pay': '5'}
   t.deepEqual(toSortAndGroupParams(parseListSortAndGrouping(query, [unit])), [])
   t.is(toSortAndGroupParams(parseListSortAndGrouping(query, columns)).length, 3)
+})
+
+test('a range of dates includes both ends, and leaves out dates that are hidden or not recorded', async (t) => {
+  const days = ['2026-09-30', '2026-10-01', '2026-10-31', '2026-11-01', null, hiddenValue] as const
+  const day: ListColumn<(typeof days)[number]> = {name: 'day', label: 'Day', kind: 'day', value: (row) => row}
+  const select = (query: Record<string, string>) =>
+    readSortedFilteredRows({columns: [day], readAll: () => days}, parseListSortAndGrouping(query, [day]))
+  t.deepEqual(await select({'from.day': '1 ต.ค. 2569', 'to.day': '2026-10-31'}), ['2026-10-01', '2026-10-31'])
+  t.deepEqual(await select({'from.day': '1/11/2569'}), ['2026-11-01'])
 })

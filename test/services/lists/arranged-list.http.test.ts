@@ -51,6 +51,24 @@ test('findings grouped by two columns show each group’s money owed, link to th
   t.is((await auditor.client.get(address)).status, 200)
   const lines = (await downloadWorkbookAsCsv(auditor.client, page.export.href)).text.split('\n')
   t.deepEqual(lines.slice(1), ['สูง,ปีงบประมาณ 2570,2,40900', 'ต่ำ,ปีงบประมาณ 2571,1,0', 'รวม,,3,40900'])
+  const table = (await downloadWorkbookAsCsv(auditor.client, page.counts.cross.export)).text.split('\n')
+  t.deepEqual(table.slice(1, 4), ['สูง,2,0,2', 'ต่ำ,0,1,1', 'รวม,2,1,3'])
+  t.deepEqual(table.slice(-3), ['สูง,40900,0,40900', 'ต่ำ,0,0,0', 'รวม,40900,0,40900'])
+})
+
+test('a date that cannot be read or that ends a range before its start is shown with its problem', async (t) => {
+  const {auditor} = await threeFindings(t)
+  for (const query of ['to.dueOn=soon', 'from.dueOn=1/1/2570&to.dueOn=1/1/2569']) {
+    const {text} = await auditor.client.get(`${list}?${query}`)
+    t.regex(text, /id="list-dates" open.*id="f-to-dueOn-error"/s, query)
+  }
+})
+
+test('counts of findings say whether closed findings are included, and link to the other choice', async (t) => {
+  const {auditor} = await threeFindings(t)
+  const {scope} = await readPageJson(auditor, `${list}?countBy=issuedOn`)
+  t.like(scope, {text: 'แสดงเฉพาะข้อตรวจพบที่ยังไม่ยุติ', href: `${list}?state=all&countBy=issuedOn`})
+  t.regex((await auditor.client.get(scope.href)).text, /ทั้งที่ยังไม่ยุติและที่ยุติแล้ว \(3\)/)
 })
 
 test('changing or removing a filter keeps the list’s grouping', async (t) => {

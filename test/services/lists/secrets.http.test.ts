@@ -126,3 +126,47 @@ test('for a petition handed over to HR, sorting does not reveal its hidden title
   }
   t.is((await read('is.topic=หนี้สิน')).total, 2)
 })
+
+test('the export of matters marks the hidden values of a handed-over matter, and keeps a typed formula as text', async (t) => {
+  const {officer, matter} = await setUpDamrongthamCentre(t)
+  await matter({title: '=1+1', topic: 'หนี้สิน'})
+  await (await matter({title: 'คนเรียกเงิน', topic: 'หนี้สิน'})).put({state: 'handed-over'})
+  const {text} = await downloadWorkbookAsCsv(officer, '/damrongtham/matters/export.xlsx')
+  const [, hidden = '', shown = ''] = text.split('\n')
+  t.regex(shown, /^=1\+1,1\/2570,.*หนี้สิน/)
+  t.regex(hidden, /,2\/2570,/)
+  t.notRegex(hidden, /คนเรียกเงิน|หนี้สิน/)
+})
+
+test('an export of complaints or cases holds only the reader’s own, and the trail shows it only to their readers', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const head = await signedInClient(deps, nobody, 'hr-head')
+  const chief = await signedInClient(deps, nobody, 'head-of-office')
+  const outsider = await signedInClient(deps, nobody, 'privacy-officer')
+  const eventsFor = async (client: Client) =>
+    (await client.getJson('/trail?type=integrity.docket.list-exported')).json().items
+  const listedFor = async (client: Client, path: string): Promise<{id: string; title: string}[]> =>
+    (await client.getJson(`${path}?state=all`)).json().items
+  const counts = {own: 0, hidden: 0}
+  for (const path of ['/integrity/complaints', '/integrity/cases'])
+    for (const [reader, other] of [
+      [head, chief],
+      [chief, head],
+    ] as const) {
+      const own = await listedFor(reader, path)
+      const hidden = (await listedFor(other, path)).filter(({id}) => !own.some((each) => each.id === id))
+      const {text} = await downloadWorkbookAsCsv(reader, `${path}/export.xlsx?state=all`)
+      t.deepEqual(
+        [...own, ...hidden].filter(({title}) => text.includes(title)),
+        own,
+        path,
+      )
+      counts.own += own.length
+      counts.hidden += hidden.length
+      for (const {id} of hidden) t.false(JSON.stringify(await eventsFor(reader)).includes(id), path)
+    }
+  t.true(counts.own > 0 && counts.hidden > 0)
+  t.true((await eventsFor(head)).length > 0)
+  t.deepEqual(await eventsFor(outsider), [])
+})

@@ -109,7 +109,11 @@ test('a reminder waits for the morning of a working day, although records change
 
 test('the reminder for a task with several records names the date that has newly passed, and not the oldest', async (t) => {
   const {work, morning} = await desk(t)
-  const items = ['2026-11-02', '2027-01-25'].map((dueOn) => ({about: {key: 'home.title'}, form: `/t/${dueOn}`, dueOn}))
+  const items = ['2026-11-02', '2027-01-25'].map((dueOn) => ({
+    about: {key: 'layout.today'},
+    form: `/t/${dueOn}`,
+    dueOn,
+  }))
   work.tasks = [task('/t', {count: 2, dueOn: '2026-11-02', items})]
   await morning('2027-01-25')
   t.is((await morning('2027-01-26'))[0]?.subject, 'มุกดา: ตอบหนังสือ · เกินกำหนด 25 ม.ค. 2570')

@@ -8,7 +8,7 @@ import {findNavEntry, listNavEntries} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../../support/example.ts'
-import {signedInClient} from '../../support/people.ts'
+import {clientForAccountId, signedInClient} from '../../support/people.ts'
 
 async function exampleAccounts(t: ExecutionContext) {
   const deps = await createSeededTestDeps(t, exampleProvince)
@@ -113,4 +113,33 @@ onceOf(test)('the keys that identify already notified tasks are the same as in r
   const chief = people.find(({name}) => name === 'chief-auditor')
   const keys = (chief ? await collectPendingNoticeItems(deps, chief.caller) : []).map(({key}) => key)
   for (const released of ['1f36c5dbff024f7d', '007e1bcc54dd74d5']) t.true(keys.includes(released), released)
+})
+
+onceOf(test)('the JSON of Today keeps the released rows that count tasks with rows of their own', async (t) => {
+  const {deps, people} = await exampleAccounts(t)
+  const nobody = await serve(t, deps, {countsTasks: true})
+  const released = {
+    'unit-head': [
+      'Documents to send to the auditors: 1 item',
+      'Findings awaiting a response: 2 items',
+      'Overdue corrective actions: 1 item',
+    ],
+    'health-head': ['Documents to send to the auditors: 1 item', 'Overdue corrective actions: 2 items'],
+    'auditor-2': ['Follow up on overdue findings: 6 items'],
+    'hr-head': ['Follow up on overdue cases: 1 item', 'Screen new complaints: 1 item'],
+  }
+  for (const [account, rows] of Object.entries(released)) {
+    const client = await clientForAccountId(
+      deps,
+      nobody,
+      people.find(({name}) => name === account)?.caller.actor.accountId ?? '',
+    )
+    const awaits: {label: string; note: string}[] = (await client.getJson('/?lang=en')).json().awaits
+    const found = awaits.map(({label, note}) => `${label}: ${note}`)
+    t.deepEqual(
+      rows.filter((row) => !found.includes(row)),
+      [],
+      `${account}: ${found}`,
+    )
+  }
 })

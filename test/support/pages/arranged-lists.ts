@@ -40,6 +40,12 @@ export const sortableListCases: ArrangedList[] = [
     '/compliance/rule-changes',
     '/settings/words',
   ),
-  ...further('chief-auditor', '/recorded-later', '/recorded-later/comparisons', '/compliance/exceptions'),
+  ...further(
+    'chief-auditor',
+    '/recorded-later',
+    '/recorded-later/mine',
+    '/recorded-later/comparisons',
+    '/compliance/exceptions',
+  ),
   ...further('unit-head', '/assignments'),
 ]

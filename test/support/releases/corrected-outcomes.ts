@@ -63,6 +63,12 @@ export const changedReleasedRuleOutcomes: Correction[] = [
     cases: [['ไม่มีบันทึกว่าดำเนินการหรือไม่', 'outcome undecided → breached']],
   },
   {
+    rule: 'prime-minister/electronic-meeting-controls',
+    reason:
+      'The decree excludes only a meeting held to carry out a procurement, and not one that has an item about it.',
+    cases: [['มีเรื่องจัดซื้อจัดจ้าง', 'outcome breached → met']],
+  },
+  {
     rule: 'prime-minister/gift-reported',
     reason: 'The 30 days from receipt apply only to the report. The return of the gift follows the superior’s order.',
     cases: [

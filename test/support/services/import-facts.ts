@@ -60,7 +60,7 @@ export const importTestExpectations: Record<string, Facts> = {
     exports: {
       ...example,
       '/audit/findings/export.xlsx':
-        'agencyId title sourceLetter severity issuedOn respondedOn dueOn followedOn toReturn conditionFound recommendation',
+        'agencyId title sourceLetter severity issuedOn respondedOn dueOn followedOn toReturn conditionFound recommendation category',
     },
   },
   ledger: {titles: audited, exports: 'Ledgers come from the agencies.'},

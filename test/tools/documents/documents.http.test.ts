@@ -1,15 +1,22 @@
 // Tests over a sample of every kind of document. They share one file, so that the samples are made once.
+
 import test from 'ava'
 import {demoPeople} from '#example/people.ts'
-import {wordMediaType} from '#services/documents'
+import {listDocumentEditions, parseDocumentHtml, wordMediaType} from '#services/documents'
+import {readLetterFields} from '#services/documents/layout/letter-fields.ts'
+import {loadPaperSigning, loadSignedPaper} from '#services/documents/original/signed-paper.ts'
+import {nullIfRefused} from '#services/documents/template.ts'
 import {onceOf} from '../../support/database.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {unescapeTemplateHtml} from '../../support/pages/html.ts'
 import type {TestAccountName} from '../../support/permissions/addresses.ts'
+import {loadCallerOfClient} from '../../support/services/tasks.ts'
 import {collectSamples, listDocumentKindsWithoutSample, type SampleCollection} from './collect.ts'
+import {collectDeputySamples, listMissingDeputySamples} from './deputy-samples.ts'
 import {buildSampleFiles} from './files.ts'
 import {downloadSampleWord, selectSamplePerRoute, toComparableText} from './print-samples.ts'
 import {appendQueryParameter, type DocumentSample} from './sample.ts'
+import {isSignedForGovernor, listSignatures, mayDeputySign, otherSigners} from './signed-kinds.ts'
 import {
   documentToPlainText,
   extractDocumentHtml,
@@ -179,4 +186,77 @@ once('a document’s text is the same when the interface language is English', a
     if (sheetIn(text) !== sheetIn(html)) others.push(name)
   }
   t.deepEqual(others, [])
+})
+
+once('every signed document is signed for the governor, or by a person whom the list of other signers names', (t) => {
+  const others = collection.samples.filter((each) => listSignatures(each.html).length > 0 && !isSignedForGovernor(each))
+  const patterns = Object.values(otherSigners)
+  t.deepEqual(
+    others.map(({name}) => name).filter((name) => !patterns.some((pattern) => pattern.test(name))),
+    [],
+  )
+})
+
+once('no document names a deputy who has no mandate', async (t) => {
+  t.deepEqual(
+    (await collectDeputySamples(collection.samples.filter(isSignedForGovernor))).map(({name}) => name),
+    [],
+  )
+})
+
+for (const kinds of [['delegated'], ['acting-for'], ['delegated', 'acting-for']] as const)
+  once(`every document that is signed for the governor names a deputy who is ${kinds.join(' and ')}`, async (t) => {
+    const kind = kinds[1] ?? kinds[0]
+    const signed = collection.samples.filter(isSignedForGovernor)
+    const named = await collectDeputySamples(signed, ...kinds)
+    t.true(named.length > 30)
+    t.deepEqual(listMissingDeputySamples(signed, named, kind), [])
+    t.is(listMissingDeputySamples(signed, [], kind).length, signed.filter((each) => mayDeputySign(each, kind)).length)
+    const readSubjects = (html = '') => readLetterFields(parseDocumentHtml(html)).map(({subject}) => subject)
+    const reminder = 'damrongtham-links-reminders'
+    t.deepEqual(
+      readSubjects(named.find(({name}) => name === `${reminder}--${kind}`)?.html),
+      readSubjects(signed.find(({name}) => name === reminder)?.html),
+    )
+  })
+
+once('the head and foot of every letter can be read, and so edited', (t) => {
+  const letters = collection.samples.filter(({html}) => html.includes('ขอแสดงความนับถือ'))
+  const lacksFields = ({html}: DocumentSample) => {
+    const fields = readLetterFields(parseDocumentHtml(html))
+    return fields.length === 0 || fields.some(({subject, to}) => !subject || !to)
+  }
+  t.true(letters.length > 20)
+  t.deepEqual(
+    letters.filter(lacksFields).map(({name}) => name),
+    [],
+  )
+})
+
+once(
+  'the signer of every archived document can be corrected, unless an approval request holds the signature',
+  async (t) => {
+    const fixed: string[] = []
+    let count = 0
+    for (const {name, source, office, client} of collection.samples.filter(({isArchived}) => isArchived)) {
+      const {deps} = office
+      const {template, subjectId = ''} = source ?? {}
+      if (!template || !(await template.draw(deps, deps.db, subjectId))?.signing) continue
+      const requests = await deps.db.selectFrom('decision').select('id').where('subjectId', '=', subjectId).execute()
+      const edition = (await listDocumentEditions(deps.db, template.name, subjectId)).length
+      const address = {kind: template.name, subjectId, edition, isCopy: false}
+      const paper = await loadSignedPaper(deps, deps.db, await loadCallerOfClient(deps, client), address).catch(
+        nullIfRefused,
+      )
+      if (!paper) continue
+      if (await loadPaperSigning(deps, deps.db, paper)) count += 1
+      else if (requests.length === 0) fixed.push(name)
+    }
+    t.true(count > 10)
+    t.deepEqual(fixed, [])
+  },
+)
+
+once('an invitation slip names the system and its office', (t) => {
+  t.regex(collection.samples.find(({name}) => name === 'accounts-invitation-slips')?.html ?? '', /ระบบมุกดา ของสำนักงาน/)
 })

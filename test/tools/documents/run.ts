@@ -31,17 +31,26 @@ const {folder, soffice} = readOptions()
 // a server.
 process.env.TEST_DATABASE_SERVER = ''
 const {collectSamples, listDocumentKindsWithoutSample} = await import('./collect.ts')
+const {collectDeputySamples, listMissingDeputySamples} = await import('./deputy-samples.ts')
 const {buildSampleFiles} = await import('./files.ts')
 const {convertWordFilesToPdf} = await import('./pdf.ts')
 
 tell('Making the samples. The first run also builds the example province.')
 const collection = await collectSamples()
 try {
-  const {samples, failures} = collection
+  const {failures} = collection
+  const samples = [...collection.samples]
   const problems = [
     ...failures,
     ...listDocumentKindsWithoutSample(collection).map((kind) => `There is no sample of ${kind}.`),
   ]
+  for (const kind of ['delegated', 'acting-for'] as const) {
+    const made = await collectDeputySamples(collection.samples, kind)
+    samples.push(...made)
+    problems.push(
+      ...listMissingDeputySamples(collection.samples, made, kind).map((name) => `There is no sample ${name}.`),
+    )
+  }
   for (const problem of problems) tell(problem)
   async function convert(files: FilesByName): Promise<FilesByName> {
     if (!soffice) return new Map()

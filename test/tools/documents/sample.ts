@@ -1,7 +1,7 @@
 // Opens one document and observes which views and templates the program uses for it.
 import {once} from '#lib'
 import {buildOfficeWordFile, parseDocumentHtml, wordMediaType} from '#services/documents'
-import {loadDocumentTemplates} from '#services/documents/template.ts'
+import {type DocumentTemplate, loadDocumentTemplates} from '#services/documents/template.ts'
 import type {Client} from '../../support/app.ts'
 import {watchSqlStatements} from '../../support/databases/watch-statements.ts'
 import {unescapeTemplateHtml} from '../../support/pages/html.ts'
@@ -14,6 +14,8 @@ export type DocumentSample = SampleCandidate & {
   client: Client
   title: string
   html: string
+  /** The template that the page shows, and the ID of its record. */
+  source: {template: DocumentTemplate; subjectId: string} | null
   /** Whether the page shows the archived copy. */
   isArchived: boolean
   /** Returns the sample's Word file. Null for a page that has no Word version. */
@@ -52,6 +54,9 @@ export async function fetchDocumentSample(
   const all = await loadDocumentTemplates(deps)
   const named = lookedUp.flatMap((value) => all.filter(({name}) => name === value))
   const templates = isArchived ? named.slice(-1) : named.filter(({view}) => views.has(view))
+  const template = templates.at(-1)
+  // The archive's queries name the record just before the template.
+  const subjectId = template && lookedUp[lookedUp.lastIndexOf(template.name) - 1]
   const shown = [
     `address ${pattern}`,
     ...[...views].map((view) => `view ${view}`),
@@ -70,6 +75,7 @@ export async function fetchDocumentSample(
     client,
     title,
     html,
+    source: template && typeof subjectId === 'string' ? {template, subjectId} : null,
     isArchived,
     word: views.has('accounts/invitation/slips') ? null : word,
   }

@@ -43,7 +43,8 @@ const signatureBlock = /<div class="sign-line(?: [^"]*)?">.*?<\/div>/gs
 export const findDottedLines = (sheet: string): string[] =>
   documentToPlainText(sheet.replace(signatureBlock, '').replace(/<header class="(memo|letter).*?<\/header>/gs, ''))
     .split('\n')
-    .filter((line) => /\.{4}|…{2}/.test(line))
+    // A place that is marked for the office's own citation is there on purpose.
+    .filter((line) => /\.{4}|…{2}/.test(line.replace(/\.{4,} \(ระบุ/g, '')))
 
 /** Splits a sheet at the head of each order, letter, announcement and memorandum, and drops what precedes the first. */
 export function splitOfficialDocuments(sheet: string): string[] {

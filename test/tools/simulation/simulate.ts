@@ -2,6 +2,7 @@
 
 import {amountsCheck} from './checks/amounts.ts'
 import {queryCacheCheck} from './checks/cached-answers.ts'
+import {closedYearsCheck} from './checks/closed-years.ts'
 import {deadlineListCheck} from './checks/deadline-list.ts'
 import {deadlineComplianceCheck} from './checks/duties.ts'
 import {formerPostHolderAccessCheck} from './checks/former-posts.ts'
@@ -13,6 +14,7 @@ import {isDutyBreached} from './model/law.ts'
 import {simulationStartDay} from './office.ts'
 import {type SimulationOptions, SimulationRun} from './play.ts'
 import {includesAllStories} from './stories/all.ts'
+import {answerBeforeRecordsQuestions} from './stories/before-records.ts'
 
 const allChecks = [
   issuedDocumentsCheck,
@@ -23,6 +25,7 @@ const allChecks = [
   deadlineComplianceCheck,
   figuresMatchModelCheck,
   deadlineListCheck,
+  closedYearsCheck,
   queryCacheCheck,
 ]
 
@@ -30,7 +33,7 @@ const allChecks = [
  * These checks are skipped unless every simulation scenario runs, because the pages that they read would otherwise have
  * no data.
  */
-const checksOfWholeOffice = [amountsCheck, figuresMatchAcrossPagesCheck, deadlineListCheck]
+const checksOfWholeOffice = [amountsCheck, figuresMatchAcrossPagesCheck, deadlineListCheck, closedYearsCheck]
 
 export async function simulate(
   options: SimulationOptions & {everyNight: boolean; keepsGoing: boolean},
@@ -51,7 +54,9 @@ export async function simulate(
     if (!play.hasWorkOn(day) && !isChecked && !options.everyNight) continue
     if (day > simulationStartDay) await play.attempt('night', () => office.wake(day, {withForecast: isChecked}))
     await play.takeTurns(day)
-    if (isChecked) for (const {name, run} of checks) await play.attempt(name, run)
+    if (!isChecked) continue
+    await play.attempt('questions', () => answerBeforeRecordsQuestions(office))
+    for (const {name, run} of checks) await play.attempt(name, run)
   }
   await office.program.stop()
 

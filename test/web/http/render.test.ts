@@ -69,7 +69,7 @@ test('the number 0 is displayed and submitted, and only a missing value is omitt
   const fact = (value: unknown) =>
     render('partials/facts', {facts: [{label: 'Score', value, href: null, note: null}]}, 'th')
   t.regex(fact(0), /<dd>0<\/dd>/)
-  for (const missing of [null, '']) t.regex(fact(missing), /<dd><span class="quiet">/)
+  for (const missing of [null, '']) t.notRegex(fact(missing), /<dd>/)
   const hidden = (version: unknown) =>
     render('partials/form/hidden', {submission: null, confirmed: null, version}, 'th')
   t.deepEqual([0, null].map(hidden), ['<input type="hidden" name="version" value="0">', ''])

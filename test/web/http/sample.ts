@@ -42,7 +42,7 @@ export const buildSampleLayoutModel = (lang: Lang) => ({
       },
     ],
   })),
-  user: {name: 'สมชาย <ใจดี>', roles: 'ผู้ตรวจสอบภายใน', hasMail: true},
+  user: {name: 'สมชาย <ใจดี>', roles: 'ผู้ตรวจสอบภายใน', hasOfficeRole: true, hasMail: true},
   path: '/sample',
   saved: false,
   formPage: null,

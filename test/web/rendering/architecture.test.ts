@@ -45,13 +45,12 @@ test('a table is hand-coded only in the listed views, whose rows cannot be defin
     'personnel/position/establishment',
     'salary/pool',
   ]
-  const barCharts = ['quality/assessment/show', 'quality/readiness/index']
+  const barCharts = ['quality/assessment/_overview', 'quality/readiness/index']
   t.deepEqual(viewsWith(/<table class="list/), [...matrices, ...withUnlikeRows, ...barCharts].sort())
 })
 
 test('templates show a record’s history with the shared partial, except those that need a custom heading or control', (t) => {
   t.deepEqual(viewsWith(/"layout\.history"\)\}\}\{\{> partials\/timeline/), [
-    'audit/paper/show',
     'partials/history',
     'partials/record/history',
     'personnel/unit/show',

@@ -1,7 +1,7 @@
 import type {Translate} from '#core'
 import {paperApprovalFields} from '#services/approvals'
 import {commonPaperRecordFields, requiredScansField} from '#services/from-paper'
-import {field, type VersionedInput} from '#web'
+import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 
 export const approvalAndPublicationFields = {
@@ -14,6 +14,17 @@ export const planApprovedOnPaperFields = {
   ...approvalAndPublicationFields,
   riskAssessedOn: field.actDay({help: true, optional: true, usualWithin: 500}),
 }
+
+export const paperRiskAssessmentFields = {
+  riskAssessedOn: field.actDay({
+    label: 'auditPaper.field.riskAssessedOn',
+    help: 'auditPaper.help.riskAssessedOn',
+    optional: true,
+    usualWithin: 500,
+  }),
+  withoutRiskAssessment: field.checkbox({label: 'auditPaper.field.withoutRiskAssessment'}),
+}
+export type PaperRiskAssessmentInput = Input<typeof paperRiskAssessmentFields>
 
 export const reportAcknowledgedOnPaperFields = {
   ...commonPaperRecordFields,

@@ -19,7 +19,7 @@ import {insertSignOff} from '../fieldwork/paper/sign-off.store.ts'
 import {auditProcedures} from '../fieldwork/programme/procedure.store.ts'
 import {serialiseCurrentProgramme} from '../fieldwork/programme/programme.ts'
 import {programmeVersionNumber} from '../fieldwork/programme/programme-review.ts'
-import {addWorkingAuditorToTeam} from '../fieldwork/team/join-team.ts'
+import {addWorkingAuditorToTeam, backdateFirstTeam} from '../fieldwork/team/join-team.ts'
 import {visibleAuditor} from '../planning/auditor/auditor.store.ts'
 import {recordProgrammeSigner} from './signer.actions.ts'
 
@@ -68,6 +68,7 @@ export async function recordFieldworkFromPaper(
   if ((await visibleAuditor(tx.db, tx.ability, leadId))?.unitId !== unitId)
     problems.push(buildFieldError('leadId', 'form.choiceUnknown'))
   if (problems.length > 0) throw invalid(problems)
+  await backdateFirstTeam(tx, id, notifiedOn)
   await addWorkingAuditorToTeam(tx, row, leadId, {fromDay: notifiedOn, toDay: tx.today})
   for (const [at, what] of lines.entries()) {
     const texts = {subject: row.title, purpose: scope.slice(0, 2000), what, officialId: leadId}

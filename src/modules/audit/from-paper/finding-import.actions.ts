@@ -13,7 +13,9 @@ import {
 import {addDays, buildNormalisedSearchText, type Day} from '#thai'
 import {field, rowSchema} from '#web'
 import {buildFieldError, zodErrorToFieldErrors} from '#web/fields'
+import {agenciesById} from '../agencies.ts'
 import {assertNotBarredFromFinding} from '../follow-up/finding/barring-impairments.ts'
+import {listCurrentAndUsedCategories} from '../follow-up/finding/category/category.store.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingsPath} from '../follow-up/finding/finding.ts'
 import {saveFollowUp} from '../follow-up/finding/follow-up/follow-up.actions.ts'
@@ -43,6 +45,7 @@ const exportedColumns: Record<string, string> = {
   title: 'title',
   sourceLetter: 'letter',
   severity: 'severity',
+  category: 'category',
   issuedOn: 'issuedOn',
   respondedOn: 'respondedOn',
   dueOn: 'dueOn',
@@ -88,7 +91,16 @@ export async function buildFindingsImport(deps: Deps, {ability}: Caller) {
   const kind = buildAllowedValuesMatcher('audit.severities', severities)
   // Earlier versions exported this column as 'ความรุนแรง'.
   const severity = {field: 'severity', heading: 'ระดับความสำคัญ', also: ['ความรุนแรง'], kind, needed: true}
-  const columns = [...(await loadAgencyImportColumn(db)), ...ownColumns, severity].map(withExportedHeading)
+  // Former categories are accepted, because the export of findings contains them.
+  const categories = (await listCurrentAndUsedCategories(db, clock.today())).map((value) => ({value, label: value}))
+  const category = {
+    field: 'category',
+    heading: 'หมวดข้อตรวจพบ',
+    kind: buildAllowedValuesMatcher('audit.findingCategories', categories),
+  }
+  const columns = [...(await loadAgencyImportColumn(db, {withClosed: true})), ...ownColumns, severity, category].map(
+    withExportedHeading,
+  )
   return {
     office: {area: 'audit', unitId: unit.id},
     from: {label: 'auditPaper.findings.title', href: `${findingsPath}/import`},
@@ -118,6 +130,7 @@ const exportedRowKey = (
 async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, table: ParsedTable, columns: Column[]) {
   const known = Map.groupBy(await listImportedFindings(tx.db, unitId), findingKey)
   const ofOtherSources = new Set((await listNonImportedFindings(tx.db, unitId)).map(exportedRowKey))
+  const agencies = await agenciesById(tx.db)
   const fresh = await readAllRowsOrReject(table, columns, (values) => {
     if (ofOtherSources.has(exportedRowKey(values))) return {known: true}
     const {data, error} = findingRow.safeParse(values)
@@ -135,13 +148,15 @@ async function addFindings(tx: Tx, deps: Deps, {unitId, provinceId}: AuditUnit, 
       (each) => buildNormalisedSearchText(each.recommendation ?? '') === buildNormalisedSearchText(data.recommendation),
     )
     if (stored) return {known: listDifferingFields(data, stored), problems}
+    const closedOn = agencies.get(data.agencyId)?.closedOn
+    if (closedOn && closedOn <= data.issuedOn) problems.push(buildFieldError('agencyId', 'audit.problem.agencyClosed'))
     return {data, problems, noted: alike && {key: 'auditPaper.furtherRecommendation'}}
   })
   for (const {followedOn, words: text, ...row} of fresh) {
     await assertNotBarredFromFinding(tx, {unitId, agencyId: row.agencyId, engagementId: null})
     const state = row.respondedOn === null ? 'issued' : 'in-progress'
     const own = {unitId, provinceId, source: 'own', number: 0, state, closureVerified: 0} as const
-    const id = await findings.add(tx, 'draft', {...row, ...own}, 'registered')
+    const id = await findings.add(tx, 'draft', {...row, category: row.category ?? null, ...own}, 'registered')
     await logBackdatedActionForAuditors(tx, deps, 'finding-issued', {subjectId: id, unitId}, row.issuedOn)
     if (followedOn === null) continue
     const step = {onDay: followedOn, words: text ?? ''}

@@ -11,8 +11,7 @@ import type {EngagementRow} from '../fieldwork/engagement/engagement.store.ts'
 import {engagementPath, isConsulting} from '../fieldwork/engagement/engagement.ts'
 import {canRecordScannedReport} from '../fieldwork/engagement/gates.ts'
 import {readEngagementWithRelatedRecords} from '../fieldwork/engagement/read-engagement.ts'
-import {validateFindingResponse} from '../follow-up/auditee/response.fields.ts'
-import {clearUnusedResponseDefaults, findingResponseDefaults} from '../follow-up/auditee/response.ts'
+import {validateLetterResponse} from '../follow-up/auditee/response.fields.ts'
 import {findings} from '../follow-up/finding/finding.store.ts'
 import {findingPath, findingsPath} from '../follow-up/finding/finding.ts'
 import {buildFindingFormCrumbs, findingsBoardCrumb} from '../follow-up/finding/finding-forms.ts'
@@ -21,12 +20,8 @@ import type {FindingTable} from '../follow-up/finding/tables.ts'
 import {requireOwnAuditUnit} from '../own-unit.ts'
 import {visibleAuditors} from '../planning/auditor/auditor.store.ts'
 import {formatAnnualPlanName} from '../planning/plan/annual-audit-plan.page.ts'
-import {
-  type AnnualPlanWithEdition,
-  assertAnnualPlanDraft,
-  loadAnnualPlan,
-} from '../planning/plan/annual-audit-plan.routes.ts'
 import {planPath} from '../planning/plan/annual-audit-plan.ts'
+import {type AnnualPlanWithEdition, assertAnnualPlanDraft, loadAnnualPlan} from '../planning/plan/plan-forms.ts'
 import {createHasAuditorsCheck} from '../set-up.ts'
 import {auditReportFromPaperFields} from './approval.fields.ts'
 import {fieldworkFromPaperFields, recordFieldworkFromPaper} from './engagement.actions.ts'
@@ -139,10 +134,8 @@ function agencyLetterRoutes(router: Routes, deps: Deps): void {
     path: `${findingPath(':id')}/answer-letter`,
     fields: responseLetterFields,
     widgets: createSignerSuggestions(deps, 'agency-answered'),
-    suggest: (finding) => findingResponseDefaults(finding),
-    check: validateFindingResponse,
-    run: (tx, finding, input, {version}) =>
-      recordResponseLetter(tx, deps, finding.id, {...clearUnusedResponseDefaults(input, finding), version}),
+    check: validateLetterResponse,
+    run: (tx, finding, input, {version}) => recordResponseLetter(tx, deps, finding.id, {...input, version}),
   })
   form('progress', {
     ...common,

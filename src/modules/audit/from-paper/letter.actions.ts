@@ -12,7 +12,7 @@ import {
 } from '#services/from-paper'
 import {bangkokDay, type Day} from '#thai'
 import {field, type VersionedInput} from '#web'
-import {responseFields} from '../follow-up/auditee/response.fields.ts'
+import {letterRemedyFields, responseFields} from '../follow-up/auditee/response.fields.ts'
 import {findCurrentResponses} from '../follow-up/auditee/response.ts'
 import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'
 import {findingById, findings} from '../follow-up/finding/finding.store.ts'
@@ -36,9 +36,9 @@ import {
 import type {FindingTable} from '../follow-up/finding/tables.ts'
 
 const letter = {...commonPaperRecordFields, scans: requiredScansField}
-const {stance, reasons, action, owner, actionDueOn} = responseFields
+const {stance, reasons, action} = responseFields
 
-export const responseLetterFields = {...letter, stance, reasons, action, owner, actionDueOn}
+export const responseLetterFields = {...letter, stance, reasons, action, ...letterRemedyFields}
 export const progressLetterFields = {
   ...letter,
   percent: field.integer(0, 100, {label: 'auditee.progressForm.percent'}),

@@ -28,6 +28,7 @@ import {
   planById,
 } from '../planning/plan/annual-audit-plan.store.ts'
 import {annualPlanApprovalKindName, planPath} from '../planning/plan/annual-audit-plan.ts'
+import {asksForRiskAssessmentDate, loadAnnualPlanFacts} from '../planning/plan/annual-audit-plan-facts.store.ts'
 import {listPlanEditionItems} from '../planning/plan/plan-item.store.ts'
 import {withCurrentAuditorCount} from '../planning/plan/plan-staff.store.ts'
 import {lockRiskAssessment, riskAssessments} from '../planning/risk/risk-assessment.store.ts'
@@ -39,7 +40,7 @@ import {
 } from '../planning/risk/risk-freeze.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../tables.ts'
 import {approveFromPaper, assertApprovalDateOrder} from './approval.actions.ts'
-import type {PlanApprovalInput} from './approval.fields.ts'
+import type {PaperRiskAssessmentInput, PlanApprovalInput} from './approval.fields.ts'
 import {findEffectivePlanApproval, withdrawPlanDecision} from './decision-withdrawal.actions.ts'
 import {listCorrectablePlanParts} from './plan-parts.ts'
 
@@ -72,7 +73,7 @@ async function recordPaperRiskAssessment(
   deps: Deps,
   plan: AnnualAuditPlanTable,
   partId: string,
-  input: PlanApprovalInput,
+  input: Pick<PlanApprovalInput, 'doneOn' | 'riskAssessedOn'>,
 ) {
   const {completedOn, things, assessed} = await lockPlanAssessment(tx, plan)
   const {riskAssessedOn: doneOn} = input
@@ -91,6 +92,25 @@ async function recordPaperRiskAssessment(
     await setAssessedOn(tx, plan, doneOn)
   }
   if ((doneOn ?? completedOn) !== null && things > 0 && assessed === things) await freezeRiskAssessment(tx, plan)
+}
+
+/** @throws Refusal conflict: the plan was not approved outside Mukda, or its risk assessment has a date */
+export async function assertRiskAssessmentUndated(db: Reader, id: string, today: Day): Promise<void> {
+  const [found] = await loadAnnualPlanFacts(db, {ids: [id]}, today)
+  if (!found || !asksForRiskAssessmentDate(found)) throw conflict('auditPaper.risks.notAsked')
+}
+
+/** Records when the risks were assessed for a plan that was approved outside Mukda, or that they were not assessed. */
+export async function answerPlanRiskAssessment(tx: Tx, deps: Deps, id: string, input: PaperRiskAssessmentInput) {
+  const plan = await annualAuditPlans.lockForUpdate(tx, id, 'propose', null)
+  await assertRiskAssessmentUndated(tx.db, id, tx.today)
+  const {riskAssessedOn} = input
+  const withoutRiskAssessment = riskAssessedOn === null && input.withoutRiskAssessment ? 1 : null
+  if (withoutRiskAssessment !== plan.withoutRiskAssessment)
+    await annualAuditPlans.change(tx, plan, {withoutRiskAssessment}, 'foundation-settled')
+  const first = orNotFound((await listAnnualPlanEditions(tx.db, [id])).at(-1))
+  if (riskAssessedOn !== null)
+    await recordPaperRiskAssessment(tx, deps, plan, first.id, {riskAssessedOn, doneOn: plan.approvedOn ?? tx.today})
 }
 
 export async function assertPlanHasItems(db: Reader, {id, planId}: PlanEditionTable): Promise<void> {

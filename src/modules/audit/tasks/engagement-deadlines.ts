@@ -10,7 +10,12 @@ import {workingPaperPath, workingPapersPath} from '../fieldwork/paper/working-pa
 import {programmePath} from '../fieldwork/programme/procedure.ts'
 import {referralsPath} from '../follow-up/referral/referral.ts'
 import {loadTeamCheck, type OpenWork, summariseByPage} from './open-work.ts'
-import {findEngagementTitle, listOpenProcedures, listUnreportedEngagements} from './tasks.store.ts'
+import {
+  findEngagementTitle,
+  listAuditorsWithAccess,
+  listOpenProcedures,
+  listUnreportedEngagements,
+} from './tasks.store.ts'
 
 /** `duty` is set for the rule's deadline. Without it, the date is that of the order for a special audit. */
 type ReportDeadline = Awaited<ReturnType<typeof listUnreportedEngagements>>[number] & {dueOn: Day; duty?: string}
@@ -72,14 +77,20 @@ const engagementOf = ({engagementId: id, unitId}: Procedure) => ({id, unitId})
 export const procedureWork: OpenWork<Procedure> = {
   list: ({db}) => listOpenProcedures(db),
 
-  toTasks: async (_, {actor, ability}, open) =>
-    open
-      .filter(
-        (row) =>
-          row.officialId !== null &&
-          row.officialId === actor.officialId &&
-          can(ability, 'work', 'Engagement', engagementOf(row)),
-      )
+  /** A procedure without an auditor who can do it falls to the lead, and once it is overdue to the chief too. */
+  async toTasks(deps, caller, open) {
+    const {actor, ability} = caller
+    const today = deps.clock.today()
+    const onTeam = await loadTeamCheck(deps, caller)
+    const able = await listAuditorsWithAccess(deps.db, {today})
+    function isOwed(row: Procedure): boolean {
+      if (row.officialId !== null && row.officialId === actor.officialId) return true
+      if (able.some(({officialId}) => officialId === row.officialId)) return false
+      const isOverdue = row.dueOn !== null && row.dueOn < today
+      return onTeam(row.engagementId, 'lead') || (isOverdue && can(ability, 'lead', 'Engagement', engagementOf(row)))
+    }
+    return open
+      .filter((row) => isOwed(row) && can(ability, 'work', 'Engagement', engagementOf(row)))
       .map(({id, engagementId, subject, title, dueOn, state, notifiedOn, paperId}) => ({
         label: {key: 'myWork.procedure'},
         about: {key: 'myWork.partOf', values: {title: subject, of: title}},
@@ -91,7 +102,8 @@ export const procedureWork: OpenWork<Procedure> = {
         }),
         isAboutPublic: notifiedOn !== null,
         dueOn,
-      })),
+      }))
+  },
 
   /** The briefing is printed, so it leaves out audits that have not been announced. */
   summariseOverdue: (_, {ability}, overdue) =>

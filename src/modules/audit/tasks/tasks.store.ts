@@ -1,6 +1,7 @@
 // Queries for the auditors' tasks. They are independent of each other, so they can run concurrently.
 
 import {type Ability, cached, cachedQuery, type Reader, type SqlCondition, visible} from '#core'
+import {selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {selectUnretiredAuditorIds} from '../planning/auditor/auditor.store.ts'
@@ -27,13 +28,22 @@ export const listOwnAuditTeams = cachedQuery((db: Reader, member: Member) =>
   teams(db, member).select('engagementMember.role'),
 )
 
-const ledEngagementsQuery = cachedQuery((db: Reader, {rows, ...member}: Member & {rows: SqlCondition}) => {
-  const leading = teams(db, member).where('engagementMember.role', '=', 'lead')
-  const slots = db.selectFrom('engagementSlot').where(slotCounts(db, 'engagementSlot', member.today))
+/** Lists the officials who can open their audit work: those whose account is open and has an auditor's role. */
+export const listAuditorsWithAccess = cachedQuery((db: Reader, {today}: {today: Day}) =>
+  db
+    .selectFrom('account')
+    .select('officialId')
+    .where('closedAt', 'is', null)
+    .where('id', 'in', selectRoleHolders(db, ['auditor', 'chief-auditor'], today))
+    .where('officialId', 'in', selectUnretiredAuditorIds(db, today)),
+)
+
+/** Lists the open engagements, each with its first and last scheduled day, without checking permissions. */
+export const listOpenEngagementDates = cachedQuery((db: Reader, {today}: {today: Day}) => {
+  const slots = db.selectFrom('engagementSlot').where(slotCounts(db, 'engagementSlot', today))
   return db
     .selectFrom('engagement')
-    .select(['id', 'title', 'state', 'responseDueOn', 'notifiedOn'])
-    .select((select) => select('engagement.id', 'in', leading).as('leads'))
+    .select(['id', 'unitId', 'title', 'state', 'responseDueOn', 'notifiedOn'])
     .select(({ref}) => {
       const own = slots.where('engagementSlot.engagementId', '=', ref('engagement.id'))
       return [
@@ -41,19 +51,9 @@ const ledEngagementsQuery = cachedQuery((db: Reader, {rows, ...member}: Member &
         own.select(({fn}) => fn.max('toDay').as('day')).as('lastDay'),
       ]
     })
-    .where('engagement.id', 'in', leading)
     .where('state', 'not in', endedStates)
-    .where(rows)
     .orderBy('id')
 })
-
-/** Lists the open engagements that the auditor leads, each with its first and last scheduled day. */
-export const listEngagementsLedByAuditor = ({db, ability, officialId, today}: Omit<AuditorTaskContext, 'accountId'>) =>
-  ledEngagementsQuery(db, {
-    rows: visible(ability, 'work', 'Engagement', 'engagement'),
-    officialId,
-    today,
-  })
 
 /** Builds a query for audit procedures that have no working paper yet, or an unsigned one. */
 export const selectUnfinishedProcedures = (db: Reader) =>

@@ -3,7 +3,6 @@
 import {canSome} from '#core'
 import type {Task, TaskLoader} from '#services/tasks'
 import {bangkokDay} from '#thai'
-import {engagementPath} from '../fieldwork/engagement/engagement.ts'
 import {workingPaperAuthorIds, workingPaperPath} from '../fieldwork/paper/working-paper.ts'
 import {teamPath} from '../fieldwork/team/team.ts'
 import {findingEditionPath} from '../follow-up/finding/edition/edition.ts'
@@ -11,7 +10,6 @@ import {findingPath} from '../follow-up/finding/finding.ts'
 import {loadTeamCheck} from './open-work.ts'
 import {
   type AuditorTaskContext,
-  listEngagementsLedByAuditor,
   listEngagementsNeedingHandover,
   listPendingAgencyResponses,
   listProposedFindingChanges,
@@ -27,33 +25,11 @@ export const auditorTasks: TaskLoader = async (deps, caller) => {
   const {accountId, officialId} = actor
   const me = {db: deps.db, ability, accountId, officialId: officialId ?? '', today: deps.clock.today()}
   const onTeam = await loadTeamCheck(deps, caller)
-  const kinds = [agencyResponseTasks, findingEditionTasks, reviewNoteTasks, engagementTasks, handoverTasks]
+  const kinds = [agencyResponseTasks, findingEditionTasks, reviewNoteTasks, handoverTasks]
   return (await Promise.all(kinds.map((kind) => kind(me, onTeam)))).flat()
 }
 
 const message = (key: string, values: Record<string, string> = {}) => ({key: `myWork.${key}`, values})
-
-/**
- * Builds the tasks for engagements that the auditor leads. Depending on the status, the due date is the first scheduled
- * day, the last scheduled day, or the agency's response deadline.
- */
-async function engagementTasks(me: AuditorTaskContext): Promise<Task[]> {
-  return (await listEngagementsLedByAuditor(me)).map(({id, title, state, firstDay, lastDay, responseDueOn, ...row}) => {
-    const begins = state === 'planned' || state === 'notified' || state === 'programme-approved'
-    const stage = begins ? 'begins' : state === 'fieldwork' || state === 'response' ? state : null
-    const dueOn = (stage && {begins: firstDay, fieldwork: lastDay, response: responseDueOn}[stage]) ?? null
-    // After fieldwork, the lead auditor's work is on the list of deadlines: the report, and each overdue response.
-    const hasStep = dueOn !== null && stage !== 'response'
-    return {
-      label: message('leads'),
-      about: message(`stage.${dueOn === null ? 'plain' : stage}`, {title, state}),
-      href: engagementPath(id),
-      dueOn,
-      isAboutPublic: row.notifiedOn !== null,
-      ...(hasStep ? {verb: message(`step.${stage}`)} : {kind: 'standing' as const}),
-    }
-  })
-}
 
 const isChiefAuditor = ({ability}: AuditorTaskContext) => canSome(ability, 'lead', 'Engagement')
 

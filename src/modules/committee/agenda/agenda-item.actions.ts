@@ -1,6 +1,11 @@
 import {assertVersionUnchanged, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, notFound, type Problem} from '#lib'
-import {findOfficialsByName, provinceOfUnit, splitNameAndPositionNumber} from '#modules/personnel'
+import {
+  findOfficialsByName,
+  formatNameWithPositionNumber,
+  provinceOfUnit,
+  splitNameAndPositionNumber,
+} from '#modules/personnel'
 import type {AffectedPerson} from '#services/agenda-offers'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadCommitteeRef, meetings} from '../meeting/meeting.store.ts'
@@ -76,7 +81,7 @@ export async function resolveItemAffectedPeople(
     const {name} = splitNameAndPositionNumber(line)
     const matches = called.get(line) ?? []
     if (matches.length > 1) {
-      const posts = matches.map((official) => `${official.name} (${official.positionNumber ?? '-'})`).join(', ')
+      const posts = matches.map(formatNameWithPositionNumber).join(', ')
       problems.push({field: 'parties', message: {key: 'agenda.problem.severalCalled', values: {name, posts}}})
     }
     const [official] = matches

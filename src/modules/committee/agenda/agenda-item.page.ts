@@ -86,7 +86,7 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PageViewerConte
     title: item.title,
     crumbs: [...meetingCrumbs(row, t), {label: sitting.numbers.get(item.id) ?? item.title, href: null}],
     badge: agendaItemBadge(item.state, t),
-    lead: t('agenda.lead', {
+    lead: t(item.secrecy === 'open' ? 'agenda.leadOpen' : 'agenda.lead', {
       number: sitting.numbers.get(item.id) ?? '-',
       part: t(`agenda.part.${item.part}`),
       secrecy: t(`agenda.secrecy.${item.secrecy}`),
@@ -151,6 +151,7 @@ export function agendaItemPage(read: AgendaItemPageData, reader: PageViewerConte
     decision: buildDecisionCard(read, canEdit, reader),
     brought: read.brought,
     panels,
+    showsBookkeeping: canEdit,
     ...toHistoryViewModel(history),
   }
 }

@@ -201,7 +201,8 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
   const tied = await buildConflictOfInterestNotice(deps, sitting, item, reader)
   const now = row.state === 'open' ? buildLiveMeetingStatus(sitting, reader) : null
   const earlierNotes = await listEarlierDiscussionNotes(deps.db, item, reader)
-  show(ctx, deps, 'committee/agenda/show', {...agendaItemPage(details, reader), tied, now, earlierNotes})
+  const hasMatter = Boolean(item.background || details.minutes) || earlierNotes.length > 0
+  show(ctx, deps, 'committee/agenda/show', {...agendaItemPage(details, reader), tied, now, earlierNotes, hasMatter})
 }
 
 export function interestDeclarationRoutes(router: Routes, deps: Deps): void {

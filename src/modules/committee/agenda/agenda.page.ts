@@ -18,7 +18,7 @@ export function buildAgendaSections(
 ) {
   const {row} = file
   const changes = canEdit && !isMeetingOver(row)
-  return agendaParts.map((part) => ({
+  const sections = agendaParts.map((part) => ({
     part,
     name: reader.t(`agenda.part.${part}`),
     add: changes ? `${meetingPath(row.id)}/items/new?part=${part}` : null,
@@ -30,6 +30,7 @@ export function buildAgendaSections(
         confirm: findPendingMinutesConfirmationPath(file, item, unconfirmed),
       })),
   }))
+  return sections.map((each) => ({...each, isShown: changes || each.items.length > 0 || Boolean(each.withheld)}))
 }
 
 function buildItemRow(file: FullMeetingData, item: AgendaItemTable, canEdit: boolean, {t}: PageViewerContextWithActor) {

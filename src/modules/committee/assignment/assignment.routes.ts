@@ -144,12 +144,23 @@ export function assignmentRoutes(router: Routes, deps: Deps): void {
     messages: 'assignment',
     lead: 'assignment.lead',
     todo: 'assignment.noneTodo',
+    exportEvent: {type: 'committee.assignments.exported'},
     allows: (ability) =>
       canSome(ability, 'answer', resolutionTaskSubject) || canSome(ability, 'answer', oversightLetterSubject),
     items: (reader) => ownAssignments(deps, reader),
     columns: [
       {label: 'resolution.task.dueOn', arranged: {name: 'dueOn'}, of: (it) => it.dueOn, isDay: true, as: 'nowrap'},
-      {label: 'assignment.field.state', arranged: {name: 'state'}, of: (it) => it.badge},
+      {
+        label: 'assignment.field.state',
+        arranged: {name: 'state'},
+        ranks: [
+          'resolutions.tasks.late',
+          'assignment.state.waiting',
+          'assignment.state.underway',
+          'assignment.state.done',
+        ],
+        of: (it) => it.badge,
+      },
     ],
   })
   listRoutes(router, deps, list)

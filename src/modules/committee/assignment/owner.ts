@@ -4,6 +4,7 @@ import type {Problem} from '#lib'
 import {
   buildUnitColumnAllowedValues,
   findOfficialsByName,
+  formatNameWithPositionNumber,
   loadUnitDirectoryOnDate,
   provinceOfUnit,
   toImportUnits,
@@ -45,7 +46,7 @@ export async function createTaskOwnerResolver(db: Reader, unitId: string): Promi
     const [official, other] = namesakes
     if (!official) return {owner: nobody, problems: []}
     if (!other) return {owner: {...nobody, who: official.name, ownerOfficialId: official.id}, problems: []}
-    const posts = namesakes.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
+    const posts = namesakes.map(formatNameWithPositionNumber).join(', ')
     return {owner: nobody, problems: [buildFieldError('who', 'agenda.problem.severalCalled', {name: who, posts})]}
   }
 }

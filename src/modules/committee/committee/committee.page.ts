@@ -48,10 +48,14 @@ export function committeePage(
     }),
     status: row.closedOn === null ? null : {tone: 'neutral', label: t('committee.closed')},
     add: keeps ? `${path}/members/new` : null,
+    seatAll: keeps && members.length === 0 ? `${path}/members/all` : null,
     planMeeting: keeps ? `/meetings/new?committee=${row.id}` : null,
     menu: keeps
       ? [
           {label: t('committee.form.change.title'), href: `${path}/change`, icon: 'pencil'},
+          ...(members.length > 0
+            ? [{label: t('committee.form.seating.title'), href: `${path}/members/all`, icon: 'people'}]
+            : []),
           {label: t('committee.form.import.title'), href: `${path}/members/import`, icon: 'people'},
           {label: t('pastMeeting.form.import.title'), href: `${path}/resolutions/import`, icon: 'file'},
           {label: t('committee.form.closure.title'), href: `${path}/closure`, icon: 'circle-minus'},
@@ -186,7 +190,7 @@ function buildMemberRow(
  * links, or null if the user may not edit. `isVacant` means that the member has left and has no successor.
  */
 const buildInactiveMemberRow = (
-  seat: CommitteeMemberTable & {hasDeparted?: true},
+  seat: CommitteeMemberTable & {hasDeparted?: true; isSucceeded?: true},
   keeps: string | null,
   isVacant: boolean,
   {t}: PageViewerContext,
@@ -197,7 +201,11 @@ const buildInactiveMemberRow = (
   lastDay: seat.endedOn === null ? null : addDays(seat.endedOn, -1),
   reason: seat.hasDeparted ? t('committee.departed') : seat.endedReason,
   end: keeps && isVacant ? `${keeps}/members/${seat.id}/end` : null,
-  resume: keeps && isVacant && !seat.hasDeparted ? `${keeps}/members/${seat.id}/resumption` : null,
+  renew: keeps && seat.isSucceeded && seat.endedReason === null ? `${keeps}/members/${seat.id}/renewal` : null,
+  resume:
+    keeps && isVacant && !seat.hasDeparted && seat.endedReason !== null
+      ? `${keeps}/members/${seat.id}/resumption`
+      : null,
   withdraw: keeps && `${keeps}/members/${seat.id}/withdrawal`,
 })
 

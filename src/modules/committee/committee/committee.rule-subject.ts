@@ -1,15 +1,16 @@
 // Loads the data about committees that the compliance rules check, for many committees at once.
 import {can} from '#core'
-import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
+import {type RuleRecord, type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
 import {pluckIds, readJson} from '#lib'
 import {addDays, type Day, daysBetween} from '#thai'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
+import {type ChairRole, chairRoles, findChairRole} from './chair-role.ts'
 import {allCommittees} from './committee.store.ts'
 import {wordSeatDeadline} from './committee.tasks.ts'
 import {isCommitteeOpenOn} from './committee.ts'
 import {listCommitteeSeats} from './member.store.ts'
 import {isSeatOccupiedOn} from './member.ts'
-import {filterCivilServantIds} from './member-record.store.ts'
+import {filterCivilServantIds, listCommitteeIdsOfOfficials} from './member-record.store.ts'
 import {findFormToFixCommitteeBreach} from './resolving-forms.ts'
 import {
   calculateTermYears,
@@ -22,7 +23,6 @@ import {listVacanciesAndRenewalsToCheck} from './successions.ts'
 
 /** The committee types that the compliance rules distinguish. Types without their own law count as `other`. */
 const evaluatedKinds = ['ocsc-subcommittee', 'good-governance', 'ethics', 'audit', 'fact-finding', 'other'] as const
-const chairRoles = ['governor', 'inspector', 'other'] as const
 const expertFields = ['human-resources', 'management', 'law'] as const
 
 const messageKeys = (values: readonly string[], area: string) =>
@@ -128,11 +128,13 @@ export function buildCommitteeFacts(
   seats: readonly CommitteeMemberTable[],
   civilServants: ReadonlySet<string>,
   day: Day,
+  chairRole?: ChairRole,
 ) {
   const sitting = seats.filter((seat) => isSeatOccupiedOn(seat, day))
   const as = (capacity: string) => sitting.filter((seat) => seat.capacity === capacity)
-  const [chair] = as('chair')
   const experts = as('expert')
+  const covered = [...new Set(experts.flatMap(({fields}) => (fields === null ? [] : readJson(fields))))]
+  const areFieldsKnown = covered.length === expertFields.length || experts.every(({fields}) => fields !== null)
   const elected = as('elected')
   const ministries = elected.flatMap(({ministry}) => ministry ?? [])
   const [vacancy] = listSeatVacancies(seats, day)
@@ -146,10 +148,10 @@ export function buildCommitteeFacts(
     termDaysLeftAtVacancy: vacancy?.daysLeft ?? 0,
   }
   const composition = {
-    ...(chair ? {chairRole: chair.office === 'governor' || chair.office === 'inspector' ? chair.office : 'other'} : {}),
+    ...(chairRole && {chairRole}),
     viceChairs: as('vice-chair').length,
     experts: experts.length,
-    expertFields: [...new Set(experts.flatMap(({fields}) => (fields === null ? [] : readJson(fields))))],
+    ...(areFieldsKnown && {expertFields: covered}),
     expertsFromCivilServiceHere: experts.filter(({officialId}) => civilServants.has(officialId ?? '')).length,
     officials: elected.length,
     ...(ministries.length === elected.length
@@ -209,15 +211,16 @@ export const committeeRuleSubject: RuleSubject = {
     const experts = seats.flatMap(({capacity, officialId}) => (capacity === 'expert' && officialId ? officialId : []))
     const civilServants = await filterCivilServantIds(db, experts)
     const law = await loadTermRules(deps)
-    return rows.map((row) => {
+    const records: RuleRecord[] = []
+    for (const row of rows) {
       const own = byCommittee.get(row.id) ?? []
       const closedOn = isCommitteeOpenOn(row, day) ? null : row.closedOn
       const lastDay = closedOn === null ? day : addDays(closedOn, -1)
-      return {
+      records.push({
         id: row.id,
         label: row.name,
         unitId: row.unitId,
-        facts: buildCommitteeFacts(row, own, civilServants, lastDay),
+        facts: buildCommitteeFacts(row, own, civilServants, lastDay, await findChairRole(db, row.kind, own, lastDay)),
         occurrences: {
           ...listVacanciesAndRenewalsToCheck(row.kind === 'ocsc-subcommittee' ? own : [], {
             day: lastDay,
@@ -226,11 +229,19 @@ export const committeeRuleSubject: RuleSubject = {
           }),
           ...(closedOn !== null && lapsedComposition),
         },
-      }
-    })
+      })
+    }
+    return records
   },
-  // A change to an official triggers a new check, because a seat ends when its holder leaves.
-  touchedBy: {hears: ['Official'], ids: async (db) => pluckIds(await allCommittees(db))},
+  // A change to a member triggers a new check, because a seat ends when its holder leaves.
+  touchedBy: {
+    hears: ['Official'],
+    ids: (db, events) =>
+      listCommitteeIdsOfOfficials(
+        db,
+        events.map(({subjectId}) => subjectId),
+      ),
+  },
   deadlineTask: wordSeatDeadline,
   mend: findFormToFixCommitteeBreach,
   mayMend: (ability, record) => can(ability, 'edit', 'Committee', record),

@@ -65,6 +65,14 @@ export async function filterCivilServantIds(db: Reader, officialIds: readonly st
   return new Set(rows.map(({id}) => id))
 }
 
+/** Lists the committees in which these officials have or had a seat in their own name. */
+export async function listCommitteeIdsOfOfficials(db: Reader, officialIds: readonly string[]): Promise<string[]> {
+  const rows = await readInBatches(new Set(officialIds), (batch) =>
+    db.selectFrom('committeeMember').select('committeeId').where('officialId', 'in', batch),
+  )
+  return rows.map(({committeeId}) => committeeId)
+}
+
 const selectSeatCandidates = (db: Reader, ability: Ability) =>
   db
     .selectFrom('official')

@@ -65,7 +65,8 @@ async function resolveOfficial(tx: Tx, field: string, id: string | null | undefi
 async function resolveExternalMember(tx: Tx, {name, post = null, inspector, accountName}: Partial<NewMember>) {
   const accountId = accountName ? await findOpenAccountId(tx.db, accountName.toLowerCase()) : null
   if (accountName && accountId === null) throw invalidField('accountName', 'committee.problem.noAccount')
-  return {name: name ?? '', post, accountId, office: inspector ? ('inspector' as const) : null}
+  const office: SeatHolder['office'] = inspector ? 'inspector' : inspector === false ? 'other' : null
+  return {name: name ?? '', post, accountId, office}
 }
 
 const toDetailColumns = ({fields, otherCommittees, localExecutive}: Partial<NewMember>) => ({

@@ -18,15 +18,19 @@ const expertise = (values: readonly string[]) =>
 const detailFields = {
   name: asRemovableField(field.text(255, {label: 'committee.personName'})),
   post: field.text(255, {label: 'committee.post', help: 'committee.postHelp', optional: true}),
-  inspector: asRemovableField(field.checkbox({label: 'committee.inspector', optional: true})),
+  inspector: field.yesNo({label: 'committee.inspector'}),
   accountName: field.text(40, {label: 'committee.accountName', help: 'committee.accountNameHelp', optional: true}),
   fields: asRemovableField(expertise([])),
   otherCommittees: asRemovableField(
-    field.integer(0, 99, {label: 'committee.otherCommittees', help: 'committee.otherCommitteesHelp'}),
+    field.integer(0, 99, {label: 'committee.otherCommittees', help: 'committee.otherCommitteesHelp', optional: true}),
   ),
   ministry: field.text(255, {label: 'committee.ministry', help: 'committee.ministryHelp', optional: true}),
   localExecutive: asRemovableField(
-    field.radios(['yes', 'no'], 'layout', {label: 'committee.localExecutive', help: 'committee.localExecutiveHelp'}),
+    field.radios(['yes', 'no'], 'layout', {
+      label: 'committee.localExecutive',
+      help: 'committee.localExecutiveHelp',
+      optional: true,
+    }),
   ),
 }
 
@@ -47,7 +51,7 @@ export function adaptMemberDetailFields({way, capacity}: SeatAppointmentType, {e
 }
 
 const toDay = field.date({label: 'committee.toDay', help: 'committee.toDayHelp', optional: true})
-const termFields = {letter: committeeLetterField, fromDay: field.date({label: 'committee.fromDay'}), toDay}
+export const termFields = {letter: committeeLetterField, fromDay: field.date({label: 'committee.fromDay'}), toDay}
 
 export const validateMemberTerm = ({fromDay, toDay}: {fromDay?: Day; toDay?: Day | null}) =>
   fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'committee.problem.endsBeforeItBegins')] : []

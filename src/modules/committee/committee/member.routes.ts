@@ -258,7 +258,7 @@ function seatRoutes(router: Routes, deps: Deps): void {
     merges: true,
     values: async ({entry: seat}) => ({
       ...seat,
-      inspector: seat.office === 'inspector',
+      inspector: seat.office === 'inspector' ? 'yes' : seat.office === 'other' ? 'no' : null,
       accountName:
         deriveSeatAppointmentType(seat).way === 'person' ? await findMemberUsername(deps.db, seat.accountId) : null,
       fields: readJson(seat.fields ?? '[]'),

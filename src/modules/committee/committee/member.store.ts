@@ -20,6 +20,7 @@ import {
   isSeatOccupiedOn,
   seatRolesEndingOnLeavingOffice,
 } from './member.ts'
+import {endSucceededSeats} from './seat-status.ts'
 
 /**
  * A committee seat with the person who holds it on a date. `name` is null for an ex officio seat whose position has
@@ -43,9 +44,9 @@ type Person = {name: string; officialId: string | null; accountId: string | null
 
 /**
  * A seat with its province. If `hasDeparted`, `endedOn` is not the stored value but the date on which the holder left
- * the service or office, according to the personnel register.
+ * the service or office, according to the personnel register. If `isSucceeded`, it is the successor's first day.
  */
-type SeatRow = CommitteeMemberTable & {provinceId: string; hasDeparted?: true}
+export type SeatRow = CommitteeMemberTable & {provinceId: string; hasDeparted?: true; isSucceeded?: true}
 
 const seatRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db
@@ -69,7 +70,7 @@ function endSeatAtDeparture(seat: SeatRow, day: Day | null): SeatRow {
   return {...seat, endedOn: day > seat.fromDay ? day : seat.fromDay, hasDeparted: true}
 }
 
-/** All seats of these committees, past ones included. */
+/** All seats of these committees, past ones included. Rules, pages, invitations and the quorum all read this list. */
 export const listCommitteeSeats = cached(async (db, committeeIds: readonly string[]): Promise<SeatRow[]> => {
   const found: SeatRow[] = []
   await inBatches([...new Set(committeeIds)], async (ids) => found.push(...(await seatRows(db, {ids}))))
@@ -78,10 +79,11 @@ export const listCommitteeSeats = cached(async (db, committeeIds: readonly strin
     found.map(({officialId}) => officialId),
     'recorded',
   )
-  return found
+  const seats = found
     .filter((seat) => !isWithdrawn(seat))
     .map((seat) => endSeatAtDeparture(seat, findDepartureDate(timelineOf(seat.officialId), {since: seat.fromDay})))
     .sort(compareSeats)
+  return [...Map.groupBy(seats, ({committeeId}) => committeeId).values()].flatMap(endSucceededSeats).sort(compareSeats)
 })
 
 /**

@@ -5,7 +5,7 @@ import type {CommitteeMemberTable as Seat} from '../tables.ts'
 import {committeePath} from './committee.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
 import {listCommitteeSeats} from './member.store.ts'
-import {isSeatOccupiedOn} from './member.ts'
+import {deriveSeatAppointmentType, isSeatOccupiedOn} from './member.ts'
 import {filterCivilServantIds} from './member-record.store.ts'
 import {
   calculateTermYears,
@@ -67,10 +67,15 @@ async function compositionForm(
   if (counted)
     return stateOf(counted) === 'over' ? seatForm(newest(inCapacity(counted)), 'end') : appointmentForm(id, counted)
   switch (fact) {
-    case 'chairRole':
-      return successorForm(inCapacity('chair')[0]) ?? appointmentForm(id, 'chair')
+    case 'chairRole': {
+      const [chair] = inCapacity('chair')
+      const isAsked = chair && deriveSeatAppointmentType(chair).way === 'person'
+      return (isAsked ? seatForm(chair, 'change') : undefined) ?? successorForm(chair) ?? appointmentForm(id, 'chair')
+    }
     case 'expertFields':
-      return stateOf('expert') === 'short' ? appointmentForm(id, 'expert') : seatForm(newest(experts), 'change')
+      return stateOf('expert') === 'short'
+        ? appointmentForm(id, 'expert')
+        : seatForm(experts.find(({fields}) => fields === null) ?? newest(experts), 'change')
     case 'expertsFromCivilServiceHere': {
       const civilServants = await filterCivilServantIds(
         deps.db,

@@ -10,7 +10,7 @@ import {isSeatOccupiedOn} from './member.ts'
 export type SeatTerm = Pick<
   CommitteeMemberTable,
   'id' | 'capacity' | 'name' | 'officialId' | 'fromDay' | 'toDay' | 'endedOn' | 'replacesId'
-> & {hasDeparted?: true}
+> & {hasDeparted?: true; isSucceeded?: true}
 
 /** The last day of a term that begins on this day. */
 export const calculateTermEndDate = (fromDay: Day, years: number): Day => addDays(addMonths(fromDay, years * 12), -1)
@@ -31,14 +31,58 @@ export function calculateTermYears({fromDay, toDay}: Pick<SeatTerm, 'fromDay' | 
  */
 export type Vacancy = {seat: SeatTerm; since: Day; daysLeft: number}
 
+/**
+ * Maps each seat's ID to its successor. If an appointment names no predecessor, the new member succeeds the longest
+ * waiting seat of the same capacity that fell vacant during the current term, or whose term has ended.
+ */
+export function mapSeatSuccessors<S extends SeatTerm>(seats: readonly S[]): Map<string, S> {
+  const successors = new Map(seats.flatMap((seat) => (seat.replacesId ? [[seat.replacesId, seat] as const] : [])))
+  const newcomers = new Set(
+    seats.filter(({replacesId}) => replacesId === null).sort((a, b) => a.fromDay.localeCompare(b.fromDay)),
+  )
+  const openings = seats.flatMap((seat) => {
+    const {id, fromDay, toDay, endedOn} = seat
+    if (toDay === null || endedOn === fromDay || successors.has(id)) return []
+    return endedOn !== null && endedOn <= toDay ? {seat, from: endedOn, to: toDay} : {seat, from: toDay, to: null}
+  })
+  for (const {seat, from, to} of openings.sort((a, b) => a.from.localeCompare(b.from))) {
+    const successor = [...newcomers].find(
+      ({capacity, fromDay}) =>
+        capacity === seat.capacity && fromDay > seat.fromDay && fromDay >= from && (to === null || fromDay <= to),
+    )
+    if (!successor) continue
+    successors.set(seat.id, successor)
+    newcomers.delete(successor)
+  }
+  return successors
+}
+
+const hasBegun = (seat: SeatTerm | undefined, day: Day) => seat !== undefined && seat.fromDay <= day
+
+/**
+ * Ends each membership of one committee on the day on which its successor begins. This matters if the appointment named
+ * no predecessor, because no end is then stored. Such a seat is marked `isSucceeded`.
+ */
+export function endSucceededSeats<S extends SeatTerm>(seats: readonly S[]): S[] {
+  const successors = mapSeatSuccessors(seats)
+  return seats.map((seat) => {
+    const endedOn = successors.get(seat.id)?.fromDay
+    if (!endedOn || (seat.endedOn !== null && seat.endedOn <= endedOn)) return seat
+    const {hasDeparted: _, ...stored} = seat
+    return {...stored, endedOn, isSucceeded: true} as S
+  })
+}
+
 /** Vacancies on a day, the oldest first. Once the term is over, its seats no longer count as vacant. */
 export function listSeatVacancies(seats: readonly SeatTerm[], day: Day): Vacancy[] {
-  const taken = new Set(seats.flatMap(({replacesId, fromDay}) => (replacesId && fromDay <= day ? replacesId : [])))
+  const successors = mapSeatSuccessors(seats)
   return seats
     .flatMap((seat): Vacancy[] => {
       const {id, toDay, endedOn} = seat
       const isOpen = toDay !== null && endedOn !== null && endedOn <= day && endedOn <= toDay && toDay >= day
-      return isOpen && !taken.has(id) ? [{seat, since: endedOn, daysLeft: daysBetween(endedOn, toDay) + 1}] : []
+      return isOpen && !hasBegun(successors.get(id), day)
+        ? [{seat, since: endedOn, daysLeft: daysBetween(endedOn, toDay) + 1}]
+        : []
     })
     .sort((a, b) => a.since.localeCompare(b.since))
 }

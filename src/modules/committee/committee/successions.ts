@@ -3,6 +3,7 @@ import type {Occurrence} from '#core/rules'
 import {type Day, daysBetween, formatDay} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 import {
+  mapSeatSuccessors,
   type SeatTerm,
   seatVacancyDeadlineRuleId,
   subcommitteeRenewalRuleId,
@@ -12,7 +13,7 @@ import {
 type Seat = SeatTerm & Pick<CommitteeMemberTable, 'endedReason'>
 
 export const findSeatSuccessor = <S extends SeatTerm>({id}: SeatTerm, seats: readonly S[]): S | undefined =>
-  seats.find(({replacesId}) => replacesId === id)
+  mapSeatSuccessors(seats).get(id)
 
 /** The seats that were left before the end of their term. A member who was directly succeeded left no vacancy. */
 function vacanciesUntil(seats: readonly Seat[], day: Day) {
@@ -21,7 +22,7 @@ function vacanciesUntil(seats: readonly Seat[], day: Day) {
       const {id, fromDay, toDay, endedOn: since} = seat
       if (toDay === null || since === null || since === fromDay || since > toDay || since > day) return []
       const filledOn = findSeatSuccessor(seat, seats)?.fromDay ?? null
-      if (filledOn !== null && seat.endedReason === null && !seat.hasDeparted) return []
+      if (filledOn !== null && (seat.isSucceeded || (seat.endedReason === null && !seat.hasDeparted))) return []
       return {id, since, toDay, filledOn}
     })
     .sort((one, other) => one.since.localeCompare(other.since))
@@ -33,19 +34,15 @@ export const listMembersAtTermEnd = <S extends SeatTerm>(seats: readonly S[], la
 
 /**
  * Returns the date on which a committee seat was filled again after its term ended, or null. This is normally the
- * successor's start date. A seat may have no successor, because the new committee can be smaller. It then counts as
- * renewed once its holder has left and any new member has the same role.
+ * successor's start date. A seat may have no successor, because the new committee can be smaller. Once its holder
+ * has left, it counts as renewed on the day on which the first new member with the same role began.
  */
 export function seatRenewalDate(seat: SeatTerm, seats: readonly SeatTerm[]): Day | null {
   const successor = findSeatSuccessor(seat, seats)
-  if (successor) return successor.fromDay
   const {toDay, endedOn} = seat
-  if (toDay === null || endedOn === null) return null
-  const [first] = seats
-    .flatMap(({capacity, fromDay}) => (capacity === seat.capacity && fromDay >= toDay ? fromDay : []))
-    .sort()
-  if (first === undefined) return null
-  return first > endedOn ? first : endedOn
+  if (successor?.replacesId || seat.isSucceeded || toDay === null || endedOn === null) return successor?.fromDay ?? null
+  const starts = seats.flatMap(({capacity, fromDay}) => (capacity === seat.capacity && fromDay >= toDay ? fromDay : []))
+  return starts.sort()[0] ?? null
 }
 
 /**

@@ -222,8 +222,17 @@ export const onlineMeetingSafeguardsCorrection = meetings.correction({
   guard(_, {electronic}) {
     if (electronic !== 1) throw conflict('correction.problem.notElectronic')
   },
-  apply: (tx, row, {controls, reason}: MeetingSafeguardsCorrectionInput) =>
-    meetings.change(tx, row, {electronicControls: JSON.stringify(controls)}, 'changed', {reason}),
+  apply: (tx, row, {controls, missingControls, reason}: MeetingSafeguardsCorrectionInput) =>
+    meetings.change(
+      tx,
+      row,
+      {
+        electronicControls: JSON.stringify(controls),
+        missingControls: missingControls.length > 0 ? JSON.stringify(missingControls) : null,
+      },
+      'changed',
+      {reason},
+    ),
 })
 
 type Decided = {row: MeetingTable; item: AgendaItemTable; resolution: ResolutionTable}

@@ -4,7 +4,7 @@ import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, multipleChoiceSchema, requiredCheckboxIdsSchema} from '#web/fields'
 import {agendaItemFields} from '../agenda/agenda-item.fields.ts'
 import {meetingFields} from '../meeting/meeting.fields.ts'
-import {clockTimeSchema} from '../meeting/meeting.ts'
+import {clockTimeSchema, electronicMeetingSafeguards} from '../meeting/meeting.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import {alternativeDecisionField, resolutionTextField, voteCountFields} from '../resolution/resolution.fields.ts'
 
@@ -27,8 +27,20 @@ export type MeetingRecordInput = Input<typeof meetingRecordFields>
 export const meetingNumberFields = {number: field.integer(1, 999, {label: 'meeting.field.number'}), reason}
 export type MeetingNumberInput = Input<typeof meetingNumberFields>
 
-export const meetingSafeguardsCorrectionFields = {controls: meetingFields.controls, reason}
+export const meetingSafeguardsCorrectionFields = {
+  controls: meetingFields.controls,
+  missingControls: field.checkboxes(electronicMeetingSafeguards, 'meeting.control', {optional: true}),
+  reason,
+}
 export type MeetingSafeguardsCorrectionInput = Input<typeof meetingSafeguardsCorrectionFields>
+
+export const validateMeetingSafeguards = ({
+  controls = [],
+  missingControls = [],
+}: Partial<MeetingSafeguardsCorrectionInput>) =>
+  missingControls.some((each) => controls.includes(each))
+    ? [buildFieldError('missingControls', 'correction.controls.both')]
+    : []
 
 export const voteCorrectionFields = {
   ...voteCountFields,

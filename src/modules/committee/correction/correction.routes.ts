@@ -1,5 +1,5 @@
 import type {Deps, Reader, Translate} from '#core'
-import {conflict, pluckIds, readJson} from '#lib'
+import {conflict, pluckIds} from '#lib'
 import {bangkokDateTime} from '#thai'
 import {type Ctx, correctionForm, correctionReason, formGroup, type Routes, withdrawalForm} from '#web'
 import {listAgendaItemParties, listAgendaItemPositions} from '../agenda/agenda-item.store.ts'
@@ -7,7 +7,7 @@ import {agendaItemRoute, createAgendaItemFormGroup, loadItemWithLiveMeeting} fro
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {listUnstartedMeetings, type MeetingRow} from '../meeting/meeting.store.ts'
-import {isMeetingFromPaper, meetingPath, meetingRoomPath} from '../meeting/meeting.ts'
+import {isMeetingFromPaper, meetingPath, meetingRoomPath, readMeetingSafeguards} from '../meeting/meeting.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
 import {buildMemberSelectOptions, meetingCrumbs, requireEditableMeeting} from '../meeting/meeting-reading.ts'
 import {adaptWidgetsToVoteMethod, buildRollCallVoteFields} from '../resolution/resolution.fields.ts'
@@ -31,6 +31,7 @@ import {
   meetingNumberFields,
   meetingRecordFields,
   meetingSafeguardsCorrectionFields,
+  validateMeetingSafeguards,
   validateRetroactiveRecusal,
   voteCorrectionFields,
 } from './correction.fields.ts'
@@ -104,7 +105,8 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     ...correctionForm(deps, onlineMeetingSafeguardsCorrection),
     fields: meetingSafeguardsCorrectionFields,
     messages: 'meeting',
-    values: (row) => ({controls: readJson(row.electronicControls ?? '[]')}),
+    values: readMeetingSafeguards,
+    check: validateMeetingSafeguards,
   })
   meetingForm('reopening', {
     path: `${meetingPath(':id')}/reopening`,
@@ -195,12 +197,12 @@ export function correctionRoutes(router: Routes, deps: Deps): void {
     widgets: ({resolution}) => adaptWidgetsToVoteMethod(votingMethod(resolution)),
     questions: ({sitting, item}, input) =>
       listVoteWarningsToConfirm(input, listClosedItemParticipants(sitting, item, sitting.recusals)),
-    async values({resolution: {id, votesFor, votesAgainst, casting, text, instead}}) {
+    async values({resolution: {id, votesFor, votesAgainst, abstained, casting, text, instead}}) {
       const choices = (await listResolutionBallots(deps.db, id)).map(({memberId, choice}) => [
         `choice-${memberId}`,
         choice,
       ])
-      return {for: votesFor, against: votesAgainst, casting, text, instead, ...Object.fromEntries(choices)}
+      return {for: votesFor, against: votesAgainst, abstained, casting, text, instead, ...Object.fromEntries(choices)}
     },
     version: ({item}) => item.version,
     page: ({item, resolution}, t) => ({

@@ -24,10 +24,12 @@ export async function replaceBallots(
   choices: ReadonlyMap<string, VoteChoice | null>,
 ) {
   const before = await db.selectFrom('ballot').selectAll().where('resolutionId', '=', resolutionId).execute()
-  const reasonOf = (id: string) =>
-    before.find((it) => it.memberId === id && it.choice === choices.get(id))?.reason ?? null
+  function dissentOf(id: string) {
+    const ballot = before.find((it) => it.memberId === id && it.choice === choices.get(id))
+    return {reason: ballot?.reason ?? null, withoutReason: ballot?.withoutReason ?? null}
+  }
   const rows = [...choices].flatMap(([memberId, choice]) =>
-    choice === null ? [] : [{id: newId(), resolutionId, memberId, choice, reason: reasonOf(memberId)}],
+    choice === null ? [] : [{id: newId(), resolutionId, memberId, choice, ...dissentOf(memberId)}],
   )
   await db.deleteFrom('ballot').where('resolutionId', '=', resolutionId).execute()
   if (rows.length > 0) await db.insertInto('ballot').values(rows).execute()

@@ -2,7 +2,6 @@
 import {type Caller, type Deps, type Tx, translator} from '#core'
 import {invalid, type Problem} from '#lib'
 import {buildAllowedValuesMatcher, cleanCell, type ImportTableDefinition, type TableRow} from '#lib/tables'
-import {findOfficialsByName, provinceOfUnit} from '#modules/personnel'
 import {
   type ImportHandler,
   type ImportParameters,
@@ -17,9 +16,10 @@ import {committees} from '../committee/committee.store.ts'
 import {committeePath} from '../committee/committee.ts'
 import {type CommitteeRequirements, committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {appointCommitteeMember} from '../committee/member.actions.ts'
-import {type NewMember, validateMemberTerm} from '../committee/member.fields.ts'
+import {validateMemberTerm} from '../committee/member.fields.ts'
 import {listCommitteeSeats} from '../committee/member.store.ts'
-import {exOfficioOffices, isSeatOccupiedOn, type MemberSource} from '../committee/member.ts'
+import {isSeatOccupiedOn, type MemberSource} from '../committee/member.ts'
+import {resolveMemberName} from '../committee/seating.actions.ts'
 import type {CommitteeTable} from '../tables.ts'
 
 const thai = translator('th')
@@ -75,21 +75,6 @@ export function buildMemberImportFormat(kind: CommitteeRequirements): ImportTabl
       {field: 'ministry', heading: 'กระทรวง', kind: 'text'},
     ],
   }
-}
-
-type Named = Partial<NewMember> & {way: MemberSource}
-
-/**
- * Resolves a name in the sheet to an office, an official, or else an external person. Returns null if several officials
- * have that name.
- */
-async function resolveMemberName(tx: Tx, {unitId}: CommitteeTable, written: string): Promise<Named | null> {
-  const office = exOfficioOffices.find(({name}) => written.startsWith(name))
-  if (office) return {way: 'post', positionId: office.office, name: office.name}
-  const called = await findOfficialsByName(tx.db, await provinceOfUnit(tx.db, unitId), [written])
-  const [official, other] = called.get(written) ?? []
-  if (other) return null
-  return official ? {way: 'official', officialId: official.id} : {way: 'person', name: written}
 }
 
 /**

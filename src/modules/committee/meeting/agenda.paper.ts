@@ -121,6 +121,7 @@ const enclosureLines = ({id, enclosureGaps}: AgendaItemTable, number: string, fi
 export async function loadAgendaViewOptions(db: Reader, itemIds: ReadonlySet<string>) {
   const files = (await filesOfRecords(db, agendaItemSubject, [...itemIds])).filter(({sealed}) => !sealed)
   return {
+    withholdsOnce: true,
     may: (what: string) => itemIds.has(what) || what.startsWith(fileNamePassagePrefix),
     fill: Object.fromEntries(
       files.flatMap(({id, name}) => [

@@ -1,10 +1,11 @@
 // The meeting notice (หนังสือเชิญประชุม): the letter that invites members to a meeting, or notifies them of its
 // postponement.
 
-import type {Deps, Tx} from '#core'
+import type {Deps, Reader, Tx} from '#core'
 import {invalidField, orNotFound} from '#lib'
 import {loadOfficeNames} from '#services/approvals'
 import {
+  applyWording,
   archiveIssuedDocument,
   buildBodyFromStandardWording,
   type DocumentBody,
@@ -23,6 +24,7 @@ import {type MeetingRow, meetingById, meetings} from './meeting.store.ts'
 import {
   calculateMeetingNoticeDeadline,
   invitationPath,
+  isInquiryCommittee,
   isPostponementLetterPending,
   meetingPath,
   toMeetingRecordRef,
@@ -42,8 +44,13 @@ export const invitationTemplate: DocumentTemplate = {
       row.noticeSentOn ?? deps.clock.today(),
     )
     const {document, wording} = invitationBody(row)
-    const sheet = invitationSheet(row, office, highestSecrecyLabel(await listAllAgendaItems(db, id)), document)
-    return {model: {...sheet, signerName}, wording, named: [getMeetingCommitteeRef(row)]}
+    const drawn = {
+      model: {...invitationSheet(row, office, document), signerName},
+      wording,
+      named: [getMeetingCommitteeRef(row)],
+    }
+    const edited = await applyWording(db, invitationTemplate.name, id, drawn)
+    return {...drawn, model: {...drawn.model, secrecy: await findInvitationSecrecy(db, row, edited.model)}}
   },
   async requireAuthor(_, db, {ability}, id) {
     const row = await meetings.require(db, ability, id, 'edit')
@@ -52,6 +59,17 @@ export const invitationTemplate: DocumentTemplate = {
   },
   recordNumber: recordPostponementNumber,
   unkept: unarchivedDocumentsQuery('invitation', 'meeting', 'noticeSentOn'),
+}
+
+/**
+ * Finds the secrecy mark of an invitation. Secret items are sent separately, so only an item whose title the letter
+ * mentions makes it secret. The very name of an inquiry committee can identify its case.
+ */
+export async function findInvitationSecrecy(db: Reader, row: MeetingRow, model: object): Promise<string | null> {
+  const toSearchText = (value: unknown) => JSON.stringify(value).slice(1, -1).replace(/\s/g, '')
+  const text = toSearchText(model)
+  const items = await listAllAgendaItems(db, row.id)
+  return highestSecrecyLabel(items.filter(({title}) => isInquiryCommittee(row) || text.includes(toSearchText(title))))
 }
 
 /** Stores the number and date of a signed postponement. @throws Refusal invalid: the letter is dated too late */
@@ -109,15 +127,13 @@ function invitationBody(row: MeetingRow) {
 /** Removes a leading Thai 'because' from a reason, since the letter's sentence already contains that word. */
 const withoutBecause = (reason: string): string => reason.replace(/^(เนื่องจาก|เนื่องด้วย|เพราะว่า|เพราะ)\s*/, '')
 
-function invitationSheet(row: MeetingRow, office: string, secrecy: string | null, document: DocumentBody) {
+function invitationSheet(row: MeetingRow, office: string, document: DocumentBody) {
   const {nth} = buildMeetingHeading(row)
   const committee = prependSpaceIfAbbreviated(row.committeeName)
   return {
     title: `${row.postponedFrom === null ? 'ขอเชิญประชุม' : 'ขอเลื่อนการประชุม'}${committee} ${nth}`,
     crumbs: [],
     back: meetingPath(row.id),
-    // The letter carries a secrecy mark if it encloses the documents of secret items.
-    secrecy,
     letter: row.noticeLetter,
     office,
     date: row.noticeSentOn === null ? null : formatDay(row.noticeSentOn, 'th', 'long'),

@@ -74,10 +74,17 @@ export async function loadPresentOrExcusedMembers(db: Reader, meetingIds: string
   return found
 }
 
-/** Events that change whether or when a meeting takes place. */
-const schedulingEventTypes = ['planned', 'changed', 'postponed', 'cancelled', 'failed', 'ended', 'copied'].map(
-  (verb) => `committee.meeting.${verb}`,
-)
+/** Events that change whether or when a meeting takes place, or what it resolved about earlier minutes. */
+const schedulingEventTypes = [
+  'planned',
+  'changed',
+  'postponed',
+  'cancelled',
+  'failed',
+  'ended',
+  'copied',
+  'record-corrected',
+].map((verb) => `committee.meeting.${verb}`)
 
 const committeeClosingEventTypes = ['committee.committee.closed', 'committee.committee.reopened']
 

@@ -1,8 +1,13 @@
 // The fields of a meeting's forms.
 import {z} from 'zod'
 import {field, type Input, type VersionedInput} from '#web'
-import {optionalText} from '#web/fields'
-import {clockTimeSchema, electronicMeetingSafeguards, meetingReplyAnswers} from './meeting.ts'
+import {multipleChoiceSchema, optionalText} from '#web/fields'
+import {
+  acceptedMeetingSafeguards,
+  clockTimeSchema,
+  electronicMeetingSafeguards,
+  meetingReplyAnswers,
+} from './meeting.ts'
 
 const hourAndPlace = {
   startsAt: field.custom({kind: 'text', help: 'meeting.field.startsAtHelp', width: 'short', max: 20}, clockTimeSchema),
@@ -25,11 +30,14 @@ export const meetingFields = {
   heldOn: field.actDay(),
   ...hourAndPlace,
   electronic: field.checkbox({help: 'meeting.field.electronicHelp'}),
-  controls: field.checkboxes(electronicMeetingSafeguards, 'meeting.control', {
-    help: 'meeting.field.controlsHelp',
-    optional: true,
-    shownIf: ifElectronic,
-  }),
+  controls: field.withSchema(
+    field.checkboxes(electronicMeetingSafeguards, 'meeting.control', {
+      help: 'meeting.field.controlsHelp',
+      optional: true,
+      shownIf: ifElectronic,
+    }),
+    multipleChoiceSchema(acceptedMeetingSafeguards),
+  ),
   link,
 }
 export type MeetingInput = Omit<Input<typeof meetingFields>, 'link'> & {link?: string | null}
@@ -72,9 +80,17 @@ export const meetingReplyFields = {
     optional: true,
     shownIf: {field: 'answer', is: ['cannot', 'substitute']},
   }),
+  noReason: field.checkbox({
+    label: 'meeting.field.noReason',
+    optional: true,
+    shownIf: {field: 'answer', is: ['cannot']},
+  }),
   substitute: field.text(240, {optional: true, shownIf: {field: 'answer', is: ['substitute']}}),
 }
-export type MeetingReplyInput = Input<typeof meetingReplyFields>
+export type MeetingReplyInput = Omit<Input<typeof meetingReplyFields>, 'noReason'> & {noReason?: boolean | null}
+
+/** What the minutes say about an absent member who gave no reason. */
+export const noReasonGiven = 'ไม่ได้แจ้งเหตุผล'
 
 const ifMannerElectronic = {field: 'manner', is: ['electronic']}
 

@@ -3,7 +3,7 @@
 
 import {type Ability, can, type Deps, type Reader, translator} from '#core'
 import type {DispatchContent, DispatchSource, OutgoingDocument} from '#services/dispatch'
-import {findLastEditionNumber, loadIssuedEnclosure, renderEnclosure} from '#services/documents'
+import {findLastEditionNumber, loadIssuedEnclosure, loadLastEditionModel, renderEnclosure} from '#services/documents'
 import {listAllAgendaItems, listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {numberAgendaItems} from '../agenda/agenda-item.ts'
 import {findMismatchedVotes} from '../correction/mismatched-votes.ts'
@@ -13,6 +13,7 @@ import {minutesPath, minutesSubject} from '../minutes/minutes.ts'
 import {parseStoredMinutes} from '../minutes/minutes-document.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {buildMeetingHeading, highestSecrecyLabel, loadAgendaViewOptions} from './agenda.paper.ts'
+import {findInvitationSecrecy} from './invitation.paper.ts'
 import {buildInvitationWithdrawnMail, buildMailCalendarEntry} from './leaver.mail.ts'
 import {type MeetingRow, visibleMeeting} from './meeting.store.ts'
 import {isInquiryCommittee, isPostponementLetterPending, meetingPath, meetingSubject} from './meeting.ts'
@@ -61,17 +62,21 @@ async function buildInvitationMail(deps: Deps, row: MeetingRow, sender: Ability)
   const kind = state === 'cancelled' ? 'cancellation' : row.postponedFrom === null ? 'invitation' : 'postponement'
   const label = thai(`dispatch.paper.${kind}`)
   const isBare = state === 'cancelled' || isInquiryCommittee(row)
-  const isMarked = highestSecrecyLabel(await listAllAgendaItems(db, id)) !== null
+  const issued = await loadLastEditionModel<{secrecy: string | null}>(db, 'invitation', id)
+  const isMarked = Boolean(issued?.secrecy || (await findInvitationSecrecy(db, row, issued ?? {})))
   async function contentFor(reader: Ability | null): Promise<DispatchContent | null> {
     const entry = await buildMailCalendarEntry(db, id)
     if (!entry || (reader && !can(reader, 'read', meetingSubject, row))) return null
     const reading = await loadAgendaViewOptions(db, await findMailableItemIds(db, row, sender, reader))
     const {when} = buildMeetingHeading(row)
     const letters = isBare ? [] : isMarked ? ['agenda'] : ['invitation', 'agenda']
+    const enclosures = await Promise.all(letters.map((kind) => loadIssuedEnclosure(deps, kind, id, reading)))
+    // The letter may have been scanned together with the papers of a secret item, so its scan must stay in the office.
+    const hasSecretItem = highestSecrecyLabel(await listAllAgendaItems(db, id)) !== null
     return {
       subject: isInquiryCommittee(row) ? label : `${label} ${formatMeetingName(row, thai)}`,
       text: [when, entry.place && thai(entry.place.key, entry.place.values)].filter(Boolean).join('\n'),
-      enclosures: await Promise.all(letters.map((kind) => loadIssuedEnclosure(deps, kind, id, reading))),
+      enclosures: enclosures.map((each) => (hasSecretItem ? {...each, isRedacted: true} : each)),
       entry,
       discreet: isInquiryCommittee(row),
       href: meetingPath(id),

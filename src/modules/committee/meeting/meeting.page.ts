@@ -100,6 +100,7 @@ export function meetingPage(
   const readAction =
     first && isCalled && !canEdit ? {href: agendaItemPath(first), label: t('pack.read'), icon: 'eye'} : null
   const crumbs = meetingCrumbs(row, t)
+  const agenda = buildAgendaSections(file, unconfirmed, canEdit, reader)
   return {
     title: formatMeetingName(row, t),
     crumbs: crumbs.map((crumb, at) => (at === crumbs.length - 1 ? {...crumb, href: null} : crumb)),
@@ -135,10 +136,12 @@ export function meetingPage(
     reading:
       first && !isPast ? {first: agendaItemPath(first), pack: packPath(row.id), isMain: readAction !== null} : null,
     goToPage: buildGoToPageForm(row.id, file.pageLabels),
-    agenda: buildAgendaSections(file, unconfirmed, canEdit, reader),
+    agenda,
+    hasAgenda: agenda.some(({isShown}) => isShown),
     facts: buildMeetingDetails(file, reader),
     members: seats.map((seat) => buildMemberRow(seat, replies, canRecordReply(seat) ? replyLink : null, t)),
     panels,
+    showsBookkeeping: canEdit,
     ...toHistoryViewModel(history),
   }
 }

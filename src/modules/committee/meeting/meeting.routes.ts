@@ -4,14 +4,14 @@ import {canSome, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound, readJson} from '#lib'
 import {
   buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
   showDocument,
   showIssuedDocument,
+  signedDocumentPart,
   signedOriginalFields,
   signerNote,
 } from '#services/documents'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {
   buildTranslatedOptions,
   type Ctx,
@@ -157,12 +157,12 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
     run: (tx, {id}, input, {version}) => changeMeeting(tx, id, {...input, version}),
     flash: 'meeting.said.changed',
   })
+  const signedInvitation = signedDocumentPart<MeetingRow>(deps, invitationTemplate, {day: 'sentOn', number: 'letter'})
   form('notice', {
     path: `${meetingRoute}/notice`,
     requireOpen: requireDraft,
     fields: {...meetingNoticeFields, ...signedOriginalFields},
-    questions: ({id}, {letter, sentOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
+    part: signedInvitation,
     widgets: (row) => (row.recallOf === null || committeeRulesFor(row).decidesDisputes ? {recallStated: null} : {}),
     values: ({heldOn}) => (heldOn < deps.clock.today() ? {} : {sentOn: deps.clock.today()}),
     version: (row) => row.version,
@@ -212,8 +212,7 @@ function meetingFormRoutes(router: Routes, deps: Deps): void {
       if (state !== 'called') throw conflict(state === 'draft' ? 'meeting.problem.notCalled' : 'meeting.problem.over')
     },
     fields: {...postponementFields, ...signedOriginalFields},
-    questions: ({id}, {letter, sentOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: invitationTemplate.name, subjectId: id}),
+    part: signedInvitation,
     values: ({startsAt, place}) => ({startsAt, place, sentOn: deps.clock.today()}),
     version: (row) => row.version,
     lead: (row) => ({days: committeeRulesFor(row).noticeDays}),
@@ -272,6 +271,10 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
     path: meetingsPath,
     view: 'committee/meeting/index',
     page: (ctx) => loadMeetings(ctx, deps),
+    sheet(ctx) {
+      const {source} = readListRequest(ctx, deps)
+      return buildListExport(ctx, deps, {title: 'meeting.exportName', source, event: 'committee.meetings.exported'})
+    },
   })
   newMeetingRoutes(router, deps)
   router.get(meetingRoute, (ctx) => showMeeting(ctx, deps))
@@ -282,24 +285,27 @@ export function meetingRoutes(router: Routes, deps: Deps): void {
   meetingFormRoutes(router, deps)
 }
 
-async function loadMeetings(ctx: Ctx, deps: Deps) {
+function readListRequest(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
-  const {ability, today} = reader
-  if (!canSome(ability, 'read', meetingSubject)) throw notFound()
+  if (!canSome(reader.ability, 'read', meetingSubject)) throw notFound()
   const before = typeof ctx.query.before === 'string' ? ctx.query.before : ''
   const params = {
     committeeId: parseOptionalId(ctx.query.committee),
     year: /^\d{4}$/.test(String(ctx.query.year)) ? Number(ctx.query.year) : null,
     before: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(before) ? before : null,
   }
-  const [day, id] = params.before?.split(' ') ?? []
   const filter = {
     ...(params.committeeId ? {committeeId: params.committeeId} : {}),
     ...(params.year ? {year: params.year} : {}),
   }
-  const list = await applyListSortAndGrouping(ctx, buildMeetingListSource(deps.db, reader, filter), {
-    pageSize: meetingsPageSize,
-  })
+  return {reader, params, filter, source: buildMeetingListSource(deps.db, reader, filter)}
+}
+
+async function loadMeetings(ctx: Ctx, deps: Deps) {
+  const {reader, params, filter, source} = readListRequest(ctx, deps)
+  const {ability, today} = reader
+  const [day, id] = params.before?.split(' ') ?? []
+  const list = await applyListSortAndGrouping(ctx, source, {pageSize: meetingsPageSize})
   const rows = list.rows ?? (await visibleMeetings(deps.db, ability, {...filter, ...(day && id ? {day, id} : {})}))
   const read = {
     asked: params,
@@ -310,7 +316,7 @@ async function loadMeetings(ctx: Ctx, deps: Deps) {
     committees: await listPermittedCommittees(deps.db, ability, 'read'),
     years: await listYearsWithMeetings(deps.db, ability),
   }
-  const page = meetingsPage(read, reader)
+  const page = {...meetingsPage(read, reader), export: buildListExportLink(ctx, rows)}
   return list.complete({...page, committees: list.keptIn(page.committees), years: list.keptIn(page.years)})
 }
 

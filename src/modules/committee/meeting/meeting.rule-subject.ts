@@ -1,12 +1,19 @@
 import {can} from '#core'
 import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
-import {pluckIds, readJson} from '#lib'
+import {pluckIds} from '#lib'
 import {bangkokDay, type Day} from '#thai'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {loadMinutesConfirmationDates} from '../from-paper/past-meeting.store.ts'
 import {wordMinutesDeadline} from '../minutes/minutes.tasks.ts'
 import {minutesSubject} from '../minutes/minutes.ts'
-import {electronicMeetingSafeguards, isMeetingFromPaper, meetingSubject, wasRecordedLiveAtMeeting} from './meeting.ts'
+import {
+  acceptedMeetingSafeguards,
+  electronicMeetingSafeguards,
+  isMeetingFromPaper,
+  meetingSubject,
+  readMeetingSafeguards,
+  wasRecordedLiveAtMeeting,
+} from './meeting.ts'
 import {
   findAffectedMeetingIds,
   type HeldMeeting,
@@ -44,10 +51,12 @@ export const meetingFactDefinitions: Subject = {
     },
     minutesPartsMissing: {
       type: 'list',
+      ofEntries: true,
       label: {th: 'ส่วนที่ขาดของรายงานการประชุม', en: 'parts the minutes lack'},
     },
     absentWithoutReason: {
       type: 'int',
+      ofEntries: true,
       label: {th: 'จำนวนผู้ไม่มาประชุมที่ไม่มีเหตุผล', en: 'members absent without a reason'},
     },
     minutesCompletedOn: {type: 'date', label: {th: 'วันที่รายงานการประชุมครบถ้วน', en: 'day the minutes were completed'}},
@@ -71,8 +80,12 @@ export const meetingFactDefinitions: Subject = {
     },
     electronicControlsMissing: {
       type: 'list',
-      valueKeys: Object.fromEntries(electronicMeetingSafeguards.map((name) => [name, `meeting.control.${name}`])),
+      valueKeys: Object.fromEntries(acceptedMeetingSafeguards.map((name) => [name, `meeting.control.${name}`])),
       label: {th: 'สิ่งที่ยังไม่ได้จัดให้มีในการประชุมผ่านสื่ออิเล็กทรอนิกส์', en: 'electronic controls that are missing'},
+      question: {
+        th: 'การประชุมผ่านสื่ออิเล็กทรอนิกส์ได้จัดให้มีมาตรการครบทุกข้อหรือไม่',
+        en: 'whether the online meeting had each required control',
+      },
     },
   },
   terms: meetingRuleFunctions,
@@ -102,14 +115,20 @@ function completionDate({completedOn, minutesBegunAt, lastReplyAt}: HeldMeeting,
   return typedOn && dueOn && typedOn <= dueOn ? typedOn : undefined
 }
 
-function electronicControlFacts({electronic, electronicControls: controls}: HeldMeeting) {
-  const recordedControls = controls === null ? [] : readJson(controls)
+/** The missing controls are unknown unless one was stated to be missing, or all are known to have been in place. */
+function electronicControlFacts(row: HeldMeeting) {
+  const {controls, missingControls} = readMeetingSafeguards(row)
+  const hasMinutes = row.minutesState === 'sent' || row.minutesState === 'confirmed'
+  const hasAll = electronicMeetingSafeguards.every(
+    (each) => controls.includes(each) || (each === 'minutes' && hasMinutes),
+  )
+  if (row.electronic === 0)
+    return {electronic: false, procurementItem: false, electronicControlsMissing: [...electronicMeetingSafeguards]}
   return {
-    electronic: electronic === 1,
-    procurementItem: electronic === 1 && !recordedControls.includes('no-procurement'),
-    electronicControlsMissing: electronicMeetingSafeguards.filter(
-      (each) => each !== 'no-procurement' && !recordedControls.includes(each),
-    ),
+    electronic: true,
+    // No shipped rule reads this fact, but an office's own rule may.
+    ...(controls.includes('no-procurement') && {procurementItem: false}),
+    ...((hasAll || missingControls.length > 0) && {electronicControlsMissing: missingControls}),
   }
 }
 
@@ -126,9 +145,10 @@ export const meetingRuleSubject: RuleSubject = {
     )
     const days = await listMeetingDates(db, [...new Set(rows.map(({committeeId}) => committeeId))])
     const accounted = await loadPresentOrExcusedMembers(db, pluckIds(rows))
+    // Sent minutes count as confirmed from the resolution, even while its corrections are still to be entered.
     const confirmed = await loadMinutesConfirmationDates(
       db,
-      rows.filter(isMeetingFromPaper).map(({id}) => id),
+      pluckIds(rows.filter((row) => isMeetingFromPaper(row) || row.minutesState === 'sent')),
     )
     return rows.map((row) => {
       const members = row.members ?? 0
@@ -153,10 +173,17 @@ export const meetingRuleSubject: RuleSubject = {
       // A committee that has been closed holds no meeting at which it could complete or confirm its minutes.
       const isClosed = row.committeeClosedOn !== null && (on === null || row.committeeClosedOn <= on)
       const occurrences = {[minutesConfirmationRuleId]: [{key: '', name: '', facts: {}, hasLapsed: isClosed}]}
-      if (isMeetingFromPaper(row)) return {...record, occurrences, facts: {...dates, ...confirmation}}
-      const absentWithoutReason = Math.max(0, members - (accounted.get(row.id)?.size ?? 0))
-      const minutesPartsMissing = listMissingMinutesParts(row)
-      const isComplete = absentWithoutReason + minutesPartsMissing.length === 0
+      // A meeting from paper has no place for its notice, attendance or minutes. Only its confirmation can be checked.
+      if (isMeetingFromPaper(row))
+        return {
+          ...record,
+          onlyOccurrences: true,
+          occurrences: 'minutesConfirmedOn' in confirmation ? occurrences : {},
+          facts: {...dates, ...confirmation},
+        }
+      // Minutes that nobody has begun are outstanding. In other minutes, an empty part is unknown.
+      const isBegun = row.takenBy !== null
+      const emptyParts = listMissingMinutesParts(row)
       return {
         ...record,
         // Once minutes are confirmed, missing sections can no longer be added, so a breach of the rule on their layout
@@ -178,9 +205,9 @@ export const meetingRuleSubject: RuleSubject = {
           recallOf: row.failedOn,
           recallStated: row.recallStated === 1,
           decidesDisputes: committeeRequirementsOn(row.committeeKind, row.heldOn).decidesDisputes,
-          absentWithoutReason,
-          minutesPartsMissing,
-          minutesCompletedOn: isComplete ? completionDate(row, dates.nextMeetingPlannedOn) : null,
+          absentWithoutReason: members > (accounted.get(row.id)?.size ?? 0) ? undefined : 0,
+          minutesPartsMissing: isBegun && emptyParts.length > 0 ? undefined : emptyParts,
+          minutesCompletedOn: isBegun ? completionDate(row, dates.nextMeetingPlannedOn) : null,
           ...electronicControlFacts(row),
         },
       }

@@ -64,7 +64,7 @@ export const meetings = entity('meeting', {
     ...meetingSecrecy,
   },
   as: {heldOn: 'day', electronicControls: 'control', noticeLetter: 'publishedLetter', noticeSentOn: 'sentOn'},
-  lists: ['electronicControls'],
+  lists: ['electronicControls', 'missingControls'],
   unlogged: [
     'committeeId',
     // These columns are not logged as changes. The type of the audit trail event already gives the new status, and the

@@ -1,5 +1,7 @@
 // The paths, statuses and legal deadlines of a committee's meeting.
+
 import {z} from 'zod'
+import {readJson} from '#lib'
 import {addDays, bangkokDay, buddhistEraYearOffset, type Day, readClockTime, yearOf} from '#thai'
 import type {CommitteeRequirements} from '../committee/committee-kind.ts'
 import type {MeetingState, MeetingTable} from '../tables.ts'
@@ -34,17 +36,23 @@ export const meetingTones = {
 } as const satisfies Record<MeetingState, string>
 
 /**
- * The controls that the law requires of an electronic meeting (EM-01, EM-02). Their labels are the messages
+ * The controls that the law requires of an electronic meeting (EM-02). Their labels are the messages
  * `meeting.control.<control>`.
  */
-export const electronicMeetingSafeguards = [
-  'identity',
-  'voting',
-  'minutes',
-  'recording',
-  'traffic',
-  'no-procurement',
-] as const
+export const electronicMeetingSafeguards = ['identity', 'voting', 'minutes', 'recording', 'traffic'] as const
+
+/** Earlier releases also asked whether procurement was discussed. Programs may still send that value, and rows hold it. */
+export const acceptedMeetingSafeguards = [...electronicMeetingSafeguards, 'no-procurement'] as const
+
+/**
+ * Returns the controls that were stated to be in place, and those stated to be missing. Any other control is unknown.
+ * Several forms can tick a control, and a tick replaces an earlier statement that it was missing.
+ */
+export function readMeetingSafeguards(row: Pick<MeetingTable, 'electronicControls' | 'missingControls'>) {
+  const controls = readJson(row.electronicControls ?? '[]')
+  const missingControls = readJson(row.missingControls ?? '[]').filter((each) => !controls.includes(each))
+  return {controls, missingControls}
+}
 
 /** Parses a required time of day, in the formats that people usually type. */
 export const clockTimeSchema = z

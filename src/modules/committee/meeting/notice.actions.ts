@@ -2,7 +2,7 @@
 
 import {can, type Deps, hasChangedFields, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound, type Problem} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {listAllAgendaItems, markItemsVisibleToMembers} from '../agenda/agenda-item.store.ts'
 import {syncItemRecusals} from '../agenda/recusal-detection.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
@@ -12,7 +12,13 @@ import type {MeetingTable} from '../tables.ts'
 import {agendaTemplate} from './agenda.paper.ts'
 import {invitationTemplate} from './invitation.paper.ts'
 import {buildElectronicMeetingColumns, validateMeetingPlace, validateOnlineMeetingUrl} from './meeting.actions.ts'
-import type {MeetingNoticeInput, MeetingReplyInput, NoticeCorrection, PostponementInput} from './meeting.fields.ts'
+import {
+  type MeetingNoticeInput,
+  type MeetingReplyInput,
+  type NoticeCorrection,
+  noReasonGiven,
+  type PostponementInput,
+} from './meeting.fields.ts'
 import {
   deleteMeetingReplies,
   findLastMeetingNumber,
@@ -57,14 +63,9 @@ export async function sendMeetingNotice(
   } as const
   await meetings.change(tx, row, sent, 'called', {after: {day: row.heldOn}})
   await markItemsVisibleToMembers(tx.db, id, tx.today)
-  await archiveIssuedDocument(tx, deps, invitationTemplate, id, {on: input.sentOn})
+  const issued = {subjectId: id, record: toMeetingRecordRef(row), on: input.sentOn}
+  await archiveSignedDocument(tx, deps, invitationTemplate, issued, input)
   await archiveIssuedDocument(tx, deps, agendaTemplate, id, {on: input.sentOn})
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: invitationTemplate.name, subjectId: id, record: toMeetingRecordRef(row)},
-    input,
-  )
 }
 
 type Notice = Pick<MeetingNoticeInput, 'sentOn' | 'announcedBefore' | 'urgentReason'>
@@ -124,22 +125,18 @@ export async function postponeMeeting(
   const before = {postponedFrom: row.heldOn, postponeReason: reason}
   const moved = {heldOn, startsAt, place, number, year, ...notice, ...before}
   await meetings.change(tx, row, moved, 'postponed', {reason})
-  await reissueMeetingNotice(tx, deps, {...row, heldOn}, {on: sentOn, reason})
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: invitationTemplate.name, subjectId: id, record: toMeetingRecordRef(row)},
-    input,
-  )
+  await reissueMeetingNotice(tx, deps, {...row, heldOn}, {on: sentOn, reason}, input)
 }
 
 /** Deletes the members' replies, and issues the invitation and the agenda again. */
 export async function reissueMeetingNotice(
   tx: Tx,
   deps: Deps,
-  {id, committeeId, heldOn}: MeetingTable,
+  row: MeetingTable,
   issued: {on: string; reason: string},
+  signed: SignedOriginalScanInput = {},
 ) {
+  const {id, committeeId, heldOn} = row
   await deleteMeetingReplies(tx.db, id)
   // Attendance that was recorded on the old date does not count for the new date.
   if (heldOn > tx.today) await deleteMeetingAttendance(tx.db, id)
@@ -147,7 +144,13 @@ export async function reissueMeetingNotice(
   const seats = await listSeatsOnDate(tx.db, committeeId, heldOn)
   for (const item of await listAllAgendaItems(tx.db, id))
     if (item.state === 'waiting') await syncItemRecusals(tx, item, seats)
-  await archiveIssuedDocument(tx, deps, invitationTemplate, id, issued)
+  await archiveSignedDocument(
+    tx,
+    deps,
+    invitationTemplate,
+    {...issued, subjectId: id, record: toMeetingRecordRef(row)},
+    signed,
+  )
   await archiveIssuedDocument(tx, deps, agendaTemplate, id, issued)
 }
 
@@ -228,7 +231,8 @@ export async function recordMeetingAttendanceReply(
   if (row.state !== 'called' && !(canEdit && row.state === 'ended')) throw conflict('meeting.problem.notAnswered')
   const {substitutes} = committeeRequirementsOn(seen.committeeKind, row.heldOn)
   const problems: Problem[] = []
-  if (input.answer === 'cannot' && input.reason === null)
+  const reason = input.reason ?? (input.noReason ? noReasonGiven : null)
+  if (input.answer === 'cannot' && reason === null)
     problems.push({field: 'reason', message: {key: 'meeting.problem.whyNot'}})
   if (input.answer === 'substitute' && !substitutes)
     problems.push({field: 'answer', message: {key: 'meeting.problem.noSubstitutes'}})
@@ -237,7 +241,7 @@ export async function recordMeetingAttendanceReply(
   if (problems.length > 0) throw invalid(problems)
   const reply = {
     answer: input.answer,
-    reason: input.answer === 'attends' ? null : input.reason,
+    reason: input.answer === 'attends' ? null : reason,
     substitute: input.answer === 'substitute' ? input.substitute : null,
   }
   const payload = {unitId: row.unitId, after: {name: seat.name}}

@@ -2,6 +2,7 @@
 import {type PageViewerContextWithActor, pageHead} from '#web'
 import {agendaItemPath, agendaItemTones} from '../agenda/agenda-item.ts'
 import {minutesPath} from '../minutes/minutes.ts'
+import {proceedingsPath} from '../proceedings/proceedings.ts'
 import {formatVoteCount, hasVoteCount} from '../resolution/resolution-wording.ts'
 import {calculateRoomQuorum} from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable} from '../tables.ts'
@@ -28,7 +29,8 @@ export function describeItemOutcome(
 
 /**
  * An agenda item can ask the meeting to confirm an earlier meeting's minutes. If that resolution passed but the minutes
- * are not yet marked as confirmed, returns their path. Otherwise returns null.
+ * are not yet marked as confirmed, returns the path of the next step: sending or correcting them. Otherwise returns
+ * null.
  */
 export function findPendingMinutesConfirmationPath(
   {resolutions}: Pick<LiveMeeting, 'resolutions'>,
@@ -37,7 +39,8 @@ export function findPendingMinutesConfirmationPath(
 ): string | null {
   const carried = resolutions.some((each) => each.itemId === id && each.carried === 1)
   const minutes = carried ? unconfirmed.find(({meetingId}) => meetingId === sourceId) : undefined
-  return minutes ? minutesPath(minutes.meetingId) : null
+  if (!minutes) return null
+  return minutes.state === 'sent' ? proceedingsPath(minutes.meetingId) : minutesPath(minutes.meetingId)
 }
 
 export function buildLiveMeetingStatus(sitting: LiveMeeting, {t}: PageViewerContextWithActor) {

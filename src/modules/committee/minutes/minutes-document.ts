@@ -4,7 +4,7 @@ import {createHash} from 'node:crypto'
 import {z} from 'zod'
 import {translator} from '#core'
 import {createImmutableJsonReader} from '#lib'
-import {bangkokDateTime, formatDay, prefixWithLabel} from '#thai'
+import {formatDay, prefixWithLabel} from '#thai'
 import {agendaParts, parseNameLines} from '../agenda/agenda-item.ts'
 import {isRecusalActive} from '../agenda/recusal.ts'
 import {formatWithheldItemsNote} from '../agenda/withheld-item.ts'
@@ -17,9 +17,10 @@ import {pickQuorumCounts} from '../meeting/now.page.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {
   acknowledgementResolutionText,
+  describeVoteInDocument,
   formatResolutionLines,
-  formatVoteCount,
   getMinorityVote,
+  hasVoteCount,
   isAcknowledgementOnlyResolution,
 } from '../resolution/resolution-wording.ts'
 import type {BallotTable} from '../resolution/tables.ts'
@@ -32,15 +33,12 @@ import {
   listParticipants,
   type RoomAttendance,
   sortByDiscussionOrder,
-  summarizeMemberAttendance,
 } from '../room/sitting.ts'
 import type {AgendaItemTable, MinutesTable, RecusalTable, ResolutionTable, ResolutionTaskTable} from '../tables.ts'
+import {buildAttendanceNote, formatOfficialTime, listItemsOutsideAttendance} from './attendance-note.ts'
 
 const thai = translator('th')
 const unrecorded = '(ไม่ได้บันทึก)'
-
-/** Formats a timestamp as official documents write the time: 09.30 น. */
-const formatOfficialTime = (instant: string): string => `${bangkokDateTime(instant).slice(11).replace(':', '.')} น.`
 
 /** Returns the name of the person who attended for a seat: the member or a substitute. */
 function attendeeName({stays}: RoomAttendance, {id, name}: Seat): string {
@@ -50,36 +48,30 @@ function attendeeName({stays}: RoomAttendance, {id, name}: Seat): string {
   )
 }
 
-const quorumText = (quorum: ReturnType<typeof calculateRoomQuorum>): string =>
-  thai(quorum.holds ? 'room.quorumHolds' : 'room.quorumShort', pickQuorumCounts(quorum))
+function quorumText(quorum: ReturnType<typeof calculateRoomQuorum>): string {
+  const {present, entitled, needed} = pickQuorumCounts(quorum)
+  const outcome = quorum.holds ? 'ครบองค์ประชุม' : `ไม่ครบองค์ประชุมซึ่งต้องมีอย่างน้อย ${needed} คน`
+  return `มีกรรมการอยู่ในที่ประชุม ${present} คน จากผู้มีสิทธิ ${entitled} คน จึง${outcome}`
+}
+
+const joinNames = (names: string[]): string =>
+  names.length > 1 ? `${names.slice(0, -1).join(', ')} และ${names.at(-1)}` : names.join()
+
+const presiderText = (name: string | null, suffix = ''): string =>
+  name ? `${name} เป็นประธานในที่ประชุม${suffix}` : `ไม่ได้บันทึกว่าผู้ใดเป็นประธานในที่ประชุม${suffix}`
 
 function firstPresider(file: FullMeetingData): string | null {
   const seat = findPresiderAtMeetingStart(file)
   return seat && attendeeName(getAttendanceAtTime(file, file.row.openedAt ?? ''), seat)
 }
 
-/**
- * Builds the note in the attendance list that a member attended online, arrived late or left early. A temporary absence
- * during the meeting is noted under the agenda item that the member missed.
- */
-function attendanceNote({row, stays}: FullMeetingData, {id}: Seat): string {
-  const when = (at: string) =>
-    at <= (row.openedAt ?? '') ? 'ก่อนเริ่มประชุม' : row.hours ? 'ระหว่างการประชุม' : `เวลา ${formatOfficialTime(at)}`
-  const {isOnline, cameLateAt, leftEarlyAt} = summarizeMemberAttendance(stays, id, row)
-  return [
-    isOnline && thai('meeting.online'),
-    cameLateAt && `เข้าห้องประชุม${when(cameLateAt)}`,
-    leftEarlyAt && `ออกจากห้องประชุม${when(leftEarlyAt)}`,
-  ]
-    .filter(Boolean)
-    .join(' ')
-}
-
 function describeProceedings(file: FullMeetingData, guests: string | null) {
   const {row, items, numbers, seats, stays, replies} = file
   const came = ({id}: Seat) => stays.some(({memberId}) => memberId === id)
   const line = (seat: Seat) => {
-    const note = came(seat) ? attendanceNote(file, seat) : replies.find(({memberId}) => memberId === seat.id)?.reason
+    const note = came(seat)
+      ? buildAttendanceNote(file, seat)
+      : replies.find(({memberId}) => memberId === seat.id)?.reason
     const post = seat.post !== seat.name && seat.post
     const who = [attendeeName(file, seat), post, thai(`committee.capacity.${seat.capacity}`)]
       .filter(Boolean)
@@ -98,9 +90,9 @@ function describeProceedings(file: FullMeetingData, guests: string | null) {
     attending: [...seats.filter((seat) => !seat.counts && came(seat)).map(line), ...parseNameLines(guests)],
     begins: `เริ่มประชุมเวลา ${hour(row.openedAt)}`,
     course: [
-      `ประธานในที่ประชุม: ${firstPresider(file) ?? unrecorded}`,
+      presiderText(firstPresider(file)),
       `เมื่อเริ่มประชุม ${quorumText(calculateRoomQuorum(getAttendanceAtTime(file, row.openedAt ?? '')))}`,
-      ...(isReordered ? [`ที่ประชุมพิจารณาตามลำดับดังนี้: ${taken.map(({id}) => numbers.get(id)).join(', ')}`] : []),
+      ...(isReordered ? [`ที่ประชุมพิจารณาตามลำดับดังนี้ เรื่องที่ ${taken.map(({id}) => numbers.get(id)).join(', ')}`] : []),
     ],
     ends: `เลิกประชุมเวลา ${hour(row.endedAt)}`,
   }
@@ -197,7 +189,7 @@ function buildMinutesItem(item: AgendaItemTable, recorded: MinutesSourceRecords)
   const resolution = vote ? buildResolutionLines(vote, room, recorded) : withoutVote
   const paragraphs = [
     item.background,
-    item.proposal && prefixWithLabel('ข้อเสนอ:', item.proposal),
+    item.proposal && prefixWithLabel('ข้อเสนอ', item.proposal),
     ...(openedAt ? describeItemParticipation(item, room, recusals, file) : []),
     item.discussion,
     !quorum.holds && `${openedAt ? '' : 'เมื่อเลิกประชุม '}${quorumText(quorum)}`,
@@ -222,18 +214,23 @@ function describeItemParticipation(
   const came = file.seats.filter(({id}) => file.stays.some(({memberId}) => memberId === id))
   const recusalsOf = ({id}: Seat) => recusals.filter(({memberId}) => memberId === id)
   const away = came.filter(
-    (each) => each.counts && !participants.includes(each) && !recusalsOf(each).some(isRecusalActive),
+    (each) =>
+      each.counts &&
+      !participants.includes(each) &&
+      !recusalsOf(each).some(isRecusalActive) &&
+      !listItemsOutsideAttendance(file, each).some(({id}) => id === item.id),
   )
   return [
     ...came.flatMap((each) => recusalsOf(each).map((recusal) => `${attendeeName(room, each)} ${recusalText(recusal)}`)),
-    away.length > 0 && `ไม่อยู่ในห้องประชุมเมื่อจบเรื่องนี้: ${away.map((each) => attendeeName(file, each)).join(', ')}`,
-    presider !== firstPresider(file) && `ประธานในที่ประชุมสำหรับเรื่องนี้: ${presider ?? unrecorded}`,
+    away.length > 0 && `${joinNames(away.map((each) => attendeeName(file, each)))} ไม่อยู่ในห้องประชุมเมื่อจบเรื่องนี้`,
+    presider !== firstPresider(file) && presiderText(presider, 'สำหรับเรื่องนี้'),
   ]
 }
 
 function recusalText({kept, ground, keepVotesFor, keepVotesOf}: RecusalTable): string {
   const what = kept ? 'ถูกคัดค้าน แต่ที่ประชุมให้ร่วมพิจารณาเรื่องนี้ต่อไป' : 'ออกจากห้องประชุมและไม่ร่วมพิจารณาเรื่องนี้'
-  const ballot = keepVotesFor === null ? '' : ` ${thai('room.keepVotes', {for: keepVotesFor, of: keepVotesOf ?? 0})}`
+  const ballot =
+    keepVotesFor === null ? '' : ` โดยมีผู้ลงคะแนน${thai('room.keepVotes', {for: keepVotesFor, of: keepVotesOf ?? 0})}`
   return `${what} (${thai(`meeting.ground.${ground}`)})${ballot}`
 }
 
@@ -247,21 +244,22 @@ function buildResolutionLines(
     room.seats.flatMap((seat) => (seat.id === memberId ? attendeeName(room, seat) : [])).join()
   const byChoice = Map.groupBy(vote.way === 'by-name' ? cast : [], ({choice}) => thai(`resolution.choice.${choice}`))
   const count = [
-    vote.way === 'assent'
-      ? 'ไม่มีผู้ใดเห็นเป็นอย่างอื่น'
-      : `ลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${formatVoteCount(vote, thai)}`,
-    ...[...byChoice].map(([choice, own]) => `${choice}: ${own.map(name).join(', ')}`),
+    ...(vote.way === 'assent' ? ['ไม่มีผู้ใดเห็นเป็นอย่างอื่น'] : []),
+    ...(hasVoteCount(vote)
+      ? [`ที่ประชุมลงมติโดยวิธี${thai(`resolution.way.${vote.way}`)} ${describeVoteInDocument(vote)}`]
+      : []),
+    ...[...byChoice].map(([choice, own]) => `ผู้${choice} ได้แก่ ${joinNames(own.map(name))}`),
   ]
   // A member's stated reason is labelled as a dissenting opinion only if the member voted with the minority. After the
   // vote count is corrected, a former dissenter may be in the majority.
   const says = ({choice}: BallotTable) => (choice === getMinorityVote(vote).choice ? 'มีความเห็นแย้ง' : 'ให้เหตุผล')
   return [
     ...formatResolutionLines(vote, isAcknowledgementOnlyResolution(vote) ? [] : count, thai),
-    ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}: ${ballot.reason}`)),
+    ...cast.flatMap((ballot) => (ballot.reason === null ? [] : `${name(ballot)} ${says(ballot)}ว่า ${ballot.reason}`)),
     ...groupResolutionTasks(tasks)
       .filter(({resolutionId}) => resolutionId === vote.id)
       .map(
-        ({who, what, dueOn}) => `มอบหมาย ${who}: ${what}${dueOn ? ` ภายในวันที่ ${formatDay(dueOn, 'th', 'long')}` : ''}`,
+        ({who, what, dueOn}) => `มอบหมายให้${who} ${what}${dueOn ? ` ภายในวันที่ ${formatDay(dueOn, 'th', 'long')}` : ''}`,
       ),
   ]
 }

@@ -26,7 +26,7 @@ import {
   minutesRemarks,
   visibleMinutes,
 } from './minutes.store.ts'
-import {minutesSubject} from './minutes.ts'
+import {describeAdoptedCorrections, minutesSubject} from './minutes.ts'
 import {
   buildMinutesDocument,
   hashOfMinutes,
@@ -252,7 +252,7 @@ export async function confirmMinutes(
   tx: Tx,
   deps: Deps,
   meetingId: string,
-  {version, corrections, ...input}: ConfirmationInput,
+  {version, ...input}: ConfirmationInput,
 ): Promise<void> {
   const {meeting, row} = await lockEditableMinutes(tx, meetingId, version)
   if (row.state !== 'sent') throw conflict('minutes.problem.notSent')
@@ -262,6 +262,7 @@ export async function confirmMinutes(
   if (!at) throw invalidField('meetingId', 'form.choiceUnknown')
   const document = row.document ?? JSON.stringify(await buildFullMinutes(tx, deps, row))
   const documentHash = hashOfMinutes(document)
+  const corrections = input.corrections ?? (at.isResolved ? row.corrections : null)
   const confirmed = {state: 'confirmed', confirmedOn: at.heldOn, corrections, document, documentHash} as const
   await minutesEntity.change(tx, row, confirmed, 'confirmed')
   await withdrawMinutesConfirmations(tx, meeting)
@@ -292,10 +293,13 @@ export async function confirmMinutesByResolution(
     if (minutes && answer) await answerMinutesRemark(tx, minutes.meetingId, id, {answer, version})
   }
   if (!minutes || (await findAgendaItemResolution(tx.db, tx.ability, itemId))?.carried !== 1) return null
+  const corrections = corrected ? describeAdoptedCorrections(await meetings.locked(tx, meetingId, null)) : null
+  if (corrections !== minutes.corrections) await minutesEntity.change(tx, minutes, {corrections}, 'edited')
   if (corrected || minutes.state !== 'sent' || (await listUnansweredMinutesRemarks(tx.db, minutes.id)).length > 0)
     return 'open'
   if ((await findMismatchedVotes(deps, tx.db, minutes.meetingId)).numbers) return 'open'
-  await confirmMinutes(tx, deps, minutes.meetingId, {meetingId, corrections: null, version: minutes.version})
+  const {version} = await minutesEntity.locked(tx, minutes.id, null)
+  await confirmMinutes(tx, deps, minutes.meetingId, {meetingId, corrections: null, version})
   return 'confirmed'
 }
 

@@ -6,7 +6,7 @@ import {buildOneClickButton} from '../meeting/instant-button.ts'
 import type {MeetingRow} from '../meeting/meeting.store.ts'
 import {meetingPath, meetingsPath} from '../meeting/meeting.ts'
 import {canEditMeeting, formatMeetingName, meetingCrumbs} from '../meeting/meeting-reading.ts'
-import {proceedingsItemPath} from '../proceedings/proceedings.ts'
+import {proceedingsItemPath, proceedingsPath} from '../proceedings/proceedings.ts'
 import type {MeetingTable, MinutesTable} from '../tables.ts'
 import type {MinutesComment} from './minutes.store.ts'
 import {
@@ -26,6 +26,8 @@ export type MinutesPageData = {
   comments: MinutesComment[]
   /** Whether a later meeting was held that could have confirmed the minutes. */
   confirmable: boolean
+  /** Whether a later meeting has resolved to confirm the minutes. */
+  isAdopted: boolean
   next: MeetingTable | null
   mismatched: {ids: string[]; numbers: string} | null
   history: RecordTimeline
@@ -48,6 +50,7 @@ export function minutesPage(read: MinutesPageData, reader: PageViewerContextWith
       canEdit && minutes.state === 'draft'
         ? confirmButton({action: `${path}/sending`, label: t('minutes.send.title'), what: t('minutes.send.what')}, t)
         : null,
+    correct: canEdit && minutes.state === 'sent' && read.isAdopted ? proceedingsPath(meeting.id) : null,
     confirm: canEdit && minutes.state === 'sent' && read.confirmable ? `${path}/confirmation` : null,
     remark: remarks ? `${path}/remarks` : null,
     agree:
@@ -87,6 +90,7 @@ export function minutesPage(read: MinutesPageData, reader: PageViewerContextWith
         href: can(ability, 'edit', minutesSubject, minutes) ? minutesCompletionPath(meeting.id) : null,
       }),
     ],
+    showsBookkeeping: canEditMeeting(meeting, reader),
     ...toHistoryViewModel(history),
   }
 }
@@ -104,7 +108,7 @@ function buildAgendaPart(
   return {
     heading,
     withheldAfter,
-    none: withheld ?? (items.length === 0 ? t('layout.none') : null),
+    none: withheld ?? (items.length === 0 ? t('minutes.noItems') : null),
     items: items.map((item) => ({
       ...item,
       edit: editedMeetingId && proceedingsItemPath({id: item.itemId, meetingId: editedMeetingId}),

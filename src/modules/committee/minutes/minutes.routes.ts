@@ -187,7 +187,10 @@ function minutesFormRoutes(router: Routes, deps: Deps): void {
         })),
       },
     }),
-    values: ({later}) => ({meetingId: later.find(({isResolved}) => isResolved)?.id, corrections: null}),
+    values({later, minutes}) {
+      const meetingId = later.find(({isResolved}) => isResolved)?.id
+      return {meetingId, corrections: meetingId ? minutes.corrections : null}
+    },
     questions: ({later}, {meetingId}) =>
       later.some(({id, isResolved}) => id === meetingId && isResolved)
         ? []
@@ -234,11 +237,12 @@ async function showMinutes(ctx: Ctx, deps: Deps): Promise<void> {
   const record = await readMinutes(ctx, deps)
   const {caller, lang} = ctx.state
   const history = await loadTimeline(deps, caller, minutesSubject, record.minutes.id, lang)
-  const confirmable = (await listPossibleMinutesConfirmationMeetings(deps.db, record.meeting)).length > 0
+  const later = await listPossibleMinutesConfirmationMeetings(deps.db, record.meeting)
+  const confirmation = {confirmable: later.length > 0, isAdopted: later.some(({isResolved}) => isResolved)}
   const next = (await findNextMeeting(deps.db, record.meeting)) ?? null
   const mismatched =
     record.minutes.state === 'confirmed' ? null : await findMismatchedVotes(deps, deps.db, record.meeting.id)
-  const page = minutesPage({...record, mismatched, confirmable, next, history}, getPageViewerContext(ctx, deps))
+  const page = minutesPage({...record, mismatched, ...confirmation, next, history}, getPageViewerContext(ctx, deps))
   show(ctx, deps, 'committee/minutes/show', page)
 }
 

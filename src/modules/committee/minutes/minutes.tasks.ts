@@ -4,6 +4,8 @@ import {isInquiryCommittee} from '../meeting/meeting.ts'
 import {listHeldMeetings} from '../meeting/meeting-facts.store.ts'
 import {minutesConfirmationRuleId, minutesFormRuleId} from '../meeting/resolving-forms.ts'
 import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {proceedingsPath} from '../proceedings/proceedings.ts'
+import {listPendingAdoptions} from './adoption.store.ts'
 import {listMinutesAwaitingAnswer, listMinutesAwaitingRemark} from './minutes.store.ts'
 import {minutesPath} from './minutes.ts'
 
@@ -33,6 +35,16 @@ export const unansweredRemarkTasks: TaskLoader = async ({db}, {ability}) => {
     href: `${minutesPath(meetingId)}#remarks`,
   }))
 }
+
+/** Gives the secretary a task to correct and lock minutes that a later meeting has adopted. */
+export const pendingAdoptionTasks: TaskLoader = async ({db}, {ability}) =>
+  (await listPendingAdoptions(db, ability)).map((row) => ({
+    label: {key: 'minutes.confirmation.left'},
+    about: {key: 'meeting.named', values: {committee: row.committeeName, number: row.number, year: row.year}},
+    href: proceedingsPath(row.meetingId),
+    cameOn: row.heldOn,
+    unlisted: isInquiryCommittee(row),
+  }))
 
 /** Gives a member a task to review sent minutes, until the member has made a remark. */
 export const minutesReviewTasks: TaskLoader = async ({db}, {ability, actor}) => {

@@ -12,6 +12,7 @@ import {
   parseQueryParams,
   type Routes,
   translatorFor,
+  wantsJson,
 } from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {redirectToSavedItem} from '../agenda/item-reading.ts'
@@ -190,6 +191,10 @@ function secretaryForms(router: Routes, deps: Deps): void {
   form('placing', {
     path: `${offerRoute}/placing`,
     ...ofOffer,
+    async elsewhere(offer, ctx) {
+      if (!offer || wantsJson(ctx) || (await meetingsFor(offer, ctx)).length > 0) return null
+      return {location: `/meetings/new?committee=${offer.committeeId}`, flash: {key: 'offer.problem.noMeeting'}}
+    },
     async requireOpen(offer, ctx) {
       if (!offer) throw notFound()
       if ((await meetingsFor(offer, ctx)).length === 0) throw conflict('offer.problem.noMeeting')

@@ -2,10 +2,10 @@ import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx} from '
 import {conflict, notFound} from '#lib'
 import {provinceOfUnit} from '#modules/personnel'
 import {
-  archiveIssuedDocument,
-  attachSignedOriginal,
+  archiveSignedDocument,
   listDocumentEditions,
   loadDocumentEdition,
+  resetLetterFields,
   type SignedOriginalScanInput,
 } from '#services/documents'
 import {removeAnswerFiles, updateAnswerFiles} from '../assignment/assignment.actions.ts'
@@ -40,9 +40,8 @@ async function archiveLetter(
   {id, projectId, unitId}: LetterRef & {unitId: string},
   {on, afterwards, ...original}: SignedOriginalScanInput & {on: string; afterwards: boolean},
 ): Promise<void> {
-  await archiveIssuedDocument(tx, deps, oversightLetterTemplate, id, {on, afterwards})
   const record = {subject: projectSubject, subjectId: projectId, unitId}
-  await attachSignedOriginal(tx, deps, {kind: oversightLetterTemplate.name, subjectId: id, record}, original)
+  await archiveSignedDocument(tx, deps, oversightLetterTemplate, {subjectId: id, record, on, afterwards}, original)
 }
 
 /**
@@ -55,7 +54,7 @@ export async function recordOversightLetter(
   deps: Deps,
   projectId: string,
   visitId: string | null,
-  {scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput,
+  {signerId: _, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput,
 ): Promise<string> {
   const {unitId} = await lockEditableProject(tx, projectId)
   if (visitId !== null) {
@@ -96,7 +95,13 @@ export async function changeOversightLetter(
   tx: Tx,
   deps: Deps,
   which: LetterRef,
-  {version, scan, signerChanges, ...input}: OversightLetterInput & SignedOriginalScanInput & {version: number},
+  {
+    version,
+    signerId: _,
+    scan,
+    signerChanges,
+    ...input
+  }: OversightLetterInput & SignedOriginalScanInput & {version: number},
 ): Promise<void> {
   const {unitId, row} = await lockEditableLetter(tx, which.projectId, which.id, version)
   const sentOn = input.sentOn ?? row.sentOn
@@ -108,6 +113,8 @@ export async function changeOversightLetter(
   }
   const isIssuing = isDraftLetter(row) && !isDraftLetter(changes)
   await oversightLetters.change(tx, row, changes, isIssuing ? sentEvent(row.visitId) : 'letter-changed', {unitId})
+  if (changes.addressee !== row.addressee || changes.ownerUnitId !== row.ownerUnitId)
+    await resetLetterFields(tx, {kind: oversightLetterTemplate.name, subjectId: row.id}, ['to'])
   const [first] = await listDocumentEditions(tx.db, oversightLetterTemplate.name, row.id)
   if (!isIssuing && !first) return
   const archived = first && (await loadDocumentEdition(tx.db, oversightLetterTemplate.name, row.id, first.edition))

@@ -3,7 +3,12 @@
 import {type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentTemplate, toDocumentView} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  loadLetterFieldChanges,
+  toDocumentView,
+} from '#services/documents'
 import {type Day, formatDay, parseTextIntoBlocks} from '#thai'
 import {findSeatHolderName} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
@@ -109,5 +114,7 @@ export async function addAddresseeToDraftLetter(
   letter: OversightLetterTable,
   project: OversightProjectTable,
 ): Promise<LetterWithDocument> {
-  return {...letter, document: {to: await addresseePost(deps, deps.db, {letter, project}), signerChanges: null}}
+  const [edited] = await loadLetterFieldChanges(deps.db, {kind: letterDocumentKind, subjectId: letter.id})
+  const to = edited?.to ?? (await addresseePost(deps, deps.db, {letter, project}))
+  return {...letter, document: {to, signerChanges: null}}
 }

@@ -3,9 +3,9 @@ import {notFound} from '#lib'
 import {
   buildDraftLinksNotice,
   findLastEditionNumber,
-  listDuplicateRegistryNumberQuestions,
   type SignedOriginalScanInput,
   showIssuedDocument,
+  signedDocumentPart,
   signedOriginalFields,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
@@ -31,6 +31,8 @@ import {createOversightProjectFormGroup, requireEditableProject} from './oversig
 import {canReadLetterAnswers, listOversightVisits, visibleProject} from './oversight.store.ts'
 import {projectPath} from './oversight.ts'
 import type {OversightLetterTable, OversightProjectTable} from './tables.ts'
+
+type LetterFormData = Awaited<ReturnType<typeof loadLetterFormData>>
 
 const projectRoute = projectPath(':id')
 
@@ -67,10 +69,11 @@ export function oversightLetterRoutes(router: Routes, deps: Deps): void {
               callout: buildDraftLinksNotice(t, oversightLetterTemplate.name, letter.id, letterPrintPath(letter)),
             }
           : {},
-      questions: async ({letter}, input) =>
-        letter && isDraftLetter(letter)
-          ? listDuplicateRegistryNumberQuestions(deps.db, input.letter, input.sentOn)
-          : [],
+      part: signedDocumentPart<LetterFormData>(deps, oversightLetterTemplate, {
+        day: 'sentOn',
+        number: 'letter',
+        subjectId: ({letter}) => letter?.id ?? '',
+      }),
       suggest: ({letter, ...project}) => (letter ? null : findAgencyUnit(deps, project)),
       version: ({letter}) => letter?.version,
       check: ({sentOn, dueOn, ownerUnitId, ...input}, {letter, visit, units}) => [

@@ -181,7 +181,7 @@ export function projectPage(read: ProjectPageData, reader: PageViewerContext) {
     })),
     reason: project.reason,
     facts: [
-      fact(t('oversight.field.fiscalYear'), String(project.fiscalYear)),
+      fact(t('list.fiscalYear'), t('date.fy', {year: project.fiscalYear})),
       fact(t('oversight.field.agency'), project.agency),
       fact(t('oversight.field.budgetSource'), project.budgetSource),
       fact(
@@ -189,6 +189,7 @@ export function projectPage(read: ProjectPageData, reader: PageViewerContext) {
         project.budget === null ? null : t('oversight.amount', {amount: project.budget}),
       ),
     ],
+    showsBookkeeping: mayEditOversight(committee, reader),
     history: history.events,
   }
 }

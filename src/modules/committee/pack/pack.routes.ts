@@ -2,7 +2,7 @@ import {hash} from 'node:crypto'
 import {Readable} from 'node:stream'
 import {setTimeout as pause} from 'node:timers/promises'
 import {type Deps, recordReadAccess} from '#core'
-import {forbidden, notFound, orNotFound, Refusal} from '#lib'
+import {forbidden, notFound, orNotFound, pluckIds, Refusal} from '#lib'
 import {buildCombinedPdfInWorker, buildStampedPdfCopy, type UnstampedPdf} from '#lib/pdf'
 import {formatFileSize, loadRenditionBytes} from '#services/files'
 import {formatDay} from '#thai'
@@ -17,6 +17,7 @@ import {
   show,
   withQuery,
 } from '#web'
+import {requiredCheckboxIdsSchema} from '#web/fields'
 import {asFileName} from '../agenda/download-name.ts'
 import {isInquiryCommittee, isMeetingOver} from '../meeting/meeting.ts'
 import {
@@ -26,7 +27,7 @@ import {
   requireEditableMeeting,
   requireVisibleMeeting,
 } from '../meeting/meeting-reading.ts'
-import {listSeatsOnDate} from '../meeting/seat.store.ts'
+import {listSeatsOnDate, type Seat} from '../meeting/seat.store.ts'
 import {type NumberedPack, numberPackPages} from './number-pack.ts'
 import {
   issueSecretCopyWatermarks,
@@ -36,7 +37,7 @@ import {
 } from './pack.actions.ts'
 import {listEmbeddedEnclosures} from './pack.paper.ts'
 import {listPackEditions} from './pack.store.ts'
-import {packFilePath, packPath} from './pack.ts'
+import {memberPacksPath, packFilePath, packPath} from './pack.ts'
 import {buildMeetingPackLayout} from './pack-edition.paper.ts'
 import {currentPackEdition, type PackRequest} from './read-pack.ts'
 
@@ -142,36 +143,40 @@ export function packRoutes(router: Routes, deps: Deps): void {
   router.get(packPath(':id'), (ctx) => showPack(ctx, deps))
   const form = formGroup(router, deps, {
     messages: 'pack',
-    load: (ctx) => requireEditableMeeting(ctx, deps),
-    above: meetingCrumbs,
+    async load(ctx) {
+      const row = await requireEditableMeeting(ctx, deps)
+      return {row, seats: await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)}
+    },
+    above: ({row}, t) => meetingCrumbs(row, t),
   })
   form('paper', {
     path: `${packPath(':id')}/paper`,
-    fields: {memberId: field.reference()},
-    widgets: async (row) => ({
-      memberId: {options: buildMemberSelectOptions(await listSeatsOnDate(deps.db, row.committeeId, row.heldOn))},
-    }),
-    async run(tx, {id}, {memberId}) {
-      await registerPrintedSecretCopies(tx, id, memberId)
-      return memberId
+    fields: {memberId: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema())},
+    widgets: ({seats}) => ({memberId: {options: buildMemberSelectOptions(seats)}}),
+    suggest: ({seats}) => ({memberId: pluckIds(seats)}),
+    async run(tx, {row}, {memberId: memberIds}) {
+      for (const id of memberIds) await registerPrintedSecretCopies(tx, row.id, id)
+      return memberIds
     },
-    redirect: (member, {id}) => withQuery(packPath(id), {member}),
+    redirect: (memberIds, {row, seats}) => memberPacksPath(row.id, pluckIds(seats), memberIds),
     flash: null,
   })
 }
 
-async function parsePackRequest(ctx: Ctx, deps: Deps): Promise<PackRequest> {
+/** Reads whose pack is requested. `members` are all members that the address names, and `member` is the first. */
+async function parsePackRequest(ctx: Ctx, deps: Deps): Promise<PackRequest & {members: Seat[]}> {
   const {caller} = ctx.state
   const row = await requireVisibleMeeting(ctx, deps)
-  if (ctx.query.member === undefined) return {row, caller, member: null}
+  if ((ctx.query.member ?? ctx.query.seats) === undefined) return {row, caller, member: null, members: []}
   if (!canEditMeeting(row, caller)) throw forbidden()
-  const member = (await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)).find(({id}) => id === ctx.query.member)
-  if (!member) throw notFound()
-  return {row, caller, member}
+  const seats = await listSeatsOnDate(deps.db, row.committeeId, row.heldOn)
+  const members = seats.filter(({id}, at) => id === ctx.query.member || ctx.query.seats?.[at] === '1')
+  return {row, caller, member: orNotFound(members[0]), members}
 }
 
 async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await parsePackRequest(ctx, deps)
+  if (order.members.length > 1) throw notFound()
   if (ctx.query.since !== undefined)
     order.since = orNotFound(
       (await listPackEditions(deps.db, order.row.id)).find((it) => String(it) === ctx.query.since),
@@ -193,15 +198,22 @@ async function sendPack(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showPack(ctx: Ctx, deps: Deps): Promise<void> {
   const order = await parsePackRequest(ctx, deps)
-  const {row, member} = order
+  const {row, member, members} = order
   const {t} = getPageViewerContext(ctx, deps)
   const {done, size} = await pollPackBuild(deps, order)
+  const isForMany = members.length > 1
+  const title = isForMany ? 'pack.titleForMany' : member ? 'pack.titleFor' : 'pack.title'
   show(ctx, deps, 'committee/pack/show', {
-    ...pageHead(member ? t('pack.titleFor', {name: member.name}) : t('pack.title'), ...meetingCrumbs(row, t)),
+    ...pageHead(t(title, {name: member?.name ?? ''}), ...meetingCrumbs(row, t)),
     lead: t(row.state === 'draft' ? 'pack.leadDraft' : member ? 'pack.leadPaper' : 'pack.lead', {
       edition: await currentPackEdition(deps, row),
     }),
-    href: withQuery(packPath(row.id), {member: member?.id}),
+    href: withQuery(packPath(row.id), isForMany ? {seats: String(ctx.query.seats)} : {member: member?.id}),
+    copies: (isForMany ? members : []).map(({id, name}) => ({
+      name,
+      href: withQuery(packPath(row.id), {member: id}),
+      file: withQuery(packFilePath(row.id), {member: id}),
+    })),
     file: withQuery(packFilePath(row.id), {member: member?.id}),
     changes: (await listPackEditions(deps.db, row.id)).slice(1).map((since) => ({
       label: t('pack.since', {since}),

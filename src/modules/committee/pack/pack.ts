@@ -1,10 +1,23 @@
 // The pack: a meeting's agenda with all its enclosures as one PDF.
+import {withQuery} from '#web'
 import {meetingPath, meetingSubject} from '../meeting/meeting.ts'
 import type {AgendaItemTable} from '../tables.ts'
 
 /** The path of the page that shows the progress of building the user's pack. */
 export const packPath = (meetingId: string): string => `${meetingPath(meetingId)}/pack`
 export const packFilePath = (meetingId: string): string => `${packPath(meetingId)}.pdf`
+
+/**
+ * The path of the page from which the secretary downloads these members' packs for printing. Several members are named
+ * by one digit for each of the meeting's seats, because their IDs would exceed the stored length of a form's result.
+ */
+export const memberPacksPath = (meetingId: string, seatIds: readonly string[], memberIds: readonly string[]): string =>
+  withQuery(
+    packPath(meetingId),
+    memberIds.length > 1
+      ? {seats: seatIds.map((id) => Number(memberIds.includes(id))).join('')}
+      : {member: memberIds[0]},
+  )
 
 export const packPageNumberingJobName = 'committee.number-pack'
 

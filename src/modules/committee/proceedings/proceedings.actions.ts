@@ -9,9 +9,12 @@ import {buildElectronicMeetingColumns} from '../meeting/meeting.actions.ts'
 import {meetingReplies, meetings, visibleMeeting} from '../meeting/meeting.store.ts'
 import {wasRecordedLiveAtMeeting} from '../meeting/meeting.ts'
 import {recordMeetingAttendanceReply} from '../meeting/notice.actions.ts'
+import {answerPendingRemarks, finishAdoption} from '../minutes/adoption.actions.ts'
+import {listPendingAdoptions} from '../minutes/adoption.store.ts'
 import {proposeMinutesCompletionDate} from '../minutes/completion.actions.ts'
 import {createDraftMinutes, editMinutes} from '../minutes/minutes.actions.ts'
 import {findMinutesOfMeeting} from '../minutes/minutes.store.ts'
+import {describeAdoptedCorrections} from '../minutes/minutes.ts'
 import {buildConflictRefusal, deferUndecidedItems} from '../room/room.actions.ts'
 import type {AttendanceTable} from '../tables.ts'
 import {deleteProceedingsDrafts} from './draft.store.ts'
@@ -48,7 +51,8 @@ export async function lockProceedings(tx: Tx, meetingId: string): Promise<Procee
 
 /**
  * Saves the proceedings form: times, attendance and the outcome of each item.
- * @returns whether the meeting failed for lack of a quorum
+ * @returns whether the meeting failed for lack of a quorum, whether its minutes are now confirmed, and the ID of an
+ * earlier meeting whose minutes it has just adopted and that must still be corrected
  * @throws Refusal conflict: the record has changed since `version`; invalid: another record depends on a changed
  * outcome
  */
@@ -63,7 +67,9 @@ export async function recordProceedings(
   if (version !== calculateProceedingsVersion(before)) throw conflict('refusal.changed')
   const stated = interpretProceedingsForm(before, input)
   const {meeting, hasFailed, hours} = stated
-  const reason = input.reason ?? undefined
+  const {adoption} = before
+  if (input.confirmsMinutes && !adoption) throw conflict('minutes.problem.noLaterMeeting')
+  const reason = input.reason ?? (adoption ? describeAdoptedCorrections(adoption.meeting) : undefined)
   if (meeting) {
     await freezeHiddenItemAttendance(tx, before, stated)
     await recordMeeting(tx, before, stated, meeting, reason)
@@ -89,7 +95,24 @@ export async function recordProceedings(
     await draftMinutes(tx, before, meeting)
   }
   await deleteProceedingsDrafts(tx.db, {meetingId, accountId: tx.actor.accountId ?? ''})
-  return hasFailed
+  await continueAdoption(tx, deps, before, input)
+  return {hasFailed, isConfirmed: input.confirmsMinutes, toCorrect: await findNewlyAdoptedMeetingId(tx, before)}
+}
+
+async function continueAdoption(tx: Tx, deps: Deps, before: Proceedings, {answers, confirmsMinutes}: ProceedingsInput) {
+  const {row, adoption} = before
+  if (!adoption) return
+  await answerPendingRemarks(tx, row.id, adoption, answers)
+  if (!confirmsMinutes) return
+  const after = await lockProceedings(tx, row.id)
+  await finishAdoption(tx, deps, adoption, calculateProceedingsVersion(after) !== calculateProceedingsVersion(before))
+}
+
+async function findNewlyAdoptedMeetingId(tx: Tx, {row, resolutions, awaitingConfirmation}: Proceedings) {
+  if (awaitingConfirmation.length === 0) return undefined
+  return (await listPendingAdoptions(tx.db, tx.ability)).find(
+    ({laterId, itemId}) => laterId === row.id && !resolutions.some((each) => each.itemId === itemId),
+  )?.meetingId
 }
 
 /**

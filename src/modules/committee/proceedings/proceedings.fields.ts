@@ -1,15 +1,21 @@
 // The fields of the form on which a meeting's proceedings are recorded.
+
 import type {Translate} from '#core'
 import {pluckIds} from '#lib'
-import {field, type Input} from '#web'
-import {multipleChoiceSchema, optionalChoice, optionalText} from '#web/fields'
-import {meetingFields} from '../meeting/meeting.fields.ts'
+import {field, type Input, type Option} from '#web'
+import {checkboxFlag, multipleChoiceSchema, optionalChoice, optionalText} from '#web/fields'
+import {meetingFields, noReasonGiven} from '../meeting/meeting.fields.ts'
 import {clockTimeSchema, optionalClockTimeSchema} from '../meeting/meeting.ts'
 import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
 import {recusalGrounds} from '../meeting/procedure.ts'
 import type {Seat} from '../meeting/seat.store.ts'
 import {discussionFields, minutesFields} from '../minutes/minutes.actions.ts'
-import {alternativeDecisionField, voteCountFields, voteFields} from '../resolution/resolution.fields.ts'
+import {
+  alternativeDecisionField,
+  buildRemarkAnswerFields,
+  voteCountFields,
+  voteFields,
+} from '../resolution/resolution.fields.ts'
 import {buildRecusalChallengeBallotRows} from './challenges.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {attendanceKinds, itemOutcomes} from './proceedings.ts'
@@ -51,12 +57,26 @@ const meetingPart = (members: readonly Seat[]) => ({
   takenBy: field.text(240, {label: 'minutes.field.takenBy'}),
 })
 
-const memberPart = (name: string) => ({
+/** Builds the field that selects the first or the last item at which a member was present. */
+const attendedItemField = (items: Option[], name: string) =>
+  field.custom(
+    {kind: 'select', label: label(name), blank: label('everyItem'), optional: true, options: items},
+    optionalChoice(items.map(({value}) => value)),
+  )
+
+const memberPart = (name: string, items: Option[]) => ({
   attendance: field.radios(attendanceKinds, 'proceedings.attendance', {label: label('member'), values: {name}}),
-  absence: field.text(2000, {label: label('absence'), neededWhen: help('absence'), optional: true}),
+  absence: field.text(2000, {
+    label: label('absence'),
+    neededWhen: help('absence'),
+    optional: true,
+    suggestions: [noReasonGiven],
+  }),
   substitute: field.text(240, {label: 'meeting.field.substitute', optional: true}),
   arrived: field.custom({...hourWidget('arrived'), optional: true}, optionalClockTimeSchema),
   left: field.custom({...hourWidget('left'), optional: true}, optionalClockTimeSchema),
+  firstItem: attendedItemField(items, 'firstItem'),
+  lastItem: attendedItemField(items, 'lastItem'),
 })
 
 const countedMethods = ['show', 'by-name', 'secret'] as const
@@ -79,6 +99,7 @@ const itemPart = (members: readonly Seat[]) => ({
   ),
   for: voteCountFields.for,
   against: voteCountFields.against,
+  abstained: voteCountFields.abstained,
   opponents: voterField(members, 'opponents'),
   abstainers: voterField(members, 'abstainers'),
   casting: field.custom(
@@ -145,7 +166,9 @@ function buildFormRows({
   editable,
   isSecretary,
   recusals,
-}: Pick<Proceedings, 'seats' | 'editable' | 'isSecretary' | 'recusals'>) {
+  numbers,
+}: Pick<Proceedings, 'seats' | 'editable' | 'isSecretary' | 'recusals' | 'numbers'>) {
+  const items = editable.map(({id, title}) => ({value: id, label: `${numbers.get(id) ?? ''} ${title}`}))
   const members = seats.filter(({counts}) => counts)
   const nameOf = (key: string) => seats.find(({id}) => key.endsWith(id))?.name ?? ''
   const itemFields = itemPart(members)
@@ -156,7 +179,7 @@ function buildFormRows({
       nameOf: (name) => name,
       fieldsOf: () => meetingPart(members),
     }),
-    members: field.rows({keys: isSecretary ? pluckIds(seats) : [], fieldsOf: (key) => memberPart(nameOf(key))}),
+    members: field.rows({keys: isSecretary ? pluckIds(seats) : [], fieldsOf: (key) => memberPart(nameOf(key), items)}),
     items: field.rows({keys: pluckIds(editable), fieldsOf: () => itemFields}),
     away: field.rows({
       keys: editable.flatMap((item) => members.map(({id}) => itemAbsenceKey(item.id, id))),
@@ -170,10 +193,14 @@ function buildFormRows({
 }
 
 const reason = field.textarea(2000, {label: 'correction.reason', help: help('reason'), rows: 2})
+const optionalReason = field.textarea(2000, {label: 'correction.reason', optional: true})
 
 export const proceedingsFields = {
-  ...buildFormRows({seats: [], editable: [], isSecretary: false, recusals: []}),
+  ...buildFormRows({seats: [], editable: [], isSecretary: false, recusals: [], numbers: new Map()}),
   reason: field.asRemovableField(reason),
+  answers: buildRemarkAnswerFields([]),
+  /** Sent by the button that also confirms adopted minutes. */
+  confirmsMinutes: field.hidden(checkboxFlag()),
 }
 
 export type ProceedingsInput = Input<typeof proceedingsFields>
@@ -183,9 +210,10 @@ export type ProceedingsItemInput = ProceedingsInput['items'][number]
 
 /**
  * Builds the fields of the proceedings form for one meeting. A reason for the correction is required once the minutes
- * were sent to the members.
+ * were sent to the members, unless the meeting that adopted them is the reason.
  */
 export const buildProceedingsFields = (proceedings: Proceedings) => ({
   ...buildFormRows(proceedings),
-  reason: proceedings.minutes?.state === 'sent' ? reason : null,
+  reason: proceedings.adoption ? optionalReason : proceedings.minutes?.state === 'sent' ? reason : null,
+  answers: buildRemarkAnswerFields(proceedings.adoption?.remarks ?? []),
 })

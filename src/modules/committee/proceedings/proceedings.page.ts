@@ -4,12 +4,13 @@ import type {Problem} from '#lib'
 import {callout, type FormModel, field} from '#web'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {meetingPath} from '../meeting/meeting.ts'
+import type {PendingAdoption} from '../minutes/adoption.store.ts'
 import {isDisciplinaryPenaltyItem} from '../resolution/penalty.ts'
 import type {AgendaItemTable} from '../tables.ts'
 import {buildRecusalChallengeBallotRows, challengeFieldNames} from './challenges.ts'
 import {itemAbsenceKey} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
-import {proceedingsPath} from './proceedings.ts'
+import {type ItemOutcome, proceedingsPath} from './proceedings.ts'
 import type {ProceedingsFormValues} from './recorded-values.ts'
 
 type FieldModel = FormModel['list'][number]
@@ -26,12 +27,24 @@ const pickRowFields = <const Name extends string>({fields}: FormModel, key: stri
 const hasValueOrError = (each: FieldModel | null | undefined) => Boolean(each?.value || each?.error)
 
 function buildMemberRow(
-  {allowsSubstitutes}: Proceedings,
-  form: FormModel,
+  {allowsSubstitutes, editable}: Proceedings,
+  {form, values}: Pick<ProceedingsFormState, 'form' | 'values'>,
   seat: Proceedings['seats'][number],
   t: Translate,
 ) {
-  const row = pickRowFields(form, seat.id, ['attendance', 'absence', 'substitute', 'arrived', 'left'])
+  const row = pickRowFields(form, seat.id, [
+    'attendance',
+    'absence',
+    'substitute',
+    'arrived',
+    'left',
+    'firstItem',
+    'lastItem',
+  ])
+  // Missed items are stored with each item. Once some are recorded, they are corrected there.
+  const hasMissedItems = editable.some(({id}) => values[field.rowField('away', itemAbsenceKey(id, seat.id))] === 'out')
+  const itemChoice = (each: FieldModel | null) =>
+    each && seat.counts && (!hasMissedItems || hasValueOrError(each)) ? {...each, searchable: false} : null
   return {
     ...row,
     attendance: row.attendance && {
@@ -40,16 +53,37 @@ function buildMemberRow(
     },
     absence: seat.counts ? row.absence : null,
     substitute: allowsSubstitutes ? row.substitute : null,
-    isUnfolded: [row.substitute, row.arrived, row.left].some(hasValueOrError),
+    firstItem: itemChoice(row.firstItem),
+    lastItem: itemChoice(row.lastItem),
+    hasMissedItems,
+    isUnfolded: [row.substitute, row.arrived, row.left, row.firstItem, row.lastItem].some(hasValueOrError),
   }
 }
 
-function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaItemTable, values: ProceedingsFormValues) {
+const usualOutcomes: readonly string[] = ['noted', 'resolved', 'voted'] satisfies ItemOutcome[]
+
+/** Splits the radio buttons of an item's outcome into the usual ones and the rare ones, which are folded. */
+function splitOutcomes(outcome: FieldModel | null, t: Translate) {
+  if (!outcome) return {usualOutcome: null, rareOutcome: null}
+  const optionsOf = (isUsual: boolean) => outcome.options.filter(({value}) => usualOutcomes.includes(value) === isUsual)
+  const label = t('proceedings.field.rareOutcome')
+  return {
+    usualOutcome: {...outcome, options: optionsOf(true)},
+    rareOutcome: {...outcome, id: `${outcome.id}-rare`, label, error: null, options: optionsOf(false)},
+  }
+}
+
+function buildItemRow(
+  proceedings: Proceedings,
+  {form, values}: Pick<ProceedingsFormState, 'form' | 'values'>,
+  item: AgendaItemTable,
+  t: Translate,
+) {
   const {seats, numbers, resolutions, awaitingConfirmation} = proceedings
   const row = pickRowFields(form, item.id, [
     ...longTextFieldNames,
     ...(['outcome', 'penalty', 'corrected', 'way', 'for', 'against', 'opponents', 'abstainers'] as const),
-    ...(['casting', 'instead', 'order', 'presider'] as const),
+    ...(['abstained', 'casting', 'instead', 'order', 'presider'] as const),
   ])
   const away = seats.flatMap(({id}) => pickRowFields(form, itemAbsenceKey(item.id, id), ['away']).away ?? [])
   const challenges = buildRecusalChallengeBallotRows(proceedings, item.id).map(({key}) =>
@@ -58,8 +92,14 @@ function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaIte
   const isDecided = resolutions.some(({itemId}) => itemId === item.id)
   const isRecorded = (text: FieldModel | null) =>
     text !== null && text.value.replaceAll('\r\n', '\n') === values[text.name]
+  const outcomes = splitOutcomes(row.outcome, t)
+  const hasChallenge = challenges.some((each) => Object.values(each).some(hasValueOrError))
+  const agendaPlace = proceedings.items.filter(({state}) => state !== 'withdrawn').indexOf(item) + 1
+  const isOutOfOrder = hasValueOrError(row.order) && row.order?.value !== String(agendaPlace)
+  const hasRareOutcome = Boolean(outcomes.rareOutcome?.options.some(({selected}) => selected))
   return {
     ...row,
+    ...outcomes,
     anchor: `item-${item.id}`,
     place: numbers.get(item.id) ?? '',
     title: item.title,
@@ -74,8 +114,9 @@ function buildItemRow(proceedings: Proceedings, form: FormModel, item: AgendaIte
       challenged: each.challenged && {...each.challenged, searchable: false},
       challengeGround: each.challengeGround && {...each.challengeGround, searchable: false},
     })),
-    hasChallenge: challenges.some((each) => Object.values(each).some(hasValueOrError)),
-    isUnfolded: [...away, row.presider].some(hasValueOrError),
+    hasChallenge,
+    isTiedOrLost: [row.casting, row.instead].some(hasValueOrError),
+    isUnfolded: hasRareOutcome || isOutOfOrder || hasChallenge || [...away, row.presider].some(hasValueOrError),
     unchangedTexts: longTextFieldNames
       .flatMap((name) => (isRecorded(row[name]) ? field.rowField(name, item.id) : []))
       .join(' '),
@@ -101,6 +142,9 @@ function buildErrorSummary(proceedings: Proceedings, form: FormModel, problems: 
   return {...form.summary, items}
 }
 
+const buildAdoptionNotice = ({meeting: {number, year, heldOn: day}, text}: PendingAdoption, t: Translate) =>
+  callout('info', t('proceedings.adoption.resolved', {number, year, day}), text ?? '')
+
 type ProceedingsFormState = {
   form: FormModel
   problems: readonly Problem[]
@@ -113,17 +157,23 @@ export function proceedingsPage(
   {form, problems, values, hasDraft}: ProceedingsFormState,
   t: Translate,
 ) {
-  const {row, seats, editable, withheld, isSecretary} = proceedings
+  const {row, seats, editable, withheld, isSecretary, adoption} = proceedings
   const path = proceedingsPath(row.id)
   const withheldNumbers = withheld.map(({number}) => number).join(', ')
   return {
     form: {...form, summary: buildErrorSummary(proceedings, form, problems)},
     baseline: form.baseline,
     isSecretary,
-    needsReason: 'reason' in form.fields,
-    members: isSecretary ? seats.map((seat) => buildMemberRow(proceedings, form, seat, t)) : [],
-    items: editable.map((item) => buildItemRow(proceedings, form, item, values)),
+    needsReason: 'reason' in form.fields && !adoption,
+    isAdopted: adoption !== null,
+    answers: (adoption?.remarks ?? []).map(({id}) => ({
+      ...pickRowFields(form, id, ['answer']).answer,
+      optional: false,
+    })),
+    members: isSecretary ? seats.map((seat) => buildMemberRow(proceedings, {form, values}, seat, t)) : [],
+    items: editable.map((item) => buildItemRow(proceedings, {form, values}, item, t)),
     notices: [
+      ...(adoption ? [buildAdoptionNotice(adoption, t)] : []),
       ...(row.state === 'open' ? [callout('attention', null, t('proceedings.endsMeeting'))] : []),
       ...(isSecretary && withheldNumbers
         ? [callout('info', null, t('proceedings.withheld', {numbers: withheldNumbers}))]

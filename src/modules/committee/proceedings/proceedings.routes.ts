@@ -57,9 +57,15 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
 function collectChangedValues(
   ctx: Ctx,
   {keys}: Deps,
-  {editable, values}: Awaited<ReturnType<typeof load>>,
+  {editable, seats, adoption, values}: Awaited<ReturnType<typeof load>>,
 ): ProceedingsFormValues {
-  const unprefilled = editable.flatMap(({id}) => ['penalty', 'corrected'].map((name) => field.rowField(name, id)))
+  const rowFields = (rows: readonly {id: string}[], ...names: string[]) =>
+    rows.flatMap(({id}) => names.map((name) => field.rowField(name, id)))
+  const unprefilled = [
+    ...rowFields(editable, 'penalty', 'corrected'),
+    ...rowFields(seats, 'firstItem', 'lastItem'),
+    ...rowFields(adoption?.remarks ?? [], 'answer'),
+  ]
   const names = [...Object.keys(values), ...unprefilled, 'reason']
   const {body} = ctx.state
   const baseline = readOriginalFormValueHashes(keys, ctx)
@@ -79,6 +85,8 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     requireOpen: (proceedings) => assertProceedingsEditable(proceedings, deps.clock.today()),
     fields: proceedingsFields,
     adapt: buildProceedingsFields,
+    // Only the button sends this field. As a hidden input, it would be sent again by the other button after a refusal.
+    widgets: () => ({confirmsMinutes: null}),
     values: ({values}) => values,
     suggest: ({draft}) => draft?.values,
     // An autosaved draft is submitted with the record version from when editing began. If someone has changed the
@@ -88,6 +96,11 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
     page: (proceedings, t) => ({
       rowLabelOf: (name) => proceedingsRowLabel(proceedings, name),
       ...(proceedings.row.state === 'ended' && {title: t('proceedings.correct'), verb: t('correction.submit')}),
+      ...(proceedings.adoption && {
+        title: t('minutes.confirmation.left'),
+        lead: t('proceedings.adoption.lead'),
+        verb: t('proceedings.adoption.submit'),
+      }),
     }),
     view: 'committee/proceedings/form',
     async model(proceedings, {page, state}, ctx) {
@@ -107,9 +120,15 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
         input,
       ),
     run: (tx, {row}, input, {version}) => recordProceedings(tx, deps, row.id, input, version),
-    redirect: (hasFailed, {row, isSecretary}) =>
-      hasFailed || !isSecretary ? meetingPath(row.id) : minutesPath(row.id),
-    flash: (hasFailed) => (hasFailed ? 'room.said.failed' : 'proceedings.said'),
+    redirect({hasFailed, toCorrect}, {row, isSecretary}) {
+      if (toCorrect) return proceedingsPath(toCorrect)
+      return hasFailed || !isSecretary ? meetingPath(row.id) : minutesPath(row.id)
+    },
+    flash({hasFailed, isConfirmed, toCorrect}) {
+      if (isConfirmed) return 'minutes.said.confirmed'
+      if (toCorrect) return 'proceedings.adoption.next'
+      return hasFailed ? 'room.said.failed' : 'proceedings.said'
+    },
   })
   form('draft', {
     postTo: `${path}/draft`,

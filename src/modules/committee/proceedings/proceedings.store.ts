@@ -6,6 +6,7 @@ import {agendaItemSubject} from '../agenda/agenda-item.ts'
 import {committeeRequirementsOn} from '../committee/committee-kind.ts'
 import {listMeetingReplies, type MeetingRow} from '../meeting/meeting.store.ts'
 import {loadLiveMeeting} from '../meeting/meeting-file.ts'
+import {findPendingAdoption} from '../minutes/adoption.store.ts'
 import {findMinutesOfMeeting, listBallotsOfResolutions, listMinutesToConfirm} from '../minutes/minutes.store.ts'
 import {minutesSubject} from '../minutes/minutes.ts'
 
@@ -30,6 +31,8 @@ export async function readProceedings(db: Reader, row: MeetingRow, ability: Abil
     replies: await listMeetingReplies(db, row.id),
     ballots: await listBallotsOfResolutions(db, pluckIds(sitting.resolutions)),
     minutes: await findMinutesOfMeeting(db, row.id),
+    /** Set if a later meeting has adopted this meeting's minutes, so that saving the form can confirm them. */
+    adoption: row.state === 'ended' ? await findPendingAdoption(db, ability, row.id) : null,
     /** The earlier meetings whose minutes were sent to the members and wait for confirmation by this meeting. */
     awaitingConfirmation: unconfirmed.filter(({state}) => state === 'sent').map(({meetingId}) => meetingId),
   }

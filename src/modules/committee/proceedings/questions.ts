@@ -82,8 +82,8 @@ export async function listProceedingsWarningsToConfirm(
   const {meeting, quorum, hasFailed, items} = interpretProceedingsForm(proceedings, input)
   const questions =
     meeting && !quorum.holds ? [question(hasFailed ? 'failed' : 'noQuorum', pickQuorumCounts(quorum))] : []
-  for (const {key, attendance, arrived, left} of input.members) {
-    const isPartial = attendance !== 'absent' && (arrived !== null || left !== null)
+  for (const {key, attendance, arrived, left, firstItem, lastItem} of input.members) {
+    const isPartial = attendance !== 'absent' && ((arrived !== null && !firstItem) || (left !== null && !lastItem))
     const isAtEveryItem = items.every(
       ({statement, participants}) => !wasItemConsidered(statement.outcome) || participants.some(({id}) => id === key),
     )

@@ -147,6 +147,7 @@ function itemValues(proceedings: Proceedings, item: AgendaItemTable): Proceeding
     way: isCounted ? resolution.way : 'show',
     for: isCounted && !isByName ? resolution.votesFor : null,
     against: isCounted && !isByName ? resolution.votesAgainst : null,
+    abstained: isCounted && !isByName ? resolution.abstained : null,
     opponents: whoVoted('against'),
     abstainers: whoVoted('abstain'),
     casting: resolution?.casting,
@@ -200,7 +201,9 @@ export function calculateProceedingsVersion(proceedings: Proceedings): number {
     ({id, state, discussion}) =>
       state !== 'waiting' || discussion !== null || recusals.some(({itemId}) => itemId === id),
   )
-  const values = Object.entries(recordedValues(proceedings, begun)).filter(([name]) => !name.startsWith('order-'))
+  const values = Object.entries(recordedValues(proceedings, begun)).filter(
+    ([name]) => !/^(order|abstained)-/.test(name),
+  )
   const order = pluckIds(sortByDiscussionOrder(editable))
   return 1 + (hash('sha256', JSON.stringify([proceedings.row.state, values, order]), 'buffer').readUInt32BE() >>> 2)
 }

@@ -1,8 +1,10 @@
 // Derives the meeting's attendance, quorum and votes from the submitted proceedings form, before anything is stored.
 // Validation, warnings and saving all use this one interpretation.
+
 import {newId, pluckIds} from '#lib'
 import {bangkokDateTime, bangkokInstant} from '#thai'
 import {isRecusalActive} from '../agenda/recusal.ts'
+import {mentionCorrections} from '../minutes/minutes.ts'
 import type {VoteInput} from '../resolution/resolution.fields.ts'
 import {acknowledgementResolutionText, isAcknowledgementOnlyResolution} from '../resolution/resolution-wording.ts'
 import {
@@ -16,6 +18,7 @@ import {
 } from '../room/sitting.ts'
 import type {AgendaItemTable, AttendanceTable} from '../tables.ts'
 import {listChallengesWhereMemberStayed} from './challenges.ts'
+import {addMissedItems} from './missed-items.ts'
 import {
   itemAbsenceKey,
   type ProceedingsAttendanceInput,
@@ -78,15 +81,19 @@ export function interpretProceedingsForm(proceedings: Proceedings, input: Procee
   const room: RoomAttendance = {seats, stays, recalled}
   const presiderId = meeting ? meeting.presider : row.presiderId
   const quorum = calculateRoomQuorum(getAttendanceAtTime(room, hours.openedAt))
+  const away = addMissedItems(proceedings, input)
   const items = proceedings.editable.flatMap((item) => {
     const statement = input.items.find(({key}) => key === item.id)
     return statement
       ? [
           interpretItem(
             proceedings,
-            {room, presiderId, away: input.away, challenges: input.challenges},
+            {room, presiderId, away, challenges: input.challenges},
             item,
-            preserveNotingResolution(proceedings, statement),
+            preserveNotingResolution(proceedings, {
+              ...statement,
+              text: mentionCorrections(statement.text, statement.corrected),
+            }),
           ),
         ]
       : []
@@ -183,6 +190,7 @@ function toVoteInput(statement: ProceedingsItemInput, participantIds: readonly s
     choices: way === 'by-name' ? participantIds.map((key) => ({key, choice: choiceOf(key)})) : [],
     for: statement.for,
     against: statement.against,
+    abstained: statement.abstained,
     casting: way === 'assent' ? null : statement.casting,
     text,
     instead: way === 'assent' ? null : statement.instead,

@@ -7,6 +7,7 @@ import {validateMeetingPlace} from '../meeting/meeting.actions.ts'
 import {mayChallengedMemberStay} from '../meeting/procedure.ts'
 import {buildVoteDecision} from '../resolution/decision.ts'
 import {findPresider, getAttendanceAtTime, listParticipants} from '../room/sitting.ts'
+import {listItemIdsInStatedOrder} from './missed-items.ts'
 import type {ProceedingsAttendanceInput, ProceedingsInput, ProceedingsMeetingInput} from './proceedings.fields.ts'
 import type {Proceedings} from './proceedings.store.ts'
 import {hasResolution, wasItemConsidered} from './proceedings.ts'
@@ -38,8 +39,9 @@ function validateTimesAndPlace({opened, ended, place, electronic}: Partial<Proce
 function validateAttendance(
   member: ProceedingsAttendanceInput,
   {ended, electronic}: Partial<ProceedingsMeetingInput>,
+  itemOrder: readonly string[],
 ): Problem[] {
-  const {key, attendance, arrived, left} = member
+  const {key, attendance, arrived, left, firstItem, lastItem} = member
   const at = (name: string, problem: string) =>
     buildFieldError(field.rowField(name, key), `proceedings.problem.${problem}`)
   if (attendance === 'absent') return []
@@ -48,6 +50,11 @@ function validateAttendance(
     ...(arrived && ended && arrived > ended ? [at('arrived', 'afterEnd')] : []),
     ...(left && ended && left > ended ? [at('left', 'afterEnd')] : []),
     ...(arrived && left && left < arrived ? [at('left', 'beforeArrival')] : []),
+    ...(firstItem && arrived === null ? [at('arrived', 'timeNeeded')] : []),
+    ...(lastItem && left === null ? [at('left', 'timeNeeded')] : []),
+    ...(firstItem && lastItem && itemOrder.indexOf(lastItem) < itemOrder.indexOf(firstItem)
+      ? [at('lastItem', 'beforeFirstItem')]
+      : []),
   ]
 }
 
@@ -141,9 +148,12 @@ function validateItem(stated: InterpretedProceedingsItem, proceedings: Proceedin
 export function validateProceedings(input: Partial<ProceedingsInput>, proceedings: Proceedings): Problem[] {
   const {meeting: meetings = [], members = [], items = [], away = [], challenges = []} = input
   const [meeting] = meetings
+  const itemOrder = listItemIdsInStatedOrder(proceedings, items)
   const problems = meeting
-    ? [...validateTimesAndPlace(meeting), ...members.flatMap((each) => validateAttendance(each, meeting))]
+    ? [...validateTimesAndPlace(meeting), ...members.flatMap((each) => validateAttendance(each, meeting, itemOrder))]
     : []
+  for (const {key, answer} of input.confirmsMinutes ? (input.answers ?? []) : [])
+    if (answer === null) problems.push(buildFieldError(field.rowField('answer', key), 'form.required'))
   // Checking votes requires complete attendance. It does not require the times, so invalid times are replaced by
   // placeholders.
   if (members.some(({attendance}) => !attendance)) return problems
@@ -155,6 +165,8 @@ export function validateProceedings(input: Partial<ProceedingsInput>, proceeding
     away,
     challenges: challenges.filter(isComplete),
     reason: null,
+    answers: [],
+    confirmsMinutes: false,
   })
   const aboutPresider = hasHours ? validatePresider(stated) : []
   const aboutItems = stated.items.flatMap((each) => validateItem(each, proceedings, aboutPresider.length === 0))

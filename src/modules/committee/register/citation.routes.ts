@@ -3,18 +3,11 @@
 import {canSome, type Deps, type Translate} from '#core'
 import {invalidField, once, orNotFound} from '#lib'
 import {findDraftOrderForResolution, setOrderResolutionCitation} from '#modules/personnel'
-import {type Day, formatDay} from '#thai'
 import {type Ctx, field, formGroup, idParam, parseQueryParams, type Routes, translatorFor} from '#web'
 import {optionalText} from '#web/fields'
-import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import {type CitableResolution, citableResolutions} from './citation.store.ts'
+import {describeResolution, formatCitation, maxCitationChoices} from './citation.ts'
 import {orderResolutionCitationPath} from './register.ts'
-
-type CitedResolution = {committeeName: string; number: number; year: number; resolvedOn: Day}
-
-/** Formats the citation of a resolution as official documents write it. */
-const formatCitation = ({committeeName, number, year, resolvedOn}: CitedResolution): string =>
-  `มติ${prependSpaceIfAbbreviated(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
 
 type CitationPageData = {
   order: {id: string; resolutionId: string | null}
@@ -22,7 +15,7 @@ type CitationPageData = {
   text: string
   /**
    * Whether the user may search all resolutions in the register. Otherwise the user can cite only resolutions about
-   * this personnel order.
+   * this personnel order, and those that a secretary sent to HR.
    */
   searches: boolean
 }
@@ -31,7 +24,7 @@ const citationOptions = (found: readonly CitableResolution[], t: Translate) => [
   ...found.map((row) => ({
     value: row.id,
     label: formatCitation(row),
-    help: row.secrecy === 'open' ? `${row.title}: ${row.text}` : row.title,
+    help: describeResolution(row),
   })),
   {value: '', label: t('resolutions.cite.none')},
 ]
@@ -58,8 +51,6 @@ function citationSearch({order, found, text, searches}: CitationPageData, t: Tra
   }
 }
 
-const maxSearchResults = 20
-
 export function citationRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'resolutions',
@@ -71,7 +62,10 @@ export function citationRoutes(router: Routes, deps: Deps): void {
     path: orderResolutionCitationPath(':order'),
     fields: {resolutionId: field.custom({kind: 'radios', label: 'resolutions.cite.field'}, optionalText(26))},
     widgets: async ({search}, t) => ({resolutionId: {options: citationOptions(await search(), t)}}),
-    values: async ({order, search}) => ({resolutionId: order.resolutionId ?? (await search())[0]?.id}),
+    values: async ({order, search}) => ({
+      resolutionId: order.resolutionId ?? (await search()).find(({sourceId}) => sourceId === order.id)?.id,
+    }),
+    suggest: (_, {query: {resolutionId}}) => (resolutionId ? {resolutionId} : null),
     version: ({order}) => order.version,
     lead: ({order}) => ({order: order.subject}),
     view: 'committee/register/cite',
@@ -80,7 +74,7 @@ export function citationRoutes(router: Routes, deps: Deps): void {
       return {...(await page()), ...citationSearch({order, found: await search(), text, searches}, translatorFor(ctx))}
     },
     async run(tx, {order}, {resolutionId: id}, {version}) {
-      const [row] = id === null ? [] : await citableResolutions(tx.db, tx.ability, {orderId: order.id, id, most: 1})
+      const [row] = id === null ? [] : await citableResolutions(tx, {orderId: order.id, concerning: {id}, most: 1})
       if (id !== null && !row) throw invalidField('resolutionId', 'form.choiceUnknown')
       await setOrderResolutionCitation(tx, order.id, {
         version,
@@ -92,12 +86,12 @@ export function citationRoutes(router: Routes, deps: Deps): void {
 
 /** Loads the draft order in the URL and the search text. `search` is lazy, so it runs only when the form is shown. */
 async function requestedDraft(ctx: Ctx, {db}: Deps) {
-  const {ability} = ctx.state.caller
+  const {ability, actor} = ctx.state.caller
   const order = orNotFound(await findDraftOrderForResolution(db, ability, idParam(ctx, 'order')))
   const text = (parseQueryParams(ctx).q ?? '').trim().slice(0, 200)
   return {
     order,
     text,
-    search: once(() => citableResolutions(db, ability, {orderId: order.id, text, most: maxSearchResults})),
+    search: once(() => citableResolutions({db, ability, actor}, {orderId: order.id, text, most: maxCitationChoices})),
   }
 }

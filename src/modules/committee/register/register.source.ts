@@ -35,7 +35,12 @@ export const buildResolutionListSource = (
       sortOnly: true,
     },
     {name: 'resolvedOn', label: t('resolutions.resolvedOn'), kind: 'day', value: (row) => row.resolvedOn},
-    {name: 'outcome', label: t('resolutions.outcome'), value: (row) => resolutionOutcomeBadge(row, t).label},
+    {
+      name: 'outcome',
+      label: t('resolutions.outcome'),
+      value: (row) => resolutionOutcomeBadge(row, t).label,
+      order: [t('resolutions.carried'), t('resolutions.lost'), t('resolution.outcome.minutes')],
+    },
   ],
   readAll: () => visibleResolutions(db, ability, {...filter, limit: Number.MAX_SAFE_INTEGER}),
 })

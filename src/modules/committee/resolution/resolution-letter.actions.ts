@@ -2,12 +2,13 @@
 import {assertVersionUnchanged, type Deps, type ReasonOnlyInput, type Tx, translator} from '#core'
 import {conflict, notFound, orNotFound} from '#lib'
 import {listRecordDeliveries} from '#services/dispatch'
-import {archiveIssuedDocument, attachSignedOriginal, signedOriginalFields} from '#services/documents'
+import {archiveSignedDocument, chooseDocumentSigner, resetLetterFields, signedOriginalFields} from '#services/documents'
 import {type Day, isSameNormalisedText} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {meetings} from '../meeting/meeting.store.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
+import {loadResolutionLetterSigning} from './letter-signer.ts'
 import {listResolutionTasks} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {buildTaskRequestParagraphs, filterTasksByOwner, resolutionLetterTemplate} from './resolution-letter.page.ts'
@@ -63,11 +64,11 @@ export async function addResolutionLetter(
   tx: Tx,
   deps: Deps,
   resolutionId: string,
-  {reason: _, scan, signerChanges, ...input}: LetterInput,
+  {reason: _, signerId, scan, signerChanges, ...input}: LetterInput,
 ): Promise<void> {
   const {unitId} = await lockEditableResolution(tx, resolutionId)
   const id = await resolutionLetters.add(tx, {...input, resolutionId}, 'letter-written', {unitId})
-  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, scan, signerChanges})
+  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, signerId, scan, signerChanges})
 }
 
 /**
@@ -79,15 +80,28 @@ export async function changeResolutionLetter(
   deps: Deps,
   resolutionId: string,
   id: string,
-  {version, reason, scan, signerChanges, ...input}: LetterInput & {version: number},
+  {version, reason, signerId: statedId, scan, signerChanges, ...input}: LetterInput & {version: number},
 ): Promise<void> {
-  const {unitId} = await lockEditableResolution(tx, resolutionId)
+  const resolution = await lockEditableResolution(tx, resolutionId)
+  const {unitId} = resolution
   const row = (await listResolutionLetters(tx.db, resolutionId)).find((each) => each.id === id)
   if (!row) throw notFound()
   assertVersionUnchanged(row, version)
   await resolutionLetters.change(tx, row, input, 'letter-changed', {unitId, ...(reason && {reason})})
+  const address = {kind: resolutionLetterTemplate.name, subjectId: id}
+  if (input.addressee !== row.addressee) await resetLetterFields(tx, address, ['to'])
+  if (input.enclosure !== row.enclosure) await resetLetterFields(tx, address, ['enclosed'])
+  const signing = await loadResolutionLetterSigning(deps, tx.db, resolution, input)
+  // The form offered the signers of the saved position, so another position begins with its usual signer.
+  const signerId = input.signer === row.signer ? statedId : (signing?.signers[0].id ?? null)
+  if (signing && signerId && input.sentOn === null) await chooseDocumentSigner(tx, address, signing, signerId)
   const isSamePaper = row.sentOn !== null && isSameNormalisedText(row.text, input.text)
-  await archiveIfSent(tx, deps, {id, resolutionId, unitId}, {...input, reason, scan, signerChanges, isSamePaper})
+  await archiveIfSent(
+    tx,
+    deps,
+    {id, resolutionId, unitId},
+    {...input, reason, signerId, scan, signerChanges, isSamePaper},
+  )
 }
 
 /** Removes a letter that was entered by mistake. @throws Refusal conflict: it was mailed, so it did go out */
@@ -124,7 +138,7 @@ export async function redraftResolutionLetters(tx: Tx, before: readonly Resoluti
   }
 }
 
-type SendingDetails = Pick<LetterInput, 'sentOn' | 'scan' | 'signerChanges'> & {
+type SendingDetails = Pick<LetterInput, 'sentOn' | 'signerId' | 'scan' | 'signerChanges'> & {
   reason?: string | null
   isSamePaper?: boolean
 }
@@ -138,11 +152,12 @@ async function archiveIfSent(
   sent: SendingDetails,
 ): Promise<void> {
   if (sent.sentOn === null) return
-  await archiveIssuedDocument(tx, deps, resolutionLetterTemplate, id, {
+  const issued = {
+    subjectId: id,
+    record: {subject: resolutionSubject, subjectId: resolutionId, unitId},
     on: sent.sentOn,
     reason: sent.reason ?? null,
     isSamePaper: sent.isSamePaper ?? false,
-  })
-  const record = {subject: resolutionSubject, subjectId: resolutionId, unitId}
-  await attachSignedOriginal(tx, deps, {kind: resolutionLetterTemplate.name, subjectId: id, record}, sent)
+  }
+  await archiveSignedDocument(tx, deps, resolutionLetterTemplate, issued, sent)
 }

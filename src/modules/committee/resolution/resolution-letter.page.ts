@@ -2,7 +2,7 @@
 
 import {type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
-import {findOfficeHolderName, formatOfficePosition, linesToBlocks, loadOfficeNames} from '#services/approvals'
+import {linesToBlocks, loadOfficeNames} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentBody,
@@ -15,14 +15,14 @@ import {formatDay} from '#thai'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {groupResolutionTasks} from '../assignment/assignment.ts'
 import {letterAddresseeByUnitGroup} from '../assignment/owner.ts'
-import {findSeatHolderName, secretaryRolesByPreference} from '../committee/chair.ts'
 import {formatSecretariatName, prependSpaceIfAbbreviated} from '../committee/committee.ts'
 import type {ResolutionTaskTable} from '../tables.ts'
+import {findCommitteeSignerName, loadResolutionLetterSigning} from './letter-signer.ts'
 import {listResolutionTasks, resolutions} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {findLetterWithResolution, type ResolutionForLetter, wasTaskCorrectedSince} from './resolution-letter.store.ts'
 import {resolutionLetterPath} from './resolution-letter.ts'
-import {formatResolutionLines, formatVoteCount, hasVoteCount} from './resolution-wording.ts'
+import {describeVoteInDocument, formatResolutionLines, formatVoteCount, hasVoteCount} from './resolution-wording.ts'
 import type {ResolutionLetterTable} from './tables.ts'
 
 const thai = translator('th')
@@ -82,12 +82,10 @@ export const resolutionLetterTemplate: DocumentTemplate = {
     const {committeeId, committeeName} = resolution
     const named = [{kind: 'Committee', id: committeeId, name: committeeName}]
     const day = letter.sentOn ?? deps.clock.today()
-    const signerName =
-      letter.signer === formatOfficePosition('governor', names)
-        ? await findOfficeHolderName(deps, db, 'governor', resolution.unitId, day)
-        : await findSeatHolderName(db, committeeId, parseSignerCapacities(letter.signer, committeeName), day)
+    const signing = await loadResolutionLetterSigning(deps, db, resolution, letter)
+    const signature = signing?.model ?? {signerName: await findCommitteeSignerName(db, resolution, letter.signer, day)}
     const {document, wording} = letterBody(resolution, letter)
-    return {model: {...letterSheet(resolution, letter, names.office, document), signerName}, wording, named}
+    return {model: {...letterSheet(resolution, letter, names.office, document), ...signature}, wording, signing, named}
   },
   async requireAuthor(_, db, {ability}, id) {
     const {letter} = orNotFound(await findLetterWithResolution(db, id))
@@ -132,28 +130,16 @@ export async function isResolutionLetterOutdated(db: Reader, letterId: string) {
   // Older archived letters, from before their wording became editable, have no `meetingNumber` field. For those, look
   // for the number in the opening sentence.
   const isSameMeeting = meetingNumber ? meetingNumber === number : opening.includes(`ในการประชุมครั้งที่ ${number}`)
-  return !isSameMeeting || resolved.join() !== resolvedLines(resolution).join()
-}
-
-/**
- * Returns the committee roles, such as chair, that match the title typed for a letter's signer. Returns an empty list
- * if the title is not recognised.
- */
-function parseSignerCapacities(post: string, committeeName: string): string[] {
-  const title = post.replace(committeeName, '').trim()
-  if (/^ประธาน(กรรมการ)?$/.test(title)) return ['chair']
-  if (/^รองประธาน(กรรมการ)?$/.test(title)) return ['vice-chair']
-  if (title === 'กรรมการและเลขานุการ') return ['member-secretary']
-  return title === 'เลขานุการ' ? secretaryRolesByPreference : []
+  // Earlier releases printed the vote with the label that pages show.
+  const wordings = [resolvedLines(resolution), resolvedLines(resolution, formatVoteCount(resolution, thai))]
+  return !isSameMeeting || !wordings.some((lines) => lines.join() === resolved.join())
 }
 
 const meetingNumberOf = ({number, year}: ResolutionForLetter): string => `${number}/${year}`
 const paragraphsOf = (text: string): string[] => text.split('\n').filter((line) => line.trim() !== '')
 
-const resolvedLines = (resolution: ResolutionForLetter): string[] =>
-  formatResolutionLines(resolution, hasVoteCount(resolution) ? [formatVoteCount(resolution, thai)] : [], thai).flatMap(
-    paragraphsOf,
-  )
+const resolvedLines = (resolution: ResolutionForLetter, count = describeVoteInDocument(resolution)): string[] =>
+  formatResolutionLines(resolution, hasVoteCount(resolution) ? [count] : [], thai).flatMap(paragraphsOf)
 
 const defaultLetterBody = `
   ด้วย{คณะกรรมการ} ในการประชุมครั้งที่ {ครั้งที่ประชุม} เมื่อวันที่ {วันประชุม} ได้พิจารณาเรื่อง {ชื่อเรื่อง} แล้วมีมติ ดังนี้

@@ -2,12 +2,7 @@ import {can, type Deps, translator} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {findUnitByName} from '#modules/personnel'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {
-  buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
-  showIssuedDocument,
-  signerNote,
-} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signerNote} from '#services/documents'
 import {
   type Ctx,
   createChildEntryLoader,
@@ -90,13 +85,11 @@ export function resolutionLetterRoutes(router: Routes, deps: Deps): void {
         lead: resolution.title,
         hidden: [{name: 'concerned', value: readConcernedName(ctx, letter)}],
       }),
-      questions: async ({entry}, {letter, sentOn}) =>
-        letter === entry?.letter
-          ? []
-          : listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {
-              kind: resolutionLetterTemplate.name,
-              subjectId: entry?.id ?? '',
-            }),
+      part: signedDocumentPart<{entry: {id: string} | null}>(deps, resolutionLetterTemplate, {
+        day: 'sentOn',
+        number: 'letter',
+        subjectId: ({entry}) => entry?.id ?? '',
+      }),
       check: (input, resolution) => validateResolutionLetter(input, resolution.resolvedOn, deps.clock.today()),
       run: (tx, {id, entry: letter}, input, {version}) =>
         letter

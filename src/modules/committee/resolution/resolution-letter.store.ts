@@ -75,3 +75,6 @@ export async function wasTaskCorrectedSince(db: Reader, {resolutionId, recordedA
     .executeTakeFirst()
   return event !== undefined
 }
+
+export const listItemRecusals = (db: Reader, itemId: string) =>
+  db.selectFrom('recusal').selectAll().where('itemId', '=', itemId).execute()

@@ -81,7 +81,7 @@ export function validateResolutionWording(
 
 type VoteCounts = Pick<ResolutionTable, 'carried' | 'casting' | 'votesFor' | 'votesAgainst' | 'abstained'>
 
-/** Formats a sentence with the vote counts and whether the motion was carried. */
+/** Formats the vote counts and whether the motion was carried, as a label for a page. */
 export const formatVoteCount = (
   {carried, casting, votesFor, votesAgainst, abstained}: VoteCounts,
   t: Translate,
@@ -91,5 +91,16 @@ export const formatVoteCount = (
     against: votesAgainst,
     abstained,
   })
+
+/** States the vote counts as minutes and letters do. The line before it says what was resolved. */
+export function describeVoteInDocument({carried, casting, votesFor, votesAgainst, abstained}: VoteCounts): string {
+  return [
+    `มีผู้เห็นชอบ ${votesFor} เสียง ไม่เห็นชอบ ${votesAgainst} เสียง`,
+    abstained ? `และงดออกเสียง ${abstained} เสียง` : 'และไม่มีผู้งดออกเสียง',
+    ...(casting === null
+      ? []
+      : [`เมื่อคะแนนเสียงเท่ากัน ประธานในที่ประชุมจึงออกเสียงชี้ขาด${carried === 1 ? 'เห็นชอบ' : 'ไม่เห็นชอบ'}`]),
+  ].join(' ')
+}
 
 export const hasVoteCount = ({way}: Pick<ResolutionTable, 'way'>): boolean => way !== 'assent' && way !== 'minutes'

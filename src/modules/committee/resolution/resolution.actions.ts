@@ -141,7 +141,8 @@ async function editableResolution(tx: Tx, meetingId: string, itemId: string) {
 }
 
 /**
- * Records why an outvoted member dissents. The minutes give the member's name and reason (s.83).
+ * Records why an outvoted member dissents. The minutes give the member's name and reason (s.83). A null reason
+ * states that the member gave none.
  * @throws Refusal invalid at `memberId`: the member took no part or was not outvoted, or all outvoted members are
  * already named
  */
@@ -158,12 +159,13 @@ export async function recordDissent(tx: Tx, meetingId: string, itemId: string, i
   if (own ? own.choice !== choice : resolution.way === 'by-name')
     throw invalidField('memberId', 'resolution.problem.notAgainst', {name: seat.name})
   const {reason} = input
-  const payload = {after: {name: seat.name}, reason, unitId: resolution.unitId}
-  if (own) await ballots.change(tx, own, {reason}, 'dissented', payload)
+  const withoutReason = reason === null ? 1 : null
+  const payload = {after: {name: seat.name}, ...(reason !== null && {reason}), unitId: resolution.unitId}
+  if (own) await ballots.change(tx, own, {reason, withoutReason}, 'dissented', payload)
   else {
     if (cast.filter((each) => each.choice === choice).length >= count)
       throw invalidField('memberId', 'resolution.problem.allNamed', {count})
-    const ballot = {resolutionId: resolution.id, memberId: seat.id, choice, reason}
+    const ballot = {resolutionId: resolution.id, memberId: seat.id, choice, reason, withoutReason}
     await ballots.add(tx, ballot, 'dissented', payload)
   }
 }
@@ -176,12 +178,13 @@ export async function removeDissent(tx: Tx, meetingId: string, itemId: string, b
   const {room, resolution} = await editableResolution(tx, meetingId, itemId)
   await assertMinutesUnconfirmed(tx, meetingId)
   const ballot = (await listResolutionBallots(tx.db, resolution.id)).find(
-    ({id, reason}) => id === ballotId && reason !== null,
+    ({id, reason, withoutReason}) => id === ballotId && (reason !== null || withoutReason),
   )
   if (!ballot) throw notFound()
   const name = room.seats.find(({id}) => id === ballot.memberId)?.name ?? ''
   const payload = {before: {name, reason: ballot.reason}, unitId: resolution.unitId}
-  if (resolution.way === 'by-name') await ballots.change(tx, ballot, {reason: null}, 'dissent-removed', payload)
+  if (resolution.way === 'by-name')
+    await ballots.change(tx, ballot, {reason: null, withoutReason: null}, 'dissent-removed', payload)
   else await ballots.remove(tx, ballot, 'dissent-removed', payload)
 }
 
@@ -215,6 +218,7 @@ async function storeNotingAsResolution(tx: Tx, meetingId: string, itemId: string
     choices: [],
     for: null,
     against: null,
+    abstained: null,
     casting: null,
     instead: null,
     penalty: null,

@@ -27,8 +27,9 @@ export const voteCountFields = {
   way: field.hidden(requiredChoice(voteMethods)),
   choices: buildRollCallVoteFields('assent', []),
   for: field.custom({kind: 'number', label: 'resolution.choice.for'}, optionalWholeNumber(0, 200)),
-  against: field.custom(
-    {kind: 'number', label: 'resolution.choice.against', help: 'resolution.field.abstainHelp'},
+  against: field.custom({kind: 'number', label: 'resolution.choice.against'}, optionalWholeNumber(0, 200)),
+  abstained: field.custom(
+    {kind: 'number', label: 'resolution.choice.abstain', help: 'resolution.field.abstainHelp', optional: true},
     optionalWholeNumber(0, 200),
   ),
   casting: field.select(['for', 'against'], 'resolution.choice', {
@@ -40,7 +41,7 @@ export const voteCountFields = {
 
 /** Hides the fields that do not apply to a voting method. */
 export const adaptWidgetsToVoteMethod = (method: VoteMethod) => ({
-  ...((method === 'assent' || method === 'by-name') && {for: null, against: null}),
+  ...((method === 'assent' || method === 'by-name') && {for: null, against: null, abstained: null}),
   ...(method === 'assent' && {casting: null, instead: null}),
   ...(method !== 'assent' && {text: {label: 'resolution.field.motion', help: 'resolution.field.motionHelp'}}),
 })
@@ -84,9 +85,10 @@ export const buildRemarkAnswerFields = (remarks: readonly UnansweredRemark[]) =>
 
 export const dissentFields = {
   memberId: field.reference({label: 'resolution.dissent.member'}),
-  reason: field.textarea(8000, {label: 'resolution.dissent.reason'}),
+  reason: field.textarea(8000, {label: 'resolution.dissent.reason', optional: true}),
+  withoutReason: field.checkbox({label: 'resolution.dissent.withoutReason'}),
 }
-export type DissentInput = Input<typeof dissentFields>
+export type DissentInput = Omit<Input<typeof dissentFields>, 'withoutReason'>
 
 export const resolutionTaskFields = {
   what: field.textarea(2000, {label: 'resolution.task.what'}),

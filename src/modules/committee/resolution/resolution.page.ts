@@ -14,9 +14,9 @@ import type {AgendaItemTable, ResolutionTaskTable} from '../tables.ts'
 import {insertPenaltyInText, isDisciplinaryPenaltyItem} from './penalty.ts'
 import type {VoteInput} from './resolution.fields.ts'
 import {
+  describeVoteInDocument,
   formatResolutionLines,
   formatResolutionText,
-  formatVoteCount,
   getMinorityVote,
   hasUnfilledTemplatePlaceholder,
 } from './resolution-wording.ts'
@@ -54,7 +54,7 @@ export function listVoteWarningsToConfirm(
   const carried = tally.carried ? 1 : 0
   const count = carried
     ? []
-    : [formatVoteCount({...tally, carried, votesFor: tally.for, votesAgainst: tally.against}, thai)]
+    : [describeVoteInDocument({...tally, carried, votesFor: tally.for, votesAgainst: tally.against})]
   const motion = insertPenaltyInText(vote.text ?? '', vote.penalty ?? null)
   const text = formatResolutionLines({text: motion, instead: vote.instead, carried}, count, thai).join('\n')
   return carried === 0 || text.includes('…') || hasUnfilledTemplatePlaceholder(text)
@@ -140,14 +140,14 @@ export function buildDecisionCard(
     how: describeItemOutcome(sitting, item.id, t),
     way: t(`resolution.way.${resolution.way}`),
     quorum: isCopy ? null : t('resolution.quorum', {present: resolution.present, entitled: resolution.entitled}),
-    ballots: ballots.map(({id, memberId, choice, reason}) => {
+    ballots: ballots.map(({id, memberId, choice, reason, withoutReason}) => {
       const name = nameOf(memberId)
       return {
         name,
         choice: t(`resolution.choice.${choice}`),
-        reason,
+        reason: withoutReason ? t('resolution.dissent.withoutReason') : reason,
         remove:
-          canEditVote && reason !== null
+          canEditVote && (reason !== null || withoutReason)
             ? confirmButton(
                 {
                   action: `${path}/dissents/${id}/removal`,

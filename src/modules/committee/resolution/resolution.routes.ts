@@ -2,6 +2,7 @@ import type {Deps} from '#core'
 import {conflict, orNotFound} from '#lib'
 import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {type Ctx, field, type Routes, redirectAfterChange, translatorFor} from '#web'
+import {buildFieldError} from '#web/fields'
 import {agendaItemPath} from '../agenda/agenda-item.ts'
 import {
   agendaItemRoute,
@@ -16,6 +17,7 @@ import {meetingRoomPath} from '../meeting/meeting.ts'
 import {buildMemberSelectOptions} from '../meeting/meeting-reading.ts'
 import {confirmMinutesByResolution} from '../minutes/minutes.actions.ts'
 import {listMinutesToConfirm, listVisibleUnansweredRemarks} from '../minutes/minutes.store.ts'
+import {mentionCorrections} from '../minutes/minutes.ts'
 import {calculateRoomQuorum, listClosedItemParticipants, listParticipants} from '../room/sitting.ts'
 import {findRestrictedItemIds} from '../ties.store.ts'
 import {isDisciplinaryPenaltyItem} from './penalty.ts'
@@ -69,7 +71,10 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     view: 'committee/resolution/vote',
     model: async (record, {page}, ctx) => ({...(await page()), ...buildVoteFormHeader(record, translatorFor(ctx))}),
     async run(tx, {row, item}, {answers: rows, corrected, ...vote}) {
-      const subjectId = await recordAgendaItemResolution(tx, row.id, item.id, vote)
+      const subjectId = await recordAgendaItemResolution(tx, row.id, item.id, {
+        ...vote,
+        text: mentionCorrections(vote.text, corrected),
+      })
       await logBackdatedActionForAuditors(tx, deps, 'resolution-taken', {subjectId, unitId: row.unitId}, row.heldOn)
       const answers = new Map(rows.flatMap(({key, answer}) => (answer ? [[key, answer]] : [])))
       return confirmMinutesByResolution(tx, deps, {meetingId: row.id, itemId: item.id, corrected, answers})
@@ -82,6 +87,8 @@ export function resolutionRoutes(router: Routes, deps: Deps): void {
     path: `${agendaItemRoute}/dissents`,
     load: (ctx) => loadDecidedItem(ctx, deps),
     fields: dissentFields,
+    check: ({reason, withoutReason}) =>
+      reason === null && !withoutReason ? [buildFieldError('reason', 'form.required')] : [],
     // After a roll-call vote, the form for recording a dissent offers only the members who voted with the minority.
     async widgets({sitting, item, resolution}) {
       const ballots = await listResolutionBallots(deps.db, resolution.id)

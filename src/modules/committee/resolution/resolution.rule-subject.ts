@@ -3,7 +3,7 @@ import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
 import {pluckIds} from '#lib'
 import {meetingRuleFunctions} from '../meeting/shares.ts'
 import {hasReducedQuorum} from '../room/sitting.ts'
-import {countDissentReasons, loadResolutionsForComplianceCheck} from './resolution.store.ts'
+import {countDissents, loadResolutionsForComplianceCheck} from './resolution.store.ts'
 import {resolutionSubject} from './resolution.ts'
 import {getMinorityVote} from './resolution-wording.ts'
 import {findFormToFixResolutionBreach} from './resolving-forms.ts'
@@ -65,10 +65,12 @@ const resolutionFacts: Subject = {
 
 /**
  * Counts the outvoted members who gave no reason. The count is zero for a secret ballot, which has no reasons, and for
- * a decision without objection.
+ * a decision without objection. It is unknown while nothing is recorded about an outvoted member.
  */
-const countUnexplainedDissents = (method: string, outvoted: number, reasons: number): number =>
-  method === 'show' || method === 'by-name' ? Math.max(0, outvoted - reasons) : 0
+function countUnexplainedDissents(method: string, outvoted: number, {withReason = 0, withoutReason = 0} = {}) {
+  if ((method !== 'show' && method !== 'by-name') || withReason >= outvoted) return 0
+  return withoutReason > 0 ? withoutReason : undefined
+}
 
 export const resolutionRuleSubject: RuleSubject = {
   subject: resolutionFacts,
@@ -80,13 +82,13 @@ export const resolutionRuleSubject: RuleSubject = {
       (some) => loadResolutionsForComplianceCheck(db, some),
       (all) => all.filter(({resolvedOn}) => on === null || resolvedOn <= on),
     )
-    const reasons = await countDissentReasons(db, pluckIds(rows))
+    const dissents = await countDissents(db, pluckIds(rows))
     return rows.map((row) => ({
       id: row.id,
       unitId: row.unitId,
       label: `${row.title} (ครั้งที่ ${row.number}/${row.year})`,
-      // The compliance rules get no data for a resolution that was copied from paper minutes, because its vote is not
-      // recorded.
+      // A resolution that was copied from paper minutes is not checked, because its vote cannot be recorded.
+      onlyOccurrences: row.way === 'minutes',
       facts:
         row.way === 'minutes'
           ? {}
@@ -102,7 +104,7 @@ export const resolutionRuleSubject: RuleSubject = {
               dissentersWithoutReason: countUnexplainedDissents(
                 row.way,
                 getMinorityVote(row).count,
-                reasons.get(row.id) ?? 0,
+                dissents.get(row.id),
               ),
               conflictedVoters: row.conflicted,
               challengedPresent: row.challengedPresent,

@@ -125,19 +125,27 @@ export function loadResolutionsForComplianceCheck(db: Reader, which: RecordBatch
   return readBatch(query, 'resolution.id', which)
 }
 
-/** Counts, for each resolution, the outvoted members who gave a reason. */
-export async function countDissentReasons(db: Reader, resolutionIds: string[]): Promise<Map<string, number>> {
+/** Counts, for each resolution, the outvoted members who gave a reason, and those who are stated to have given none. */
+export async function countDissents(db: Reader, resolutionIds: string[]) {
   const rows = await readInBatches(resolutionIds, (batch) =>
     db
       .selectFrom('ballot')
       .innerJoin('resolution', 'resolution.id', 'ballot.resolutionId')
-      .select(({fn}) => ['resolutionId', fn.countAll<number>().as('count')])
+      .select(({fn}) => [
+        'resolutionId',
+        fn.count('reason').as('withReason'),
+        fn.count('withoutReason').as('withoutReason'),
+      ])
       .where('resolutionId', 'in', batch)
       .where(({or, and}) => or([and({carried: 1, choice: 'against'}), and({carried: 0, choice: 'for'})]))
-      .where('reason', 'is not', null)
       .groupBy('resolutionId'),
   )
-  return new Map(rows.map(({resolutionId, count}) => [resolutionId, Number(count)]))
+  return new Map(
+    rows.map((row) => [
+      row.resolutionId,
+      {withReason: Number(row.withReason), withoutReason: Number(row.withoutReason)},
+    ]),
+  )
 }
 
 /**

@@ -36,4 +36,6 @@ export type BallotTable = {
   memberId: string
   choice: 'for' | 'against' | 'abstain'
   reason: string | null
+  /** 1 if the secretary stated that the member gave no reason for dissenting. */
+  withoutReason?: number | null
 }

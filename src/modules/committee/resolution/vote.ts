@@ -10,6 +10,7 @@ export type Vote = {
   way: VoteMethod
   for: number | null
   against: number | null
+  abstained?: number | null
   casting: 'for' | 'against' | null
   choices: ReadonlyMap<string, VoteChoice | null>
 }
@@ -26,7 +27,7 @@ export type VoteTally = MotionVotes & {abstained: number; carried: boolean}
 /** A validation error in a vote count, with the form's `field` and the message `key`. */
 export type VoteProblem = {field: string; key: string; values?: Record<string, number>}
 
-/** Counts the votes of the members present. Those who voted neither for nor against abstained. */
+/** Counts the votes of the members present. Abstentions that are not stated are the remainder. */
 export function tallyVote(vote: Vote, present: readonly string[]): {tally: VoteTally} | {problems: VoteProblem[]} {
   if (vote.way === 'assent') return {tally: {for: 0, against: 0, casting: null, abstained: 0, carried: true}}
   if (vote.way === 'by-name') {
@@ -37,6 +38,11 @@ export function tallyVote(vote: Vote, present: readonly string[]): {tally: VoteT
   }
   const missing = (['for', 'against'] as const).filter((side) => vote[side] === null)
   if (missing.length > 0) return {problems: missing.map((side) => ({field: side, key: 'form.required'}))}
+  const votes = (vote.for ?? 0) + (vote.against ?? 0) + (vote.abstained ?? 0)
+  if (typeof vote.abstained === 'number' && votes !== present.length)
+    return {
+      problems: [{field: 'abstained', key: 'resolution.problem.otherTotal', values: {votes, present: present.length}}],
+    }
   return tallyTotals(vote.for ?? 0, vote.against ?? 0, vote.casting, present.length)
 }
 

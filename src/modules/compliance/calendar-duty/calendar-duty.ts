@@ -56,6 +56,8 @@ export type CalendarDuty<Row = CalendarDutyRecord> = {
    * checked too, starting from the duty's first recorded period.
    */
   hasNoGaps?: true
+  /** Set if the rule judges a state on the due date, so that nothing done before an earlier start of the records meets it. */
+  isJudgedOnDueDate?: true
   /** Returns the path of the page on which the period's work is started. */
   href(period: DutyPeriod): string
   /**

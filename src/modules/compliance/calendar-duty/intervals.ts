@@ -91,12 +91,46 @@ export function listDutyIntervals(duty: IntervalDuty): IntervalOccurrence[] {
   const occurrences = [...intervals, ...skipped, ...(hasEnded ? [] : [running])].map((interval, index) => ({
     ...buildNumberedOccurrenceLabel(index + 1),
     ...withFacts(interval),
+    ...openAfterRecordedAct(
+      acts.map(({day}) => day),
+      interval.countsFrom,
+      duty.recordsBeginOn,
+    ),
     hasLapsed: hasEnded || (duty.settlesEarlierRounds === true && index < intervals.length),
   }))
-  // Mukda cannot know whether the duty was performed before the office's records begin. That period is reported as
-  // undecided, until the duty is either recorded as performed or missed for a whole interval.
-  const isUnknown = !hasEnded && skipped.length === 0 && running.countsFrom !== countsFrom
-  return isUnknown ? [{key: '0', name: '', ...withFacts({countsFrom, act: null})}, ...occurrences] : occurrences
+  const unknownFrom = findIntervalBeforeRecords(duty, acts, lastDay)
+  if (unknownFrom === null) return occurrences
+  const hasLapsed = hasEnded || (duty.settlesEarlierRounds === true && countsFrom > unknownFrom)
+  return [{key: '0', name: '', ...withFacts({countsFrom: unknownFrom, act: null}), hasLapsed}, ...occurrences]
+}
+
+/**
+ * Returns the start of the last interval that ended without a recorded act before the office's records begin, or null.
+ * The duty may have been performed on paper. Later intervals and acts do not answer that question, so the interval stays
+ * listed and its year's figures do not change. A duty that ended before the records begin has no such interval.
+ */
+function findIntervalBeforeRecords(duty: IntervalDuty, acts: readonly IntervalDutyCompletion[], lastDay: Day) {
+  const {startsOn, endedOn, recordsBeginOn, deadlineAfter} = duty
+  if (recordsBeginOn === null || (endedOn === lastDay && endedOn < recordsBeginOn)) return null
+  const countsFrom = acts.findLast(({day}) => day < recordsBeginOn)?.day ?? startsOn
+  const dueOn = deadlineAfter(countsFrom)
+  return dueOn !== null && countsFrom < dueOn && dueOn < recordsBeginOn && dueOn < lastDay ? countsFrom : null
+}
+
+/**
+ * Returns the `opensOn` of a round that follows an act which is dated before the records begin. The office has then
+ * entered the duty's last act, so it is not asked whether there was a later one on paper.
+ * @param previousRound the day of the previous act, or the days between which it must lie
+ */
+export function openAfterRecordedAct(
+  actDays: readonly Day[],
+  previousRound: Day | {startsOn: Day; endsOn: Day},
+  recordsBeginOn: Day | null,
+): Pick<Occurrence, 'opensOn'> {
+  const {startsOn, endsOn} =
+    typeof previousRound === 'string' ? {startsOn: previousRound, endsOn: previousRound} : previousRound
+  if (recordsBeginOn === null || recordsBeginOn <= endsOn) return {}
+  return actDays.some((day) => startsOn <= day && day <= endsOn) ? {opensOn: recordsBeginOn} : {}
 }
 
 const withFacts = ({countsFrom, act}: Interval) => ({countsFrom, act, facts: {countsFrom, doneOn: act?.day ?? null}})

@@ -14,6 +14,7 @@ import {
   getCalendarDutyRecordDate,
   isRowInPeriod,
 } from './calendar-duty.ts'
+import {openAfterRecordedAct} from './intervals.ts'
 
 /**
  * How many months in advance a period is checked, for duties that are due before their period begins, such as the audit
@@ -33,6 +34,15 @@ export const dutyPeriodName = ({months, fiscalYear, number, startsOn}: DutyPerio
   key: periodKeys[months] ?? 'calendarDuty.year',
   values: {year: String(fiscalYear), number, day: startsOn},
 })
+
+/**
+ * Returns the first day on which a period's duty can be done. A report on a period is made after the period, and a plan
+ * for a period is made before it.
+ */
+function findDutyOpeningDay({startsOn, endsOn}: DutyPeriod, dueOn: Day | null): Day {
+  if (dueOn !== null && dueOn > endsOn) return addDays(endsOn, 1)
+  return dueOn !== null && dueOn < startsOn ? addMonths(startsOn, -monthsAhead) : startsOn
+}
 
 function* periodsBetween(duty: CalendarDuty, days: Day[]) {
   const [first = '', ...later] = days.toSorted()
@@ -102,10 +112,16 @@ export async function listDutyPeriodsToCheck(
       if (period.startsOn > horizon && (!row || 'day' in row)) continue
       const facts = await duty.facts({...period, row, rows, ownerId: owner.id, beginsOn: since, day}, deps)
       const isGap = duty.hasNoGaps && period.endsOn < beginsOn && recorded.some((each) => each < period.startsOn)
-      if (!facts || !(row || isGap || (await isOwed(owner, period, law.dueOn('duty', facts))))) continue
+      const dueOn = facts && law.dueOn('duty', facts)
+      if (!facts || !(row || isGap || (await isOwed(owner, period, dueOn)))) continue
       const {key, values} = dutyPeriodName(period)
       const label = `${subject.label.th} ${translator('th')(key, values)} ${owner.name}`
-      found.push({id, unitId: owner.unitId, label, facts})
+      // Only a duty that counts from its previous act has rows that are dated acts and a `countsFrom`.
+      const actDays = 'countsFrom' in facts ? rows.flatMap((each) => ('day' in each && each.day) || []) : []
+      const previous = dutyPeriodOnDate(duty, addDays(period.startsOn, -1))
+      const firstDay = (duty.isJudgedOnDueDate && dueOn) || findDutyOpeningDay(period, dueOn)
+      const {opensOn = firstDay} = openAfterRecordedAct(actDays, previous, named)
+      found.push({id, unitId: owner.unitId, label, facts, opensOn})
     }
   }
   return found.sort((one, other) => (one.id < other.id ? -1 : 1)).slice(0, 'limit' in which ? which.limit : undefined)

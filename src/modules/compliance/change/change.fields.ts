@@ -1,9 +1,11 @@
+import {z} from 'zod'
 import {type Rule, ruleAuthorities, ruleSeverities, type Subject} from '#core/rules'
 import {requiredScansField} from '#services/from-paper'
 import {arabicDigits} from '#thai'
 import {field} from '#web'
 import {optionalChoice, requiredChoice, requiredText} from '#web/fields'
-import {isYesNoRuleParameter} from '../office-parameter.actions.ts'
+import {findApproverWidget, findCodedParameterRange} from '../office-parameter.actions.ts'
+import {isApproverParameter} from '../text.ts'
 import {
   isDateBasedRuleTemplate,
   listDateFacts,
@@ -24,7 +26,8 @@ export const isInRange = (value: number, {min, max, isWhole}: ParameterRange): b
  * the new value must match the old one in type and magnitude.
  */
 export function allowedParameterRange(name: string, old: number): ParameterRange {
-  if (isYesNoRuleParameter(name)) return {min: 0, max: 1, isWhole: true}
+  const coded = findCodedParameterRange(name)
+  if (coded) return {...coded, isWhole: true}
   const isWhole = Number.isInteger(old) && !/percent|score|^(maximum|minimum)$/i.test(name)
   return {
     min: old > 0 && !/^(maximum|minimum)$/.test(name) ? (isWhole ? 1 : 0.01) : 0,
@@ -68,6 +71,7 @@ export const buildParameterSourceFields = (numbers: Record<string, number>) =>
       source: field.radios(sources, 'ruleChange.found', {
         label: 'ruleChange.field.found',
         values: {name, value: numbers[name] ?? 0},
+        ...(isApproverParameter(name) && {help: `compliance.approver.${numbers[name]}`}),
         ...optional,
       }),
     }),
@@ -95,9 +99,19 @@ export const buildParameterValueFields = (numbers: Record<string, number>) =>
   field.rows({
     keys: Object.keys(numbers),
     nameOf: (_, key) => `number-${key}`,
-    fieldsOf: (key) => ({
-      value: numberField(allowedParameterRange(key, numbers[key] ?? 0), {label: `compliance.parameter.${key}`}),
-    }),
+    fieldsOf(key) {
+      const label = `compliance.parameter.${key}`
+      const typed = numberField(allowedParameterRange(key, numbers[key] ?? 0), {label})
+      const choice = findApproverWidget(key)
+      const value = choice ? field.custom({...choice, label}, typed.schema) : typed
+      // A program that was written before the rule had this number does not send it, and the number then stays.
+      return {
+        value: field.withSchema(
+          value,
+          z.preprocess((sent) => sent ?? String(numbers[key]), value.schema),
+        ),
+      }
+    },
   })
 
 export const changeParametersFields = {

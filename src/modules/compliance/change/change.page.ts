@@ -12,7 +12,7 @@ import {loadOfficeParameters} from '../office-parameter.store.ts'
 import {resultsPageSize} from '../result-list.ts'
 import {buildResultViewContext, canSeeRuleValues, resultRecordHref} from '../result-view.ts'
 import {isPracticeOnlyBreachCase} from '../rule.page.ts'
-import {formatRuleCaseFacts, parameterLabel} from '../text.ts'
+import {formatRuleCaseFacts, labelRuleCase, parameterLabel} from '../text.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {countRuleChangeImpactByOutcome, listChangesOfRule, listRuleChangeImpactRows} from './change.store.ts'
 import {isRuleChangeOpen, parseChangeSummary, parseRuleEdit, withoutRevokedChanges} from './change.ts'
@@ -130,6 +130,7 @@ export async function ruleChangePage(ctx: Ctx, deps: Deps, change: RuleChangeTab
       after && isRuleChangeOpen(change)
         ? after.cases.filter(isNewCase).map((each) => ({
             name: each.name,
+            label: labelRuleCase(each.name, after.cases.indexOf(each), {lang, t}),
             facts: formatRuleCaseFacts(after, each, lang),
             outcome: toDisplayedOutcome(each.expect, isPracticeOnlyBreachCase(after, each)),
           }))

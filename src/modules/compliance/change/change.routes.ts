@@ -29,6 +29,7 @@ const changeList = (deps: Deps) =>
     messages: 'ruleChange',
     lead: 'ruleChange.lead',
     todo: 'ruleChange.todo',
+    exportEvent: {type: 'compliance.rule-changes.exported'},
     head: 'compliance.rule.one',
     allows: canReadChanges,
     above: (t) => complianceCrumbs(t('compliance.rule.list.title'), t, compliancePaths.rules),
@@ -50,7 +51,14 @@ const changeList = (deps: Deps) =>
         isDay: true,
         as: 'nowrap',
       },
-      {label: 'ruleChange.field.state', arranged: {name: 'state'}, of: ({badge}) => badge},
+      {
+        label: 'ruleChange.field.state',
+        arranged: {name: 'state'},
+        ranks: ['draft', 'proposed', 'approved', 'broken', 'revoked', 'withdrawn'].map(
+          (name) => `ruleChange.state.${name}`,
+        ),
+        of: ({badge}) => badge,
+      },
     ],
     perPage: 50,
     add: {path: compliancePaths.change('new'), label: 'ruleChange.form.add.title', allows: canEditChanges},

@@ -6,6 +6,7 @@ import {type Ctx, formGroup, type Routes, type Upload} from '#web'
 import {buildFieldError} from '#web/fields'
 import {complianceCrumbs, compliancePaths} from '../addresses.ts'
 import {currentRuleCatalogue} from '../catalogue.ts'
+import {findRuleDelegation} from '../office-parameter.actions.ts'
 import {draftRuleChange} from './change.actions.ts'
 import {
   buildParameterSourceFields,
@@ -102,7 +103,14 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
     },
     fields: changeParametersFields,
     adapt: ({rule}) => ({numbers: buildParameterValueFields(latestNumericParameters(rule))}),
-    widgets: ({maySet}) => (maySet ? {title: {help: 'ruleChange.help.wording'}} : {source: null, to: null}),
+    widgets({maySet, ruleSubject, rule}) {
+      if (!maySet) return {source: null, to: null}
+      const isDelegation = findRuleDelegation(ruleSubject, rule.id) !== undefined
+      return {
+        title: {help: 'ruleChange.help.wording'},
+        ...(isDelegation && {fromDay: {help: 'compliance.parameterPage.orderDateHelp'}}),
+      }
+    },
     page: ({maySet}, t) => (maySet ? {verb: t('ruleChange.form.numbers.save')} : {}),
     values(record) {
       const {title, remedy} = record.rule
@@ -122,7 +130,7 @@ export function editRuleRoutes(router: Routes, deps: Deps): void {
     check: validateParameterChange,
     questions: listParameterChangeWarnings,
     async run(tx, record, input, {version}) {
-      if (input.source === 'office') return setOfficeDefinedValues(tx, record, input, version).then(() => null)
+      if (input.source === 'office') return setOfficeDefinedValues(tx, deps, record, input, version).then(() => null)
       const numbers = Object.fromEntries(listChangedParameters(record, input).map(({key, value}) => [key, value]))
       return draft(tx, record, {kind: 'numbers', numbers, ...toBilingualRuleWording(input)}, input)
     },

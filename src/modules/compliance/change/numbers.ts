@@ -3,11 +3,10 @@
 import {can, type Deps, type Tx} from '#core'
 import {isLegalBasisUnconfirmed, type Rule} from '#core/rules'
 import {conflict, type Message, type Problem} from '#lib'
-import {validateSettingPeriod} from '#services/settings'
 import {arabicDigits, type Day} from '#thai'
 import type {Ctx, Input} from '#web'
 import {buildFieldError} from '#web/fields'
-import {listUnusualValueWarnings, setOfficeParameter} from '../office-parameter.actions.ts'
+import {listUnusualValueWarnings, setOfficeParameter, validateParameterPeriod} from '../office-parameter.actions.ts'
 import {listParameterHistory} from '../office-parameter.store.ts'
 import {
   findOfficeParameterOnDate,
@@ -62,7 +61,7 @@ export function validateParameterChange(input: Partial<ParametersInput>, record:
       to ? buildFieldError('to', 'ruleChange.problem.onlyOwn') : [],
       scans.length === 0 ? buildFieldError('scans', 'paperRecord.problem.scan') : [],
     ].flat()
-  const wrong = validateSettingPeriod(fromDay, to, record.today)
+  const wrong = validateParameterPeriod(record, fromDay, to)
   const fixed = changed.filter(({key}) => {
     const setting = findRuleSetting(record.rule, key, fromDay)
     return !record.maySet || !setting || isSettingLockedOnDate(setting, fromDay)
@@ -94,6 +93,7 @@ export function listParameterChangeWarnings(record: RuleParameterContext, input:
  */
 export async function setOfficeDefinedValues(
   tx: Tx,
+  deps: Deps,
   record: RuleParameterContext,
   input: ParametersInput,
   seen: number,
@@ -104,7 +104,7 @@ export async function setOfficeDefinedValues(
   for (const {key, value} of listChangedParameters(record, input)) {
     const setting = findRuleSetting(rule, key, from)!
     const version = rows.findLast(({name}) => name === key)?.version ?? 0
-    await setOfficeParameter(tx, ruleSubject, setting, {
+    await setOfficeParameter(tx, deps, ruleSubject, setting, {
       value,
       shipped: value === setting.shipped,
       from,

@@ -1,8 +1,8 @@
 // Builds the readable summary of a rule change, for its approver and for later readers of the rule.
 import {translator} from '#core'
-import {formatFactValue, type Rule} from '#core/rules'
+import type {Rule} from '#core/rules'
 import type {Day, Lang} from '#thai'
-import {describeRuleVersion, formatRuleSummary, parameterLabel} from '../text.ts'
+import {describeRuleVersion, formatParameterValue, formatRuleSummary, parameterLabel} from '../text.ts'
 import {latestNumericParameters} from './change.fields.ts'
 import {parseChangeSummary, type RuleChangeSummary, type RuleEdit} from './change.ts'
 import type {RuleChangeTable} from './tables.ts'
@@ -29,7 +29,7 @@ function buildSummaryLines({edit, fromDay, before, after, latest}: ChangeDetails
       Object.entries(after ? latestNumericParameters(after) : {}).map(([name, value]) => {
         const found = edit.numbers?.[name]
         const key = !found ? 'numberAsBefore' : found.includes(value) ? 'numberFound' : 'numberOwn'
-        return line(key, {label: parameterLabel(name, t), value: formatFactValue(value, lang)})
+        return line(key, {label: parameterLabel(name, t), value: formatParameterValue(name, value, lang)})
       }),
       cited(before) === cited(after) ? [] : line('cited', {old: cited(before)}),
     ].flat()
@@ -38,7 +38,11 @@ function buildSummaryLines({edit, fromDay, before, after, latest}: ChangeDetails
     return [
       line('from'),
       ...Object.entries(edit.numbers).map(([name, now]) =>
-        replaced(parameterLabel(name, t), formatFactValue(old[name] ?? null, lang), formatFactValue(now, lang)),
+        replaced(
+          parameterLabel(name, t),
+          formatParameterValue(name, old[name] ?? null, lang),
+          formatParameterValue(name, now, lang),
+        ),
       ),
       ...(['title', 'remedy'] as const).map((name) =>
         replaced(t(`ruleChange.field.${name}`), before?.[name][lang], edit[name][lang]),

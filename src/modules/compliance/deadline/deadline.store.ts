@@ -1,18 +1,18 @@
 import {type Expression, sql} from 'kysely'
-import {cached, cachedQuery, type Reader, readInBatches, runQueryWithCache} from '#core'
+import {cachedQuery, type Reader, readInBatches, runQueryWithCache} from '#core'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {listUrgencyRanksForOutcome, openUrgencyRanks} from '../result.ts'
 
 /** Lists the open results that have a due date, and the late ones whose due date is still ahead. */
-export const listOpenDatedResults = cached((db, today: Day) =>
+export const listOpenDatedResults = cachedQuery((db, {today}: {today: Day}) =>
   db
     .selectFrom('ruleResult')
-    .selectAll()
+    .select(['id', 'subject', 'subjectId', 'ruleId', 'occurrence', 'unitId', 'recordUnitId', 'label', 'dueOn'])
+    .select(['outcome', 'late', 'versionFrom', 'fingerprint', 'nextOn', 'grounds', 'asOf'])
     .where('urgency', 'in', [...openUrgencyRanks, ...listUrgencyRanksForOutcome('breached')])
     .where('dueOn', 'is not', null)
-    .where((where) => where('urgency', 'in', openUrgencyRanks).or(where('late', '=', 1).and('dueOn', '>=', today)))
-    .execute(),
+    .where((where) => where('urgency', 'in', openUrgencyRanks).or(where('dueOn', '>=', today).and('late', '=', 1))),
 )
 
 /** A large import marks more records than this. Their deadlines then change when the check has run. */

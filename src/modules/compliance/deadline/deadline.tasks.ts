@@ -18,37 +18,64 @@ import {filterIdsBySubquery} from './deadline.store.ts'
 import type {RuleDeadline} from './deadline.ts'
 import {listDeadlineRuleIds, listRuleDeadlines} from './open-deadlines.ts'
 
-/** A deadline with its subject and its task. The task is null while it is too early to remind. */
-type WordedDeadline = RuleDeadline & {ruleSubject: RuleSubject; task: Task | null}
+type SubjectDeadline = RuleDeadline & {ruleSubject: RuleSubject}
 
 const listPresentedRules = (modules: readonly Module[]) =>
   modules.flatMap(({tasks = []}) => tasks.flatMap(({deadlines}) => deadlines?.rules ?? []))
 
-const listWordedDeadlines = cached(async (_db, deps: Deps, catalogue: Catalogue, _today: Day) => {
+/** Lists the deadlines that no module's own source presents. */
+const listRemainingDeadlines = cached(async (_db, deps: Deps, catalogue: Catalogue, _today: Day) => {
   const subjects = listRuleSubjects(deps.modules)
   const presented = listPresentedRules(deps.modules)
   const ruleIds = listDeadlineRuleIds(catalogue, subjects).filter((id) => !presented.includes(id))
-  const judged = new Map(subjects.map((each) => [each.subject.name, each]))
-  const records = recordKinds(deps)
-  const worded = (await listRuleDeadlines(deps, ruleIds)).map(async (deadline): Promise<WordedDeadline[]> => {
-    const ruleSubject = judged.get(deadline.subject)
+  const byName = new Map(subjects.map((each) => [each.subject.name, each]))
+  return (await listRuleDeadlines(deps, ruleIds)).flatMap((deadline): SubjectDeadline[] => {
+    const ruleSubject = byName.get(deadline.subject)
+    return ruleSubject ? [{...deadline, ruleSubject}] : []
+  })
+})
+
+/**
+ * Words the deadlines of one subject for all users, and returns the tasks by result key. A deadline has no task while it
+ * is too early to remind.
+ */
+const wordDeadlines = cached(async (db, deps: Deps, catalogue: Catalogue, today: Day, ruleSubject: RuleSubject) => {
+  const kinds = {judged: new Map([[ruleSubject.subject.name, ruleSubject]]), records: recordKinds(deps)}
+  const secret = canBeSecret(deps.modules, ruleSubject)
+  const own = (await listRemainingDeadlines(db, deps, catalogue, today)).filter((it) => it.ruleSubject === ruleSubject)
+  const worded = own.map(async (deadline): Promise<[string, Task][]> => {
     const rule = catalogue.rules.get(deadline.ruleId)
-    if (!ruleSubject || !rule) return []
     const wording = ruleSubject.deadlineTask ? await ruleSubject.deadlineTask(deadline, deps) : {}
-    const task = wording && {
+    if (!rule || !wording) return []
+    const task = {
       label: {key: 'compliance.deadline.task', values: rule.title},
       about: literalMessage(deadline.label),
-      href: resultRecordHref({judged, records}, deadline) ?? compliancePaths.results,
+      href: resultRecordHref(kinds, deadline) ?? compliancePaths.results,
       ...(deadline.id && !wording.href && {form: compliancePaths.resultForm(deadline.id)}),
-      ...(canBeSecret(deps.modules, ruleSubject) && {secret: true}),
+      ...(secret && {secret}),
       ...wording,
       dueOn: deadline.dueOn,
       duty: formatResultKey(deadline),
     }
-    return [{...deadline, ruleSubject, task}]
+    return [[task.duty, task]]
   })
-  return (await Promise.all(worded)).flat()
+  return new Map((await Promise.all(worded)).flat())
 })
+
+/** Loads the tasks of these deadlines, in their order. Only the subjects that occur are worded. */
+async function loadTasks(deps: Deps, deadlines: readonly SubjectDeadline[]): Promise<Map<SubjectDeadline, Task>> {
+  const bySubject = [...new Set(deadlines.map(({ruleSubject}) => ruleSubject))].map(async (ruleSubject) => {
+    const tasks = await wordDeadlines(deps.db, deps, currentRuleCatalogue(deps), deps.clock.today(), ruleSubject)
+    return [ruleSubject, tasks] as const
+  })
+  const worded = new Map(await Promise.all(bySubject))
+  return new Map(
+    deadlines.flatMap((deadline) => {
+      const task = worded.get(deadline.ruleSubject)?.get(formatResultKey(deadline))
+      return task ? [[deadline, task] as const] : []
+    }),
+  )
+}
 
 /** Selects the deadlines whose record the user may read, with every value that the rule tests. */
 async function filterReadableDeadlines<Row extends RuleDeadline>(
@@ -75,7 +102,7 @@ async function filterReadableDeadlines<Row extends RuleDeadline>(
   return deadlines.filter((deadline) => readable.has(deadline))
 }
 
-function isOwedBy(caller: Caller, deadline: WordedDeadline): boolean {
+function isOwedBy(caller: Caller, deadline: SubjectDeadline): boolean {
   const {owesDeadline, mayMend, record, duty} = deadline.ruleSubject
   if (owesDeadline) return owesDeadline(caller, deadline)
   // The province's leaders may correct many records, but others keep them. The briefing tells leaders what is overdue.
@@ -88,7 +115,7 @@ function isOwedBy(caller: Caller, deadline: WordedDeadline): boolean {
  * Keeps one overdue round of each repeating duty: the oldest round of the last twelve months, or else the latest round.
  * @param deadlines sorted by due date
  */
-function dropRepeatedRounds(deadlines: readonly WordedDeadline[], today: Day): WordedDeadline[] {
+function dropRepeatedRounds(deadlines: readonly SubjectDeadline[], today: Day): SubjectDeadline[] {
   const overdue = deadlines.filter(({dueOn}) => dueOn < today)
   const yearAgo = addYears(today, -1)
   const byDuty = Map.groupBy(overdue, (it) => `${it.ruleId} ${it.ruleSubject.duty ? it.unitId : it.subjectId}`)
@@ -96,16 +123,23 @@ function dropRepeatedRounds(deadlines: readonly WordedDeadline[], today: Day): W
   return [...shown, ...deadlines.slice(overdue.length)]
 }
 
-export const ruleDeadlines: DeadlineList<WordedDeadline> = {
-  list: (deps) => listWordedDeadlines(deps.db, deps, currentRuleCatalogue(deps), deps.clock.today()),
+export const ruleDeadlines: DeadlineList<SubjectDeadline> = {
+  list: (deps) => listRemainingDeadlines(deps.db, deps, currentRuleCatalogue(deps), deps.clock.today()),
 
   async toTasks(deps, caller, open) {
     const today = deps.clock.today()
-    const owed = open.filter((deadline) => deadline.task && isOwedBy(caller, deadline))
-    const shown = dropRepeatedRounds(await filterReadableDeadlines(deps, caller, owed), today)
-    return shown.flatMap(({task, dueOn, ruleSubject: {keeper, secret}}) => {
-      // `listLegalDeadlineEntries` already gives the keeper's calendar one entry for each rule and coming date.
-      const hasCalendarEntry = dueOn >= today && !secret && keeper !== undefined && hasRole(caller.actor, keeper)
+    const owed = open.filter((deadline) => isOwedBy(caller, deadline))
+    if (owed.length === 0) return []
+    const tasks = await loadTasks(deps, owed)
+    const readable = await filterReadableDeadlines(deps, caller, [...tasks.keys()])
+    return dropRepeatedRounds(readable, today).flatMap((deadline) => {
+      const {keeper, secret} = deadline.ruleSubject
+      const task = tasks.get(deadline)
+      // `listLegalDeadlineEntries` already gives the keeper's calendar one entry for each rule and coming date. It
+      // reads only the stored results that are due.
+      const isStoredAsDue = deadline.id !== null && deadline.outcome === 'due'
+      const hasCalendarEntry =
+        isStoredAsDue && deadline.dueOn >= today && !secret && keeper !== undefined && hasRole(caller.actor, keeper)
       return task ? {hasCalendarEntry, ...task} : []
     })
   },
@@ -114,7 +148,7 @@ export const ruleDeadlines: DeadlineList<WordedDeadline> = {
     const {rules} = currentRuleCatalogue(deps)
     const listable = overdue.filter(({ruleSubject}) => !ruleSubject.secret)
     const byRule = Map.groupBy(await filterReadableDeadlines(deps, caller, listable), ({ruleId}) => ruleId)
-    const lines = [...byRule].flatMap(([ruleId, own]) => {
+    return [...byRule].flatMap(([ruleId, own]) => {
       const rule = rules.get(ruleId)
       if (!rule) return []
       const repeats = listRepeatingRuleIds(deps.modules).includes(ruleId)
@@ -122,9 +156,7 @@ export const ruleDeadlines: DeadlineList<WordedDeadline> = {
       const filter = {rule: ruleId, outcome: 'breached', progress: 'open', rounds: repeats ? 'once' : null}
       const href = withQuery(compliancePaths.results, filter)
       const text = {key: 'compliance.deadline.task', values: rule.breachTitle ?? rule.title}
-      return {text, note: {key: 'monday.count', values: {count}}, href, count}
+      return {count, list: text, href, lines: [{text, note: {key: 'monday.count', values: {count}}, href, count}]}
     })
-    const href = withQuery(compliancePaths.results, {outcome: 'breached', progress: 'open'})
-    return [{count: lines.reduce((sum, {count}) => sum + count, 0), list: 'compliance.title', href, lines}]
   },
 }

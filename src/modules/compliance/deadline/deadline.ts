@@ -7,13 +7,12 @@ import type {RuleResultTable} from '../tables.ts'
 export type RuleDeadline = Pick<
   RuleResultTable,
   'subject' | 'subjectId' | 'ruleId' | 'occurrence' | 'unitId' | 'recordUnitId' | 'label'
-> & {
-  /** The result's ID, or null if the record has just changed and the check has not stored the result yet. */
-  id: string | null
-  dueOn: Day
-  /** The first fact that the rule still requires. In a duty of several steps, it identifies the next step. */
-  fact: string | null
-}
+> &
+  Pick<RuleResultTable, 'outcome' | 'late' | 'versionFrom' | 'fingerprint' | 'nextOn' | 'grounds' | 'asOf'> & {
+    /** The result's ID, or null if the record has just changed and the check has not stored the result yet. */
+    id: string | null
+    dueOn: Day
+  }
 
 declare module '#core/rules' {
   interface RuleSubject {

@@ -1,6 +1,6 @@
 // Lists the open deadlines of rules from the stored results. A record that awaits its check is evaluated on the spot, so
 // that a duty is gone from the page that follows its form.
-import {cached, type Deps, type Reader} from '#core'
+import {cached, type Deps, type Reader, readWithoutDependencies} from '#core'
 import {breachState, type Rule, type RuleSubject} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
 import {type Day, endOfTime} from '#thai'
@@ -8,9 +8,10 @@ import {currentRuleCatalogue, listRulesOfSubject} from '../catalogue.ts'
 import {evaluateRecords} from '../evaluate-records.ts'
 import {loadEvaluationRules} from '../evaluation-rules.ts'
 import {findFirstFailingFact} from '../failing-fact.ts'
-import {loadFollowUpStatusLookup} from '../follow-up/follow-up.store.ts'
-import {formatResultKey} from '../follow-up/follow-up.ts'
-import {type EvaluatedResult, openUrgencyRanks} from '../result.ts'
+import {addBeforeRecordsAnswers} from '../follow-up/before-records.store.ts'
+import {listApprovedRuleExceptions, loadFollowUpStatusLookup} from '../follow-up/follow-up.store.ts'
+import {formatResultKey, isExceptionInForce} from '../follow-up/follow-up.ts'
+import {openUrgencyRanks} from '../result.ts'
 import {rebuildEvaluationFromResult} from '../result-view.ts'
 import {listRuleSubjects} from '../rule-subject.ts'
 import {listOpenDatedResults, listRecheckMarks} from './deadline.store.ts'
@@ -19,7 +20,7 @@ import type {RuleDeadline} from './deadline.ts'
 /** The most records of one subject that a page evaluates. With more, the page shows the stored results. */
 const maxRecordsEvaluated = 50
 
-type OpenResult = EvaluatedResult & {id: string | null; asOf: Day}
+type OpenResult = Omit<RuleDeadline, 'dueOn'> & {dueOn: Day | null}
 
 const listDeadlineRules = (catalogue: Catalogue, ruleSubject: RuleSubject) =>
   listRulesOfSubject(catalogue, ruleSubject).filter(({versions}) => versions.some(({dueOn}) => dueOn))
@@ -28,21 +29,18 @@ const listDeadlineRules = (catalogue: Catalogue, ruleSubject: RuleSubject) =>
 export const listDeadlineRuleIds = (catalogue: Catalogue, subjects: readonly RuleSubject[]): string[] =>
   subjects.flatMap((ruleSubject) => listDeadlineRules(catalogue, ruleSubject).map(({id}) => id))
 
-const evaluateOpenResults = cached(
-  async (_db, deps: Deps, catalogue: Catalogue, ruleSubject: RuleSubject, asOf: Day, ids: string[]) => {
-    const records = await ruleSubject.facts(deps, {ids}, null)
-    const law = await loadEvaluationRules(deps, catalogue, asOf)
-    const results = await evaluateRecords(
-      {...law, deps},
-      ruleSubject,
-      listDeadlineRules(catalogue, ruleSubject),
-      records,
-    )
-    return results.filter(
-      ({urgency, late, dueOn}) => openUrgencyRanks.includes(urgency) || (late && (dueOn ?? '') >= asOf),
-    )
-  },
-)
+async function evaluateOpenResults(db: Reader, deps: Deps, ruleSubject: RuleSubject, asOf: Day, ids: string[]) {
+  // Every change to a record's facts adds a mark, which ends the cached list. Some facts are read from tables that are
+  // never cached, and would make each source of tasks build the list again.
+  const facts = await readWithoutDependencies(() => ruleSubject.facts(deps, {ids}, null))
+  const records = await addBeforeRecordsAnswers(db, ruleSubject, facts)
+  const catalogue = currentRuleCatalogue(deps)
+  const law = await loadEvaluationRules(deps, catalogue, asOf)
+  const results = await evaluateRecords({...law, deps}, ruleSubject, listDeadlineRules(catalogue, ruleSubject), records)
+  return results.filter(
+    ({urgency, late, dueOn}) => openUrgencyRanks.includes(urgency) || (late && (dueOn ?? '') >= asOf),
+  )
+}
 
 /** Replaces the stored results of the records that await their check. */
 async function updatePendingResults(
@@ -55,7 +53,7 @@ async function updatePendingResults(
   const ids = new Set(marks.flatMap(({subjectId}) => subjectId ?? stored.map((result) => result.subjectId)))
   if (ids.size === 0 || ids.size > maxRecordsEvaluated) return stored
   const asOf = deps.clock.today()
-  const fresh = await evaluateOpenResults(db, deps, currentRuleCatalogue(deps), ruleSubject, asOf, [...ids].sort())
+  const fresh = await evaluateOpenResults(db, deps, ruleSubject, asOf, [...ids])
   const storedIds = new Map(stored.map((result) => [formatResultKey(result), result.id]))
   return [
     ...stored.filter(({subjectId}) => !ids.has(subjectId)),
@@ -64,38 +62,60 @@ async function updatePendingResults(
 }
 
 /** Whether a duty of several steps, one of which was done late, has another step that is not done. */
-export const hasStepLeft = (rule: Rule, result: EvaluatedResult & {asOf: Day}): boolean =>
+export const hasStepLeft = (rule: Rule, result: Omit<OpenResult, 'id'>): boolean =>
   breachState(rule, rebuildEvaluationFromResult(result), {facts: {}, asOf: endOfTime}) === 'open'
 
-const listCachedDeadlines = cached(async (db, deps: Deps, catalogue: Catalogue, today: Day, ruleIds: string[]) => {
+/** Finds the first fact that the rule still requires. In a duty of several steps, it identifies the next step. */
+export function findNextRequiredFact(deps: Deps, deadline: RuleDeadline): string | null {
+  const rule = currentRuleCatalogue(deps).rules.get(deadline.ruleId)
+  return rule ? findFirstFailingFact(rule, rebuildEvaluationFromResult(deadline)) : null
+}
+
+const listAllDeadlines = cached(async (db, deps: Deps, catalogue: Catalogue, today: Day) => {
   const [stored, marks, off] = await Promise.all([
-    listOpenDatedResults(db, today),
+    listOpenDatedResults(db, {today}),
     listRecheckMarks(db, {}),
     deps.modulesOff(db),
   ])
+  const storedBySubject = Map.groupBy(stored, ({subject}) => subject)
+  const marksBySubject = Map.groupBy(marks, ({subject}) => subject)
   const ofSubjects = listRuleSubjects(deps.modules.filter(({name}) => !off.includes(name))).map((ruleSubject) => {
-    const isOwn = ({subject}: {subject: string}) => subject === ruleSubject.subject.name
-    const isWanted = listDeadlineRules(catalogue, ruleSubject).some(({id}) => ruleIds.includes(id))
-    return isWanted ? updatePendingResults(db, deps, ruleSubject, stored.filter(isOwn), marks.filter(isOwn)) : []
+    const {name} = ruleSubject.subject
+    return listDeadlineRules(catalogue, ruleSubject).length > 0
+      ? updatePendingResults(db, deps, ruleSubject, storedBySubject.get(name) ?? [], marksBySubject.get(name) ?? [])
+      : []
   })
-  const results = (await Promise.all(ofSubjects)).flat().filter(({ruleId}) => ruleIds.includes(ruleId))
+  const results = (await Promise.all(ofSubjects)).flat()
   const breached = results.filter(({outcome}) => outcome === 'breached')
   const followUpOf = await loadFollowUpStatusLookup(db, breached, today)
-  const deadlines = results.flatMap((result): RuleDeadline[] => {
-    const {id, subject, subjectId, ruleId, occurrence, unitId, recordUnitId, label, dueOn} = result
-    const rule = catalogue.rules.get(ruleId)
-    if (!rule || dueOn === null || followUpOf(result).exceptedUntil) return []
-    if (result.late && !hasStepLeft(rule, result)) return []
-    const fact = findFirstFailingFact(rule, rebuildEvaluationFromResult(result))
-    return [{id, subject, subjectId, ruleId, occurrence, unitId, recordUnitId, label, dueOn, fact}]
-  })
-  const order = (deadline: RuleDeadline) => `${deadline.dueOn} ${formatResultKey(deadline)}`
-  return deadlines.sort((one, other) => (order(one) < order(other) ? -1 : 1))
+  return results
+    .filter((result): result is RuleDeadline => {
+      const rule = catalogue.rules.get(result.ruleId)
+      if (!rule || result.dueOn === null) return false
+      return !result.late || hasStepLeft(rule, result)
+    })
+    .map((deadline) => {
+      const {exceptedUntil} = followUpOf(deadline)
+      return exceptedUntil ? {...deadline, dueOn: exceptedUntil} : deadline
+    })
+    .sort(compareDeadlines)
 })
+
+function compareDeadlines(one: RuleDeadline, other: RuleDeadline): number {
+  if (one.dueOn !== other.dueOn) return one.dueOn < other.dueOn ? -1 : 1
+  return formatResultKey(one) < formatResultKey(other) ? -1 : 1
+}
 
 /**
  * Lists the open deadlines of these rules for the whole office, earliest first, without checking permissions. A breach
- * with an approved exception is left out.
+ * with an approved exception is due on the exception's last day.
  */
-export const listRuleDeadlines = (deps: Deps, ruleIds: readonly string[]): Promise<readonly RuleDeadline[]> =>
-  listCachedDeadlines(deps.db, deps, currentRuleCatalogue(deps), deps.clock.today(), [...ruleIds])
+export async function listRuleDeadlines(deps: Deps, ruleIds: readonly string[]): Promise<readonly RuleDeadline[]> {
+  const all = await listAllDeadlines(deps.db, deps, currentRuleCatalogue(deps), deps.clock.today())
+  const wanted = new Set(ruleIds)
+  return all.filter(({ruleId}) => wanted.has(ruleId))
+}
+
+/** Lists the results that an approved exception covers today, without checking permissions. */
+export const listExceptedResults = async ({db, clock}: Deps) =>
+  (await listApprovedRuleExceptions(db)).filter((exception) => isExceptionInForce(exception, clock.today()))

@@ -43,6 +43,7 @@ export const defineRuleExceptionListPage = (deps: Deps) =>
     above: (t) => [{label: t('compliance.title'), href: compliancePaths.overview}],
     allows: canListExceptions,
     perPage: 50,
+    exportEvent: {type: 'compliance.exceptions.exported'},
     async items({ability, lang, t}, {offset, limit}) {
       const rows = (await filterListableExceptions(deps, ability, await listApprovedRuleExceptions(deps.db))).slice(
         offset,

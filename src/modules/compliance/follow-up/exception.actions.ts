@@ -4,6 +4,7 @@ import {
   type ApprovalResult,
   type ApprovalSubmissionInput,
   listDecisionSteps,
+  type SignerCorrection,
   submitForApproval,
   withdrawRequest,
 } from '#services/approvals'
@@ -123,13 +124,24 @@ export async function applyExceptionDecision(
     const next = state === 'returned' || state === 'rejected' ? state : 'withdrawn'
     return resultExceptions.change(tx, exception, {state: next}, next)
   }
+  const approver = await requireImpartialApprover(tx, deps, id, decisionId)
+  if (on > exception.untilOn) throw conflict('resultFollowUp.problem.afterEnd')
+  await resultExceptions.change(tx, exception, {state, approvedOn: on, approver}, state)
+}
+
+/** Returns the name of whoever approved an exception. @throws Refusal forbidden if the exception concerns that person */
+async function requireImpartialApprover(tx: Tx, deps: Deps, id: string, decisionId: string): Promise<string> {
   const step = (await listDecisionSteps(tx.db, decisionId)).findLast(({outcome}) => outcome === 'approve')
   const approver = step?.signedByName ?? ''
   const concerned = await listExceptionParties({...deps, db: tx.db}, id)
   if (concerned.some((each) => isSamePerson(each, {name: approver, accountId: step?.signedBy ?? null})))
     throw forbidden('resultFollowUp.problem.concerned')
-  if (on > exception.untilOn) throw conflict('resultFollowUp.problem.afterEnd')
-  await resultExceptions.change(tx, exception, {state, approvedOn: on, approver}, state)
+  return approver
+}
+
+export async function correctExceptionApprover(tx: Tx, id: string, {decisionId}: SignerCorrection, deps: Deps) {
+  const approver = await requireImpartialApprover(tx, deps, id, decisionId)
+  await resultExceptions.update(tx, await resultExceptions.locked(tx, id, null), {approver})
 }
 
 export async function reopenException(tx: Tx, id: string): Promise<void> {

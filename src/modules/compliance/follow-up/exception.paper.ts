@@ -7,7 +7,7 @@ import {
 import {formatDay} from '#thai'
 import {compliancePaths} from '../addresses.ts'
 import {loadUnitNamesById} from '../result-list.store.ts'
-import {applyExceptionDecision, reopenException} from './exception.actions.ts'
+import {applyExceptionDecision, correctExceptionApprover, reopenException} from './exception.actions.ts'
 import {loadExceptionConflictsOfInterest} from './exception-signer.ts'
 import {exceptionById} from './follow-up.store.ts'
 import {exceptionSubject} from './follow-up.ts'
@@ -52,4 +52,5 @@ export const exceptionApproval: ApprovalKind = {
   stake: loadExceptionConflictsOfInterest,
   ended: applyExceptionDecision,
   reopen: reopenException,
+  correctSigner: correctExceptionApprover,
 }

@@ -7,6 +7,7 @@ import {type Day, formatDay, type Lang} from '#thai'
 import {loadRecordPanels} from '#web'
 import {compliancePaths} from '../addresses.ts'
 import type {ResultRow} from '../result-list.store.ts'
+import {findRecordsBeginDate} from './before-records.actions.ts'
 import {findingFromResultsHref, listFindingsOfResult} from './finding.store.ts'
 import {findResultFollowUp, loadFollowUpsWithProgress} from './follow-up.store.ts'
 import {
@@ -45,6 +46,7 @@ export async function buildResultFollowUpView(deps: Deps, caller: Caller, result
     exceptedUntil: result.outcome === 'breached' ? (holding?.untilOn ?? null) : null,
     followUp: {
       actions: [
+        ...link(directs && findRecordsBeginDate(result), 'form.beforeRecords.title', 'before-records', 'question'),
         ...link(directs, 'form.assignment.title', 'assignment', 'user'),
         ...link(answers, 'form.explanation.title', 'explanation', 'pencil'),
       ],

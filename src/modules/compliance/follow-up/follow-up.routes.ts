@@ -11,9 +11,17 @@ import {
 } from '#services/from-paper'
 import {listRoutes} from '#services/lists'
 import type {Day} from '#thai'
-import {type Ctx, correctionReason, field, formGroup, type PageRouteRegistrar} from '#web'
+import {type Ctx, correctionReason, field, formGroup, type PageRouteRegistrar, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import {compliancePaths} from '../addresses.ts'
+import {resultHeading} from '../result-view.ts'
+import {
+  answerDoneBeforeRecords,
+  assertMayPredateRecords,
+  beforeRecordsChoices,
+  describeAskedStep,
+  findRecordsBeginDate,
+} from './before-records.actions.ts'
 import {assertCanRequestException, endException, recordPaperException, requestException} from './exception.actions.ts'
 import {exceptionApproval} from './exception.paper.ts'
 import {defineRuleExceptionListPage} from './exception-list.ts'
@@ -34,7 +42,9 @@ const exceptionFields = {
 async function load(ctx: Ctx, deps: Deps, part: FollowUpAccess) {
   const found = await requireResultAccess(deps, deps.db, ctx.state.caller, String(ctx.params.id), part)
   const exceptions = found.followUp ? await listFollowUpExceptions(deps.db, [found.followUp.id]) : []
-  return {...found, exceptions, ruleTitle: found.rule.title[ctx.state.lang]}
+  const {lang} = ctx.state
+  const heading = resultHeading(found.rule, found.result.outcome, {lang, t: translatorFor(ctx)})
+  return {...found, exceptions, heading, ruleTitle: found.rule.title[lang]}
 }
 
 type FollowUpFormData = Awaited<ReturnType<typeof load>>
@@ -51,9 +61,9 @@ export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
   const form = formGroup<FollowUpFormData>(router, deps, {
     messages: 'resultFollowUp',
     load: (ctx) => load(ctx, deps, 'answer'),
-    above: ({result}, t) => [
+    above: ({result, heading}, t) => [
       {label: t('compliance.result.list.title'), href: compliancePaths.results},
-      {label: result.label, href: compliancePaths.result(result.id)},
+      {label: heading, href: compliancePaths.result(result.id)},
     ],
   })
   form('assignment', {
@@ -108,6 +118,22 @@ export const followUpRoutes: PageRouteRegistrar = (router, deps) => {
       ...notAhead('correctedOn', correctedOn),
     ],
     run: (tx, {result}, input, sent) => recordResultExplanation(tx, deps, result.id, input, sent.version),
+  })
+  form('beforeRecords', {
+    path: compliancePaths.beforeRecords(':id'),
+    load: (ctx) => load(ctx, deps, 'direct'),
+    lead: (data, t, ctx) => ({
+      ...lead(data),
+      day: findRecordsBeginDate(data.result) ?? clock.today(),
+      step: describeAskedStep(data.rule, data.result, ctx.state.lang, t),
+    }),
+    version,
+    requireOpen: ({result}) => assertMayPredateRecords(result),
+    fields: {doneBeforeRecords: field.radios(beforeRecordsChoices, 'resultFollowUp.doneBeforeRecords', {help: true})},
+    // An answer about an earlier step of the duty must not be offered for this one.
+    values: ({followUp, result}) => (followUp?.answeredDueOn === result.dueOn ? followUp : undefined),
+    run: (tx, {result}, {doneBeforeRecords}, sent) =>
+      answerDoneBeforeRecords(tx, deps, result.id, doneBeforeRecords, sent.version),
   })
   const {route, proposedOn} = buildSubmitForApprovalForm(exceptionApproval.routes, 'resultFollowUp.field').fields
   const suggest = ({followUp, exceptions: [last]}: FollowUpFormData) => ({

@@ -1,5 +1,5 @@
 // The follow-up of a compliance result: assignment, explanation and exceptions. None of these changes the outcome,
-// which depends only on the records.
+// which depends only on the records and on the answer in `before-records.actions.ts`.
 
 import {type Ability, type Caller, can, type Module, withEvents} from '#core'
 import type {Day} from '#thai'
@@ -26,7 +26,7 @@ export const resultFollowUps = withEvents('resultFollowUp', {
   subject: followUpSubject,
   event: 'compliance.follow-up',
   own: ['version'],
-  unlogged: ['subject', 'subjectId', 'ruleId', 'occurrence', 'fact', 'assigneeId', 'assignedAfter'],
+  unlogged: ['subject', 'subjectId', 'ruleId', 'occurrence', 'fact', 'assigneeId', 'assignedAfter', 'answeredDueOn'],
 })
 
 export const resultExceptions = withEvents('resultException', {

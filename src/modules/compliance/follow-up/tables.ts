@@ -1,3 +1,4 @@
+import type {MissingRuleData} from '#core/rules'
 import type {Day} from '#thai'
 
 declare module '#core' {
@@ -45,8 +46,14 @@ export type ResultFollowUpTable = ResultKey & {
   explanation: string | null
   actionTaken: string | null
   correctedOn: Day | null
+  /** The office's answer to whether the duty was done before its records begin. */
+  doneBeforeRecords: NonNullable<MissingRuleData['doneBeforeRecords']> | null
+  /** The result's deadline when `doneBeforeRecords` was answered. */
+  answeredDueOn: Day | null
   version: number
 }
+
+export type BeforeRecordsAnswer = Pick<ResultFollowUpTable, keyof ResultKey | 'doneBeforeRecords' | 'answeredDueOn'>
 
 /**
  * An exception to a rule for one result. It is in force from `approvedOn` to `untilOn`, or to the day before

@@ -16,7 +16,8 @@ type ComparedResult = Omit<ResultRefColumns, 'id' | 'unitId'> &
   Record<'knownThen' | 'knownNow', Outcome | 'missed' | null>
 
 const outcomeNameSql = sql`case when rule_result.missed = 1 then 'missed' else rule_result.outcome end`
-const resultKeyColumns = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.occurrence, rule_result.label`
+const resultKeyColumns = sql`rule_result.subject, rule_result.subject_id, rule_result.rule_id, rule_result.occurrence, rule_result.label,
+  rule_result.unit_id`
 const isOpen = sql`rule_result.outcome in ('breached', 'undecided', 'due')`
 const sameResult = sql`rule_result.subject = pair.subject and rule_result.subject_id = pair.subject_id
   and rule_result.rule_id = pair.rule_id and rule_result.occurrence = pair.occurrence`

@@ -3,6 +3,7 @@ import {newId} from '#lib'
 import {acquireCheckLock} from '../check.store.ts'
 import type {CheckContext} from '../check-steps.ts'
 import {isWarningAboutDraftRecord} from '../drafts.store.ts'
+import {isNewRelease} from '../law.ts'
 import {resultsById} from '../result.store.ts'
 import type {ResultDifference} from '../result.ts'
 import {secretRuleSubjectNames} from '../rule-subject.ts'
@@ -82,6 +83,8 @@ async function findRemovalCause(
   const rule = check.catalogue.rules.get(ruleId)
   if (!rule) return byLaw('rule')
   if (!check.subjects.some((each) => each.subject.name === subject)) return byLaw('setting')
+  const delegator = await findDelegationAuthor(db, check, breach)
+  if (delegator) return toRemovalCause('rule', delegator, true)
   const editor = await findLastRecordEditor(db, breach)
   const isLawNew = check.before.law[ruleId] !== check.law[ruleId]
   const isPeriod = breach.occurrence !== '' || check.subjects.some((each) => each.duty && each.subject.name === subject)
@@ -95,11 +98,26 @@ async function findRemovalCause(
   const cause = isShiftedByAct(breach, differing) ? 'recorded' : ownCause
   if (cause === 'recorded' || cause === 'renewed') return editor && !isNew ? toRemovalCause(cause, editor, false) : null
   if (!editor && isRuleVersionReplaced(check, breach)) return byLaw('rule')
-  if (!editor) return isLawNew && cause === 'redated' ? byLaw('holiday') : toRemovalCause('lapsed', null, false)
+  if (!editor && isLawNew && cause === 'redated') return byLaw('holiday')
+  if (!editor) return toRemovalCause(isNewRelease(check) ? 'release' : 'lapsed', null, false)
   // Raise no alert if an edit removes a brand-new breach that has no deadline, or whose deadline predates the office's
   // records. Such breaches appear briefly while users are still entering a draft or historical data.
   const isBeingTyped = isNew && (dueOn === null || dueOn < (check.recordsBegin.get(subject) ?? ''))
   return toRemovalCause(cause, editor, !isBeingTyped)
+}
+
+/**
+ * Returns the account that has just changed a delegation on which the breach depends. Such a change also updates the
+ * record, and must not be taken for a clerk's correction, which may raise no alert.
+ */
+async function findDelegationAuthor(db: Reader, check: CheckContext, {subject, ruleId}: RuleResultTable) {
+  const rules = check.subjects.find((each) => each.subject.name === subject)?.delegation?.rules ?? []
+  if (!rules.includes(ruleId)) return null
+  for (const id of rules.filter((each) => check.before.law[each] !== check.law[each])) {
+    const author = await findLawChangeAuthor(db, 'rule', id, check.before.asOf ?? check.asOf)
+    if (author) return author
+  }
+  return null
 }
 
 /** Whether the version of the rule under which this breach was found has since been changed or removed. */
@@ -116,6 +134,7 @@ function isDueToRelease(check: CheckContext, breach: RuleResultTable, cause: Non
   const changes = check.deps.officeLaw.changes.filter((change) => change.ruleId === ruleId)
   if (changes.some(({kind, fromDay}) => kind === 'add' || fromDay > asOf)) return false
   if (cause === 'holiday' || isRuleVersionReplaced(check, breach)) return true
+  if (cause === 'setting') return check.before.law[ruleId] === check.law[ruleId]
   return cause === 'rule' && !check.numbers.some((number) => number.rule === ruleId)
 }
 

@@ -52,7 +52,7 @@ export function detectRuleOrSettingCause(
   breach: RuleResultTable,
   found: EvaluatedResult,
 ): NonRecordRemovalCause | null {
-  if (parseGrounds(found.grounds, breach.asOf).missing.recordsBeginOn) return 'setting'
+  if (found.outcome === 'undecided' && parseGrounds(found.grounds, breach.asOf).missing.recordsBeginOn) return 'setting'
   return found.fingerprint !== breach.fingerprint || found.outcome === 'breached' ? 'rule' : null
 }
 
@@ -80,6 +80,7 @@ export function classifyRecordChange(
   found: EvaluatedResult,
   earlier: string[],
 ): RemovalCause {
+  if (parseGrounds(found.grounds, breach.asOf).missing.doneBeforeRecords === 'yes') return 'exempted'
   const reasonsIn = (grounds: string) => parseGrounds(grounds, breach.asOf).reasons
   const failedIn = (grounds: string) => reasonsIn(grounds).filter(({holds}) => holds === false)
   const failed = failedIn(breach.grounds)

@@ -34,11 +34,12 @@ export async function loadStatementSecretResultCounts(
   statementId: string,
   visible: SqlCondition,
 ): Promise<ResultTally[]> {
-  const rows = await db
-    .selectFrom('statementSecretResult as ruleResult')
-    .select('tally')
-    .where('statementId', '=', statementId)
-    .where(visible)
-    .execute()
+  // The saved counts name no unit, so the statement's own unit stands for it.
+  const saved = db
+    .selectFrom('statementSecretResult as saved')
+    .innerJoin('complianceStatement as statement', 'statement.id', 'saved.statementId')
+    .select(['saved.subject', 'saved.subjectId', 'saved.ruleId', 'saved.tally', 'statement.unitId'])
+    .where('saved.statementId', '=', statementId)
+  const rows = await db.selectFrom(saved.as('ruleResult')).select('tally').where(visible).execute()
   return rows.map(({tally}) => parseStatementTallySnapshot(tally))
 }

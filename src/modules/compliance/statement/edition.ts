@@ -80,7 +80,7 @@ export const formatStatementEditionTitle = (
 
 export const buildComplianceYearCrumbs = (year: number, t: Translate) => [
   {label: t('compliance.title'), href: compliancePaths.overview},
-  {label: t('compliance.year.one', {year}), href: compliancePaths.year(year)},
+  {label: t('compliance.year.title', {year}), href: compliancePaths.year(year)},
 ]
 
 /**

@@ -5,6 +5,7 @@ import {type Ability, type Deps, type Reader, recordKinds, type SqlCondition, ty
 import {type Rule, ruleAuthorities} from '#core/rules'
 import {isBreachWithoutLegalViolation} from '#core/rules/engine'
 import {notFound} from '#lib'
+import type {Day} from '#thai'
 import {currentRuleCatalogue, listRulesOfSubject, ruleCatalogueOnDate} from '../catalogue.ts'
 import {loadCheckState} from '../check.store.ts'
 import {listAsOfCheckDates} from '../day-result.store.ts'
@@ -158,13 +159,21 @@ async function readTallies(
 const isNotDraft = ({isDraft}: {isDraft: boolean}) => !isDraft
 
 /**
- * Adds its unit's name to each tally. A work group is named together with its office, because many groups have the same
- * name.
+ * Adds its unit's name to each tally. A closed year uses the names of its last day, for the units that existed then. A
+ * work group is named together with its office, because many groups have the same name.
  */
-async function withUnitNames(deps: Deps, db: Reader, groups: {groupId: string | null; tally: ResultTally}[]) {
+async function withUnitNames(
+  deps: Deps,
+  db: Reader,
+  {asOf, source}: ComplianceYear,
+  groups: {groupId: string | null; tally: ResultTally}[],
+) {
   const ids = [...new Set(groups.flatMap(({groupId}) => groupId ?? []))]
-  const names = ids.length > 0 ? await recordKinds(deps).get('Unit')?.letterheads?.(db, ids) : undefined
-  return groups.map(({groupId, tally}): ResultTally => ({...tally, unit: names?.get(groupId ?? '') ?? null}))
+  const loadNames = (on?: Day) => recordKinds(deps).get('Unit')?.letterheads?.(db, ids, on)
+  const today = await loadNames()
+  const then = source === 'standing' ? today : await loadNames(asOf)
+  const nameOf = (id: string) => (then?.get(id) || today?.get(id)) ?? null
+  return groups.map(({groupId, tally}): ResultTally => ({...tally, unit: nameOf(groupId ?? '')}))
 }
 
 /**
@@ -225,7 +234,7 @@ export async function loadOfficeWideStatementFigures(
     ...datesOf(deps, period),
     countsRoundsOnce,
     rules: describeRules(deps, period, true),
-    tallies: await withUnitNames(deps, db, anonymous),
+    tallies: await withUnitNames(deps, db, period, anonymous),
     removals: (await loadRemovedBreaches(deps, db, period, open)).map(({removal}) => removal),
     scope: buildThaiAndEnglishText((t, lang) => [
       t('statement.officeScope'),
@@ -270,7 +279,7 @@ export async function loadVisibleStatementFigures(
   return {
     ...datesOf(deps, period),
     rules: describeRules(deps, period, false),
-    tallies: await withUnitNames(deps, db, counted),
+    tallies: await withUnitNames(deps, db, period, counted),
     leftOut: leftOut.map(({tally}) => tally),
     removals: [],
     scope: {th: [], en: []},

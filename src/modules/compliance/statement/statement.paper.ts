@@ -2,9 +2,7 @@
 import {canSome, type Deps, type Reader, translator} from '#core'
 import {
   type ApprovalKind,
-  findOfficeHolderName,
-  formatOfficePosition,
-  formatSignerNameLine,
+  findExpectedSigner,
   listDecisionSteps,
   listRecordDecisions,
   loadOfficeNames,
@@ -107,17 +105,11 @@ export async function compareEditionWithRecords(deps: Deps, db: Reader, row: Sta
   return listRulesWithChangedCounts(frozen, current, lang)
 }
 
-export async function buildGovernorSignatureLines(deps: Deps, db: Reader, unitId: string): Promise<string[]> {
-  return [
-    formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)),
-    formatOfficePosition('governor', await loadOfficeNames(deps, db, unitId)),
-  ]
-}
-
 async function signatureOf(deps: Deps, db: Reader, {id, state, unitId}: StatementEdition): Promise<string[]> {
   const [request] = state === 'signed' ? await listRecordDecisions(db, statementSubject, id) : []
   const step = request && (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
-  if (!step?.signature) return buildGovernorSignatureLines(deps, db, unitId)
+  if (!step?.signature)
+    return (await findExpectedSigner(deps, db, {matter: statementDocumentType, subjectId: id, unitId})).lines
   return [...readSignatureLines(step.signature), ...(step.onPaper === 1 ? [] : ['ลงนามในระบบ'])]
 }
 

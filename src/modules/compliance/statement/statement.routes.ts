@@ -1,5 +1,6 @@
 // The pages, documents and workbooks of the statement of compliance.
 import {can, type Deps, translator} from '#core'
+import {findExpectedSigner, offerRequestSigners} from '#services/approvals'
 import {showDocument, showDraftDocument, showIssuedDocument} from '#services/documents'
 import {loadTimeline, toHistoryViewModel} from '#services/history'
 import {readSetting} from '#services/settings'
@@ -22,13 +23,13 @@ import {
   formatStatementEditionTitle,
   parseStatementRemedies,
   type StatementEdition,
+  statementDocumentType,
   statementSubject,
 } from './edition.ts'
 import {loadOfficeWideStatementFigures, loadStatementFiguresForUser, requireComplianceYear} from './figures.ts'
 import {removedBreachesPage} from './removed.page.ts'
 import {buildSecretAnnex} from './secret-annex.ts'
 import {
-  buildGovernorSignatureLines,
   buildPrintedStatement,
   compareEditionWithRecords,
   loadStatementEditionFigures,
@@ -113,13 +114,17 @@ async function printYear(ctx: Ctx, deps: Deps): Promise<void> {
       buildPrintedStatement(figures, text, {kind: 'extract', title, author}),
     )
   }
-  const signature = await buildGovernorSignatureLines(deps, deps.db, unitId)
+  // A year without an edition has no record yet, so a choice of signer is stored with the province.
+  const toSign = {matter: statementDocumentType, subjectId: unitId, unitId}
+  const signers = await offerRequestSigners(ctx, deps, toSign)
+  const signature = (await findExpectedSigner(deps, deps.db, toSign)).lines
   const text = buildStatementText(figures, emptyStatementCommentary, office)
   await showDraftDocument(
     ctx,
     deps,
     statementPrintViewName,
     buildPrintedStatement(figures, text, {kind: 'statement', title, author, signature}),
+    signers,
   )
 }
 
@@ -146,12 +151,14 @@ async function findReplacement({db}: Deps, {fiscalYear, edition}: StatementEditi
 
 async function printEdition(ctx: Ctx, deps: Deps, row: StatementEdition): Promise<void> {
   const t = translatorFor(ctx)
-  const {id, state} = row
+  const {id, state, unitId} = row
+  const toSign = {matter: statementDocumentType, subjectId: id, unitId}
   const later = await findReplacement(deps, row)
   const differs = !later && (await compareEditionWithRecords(deps, deps.db, row, ctx.state.lang)).length > 0
   const since = [
     ...(later ? [{text: t('statement.replaced'), href: editionPath(later.id)}] : []),
     ...(differs ? [{text: t('statement.differs.title'), href: editionPath(id)}] : []),
+    ...(state === 'signed' ? [] : await offerRequestSigners(ctx, deps, toSign)),
   ]
   await showIssuedDocument(ctx, deps, statementDocument, id, {
     drafting: state !== 'signed',

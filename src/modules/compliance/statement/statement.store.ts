@@ -72,7 +72,12 @@ const hasCurrent = (condition: Expression<unknown>) => sql<SqlBool>`exists (sele
  * Selects the results that were stored on the last day of a finished year and have no equivalent among the current
  * results, for example because the official has since left.
  */
-function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCondition): Source {
+function yearEndResults(
+  db: Reader,
+  {year, asOf, source}: Period,
+  isDraft: SqlCondition,
+  repeatingRules: string[],
+): Source {
   const isSeparate = source === 'checked'
   const {from, where} = isSeparate ? selectRetrospectiveResults(asOf) : buildSupersededResultSource(db, asOf)
   const ownDay = isSeparate ? sql`rule_result.counts_on` : sql`coalesce(rule_result.counts_on, rule_result.due_on)`
@@ -96,7 +101,10 @@ function yearEndResults(db: Reader, {year, asOf, source}: Period, isDraft: SqlCo
     and (${ownDay} is not null or (other.outcome = 'breached' and other.counts_on is not null))`
   // Older Mukda releases stored one result, with an empty `occurrence`, for all instances of a recurring duty. If the
   // duty now has a result per instance, those cover its whole history and replace the old result.
-  const isSplit = sql`rule_result.occurrence = '' and other.occurrence <> ''`
+  // The same holds for the rounds of a repeating duty. They cannot be matched by their numbers, which shift with a
+  // backdated entry or a new start date of the records.
+  const isSplit = sql`other.occurrence <> ''
+    and (rule_result.occurrence = '' or rule_result.rule_id in (${sql.join(['', ...repeatingRules])}))`
   const isReplaced = hasCurrent(
     sql`other.outcome <> 'not-applicable' and ((${isCountedToday}) or (${isDatedToday}) or (${isSplit}))`,
   )
@@ -179,9 +187,7 @@ export const countStatementResults = cached(
     const where = among instanceof RecordLookupCondition ? [breachedOrDatedIn(year), ...now.where] : now.where
     const current = await countSource(db, among, period, {...now, where}, by, repeatingRules)
     if (source === 'standing') return current
-    return [
-      ...current,
-      ...(await countSource(db, among, period, yearEndResults(db, period, wasDraftAtYearEnd), by, repeatingRules)),
-    ]
+    const yearEnd = yearEndResults(db, period, wasDraftAtYearEnd, repeatingRules)
+    return [...current, ...(await countSource(db, among, period, yearEnd, by, repeatingRules))]
   },
 )

@@ -8,13 +8,14 @@ import {
   recordActionDoneOnPaper,
   type ScannedPaper,
 } from '#services/from-paper'
+import {isSameName} from '#thai'
 import {isActingHeadMandate} from '../abilities.ts'
 import {assessmentSubject, mapControlComponents, maxControlRows} from '../control.ts'
 import {resetReportToCollecting} from '../report/report.actions.ts'
 import {controlReports, reportById} from '../report/report.store.ts'
 import {isControlReportOpen} from '../report/report.ts'
 import type {AssessmentTable, ControlComponents} from '../tables.ts'
-import {controlAssessmentTemplate} from './assessment.paper.ts'
+import {controlAssessmentTemplate, loadAgencyHeadSigning} from './assessment.paper.ts'
 import {
   assessmentById,
   assessments,
@@ -143,7 +144,9 @@ async function submitFromPaper(
   verb: string,
 ) {
   const names = await loadOfficeNames(deps, tx.db, assessment.unitId)
-  const signature = JSON.stringify(buildSignatureBlockLines(signer ?? '', 'unit-head', null, names))
+  const {signers} = await loadAgencyHeadSigning(deps, tx.db, assessment.unitId, doneOn)
+  const acting = signers.find(({name, capacity}) => capacity !== 'holder' && isSameName(name ?? '', signer ?? ''))
+  const signature = JSON.stringify(acting?.lines ?? buildSignatureBlockLines(signer ?? '', 'unit-head', null, names))
   await assessments.change(tx, assessment, {state: 'submitted', submittedOn: doneOn, signature}, verb)
   await archiveIssuedDocument(tx, deps, controlAssessmentTemplate, assessment.id, {
     on: doneOn,

@@ -1,6 +1,15 @@
 // The printed forms of an agency's assessment (ปค.4 and ปค.5), which are archived each time its head submits them.
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
-import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
+
+import type {Deps, Reader} from '#core'
+import {loadDocumentSigning} from '#services/approvals'
+import {
+  type DocumentTemplate,
+  offerSignerLinks,
+  pickDocumentSigner,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
+import type {Day} from '#thai'
+import type {Ctx} from '#web'
 import {assessmentPath} from '../control.ts'
 import {
   buildControlComponentsForm,
@@ -10,6 +19,23 @@ import {
 } from '../sheet.ts'
 import {assessmentById, listAssessmentRows} from './assessment.store.ts'
 
+/** Loads who may sign an agency's assessment: its head, or somebody who acts for the head. A delegate cannot submit it. */
+export const loadAgencyHeadSigning = (deps: Deps, db: Reader, unitId: string, day: Day | null) =>
+  loadDocumentSigning(deps, db, {
+    offices: ['unit-head'],
+    unitId,
+    matter: controlAssessmentTemplate.name,
+    day,
+    isBarred: ({capacity}) => capacity === 'delegated',
+  })
+
+/** Lets the agency choose between its head and somebody who acts for the head, on the print page of a draft. */
+export async function offerAgencyHeadSigners(ctx: Ctx, deps: Deps, {id, unitId}: {id: string; unitId: string}) {
+  const address = {kind: controlAssessmentTemplate.name, subjectId: id}
+  const signing = await loadAgencyHeadSigning(deps, deps.db, unitId, null)
+  return offerSignerLinks(ctx, deps, address, signing, await pickDocumentSigner(deps.db, address, signing))
+}
+
 export const controlAssessmentTemplate: DocumentTemplate = {
   name: 'control-assessment',
   view: controlPrintViewName,
@@ -17,13 +43,15 @@ export const controlAssessmentTemplate: DocumentTemplate = {
     const it = await assessmentById(db, id)
     if (!it) return null
     const {agency, fiscalYear, signature, submittedOn: on} = it
-    const post = formatOfficePosition('unit-head', await loadOfficeNames(deps, db, it.unitId, on))
+    const address = {kind: controlAssessmentTemplate.name, subjectId: id}
+    const signing = await loadAgencyHeadSigning(deps, db, it.unitId, on)
+    const unsigned = (await pickDocumentSigner(db, address, signing)).lines
     const leaves = [
       buildControlComponentsForm(agency, it),
       buildControlEvaluationForm(agency, fiscalYear, await listAssessmentRows(db, id)),
     ]
     const title = `ปค.4 และ ปค.5 ปีงบประมาณ ${fiscalYear} ${agency}`
-    const sheet = buildControlDocument(title, assessmentPath(id), leaves, {signature, on, post})
+    const sheet = buildControlDocument(title, assessmentPath(id), leaves, {signature, on, unsigned})
     return {...sheet, named: [{kind: 'Unit', id: it.unitId, name: agency}]}
   },
   unkept: unarchivedDocumentsQuery('control-assessment', 'controlAssessment', 'submittedOn'),

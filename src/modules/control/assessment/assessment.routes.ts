@@ -38,7 +38,7 @@ import {showScanCoverSheetIfOnPaper} from '../scanned-form.ts'
 import {buildUnverifiedWordingWarnings} from '../sheet.ts'
 import type {AssessmentTable, ControlRowTable} from '../tables.ts'
 import * as act from './assessment.actions.ts'
-import {controlAssessmentTemplate} from './assessment.paper.ts'
+import {controlAssessmentTemplate, offerAgencyHeadSigners} from './assessment.paper.ts'
 import {
   assessmentById,
   assessments,
@@ -232,6 +232,8 @@ export const assessmentRoutes: PageRouteRegistrar = (router, deps) => {
       ...warnings.map((warning) => signerNote(t, warning)),
       ...(await buildUnverifiedWordingWarnings(deps.db, t, drafting)),
     ]
+    if (drafting && can(ctx.state.caller.ability, 'write', assessmentSubject, assessment))
+      since.push(...(await offerAgencyHeadSigners(ctx, deps, assessment)))
     await showIssuedDocument(ctx, deps, controlAssessmentTemplate, id, {drafting, since})
   })
   form('components', {

@@ -7,7 +7,7 @@ import {
   type ApprovalKind,
   assessPlanApprovalConflictOfInterest,
   createSubmittedNameLookup,
-  findOfficeHolderName,
+  findExpectedSigner,
   isSuccessfulDecisionState,
   listRecordDecisions,
   textBlock,
@@ -119,13 +119,9 @@ const sheet = (which: PlanDocumentKind): DocumentTemplate => ({
     const title = titleOf(which, plan)
     const leaf = {form: null, wide: true as const, head: [plan.province, title], blocks: blocksOf(which, risks)}
     const on = hasUnsignedPlanChanges(which, plan, risks) ? null : plan.signedOn
-    const signing = {
-      signature: plan.signature,
-      on,
-      post: `ผู้ว่าราชการ${plan.province}`,
-      name: await findOfficeHolderName(deps, db, 'governor', plan.unitId, on ?? undefined),
-      isUp: isPlanDocumentAwaitingApproval(which, plan),
-    }
+    const toSign = {matter: controlApprovalTypes[which], subjectId: id, unitId: plan.unitId, day: on}
+    const {lines} = await findExpectedSigner(deps, db, toSign)
+    const signing = {signature: plan.signature, on, unsigned: lines, isUp: isPlanDocumentAwaitingApproval(which, plan)}
     return buildControlDocument(title, riskPlanPath(id), [leaf], signing)
   },
   unkept: unarchivedDocumentsQuery(controlApprovalTypes[which], 'riskPlan', forms[which].day),
@@ -222,6 +218,12 @@ const approvalKind = (which: PlanDocumentKind): ApprovalKind => ({
       which === 'plan' ? {approvedOn: plan.approvedOn ?? on, content: snapshot} : {reportedOn: on, figures: snapshot}
     const signed = {signedOn: on, signature: JSON.stringify(signature)}
     await riskPlans.change(tx, plan, {state: 'approved', ...signed, ...own}, state)
+  },
+  async correctSigner(tx, id, {on, from, to}) {
+    const plan = await riskPlans.locked(tx, id, null)
+    // The plan and the report on its results share this column, which holds the later of their signatures.
+    if (plan.signedOn === on && plan.signature === JSON.stringify(from.lines))
+      await riskPlans.update(tx, plan, {signature: JSON.stringify(to.lines)})
   },
   ...(which === 'plan' && {reopen: reopenPlan}),
 })

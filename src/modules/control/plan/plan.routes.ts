@@ -1,6 +1,6 @@
 import {can, type Translate} from '#core'
 import {calculateMatrixRiskLevel, matrixRiskThresholds} from '#modules/audit'
-import {paperApprovalFields, requestDocumentName} from '#services/approvals'
+import {offerRequestSigners, paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearOf, formatDay} from '#thai'
@@ -168,6 +168,8 @@ export const planRoutes: PageRouteRegistrar = (router, deps) => {
         ...(number > 0 ? [{key: 'control.unreported', values: {number}}] : []),
       ]
       const since = drafting ? warnings.map((warning) => signerNote(translatorFor(ctx), warning)) : []
+      const toSign = {matter: controlApprovalTypes[which], subjectId: plan.id, unitId: plan.unitId}
+      if (drafting) since.push(...(await offerRequestSigners(ctx, deps, toSign)))
       await showIssuedDocument(ctx, deps, riskPlanPrintTemplates[which], plan.id, {
         drafting,
         since,

@@ -5,7 +5,8 @@ import {conflict} from '#lib'
 import {
   type ApprovalKind,
   type DocumentBlock,
-  findOfficeHolderName,
+  findExpectedSigner,
+  formatSignerNameLine,
   headingBlock,
   linesToBlocks,
   listRecordDecisions,
@@ -15,6 +16,7 @@ import {
   archiveIssuedDocument,
   buildBodyFromStandardWording,
   type DocumentTemplate,
+  replaceArchivedSignature,
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {listPaperEntries} from '#services/from-paper'
@@ -134,13 +136,10 @@ const sheet = (form: 1 | 4 | 5): DocumentTemplate => ({
     const report = await reportById(db, id)
     const merged = report && parseMergedReport(report)
     if (!report || !merged) return null
-    const signing = {
-      signature: report.signature,
-      on: report.signedOn,
-      post: governorOf(merged),
-      name: await findOfficeHolderName(deps, db, 'governor', report.unitId, report.signedOn ?? undefined),
-      isUp: report.state === 'proposed',
-    }
+    const {unitId, signature, signedOn: on} = report
+    const toSign = {matter: controlApprovalTypes.certificate, subjectId: id, unitId, day: on}
+    const {lines} = await findExpectedSigner(deps, db, toSign)
+    const signing = {signature, on, unsigned: lines, isUp: report.state === 'proposed'}
     const leaf = merged.onPaper
       ? {form: `แบบ ปค.${form}`, head: [titleOf(form, report, merged)], blocks: [textBlock(paperOnlyFormPlaceholder)]}
       : signedByGovernor[form](report, merged, await findControlReview(db, id))
@@ -157,7 +156,11 @@ const reviewSheet: DocumentTemplate = {
     const review = await findControlReview(db, id)
     const merged = report && parseMergedReport(report)
     if (!report || !merged || !review) return null
-    const signing = {signature: review.signature, on: review.signedOn, post: chiefAuditorTitle}
+    const signing = {
+      signature: review.signature,
+      on: review.signedOn,
+      unsigned: [formatSignerNameLine(), chiefAuditorTitle],
+    }
     return buildControlDocument(titleOf(6, report, merged), reportPath(id), [formSix(report, merged, review)], signing)
   },
   unkept: unarchivedDocumentsQuery('control-form-6', 'controlReview', 'signedOn', {}, 'reportId'),
@@ -236,6 +239,12 @@ export const controlCertificateApprovalKind: ApprovalKind = {
     )
     for (const form of [1, 4, 5] as const)
       await archiveIssuedDocument(tx, deps, controlReportPrintTemplates[form], id, {on})
+  },
+  async correctSigner(tx, subjectId, correction) {
+    const report = await controlReports.locked(tx, subjectId, null)
+    if (report.signature) await controlReports.update(tx, report, {signature: JSON.stringify(correction.to.lines)})
+    for (const form of [1, 4, 5] as const)
+      await replaceArchivedSignature(tx, {kind: controlReportPrintTemplates[form].name, subjectId}, correction)
   },
   async reopen(tx, id) {
     const report = await controlReports.locked(tx, id, null)

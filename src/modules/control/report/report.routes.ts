@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import {type Action, can, type Reader, type Translate} from '#core'
 import {forbidden, notFound, pluckIds} from '#lib'
-import {paperApprovalFields, requestDocumentName} from '#services/approvals'
+import {offerRequestSigners, paperApprovalFields, requestDocumentName} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument, signerNote} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
 import {addMonths, fiscalYearEnd, fiscalYearOf} from '#thai'
@@ -159,6 +159,9 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
       ...(state === 'void' || (drafting && review?.state === 'void') ? [signerNote(t, {key: 'control.voided'})] : []),
       ...(await buildUnverifiedWordingWarnings(db, t, drafting)),
     ]
+    const toSign = {matter: controlApprovalTypes.certificate, subjectId: report.id, unitId: report.unitId}
+    if (drafting && sheet !== controlReportPrintTemplates[6])
+      since.push(...(await offerRequestSigners(ctx, deps, toSign)))
     await showIssuedDocument(ctx, deps, sheet, report.id, {drafting, since, isProposed: report.state === 'proposed'})
   })
   form('changeCall', {

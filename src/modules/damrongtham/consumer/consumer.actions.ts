@@ -12,6 +12,7 @@ import {
   longTextField,
   requireOwnProperty,
   runCaseStep,
+  secondLetterNumberField,
 } from '../counter/step.ts'
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {refreshMatterState} from '../link/lock.ts'
@@ -92,6 +93,7 @@ export const disputeCorrectionFields = {
   referredOn: day,
   opinion: text,
   letter: counterLetterNumberField,
+  secondLetter: secondLetterNumberField,
   decidedOn: day,
   decision: text,
   reason: correctionReason,
@@ -103,6 +105,7 @@ export const mediationCorrectionFields = {
   beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, timeOfDaySchema),
   venue: field.text(240),
   letter: counterLetterNumberField,
+  secondLetter: secondLetterNumberField,
   heldOn: field.actDay(),
   present: longTextField({help: true}),
   offer: longTextField({optional: true, help: true}),
@@ -117,7 +120,7 @@ export const disputeStepColumns = {
   evidence: ['evidenceAskedOn', 'evidenceWanted', 'evidenceLetter'],
   agreement: ['settledOn', 'terms'],
   unsettled: ['unsettledKnownOn', 'unsettledWhy'],
-  referral: ['referredOn', 'opinion', 'letter'],
+  referral: ['referredOn', 'opinion', 'letter', 'secondLetter'],
   outcome: ['decidedOn', 'decision'],
 } as const
 

@@ -3,7 +3,12 @@
 import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {headingBlock, linesToBlocks, textBlock} from '#services/approvals'
-import {archiveIssuedDocument, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
+import {
+  archiveIssuedDocument,
+  type DocumentTemplate,
+  loadLastEditionModel,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import type {Day} from '#thai'
 import {
   buildServiceCounterDocument,
@@ -73,6 +78,9 @@ export const buildConsumerReceipt = (deps: Deps, row: DisputeWithMatterNumber) =
     },
   ])
 
+/** The petitioner's name is only a placeholder in the addressee's line, so staff may type another addressee. */
+const editableLetterFields = {to: true}
+
 const disputePages = {evidenceAskedOn: 'evidence', settledOn: 'agreement', referredOn: 'referral'}
 
 function disputeTemplate(
@@ -96,6 +104,7 @@ function disputeTemplate(
       if (!(await findDisputeWithNumber(db, id))?.[day]) throw notFound()
       return {
         ...author,
+        editableLetterFields,
         href: disputeDocumentPath(id, disputePages[day]),
         stage: day === 'settledOn' ? 'frozen' : 'unsigned',
       }
@@ -108,7 +117,7 @@ function disputeTemplate(
 function mediationTemplate(
   name: string,
   day: 'invitedOn' | 'heldOn',
-  contentOf: (row: DisputeWithMatterNumber, on: Day, meeting: MediationTable) => Content,
+  contentOf: (row: DisputeWithMatterNumber, on: Day, meeting: MediationTable, issuedTo?: string) => Content,
 ): DocumentTemplate {
   const isRecord = day === 'heldOn'
   return {
@@ -119,7 +128,8 @@ function mediationTemplate(
       const row = meeting && (await findDisputeWithNumber(db, meeting.disputeId))
       const date = meeting?.[day]
       if (!meeting || !row || !date) return null
-      const content = contentOf(row, date, meeting)
+      const archived = isRecord ? null : await loadLastEditionModel<{leaves: {to: string}[]}>(db, name, id)
+      const content = contentOf(row, date, meeting, on ? row.firmName : archived?.leaves[0]?.to)
       if (Array.isArray(content))
         return buildServiceCounterDocument(deps, db, {...documentContext(row), secret: true}, content)
       return buildServiceCounterLetters(deps, db, {...documentContext(row), name, subjectId: id, on}, content)
@@ -129,7 +139,7 @@ function mediationTemplate(
       const author = await requireMatterLetterEditor(deps, db, caller, disputeId)
       if (withdrawnOn) throw notFound()
       const href = `${disputeDocumentPath(disputeId, isRecord ? 'record' : 'invitation')}?round=${round}`
-      return {...author, href, stage: isRecord || heldOn ? 'frozen' : 'unsigned'}
+      return {...author, editableLetterFields, href, stage: isRecord || heldOn ? 'frozen' : 'unsigned'}
     },
     hasPrivateScan: true,
     unkept: unarchivedDocumentsQuery(name, 'mediation', day),
@@ -150,12 +160,16 @@ const evidence: DocumentTemplate = {
 
 const invitation: DocumentTemplate = {
   ...mediationTemplate('mediation-invitation', 'invitedOn', buildMediationInvitationLetters),
-  async recordNumber(tx, deps, id, {letter, signedOn}) {
+  hasSecondLetter: true,
+  async recordNumber(tx, deps, id, {letter, secondLetter = null, signedOn}) {
     const {disputeId} = orNotFound(await mediationById(tx.db, id))
     const {receivedOn, unitId} = await matters.lockForUpdate(tx, disputeId, 'edit', null)
     const meeting = await mediations.locked(tx, id, null)
     assertSignatureDateInRange(receivedOn, signedOn, meeting.plannedOn)
-    await mediations.change(tx, meeting, {letter, invitedOn: signedOn}, 'meeting-corrected', {unitId, reason})
+    await mediations.change(tx, meeting, {letter, secondLetter, invitedOn: signedOn}, 'meeting-corrected', {
+      unitId,
+      reason,
+    })
     await disputes.update(tx, await disputes.locked(tx, disputeId, null), {})
     await archiveIssuedDocument(tx, deps, invitation, id, {on: signedOn, reason, isSamePaper: true})
   },
@@ -163,11 +177,12 @@ const invitation: DocumentTemplate = {
 
 const referral: DocumentTemplate = {
   ...disputeTemplate('consumer-referral', 'referredOn', buildDisputeReferralLetters),
-  async recordNumber(tx, deps, id, {letter, signedOn}) {
+  hasSecondLetter: true,
+  async recordNumber(tx, deps, id, {letter, secondLetter = null, signedOn}) {
     await matters.lockForUpdate(tx, id, 'edit', null)
     const dispute = await disputes.locked(tx, id, null)
     assertSignatureDateInRange(dispute.unsettledKnownOn, signedOn, dispute.decidedOn)
-    await disputes.change(tx, dispute, {letter, referredOn: signedOn}, 'changed', {reason})
+    await disputes.change(tx, dispute, {letter, secondLetter, referredOn: signedOn}, 'changed', {reason})
     await archiveIssuedDocument(tx, deps, referral, id, {on: signedOn, reason, isSamePaper: true})
   },
 }

@@ -1,6 +1,6 @@
 import {can} from '#core'
 import {type RuleSubject, readFilteredBatch, type Subject} from '#core/rules'
-import {pluckIds} from '#lib'
+import {pluckIds, readJson} from '#lib'
 import {bangkokDay} from '#thai'
 import {loadServiceCounterDeadlines, serviceCounterRuleIds} from '../counter/law.ts'
 import {wordDisputeDeadline} from '../counter/tasks.ts'
@@ -32,6 +32,7 @@ const subject: Subject = {
       values: consumerNotices,
       valueKeys: Object.fromEntries(consumerNotices.map((notice) => [notice, `consumer.notices.${notice}`])),
       label: {th: 'ข้อที่ยังไม่ได้แจ้งผู้บริโภค', en: 'notices not given'},
+      question: {th: 'ได้แจ้งสิทธิและหน้าที่แก่ผู้บริโภคครบทุกข้อหรือไม่', en: 'whether the consumer was given each notice'},
     },
     noticesToldOn: dateFact('วันที่แจ้งสิทธิและหน้าที่ครบทุกข้อ', 'day by which all notices were given'),
     receivedOn: dateFact('วันที่รับเรื่อง', 'day of receipt'),
@@ -87,8 +88,10 @@ export const disputeRuleSubject: RuleSubject = {
       unitId: row.unitId,
       label: `เรื่องที่ ${matterNumber(row)}`,
       facts: {
-        noticesMissing: listUnsentConsumerNotices(row),
-        noticesToldOn: hasUndatedNotices(row) ? provenNoticeDay(row) : row.noticesToldOn,
+        ...(readJson(row.notices).length > 0 && {
+          noticesMissing: listUnsentConsumerNotices(row),
+          noticesToldOn: hasUndatedNotices(row) ? provenNoticeDay(row) : row.noticesToldOn,
+        }),
         receivedOn: row.receivedOn,
         firstMediationOn: meetingsByDispute.get(row.id)?.[0]?.heldOn ?? null,
         mediations: meetingsByDispute.get(row.id)?.length ?? 0,

@@ -20,6 +20,9 @@ export const disputeEndingOutcomes: readonly (MatterOutcome | null)[] = ['solved
 
 export const consumerNotices = ['limitation', 'own-lawsuit', 'bankruptcy', 'follow-up'] as const
 
+/** The choice on the complaint sheet which states that no notice was given. A sheet without any tick says nothing. */
+export const noConsumerNotice = 'none'
+
 export function listUnsentConsumerNotices(dispute: Pick<DisputeTable, 'notices'>): string[] {
   const sent = readJson(dispute.notices)
   return consumerNotices.filter((notice) => !sent.includes(notice))

@@ -75,16 +75,28 @@ const invitation = (from: string, bring: string) => `
   จังหวัดขอเชิญท่านร่วมการไกล่เกลี่ย ในวันที่ {วันนัด} เวลา {เวลานัด} น. ณ {สถานที่} โดยโปรดนำ${bring}มาด้วย ทั้งนี้ การไกล่เกลี่ยเป็นไปโดยสมัครใจและเป็นการลับ
   จึงเรียนมาเพื่อโปรดเข้าร่วมตามวัน เวลา และสถานที่ดังกล่าว`
 
+/** Proposes whom a letter to a business addresses. A letter is addressed to a person or a position, never to a shop. */
+function proposeBusinessAddressee(firmName: string): string {
+  if (/^(นาย|นาง|น\.ส\.|เจ้าของ|ผู้จัดการ|กรรมการ|หุ้นส่วนผู้จัดการ)/.test(firmName)) return firmName
+  if (/^(บริษัท|บจก|บมจ)/.test(firmName)) return `กรรมการผู้จัดการ ${firmName}`
+  return `${/^(ห้างหุ้นส่วน|หจก)/.test(firmName) ? 'หุ้นส่วนผู้จัดการ' : 'เจ้าของหรือผู้จัดการ'} ${firmName}`
+}
+
+/** @param issuedTo the addressee that was proposed when the invitation went out. Earlier releases used the bare name. */
 export function buildMediationInvitationLetters(
   row: DisputeWithMatterNumber,
   on: Day,
   meeting: MediationTable,
+  issuedTo?: string,
 ): ServiceCounterLetterSet {
-  const {round, plannedOn, beginsAt, venue, letter} = meeting
+  const {round, plannedOn, beginsAt, venue, letter, secondLetter} = meeting
   const head = (to: string) => ({title: `ขอเชิญร่วมการไกล่เกลี่ยข้อพิพาท ครั้งที่ ${round}`, on, to, letter})
   return {
     kind: 'mediation-invitation',
-    heads: [head(row.firmName), head(petitioner(row))],
+    heads: [
+      head(issuedTo === row.firmName ? issuedTo : proposeBusinessAddressee(row.firmName)),
+      {...head(petitioner(row)), letter: secondLetter ?? letter},
+    ],
     shipped: `
       ${invitation('จากผู้บริโภค', 'เอกสารที่เกี่ยวข้องและหนังสือมอบอำนาจ (ถ้ามี) ')}
       {ขึ้นหนังสือฉบับที่สอง}
@@ -108,7 +120,7 @@ export function buildDisputeReferralLetters(
     kind: 'consumer-referral',
     heads: [
       {title: 'ส่งเรื่องร้องทุกข์ของผู้บริโภค', on, to: `ประธาน${subCommittee}`, letter, enclosed: 'สำเนาคำร้องทุกข์และพยานหลักฐาน'},
-      {title: 'แจ้งการส่งเรื่องร้องทุกข์ให้คณะอนุกรรมการ', on, to: petitioner(row), letter},
+      {title: 'แจ้งการส่งเรื่องร้องทุกข์ให้คณะอนุกรรมการ', on, to: petitioner(row), letter: row.secondLetter ?? row.letter},
     ],
     shipped: `
       ด้วย${receiptSentence('จากผู้บริโภค')} มีรายละเอียด ดังนี้

@@ -4,7 +4,12 @@ import type {Deps, Tx} from '#core'
 import {archiveIssuedDocument} from '#services/documents'
 import type {Day} from '#thai'
 import {field} from '#web'
-import {boundedActionDateField, counterLetterNumberField, longTextField} from '../counter/step.ts'
+import {
+  boundedActionDateField,
+  counterLetterNumberField,
+  longTextField,
+  secondLetterNumberField,
+} from '../counter/step.ts'
 import {withdrawMatterFromCommittees} from '../field/committee-withdrawal.ts'
 import {addMatterNote} from '../matter/matter.actions.ts'
 import {matters} from '../matter/matter.store.ts'
@@ -92,11 +97,13 @@ export const subcommitteeReferralStep = defineDisputeStep({
     opinion: longTextField({help: true}),
     referredOn: boundedActionDateField(dispute?.unsettledKnownOn ?? null, today),
     letter: counterLetterNumberField,
+    secondLetter: secondLetterNumberField,
   }),
   values: ({dispute, today}) => ({
     opinion: dispute?.opinion,
     referredOn: dispute?.referredOn ?? today,
     letter: dispute?.letter,
+    secondLetter: dispute?.secondLetter,
   }),
   async take(tx, deps, it, input) {
     const dispute = requireDispute(it)

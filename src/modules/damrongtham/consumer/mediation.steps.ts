@@ -11,6 +11,7 @@ import {
   counterLetterNumberField,
   longTextField,
   optionalBoundedActionDateField,
+  secondLetterNumberField,
 } from '../counter/step.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes, findMediationByRound, mediations} from './consumer.store.ts'
@@ -50,11 +51,13 @@ export const mediationInvitationStep = defineDisputeStep({
     beginsAt: field.custom({kind: 'text', max: 20, width: 'short', help: true}, timeOfDaySchema),
     venue: field.text(240),
     letter: counterLetterNumberField,
+    secondLetter: secondLetterNumberField,
     invitedOn: optionalBoundedActionDateField(earliestNextStepDate(it), it.today),
   }),
   values(it) {
     const {beginsAt, venue} = it.meetings.at(-1) ?? {}
-    return {plannedOn: findPlannedMeeting(it)?.plannedOn, beginsAt, venue, letter: findPlannedMeeting(it)?.letter}
+    const {plannedOn, letter, secondLetter} = findPlannedMeeting(it) ?? {}
+    return {plannedOn, beginsAt, venue, letter, secondLetter}
   },
   check: ({invitedOn, plannedOn}) =>
     invitedOn && plannedOn && invitedOn > plannedOn

@@ -20,7 +20,13 @@ import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {disputeTemplates} from './consumer.papers.ts'
 import {disputes} from './consumer.store.ts'
-import {consumerNotices, type DisputeCase, listUnsentConsumerNotices, nextDisputeStep} from './consumer.ts'
+import {
+  consumerNotices,
+  type DisputeCase,
+  listUnsentConsumerNotices,
+  nextDisputeStep,
+  noConsumerNotice,
+} from './consumer.ts'
 
 export const defineDisputeStep = createTypedCaseStepFactory<DisputeCase>()
 
@@ -64,15 +70,17 @@ export const complaintSheetStep = defineDisputeStep({
     wish: longTextField({}),
     evidence: longTextField({optional: true, help: true}),
     evidenceComplete: field.checkbox(),
-    notices: field.checkboxes(consumerNotices, 'consumer.notices', {
+    notices: field.checkboxes([...consumerNotices, noConsumerNotice], 'consumer.notices', {
       optional: true,
       help: true,
-      options: (t) =>
-        consumerNotices.map((value) => ({
+      options: (t) => [
+        ...consumerNotices.map((value) => ({
           value,
           label: t(`consumer.notices.${value}`),
           help: t(`consumer.notice.${value}`),
         })),
+        {value: noConsumerNotice, label: t('consumer.notices.none')},
+      ],
     }),
     noticesToldOn: optionalBoundedActionDateField(it.matter.receivedOn, it.today, {help: true}),
     mayName: hasName(it) ? field.checkbox({help: true}) : field.hidden(checkboxFlag().transform(() => false)),
@@ -88,10 +96,11 @@ export const complaintSheetStep = defineDisputeStep({
     ),
   async take(tx, _deps, it, typed) {
     const hasAllNotices = consumerNotices.every((each) => typed.notices.includes(each))
+    const tickedNotices = consumerNotices.filter((each) => typed.notices.includes(each))
     const input = {
       ...typed,
       evidenceComplete: Number(typed.evidenceComplete),
-      notices: JSON.stringify(consumerNotices.filter((each) => typed.notices.includes(each))),
+      notices: JSON.stringify(tickedNotices.length > 0 ? tickedNotices : [...new Set(typed.notices)]),
       noticesToldOn: hasAllNotices ? (typed.noticesToldOn ?? it.dispute?.noticesToldOn ?? null) : null,
       mayName: Number(typed.mayName),
     }

@@ -43,6 +43,8 @@ export type DisputeTable = Recorded & {
   referredOn: Day | null
   opinion: string | null
   letter: string | null
+  /** The number of the letter to the consumer about the referral. */
+  secondLetter: string | null
   /** The date of the sub-committee's decision. */
   decidedOn: Day | null
   decision: string | null
@@ -57,6 +59,8 @@ export type MediationTable = Recorded & {
   beginsAt: string
   venue: string
   letter: string | null
+  /** The number of the letter to the consumer. */
+  secondLetter: string | null
   heldOn: Day | null
   present: string | null
   offer: string | null

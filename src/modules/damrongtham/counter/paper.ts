@@ -1,16 +1,10 @@
 // The template shared by the letters and records of consumer disputes and permit applications. Official documents are
 // always in Thai.
 import type {Deps, Reader} from '#core'
-import {
-  type DocumentBlock,
-  headingBlock,
-  loadLetterSignatureBlock,
-  loadOfficeNames,
-  textBlock,
-} from '#services/approvals'
+import {type DocumentBlock, headingBlock, loadOfficeNames, textBlock} from '#services/approvals'
 import {applyWording, buildBodyFromStandardWording, toDocumentView, type Wording} from '#services/documents'
 import {type Day, formatDay} from '#thai'
-import {buildMatterSignature} from '../link/signer.ts'
+import {loadCentreLetterSigning} from '../letters/signing.ts'
 
 export const serviceCounterPrintViewName = 'damrongtham/counter/paper'
 
@@ -44,9 +38,6 @@ export type ServiceCounterDocumentPart = {
 
 type DocumentContext = {unitId: string; reference: string; back: string; matterId?: string; secret?: true}
 
-const signatureOf = (deps: Deps, db: Reader, {unitId, matterId}: DocumentContext, day: Day) =>
-  matterId ? buildMatterSignature(deps, db, matterId, {unitId, day}) : loadLetterSignatureBlock(deps, db, {unitId, day})
-
 /** Builds the print model of a document. Each of its parts starts on a new page. */
 export async function buildServiceCounterDocument(
   deps: Deps,
@@ -56,7 +47,9 @@ export async function buildServiceCounterDocument(
 ) {
   const {unit: province} = await loadOfficeNames(deps, db, about.unitId)
   const [first] = leaves
-  const signed = first.to ? await signatureOf(deps, db, about, first.on) : {signerName: null, signature: []}
+  const {unitId, matterId} = about
+  const signing = first.to ? await loadCentreLetterSigning(deps, db, {unitId, matterId, day: first.on}) : undefined
+  const signed = signing?.model ?? {signerName: null, signature: []}
   const model = {
     title: first.title,
     to: first.to ?? null,
@@ -66,6 +59,9 @@ export async function buildServiceCounterDocument(
     secrecy: about.secret ? 'ลับ' : null,
     province,
     reference: about.reference,
+    ...signing?.model,
+    ...(leaves[1]?.letter &&
+      leaves[1].letter !== first.letter && {letter: first.letter ?? null, secondLetter: leaves[1].letter}),
     leaves: leaves.map(({title, on, to = null, letter = null, enclosed = null, blocks, signers = []}, at) => ({
       isFurther: at > 0,
       title,
@@ -80,7 +76,7 @@ export async function buildServiceCounterDocument(
         .map((row) => row.map(([role, name = dottedFillInLine]) => ({role, name}))),
     })),
   }
-  return {model, named: []}
+  return {model, signing, named: []}
 }
 
 const secondLetter = 'หนังสือฉบับที่สอง'
@@ -120,9 +116,9 @@ export async function buildServiceCounterLetters(
   const blocks: DocumentBlock[] = [...paragraph(document.opening), ...document.blocks, ...paragraph(document.closing)]
   const end = second ? blocks.indexOf(divider) : blocks.length
   const further = second ? [{...second, blocks: blocks.slice(end + 1)}] : []
-  const {model} = await buildServiceCounterDocument(deps, db, place, [
+  const {model, signing} = await buildServiceCounterDocument(deps, db, place, [
     {...first, blocks: blocks.slice(0, end)},
     ...further,
   ])
-  return {model: {...model, document}, wording, named: []}
+  return {model: {...model, document}, wording, signing, named: []}
 }

@@ -152,6 +152,13 @@ export const boundedPlannedDateField = (from: Day | null, to: Day | null) =>
 export const optionalBoundedDateField = (from: Day | null, to: Day | null) =>
   field.withSchema(field.date({optional: true}), optionalThaiDate().superRefine(dateRangeRefinement(from, to)))
 
+/** The number of a pair's second letter. Without it, both letters bear the first number. */
+export const secondLetterNumberField = field.text(120, {
+  label: 'original.field.secondLetter',
+  help: 'original.help.secondLetter',
+  optional: true,
+})
+
 /** The field for the number that the office's registry gave a letter. */
 export const counterLetterNumberField = field.text(120, {
   label: 'counter.letter',

@@ -23,7 +23,7 @@ export const referralListeners: Listener[] = [
 
 export const referralApprovals = {
   [referralDocumentType]: async () => ({
-    ...(await import('./letter.paper.ts')).referralApprovalKind,
+    ...(await import('./letter.proposal.ts')).referralApprovalKind,
     printed: await loadReferralLetterTemplate(),
   }),
 }
@@ -47,7 +47,7 @@ export const referralPanels: PanelLoader = async (deps, caller, of, lang) =>
   of.subject === referralSubject ? referralLetterPanel(deps, caller, of, lang) : []
 
 export const referralNav: NavEntry = {
-  label: 'link.nav',
+  label: 'link.many',
   href: serviceLinksPath,
   group: 'complaints',
   order: 4,

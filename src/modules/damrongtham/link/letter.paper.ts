@@ -1,16 +1,12 @@
-// The document templates for the Service Link letter, its reminder, and the memorandum that submits the letter for
-// signature.
+// The document templates for the Service Link letter and its reminder.
 
 import {hash} from 'node:crypto'
-import {type Caller, type Deps, type Office, type Reader, translator} from '#core'
+import {type Caller, type Deps, type Reader, translator} from '#core'
 import {orNotFound} from '#lib'
 import {
-  type ApprovalKind,
-  type ApprovalRouteTemplate,
-  findDelegatedLetterSignature,
-  findOfficeHolderName,
+  findPendingSigner,
   formatOfficePosition,
-  formatSignerNameLine,
+  listDocumentSigners,
   listRecordDecisions,
   loadOfficeNames,
   parseNamesAtSubmission,
@@ -28,20 +24,15 @@ import {
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {bangkokDateTime, bangkokDay, type Day, formatDay} from '#thai'
-import {listMatterAccessExclusions, listMatterParties} from '../concern/concern.store.ts'
-import {listAccountsAllowedToOpenScans, requireMatterLetterEditor} from '../letters/authorship.ts'
+import {requireMatterLetterEditor} from '../letters/authorship.ts'
+import {centreDelegableDocuments} from '../letters/delegable.ts'
 import {findLatestLetterWordingId} from '../letters/letters.store.ts'
+import {buildCopyOfArchivedLetter, isActingCapacity, loadCentreLetterSigning} from '../letters/signing.ts'
 import {matterNumber} from '../matter/matter.ts'
 import {loadReferralDeadlines} from './clock.ts'
-import {hasRevealedInformant, informantFieldNames, loadInformantDetails} from './informant.ts'
-import {applyReferralLetterDecision, resubmitReferralLetter} from './letter.actions.ts'
+import {informantFieldNames} from './informant.ts'
 import {loadAgencyHeadTitle} from './letter.ts'
-import {
-  buildReferralLetterBody,
-  buildReferralMemorandumBody,
-  buildReferralReminderBody,
-  referralWordingKinds,
-} from './letter.wording.ts'
+import {buildReferralLetterBody, buildReferralReminderBody, referralWordingKinds} from './letter.wording.ts'
 import {
   listReferralEntries,
   loadReferralOriginalMatter,
@@ -58,31 +49,51 @@ import {
   referralPlaceholderValues,
   referralSubject,
 } from './link.ts'
-import {referralRemarksPolicy} from './remarks.ts'
-import {buildMatterSignature, resolveMatterSigner} from './signer.ts'
+import {resolveMatterSigner} from './signer.ts'
 import type {ReferralTable} from './tables.ts'
 
 const thai = translator('th')
 const longDay = (day: Day) => formatDay(day, 'th', 'long')
 
 /**
- * Builds the signature lines of a referral letter. The signer signs for the governor only under a recorded delegation,
+ * Builds the signature lines of a referral letter. The signer signs for the governor only under a recorded mandate,
  * and otherwise in their own position.
  */
 export async function buildReferralSignatureLines(deps: Deps, db: Reader, link: ReferralTable) {
-  const letter = {unitId: link.unitId, day: link.sentOn ?? deps.clock.today(), matter: referralDocumentType}
-  const {office, isSecret, concernsGovernor} = await resolveMatterSigner(db, link.matterId, letter.day)
-  async function ownLines(): Promise<string[]> {
-    if (link.signature) return readSignatureLines(link.signature)
-    if (isSecret || !office) return (await buildMatterSignature(deps, db, link.matterId, letter)).signature
-    const name = await findOfficeHolderName(deps, db, office, link.unitId)
-    return [formatSignerNameLine(name), formatOfficePosition(office, await loadOfficeNames(deps, db, link.unitId))]
-  }
-  const lines = await ownLines()
+  const {unitId, matterId} = link
+  const day = link.sentOn ?? deps.clock.today()
+  const {office, concernsGovernor} = await resolveMatterSigner(db, matterId, day)
+  const letter = {unitId, day, matterId, approvalType: referralDocumentType, ...(office && {office})}
+  const {signers} = await loadCentreLetterSigning(deps, db, letter)
+  const lines = link.signature
+    ? readSignatureLines(link.signature)
+    : ((await findPendingSigner(deps, db, {matter: referralDocumentType, subjectId: link.id})) ?? signers[0]).lines
   if (!office || office === 'governor' || concernsGovernor) return {lines, lacksDelegation: false}
-  const delegated = await findDelegatedLetterSignature(deps, db, office, letter)
-  const isDelegate = delegated !== null && delegated.signature[0] === lines[0]
-  return {lines: isDelegate ? delegated.signature : lines, lacksDelegation: delegated === null}
+  const matter = [centreDelegableDocuments.matter, referralDocumentType]
+  const forGovernor = (await listDocumentSigners(deps, db, {unitId, day, matter})).filter(
+    ({capacity, name}) => capacity !== 'holder' && signers.some((each) => each.name === name),
+  )
+  return {
+    lines: forGovernor.find((each) => each.lines[0] === lines[0])?.lines ?? lines,
+    lacksDelegation: forGovernor.length === 0,
+  }
+}
+
+/**
+ * Loads the signers of a reminder. Nobody checks a reminder before the nightly job issues it, so a signer who was chosen
+ * earlier is left out while away.
+ */
+async function loadReminderSigning(deps: Deps, db: Reader, {unitId, matterId}: ReferralTable, day: Day) {
+  const signing = await loadCentreLetterSigning(deps, db, {
+    unitId,
+    matterId,
+    day,
+    earliestDay: day,
+    approvalType: referralDocumentType,
+  })
+  const [usual, ...others] = signing.signers
+  if (isActingCapacity(usual)) signing.signers = [usual, ...others.filter(({capacity}) => capacity !== 'holder')]
+  return signing
 }
 
 /**
@@ -102,10 +113,12 @@ export async function requireReferralLetterEditor(
     href: referralPath(id),
     stage: link.state === 'returned' ? 'draft' : 'frozen',
     fill: referralPlaceholderValues(link),
+    // The referral's own form sets these lines, because its checks and its memorandum depend on them.
+    editableLetterFields: {to: false, enclosed: false},
   }
 }
 
-const letterWordingId = (db: Reader, link: ReferralTable) =>
+export const letterWordingId = (db: Reader, link: ReferralTable) =>
   findLatestLetterWordingId(db, Object.values(referralWordingKinds), link)
 
 async function buildLetterFrame(deps: Deps, db: Reader, link: ReferralTable, signature: string[]) {
@@ -127,7 +140,7 @@ async function buildLetterFrame(deps: Deps, db: Reader, link: ReferralTable, sig
   }
 }
 
-async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
+export async function drawLetter(deps: Deps, db: Reader, link: ReferralTable) {
   const origin = await loadReferralOriginalMatter(db, link)
   const [request] = link.state === 'returned' ? [] : await listRecordDecisions(db, referralSubject, link.id)
   const wordingId = request ? parseNamesAtSubmission(request)?.letterWording : await letterWordingId(db, link)
@@ -192,11 +205,11 @@ export const referralReminderTemplate: DocumentTemplate = {
     const nextNumber = earlier.filter(({kind}) => kind === 'reminder').length + 1
     const {nth, onDay, dueOn, letter} = entry ?? {...link, nth: nextNumber, onDay: deps.clock.today(), letter: null}
     const moved = earlier.find(({kind}) => kind === 'moved')
-    const signed = {unitId: link.unitId, day: onDay, matter: referralDocumentType}
-    const {signature} = await buildMatterSignature(deps, db, link.matterId, signed)
+    const signing = await loadReminderSigning(deps, db, link, onDay)
     const addressee = moved?.agencyId ? await loadAgencyHeadTitle(deps, db, moved.agencyId) : link.addressee
     const model = {
-      ...(await buildLetterFrame(deps, db, {...link, addressee}, signature)),
+      ...(await buildLetterFrame(deps, db, {...link, addressee}, signing.model.signature)),
+      ...signing.model,
       title: `${link.asked ? 'ขอทราบผลการดำเนินการ' : 'เร่งรัดการรายงานผล'} (ครั้งที่ ${nth})`,
       letter,
       date: entry ? longDay(onDay) : null,
@@ -209,14 +222,22 @@ export const referralReminderTemplate: DocumentTemplate = {
     }
     const {document, wording} = buildReferralReminderBody(link.unitId, model)
     const drawn = {model: {...model, document: toDocumentView(document)}, wording, named: []}
-    if (!entry) return drawn
-    return {...(await applyWording(db, 'link-reminder', link.id, {...drawn, requestId: id})), wording: undefined}
+    if (!entry) return {...drawn, signing}
+    // The entry's ID only fixes the wording as of the day of issue. A reminder has no approval request.
+    const issued = await applyWording(db, 'link-reminder', link.id, {...drawn, requestId: id})
+    return {model: issued.model, named: [], signing}
   },
   async requireAuthor(deps, db, caller, id) {
     const entry = await referralEntryById(db, id)
     const author = await requireReferralLetterEditor(deps, db, caller, entry?.linkId ?? id)
     const isNext = (await referralById(db, id))?.state === 'sent'
-    return {...author, href: `${author.href}/reminders/${entry?.nth ?? 'next'}`, stage: isNext ? 'draft' : 'frozen'}
+    return {
+      ...author,
+      href: `${author.href}/reminders/${entry?.nth ?? 'next'}`,
+      stage: isNext ? 'draft' : 'frozen',
+      // A typed subject would keep one reminder's count for all later reminders.
+      editableLetterFields: {subject: false},
+    }
   },
   hasPrivateScan: true,
   hasReplaceableNumber: true,
@@ -228,7 +249,7 @@ export const referralReminderTemplate: DocumentTemplate = {
  * applied.
  */
 export async function buildRewordedReferralModel(deps: Deps, template: DocumentTemplate, id: string) {
-  return (await applyWording(deps.db, template.name, id, orNotFound(await template.draw(deps, deps.db, id)))).model
+  return buildCopyOfArchivedLetter(deps.db, template.name, id, orNotFound(await template.draw(deps, deps.db, id)))
 }
 
 /**
@@ -260,7 +281,7 @@ function formatEnclosureLine(link: ReferralTable): string | null {
  * Calculates the draft code, a short hash that identifies one version of a letter. Enclosures are hashed only if there
  * are any, so that already submitted letters without enclosures keep their codes.
  */
-const calculateDraftCode = (
+export const calculateDraftCode = (
   {addressee, asked, title, what, spot, soFar, informant, enclosures, enclosedFiles}: ReferralTable,
   wordingId = '',
 ): string =>
@@ -273,94 +294,3 @@ const calculateDraftCode = (
   )
     .slice(0, 12)
     .toUpperCase()
-
-const routeTo = (office: Office): ApprovalRouteTemplate => ({
-  id: office,
-  label: `role.${office}`,
-  steps: [{office, kind: 'decision'}],
-})
-
-/**
- * The approval type for referral letters. A request stores only a hash of its letter (the draft code), not the content.
- * Approvers can read the request forever, but must lose access to the content if the matter is handed over to HR. The
- * subject, addressee and text are therefore shown only to users who may still read the letter. They are never shown for
- * a confidential letter, because the request's memorandum is not marked confidential.
- * `index.ts` adds `printed`.
- */
-export const referralApprovalKind: ApprovalKind = {
-  label: 'link.one',
-  subject: referralSubject,
-  routes: [routeTo('head-of-office'), routeTo('deputy-governor'), routeTo('governor')],
-  href: referralPath,
-  async draw(db, id, frozen) {
-    const link = await referralById(db, id)
-    if (!link) return null
-    const reference = matterNumber(await loadReferralOriginalMatter(db, link))
-    const isSecret = (await listMatterAccessExclusions(db, link.matterId)).length > 0
-    const letterWording = frozen ? frozen.letterWording : await letterWordingId(db, link)
-    // Choose how the memorandum's last sentence describes the letter to be signed. Approval requests submitted before
-    // letters had editable wording lack `letterWording`, and keep the old phrases.
-    const [secret, ordinary] = letterWording === undefined ? ['หนังสือ', 'หนังสือแทนผู้ว่าราชการจังหวัด'] : ['หนังสือลับ', 'หนังสือ']
-    const mark = calculateDraftCode(link, letterWording)
-    const draftCode = frozen ? frozen.draftCode : mark
-    return {
-      ...buildReferralMemorandumBody(
-        link.unitId,
-        {reference, mark, toSign: isSecret ? secret : ordinary},
-        draftCode === undefined,
-      ),
-      unitId: link.unitId,
-      unitName: 'กลุ่มงานศูนย์ดำรงธรรมจังหวัด',
-      title: `หนังสือส่งต่อของศูนย์ดำรงธรรม เรื่องที่ ${reference}`,
-      amount: null,
-      ...(letterWording !== undefined && {names: {letterWording, ...(draftCode !== undefined && {draftCode})}}),
-    }
-  },
-  requireAuthor: requireReferralLetterEditor,
-  async particulars(db, ability, {id, subjectId}) {
-    const link = await referralEntity.one(db, ability, subjectId)
-    const [last] = await listRecordDecisions(db, referralSubject, subjectId)
-    if (!link || last?.id !== id || !parseNamesAtSubmission(last)?.draftCode) return []
-    // Quote the letter's addressee and title only while its approval request is open or approved. In any other state,
-    // the letter may have been rewritten since it was submitted.
-    if (!['open', 'approved'].includes(last.state) || (await listMatterAccessExclusions(db, link.matterId)).length > 0)
-      return []
-    return [{kind: 'text', text: `ร่างหนังสือดังกล่าวมีถึง${link.addressee} เรื่อง ${link.title}`}]
-  },
-  async toSign(db, id, signature, caller, deps) {
-    const link = await referralEntity.one(db, caller.ability, id)
-    if (!link || (await listMatterAccessExclusions(db, link.matterId)).length > 0) return null
-    const drawn = await drawLetter(deps, db, {...link, signature: JSON.stringify(signature)})
-    const {model} = await applyWording(db, referralDocumentType, id, drawn)
-    const informant = (await hasRevealedInformant(deps, caller, link)) ? await loadInformantDetails(deps, link) : {}
-    return {
-      view: referralLetterTemplate.view,
-      model: redactModelPassages(
-        fillRestrictedPassagesInModel(model, {...informant, ...referralPlaceholderValues(link)}),
-        () => false,
-      ),
-    }
-  },
-  async scanReaders(deps, ability, id) {
-    const link = await referralEntity.one(deps.db, ability, id)
-    return link ? listAccountsAllowedToOpenScans(deps, ability, await loadReferralOriginalMatter(deps.db, link)) : []
-  },
-  remarks: referralRemarksPolicy,
-  async drifted(deps, db, {subjectId, names, proposedOn}, on) {
-    const link = await referralById(db, subjectId)
-    const isChanged = link && names?.draftCode && names.draftCode !== calculateDraftCode(link, names.letterWording)
-    const {days} = await loadReferralDeadlines(deps, db)
-    const values = {was: days(proposedOn), now: days(on)}
-    return [
-      ...(isChanged ? [{key: 'link.changedSinceProposal'}] : []),
-      ...(values.was === values.now ? [] : [{key: 'link.problem.otherDays', values}]),
-    ]
-  },
-  async earliestDay(db, id) {
-    const link = await referralById(db, id)
-    return link && (await loadReferralOriginalMatter(db, link)).receivedOn
-  },
-  propose: resubmitReferralLetter,
-  stake: async ({db}, id) => ({concerned: await listMatterParties(db, (await referralById(db, id))?.matterId ?? '')}),
-  ended: applyReferralLetterDecision,
-}

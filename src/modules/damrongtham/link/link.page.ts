@@ -3,6 +3,7 @@ import {decisionPath} from '#services/approvals'
 import {type FileView, listFileViews, listFileViewsByRecord} from '#services/files'
 import {type Day, formatDay, type Lang} from '#thai'
 import {callout, optionalFact, type PanelLoader} from '#web'
+import {listLetterHeads} from '../letters/letters.store.ts'
 import type {ActionLink, MatterSection} from '../matter/section.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {
@@ -28,6 +29,7 @@ import {
   isImportedReferral,
   newReferralPath,
   referralBadge,
+  referralDocumentType,
   referralEnclosureSubject,
   referralEntryPath,
   referralEntrySubject,
@@ -124,9 +126,15 @@ const letterFacts = (link: ReferralTable, origin: MatterTable, t: Translate) => 
   ),
 ]
 
+/** Lists what staff typed into the letter's head and foot, so that a signer on screen sees who gets a copy. */
+const listTypedHeadFacts = async ({db}: Deps, {id}: ReferralTable, t: Translate) =>
+  (await listLetterHeads(db, [id], referralDocumentType))
+    .flatMap(({texts}) => texts)
+    .flatMap(([name, value]) => optionalFact(t(`wording.field.${name}`), value))
+
 /** Builds the model for the view `damrongtham/link/_letter`. */
 export const buildReferralLetterModel = async (deps: Deps, link: ReferralTable, origin: MatterTable, t: Translate) => ({
-  facts: letterFacts(link, origin, t),
+  facts: [...letterFacts(link, origin, t), ...(await listTypedHeadFacts(deps, link, t))],
   what: link.what,
   reworded: await findRewordedReferralBody(deps, link),
   files: await listReferralEnclosures(deps, link, t),

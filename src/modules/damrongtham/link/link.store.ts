@@ -84,8 +84,11 @@ export const referralEntity = entity('link', {
       // cannot read the matter.
       if (centre.length > 0) return
       if (has('front-office')) forbid(['follow', 'record'], 'DecisionStep', {matter: referralDocumentType})
-      if (above.length === 0 && mandates().length > 0)
-        forbid(['read', 'decide'], 'DecisionStep', {matter: referralDocumentType, office: {$ne: 'head-of-office'}})
+      if (above.length > 0 || mandates().length === 0) return
+      // This applies to requests only. A delegation for referrals still lets its holder sign a letter for the governor.
+      const steps = {matter: referralDocumentType, office: {$ne: 'head-of-office'}} as const
+      forbid(['read', 'decide'], 'DecisionStep', {...steps, decisionId: {$ne: null}})
+      forbid(['read', 'decide'], 'DecisionStep', {...steps, proposedBy: {$ne: null}})
     },
   },
 })

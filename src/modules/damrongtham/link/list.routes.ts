@@ -44,7 +44,7 @@ export async function loadReferralListPage(ctx: Ctx, deps: Deps) {
   const {list: fields} = formModel({fields: [field], submission: null}, {agency: agency?.id}, [], t)
   const clear = `${serviceLinksPath}?show=${bucket}`
   return {
-    ...pageHead(t(isInside ? 'link.many' : 'link.navAgency')),
+    ...pageHead(t('link.many')),
     lead: t(bucket === 'all' ? 'link.list.leadAll' : 'link.list.lead', {shelf: t(`link.shelf.${bucket}`)}),
     tabs: offered.map((show) => ({label: t(`link.shelf.${show}`), href: pathWith({show}), current: show === bucket})),
     filters: isInside

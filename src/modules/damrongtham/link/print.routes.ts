@@ -6,6 +6,7 @@ import {
   type DocumentNote,
   type DocumentTemplate,
   fillRestrictedPassagesInModel,
+  loadLastEditionModel,
   redactModelPassages,
   showDocument,
   showIssuedDocument,
@@ -105,8 +106,17 @@ export async function showReferralReminder(ctx: Ctx, deps: Deps): Promise<void> 
   const since: DocumentNote[] = reminder.letter === null ? [{text: t('link.unnumbered'), href: null}] : []
   if (can(ctx.state.caller.ability, 'edit', referralSubject, link)) {
     if (parseQueryParams(ctx).number === 'blank') {
+      // The head may have been changed since, for the next reminder.
+      const archived = (await hasRedactedReferralWording(deps.db, link.id))
+        ? null
+        : await loadLastEditionModel<{to: string; letterChanges?: object[]}>(
+            deps.db,
+            referralReminderTemplate.name,
+            reminder.id,
+          )
       const blank = {
         ...(await buildRewordedReferralModel(deps, referralReminderTemplate, reminder.id)),
+        ...(archived && {to: archived.to, letterChanges: archived.letterChanges ?? []}),
         letter: null,
         date: null,
       }

@@ -4,7 +4,7 @@ import {hasChangedFields, type Reader, type Tx} from '#core'
 import {deleteRecordEmailContent} from '#services/dispatch'
 import {fileById, removeFile} from '#services/files'
 import {redactionMark} from '#thai'
-import {listLetterWordings, redactLetters} from '../letters/letters.store.ts'
+import {listLetterHeads, listLetterWordings, redactLetters} from '../letters/letters.store.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {listMatterReferrals, listReferralEntries, referralEntity, referralEntries} from './link.store.ts'
 import {parseEnclosedFileIds} from './link.ts'
@@ -39,10 +39,11 @@ export async function redactReferrals(tx: Tx, matterId: string, hide: (text: str
 }
 
 /**
- * Whether the wording of a referral's letters has been redacted. The archived copies still contain the original text.
+ * Whether the wording or a head of a referral's letters has been redacted. The archived copies still contain the original text.
  */
 export const hasRedactedReferralWording = async (db: Reader, linkId: string): Promise<boolean> =>
-  (await listLetterWordings(db, [linkId])).some(({wording}) => wording?.includes(redactionMark))
+  (await listLetterWordings(db, [linkId])).some(({wording}) => wording?.includes(redactionMark)) ||
+  (await listLetterHeads(db, [linkId])).some(({texts}) => texts.some(([, text]) => text.includes(redactionMark)))
 
 /**
  * Removes enclosures from the referrals of a locked matter. `fileIds` identifies the enclosed copies or their

@@ -40,7 +40,8 @@ export async function issueDueReferralReminders(
     const letter = await allocateOutgoingLetterNumber(tx, deps, link.unitId, holder)
     const reminder = {kind: 'reminder', nth, dueOn: link.dueOn, letter} as const
     const entryId = await addReferralEntry(tx, link, reminder, {reminders: link.reminders + 1})
-    await archiveIssuedDocument(tx, deps, referralReminderTemplate, entryId, {on: tx.today})
+    const draft = {kind: referralReminderTemplate.name, subjectId: id}
+    await archiveIssuedDocument(tx, deps, referralReminderTemplate, entryId, {on: tx.today, draft})
   }
 }
 

@@ -1,14 +1,7 @@
 // Chooses who signs a letter: the Chief of the Provincial Office, a deputy governor or the governor, in that order,
 // skipping anyone whom the matter concerns.
-import type {Deps, Reader} from '#core'
-import {
-  findOpenDecision,
-  formatOfficePosition,
-  formatSignerNameLine,
-  listDecisionSteps,
-  loadLetterSignatureBlock,
-  loadOfficeNames,
-} from '#services/approvals'
+import type {Reader} from '#core'
+import {findOpenDecision, listDecisionSteps} from '#services/approvals'
 import type {Day} from '#thai'
 import {listMatterAccessExclusions, listMatterRoleHolders} from '../concern/concern.store.ts'
 import {filterUnbarredHolders, isRoleHolderBarredBy} from '../concern/concern.ts'
@@ -47,22 +40,6 @@ export async function resolveMatterSigner(db: Reader, matterId: string, day: Day
           heads.some((head) => head.scopeId === agencyId && isRoleHolderBarredBy(bar, head)),
       ),
   }
-}
-
-type Letter = {unitId: string; day: Day; matter?: string}
-
-/**
- * Builds the signature block of a letter that needs no approval request. If the matter concerns any official, the block
- * shows the signer's position without a name, because the person on record in that position may be the official
- * concerned.
- */
-export async function buildMatterSignature(deps: Deps, db: Reader, matterId: string, letter: Letter) {
-  const {office, isSecret} = await resolveMatterSigner(db, matterId, letter.day)
-  if (!isSecret) return loadLetterSignatureBlock(deps, db, letter)
-  const post = office
-    ? formatOfficePosition(office, await loadOfficeNames(deps, db, letter.unitId))
-    : `ตำแหน่ง ${'.'.repeat(40)}`
-  return {signerName: null, signature: [formatSignerNameLine(), post]}
 }
 
 /** Finds a referral's open approval request, with the position that must sign it. */

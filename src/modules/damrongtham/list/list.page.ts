@@ -1,6 +1,6 @@
 import {type Translate, translator} from '#core'
 import {formatDay, type Lang} from '#thai'
-import {buildPager, type FieldDefinition, formModel, pageHead} from '#web'
+import {buildPager, type FieldDefinition, formModel, pageHead, toFiscalYearOptions} from '#web'
 import type {CentreLists} from '../lists.ts'
 import {formatMatterLocation} from '../matter/matter.page.ts'
 import {matterNatures, matterNumber, matterPath, matterStateBadge, matterStates, mattersPath} from '../matter/matter.ts'
@@ -43,7 +43,10 @@ function filterFields({places, topics, channels}: CentreLists, thisYear: number,
     values.map((value) => ({value, label: t(`matter.${name}.${value}`)}))
   const options = {
     state: [{value: 'open', label: t('desk.list.open')}, ...worded('state', matterStates)],
-    year: plain(Array.from({length: yearsOffered}, (_, back) => thisYear - back)),
+    year: toFiscalYearOptions(
+      Array.from({length: yearsOffered}, (_, back) => thisYear - back),
+      t,
+    ),
     district: [...plain(places.map(({district}) => district)), {value: noDistrictFilter, label: t('desk.nowhere')}],
     topic: plain(topics),
     channel: plain(channels),

@@ -1,7 +1,7 @@
 import {z} from 'zod'
 import {canSome, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
-import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {cleanText, fiscalYearOf} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, show, translatorFor} from '#web'
 import {centreTabs} from '../desk/tabs.ts'
@@ -17,7 +17,12 @@ import {searchMattersByPetitioner} from './similar.ts'
 const view = 'damrongtham/list/index'
 
 export function matterListRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: mattersPath, view, page: (ctx) => loadList(ctx, deps, null)})
+  listRoutes(router, deps, {
+    path: mattersPath,
+    view,
+    page: (ctx) => loadList(ctx, deps, null),
+    sheet: (ctx) => loadSheet(ctx, deps),
+  })
   // The search uses POST, so that no petitioner's name appears in a URL.
   formGroup(router, deps, {messages: 'desk'})('search', {
     postTo: mattersPath,
@@ -25,6 +30,13 @@ export function matterListRoutes(router: Routes, deps: Deps): void {
     handle: async (_, {person}) => person,
     respond: async (person, _, ctx) => show(ctx, deps, view, await loadList(ctx, deps, person)),
   })
+}
+
+function loadSheet(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  if (!canSome(ability, 'know', matterSubject)) throw notFound()
+  const source = matterListSource(deps.db, ability, parseMatterListQuery(parseQueryParams(ctx)), translatorFor(ctx))
+  return buildListExport(ctx, deps, {title: 'matter.many', source, event: 'damrongtham.matters.exported'})
 }
 
 const maxPetitionerMatches = 200
@@ -53,6 +65,7 @@ async function loadList(ctx: Ctx, deps: Deps, person: string | null) {
     ...mattersPage({asked: params, rows, person, lists, thisYear: fiscalYearOf(today)}, t),
     tabs: centreTabs(caller.ability, mattersPath, t),
     add: canEdit ? newMatterPath : null,
+    export: person === null ? buildListExportLink(ctx, rows) : null,
   }
   return list.complete({...page, ...(list.total !== null && {lead: t('list.selected', {count: list.total})})})
 }

@@ -87,7 +87,7 @@ export const matterStateBadge = (
 
 export const matterCrumbs = (matter: {id: string; number: number; fiscalYear: number}, t: Translate) => [
   {label: t('matter.many'), href: mattersPath},
-  {label: matterNumber(matter), href: matterPath(matter.id)},
+  {label: t('matter.title', {number: matterNumber(matter)}), href: matterPath(matter.id)},
 ]
 
 /**

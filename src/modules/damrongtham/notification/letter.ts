@@ -6,7 +6,7 @@ import {linesToBlocks, loadOfficeNames, toDocumentView} from '#services/approval
 import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {formatDay} from '#thai'
 import {requireMatterLetterEditor} from '../letters/authorship.ts'
-import {buildMatterSignature} from '../link/signer.ts'
+import {loadCentreLetterSigning} from '../letters/signing.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
 import {findNotificationForLetter} from './notification.store.ts'
 import {petitionerLetterPath} from './notification.ts'
@@ -35,19 +35,20 @@ export async function buildPetitionerLetter(deps: Deps, db: Reader, id: string) 
     required: {ความคืบหน้าหรือผล: about, ข้อความที่แจ้ง: linesToBlocks(telling.words)},
     optional: {จังหวัด: unit, เลขที่เรื่อง: number, วันที่รับเรื่อง: received},
   })
+  const signing = await loadCentreLetterSigning(deps, db, {unitId, matterId, day})
   const model = {
     title: `แจ้ง${about}เรื่องร้องทุกข์`,
     crumbs: [],
     back: matterPath(telling.matterId),
     letter: telling.letter,
     province: unit,
-    ...(await buildMatterSignature(deps, db, matterId, {unitId, day})),
+    ...signing.model,
     date: formatDay(telling.onDay, 'th', 'long'),
     to: `ผู้ร้อง เรื่องที่ ${number}`,
     address: null,
     document: toDocumentView(document),
   }
-  return {model, wording, named: []}
+  return {model, wording, signing, named: []}
 }
 
 export const petitionerLetterTemplate: DocumentTemplate = {

@@ -1,7 +1,7 @@
 import {type Action, can, type Deps} from '#core'
 import {forbidden, notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {applyWording, listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, showDocument, showIssuedDocument} from '#services/documents'
 import {
   buildTranslatedOptions,
   type Ctx,
@@ -22,6 +22,7 @@ import {
   prefixIntroWithMatterTitle,
   reasonField,
 } from '../desk/matter-form.ts'
+import {buildCopyOfArchivedLetter} from '../letters/signing.ts'
 import {listMatterReferrals} from '../link/link.store.ts'
 import {isActiveReferral} from '../link/link.ts'
 import {describeMatterCorrectionEffects} from '../matter/consequences.ts'
@@ -122,12 +123,9 @@ async function showAddressedCopy(ctx: Ctx, deps: Deps): Promise<boolean> {
   const identity = isRevealed ? decryptPetitionerIdentity(keys, await loadPetitioner(db, id)) : null
   const drawn = identity && (await buildPetitionerLetter(deps, db, tellingId))
   if (!drawn) return false
-  const {model} = await applyWording(db, petitionerLetterTemplate.name, tellingId, drawn)
-  await showDocument(ctx, deps, petitionerLetterTemplate.view, {
-    ...model,
-    to: identity.name ?? model.to,
-    address: identity.address,
-  })
+  const addressed = {...drawn, model: {...drawn.model, to: identity.name ?? drawn.model.to, address: identity.address}}
+  const model = await buildCopyOfArchivedLetter(db, petitionerLetterTemplate.name, tellingId, addressed)
+  await showDocument(ctx, deps, petitionerLetterTemplate.view, model)
   return true
 }
 

@@ -192,7 +192,7 @@ export function loadMattersForRuleCheck(db: Reader, which: RecordBatchSelector) 
   const query = db
     .selectFrom('matter')
     .select(['id', 'unitId', 'number', 'fiscalYear', 'receivedOn', 'toldOn', 'replyWay', 'state', 'outcome', 'topic'])
-    .select(['firstReceivedOn', 'firstToldOn', 'closedOn', 'destroyedOn'])
+    .select(['firstReceivedOn', 'firstToldOn', 'closedOn', 'destroyedOn', 'centreOnly'])
     .select(({exists, selectFrom}) =>
       exists(
         selectFrom('matterNote')

@@ -15,7 +15,7 @@ import {wordMatterDeadline} from './tasks.ts'
 type MatterToEvaluate = Awaited<ReturnType<typeof loadMattersForRuleCheck>>[number]
 
 /**
- * Finds misrouted matters: their topic is one that HR should handle, but the centre neither handed them over nor
+ * Finds matters that may be misrouted: their topic is one that HR should handle, but the centre neither handed them over nor
  * recorded a reason. A matter that the centre closed as solved or not solved is included too, if its topic was also
  * assigned to HR on the closing date.
  */
@@ -69,7 +69,8 @@ export const mattersRuleSubject: RuleSubject = {
         reachable: matter.replyWay !== 'none' && !wasWithdrawnInTime(matter),
         acknowledgedOn: getPetitionerResponseTimeline(matter).toldOn,
         progressToldOn: null,
-        againstOfficialUnderGovernor: misrouted.has(matter),
+        // A topic only suggests whom a matter is against. Triage states it, by reserving the matter for HR.
+        againstOfficialUnderGovernor: misrouted.has(matter) && (matter.centreOnly === 1 || undefined),
         routedTo: matter.state === 'new' || matter.state === 'joined' ? null : 'damrongtham',
         screening: matter.outcome === 'referred' ? 'other-commander' : 'service',
       },

@@ -1,6 +1,6 @@
 import type {Caller, Deps, Tx} from '#core'
 import type {ImportTableDefinition} from '#lib/tables'
-import {buildUnitColumnAllowedValues, lockProvince, toImportUnits} from '#modules/personnel'
+import {buildUnitColumnAllowedValues, loadImportUnits, lockProvince} from '#modules/personnel'
 import {logBackdatedActionForAuditors} from '#services/from-paper'
 import {countRowNotes, type ImportHandler, listDifferingFields, readAllRowsOrReject} from '#services/imports'
 import {readSetting} from '#services/settings'
@@ -44,10 +44,8 @@ export async function buildOpenMattersImport(
   const unitId = requireEditableProvince(ability)
   const lists = await loadCentreOptionLists(deps.db, today)
   const agencies = await listRecipientAgencies(deps.db, unitId, today)
-  const columns = buildOpenMatterImportColumns(
-    lists,
-    buildUnitColumnAllowedValues(toImportUnits(agencies, () => true)).unit,
-  )
+  const units = (await loadImportUnits(deps.db)).filter((unit) => agencies.some(({id}) => id === unit.id))
+  const columns = buildOpenMatterImportColumns(lists, buildUnitColumnAllowedValues(units).unit)
   async function read(tx: Tx, values: object, known: Map<string, string>) {
     const {data: row, error} = openMatterRowSchema.safeParse(values)
     if (!row) return {problems: zodErrorToFieldErrors(error)}

@@ -14,7 +14,7 @@ export const unsyncedMattersPageSize = 50
 export const externalNumberFieldName = (matterId: string): string => `number-${matterId}`
 
 export const externalSystemCrumbs = (system: string, t: Translate) => [
-  {label: t('centreReport.centre'), href: centreHomePath},
+  {label: t('desk.title'), href: centreHomePath},
   {label: t('outside.many'), href: externalSystemPath(system)},
 ]
 

@@ -56,6 +56,7 @@ export function listRequiredDelayExplanations({
     today,
     recordsBeginOn,
     deadlineAfter: (countsFrom) => law.dueOn('delay', {completeOn, countsFrom}),
+    settlesEarlierRounds: true,
   })
 }
 
@@ -72,7 +73,7 @@ export function listDelayExplanationDeadlines(timeline: PermitTimeline): DutyOcc
 export function nextExplanationDueDate(timeline: PermitTimeline): Day | null {
   const {recordsBeginOn} = timeline
   const deadlines = listDelayExplanationDeadlines(timeline)
-    .filter(({act}) => act === null)
+    .filter(({act, hasLapsed}) => act === null && !hasLapsed)
     .map(({dueOn}) => dueOn)
   return deadlines.find((day) => day !== null && day >= (recordsBeginOn ?? day)) ?? null
 }

@@ -4,7 +4,12 @@ import {recurringDutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {correctionReason, field, type Input, toUntranslatedOptions} from '#web'
 import {multipleChoiceSchema, requiredLineList} from '#web/fields'
-import {boundedActionDateField, counterLetterNumberField, longTextField} from '../counter/step.ts'
+import {
+  boundedActionDateField,
+  counterLetterNumberField,
+  longTextField,
+  secondLetterNumberField,
+} from '../counter/step.ts'
 
 const maxLines = 40
 
@@ -61,6 +66,7 @@ export const delayCorrectionFields = {
   explainedOn: field.actDay(),
   roundCountsFrom: recurringDutyRoundField,
   letter: counterLetterNumberField,
+  secondLetter: secondLetterNumberField,
   reason: correctionReason,
 }
 export type DelayCorrectionInput = Input<typeof delayCorrectionFields>

@@ -169,7 +169,8 @@ const delayTemplate: DocumentTemplate = {
     if (round === 0) throw notFound()
     return {record, href: `${permitRequestPath(requestId)}/papers/delay?round=${round}`, stage: 'unsigned'}
   },
-  async recordNumber(tx, deps, id, {letter, signedOn}) {
+  hasSecondLetter: true,
+  async recordNumber(tx, deps, id, {letter, secondLetter = null, signedOn}) {
     const request = await permitRequests.lockForUpdate(
       tx,
       orNotFound(await permitDelayById(tx.db, id)).requestId,
@@ -183,7 +184,7 @@ const delayTemplate: DocumentTemplate = {
       signedOn,
       all[at + 1]?.explainedOn ?? request.decidedOn,
     )
-    const changes = {letter, explainedOn: signedOn}
+    const changes = {letter, secondLetter, explainedOn: signedOn}
     await permitDelays.change(tx, orNotFound(all[at]), changes, 'corrected', {unitId: request.unitId, reason})
     await permitRequests.update(tx, request, {})
     await archiveIssuedDocument(tx, deps, delayTemplate, id, {on: signedOn, reason, isSamePaper: true})

@@ -84,7 +84,10 @@ function requestFormRoutes(router: Routes, deps: Deps): void {
     messages: 'permission',
     keyOf: () => 'centreCorrection',
     load,
-    above: (request, t) => [permitListCrumb(t), {label: matterNumber(request), href: permitRequestPath(request.id)}],
+    above: (request, t) => [
+      permitListCrumb(t),
+      {label: t('permission.title', {number: matterNumber(request)}), href: permitRequestPath(request.id)},
+    ],
   })
   const paths = buildCorrectionAndWithdrawalPaths(requestRoute)
   const shared = {

@@ -14,6 +14,7 @@ import {
   longTextField,
   optionalBoundedActionDateField,
   optionalBoundedDateField,
+  secondLetterNumberField,
   validateDateOrder,
 } from '../counter/step.ts'
 import {listDelayExplanationDeadlines, wasPermitDelayed} from './explanations.ts'
@@ -69,6 +70,7 @@ const delayStep = step({
     explainedOn: boundedActionDateField(request.dueOn, request.decidedOn ?? today),
     roundCountsFrom: recurringDutyRoundField,
     letter: counterLetterNumberField,
+    secondLetter: secondLetterNumberField,
   }),
   values: ({request, today}) => ({explainedOn: request.decidedOn ? null : today}),
   suggest: (it, ctx) => preselectDutyRoundFromQuery(listDelayExplanationDeadlines(it), ctx),

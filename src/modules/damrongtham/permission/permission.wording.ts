@@ -71,13 +71,13 @@ export function buildPermitDelayLetters(
   manual: PermitManualTable,
   delay: PermitDelayTable,
 ): ServiceCounterLetterSet {
-  const {explainedOn: on, letter, why, expectedOn} = delay
+  const {explainedOn: on, letter, secondLetter, why, expectedOn} = delay
   const enclosed = 'สำเนาหนังสือแจ้งผู้ยื่นคำขอ จำนวน 1 ฉบับ'
   return {
     kind: 'permission-delay',
     heads: [
       {title: 'แจ้งเหตุแห่งความล่าช้าในการพิจารณาคำขอ', on, letter, to: request.applicant},
-      {title: 'ส่งสำเนาหนังสือแจ้งเหตุแห่งความล่าช้า', on, letter, to: 'เลขาธิการ ก.พ.ร.', enclosed},
+      {title: 'ส่งสำเนาหนังสือแจ้งเหตุแห่งความล่าช้า', on, letter: secondLetter ?? letter, to: 'เลขาธิการ ก.พ.ร.', enclosed},
     ],
     shipped: delayText,
     required: {

@@ -68,6 +68,8 @@ export type PermitDelayTable = Recorded & {
   roundCountsFrom: Day | null
   why: string
   expectedOn: Day | null
+  /** The number of the letter to the Public Sector Development Commission (ก.พ.ร.). */
+  secondLetter: string | null
   /**
    * The date on which the letter was withdrawn as a mistake. The row remains because an archived document refers to its
    * ID.

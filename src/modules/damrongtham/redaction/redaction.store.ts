@@ -1,7 +1,12 @@
 // Reads and rewrites, for redaction, the texts about a matter that are stored in other tables.
 import {asUntypedDatabase, type Reader, type TableName, type Writer} from '#core'
 import {visitSubject} from '../field/visit.ts'
-import {listLetterOwnerRecordIds, listLetterWordings, listSignedLetterOriginals} from '../letters/letters.store.ts'
+import {
+  listLetterHeads,
+  listLetterOwnerRecordIds,
+  listLetterWordings,
+  listSignedLetterOriginals,
+} from '../letters/letters.store.ts'
 import {referralEnclosureSubject, referralEntrySubject} from '../link/link.ts'
 import {matterNoteSubject} from '../matter/matter.ts'
 
@@ -56,6 +61,8 @@ export async function listMatterTextRows(db: Reader, matterId: string): Promise<
   const subjectIds = await listLetterOwnerRecordIds(db, matterId)
   for (const {id, wording} of await listLetterWordings(db, subjectIds))
     found.push({table: 'documentWording', id, texts: [['wording', wording ?? '']], files: undefined})
+  for (const {id, texts} of await listLetterHeads(db, subjectIds))
+    found.push({table: 'documentDraft', id, texts, files: undefined})
   for (const {id, signerChanges} of await listSignedLetterOriginals(db, subjectIds))
     found.push({table: 'signedOriginal', id, texts: [['signerChanges', signerChanges ?? '']], files: undefined})
   return found

@@ -3,7 +3,7 @@
 import {type Ability, canSome, type Reader, type Translate, translator} from '#core'
 import {sumCounts} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {compareThaiText, type Day, fiscalYearOf, fiscalYearStart} from '#thai'
+import {compareThaiText, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import {type PanelLoader, pageHead} from '#web'
 import {matterSubject} from '../matter/matter.ts'
 import {formatCountTable, listReportYears} from './report.page.ts'
@@ -33,7 +33,7 @@ export async function loadAgencyMatterStatistics(
   days: Pick<CentreReportPeriod, 'from' | 'until'>,
   t: Translate,
 ) {
-  const [groups, units] = await Promise.all([countMattersByAgency(db, ability, days), unitDirectory(db)])
+  const [groups, units] = await Promise.all([countMattersByAgency(db, ability, days), unitDirectory(db, days.until)])
   return [...Map.groupBy(groups, ({agencyId}) => units.get(agencyId ?? '')?.officeId ?? '')]
     .map(([id, own]) => ({
       id,
@@ -78,13 +78,14 @@ export function agencyStatisticsPage(agencies: Agencies, year: number, today: Da
 const maxAgenciesInPanel = 5
 
 /**
- * Panels for the risk assessment pages. They show one agency's topics, or the agencies with the most matters, since the
- * start of the previous fiscal year.
+ * Panels for the risk assessment pages. They show one agency's topics, or the agencies with the most matters, in the
+ * assessed fiscal year and the year before. A year that has not begun shows the period of the current year.
  */
-export const matterRiskPanels: PanelLoader = async ({db, clock}, {ability}, {subject, id}, lang) => {
+export const matterRiskPanels: PanelLoader = async ({db, clock}, {ability}, {subject, id, fiscalYear}, lang) => {
   if (!canSome(ability, 'count', matterSubject)) return []
   const t = translator(lang)
-  const until = clock.today()
+  const today = clock.today()
+  const until = fiscalYear && fiscalYear < fiscalYearOf(today) ? fiscalYearEnd(fiscalYear) : today
   const from = fiscalYearStart(fiscalYearOf(until) - 1)
   const agencies = await loadAgencyMatterStatistics(db, ability, {from, until}, t)
   const ofOne = subject === 'AuditedAgency'
@@ -92,9 +93,9 @@ export const matterRiskPanels: PanelLoader = async ({db, clock}, {ability}, {sub
     ? (agencies.find((agency) => agency.id === id)?.topics ?? [])
     : agencies.slice(0, maxAgenciesInPanel)
   const model = {
-    lead: t(`centreReport.agencies.${rows.length === 0 ? 'noneSince' : ofOne ? 'ofOne' : 'most'}`, {from}),
+    lead: t(`centreReport.agencies.${rows.length === 0 ? 'noneSince' : ofOne ? 'ofOne' : 'most'}`, {from, until}),
     table: rows.length === 0 ? null : buildTotalsTable(ofOne ? 'matter.field.topic' : 'matter.field.agencyId', rows, t),
-    href: agencyStatisticsPath,
+    href: until === today ? agencyStatisticsPath : `${agencyStatisticsPath}?year=${fiscalYear}`,
   }
   return [{view: 'damrongtham/report/_risk', model}]
 }

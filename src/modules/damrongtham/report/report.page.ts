@@ -138,7 +138,7 @@ function buildPeriodMenus({year, month}: CentreReportPeriod, today: Day, lang: L
   return [
     {
       label: t('centreReport.ofYear', {year}),
-      items: listReportYears(today, year).map((each) => item(String(each), {year: each, month: null})),
+      items: listReportYears(today, year).map((each) => item(t('date.fy', {year: each}), {year: each, month: null})),
     },
     {
       label: month ? formatMonth(`${month}-01`, lang) : whole,
@@ -168,7 +168,7 @@ export function centreReportPage(
     icon,
   })
   return {
-    ...pageHead(t('centreReport.many'), {label: t('centreReport.centre'), href: centreHomePath}),
+    ...pageHead(t('centreReport.many'), {label: t('desk.title'), href: centreHomePath}),
     lead: buildLeadText(read, lang, t),
     choices: buildPeriodMenus(period, today, lang, t),
     memo: centreReportPath(period, '/memo'),

@@ -4,10 +4,11 @@
 import {can, type Deps, type Reader, translator} from '#core'
 import {notFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, textBlock} from '#services/approvals'
+import {buildMemorandumModel, formatOfficePosition, textBlock} from '#services/approvals'
 import {applyWording, buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {type Day, formatDay, formatNumber} from '#thai'
+import {loadCentreLetterSigning} from '../letters/signing.ts'
 import {loadCentreOptionLists} from '../lists.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {
@@ -129,6 +130,7 @@ export async function buildCentreReportDocument(
   const head = isMemo
     ? {from: responsibleUnit, to: formatOfficePosition('governor', names)}
     : {from: `ศาลากลาง${province}`, to: 'ปลัดกระทรวงมหาดไทย'}
+  const signing = await loadCentreLetterSigning(deps, db, {unitId, day, office: isMemo ? 'head-of-office' : 'governor'})
   const model = {
     ...buildMemorandumModel({
       title,
@@ -139,15 +141,14 @@ export async function buildCentreReportDocument(
     }),
     isMemo,
     isLetter: kind === 'letter',
-    signer: formatOfficePosition(isMemo ? 'head-of-office' : 'governor', names),
-    signerName: await findOfficeHolderName(deps, db, isMemo ? 'head-of-office' : 'governor', unitId, day),
+    ...signing.model,
     responsibleUnit,
     back: centreReportPath(read.period),
     office,
     tables: buildCentreReportTables(read.counts, t).map((table, at) => ({...table, ownPage: at > 0})),
     notes: buildCentreReportNotes(read, t),
   }
-  return {model, wording: kind === 'print' ? undefined : wording, named: []}
+  return {model, ...(kind !== 'print' && {wording, signing}), named: []}
 }
 
 /**
@@ -175,10 +176,11 @@ export const defineReportTemplate = (kind: ReportDocumentKind, replaced?: SentRe
       : await findOpeningBalanceMismatch(db, provinceId, {period, counts})
     const read = {period, counts, openingDifference, unrecorded: await findPeriodWithoutCentreRecords(db, period, day)}
     if (!sent) return buildCentreReportDocument(deps, db, kind, read)
-    const drawn = await buildCentreReportDocument(deps, db, kind, read, sent, replaced)
+    const {signing, ...drawn} = await buildCentreReportDocument(deps, db, kind, read, sent, replaced)
     return {
       ...(await applyWording(db, `centre-report-${kind}`, centreReportDraftId(period), drawn)),
       wording: undefined,
+      signing,
     }
   },
   async requireAuthor({clock}, db, {ability}, id) {

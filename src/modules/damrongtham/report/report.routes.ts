@@ -7,9 +7,10 @@ import {
   listDuplicateRegistryNumberQuestions,
   showDocument,
   showIssuedDocument,
+  signedDocumentPart,
   signedOriginalFields,
 } from '#services/documents'
-import {listRoutes} from '#services/lists'
+import {getExportTermsLanguage, listRoutes, translateTable} from '#services/lists'
 import {readSetting, type UnrecordedPeriod} from '#services/settings'
 import {addMonths} from '#thai'
 import {
@@ -26,6 +27,7 @@ import {
 import {buildFieldError, optionalText} from '#web/fields'
 import {buildTitleAndButtonLabels} from '../desk/matter-form.ts'
 import {centreTabs} from '../desk/tabs.ts'
+import {loadCentreLetterSigning} from '../letters/signing.ts'
 import {loadCentreOptionLists} from '../lists.ts'
 import {matterSubject} from '../matter/matter.ts'
 import {agencyStatisticsPage, loadAgencyMatterStatistics} from './agencies.page.ts'
@@ -121,6 +123,12 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       sentOn: field.actDay({optional: true}),
       ...signedOriginalFields,
     },
+    part: signedDocumentPart<{period: CentreReportPeriod; unitId: string}>(deps, centreReportTemplates.letter, {
+      day: 'sentOn',
+      subjectId: ({period}) => centreReportDraftId(period),
+      signing: ({unitId}) => loadCentreLetterSigning(deps, deps.db, {unitId, day: deps.clock.today()}),
+    }),
+    // The form has two numbers, and an empty date means today.
     questions: async (_, {memoNumber, letterNumber, sentOn}) => [
       ...(await listDuplicateRegistryNumberQuestions(deps.db, memoNumber, sentOn ?? deps.clock.today())),
       ...(await listDuplicateRegistryNumberQuestions(deps.db, letterNumber, sentOn ?? deps.clock.today())),
@@ -342,9 +350,11 @@ async function sendTable(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await readReport(ctx, deps)
   const t = translatorFor(ctx)
   const {lang} = ctx.state
+  const table = buildCentreReportSheet(read, sendingLines(read, t), lang, t)
   const bytes = await writeWorkbook({
     sheet: t('centreReport.centre'),
-    ...buildCentreReportSheet(read, sendingLines(read, t), lang, t),
+    ...table,
+    ...translateTable(table, getExportTermsLanguage(ctx.state)),
   })
   sendWorkbook(ctx, centreReportTitle(read.period, lang, t), bytes)
 }

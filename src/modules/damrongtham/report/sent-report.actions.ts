@@ -1,12 +1,12 @@
 import {type Deps, type Tx, translator} from '#core'
 import {conflict, invalidField, newId} from '#lib'
 import {lockProvince} from '#modules/personnel'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {allocateOutgoingLetterNumber} from '../letter-number.ts'
 import {findOpeningBalanceMismatch} from './opening-balance.ts'
 import {centreReportTitle} from './report.page.ts'
-import {centreReportTemplates, countProvinceMatters, defineReportTemplate, reportDocumentKinds} from './report.paper.ts'
+import {centreReportDraftId, countProvinceMatters, defineReportTemplate, reportDocumentKinds} from './report.paper.ts'
 import {findPeriodWithoutCentreRecords} from './report.store.ts'
 import type {CentreReportPeriod} from './report.ts'
 import {findPaperCentreReport, findSentCentreReport, paperCentreReportWriter, sentReports} from './reporting.store.ts'
@@ -89,10 +89,17 @@ export async function sendCentreReport(
   }
   if (earlier) await sentReports.put(tx, earlier, row, 'corrected')
   else sentReports.tell(tx, {id, unitId}, 'sent', (await sentReports.insert(tx, row, id)).payload)
-  for (const kind of reportDocumentKinds)
-    await archiveIssuedDocument(tx, deps, defineReportTemplate(kind, earlier), id, {on: sentOn, reason: row.reason})
-  const record = {subject: sentReportSubject, subjectId: id, unitId}
-  await attachSignedOriginal(tx, deps, {kind: centreReportTemplates.letter.name, subjectId: id, record}, input)
+  const issued = {
+    subjectId: id,
+    record: {subject: sentReportSubject, subjectId: id, unitId},
+    on: sentOn,
+    reason: row.reason,
+  }
+  for (const kind of reportDocumentKinds) {
+    const template = defineReportTemplate(kind, earlier)
+    const draft = {kind: template.name, subjectId: centreReportDraftId(period)}
+    await archiveSignedDocument(tx, deps, template, {...issued, draft}, kind === 'letter' ? input : {})
+  }
 }
 
 type PaperReportInput = {

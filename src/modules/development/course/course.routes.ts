@@ -1,5 +1,6 @@
 import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, pluckIds} from '#lib'
+import {withNamesOnDate} from '#modules/personnel'
 import {loadTimeline} from '#services/history'
 import {formatBaht, fullName, type Lang} from '#thai'
 import {
@@ -183,7 +184,9 @@ async function showCourse(ctx: Ctx, deps: Deps, course: Course): Promise<void> {
   const canEdit = can(ability, 'edit', courseSubject, course)
   const [all, people, closed, history] = await Promise.all([
     listCourseParticipants(deps.db, course.id),
-    listVisibleParticipants(deps.db, ability, 'read', course.id),
+    listVisibleParticipants(deps.db, ability, 'read', course.id).then((rows) =>
+      withNamesOnDate(deps.db, rows, course.endsOn, ({officialId}) => officialId),
+    ),
     isDevelopmentYearClosed(deps.db, course.unitId, course.fiscalYear),
     loadTimeline(deps, caller, courseSubject, course.id, lang),
   ])

@@ -71,7 +71,8 @@ function buildRowNotes({why, proposal}: DecorationListRow, t: Translate): string
 }
 
 function formatListRow(row: DecorationListRow, unit: string, year: number, t: Translate) {
-  const {id, name, post} = row.career
+  const {id, post} = row.career
+  const name = row.career.formerName ?? row.career.name
   const highest = findHighestDecoration(omitDecorationsAfterYear(row.career, year))
   const cells = [
     post,
@@ -309,7 +310,7 @@ async function sendList(ctx: Ctx, deps: Deps): Promise<void> {
   }
   const unitId = unit || (caller.actor.grants.find(({scopeKind}) => scopeKind === 'unit')?.scopeId ?? '')
   const sheet = {
-    name: `${t('decoration.titleOf', {year})} ${t(`decoration.state.${view}`)}`,
+    name: `${t('decoration.exportName', {year})} ${t(`decoration.state.${view}`)}`,
     sheet: t(`decoration.state.${view}`),
     headings: [
       ...columnLabelKeys,

@@ -68,7 +68,7 @@ export const decorationProposals = entity('decorationProposal', {
 })
 
 export const decorationsNav: NavEntry = {
-  label: 'decoration.nav',
+  label: 'decoration.title',
   href: decorationsPath,
   group: 'people',
   order: 6,

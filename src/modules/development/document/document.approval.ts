@@ -2,11 +2,11 @@
 
 import {translator} from '#core'
 import {listOfficialIdsAndNames} from '#modules/personnel'
-import {type ApprovalKind, yearlyDocumentApprovalRoutes} from '#services/approvals'
+import {type ApprovalKind, buildYearlyApprovalHooks} from '#services/approvals'
 import {isSamePerson} from '#services/from-paper'
 import {listProvinceDecorationProposals} from '../decoration/decoration.store.ts'
 import {citation} from '../decoration/eligibility.ts'
-import {proposeDevelopmentDocument, restoreLastApprovedDocument} from './document.actions.ts'
+import {yearlyDevelopmentDocument} from './document.actions.ts'
 import {
   buildDevelopmentSheet,
   developmentDocumentTemplate,
@@ -20,19 +20,15 @@ import {
   type DevelopmentDocumentType,
   decorationListDocumentType,
   developmentDocumentPath,
-  developmentDocumentSubject,
-  developmentDocuments,
   developmentPlanDocumentType,
 } from './document.ts'
 import {listDevelopmentDocumentWarnings} from './warnings.ts'
 
 const approvalKind = (matter: DevelopmentDocumentType): ApprovalKind => ({
+  ...buildYearlyApprovalHooks(yearlyDevelopmentDocument),
   label: `developmentDocument.matter.${matter}`,
-  subject: developmentDocumentSubject,
-  routes: yearlyDocumentApprovalRoutes,
   href: developmentDocumentPath,
   draw: buildDevelopmentDocument,
-  propose: proposeDevelopmentDocument,
   requireAuthor: requireDevelopmentAuthor,
   printed: developmentDocumentTemplate(matter),
   warnings: (deps, id, lang) => listDevelopmentDocumentWarnings(deps, id, translator(lang)),
@@ -42,11 +38,6 @@ const approvalKind = (matter: DevelopmentDocumentType): ApprovalKind => ({
       ? {view: developmentPrintView, model: buildDevelopmentSheet(id, readSubmittedDevelopmentText(open), signature)}
       : null
   },
-  async ended(tx, id, {state}, deps) {
-    if (state !== 'approved') return restoreLastApprovedDocument(tx, deps, id)
-    developmentDocuments.tell(tx, await developmentDocuments.locked(tx, id, null), 'approved')
-  },
-  reopen: async (tx, id) => developmentDocuments.tell(tx, await developmentDocuments.locked(tx, id, null), 'proposed'),
 })
 
 export const developmentApprovalKinds: Record<DevelopmentDocumentType, ApprovalKind> = {

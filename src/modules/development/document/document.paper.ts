@@ -2,17 +2,14 @@
 import type {Deps, Reader} from '#core'
 import {
   type ApprovalRequest,
+  buildYearlyAuthorGuard,
   type DecisionTable,
-  findOfficeHolderName,
-  formatOfficePosition,
-  formatSignerNameLine,
-  listDecisionSteps,
-  loadOfficeNames,
   parseDecisionContent,
   parseNamesAtSubmission,
+  readApprovingSignature,
   toDocumentView,
 } from '#services/approvals'
-import {type DocumentAuthorGuard, type DocumentTemplate, readSignatureLines} from '#services/documents'
+import type {DocumentTemplate} from '#services/documents'
 import {type Day, formatDay} from '#thai'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {
@@ -43,26 +40,11 @@ export const buildDevelopmentSheet = (id: string, text: Text, signature: string[
   date: signedOn && formatDay(signedOn, 'th', 'long'),
 })
 
-export async function buildDevelopmentDraftSheet(deps: Deps, id: string, text: Text) {
-  const name = await findOfficeHolderName(deps, deps.db, 'governor', text.unitId)
-  return buildDevelopmentSheet(id, text, [
-    formatSignerNameLine(name),
-    formatOfficePosition('governor', await loadOfficeNames(deps, deps.db, text.unitId)),
-  ])
-}
-
-/**
- * Checks that the caller may edit the document's wording. It stays editable after an approval, because it then applies
- * to the next amendment.
- */
-export const requireDevelopmentAuthor: DocumentAuthorGuard = async (_, db, {ability}, id) => {
-  const {unitId} = await developmentDocuments.require(db, ability, id, 'propose')
-  return {
-    record: {subject: developmentDocumentSubject, subjectId: id, unitId},
-    href: developmentDocumentPath(id),
-    stage: 'draft',
-  }
-}
+export const requireDevelopmentAuthor = buildYearlyAuthorGuard(
+  developmentDocuments,
+  developmentDocumentSubject,
+  developmentDocumentPath,
+)
 
 /**
  * Builds the print model of the document's most recently signed version. The open approval request is searched too,
@@ -71,17 +53,10 @@ export const requireDevelopmentAuthor: DocumentAuthorGuard = async (_, db, {abil
 async function drawSigned(_: Deps, db: Reader, id: string) {
   const {open, approved} = await readDevelopmentApprovals(db, {id})
   for (const request of open ? [open, ...approved] : approved) {
-    const step = (await listDecisionSteps(db, request.id)).findLast(({outcome}) => outcome === 'approve')
-    if (step?.signature)
-      return {
-        model: buildDevelopmentSheet(
-          id,
-          readSubmittedDevelopmentText(request),
-          readSignatureLines(step.signature),
-          step.signedOn,
-        ),
-        named: [],
-      }
+    const signed = await readApprovingSignature(db, request.id)
+    if (!signed) continue
+    const text = readSubmittedDevelopmentText(request)
+    return {model: buildDevelopmentSheet(id, text, signed.signature, signed.signedOn), named: []}
   }
   return null
 }

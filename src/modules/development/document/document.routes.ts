@@ -1,22 +1,27 @@
 import {can} from '#core'
-import {notFound} from '#lib'
-import {addYearlyDocumentApprovalForms, requestDocumentName} from '#services/approvals'
-import {buildDraftLinksNotice, showDraftDocument, showIssuedDocument} from '#services/documents'
+import {notFound, orNotFound} from '#lib'
+import {
+  addYearlyDocumentApprovalForms,
+  buildApprovalRequest,
+  findExpectedSigner,
+  noteYearlyDraftPrinted,
+  offerRequestSigners,
+} from '#services/approvals'
+import {showDraftDocument, showIssuedDocument} from '#services/documents'
 import {type Ctx, createRecordByIdLoader, formGroup, type PageRouteRegistrar, parseQueryParams, show} from '#web'
 import {requireDevelopmentYear} from '../requested-year.ts'
-import {ensureDevelopmentDocument, proposeDevelopmentDocument} from './document.actions.ts'
-import {buildDevelopmentDraft, developmentDocumentCrumbs, developmentDocumentPage} from './document.page.ts'
+import {ensureDevelopmentDocument, yearlyDevelopmentDocument} from './document.actions.ts'
+import {developmentApprovalKinds} from './document.approval.ts'
+import {developmentDocumentCrumbs, developmentDocumentPage} from './document.page.ts'
 import {
-  buildDevelopmentDraftSheet,
+  buildDevelopmentSheet,
   developmentDocumentTemplate,
   developmentPrintView,
   readSubmittedDevelopmentText,
 } from './document.paper.ts'
 import {readDevelopmentApprovals} from './document.store.ts'
 import {
-  type DevelopmentDocument,
   type DevelopmentDocumentKey,
-  developmentApprovalOnPaperKey,
   developmentDocumentPath,
   developmentDocumentSubject,
   developmentDocuments,
@@ -25,7 +30,6 @@ import {
   developmentPlanDocumentType,
   newDevelopmentDocumentPath,
 } from './document.ts'
-import {listDevelopmentDocumentWarnings} from './warnings.ts'
 
 const path = developmentDocumentPath(':id')
 const messages = 'developmentDocument'
@@ -57,22 +61,24 @@ export const developmentDocumentRoutes: PageRouteRegistrar = (router, deps) => {
     const {draft, edition} = parseQueryParams(ctx)
     if (approved.length > 0 && !draft && (edition || !open))
       return showIssuedDocument(ctx, deps, developmentDocumentTemplate(document.matter), document.id)
-    const text = open ? readSubmittedDevelopmentText(open) : await buildDevelopmentDraft(deps.db, document)
-    await showDraftDocument(ctx, deps, developmentPrintView, await buildDevelopmentDraftSheet(deps, document.id, text))
+    const {id, matter} = document
+    await noteYearlyDraftPrinted(ctx, deps, yearlyDevelopmentDocument, document)
+    const text = open
+      ? readSubmittedDevelopmentText(open)
+      : orNotFound(await buildApprovalRequest(deps.db, developmentApprovalKinds[matter], id))
+    const toSign = {matter, subjectId: id, unitId: document.unitId}
+    const signers = await offerRequestSigners(ctx, deps, toSign)
+    const {lines} = await findExpectedSigner(deps, deps.db, toSign)
+    await showDraftDocument(ctx, deps, developmentPrintView, buildDevelopmentSheet(id, text, lines), signers)
   })
-  addYearlyDocumentApprovalForms<DevelopmentDocument>(router, deps, {
+  addYearlyDocumentApprovalForms(router, deps, yearlyDevelopmentDocument, {
     path,
     messages,
-    subject: developmentDocumentSubject,
-    signedAct: developmentApprovalOnPaperKey,
     load: createRecordByIdLoader(deps, developmentDocuments, 'propose'),
     above: (row, t) => [
       ...developmentDocumentCrumbs(row, t),
       {label: developmentDocumentTitle(row, t), href: developmentDocumentPath(row.id)},
     ],
-    draftLinks: ({id, matter}, t) =>
-      buildDraftLinksNotice(t, requestDocumentName(matter), id, `${developmentDocumentPath(id)}/print?draft=1`),
-    warnings: ({id}, t) => listDevelopmentDocumentWarnings(deps, id, t),
-    propose: proposeDevelopmentDocument,
+    draftPrintPath: (id) => `${developmentDocumentPath(id)}/print?draft=1`,
   })
 }

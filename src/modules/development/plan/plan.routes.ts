@@ -1,6 +1,7 @@
 import {can, type Deps, type Reader} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {loadOfficialPositionsOnDate, loadUnitDirectoryOnDate} from '#modules/personnel'
+import {loadOfficialPositionsOnDate, loadUnitDirectoryOnDate, withNamesOnDate} from '#modules/personnel'
+import {isFormerOfficial} from '#services/accounts'
 import {countDeletedInYear, showDeletedRecord} from '#services/disposal'
 import {showDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
@@ -94,7 +95,10 @@ export function planRoutes(router: Routes, deps: Deps): void {
 function planFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<it.IndividualPlan & {name: string}>(router, deps, {
     messages: 'individualPlan',
-    above: (plan, t) => [...individualPlanCrumbs(plan, t), {label: plan.name, href: it.individualPlanPath(plan.id)}],
+    above: (plan, t) => [
+      ...individualPlanCrumbs(plan, t),
+      {label: t('individualPlan.title', {name: plan.name}), href: it.individualPlanPath(plan.id)},
+    ],
   })
   const planTo = (action: 'write' | 'transcribe') => async (ctx: Ctx) => {
     const plan = await createRecordByIdLoader(deps, it.individualPlans, action)(ctx)
@@ -206,7 +210,10 @@ async function loadList(ctx: Ctx, deps: Deps) {
     tabsLabel: t('development.field.fiscalYear'),
     tabsAreYears: true,
     own: own ? it.individualPlanPath(own.id) : null,
-    begin: officialId !== null && !own && fiscalYear === fiscalYearOf(today) ? confirmButton(begin, t) : null,
+    begin:
+      officialId !== null && !isFormerOfficial(ability) && !own && fiscalYear === fiscalYearOf(today)
+        ? confirmButton(begin, t)
+        : null,
     forOthers: can(ability, 'edit', developmentYearSubject, {unitId})
       ? developmentYearPath(fiscalYear, '/plans/new')
       : null,
@@ -223,8 +230,10 @@ async function loadList(ctx: Ctx, deps: Deps) {
         ? {why: t('disposal.uncounted', {count: deleted}), todo: null, action: null}
         : {why: t('individualPlan.none'), todo: t('individualPlan.noneTodo'), action: null},
   }
-  const unitNames = await readUnitNames(deps.db, rows, getFiscalYearReferenceDate(fiscalYear, today))
-  const items = rows.slice(0, perPage).map((row) => ({
+  const day = getFiscalYearReferenceDate(fiscalYear, today)
+  const unitNames = await readUnitNames(deps.db, rows, day)
+  const named = await withNamesOnDate(deps.db, rows.slice(0, perPage), day, ({officialId}) => officialId)
+  const items = named.map((row) => ({
     href: it.individualPlanPath(row.id),
     name: fullName(row),
     under: unitNames.get(row.officialId) ?? '',

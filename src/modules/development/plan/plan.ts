@@ -2,6 +2,7 @@
 
 import {type Ability, canSome, type DefineAbilities, entity, withEvents} from '#core'
 import {getServingOfficialId} from '#modules/performance'
+import {hasActorLeft} from '#modules/personnel'
 import type {Day} from '#thai'
 import {createOfficialNameLookup} from '../names.store.ts'
 import {developmentEditorRoles, developmentPath, type VersionedRowColumns} from '../year/year.ts'
@@ -86,7 +87,7 @@ const abilities: DefineAbilities = ({allow, forbid, units, mandates, actor, tied
     allow(leads, individualPlanSubject, {superiorId: officialId})
     allow('read', individualPlanSubject, {upperId: officialId})
   }
-  allow(['read', 'write', 'accept'], individualPlanSubject, {officialId})
+  allow(hasActorLeft(tied) ? 'read' : ['read', 'write', 'accept'], individualPlanSubject, {officialId})
   forbid(['approve', 'transcribe', 'settle'], individualPlanSubject, {officialId})
 }
 

@@ -10,7 +10,7 @@ import {
   selectReleasedAppraisals,
   selectStatedDevelopmentNeeds,
 } from '#modules/performance'
-import {leftServiceStatus, listUnitStaffOnDate} from '#modules/personnel'
+import {inServiceCondition, listUnitStaff} from '#modules/personnel'
 import {countDeletedInYear} from '#services/disposal'
 import {readSetting} from '#services/settings'
 import {bangkokDay, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
@@ -24,16 +24,10 @@ export type DevelopmentYearKey = {unitId: string; fiscalYear: number}
 const selectProvinceUnitIds = (db: Reader, {unitId}: Pick<DevelopmentYearKey, 'unitId'>) =>
   db.selectFrom('unit').select('id').where('provinceId', '=', unitId)
 
-const selectCurrentStaff = (db: Reader, year: DevelopmentYearKey) =>
-  db
-    .selectFrom('official')
-    .where('official.unitId', 'in', selectProvinceUnitIds(db, year))
-    .where('status', '!=', leftServiceStatus)
-
 /** Returns the IDs of the officials who served in a province on a date, regardless of later arrivals and departures. */
 export const loadStaffIdsOnDate = cached(async (db: Reader, unitId: string, day: Day) => {
   const units = pluckIds(await selectProvinceUnitIds(db, {unitId}).execute())
-  return new Set(pluckIds(await listUnitStaffOnDate(db, units, day)))
+  return new Set(pluckIds(await listUnitStaff(db, units, day)))
 })
 
 export const readDevelopmentPlanApprovals = async (db: Reader, {unitId, fiscalYear}: DevelopmentYearKey) =>
@@ -206,19 +200,19 @@ export async function readDevelopmentTargets(db: Reader, day: Day) {
  * Returns a province's headcount for a year and the development hours per official. It is cached because it reads every
  * personnel file.
  */
-const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number, isOver: boolean) => {
-  const year = {unitId, fiscalYear}
-  const end = fiscalYearEnd(year.fiscalYear)
-  if (isOver) {
+const staffHours = cached(async (db: Reader, unitId: string, fiscalYear: number, today: Day) => {
+  const end = fiscalYearEnd(fiscalYear)
+  if (end < today) {
     const served = await loadStaffIdsOnDate(db, unitId, end)
-    const all = await sumDevelopmentHours(db, year.fiscalYear, db.selectFrom('official').select('official.id'))
+    const all = await sumDevelopmentHours(db, fiscalYear, db.selectFrom('official').select('official.id'))
     return {hours: new Map([...all].filter(([id]) => served.has(id))), people: {count: served.size}}
   }
-  const staff = selectCurrentStaff(db, year).where((is) =>
-    is.or([is('enteredOn', 'is', null), is('enteredOn', '<=', end)]),
-  )
+  const staff = db
+    .selectFrom('official')
+    .where('official.unitId', 'in', selectProvinceUnitIds(db, {unitId}))
+    .where(inServiceCondition(today))
   const [hours, people] = await Promise.all([
-    sumDevelopmentHours(db, year.fiscalYear, staff.select('official.id')),
+    sumDevelopmentHours(db, fiscalYear, staff.select('official.id')),
     staff.select(({fn}) => fn.countAll().as('count')).executeTakeFirstOrThrow(),
   ])
   return {hours, people}
@@ -230,12 +224,11 @@ export const loadDevelopmentFigures = (db: Reader, {unitId, fiscalYear}: Develop
 
 const cachedFigures = cached(async (db: Reader, unitId: string, fiscalYear: number, today: Day) => {
   const year = {unitId, fiscalYear}
-  const end = fiscalYearEnd(year.fiscalYear)
   const [plan, courses, measures, {hours, people}, states, deleted] = await Promise.all([
     findDevelopmentYear(db, year),
     listCoursesWithCounts(db, year),
     readDevelopmentTargets(db, getFiscalYearReferenceDate(fiscalYear, today)),
-    staffHours(db, unitId, fiscalYear, end < today),
+    staffHours(db, unitId, fiscalYear, today),
     db
       .selectFrom('individualPlan')
       .select(({fn}) => ['state', fn.countAll().as('count')])

@@ -3,18 +3,7 @@
 
 import type {Deps} from '#core'
 import year from '#rules/parameters/office-year.json' with {type: 'json'}
-import {
-  addMonths,
-  buddhistEraYearOffset,
-  type Day,
-  englishMonths,
-  fiscalYearOf,
-  fiscalYearStart,
-  type Lang,
-  monthOf,
-  thaiMonths,
-  yearOf,
-} from '#thai'
+import {addMonths, type Day, fiscalYearOf, fiscalYearStart, formatMonth, type Lang, monthOf} from '#thai'
 import type {Panel} from '#web'
 import {dutyCalendarPath} from '../tabs.ts'
 
@@ -22,7 +11,7 @@ export function buildOfficeCalendarMonths(fiscalYear: number, today: Day, lang: 
   const {entries = []} = year.versions.findLast(({from}) => from <= fiscalYear) ?? year.versions[0] ?? {}
   return Array.from({length: 12}, (_, at) => addMonths(fiscalYearStart(fiscalYear), at)).map((first) => ({
     month: first.slice(0, 7),
-    name: `${(lang === 'th' ? thaiMonths : englishMonths)[monthOf(first) - 1]} ${yearOf(first) + buddhistEraYearOffset}`,
+    name: formatMonth(first, lang),
     current: today.startsWith(first.slice(0, 7)),
     entries: entries
       .filter(({months}) => months.includes(monthOf(first)))

@@ -123,10 +123,17 @@ const breachList = (deps: Deps) =>
       }))
     },
     head: 'misconduct.field.officialId',
+    exportEvent: {type: 'duties.breaches.exported'},
     columns: [
       {
         label: 'misconduct.field.measure',
         arranged: {name: 'measure'},
+        ranks: [
+          'misconduct.measure.warning',
+          'misconduct.measure.weighed',
+          'misconduct.measure.development',
+          'misconduct.retracted',
+        ],
         of: (row, {t}) => t(row.retractedOn ? 'misconduct.retracted' : `misconduct.measure.${row.measure}`),
       },
       {label: 'misconduct.field.orderedOn', arranged: {name: 'orderedOn'}, of: (row) => row.orderedOn, isDay: true},

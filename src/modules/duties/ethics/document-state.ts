@@ -1,7 +1,7 @@
 // Determines the approval status of a year's ethics plan or report.
 import type {Reader} from '#core'
 import {conflict} from '#lib'
-import {listRecordDecisions} from '#services/approvals'
+import {readDocumentApprovalRequests} from '#services/approvals'
 import {dutySubject} from '../duty.ts'
 import {findEthicsYear} from './ethics.store.ts'
 import {type EthicsDocumentKind, ethicsDocumentDefinitions} from './ethics.ts'
@@ -14,10 +14,9 @@ import {type EthicsDocumentKind, ethicsDocumentDefinitions} from './ethics.ts'
 export async function readEthicsDocumentState(db: Reader, dutyId: string, kind: EthicsDocumentKind) {
   const {matter, column} = ethicsDocumentDefinitions[kind]
   const approvedId = (await findEthicsYear(db, dutyId))?.[column]
-  const requests = (await listRecordDecisions(db, dutySubject, dutyId)).filter((each) => each.matter === matter)
+  const {all: requests, approved: approvals} = await readDocumentApprovalRequests(db, dutySubject, dutyId, matter)
   const request = requests.find(({id, state}) => id === approvedId || state === 'open')
   const unapproved = request ? 'proposed' : 'draft'
-  const approvals = requests.filter(({state}) => state === 'approved')
   return {state: approvedId ? 'approved' : unapproved, request, requests, approvals, signed: approvals[0]} as const
 }
 

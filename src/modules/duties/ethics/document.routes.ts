@@ -1,13 +1,13 @@
 // The print pages of the ethics plan and the yearly report, and the forms of their approval.
 import type {Deps, Translate} from '#core'
 import {
-  buildSubmitForApprovalForm,
+  buildYearlyApprovalForms,
   listRequestDifferences,
-  paperApprovalFields,
+  noteYearlyDraftPrinted,
+  offerRequestSigners,
   requestDocumentName,
 } from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
-import {createSignerSuggestions} from '#services/from-paper'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
 import {createDutyFormGroup, dutyReasonFields} from '../forms.ts'
 import {type DutyYearContext, requireDutyYear} from '../year/load.ts'
@@ -15,16 +15,18 @@ import {
   abandonEthicsAmendment,
   amendEthicsDocument,
   findEthicsSubmissionBlocker,
-  proposeEthicsDocument,
+  yearlyEthicsDocuments,
 } from './document.actions.ts'
-import {ethicsApprovals, ethicsTemplates} from './document.paper.ts'
+import {ethicsTemplates} from './document.paper.ts'
 import {readEthicsDocumentState} from './document-state.ts'
 import {findEthicsYear, readReopeningReason} from './ethics.store.ts'
 import {type EthicsDocumentKind, ethicsDocumentDefinitions, ethicsYearPath} from './ethics.ts'
 
 export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDocumentKind): void {
-  const {matter, act} = ethicsDocumentDefinitions[kind]
+  const {matter} = ethicsDocumentDefinitions[kind]
   const form = createDutyFormGroup(router, deps, 'duty')
+  const document = yearlyEthicsDocuments[kind]
+  const {proposal, paper} = buildYearlyApprovalForms(deps, document, ({duty}: DutyYearContext) => duty)
   const printPath = (id: string) => `${ethicsYearPath(id)}/${kind}`
   async function beforeSigning({duty, t}: DutyYearContext) {
     if (duty.closedOn || (await readEthicsDocumentState(deps.db, duty.id, kind)).state !== 'draft') return null
@@ -47,19 +49,13 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDoc
   })
   form('proposal', {
     ...step('proposal'),
-    ...buildSubmitForApprovalForm(ethicsApprovals[kind].routes, 'ethics.field'),
+    ...proposal,
     async suggest({duty}) {
       const {signed} = await readEthicsDocumentState(deps.db, duty.id, kind)
       return signed && {note: await readReopeningReason(deps.db, duty.id, kind)}
     },
-    run: (tx, {duty}, input) => proposeEthicsDocument(tx, deps, duty.id, kind, input),
   })
-  form('from-paper', {
-    ...step('from-paper'),
-    fields: paperApprovalFields,
-    widgets: ({duty}, t, ctx) => createSignerSuggestions(deps, act)(duty, t, ctx),
-    run: (tx, {duty}, earlier) => proposeEthicsDocument(tx, deps, duty.id, kind, {route: null, note: null, earlier}),
-  })
+  form('from-paper', {...step('from-paper'), ...paper})
   form('amendment', {
     ...step('amendment'),
     fields: dutyReasonFields(),
@@ -74,10 +70,14 @@ export function ethicsDocumentRoutes(router: Routes, deps: Deps, kind: EthicsDoc
     const isSent = kind === 'report' && (await findEthicsYear(deps.db, duty.id))?.sentOn
     const showsIssued = !parseQueryParams(ctx).draft && (signed || isSent)
     const hasChanged = request && !duty.closedOn && (await listRequestDifferences(deps, deps.db, request)).length > 0
+    if (!showsIssued && !duty.closedOn) await noteYearlyDraftPrinted(ctx, deps, document, duty)
+    const drafting = state === 'proposed' || (state === 'draft' && !showsIssued)
+    const toSign = {matter: document.matterOf(duty), subjectId: duty.id, unitId: duty.unitId}
+    const signers = drafting ? await offerRequestSigners(ctx, deps, toSign) : []
     await showIssuedDocument(ctx, deps, ethicsTemplates[kind], duty.id, {
-      drafting: state === 'proposed' || (state === 'draft' && !showsIssued),
+      drafting,
       isProposed: state === 'proposed',
-      since: hasChanged ? [{text: t('ethics.changedSince'), href: null}] : [],
+      since: [...(hasChanged ? [{text: t('ethics.changedSince'), href: null}] : []), ...signers],
     })
   })
 }

@@ -1,7 +1,13 @@
 // Exports and imports a duty year's checklist as a workbook with one row per item.
 import {invalidField, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
-import type {Column, ColumnAllowedValues, ImportTableDefinition, ParsedTable} from '#lib/tables'
+import {
+  buildAcceptedWordsHint,
+  type Column,
+  type ColumnAllowedValues,
+  type ImportTableDefinition,
+  type ParsedTable,
+} from '#lib/tables'
 import {readAllRowsOrReject} from '#services/imports'
 import {fiscalYearEnd} from '#thai'
 import {parseFields} from '#web'
@@ -17,7 +23,7 @@ import {type ChecklistItem, isOnChecklist, matchChecklistEntries, maxDutyItems, 
 
 export function buildChecklistImportFormat({duty, levels, pages}: ChecklistContext): ImportTableDefinition {
   const all = pages()
-  const unknown = {problem: {key: 'form.choiceUnknown'}, hint: null, choices: () => all}
+  const unknown = {problem: {key: 'form.choiceUnknown'}, hint: buildAcceptedWordsHint(all), choices: () => all}
   const livePages: ColumnAllowedValues = {
     name: 'livePage',
     all,

@@ -1,6 +1,6 @@
 import type {Deps, Translate} from '#core'
 import {readJson} from '#lib'
-import {paperApprovalFields, requestDocumentName, submissionDateField} from '#services/approvals'
+import {offerRequestSigners, paperApprovalFields, requestDocumentName, submissionDateField} from '#services/approvals'
 import {buildDraftLinksNotice, showIssuedDocument} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
 import {type Ctx, correctionReason, type FormViewContext, field, formGroup, type Routes} from '#web'
@@ -249,7 +249,12 @@ export function pmqaAssessmentRoutes(router: Routes, deps: Deps): void {
   router.get(pmqaYearPath(':id', 'print'), async (ctx) => {
     const year = await loadAssessmentContext(ctx, deps, 'read')
     const {duty, stage, t} = year
-    const options = {drafting: !hasReachedPmqaStage(stage, 'approved'), since: buildPmqaDocumentNotes(year, t)}
-    await showIssuedDocument(ctx, deps, pmqaDocument, duty.id, options)
+    const drafting = !hasReachedPmqaStage(stage, 'approved')
+    const toSign = {matter: pmqaDocumentType, subjectId: duty.id, unitId: duty.unitId}
+    const since = [
+      ...buildPmqaDocumentNotes(year, t),
+      ...(drafting ? await offerRequestSigners(ctx, deps, toSign) : []),
+    ]
+    await showIssuedDocument(ctx, deps, pmqaDocument, duty.id, {drafting, since})
   })
 }

@@ -9,9 +9,7 @@ import {
   appendAmendmentNumberToTitle,
   createSubmittedNameLookup,
   documentCell,
-  findOfficeHolderName,
-  formatOfficePosition,
-  formatSignerNameLine,
+  findExpectedSigner,
   listDecisionSteps,
   listRecordDecisions,
   loadOfficeNames,
@@ -187,10 +185,7 @@ async function drawDocument(deps: Deps, db: Reader, id: string) {
   const signed = request && (await findApprovingStep(db, request.id))
   const signature: string[] = signed?.signature
     ? readSignatureLines(signed.signature)
-    : [
-        formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId)),
-        formatOfficePosition('governor', names),
-      ]
+    : (await findExpectedSigner(deps, db, {matter: pmqaDocumentType, subjectId: id, unitId})).lines
   const model = {
     title: appendAmendmentNumberToTitle(reportTitle(now), request ? frozen?.amendment : await countApprovals(db, id)),
     crumbs: [],

@@ -51,6 +51,11 @@ export const pmqaRuleSubject: RuleSubject = {
           : undefined,
         overall: official ? official.overall / 100 : undefined,
         submittedOn: assessment?.submittedOn ?? null,
+        // Typed scores come from an assessment that was made elsewhere, so what is empty in Mukda is unknown.
+        ...(official?.origin === 'typed' && {
+          profileUpdatedOn: assessment?.profileUpdatedOn ?? undefined,
+          itemsIncomplete: incomplete.length > 0 ? undefined : 0,
+        }),
       },
     }))
   },

@@ -265,7 +265,7 @@ async function showYear(ctx: Ctx, deps: Deps): Promise<void> {
     tabs,
     items: buildDutyItemRows(shown, today, t),
     facts: [
-      fact(t('duty.field.listYear'), String(duty.listYear), {
+      fact(t('duty.field.listYear'), t('date.fy', {year: duty.listYear}), {
         note: duty.listYear < fiscalYear ? t('duty.olderList') : null,
       }),
       fact(t('duty.field.listSource'), duty.listSource),

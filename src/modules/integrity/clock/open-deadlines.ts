@@ -1,7 +1,7 @@
 // Lists the open obligations of all dockets. A legal date is that of the rule's result. The docket's own deadlines say
 // which step is meant and who takes it, and add what no open result covers, such as screening or a later stage.
 import type {Deps} from '#core'
-import {formatResultKey, listRuleDeadlines, type RuleDeadline} from '#modules/compliance'
+import {formatResultKey, listExceptedResults, listRuleDeadlines, type RuleDeadline} from '#modules/compliance'
 import type {Day} from '#thai'
 import {docketDeadlineRuleIds} from '../law.ts'
 import {type DocketDeadline, docketDeadlineState, findRuleOfDeadline, isDeadlineOpen} from './clock.ts'
@@ -34,11 +34,22 @@ export async function listDocketObligations(deps: Deps): Promise<DocketObligatio
   const dockets = await listAllDocketClocks(deps)
   if (dockets.length === 0) return []
   const results = Map.groupBy(await listRuleDeadlines(deps, docketDeadlineRuleIds), ({subjectId}) => subjectId)
+  const excepted = await listExceptedResults(deps)
   return dockets.flatMap(({docketId, hasInvestigator, accusedIds, clocks}) => {
     const open = clocks.filter(({clock}) => isObligation(clock, today))
-    // Officials who are accused together each have a result, but share some deadlines.
+    const isExcepted = ({clock}: UnmetDeadline) =>
+      clock.dueOn < today &&
+      excepted.some(
+        ({ruleId, subjectId}) =>
+          ruleId === findRuleOfDeadline(clock) &&
+          (clock.accusedId ? [clock.accusedId] : [docketId, ...accusedIds]).includes(subjectId),
+      )
+    // Officials who are accused together each have a result, but share some deadlines. A shared deadline stays while any
+    // of those results is open without an exception.
     const byClock = new Map<object, DocketObligation>(
-      open.map((unmet) => [unmet, {docketId, hasInvestigator, unmet, dueOn: unmet.clock.dueOn}]),
+      open
+        .filter((unmet) => !isExcepted(unmet))
+        .map((unmet) => [unmet, {docketId, hasInvestigator, unmet, dueOn: unmet.clock.dueOn}]),
     )
     for (const result of [docketId, ...accusedIds].flatMap((id) => results.get(id) ?? [])) {
       const unmet = findClockOfResult(open, result)

@@ -129,7 +129,7 @@ export const undatedDocketTasks = defineTaskSource(docketReaders, async (deps, c
   ]
 })
 
-/** Counts the running deadlines, and the missed deadlines that are not the user's tasks. */
+/** Counts the running and the missed deadlines, and the new complaints that have a task of their own. */
 export const docketDeadlineFigures = defineFigureSource(docketReaders, async (deps, caller) => {
   const today = deps.clock.today()
   // A user who is only an investigator is not responsible for the office's deadlines.
@@ -138,7 +138,17 @@ export const docketDeadlineFigures = defineFigureSource(docketReaders, async (de
   )
   const overdue = owed.filter(({dueOn}) => dueOn < today)
   const ofOthers = overdue.filter((each) => !isTaskForUser(each, today))
+  const fresh = new Set(
+    owed
+      .filter((each) => each.docket.assign === 1 && each.docket.state === 'received' && isTaskForUser(each, today))
+      .map(({docketId}) => docketId),
+  )
   return [
+    ...buildSummaryTask('deadline.tile.ownOverdue', overdue.length - ofOthers.length, docketDeadlinesPath, {
+      tone: 'breached',
+      notice: 'none',
+    }),
+    ...buildSummaryTask('deadline.tile.fresh', fresh.size, complaintsPath, {notice: 'none'}),
     ...buildSummaryTask('deadline.tile.passed', ofOthers.length, docketDeadlinesPath, {tone: 'info'}),
     ...buildSummaryTask('deadline.tile.running', owed.length - overdue.length, docketDeadlinesPath, {tone: 'neutral'}),
   ]

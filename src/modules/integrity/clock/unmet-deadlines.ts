@@ -1,6 +1,7 @@
 // Loads and caches the unmet deadlines of all dockets.
 import {type Caller, type Deps, inBatches, yieldToEventLoop} from '#core'
 import {pluckIds} from '#lib'
+import {listRuleDeadlines} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 import {canAccessSomeDocket, type DocketAction} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
@@ -8,10 +9,18 @@ import {loadDossiers} from '../docket/docket.store.ts'
 import {docketPath, newStepPath} from '../docket/docket.ts'
 import type {Dossier} from '../docket/dossier.ts'
 import {findDocketStepKind} from '../kinds.ts'
-import {loadDisciplineLaw} from '../law.ts'
+import {docketDeadlineRuleIds, loadDisciplineLaw} from '../law.ts'
 import {findOrderToNotifyToPayingOffice} from '../penalty/case-status.ts'
+import {docketSubjectDefinitions} from '../rule-subject/subjects.ts'
 import {getStepAvailability} from '../step/step.actions.ts'
-import {type ActiveDocket, countDocketChanges, docketsById, listActiveDockets} from './clock.store.ts'
+import {
+  type ActiveDocket,
+  type ActiveDocketScope,
+  countDocketChanges,
+  docketsById,
+  listActiveDockets,
+  listDocketIdsOfAccused,
+} from './clock.store.ts'
 import {type DocketDeadline, getDeadlineKind} from './clock.ts'
 import {listDocketDeadlines} from './clocks.ts'
 
@@ -63,11 +72,21 @@ export type DocketWithDeadlines = DocketClocks & {docket: ActiveDocket}
 
 export const docketDeadlinesAnchor = (docketId: string): string => `${docketPath(docketId)}#clocks`
 
-/**
- * The number of days for which a closed docket is still tracked, because its complainant may still have to be notified.
- */
+/** The number of days for which every closed docket is still tracked. */
 const daysAfterClosing = 30
 const batchSize = 5000
+
+/** A closed docket stays active while a rule's deadline is open in it, such as that for answering the complainant. */
+async function loadActiveScope(deps: Deps): Promise<ActiveDocketScope> {
+  const subjects = Object.values(docketSubjectDefinitions).map(({name}) => name)
+  const open = (await listRuleDeadlines(deps, docketDeadlineRuleIds)).filter(({subject}) => subjects.includes(subject))
+  const ids = [...new Set(open.map(({subjectId}) => subjectId))]
+  const ofAccused = await listDocketIdsOfAccused(deps.db, {ids})
+  return {
+    since: addDays(deps.clock.today(), -daysAfterClosing),
+    owingIds: [...ids, ...ofAccused.map(({docketId}) => docketId)],
+  }
+}
 
 type CachedClocks = {today: Day; dockets: Map<string, {changes: number; clocks: Promise<DocketClocks | undefined>}>}
 
@@ -102,7 +121,7 @@ async function loadClocks(deps: Deps, rows: {id: string}[], today: Day): Promise
 export async function listAllDocketClocks(deps: Deps): Promise<DocketClocks[]> {
   const today = deps.clock.today()
   const key = deps.db.getExecutor().adapter
-  const rows = await countDocketChanges(deps.db, {since: addDays(today, -daysAfterClosing)})
+  const rows = await countDocketChanges(deps.db, await loadActiveScope(deps))
   if (cache.get(key)?.today !== today) cache.set(key, {today, dockets: new Map()})
   const {dockets} = cache.get(key) as CachedClocks
   const stale = rows.filter(({id, changes}) => dockets.get(id)?.changes !== Number(changes))
@@ -117,9 +136,9 @@ export async function listAllDocketClocks(deps: Deps): Promise<DocketClocks[]> {
 }
 
 /** Loads the active dockets that the user may read, by ID. */
-export async function loadReadableDockets({db, clock}: Deps, {ability}: Caller): Promise<Map<string, ActiveDocket>> {
+export async function loadReadableDockets(deps: Deps, {ability}: Caller): Promise<Map<string, ActiveDocket>> {
   if (!canAccessSomeDocket(ability)) return new Map()
-  const rows = await listActiveDockets(db, ability, addDays(clock.today(), -daysAfterClosing))
+  const rows = await listActiveDockets(deps.db, ability, await loadActiveScope(deps))
   return new Map(rows.map((docket) => [docket.id, docket]))
 }
 

@@ -8,7 +8,6 @@ import {refreshDocketAccess} from '../docket/guard.ts'
 import {raiseAlertsForNewAccessBars, raiseDocketAlert} from '../docket/oversight.ts'
 import {listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
-import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {formatDocketDocumentDate, thai} from '../step/paper.ts'
 import {defineStepKind, markStepAsOptionalIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
@@ -65,11 +64,11 @@ export const complainantNotifiedStep = defineStepKind({
   },
   // The letter does not name the complainant. The officer who guards the complainant's identity (the custodian) writes
   // the name on the envelope.
-  paper: async (at, {details: {what}, words: text}) => ({
+  paper: (at, {details: {what}, words: text}) => ({
     form: 'letter',
     title: thai(`complainant.what.${what}`),
     to: `ผู้ร้องเรียน เรื่องที่ ${at.docket.reference}`,
-    signers: await loadLetterSignatureBlock(at),
+    isSignedForGovernor: true,
     ...buildStepDocumentBody(at, `told.${what}`, {
       shipped: `
           ตามที่ท่านได้ร้องเรียนต่อจังหวัด ซึ่งรับไว้เมื่อวันที่ {วันที่รับเรื่อง} นั้น จังหวัด${noticePhrases[what]}

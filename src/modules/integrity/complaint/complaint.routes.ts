@@ -28,7 +28,7 @@ export function complaintRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {
     messages: 'intake',
     keyOf: () => 'intake',
-    above: (_, t) => [{label: t('docket.complaints'), href: complaintsPath}],
+    above: (_, t) => [{label: t('docket.listTitle'), href: complaintsPath}],
   })('new', {
     path: newComplaintPath,
     async load(ctx) {

@@ -2,14 +2,16 @@
 import {type Problem, pluckIds} from '#lib'
 import {linesToBlocks, textBlock} from '#services/approvals'
 import {cleanText} from '#thai'
+import {markPlaceForOffice} from '../acts.ts'
 import {docketStepById} from '../docket/docket.store.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
+import {joinThaiNames} from '../inquiry/wording.ts'
 import {formatDocketDocumentCitation} from '../penalty/filing.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
 import * as ask from '../step/ask.ts'
 import {changesPersonnelFile, isDocketOrderStep} from '../step/order-number.ts'
-import {thai} from '../step/paper.ts'
+import {formatNamePositionAndAgency, loadStepLetterChanges, thai} from '../step/paper.ts'
 import {
   type DocketSnapshot,
   type DocketStepContext,
@@ -28,10 +30,17 @@ const citeStep = (step: DocketStep) => `${thai(`docket.step.${step.kind}`)} ${fo
 const getStep = ({steps}: DocketSnapshot, id: string | undefined) => steps.find((step) => step.id === id) as DocketStep
 const problem = (key: string): Problem[] => [{field: 'step', message: {key: `docket.problem.${key}`}}]
 
-/** Loads a step's stored document. Returns null for a step that was recorded from paper. */
+/** Loads a step's document with its edited head. Returns null for a step that was recorded from paper. */
 const loadStepDocument = async ({db}: DocketStepContext, id: string): Promise<StepDocument | null> => {
   const paper = (await docketStepById(db, id))?.paper
-  return paper ? readStepDocument(paper) : null
+  if (!paper) return null
+  const {subject, references, ...head} = await loadStepLetterChanges(db, id)
+  return {
+    ...readStepDocument(paper),
+    ...head,
+    ...(subject && {title: subject}),
+    ...(references && {refers: references}),
+  }
 }
 
 const collectTexts = (part: unknown): string[] =>
@@ -80,6 +89,29 @@ export function defineAmendmentSteps(kindOf: StepKindFinder): StepKind[] {
     }
   }
 
+  /**
+   * Returns the parts of a wording that name the officials affected by these steps' orders, and the power to change
+   * such an order. The parts are empty if no order is about one official, or if the document was submitted without them.
+   */
+  function describeOrderedOfficials(at: DocketStepContext, by: 'amended' | 'revoked', steps: DocketStep[]) {
+    const orders = steps
+      .flatMap((step) => (step.kind === 'amended' ? (getStep(at, step.details.paperStepId) ?? []) : step))
+      .filter((step) => {
+        const kind = kindOf(step.kind)
+        return step.kind === 'penalty-ordered' || (kind?.signed && isDocketOrderStep(kind, step))
+      })
+    const officials = at.accused.filter(({id}) => orders.some(({accusedId}) => accusedId === id))
+    const name = `${by}.personal`
+    if (officials.length === 0 || at.proposedText?.includes(`docket.${name}`) === false)
+      return {name: by, affecting: '', power: '', facts: null}
+    return {
+      name,
+      affecting: ' ซึ่งมีผลต่อ {ผู้รับคำสั่ง}',
+      power: `อาศัยอำนาจตามความใน ${markPlaceForOffice('มาตราและกฎหมายที่ให้อำนาจ')} `,
+      facts: {ผู้รับคำสั่ง: joinThaiNames(officials.map(formatNamePositionAndAgency))},
+    }
+  }
+
   const shared = {
     area: 'docket',
     about: 'docket',
@@ -113,15 +145,16 @@ export function defineAmendmentSteps(kindOf: StepKindFinder): StepKind[] {
     async paper(at, {words: reason}, {step, was, reads}) {
       const opinion = `${reason} เห็นควรแก้ไขข้อความ จาก "${was}" เป็น "${reads}"`
       const {earlier, ...head} = await buildHeading(at, getStep(at, step), 'แก้ไข', opinion)
+      const {name, affecting, power, facts} = describeOrderedOfficials(at, 'amended', [getStep(at, step)])
       return {
         ...head,
-        ...buildStepDocumentBody(at, 'amended', {
+        ...buildStepDocumentBody(at, name, {
           shipped: `
-          ตาม{เอกสารเดิม} นั้น
+          ตาม{เอกสารเดิม}${affecting} นั้น
           {เหตุผล}
-          จึงแก้ไขข้อความ จาก "{ข้อความเดิม}" เป็น "{ข้อความใหม่}"
+          ${power}จึงแก้ไขข้อความ จาก "{ข้อความเดิม}" เป็น "{ข้อความใหม่}"
           นอกนั้นให้เป็นไปตามเดิม`,
-          required: {เอกสารเดิม: earlier, เหตุผล: linesToBlocks(reason), ข้อความเดิม: was, ข้อความใหม่: reads},
+          required: {เอกสารเดิม: earlier, ...facts, เหตุผล: linesToBlocks(reason), ข้อความเดิม: was, ข้อความใหม่: reads},
         }),
       }
     },
@@ -155,19 +188,22 @@ export function defineAmendmentSteps(kindOf: StepKindFinder): StepKind[] {
         'เพิกถอน',
         `${reason} เห็นควรเพิกถอนคำสั่งดังกล่าว`,
       )
+      const falling = stepIds.map((id) => getStep(at, id))
+      const {name, affecting, power, facts} = describeOrderedOfficials(at, 'revoked', falling)
       return {
         ...head,
-        ...buildStepDocumentBody(at, 'revoked', {
+        ...buildStepDocumentBody(at, name, {
           shipped: `
-          ตาม{เอกสารเดิม} นั้น
+          ตาม{เอกสารเดิม}${affecting} นั้น
           {เหตุผล}
-          จึงเพิกถอนการดำเนินการดังต่อไปนี้
+          ${power}จึงเพิกถอนการดำเนินการดังต่อไปนี้
           {รายการที่เพิกถอน}
           ทั้งนี้ ให้มีผล{วันที่มีผล}`,
           required: {
             เอกสารเดิม: earlier,
+            ...facts,
             เหตุผล: linesToBlocks(reason),
-            รายการที่เพิกถอน: stepIds.map((id, place) => textBlock(`${place + 1}. ${citeStep(getStep(at, id))}`)),
+            รายการที่เพิกถอน: falling.map((step, place) => textBlock(`${place + 1}. ${citeStep(step)}`)),
             วันที่มีผล: 'ตั้งแต่วันที่ได้ดำเนินการนั้น',
           },
         }),

@@ -28,8 +28,9 @@ import {isDocketOrderStep, registerOrderNumber} from '../step/order-number.ts'
 import {docketStepDocumentTemplate, getStepPaperSigner} from '../step/paper.ts'
 import {loadStepSigningPolicy} from '../step/signer.ts'
 import {applyStepEffects} from '../step/step.actions.ts'
-import type {DocketStepContext, StepDraft} from '../step/step.ts'
+import type {DocketStepContext, StepDocument, StepDraft} from '../step/step.ts'
 import {parseStepAnswers, parseStepForm} from '../step/step-form.ts'
+import {parseStoredStepDocument} from '../step/step-wording.ts'
 import {buildStepColumns, buildStepContext} from '../step/step-write.ts'
 import {canCorrectDocketStep, canDeleteStepFiles, canWithdrawDocketStep} from './correction.ts'
 import {
@@ -87,6 +88,7 @@ export async function correctStep(
   })
   if (problems.length > 0) throw invalid(problems)
   preserveMemberKeys(at, old, step)
+  step.paper &&= keepStoredSignature(step.paper, row)
   const accusedId = kind.whose?.(step) ?? at.who?.id ?? null
   assertConsistentCorrection(before, old, {...old, accusedId, onDay: step.onDay, details: step.details} as DocketStep)
 
@@ -127,6 +129,13 @@ export async function correctStep(
 
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)
   await recalculateDocket(tx, deps, findDocketStepKind, before, old)
+}
+
+/** A correction does not change who signed. Earlier releases stored the governor's signature in the document itself. */
+function keepStoredSignature(paper: StepDocument, row: DocketStepTable): StepDocument {
+  const stored = parseStoredStepDocument(row)
+  const signature = paper.isSignedForGovernor && !stored?.isSignedForGovernor && stored?.signers?.[0]
+  return signature ? {...paper, isSignedForGovernor: false, signers: [signature, ...(paper.signers ?? [])]} : paper
 }
 
 /** Loads the step's files, except those in `wrong`, as uploads to resubmit with the correction. */

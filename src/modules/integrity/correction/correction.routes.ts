@@ -1,16 +1,16 @@
 import type {Deps, Translate} from '#core'
 import {conflict, forbidden, newId, notFound} from '#lib'
 import {
-  attachSignedOriginal,
   findSignerChanges,
   listDuplicateRegistryNumberQuestions,
+  signedDocumentPart,
   signedOriginalFields,
 } from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
 import {buildFormWidgets, type Ctx, correctionReason, field, formModel, type Routes, translatorFor} from '#web'
 import {docketStepById} from '../docket/docket.store.ts'
-import {buildDocketRecordReference, docketStepPath, docketStepSubject} from '../docket/docket.ts'
+import {docketStepPath, docketStepSubject} from '../docket/docket.ts'
 import {buildDocketRedirectOptions, canStillReadDocket, createDocketFormGroup} from '../docket/docket-form.ts'
 import {lockDocket, requireDocket} from '../docket/lock.ts'
 import {findDocketStepKind} from '../kinds.ts'
@@ -106,6 +106,10 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
       signedOn: row.onDay,
       signerChanges: await findSignerChanges(deps.db, docketStepDocumentTemplate.name, row.id),
     }),
+    part: signedDocumentPart(deps, docketStepDocumentTemplate, {
+      day: 'signedOn',
+      subjectId: ({row}: LoadedStep) => row.id,
+    }),
     // Ask the user to confirm a letter number that is already in use. An order does not get that question, because the
     // register of orders rejects duplicate numbers outright.
     questions: ({row, ...at}, {letter, signedOn}) =>
@@ -115,16 +119,8 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
             kind: docketStepDocumentTemplate.name,
             subjectId: row.id,
           }),
-    async run(tx, {row, docket}, input) {
+    async run(tx, {row}, input) {
       await lockDocket(tx, row.docketId)
-      // Attach the scan of the signed original before recording the number. Numbering archives a new version of the
-      // document, which inherits the scan from the version that was signed.
-      await attachSignedOriginal(
-        tx,
-        deps,
-        {kind: docketStepDocumentTemplate.name, subjectId: row.id, record: buildDocketRecordReference(docket)},
-        input,
-      )
       await recordStepNumberAndDate(tx, deps, row.id, input)
       return canStillReadDocket(tx, row.docketId)
     },

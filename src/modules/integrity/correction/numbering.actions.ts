@@ -1,6 +1,7 @@
 // Records the number and date that a step's document was given after it was printed.
 import type {Deps, Tx} from '#core'
 import {invalidField, orNotFound, Refusal} from '#lib'
+import type {SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
 import {docketStepById} from '../docket/docket.store.ts'
 import {lockDocket} from '../docket/lock.ts'
@@ -28,15 +29,15 @@ async function redateStep(tx: Tx, deps: Deps, row: DocketStepTable, onDay: Day):
   })
 }
 
-type Numbering = {letter: string; signedOn: Day | null; reason?: string | null}
+type Numbering = SignedOriginalScanInput & {letter: string; signedOn: Day | null; reason?: string | null}
 
 /**
- * Records the number of a step's document, and corrects the step's date if `signedOn` differs.
+ * Records the number, signer and scan of a step's document, and corrects the step's date if `signedOn` differs.
  * @throws Refusal not-found, forbidden, conflict, invalid
  */
 export async function recordStepNumberAndDate(tx: Tx, deps: Deps, id: string, numbering: Numbering): Promise<void> {
-  const {letter, signedOn, reason = null} = numbering
+  const {signedOn, reason = null, ...signed} = numbering
   const row = orNotFound(await docketStepById(tx.db, id))
   if (signedOn && signedOn !== row.onDay) await redateStep(tx, deps, row, signedOn)
-  await recordStepDocumentNumber(tx, deps, row, {letter, reason})
+  await recordStepDocumentNumber(tx, deps, row, {...signed, reason})
 }

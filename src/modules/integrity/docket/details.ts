@@ -129,13 +129,21 @@ export type DocketStepDetails = {
      * membership breaks the rules.
      */
     asSigned?: true
+    /** Set if the officer stated that no member is qualified in law or discipline. */
+    noneQualified?: true
     /**
      * If another disciplinary authority appoints the inquiry committee jointly with the governor, this is that person's
      * job title.
      */
     together?: string
   }
-  'members-changed': {members: InquiryMember[]; chairBelowAccused: boolean; rankConfirmed?: boolean; asSigned?: true}
+  'members-changed': {
+    members: InquiryMember[]
+    chairBelowAccused: boolean
+    rankConfirmed?: boolean
+    asSigned?: true
+    noneQualified?: true
+  }
   'chair-informed': NoDetails
   /**
    * The step's date is the date of delivery or posting. `knownOn` is the date on which the accused is deemed served.

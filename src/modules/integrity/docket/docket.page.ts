@@ -55,13 +55,13 @@ export const docketStateBadge = (state: DocketState, t: Translate) => ({
 
 const listCrumb = ({caseOn}: Pick<DocketTable, 'caseOn'>, t: Translate) =>
   caseOn === null
-    ? {label: t('docket.complaints'), href: complaintsPath}
+    ? {label: t('docket.listTitle'), href: complaintsPath}
     : {label: t('docket.cases'), href: disciplinaryCasesPath}
 
 /** Builds the breadcrumbs for a subpage of a docket. */
 export const docketCrumbs = (docket: DocketTable, t: Translate) => [
   listCrumb(docket, t),
-  {label: docket.reference, href: docketPath(docket.id)},
+  {label: t('docket.title', {reference: docket.reference}), href: docketPath(docket.id)},
 ]
 
 /** A link to a step that the user can take now. `next` marks the expected next step. */

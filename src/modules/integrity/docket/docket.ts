@@ -14,6 +14,8 @@ export const buildDocketRecordReference = ({id, unitId}: {id: string; unitId: st
 
 /** The document type of a docket's documents, as used in approval requests and delegation orders. */
 export const disciplineDocumentType = 'discipline'
+/** The matter of a delegation that covers only the documents that are signed without an approval request. */
+export const docketLettersMatter = 'integrity-letters'
 
 export const complaintsPath = '/integrity/complaints'
 export const disciplinaryCasesPath = '/integrity/cases'

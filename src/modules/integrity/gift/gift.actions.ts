@@ -38,6 +38,7 @@ import {giftById, giftPolicies, gifts, isGiftRuledOnPaper} from './gift.store.ts
 import {giftPath, giftPolicyDocumentType, giftPolicySubject, giftReportingStartDate, giftSubject} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
 import {validateGiftPolicyDate} from './policy.actions.ts'
+import {findRulingSignerName} from './ruling-signer.ts'
 import {canKeepGift, isGiftEditable} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
@@ -144,7 +145,7 @@ export async function sendGiftReportToMinistry(
   id: string,
   sending: GiftReportForwardingInput,
 ): Promise<void> {
-  const {version, files, scan, signerChanges, ...input} = sending
+  const {version, files, signerId: _, scan, signerChanges, ...input} = sending
   const gift = await lockGiftForChange(tx, 'sending', id, version)
   await gifts.change(tx, gift, input, 'sent-up')
   await archiveGiftReport(tx, deps, id, {on: input.sentUpOn, scan, signerChanges})
@@ -152,7 +153,7 @@ export async function sendGiftReportToMinistry(
 }
 
 export async function recordGiftRulingFromPaper(tx: Tx, deps: Deps, id: string, ruling: PaperGiftRulingInput) {
-  const {version, files, letter, scan, signerChanges, ...input} = ruling
+  const {version, files, letter, signerId: _, scan, signerChanges, ...input} = ruling
   const gift = await lockGiftForChange(tx, 'paper-decision', id, version)
   await applyRuling(tx, gift, input, 'decided-on-paper')
   const paper = {signer: input.decidedByName, doneOn: input.decidedOn, paperNumber: null}
@@ -357,6 +358,7 @@ export const giftRulingOnPaperHandler: PaperActionHandler = {
     const {reporter: name, accountId, officialId, ofGovernor, ruling} = await giftById(typing.db, subjectId)
     return {
       ...buildSigningPolicyForOffices(typing, {offices: ofGovernor ? [] : ['governor'], unitId, matter: 'gift-ruled'}),
+      findExpectedName: () => findRulingSignerName(typing, typing.db, subjectId),
       concerned: [{name, accountId, officialId}],
       facts: ruling ? [{label: 'gift.field.ruling', value: {key: `gift.ruling.${ruling}`}}] : [],
     }

@@ -28,7 +28,7 @@ export const giftTabs = (current: string, {ability, t}: Pick<PageViewerContext, 
 })
 
 export const giftCrumbs = (gift: GiftTable, t: Translate) => [
-  {label: t('gift.many'), href: giftsPath},
+  {label: t('gift.nav'), href: giftsPath},
   {label: giftName(gift), href: giftPath(gift.id)},
 ]
 
@@ -45,7 +45,7 @@ export function giftsPage(rows: readonly GiftTable[], {year, years, deleted}: Ye
   const {lang, t} = reader
   const lacking = deleted > 0 && rows.length > 0 ? [t('gift.deleted', {count: deleted})] : []
   const place = {
-    ...pageHead(t('gift.many')),
+    ...pageHead(t('gift.nav')),
     lead: [t('gift.lead', {year}), ...lacking].join(' '),
     add: `${giftsPath}/new`,
     addLabel: t('gift.add'),
@@ -102,7 +102,7 @@ export function giftPage(gift: GiftTable, giversAgency: string | null, {ability,
   const main = links.find(({name}) => !['withdrawal', 'correction', 'completeness'].includes(name)) ?? null
   const corrects = isGiftEditable(gift) && can(ability, 'report', giftSubject, gift)
   return {
-    ...pageHead(giftName(gift), {label: t('gift.many'), href: giftsPath}),
+    ...pageHead(giftName(gift), {label: t('gift.nav'), href: giftsPath}),
     version: gift.version,
     state: gift.state,
     badge: giftBadge(gift, t),

@@ -5,10 +5,9 @@ import {
   type DocumentBlock,
   type DocumentBody,
   documentCell,
-  findOfficeHolderName,
-  findSignerTitleLines,
   formatOfficePosition,
   formatSignerNameLine,
+  listDocumentSigners,
   loadOfficeNames,
   numericCell,
 } from '#services/approvals'
@@ -17,12 +16,15 @@ import {
   type DocumentTemplate,
   type EditableDocument,
   loadBodyWithCustomWording,
+  pickDocumentSigner,
+  toSignatureModel,
   unarchivedDocumentsQuery,
 } from '#services/documents'
-import {type Day, formatBaht, formatDay} from '#thai'
+import {type Day, formatBaht, formatDay, isSameName} from '#thai'
 import {giftById, gifts} from './gift.store.ts'
 import {giftName, giftPath, giftPolicySubject, giftReportWordingKey, giftSubject, parseGiftItems} from './gift.ts'
 import {loadGiftLaw} from './law.ts'
+import {loadRulingSigning, rulingMatter} from './ruling-signer.ts'
 import {isGiftEditable, listPossibleGiftRulings} from './stage.ts'
 import type {GiftTable} from './tables.ts'
 
@@ -91,10 +93,11 @@ export const editableGiftReport: EditableDocument = {
       checkText: (_text, asDefault) => (asDefault && !isHr ? [{key: 'gift.problem.defaultByHr'}] : []),
     }
   },
-  async draft(_, db, id) {
+  async draft(deps, db, id) {
     const gift = await giftById(db, id)
     const names = [gift.reporter, gift.giver, gift.receiver ?? [], parseGiftItems(gift).map(({what}) => what)].flat()
-    return {title: giftName(gift), wording: buildDefaultBody(gift).wording, names, takesUrgency: true}
+    const signing = await loadRulingSigning(deps, db, gift)
+    return {title: giftName(gift), wording: buildDefaultBody(gift).wording, names, takesUrgency: true, signing}
   },
 }
 
@@ -105,13 +108,20 @@ export const editableGiftReport: EditableDocument = {
 async function buildRulingSignature(deps: Deps, db: Reader, gift: GiftTable, addressee: string) {
   const {decidedByName: name, decidedOn: day, unitId} = gift
   if (!name || !day) {
-    const decider = [
-      formatSignerNameLine(gift.ofGovernor ? null : await findOfficeHolderName(deps, db, 'governor', unitId)),
-      addressee,
-    ]
-    return {decider, deciderSignature: decider}
+    const signing = await loadRulingSigning(deps, db, gift)
+    const signer = signing
+      ? await pickDocumentSigner(db, {kind: giftReportWordingKey, subjectId: gift.id}, signing)
+      : {name: null, lines: [formatSignerNameLine(), addressee]}
+    const position = toSignatureModel(signer).signer
+    return {decider: [formatSignerNameLine(signer.name), position], deciderSignature: signer.lines}
   }
-  const post = await findSignerTitleLines(deps, db, name, ['governor', 'deputy-governor'], {unitId, day})
+  const signers = await listDocumentSigners(deps, db, {
+    offices: ['governor', 'deputy-governor'],
+    unitId,
+    matter: rulingMatter,
+    day,
+  })
+  const post = signers.find((signer) => signer.name && isSameName(signer.name, name))?.lines.slice(1) ?? []
   return {
     decider: [`(${name})`, formatLongThaiDate(day)],
     deciderSignature: [`(${name})`, ...post, formatLongThaiDate(day)],

@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound, type Problem} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
 import {loadOfficeNames} from '#services/approvals'
 import {countDeletedInYear, findFirstYearWithDeletions, showDeletedRecord} from '#services/disposal'
-import {listDuplicateRegistryNumberQuestions, showIssuedDocument} from '#services/documents'
+import {listDuplicateRegistryNumberQuestions, showIssuedDocument, signedDocumentPart} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {
   buildScanOptions,
@@ -12,7 +12,7 @@ import {
   mistakenlyAttachedScansField,
 } from '#services/from-paper'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf, isSameFullName} from '#thai'
 import {
   buildTranslatedOptions,
@@ -52,7 +52,7 @@ import {loadGiftLaw} from './law.ts'
 import {canKeepGift, isGiftReportIssued, listPossibleGiftRulings} from './stage.ts'
 import type {GiftOutcome, GiftTable} from './tables.ts'
 
-const topCrumb = (t: Translate) => ({label: t('gift.many'), href: giftsPath})
+const topCrumb = (t: Translate) => ({label: t('gift.nav'), href: giftsPath})
 
 const problemIf = (isSo: unknown, field: string, key = 'form.required') => (isSo ? [buildFieldError(field, key)] : [])
 
@@ -219,6 +219,7 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
   form('sending', {
     ...change('sending'),
     fields: fields.giftReportForwardingFields,
+    part: signedDocumentPart(deps, giftMemorandum, {day: 'sentUpOn', number: 'sentUpLetter'}),
     widgets: (_, t) => ({sentUpTo: {suggestions: [t('gift.aboveGovernor')]}}),
     suggest: () => ({sentUpOn: clock.today()}),
     check: ({sentUpOn}, {reportedOn, decidedOn}) =>
@@ -300,14 +301,19 @@ function giftChangeRoutes(router: Routes, deps: Deps): void {
 }
 
 export function giftRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: giftsPath, view: 'integrity/gift/list', page: (ctx) => loadGifts(ctx, deps)})
+  listRoutes(router, deps, {
+    path: giftsPath,
+    view: 'integrity/gift/list',
+    page: (ctx) => loadGifts(ctx, deps),
+    sheet: (ctx) => loadSheet(ctx, deps),
+  })
   giftReportRoutes(router, deps)
   router.get(giftPath(':id'), (ctx) => showGift(ctx, deps))
   router.get(`${giftPath(':id')}/print`, (ctx) => showPrint(ctx, deps))
   giftChangeRoutes(router, deps)
 }
 
-async function loadGifts(ctx: Ctx, deps: Deps) {
+async function readGiftsOfYear(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   const today = deps.clock.today()
   if (!canSome(reader.ability, 'read', giftSubject)) throw notFound()
@@ -316,11 +322,21 @@ async function loadGifts(ctx: Ctx, deps: Deps) {
   const first = Math.min(firstStored, (await findFirstYearWithDeletions(deps.db, giftSubject)) ?? firstStored)
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
   const year = years.find((each) => each === Number(parseQueryParams(ctx).year)) ?? now
-  const rows = await listVisibleGifts(deps.db, reader.ability, year)
+  return {reader, years, year, rows: await listVisibleGifts(deps.db, reader.ability, year)}
+}
+
+async function loadSheet(ctx: Ctx, deps: Deps) {
+  const {reader, rows} = await readGiftsOfYear(ctx, deps)
+  const source = giftListSource(rows, reader.t)
+  return buildListExport(ctx, deps, {title: 'gift.many', source, event: 'integrity.gifts.exported'})
+}
+
+async function loadGifts(ctx: Ctx, deps: Deps) {
+  const {reader, years, year, rows} = await readGiftsOfYear(ctx, deps)
   const deleted = await countDeletedInYear(deps.db, giftSubject, (await findRootUnitId(deps.db)) ?? '', year)
   const list = await applyListSortAndGrouping(ctx, giftListSource(rows, reader.t))
   const page = giftsPage(list.rows ?? rows, {year, years, deleted}, reader)
-  return list.complete({...page, years: list.keptIn(page.years)})
+  return list.complete({...page, years: list.keptIn(page.years), export: buildListExportLink(ctx, page.items)})
 }
 
 async function showGift(ctx: Ctx, deps: Deps): Promise<void> {

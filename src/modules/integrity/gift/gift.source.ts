@@ -2,8 +2,15 @@
 import type {Translate} from '#core'
 import type {ListSource} from '#services/lists'
 import {giftBadge} from './gift.page.ts'
-import {giftName} from './gift.ts'
+import {giftName, giftOutcomes} from './gift.ts'
 import type {GiftTable} from './tables.ts'
+
+/** The labels of `giftBadge`, from the report to the end. */
+const stateLabelKeys = [
+  ...['reported', 'toSendUp', 'sentUp', 'returned', 'handed-over'].map((name) => `gift.stands.${name}`),
+  ...giftOutcomes.map((outcome) => `gift.outcome.${outcome}`),
+  'gift.stands.withdrawn',
+]
 
 export const giftListSource = (gifts: readonly GiftTable[], t: Translate): ListSource<GiftTable> => ({
   columns: [
@@ -18,7 +25,12 @@ export const giftListSource = (gifts: readonly GiftTable[], t: Translate): ListS
       sortOnly: true,
     },
     {name: 'amount', label: t('gift.baht'), kind: 'money', value: (gift) => gift.amount, sortOnly: true, summed: true},
-    {name: 'state', label: t('gift.standing'), value: (gift) => giftBadge(gift, t).label},
+    {
+      name: 'state',
+      label: t('gift.standing'),
+      value: (gift) => giftBadge(gift, t).label,
+      order: stateLabelKeys.map((key) => t(key)),
+    },
   ],
   readAll: () => gifts,
 })

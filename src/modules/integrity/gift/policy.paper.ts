@@ -1,13 +1,6 @@
 // The documents of the No Gift Policy: the approval request, and the announcement that the governor signs.
 
-import {
-  type ApprovalKind,
-  findOfficeHolderName,
-  formatOfficePosition,
-  formatSignerNameLine,
-  linesToBlocks,
-  loadOfficeNames,
-} from '#services/approvals'
+import {type ApprovalKind, findExpectedSigner, linesToBlocks, loadOfficeNames} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentAuthorGuard,
@@ -53,10 +46,8 @@ export const giftPolicyTemplate: DocumentTemplate = {
       date: declaredOn && formatDay(declaredOn, 'th', 'long'),
       signature: signature
         ? readSignatureLines(signature)
-        : [
-            formatSignerNameLine(await findOfficeHolderName(deps, db, 'governor', unitId, declaredOn ?? undefined)),
-            formatOfficePosition('governor', names),
-          ],
+        : (await findExpectedSigner(deps, db, {matter: giftPolicyDocumentType, subjectId: id, unitId, day: declaredOn}))
+            .lines,
     }
     return {model, named: []}
   },
@@ -97,4 +88,7 @@ export const giftPolicyApproval: ApprovalKind = {
   printed: giftPolicyTemplate,
   ended: applyGiftPolicyDecision,
   reopen: reopenGiftPolicy,
+  async correctSigner(tx, id, {to}) {
+    await giftPolicies.update(tx, await giftPolicies.locked(tx, id, null), {signature: JSON.stringify(to.lines)})
+  },
 }

@@ -4,6 +4,7 @@ import {findRootUnitId} from '#modules/compliance'
 import {
   decisionPath,
   findOpenDecision,
+  offerRequestSigners,
   paperApprovalFields,
   requestDocumentName,
   submissionDateField,
@@ -21,7 +22,7 @@ import {
   parseQueryParams,
   type Routes,
   show,
-  toUntranslatedOptions,
+  toFiscalYearOptions,
   translatorFor,
 } from '#web'
 import {optionalText, requiredChoice} from '#web/fields'
@@ -38,7 +39,7 @@ import {
 import {giftPolicyApproval, giftPolicyTemplate, splitPolicyParagraphs} from './policy.paper.ts'
 
 const yearField = (years: string[]) =>
-  field.custom({kind: 'radios', options: toUntranslatedOptions(years)}, requiredChoice(years).transform(Number))
+  field.custom({kind: 'radios', options: (t) => toFiscalYearOptions(years, t)}, requiredChoice(years).transform(Number))
 
 const routeOptions = (t: Translate) => giftPolicyApproval.routes.map(({id, label}) => ({value: id, label: t(label)}))
 
@@ -102,8 +103,12 @@ export function giftPolicyRoutes(router: Routes, deps: Deps): void {
   })
   router.get(noGiftPolicyPath(':id'), (ctx) => showPolicy(ctx, deps))
   router.get(`${noGiftPolicyPath(':id')}/print`, async (ctx) => {
-    const {id, state} = await createRecordByIdLoader(deps, giftPolicies, 'read')(ctx)
-    await showIssuedDocument(ctx, deps, giftPolicyTemplate, id, {drafting: state !== 'declared'})
+    const {id, state, unitId} = await createRecordByIdLoader(deps, giftPolicies, 'read')(ctx)
+    const drafting = state !== 'declared'
+    const since = drafting
+      ? await offerRequestSigners(ctx, deps, {matter: giftPolicyTemplate.name, subjectId: id, unitId})
+      : []
+    await showIssuedDocument(ctx, deps, giftPolicyTemplate, id, {drafting, since})
   })
 }
 

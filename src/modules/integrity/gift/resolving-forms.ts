@@ -20,6 +20,7 @@ export async function findFormToFixGiftBreach(
   const gift = await gifts.one(db, ability, id)
   if (!gift || gift.state === 'withdrawn') return {href: path, isAllowed: false}
   const offer = (href: string, action: Action<'Gift'>) => ({href, isAllowed: can(ability, action, giftSubject, gift)})
+  if (fact === 'receivedOn') return offer(`${path}/correction`, 'record')
   if (isGiftReportIncomplete(gift)) return offer(`${path}/completeness`, 'record')
   if (!context.isPast) {
     const open = (['decision', 'sending', 'paper-decision', 'settlement'] as const)

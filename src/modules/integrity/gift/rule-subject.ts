@@ -1,5 +1,6 @@
 import {can, readBatch} from '#core'
 import type {Fact, RuleSubject, Subject} from '#core/rules'
+import {addDays} from '#thai'
 import {selectUnwithdrawnGifts} from './gift.store.ts'
 import {
   giftName,
@@ -9,6 +10,8 @@ import {
   listMissingGiftReportDetails,
   requiredGiftReportDetails,
 } from './gift.ts'
+import {type GiftLaw, loadGiftLaw} from './law.ts'
+import type {GiftTable} from './tables.ts'
 
 const defineFact = (type: 'date' | 'flag' | 'number' | 'list', th: string, en: string): Fact => ({
   type,
@@ -39,6 +42,19 @@ const subject: Subject = {
   },
 }
 
+/**
+ * Returns the date from which the report's time limit runs. For a gift to a family member that does not say when the
+ * official learnt of it, the date is unknown, unless the report was in time even from the day of receipt.
+ */
+function findKnownStartDate(gift: GiftTable, law: GiftLaw) {
+  const {receiver, knownOn, receivedOn, reportedOn} = gift
+  const isUnknown =
+    receiver !== null &&
+    knownOn === null &&
+    (gift.completedOn ?? reportedOn) > addDays(receivedOn, law('reportDays', receivedOn))
+  return isUnknown ? undefined : giftReportingStartDate(gift)
+}
+
 export const giftsRuleSubject: RuleSubject = {
   subject,
   record: giftSubject,
@@ -46,7 +62,9 @@ export const giftsRuleSubject: RuleSubject = {
   secret: true,
   mend: async (id, fact, context) => (await import('./resolving-forms.ts')).findFormToFixGiftBreach(id, fact, context),
   mayMend: (ability, record) => can(ability, 'settle', giftSubject, record),
-  async facts({db}, which, on) {
+  async facts(deps, which, on) {
+    const {db} = deps
+    const law = await loadGiftLaw(deps, db)
     const all = selectUnwithdrawnGifts(db).$if(Boolean(on), (query) => query.where('reportedOn', '<=', on ?? ''))
     return (await readBatch(all, 'id', which)).map((gift) => ({
       id: gift.id,
@@ -56,7 +74,7 @@ export const giftsRuleSubject: RuleSubject = {
         valueBaht: gift.amount / 100,
         fromRelative: gift.giverIs === 'relative',
         byFamily: gift.receiver !== null,
-        receivedOn: giftReportingStartDate(gift),
+        receivedOn: findKnownStartDate(gift, law),
         // If the report lacked required details, the reporting deadline is checked against the date on which they were
         // supplied.
         reportedOn: gift.completedOn ?? gift.reportedOn,

@@ -13,7 +13,7 @@ export function grievanceRoutes(router: Routes, deps: Deps): void {
     messages: 'grievance',
     keyOf: () => 'grievance',
     load: ({state}) => loadGrievanceForm({db: deps.db, ability: state.caller.ability, today: deps.clock.today()}),
-    above: (_, t) => [{label: t('docket.complaints'), href: complaintsPath}],
+    above: (_, t) => [{label: t('docket.listTitle'), href: complaintsPath}],
   })('new', {
     path: newGrievancePath,
     fields,

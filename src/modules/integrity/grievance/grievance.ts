@@ -1,12 +1,12 @@
 // The docket steps of a grievance (ร้องทุกข์). A grievance is decided one level above the superior who caused it
 // (s.122, s.123).
-import {civilServiceAct} from '../acts.ts'
+import {civilServiceAct, markPlaceForOffice} from '../acts.ts'
 import {type DocketStepDetails, grievanceCauses} from '../docket/details.ts'
 import {deriveProceedingsState, findLastStep} from '../docket/state.ts'
 import {buildParagraphBlocks} from '../penalty/wording.ts'
 import * as ask from '../step/ask.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
-import {type DocketSnapshot, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
+import {type DocketSnapshot, type DocketStepContext, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
 
 export const newGrievancePath = '/integrity/grievances/new'
@@ -82,6 +82,14 @@ export const grievanceSentStep = defineStepKind({
   }),
 })
 
+const remedyOpening = 'หากผู้ร้องทุกข์ไม่เห็นด้วยกับคำวินิจฉัยนี้'
+
+/** States the further remedy, unless the decision was already submitted without it. Its court and period are unconfirmed. */
+const formatFurtherRemedy = ({proposedText}: DocketStepContext): string =>
+  proposedText?.includes(remedyOpening) === false
+    ? ''
+    : `${remedyOpening} มีสิทธิโต้แย้งต่อ ${markPlaceForOffice('ศาลหรือผู้มีอำนาจพิจารณา')} ภายใน ${markPlaceForOffice('กำหนดเวลา')} ตาม ${markPlaceForOffice('กฎหมายและมาตรา')}`
+
 export const grievanceDecidedStep = defineStepKind({
   ...commonStepOptions,
   kind: 'grievance-decided',
@@ -113,7 +121,8 @@ export const grievanceDecidedStep = defineStepKind({
           ผู้ว่าราชการจังหวัดได้พิจารณาคำร้องทุกข์ตามมาตรา 122 และมาตรา 123 แห่ง${civilServiceAct} แล้ว ดังนี้
           {คำร้องทุกข์}
           {เหตุผล}
-          จึงวินิจฉัยว่า {คำวินิจฉัย} {การเยียวยา}`,
+          จึงวินิจฉัยว่า {คำวินิจฉัย} {การเยียวยา}
+          ${formatFurtherRemedy(at)}`,
       required: {
         คำร้องทุกข์: [buildGrievanceFacts(at)],
         เหตุผล: buildParagraphBlocks(text),

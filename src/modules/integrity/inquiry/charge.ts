@@ -6,7 +6,6 @@ import {civilServiceAct} from '../acts.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {findLastStep} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
-import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {
   buildStepLabelledValuesBlock,
   formatDocketDocumentDate,
@@ -15,6 +14,7 @@ import {
 } from '../step/paper.ts'
 import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
 import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
+import {buildStepDocumentBody} from '../step/step-wording.ts'
 import {validateWitnessAnonymity} from './anonymity.ts'
 import {
   buildInquiryMemberChoices,
@@ -105,22 +105,29 @@ export const chargeIssuedStep = defineStepKind({
       ...members.filter(({capacity}) => capacity === 'chair'),
       ...selectMembersByKeys(members, input.signers ?? []),
     ]
+    const opening = `${from} ${by}จึงแจ้งข้อกล่าวหาและสรุปพยานหลักฐานให้ ${who} ทราบ ดังนี้`
+    const blocks = [
+      ...buildHeadingAndTextBlocks('1. ข้อกล่าวหา', input.act),
+      buildStepLabelledValuesBlock({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
+      ...buildHeadingAndTextBlocks('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
+      headingBlock('3. สิทธิของผู้ถูกกล่าวหา'),
+      textBlock(
+        `ผู้ถูกกล่าวหามีสิทธิให้ถ้อยคำหรือยื่นคำชี้แจงแก้ข้อกล่าวหาเป็นหนังสือ และแสดงหรืออ้างพยานหลักฐานเพื่อขอให้เรียกมา ภายใน ${input.answerDays} วันนับแต่วันที่ทราบหรือถือว่าทราบข้อกล่าวหา ถ้าไม่ชี้แจงภายในกำหนด ให้ถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`,
+      ),
+    ]
+    const closing = 'บันทึกนี้ทำขึ้นสองฉบับ มีข้อความตรงกัน มอบให้ผู้ถูกกล่าวหาหนึ่งฉบับ และเก็บไว้ในสำนวนหนึ่งฉบับ'
     return {
       form: 'record',
       title: `บันทึกการแจ้งข้อกล่าวหาและสรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา${findLastHearingStep(at, 'charge-served') ? ' (เพิ่มเติม)' : ''}`,
-      opening: `${from} ${by}จึงแจ้งข้อกล่าวหาและสรุปพยานหลักฐานให้ ${who} ทราบ ดังนี้`,
-      blocks: [
-        ...buildHeadingAndTextBlocks('1. ข้อกล่าวหา', input.act),
-        buildStepLabelledValuesBlock({'วัน เวลา และสถานที่': input.whenWhere, เป็นความผิดวินัยตาม: details.section}),
-        ...buildHeadingAndTextBlocks('2. สรุปพยานหลักฐานที่สนับสนุนข้อกล่าวหา', wording),
-        headingBlock('3. สิทธิของผู้ถูกกล่าวหา'),
-        textBlock(
-          `ผู้ถูกกล่าวหามีสิทธิให้ถ้อยคำหรือยื่นคำชี้แจงแก้ข้อกล่าวหาเป็นหนังสือ และแสดงหรืออ้างพยานหลักฐานเพื่อขอให้เรียกมา ภายใน ${input.answerDays} วันนับแต่วันที่ทราบหรือถือว่าทราบข้อกล่าวหา ถ้าไม่ชี้แจงภายในกำหนด ให้ถือว่าไม่ประสงค์จะชี้แจงแก้ข้อกล่าวหา`,
-        ),
-      ],
-      closing: 'บันทึกนี้ทำขึ้นสองฉบับ มีข้อความตรงกัน มอบให้ผู้ถูกกล่าวหาหนึ่งฉบับ และเก็บไว้ในสำนวนหนึ่งฉบับ',
+      ...(committee
+        ? {opening, blocks, closing}
+        : buildStepDocumentBody(at, 'charged', {
+            shipped: `{การอ้างอำนาจและผู้ถูกกล่าวหา}\n{ข้อกล่าวหาและสิทธิ}\n${closing}`,
+            required: {การอ้างอำนาจและผู้ถูกกล่าวหา: opening, ข้อกล่าวหาและสิทธิ: blocks},
+          })),
+      isSignedForGovernor: !committee,
       signers: [
-        ...(committee ? buildMemberSignatures(signers, members) : await loadLetterSignatureBlock(at)),
+        ...(committee ? buildMemberSignatures(signers, members) : []),
         [`(${at.who?.name})`, 'ผู้ถูกกล่าวหา รับทราบและรับบันทึกไว้แล้ว', `วันที่ ${dottedBlank}`],
       ],
     }

@@ -53,20 +53,27 @@ export function buildCompositionQuestions(
     members: ask.optionalTextareaQuestion(4000, {...seat('members', joint), rows: 3}),
     ...(joint && {outside: ask.optionalTextareaQuestion(4000, {...seat('outside', true), rows: 2})}),
     secretary: ask.optionalText(240, seat('secretary')),
-    qualified: ask.optionalText(240, inquiryFieldLabels('qualified')),
+    qualified: ask.optionalText(240, {
+      ...inquiryFieldLabels('qualified'),
+      ...(!fromPaper && {neededWhen: 'inquiry.field.qualifiedNeeded'}),
+    }),
     qualification: ask.optionalSingleChoice(
       ask.translatedChoices('inquiry.qualification', ['degree', 'training', 'experience']),
       {
         label: 'inquiry.field.qualification',
       },
     ),
-    ...(fromPaper && {asSigned: ask.checkboxQuestion(inquiryFieldLabels('asSigned'))}),
+    ...(fromPaper && {
+      noneQualified: ask.checkboxQuestion({label: 'inquiry.field.noneQualified'}),
+      asSigned: ask.checkboxQuestion(inquiryFieldLabels('asSigned')),
+    }),
   }
 }
 
 type CompositionInput = Parameters<typeof resolveEnteredMembers>[1] & {
   rankConfirmed: boolean
   asSigned?: boolean | undefined
+  noneQualified?: boolean | undefined
   qualified: string | null
   qualification: string | null
 }
@@ -95,7 +102,7 @@ export async function parseComposition(
   before: readonly InquiryMember[] = [],
 ) {
   const members = await resolveEnteredMembers(at, input, refuse, before)
-  const {qualified, qualification, rankConfirmed, asSigned = false} = input
+  const {qualified, qualification, rankConfirmed, noneQualified, asSigned = false} = input
   const matchingMembers = members.filter(
     ({name}) => qualified !== null && isSameFullName(name, qualified.replace(/\s*\(.*\)$/, '')),
   )
@@ -107,12 +114,13 @@ export async function parseComposition(
     chairBelowAccused: asSigned && (await isChairBelow(at, members, accused)),
     rankConfirmed,
     ...(asSigned && {asSigned}),
+    ...(noneQualified && {noneQualified}),
   }
 }
 
 /** Selects the answers that the officer attested, such as rank and qualification, to be shown in the step's summary. */
 export const selectAttestedAnswers = (answers: StepSummary): StepSummary =>
-  answers.filter(({label}) => /\.(rankConfirmed|qualified|qualification|asSigned)$/.test(label))
+  answers.filter(({label}) => /\.(rankConfirmed|qualified|qualification|noneQualified|asSigned)$/.test(label))
 
 const fieldOfFault: Record<InquiryCompositionFault, string> = {
   'too-few': 'members',
@@ -121,12 +129,6 @@ const fieldOfFault: Record<InquiryCompositionFault, string> = {
   'none-qualified': 'qualified',
   'chair-below': 'chair',
 }
-
-/**
- * The faults in a committee's composition that do not block entering an order already signed on paper. The order is
- * recorded as signed, and a compliance rule reports the faults.
- */
-const faultsAllowedOnPaper: InquiryCompositionFault[] = ['too-few', 'none-qualified']
 
 type Composition = {
   members: InquiryMember[]
@@ -167,8 +169,9 @@ export async function validateComposition(
     if (below && !asSigned) problems.push(buildInquiryProblem('chair', 'chairBelow', values))
     if (below === null && !rankConfirmed) problems.push(buildInquiryProblem('rankConfirmed', 'notComparable', values))
   }
+  // An order on paper need not state the members' expertise. The compliance rule reports a stated 'none'.
   const faults = findCommitteeCompositionFaults(members, fewest, false).filter(
-    (fault) => !(asSigned && faultsAllowedOnPaper.includes(fault)),
+    (fault) => !(asSigned && fault === 'too-few') && !((asSigned || at.fromPaper) && fault === 'none-qualified'),
   )
   return [...problems, ...faults.map((fault) => buildInquiryProblem(fieldOfFault[fault], `fault.${fault}`, {fewest}))]
 }

@@ -7,7 +7,6 @@ import {disciplinaryRegulation} from '../acts.ts'
 import type {InquiryMember} from '../docket/details.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import * as ask from '../step/ask.ts'
-import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, thai} from '../step/paper.ts'
 import {
   type DocketSnapshot,
@@ -105,7 +104,8 @@ export const memberObjectionStep = defineStepKind({
         },
         optional: {ผู้สั่งแต่งตั้ง: (await loadProvinceNameAndGovernorTitle(at)).governor},
       }),
-      signers: [...(await loadLetterSignatureBlock(at)), [`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
+      isSignedForGovernor: true,
+      signers: [[`(${name})`, 'ผู้ถูกคัดค้าน รับทราบ']],
     }
   },
   done: (tx, at) => syncInquiryMembers(tx, at),

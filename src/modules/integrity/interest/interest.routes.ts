@@ -110,7 +110,7 @@ function interestFormRoutes(router: Routes, deps: Deps): void {
     values: () => ({heldBy: 'self'}),
     page: ({officialId, name, from, back}, t) => ({
       title: t('interest.add'),
-      above: [{label: t('interest.of', {name}), href: back}],
+      above: [{label: t('interest.of', {name}), href: officialInterestsPath(officialId)}],
       verb: t('gift.save'),
       action: `${officialInterestsPath(officialId)}/new${from ? `?from=${from}` : ''}`,
       back,

@@ -2,7 +2,7 @@
 // NACC-designated position is asked to declare them.
 
 import type {DefineAbilities} from '#core'
-import type {OfficialPositionSummary} from '#modules/personnel'
+import {hasActorLeft, type OfficialPositionSummary} from '#modules/personnel'
 import {buildNormalisedSearchText} from '#thai'
 import type {InterestTable, PostChangeTable} from './tables.ts'
 
@@ -61,12 +61,12 @@ export const listInterestsToDivest = (change: PostChangeTable, interests: readon
  * Defines the permissions on private interests for the official concerned, the governor, and HR, which also records
  * declarations made on paper.
  */
-export const interestAbilities: DefineAbilities = ({actor, allow, forbid, provinces}) => {
+export const interestAbilities: DefineAbilities = ({actor, allow, forbid, provinces, tied}) => {
   if (actor.kind !== 'account') return
   const {officialId} = actor
   const ofHr = {unitId: {$in: provinces('hr-head', 'hr-officer')}}
   for (const subject of [interestSubject, postChangeSubject] as const) {
-    if (officialId) allow(['read', 'declare'], subject, {officialId})
+    if (officialId) allow(hasActorLeft(tied) ? 'read' : ['read', 'declare'], subject, {officialId})
     allow(['read', 'list', 'declare', 'correct'], subject, ofHr)
     if (officialId) forbid('correct', subject, {officialId})
     allow(['read', 'list'], subject, {unitId: {$in: provinces('governor')}})

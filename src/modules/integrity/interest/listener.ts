@@ -19,7 +19,7 @@ import type {PostChangeTable} from './tables.ts'
 type Order = Awaited<ReturnType<typeof listIssuedOrdersByIds>>[number]
 type DetectedPostChange = Pick<PostChangeTable, 'officialId' | 'name' | 'postTaken' | 'postLeft'>
 
-const orderEffectEventPattern = /\.(issued|applied|cancelled|corrected|heading-changed|line-\w+)$/
+const orderEffectEventPattern = /\.(issued|applied|cancelled|corrected|restored|heading-changed|line-\w+)$/
 
 export async function syncPostChangesWithOrders(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
   const ids = new Set(events.filter(({type}) => orderEffectEventPattern.test(type)).map(({subjectId}) => subjectId))

@@ -3,7 +3,6 @@
 import {findPayingOffice} from '#modules/personnel'
 import {deriveProceedingsState, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import * as ask from '../step/ask.ts'
-import {loadLetterSignatureBlock} from '../step/letter-signers.ts'
 import {buildStepLabelledValuesBlock, formatDocketDocumentDate, signerNamePlaceholder, thai} from '../step/paper.ts'
 import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
 import {defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
@@ -84,7 +83,7 @@ export const payingOfficeNotifiedStep = defineStepKind({
     return {to: ask.text(240, {help: 'penalty.payer-told.toHelp', first: payer ?? ''})}
   },
   details: (_at, {to}) => ({to}),
-  async paper(at, {details: {to}}) {
+  paper(at, {details: {to}}) {
     const [order, earlier] = listStepsIncludingEarlierProceedings(
       at,
       'penalty-ordered',
@@ -96,7 +95,7 @@ export const payingOfficeNotifiedStep = defineStepKind({
       form: 'letter',
       title: 'แจ้งคำสั่งที่มีผลต่อการจ่ายเงินเดือน',
       to,
-      signers: await loadLetterSignatureBlock(at),
+      isSignedForGovernor: true,
       ...buildStepDocumentBody(at, 'payer-told', {
         shipped: `
           ด้วยจังหวัดได้มีคำสั่ง{เลขที่และวันที่ของคำสั่ง} ซึ่งมีผลต่อการจ่ายเงินเดือนของ {ผู้ถูกลงโทษ} ดังนี้

@@ -77,6 +77,7 @@ function inquiryFacts(
     details.accusedIds.includes(whose.who?.id ?? ''),
   )
   const named = (filterStepsByKind(inquiry, 'inquiry-ordered', 'members-changed').at(-1) ?? draft)?.details
+  const qualified = named?.members.filter((member) => member.qualified).length ?? 0
   // Find the report that ended the inquiry. If further inquiry was ordered, only a report after that order counts.
   // Until there is one, the inquiry's time limit keeps running.
   const [report] = listStepsAfter(
@@ -94,7 +95,7 @@ function inquiryFacts(
     inquiryOrderedOn: getStepDate(order),
     inquiryAppointedOn: getStepDate(filterStepsByKind(inquiry, 'chair-informed')[0] ?? meeting ?? report),
     inquiryMembers: named?.members.length ?? 0,
-    qualifiedMembers: named?.members.filter(({qualified}) => qualified).length ?? 0,
+    qualifiedMembers: named && qualified === 0 && !named.noneQualified ? undefined : qualified,
     chairBelowAccused: named?.chairBelowAccused ?? false,
     inquiryFirstMeetingOn: getStepDate(meeting ?? finished),
     chargeNotifiedOn: getStepDate(listStepsAfter(whose, order, 'charge-served')[0]),

@@ -180,10 +180,16 @@ export async function findFormToFixDocketBreach(id: string, context: FormToFixBr
   return step ? findCorrectionForm(now, step) : receiptCorrection
 }
 
-export async function findFormToFixCaseBreach(id: string, context: FormToFixBreachContext): Promise<FormToFixBreach> {
+export async function findFormToFixCaseBreach(
+  id: string,
+  fact: string,
+  context: FormToFixBreachContext,
+): Promise<FormToFixBreach> {
   const {ruleId, isPast, occurrence} = context
   const now = await loadAccused(id, context)
   if (!now?.who) return inaccessibleForm
+  if (!isPast && fact === 'qualifiedMembers')
+    return findCorrectionForm(now, findLastStep(now, 'inquiry-ordered', 'members-changed'))
   if (!isPast) return nextForm(now, clocksOfRule(now, ruleId).find(isUnmet), context)
   const duty = Object.values(caseObligations).find(({rules}) => ruleId in rules)?.rules[ruleId]
   const found =

@@ -51,7 +51,7 @@ const defineAccusedRuleSubject = (name: keyof typeof docketSubjectDefinitions): 
   ...defineDocketRuleSubject(name),
   record: accusedSubject,
   turningDays: listStepDatesByAccused,
-  mend: async (id, _fact, context) => (await import('./resolving-forms.ts')).findFormToFixCaseBreach(id, context),
+  mend: async (id, fact, context) => (await import('./resolving-forms.ts')).findFormToFixCaseBreach(id, fact, context),
   within: (db, page) => (page.subject === docketSubject ? selectAccusedIds(db, [page.id]) : null),
   hasNoPage: true,
   touchedBy: {

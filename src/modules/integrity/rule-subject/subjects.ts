@@ -159,7 +159,7 @@ const penaltyOrder: Subject = {
     penalty: {type: 'text', values: penalties, none: true, label: {th: 'โทษ', en: 'penalty'}},
     orderedOn: dateFact('วันที่สั่งลงโทษ', 'day of the order'),
     resolutionOn: dateFact('วันที่ อ.ก.พ. มีมติ', 'day of the resolution'),
-    sectionNamed: flagFact('การระบุมาตราที่กระทำผิด', 'the section is named'),
+    sectionNamed: {...flagFact('การระบุมาตราที่กระทำผิด', 'the section is named'), ofEntries: true},
     officialLeftOn,
     chargedBeforeLeaving: flagFact('ถูกกล่าวหาก่อนออกจากราชการ', 'he was accused before leaving'),
     followsEarlierOrder: flagFact('เคยมีคำสั่งลงโทษในเรื่องนี้แล้ว', 'there was an earlier order in the case', {absent: false}),

@@ -1,7 +1,8 @@
 import {type Deps, transact} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {type ExportCellValue, streamWorkbook} from '#lib/sheets'
+import {type ExportCellValue, writeWorkbook} from '#lib/sheets'
 import {showDocument} from '#services/documents'
+import {getExportTermsLanguage, translateTable} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
 import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorFor} from '#web'
@@ -118,20 +119,19 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
   })
 }
 
-type SheetContent = {headings: string[]; rows: ExportCellValue[][]; widths: number[]}
-
-async function buildWorkbookBuffer(sheet: string, {rows, ...written}: SheetContent): Promise<Buffer> {
-  async function* each() {
-    yield* rows
-  }
-  return Buffer.concat(await Array.fromAsync(streamWorkbook({sheet, ...written, rows: each()})))
-}
-
 async function sendFigures(ctx: Ctx, deps: Deps): Promise<void> {
   const read = await requireFigures(ctx, deps)
   const t = translatorFor(ctx)
   const sheet = {...buildComplaintStatisticsSheet(read, ctx.state.lang, t), widths: [70, 18, 18, 18]}
-  sendWorkbook(ctx, sheet.headings[0] ?? '', await buildWorkbookBuffer(String(read.year), sheet))
+  sendWorkbook(
+    ctx,
+    sheet.headings[0] ?? '',
+    await writeWorkbook({
+      sheet: String(read.year),
+      ...sheet,
+      ...translateTable(sheet, getExportTermsLanguage(ctx.state)),
+    }),
+  )
 }
 
 /**
@@ -146,7 +146,7 @@ async function sendCases(ctx: Ctx, deps: Deps): Promise<void> {
   const among = selectAccessibleDockets(deps.db, caller.ability).where('docket.caseOn', 'is not', null)
   const cases = await loadComplaintsOfYear(deps.db, among, params.year, endOfTime)
   const sheet = ministrySheet(cases)
-  const bytes = await buildWorkbookBuffer('ลับ', {...sheet, widths: sheet.headings.map(() => 22)})
+  const bytes = await writeWorkbook({sheet: 'ลับ', ...sheet, widths: sheet.headings.map(() => 22)})
   await transact(deps, caller, async (tx) => {
     for (const docket of cases) dockets.tell(tx, docket, 'exported')
   })

@@ -5,6 +5,7 @@ import {type Reader, type Translate, translator} from '#core'
 import {type Message, pluckIds} from '#lib'
 import {
   findOfficialsByName,
+  formatNameWithPositionNumber,
   loadOfficialPositionsOnDate,
   type OfficialPositionSummary,
   splitNameAndPositionNumber,
@@ -138,7 +139,7 @@ export async function resolveOfficialByName(
   const {name} = splitNameAndPositionNumber(typed)
   const matches = (await findOfficialsByName(db, provinceId, [typed])).get(typed) ?? []
   if (matches.length > 1) {
-    const posts = matches.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
+    const posts = matches.map(formatNameWithPositionNumber).join(', ')
     return {key: 'agenda.problem.severalCalled', values: {name, posts}}
   }
   const [posting] = await loadOfficialPositionsOnDate(db, pluckIds(matches), day)

@@ -11,4 +11,5 @@ export const issuedStepDocumentTemplate: DocumentTemplate = {
   ...docketStepDocumentTemplate,
   requireAuthor: requireStepAuthor,
   recordNumber: recordStepNumberAndDate,
+  hasOwnNumberCorrection: true,
 }

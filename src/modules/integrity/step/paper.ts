@@ -1,16 +1,22 @@
 // Renders the document of a docket step. Its content is stored when the step is taken, and it is archived exactly as
 // issued.
 
-import {type Reader, type Translate, translator} from '#core'
+import {type Deps, type Reader, type Translate, translator} from '#core'
 import {type DocumentBlock, listRecordDecisions, parseNamesAtSubmission, toDocumentView} from '#services/approvals'
-import {type DocumentTemplate, type DocumentViewAndModel, readSignatureLines} from '#services/documents'
+import {
+  type DocumentTemplate,
+  type DocumentViewAndModel,
+  loadLetterFieldChanges,
+  readSignatureLines,
+} from '#services/documents'
 import {formatDay} from '#thai'
-import {docketById, docketStepById} from '../docket/docket.store.ts'
+import {docketById, docketStepById, loadDossier} from '../docket/docket.store.ts'
 import {docketPath, docketStepSubject} from '../docket/docket.ts'
 import type {DocketStep, Dossier, StepSummary} from '../docket/dossier.ts'
 import {type AccusedProceedings, listStepsIncludingEarlierProceedings} from '../docket/state.ts'
 import type {AccusedTable, DocketStepTable, DocketTable} from '../docket/tables.ts'
 import {optionalText} from './ask.ts'
+import {findExpectedStepSigner, loadStepDocumentSigning} from './document-signing.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
 
 /** The translator for official documents, which are in Thai whatever the user's language. */
@@ -49,7 +55,11 @@ export type ArchivedDocument = StepDocument & {
 
 const dots = (count: number) => '.'.repeat(count)
 
-type StepSignatureData = Pick<DocketStepTable, 'signature' | 'recordedByName'> & Partial<DocketStepTable>
+type StepSignatureData = Pick<DocketStepTable, 'signature' | 'recordedByName'> &
+  Partial<DocketStepTable> & {
+    /** The lines of the person who is expected to sign a step that needs approval. */
+    expected?: string[] | undefined
+  }
 type Signer = {above: string; lines: string[]}
 
 const isDraft = ({state}: StepSignatureData) => state === 'proposed' || state === 'returned'
@@ -69,13 +79,10 @@ export const addProvinceToAddressee = (to: string, office: string): string =>
   deciderTitlePattern.exec(to)?.[0] === to ? to.replace(/จังหวัด$/, () => /จังหวัด.*/.exec(office)?.[0] ?? 'จังหวัด') : to
 
 /** Arranges a document's signature blocks in rows. Committee members sign two to a row. */
-function buildSignatureRows(
-  step: StepSignatureData,
-  {form, to = '', signers = [], office, proposer}: ArchivedDocument,
-) {
+function buildSignatureRows(step: StepSignatureData, {form, to = '', signers = [], proposer}: ArchivedDocument) {
   const isSubmitted = step.signature !== null || isDraft(step)
-  const unsigned = [signerNamePlaceholder, ...(isSubmitted ? [`ผู้ว่าราชการ${getProvinceName(office)}`] : [])]
-  const lines = step.signature === null ? unsigned : readSignatureLines(step.signature)
+  const lines =
+    step.signature === null ? (step.expected ?? [signerNamePlaceholder]) : readSignatureLines(step.signature)
   const alone = (above: string, lines: string[]) => ({beside: false, signers: [{above, lines}]})
   const above = form === 'letter' ? 'ขอแสดงความนับถือ' : ''
   const named: Signer[] = signers.map((lines) => ({above, lines}))
@@ -131,15 +138,30 @@ async function withProposer(db: Reader, step: DocketStepTable, document: Archive
   return post ? {...document, proposer: {name: step.recordedByName, post, unit}} : document
 }
 
-async function draw(db: Reader, stepId: string) {
+async function draw(deps: Deps, db: Reader, stepId: string) {
   const step = await docketStepById(db, stepId)
   if (!step?.paper) return null
   const document = await withProposer(db, step, readStepDocument(step.paper) as ArchivedDocument)
-  const model = buildSheetModel(await docketById(db, step.docketId), document, step)
+  const docket = await docketById(db, step.docketId)
+  const signing = document.isSignedForGovernor
+    ? await loadStepDocumentSigning(deps, db, await loadDossier(db, docket), step.onDay)
+    : undefined
+  const signers = [...(signing ? [signing.model.signature] : []), ...(document.signers ?? [])]
+  const expected = isDraft(step)
+    ? await findExpectedStepSigner(deps, db, await loadDossier(db, docket), stepId)
+    : undefined
+  const model = {
+    ...buildSheetModel(docket, {...document, signers}, {...step, expected: expected?.lines}),
+    ...signing?.model,
+  }
   // Once its approval request has ended, a document keeps the text that was stored at submission.
   const isFrozen = step.decisionId !== null && step.state !== 'proposed'
-  return {model, named: [], wording: isFrozen ? undefined : document.wording, requestId: step.decisionId}
+  return {model, signing, named: [], wording: isFrozen ? undefined : document.wording, requestId: step.decisionId}
 }
+
+/** Loads what the author changed in the head and foot of a step's letter. */
+export const loadStepLetterChanges = async (db: Reader, stepId: string) =>
+  (await loadLetterFieldChanges(db, {kind: docketStepDocumentTemplate.name, subjectId: stepId}))[0] ?? {}
 
 /** Builds the signing copy of a pending order or letter, without the draft mark and with a blank date. */
 export async function buildStepSigningCopy(
@@ -152,17 +174,18 @@ export async function buildStepSigningCopy(
   if (!step || !document || (document.form !== 'order' && document.form !== 'letter')) return null
   const {recordedByName, letter} = step
   const unsigned = {recordedByName, letter, signature: JSON.stringify(lines)}
-  return {
-    view: docketStepDocumentTemplate.view,
-    model: buildSheetModel(await docketById(db, step.docketId), document, unsigned),
+  const model = {
+    ...buildSheetModel(await docketById(db, step.docketId), document, unsigned),
+    letterChanges: [await loadStepLetterChanges(db, stepId)],
   }
+  return {view: docketStepDocumentTemplate.view, model}
 }
 
 /** Draws and archives a step's document. To show the document, use `issuedStepDocumentTemplate`, which adds the hooks. */
 export const docketStepDocumentTemplate: DocumentTemplate = {
   name: 'docket-paper',
   view: 'integrity/step/paper',
-  draw: (_deps, db, stepId) => draw(db, stepId),
+  draw,
   unkept: async () => [],
 }
 

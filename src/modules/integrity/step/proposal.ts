@@ -1,9 +1,18 @@
 // Defines the approval request for a docket step that needs a signature, so that it follows the ordinary approval
 // workflow.
+
 import {anonymousActor, type Deps, type Tx} from '#core'
 import {conflict, type Message, Refusal, readJson} from '#lib'
+import {correctDisciplinaryOrderSigner} from '#modules/personnel'
 import {invalidateAllAbilities} from '#services/accounts'
-import {type ApprovalKind, type ApprovalResult, diffDocumentLines, headingBlock, textBlock} from '#services/approvals'
+import {
+  type ApprovalKind,
+  type ApprovalResult,
+  diffDocumentLines,
+  headingBlock,
+  type SignerCorrection,
+  textBlock,
+} from '#services/approvals'
 import {buildBodyFromStandardWording} from '#services/documents'
 import {releaseExternalDocumentNumber} from '#services/registers'
 import type {Day} from '#thai'
@@ -15,7 +24,12 @@ import type {DocketStepTable} from '../docket/tables.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import {issuedStepDocumentTemplate} from './issued-paper.ts'
-import {type ArchivedDocument, buildStepSigningCopy} from './paper.ts'
+import {
+  type ArchivedDocument,
+  buildStepLabelledValuesBlock,
+  buildStepSigningCopy,
+  loadStepLetterChanges,
+} from './paper.ts'
 import {determinePaperStepSafeguards} from './signer.ts'
 import {applyStepEffects, recordOrSubmitDocketStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
@@ -47,7 +61,17 @@ export const docketStepApproval: ApprovalKind = {
     if (!step?.paper) return null
     const {unitId, reference} = await docketById(db, step.docketId)
     const paper = readStepDocument(step.paper) as ArchivedDocument
-    const {form, to, title, office, blocks, closing, urgency} = paper
+    const {form, office, closing, urgency} = paper
+    // The approver must see whatever the author changed in the letter's head and foot.
+    const {
+      to = paper.to,
+      subject: title = paper.title,
+      references,
+      enclosed,
+      copies,
+    } = await loadStepLetterChanges(db, id)
+    const changed = buildStepLabelledValuesBlock({อ้างถึง: references, สิ่งที่ส่งมาด้วย: enclosed, สำเนาส่ง: copies})
+    const blocks = references || enclosed || copies ? [...paper.blocks, changed] : paper.blocks
     const opening = form === 'letter' ? `(หนังสือถึง ${to}) ${paper.opening}` : paper.opening
     const marked = `(ลับ) ${title.slice(0, 200).trim()} เรื่องที่ ${reference}`
     const request = {unitId, unitName: office, title: marked, amount: null}
@@ -100,6 +124,7 @@ export const docketStepApproval: ApprovalKind = {
     return (await docketStepById(tx.db, again))?.decisionId ?? ''
   },
   ended: handleApprovalEnded,
+  correctSigner: correctStepSigner,
 }
 
 const getStepAsSignedOn = ({proposed}: DocketStepContext, {id}: DocketStepTable, onDay: Day) =>
@@ -178,4 +203,18 @@ async function handleApprovalEnded(
   } as const
   await docketSteps.change(tx, row, signed, 'step-signed', {unitId})
   await applyStepEffects(tx, {...at, ...(await refreshDocketState(tx, docketId))}, id)
+}
+
+/**
+ * Stores the corrected signer with a step, and with the order that the step entered in the personnel register.
+ * @throws Refusal conflict if that person is barred from the docket
+ */
+async function correctStepSigner(tx: Tx, id: string, {to: {lines}}: SignerCorrection, deps: Deps): Promise<void> {
+  const dossier = await lockDocket(tx, (await docketStepById(tx.db, id))?.docketId ?? '')
+  const row = await docketSteps.locked(tx, id, null)
+  if (await isSignerBarred(buildStepContext(tx, deps, dossier, row.accusedId), lines[0] ?? ''))
+    throw conflict('docket.problem.signerBarred')
+  await docketSteps.update(tx, row, {signature: JSON.stringify(lines)})
+  const {orderId} = readJson<{orderId?: string | null}>(row.details ?? '{}')
+  if (orderId) await correctDisciplinaryOrderSigner(tx, orderId, lines)
 }

@@ -116,7 +116,8 @@ export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, i
   if (!allowed[kind?.by ?? 'edit']) throw forbidden()
   const dossier = await loadDossier(db, docket)
   const form = parseStoredStepDocument(row)?.form
-  const leavesDocket = kind?.handed || form === 'order' || form === 'letter' || row.kind === 'sent-on'
+  const leavesDocket =
+    kind?.handed || form === 'order' || form === 'letter' || ['sent-on', 'charged'].includes(row.kind)
   const isProposed = row.state === 'proposed'
   const seen = {unitId: docket.unitId, after: {step: row.kind}}
   return {

@@ -19,6 +19,7 @@ export const stepDocumentSchema = documentBodySchema.extend({
   refers: z.string().optional(),
   enclosed: z.string().optional(),
   signers: z.array(z.array(z.string())).optional(),
+  isSignedForGovernor: z.boolean().optional(),
   proposer: z.object({name: z.string(), post: z.string(), unit: z.string()}).optional(),
   forSigner: z.string().optional(),
   wording: wordingSchema.optional(),

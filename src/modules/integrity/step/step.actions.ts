@@ -2,7 +2,13 @@ import type {Deps, Tx} from '#core'
 import {conflict, invalid, notFound, readJson} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
 import {submitForApproval, withdrawReturnedRequest} from '#services/approvals'
-import {archiveIssuedDocument, copyWording, loadBodyWithCustomWording} from '#services/documents'
+import {
+  archiveSignedDocument,
+  copyLetterFieldChanges,
+  copyWording,
+  loadBodyWithCustomWording,
+  type SignedOriginalScanInput,
+} from '#services/documents'
 import {buildSignerCheckContext, logBackdatedActionForAuditors, recordActionDoneOnPaper} from '#services/from-paper'
 import {releaseExternalDocumentNumber} from '#services/registers'
 import type {RequestState, Upload} from '#web'
@@ -121,7 +127,7 @@ export async function recordOrSubmitDocketStep(tx: Tx, deps: Deps, taken: TakeSt
 
 /**
  * When a step is resubmitted after an approver sent it back, copies the edited wording from the returned step to the
- * new one.
+ * new one. A letter's edited head and foot are copied too, unless the form now names another addressee.
  */
 async function inheritWording(tx: Tx, {docket}: DocketStepContext, id: string, earlierId: string): Promise<void> {
   const row = await docketSteps.locked(tx, id, null)
@@ -131,6 +137,8 @@ async function inheritWording(tx: Tx, {docket}: DocketStepContext, id: string, e
   const ofMemo = paper.form === 'order' ? [buildOrderCoveringMemo(row.kind, docket.unitId, paper).wording] : []
   for (const wording of [paper.wording, ...ofMemo])
     await copyWording(tx, wording, earlierId, id, buildDocketRecordReference(docket))
+  if (paper.to === parseStoredStepDocument(earlier)?.to)
+    await copyLetterFieldChanges(tx, {kind: docketStepDocumentTemplate.name, subjectId: earlierId}, id)
 }
 
 /**
@@ -209,7 +217,7 @@ export const canEditStepDocumentNumber = ({state, kind, paper, details}: DocketS
   Boolean(findDocketStepKind(kind)?.letter) &&
   !changesPersonnelFile({details: readJson<StepDraft['details']>(details)})
 
-type Numbering = {letter: string; reason: string | null}
+type Numbering = SignedOriginalScanInput & {letter: string; reason: string | null}
 
 /**
  * Records the number that a step's document received in the register of confidential documents, often after signature.
@@ -219,7 +227,7 @@ export async function recordStepDocumentNumber(
   tx: Tx,
   deps: Deps,
   {id, docketId, kind}: DocketStepTable,
-  {letter, reason}: Numbering,
+  {letter, reason, ...signed}: Numbering,
 ) {
   const dossier = await lockDocketForAction(tx, docketId, findDocketStepKind(kind)?.by ?? 'edit')
   const row = await docketSteps.locked(tx, id, null, {docketId, state: 'done'})
@@ -234,5 +242,6 @@ export async function recordStepDocumentNumber(
     await registerOrderNumber(tx, at, id, letter)
   }
   await docketSteps.change(tx, row, {letter}, 'step-numbered', {unitId: dossier.docket.unitId, ...(reason && {reason})})
-  await archiveIssuedDocument(tx, deps, docketStepDocumentTemplate, id, {on: tx.today, isSamePaper: true})
+  const edition = {subjectId: id, record: buildDocketRecordReference(dossier.docket), on: tx.today, isSamePaper: true}
+  await archiveSignedDocument(tx, deps, docketStepDocumentTemplate, edition, signed)
 }

@@ -51,6 +51,11 @@ export type StepDocument = DocumentBody & {
   refers?: string
   enclosed?: string
   signers?: string[][]
+  /**
+   * Set if the document is signed in the governor's name without an approval request. That signature precedes
+   * `signers`. Earlier releases stored it as the first of `signers`.
+   */
+  isSignedForGovernor?: boolean
   /** The person who makes the request in a memorandum, if different from the officer who submits it. */
   proposer?: {name: string; post: string; unit: string}
   /** A note that signers see above the document. It is not part of the issued document. */

@@ -3,7 +3,12 @@ import type {AgreementWithUnitName} from './agreement.store.ts'
 import {agreementPath, agreementsPath} from './agreement.ts'
 
 export const formatShortAgreementTitle = (
-  {officialId, makerName, unitName, fiscalYear}: AgreementWithUnitName,
+  {
+    officialId,
+    makerName,
+    unitName,
+    fiscalYear,
+  }: Pick<AgreementWithUnitName, 'officialId' | 'makerName' | 'unitName' | 'fiscalYear'>,
   t: Translate,
 ): string => t('agreement.title', {name: officialId === null ? unitName : makerName, year: fiscalYear})
 

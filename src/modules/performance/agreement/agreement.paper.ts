@@ -2,6 +2,7 @@
 // new terms.
 
 import {type Reader, translator} from '#core'
+import {readJson} from '#lib'
 import {
   type ApprovalKind,
   type ApprovalRequest,
@@ -30,9 +31,9 @@ import {
   formatIndicatorTargets,
   getEditionAfterChange,
 } from './change.ts'
-import {buildAgreementClauses, requireAgreementAuthor} from './clauses.ts'
+import {buildAgreementClauses, nameStandInsInClauses, requireAgreementAuthor} from './clauses.ts'
 import {agreementSigningRoutes} from './parties.ts'
-import {loadAgreementConflictsOfInterest} from './signer.actions.ts'
+import {archiveAgreementWithCorrectedSigner, loadAgreementConflictsOfInterest} from './signer.actions.ts'
 import {finishAgreementApproval, proposeAgreement, reopenAgreement} from './signing.actions.ts'
 
 const thai = translator('th')
@@ -43,6 +44,12 @@ export const agreementApproval: ApprovalKind = {
   routes: agreementSigningRoutes,
   href: agreementPath,
   draw: drawAgreement,
+  async nameSigners(db, {subjectId, state, names}, text, signatures) {
+    // A request that an earlier release submitted and closed is reprinted as it was signed.
+    const row =
+      (state === 'open' || 'namesSigners' in readJson<object>(names ?? '{}')) && (await agreementById(db, subjectId))
+    return row ? nameStandInsInClauses(row, text, signatures) : text
+  },
   covers: 'ร่างคำรับรองการปฏิบัติราชการ',
   async requireAuthor(deps, db, caller, id) {
     const {record, stage} = await requireAgreementAuthor(deps, db, caller, id)
@@ -58,6 +65,7 @@ export const agreementApproval: ApprovalKind = {
   propose: (tx, deps, id, {note}) => proposeAgreement(tx, deps, id, {note, version: null, signedOn: null}),
   ended: finishAgreementApproval,
   reopen: reopenAgreement,
+  correctSigner: archiveAgreementWithCorrectedSigner,
 }
 
 async function drawAgreement(
@@ -79,6 +87,7 @@ async function drawAgreement(
     {kind: 'heading', text: change ? 'ตัวชี้วัดหลังการเปลี่ยนแปลง' : 'ตัวชี้วัด'},
     indicatorTable(after.indicators),
   ]
+  if (!frozen || 'namesSigners' in frozen) say('namesSigners', 'yes')
   const firstBody =
     say('agreementText', frozen ? 'summary' : 'clauses') === 'clauses' ? buildAgreementClauses : summaryBody
   return {

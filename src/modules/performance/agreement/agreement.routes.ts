@@ -5,7 +5,7 @@ import {listPartySignatures} from '#services/approvals'
 import {listFileViews} from '#services/files'
 import {listPaperEntries} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {
   buildUnfinishedWorkLinks,
@@ -62,6 +62,14 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
     path: agreementsPath,
     view: 'performance/agreement/index',
     page: (ctx) => loadAgreements(ctx, deps),
+    sheet(ctx) {
+      const {source} = readListRequest(ctx, deps)
+      return buildListExport(ctx, deps, {
+        title: 'agreement.exportName',
+        source,
+        event: 'performance.agreements.list-exported',
+      })
+    },
   })
   const form = formGroup(router, deps, {
     messages: 'agreement',
@@ -103,10 +111,9 @@ const requestedYear = (ctx: Ctx, deps: Deps): number => {
   return Number.isInteger(year) && year > 2500 && year < 2700 ? year : fiscalYearOf(deps.clock.today())
 }
 
-async function loadAgreements(ctx: Ctx, deps: Deps) {
+function readListRequest(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
-  const {ability} = reader
-  if (!canSome(ability, 'read', 'Agreement')) throw notFound()
+  if (!canSome(reader.ability, 'read', 'Agreement')) throw notFound()
   const {framework, state, q = '', after = ''} = parseQueryParams(ctx)
   const filter = {
     fiscalYear: requestedYear(ctx, deps),
@@ -114,9 +121,15 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
     state: agreementFilterStates.find((each) => each === state) ?? null,
     text: q.trim().slice(0, 100),
   }
+  return {reader, filter, after, source: createAgreementListSource(deps.db, reader, filter)}
+}
+
+async function loadAgreements(ctx: Ctx, deps: Deps) {
+  const {reader, filter, after, source} = readListRequest(ctx, deps)
+  const {ability} = reader
   const place = idPattern.test(after) ? after : null
   const agreed = await listAgreementYears(deps.db, ability)
-  const list = await applyListSortAndGrouping(ctx, createAgreementListSource(deps.db, reader, filter), {pageSize})
+  const list = await applyListSortAndGrouping(ctx, source, {pageSize})
   const found =
     list.rows ??
     (agreed.includes(filter.fiscalYear)
@@ -140,7 +153,7 @@ async function loadAgreements(ctx: Ctx, deps: Deps) {
   const closing = agreed.includes(filter.fiscalYear)
     ? await findAgreementClosingUrl(deps.db, ability, filter.fiscalYear)
     : null
-  const page = agreementsPage(data, reader)
+  const page = {...agreementsPage(data, reader), export: buildListExportLink(ctx, rows)}
   const quickFilters = buildUnfinishedWorkLinks(open.waiting, open.earlier)
   return list.complete({...page, years: list.keptIn(page.years), ...open, quickFilters, closing})
 }

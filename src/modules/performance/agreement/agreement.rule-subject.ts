@@ -13,9 +13,10 @@ const agreementFacts: Subject = {
   facts: {
     scale: {type: 'text', label: {th: 'เกณฑ์การให้คะแนน', en: 'scale of the scores'}},
     weightsTotal: {type: 'number', label: {th: 'น้ำหนักรวมของตัวชี้วัด', en: 'total weight of the indicators'}},
-    indicators: {type: 'int', label: {th: 'จำนวนตัวชี้วัด', en: 'indicators'}},
+    indicators: {type: 'int', ofEntries: true, label: {th: 'จำนวนตัวชี้วัด', en: 'indicators'}},
     indicatorsWithoutTargets: {
       type: 'int',
+      ofEntries: true,
       atMost: 'indicators',
       label: {th: 'จำนวนตัวชี้วัดที่ยังไม่มีเป้าหมายตามเกณฑ์', en: 'indicators without targets on the scale'},
     },

@@ -71,7 +71,7 @@ export const formatAgreementParty = (name: string, post: string): string =>
  * signer is returned for an official making a personal agreement, or for the ministry, because both sign outside the
  * approval workflow.
  */
-export function getAgreementSigners({officialId}: AgreementKey, sides: readonly PartySignature[]) {
+export function getAgreementSigners({officialId}: AgreementKey, sides: readonly Pick<PartySignature, 'lines'>[]) {
   const signers = sides.map(({lines: [name = '', ...post]}) => ({
     name: name.replace(/^\(|\)$/g, ''),
     post: post.join(' '),

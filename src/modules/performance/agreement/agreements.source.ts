@@ -5,11 +5,12 @@ import {type ListSource, splitRowsIntoBatches} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
+import {formatScore} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {type AgreementFilter, type AgreementWithUnitName, searchAgreements} from './agreement.store.ts'
 import {agreementFilterStates} from './agreements.page.ts'
 
-/** `latestScore` is calculated only when the list is sorted by it. */
+/** `latestScore` is calculated only when the list is sorted by it or exported. */
 type Row = AgreementWithUnitName & {latestScore?: number | null}
 
 export function createAgreementListSource(
@@ -58,6 +59,7 @@ export function createAgreementListSource(
         label: t('agreement.field.latestScore'),
         kind: 'number',
         value: (row) => row.latestScore ?? null,
+        exported: (row) => Number(formatScore(row.latestScore ?? 0)),
         sortOnly: true,
       },
     ],

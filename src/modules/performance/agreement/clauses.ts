@@ -2,12 +2,24 @@
 // archived text is the text that the signers read.
 import {type Ability, can} from '#core'
 import {forbidden} from '#lib'
-import {buildBodyFromStandardWording, type DocumentAuthorGuard, type DocumentBlock} from '#services/documents'
+import {
+  buildBodyFromStandardWording,
+  type DocumentAuthorGuard,
+  type DocumentBlock,
+  type DocumentBody,
+  mapStrings,
+} from '#services/documents'
 import {fiscalYearEnd, fiscalYearStart, formatDay} from '#thai'
 import {frameworkName} from '../framework/framework.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreements} from './agreement.store.ts'
-import {agreementDocumentType, agreementPath, agreementSubject, formatAgreementParty} from './agreement.ts'
+import {
+  agreementDocumentType,
+  agreementPath,
+  agreementSubject,
+  formatAgreementParty,
+  getAgreementSigners,
+} from './agreement.ts'
 
 const defaultClauses = `
   1. คำรับรองระหว่าง {ผู้รับคำรับรอง} ผู้รับคำรับรอง และ {ผู้ทำคำรับรอง} ผู้ทำคำรับรอง
@@ -35,6 +47,26 @@ export const buildAgreementClauses = (row: AgreementTable, indicators: DocumentB
       ตัวชี้วัด: indicators,
     },
   })
+
+/** Names each person who signs on a party's behalf, with the capacity, wherever the clauses name that party. */
+export function nameStandInsInClauses(
+  row: AgreementTable,
+  clauses: DocumentBody,
+  signatures: string[][],
+): DocumentBody {
+  const signers = getAgreementSigners(
+    row,
+    signatures.map((lines) => ({lines})),
+  )
+  const nameStandIns = (text: string) =>
+    (['maker', 'receiver'] as const).reduce((result, party) => {
+      const signer = signers[party]
+      if (!signer?.isStandIn || row[`${party}Name`] === '') return result
+      const named = formatAgreementParty(row[`${party}Name`], row[`${party}Post`])
+      return result.replaceAll(named, () => formatAgreementParty(signer.name, signer.post))
+    }, text)
+  return mapStrings(clauses, nameStandIns)
+}
 
 /**
  * Whether the user may edit the wording of a performance agreement's clauses. Anyone who may do so can also set the

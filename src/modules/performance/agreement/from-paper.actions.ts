@@ -4,6 +4,7 @@ import {can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField} from '#lib'
 import {
   correctPriorPaperApproval,
+  listPartySignatures,
   submitForApproval,
   type TextCorrection,
   withdrawPriorPaperApproval,
@@ -23,7 +24,13 @@ import {deleteAgreementReport, listAgreementReports} from '../report/report.stor
 import {syncReportsWithPeriods} from '../report/report-periods.actions.ts'
 import type {AgreementTable} from '../tables.ts'
 import {agreementById, agreements} from './agreement.store.ts'
-import {agreementDocumentType, agreementPath, agreementSubject, hasExternalReceivingParty} from './agreement.ts'
+import {
+  agreementDocumentType,
+  agreementPath,
+  agreementSubject,
+  getAgreementSigners,
+  hasExternalReceivingParty,
+} from './agreement.ts'
 import {listAgreementChanges} from './change.store.ts'
 import {buildAgreementEdition} from './change.ts'
 import {chooseAgreementSigningRoute, createAgreementPartyFinder} from './parties.ts'
@@ -38,6 +45,8 @@ import {recordExternalPartySignature, validateAgreementComplete} from './signing
 type SignedAgreementInput = ScannedPaper & {
   signer: string
   signerPost: string | null
+  /** Who signed for the governor as the responsible party. The default is the party that the agreement names. */
+  makerName?: string | null
   makerSignedOn: Day | null
   version: number
 }
@@ -77,8 +86,10 @@ export async function recordSignedAgreement(
   if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
   await validateTermsAndRescore(tx, {...row, receiverName: input.signer})
   await recordActionDoneOnPaper(tx, deps, 'agreement-signed', {subjectId: id, unitId: row.unitId}, input)
-  const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: row.makerName}
-  await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn')
+  const maker = {doneOn: input.makerSignedOn ?? input.doneOn, signer: input.makerName ?? row.makerName}
+  await recordResponsiblePartyPaperSignature(tx, deps, row, maker.doneOn, 'makerSignedOn', {
+    name: input.makerName ?? null,
+  })
   const problems = await createAgreementPartyFinder(deps, tx.db).problems(row, {
     maker: maker.doneOn,
     receiver: input.doneOn,
@@ -118,7 +129,9 @@ export const agreementOnPaperHandler: PaperActionHandler = {
     if (makerSignedOn > doneOn) throw invalidField('doneOn', 'agreement.fromPaper.makerLater')
     if (makerSignedOn !== row.makerSignedOn) {
       await withdrawSignatures(tx, entry)
-      await recordResponsiblePartyPaperSignature(tx, deps, row, makerSignedOn, 'doneOn')
+      const {maker} = getAgreementSigners(row, row.decisionId ? await listPartySignatures(tx.db, row.decisionId) : [])
+      const name = hasExternalReceivingParty(row) && maker?.isStandIn ? maker.name : null
+      await recordResponsiblePartyPaperSignature(tx, deps, row, makerSignedOn, 'doneOn', {name})
     }
     const receiverName = row.receiverName === entry.signer ? (facts.signer ?? row.receiverName) : row.receiverName
     await agreements.change(tx, row, {makerSignedOn, receiverSignedOn: doneOn, signedOn: doneOn, receiverName})

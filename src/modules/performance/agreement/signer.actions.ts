@@ -3,8 +3,12 @@
 import type {Deps, Reader, Tx} from '#core'
 import {conflict, invalidField, orNotFound} from '#lib'
 import {listOfficialIdsAndNames} from '#modules/personnel'
-import {buildSigningPolicyForOffices, createApprovalSigningPolicyLoader} from '#services/approvals'
-import {archiveIssuedDocument} from '#services/documents'
+import {
+  buildSigningPolicyForOffices,
+  createApprovalSigningPolicyLoader,
+  type SignerCorrection,
+} from '#services/approvals'
+import {archiveIssuedDocument, listDocumentEditions} from '#services/documents'
 import {
   buildSignerCheckContext,
   type DocumentInterestedParties,
@@ -53,14 +57,18 @@ export async function loadAgreementCountersigningPolicy(
   typing: SignerCheckContext,
   {subjectId}: PaperEntryTarget,
 ): Promise<SigningPolicy> {
-  const {framework, fiscalYear, unitId, makers} = await loadAgreementWithMakers(typing, subjectId)
+  const {framework, fiscalYear, unitId, makers, receiverName} = await loadAgreementWithMakers(typing, subjectId)
   const {side} = getFrameworkVersion(framework, fiscalYear).receiver
   // A personal agreement is normally countersigned by the unit's head. The governor is allowed too, because the head's
   // own personal agreement is countersigned by the governor.
   const able = side === 'head' ? [...offices.head, ...offices.governor] : offices[side]
+  const power = buildSigningPolicyForOffices(typing, {offices: able, unitId, matter: agreementDocumentType})
   return {
     ...(await createApprovalSigningPolicyLoader(agreementDocumentType)(typing, {subjectId, unitId})),
-    ...buildSigningPolicyForOffices(typing, {offices: able, unitId, matter: agreementDocumentType}),
+    ...power,
+    // The printout names the party. If the party holds the office, the usual signer is proposed, who may be acting.
+    findExpectedName: async (day) =>
+      (await power.holders(day)).find(({name, mandate}) => mandate && name === receiverName)?.name,
     concerned: makers,
     isOutside: side === 'outside',
   }
@@ -83,8 +91,8 @@ export async function loadResponsiblePartySigningPolicy(
 }
 
 /**
- * Validates and records the responsible party's signature on paper. A change may be signed by someone other than the
- * person named in the agreement.
+ * Validates and records the responsible party's signature on paper. `name` is the signer, if that is not the party
+ * that the agreement names. `partId` is the ID of the change that was signed.
  * @throws Refusal invalid on `field`.
  */
 export async function recordResponsiblePartyPaperSignature(
@@ -93,14 +101,14 @@ export async function recordResponsiblePartyPaperSignature(
   row: AgreementTable,
   doneOn: Day,
   field: string,
-  change?: {partId: string; name: string | null},
+  {partId, name: signer}: {partId?: string; name?: string | null} = {},
 ): Promise<void> {
   const typing = buildSignerCheckContext(tx, deps)
-  const on = {subjectId: row.id, unitId: row.unitId, ...(change && {partId: change.partId})}
-  const name = change?.name ?? (await loadAgreementWithMakers(typing, row.id)).makers[0]?.name ?? row.makerName
+  const on = {subjectId: row.id, unitId: row.unitId, ...(partId && {partId})}
+  const name = signer ?? (await loadAgreementWithMakers(typing, row.id)).makers[0]?.name ?? row.makerName
   const power = await loadResponsiblePartySigningPolicy(typing, on)
   const {holder, problem} = await identifySigner(typing, power, name, doneOn)
-  const key = change ? 'agreement.changeFromPaper.makerPowerless' : 'agreement.fromPaper.makerPowerless'
+  const key = partId ? 'agreement.changeFromPaper.makerPowerless' : 'agreement.fromPaper.makerPowerless'
   if (problem) throw invalidField(field, key, {name, day: doneOn})
   await recordSignatureWithoutPageNotice(
     tx,
@@ -199,3 +207,10 @@ export const agreementChangeSignatureCorrection = agreementChanges.correction({
       })
   },
 })
+
+/** Archives an agreement again after a party's signer was corrected on its request, from which the sheet reads the signers. */
+export async function archiveAgreementWithCorrectedSigner(tx: Tx, id: string, {reason}: SignerCorrection, deps: Deps) {
+  const last = (await listDocumentEditions(tx.db, agreementDocumentTemplate.name, id)).at(-1)
+  if (last)
+    await archiveIssuedDocument(tx, deps, agreementDocumentTemplate, id, {on: last.issuedOn, reason, isSamePaper: true})
+}

@@ -5,6 +5,7 @@ import {conflict} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {
   decisionPath,
+  findPrintedOrExpectedSigner,
   paperApprovalFields,
   requestDocumentName,
   submissionDateField,
@@ -20,6 +21,7 @@ import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {describeCascadeDeviation} from '../cascade/negotiation.ts'
 import {translateFormTexts} from '../forms.ts'
 import {getFrameworkVersion} from '../framework/framework.ts'
+import {withExpectedStandIn} from '../paper/agreement.paper.ts'
 import {findAgreementPaperSigner} from '../paper/paper.store.ts'
 import {cancelAgreement} from './agreement.actions.ts'
 import {agreementTermsFields} from './agreement.fields.ts'
@@ -29,6 +31,7 @@ import {
   agreementDocumentType,
   agreementPath,
   agreementSubject,
+  hasExternalReceivingParty,
   parseAgreementPeriods,
 } from './agreement.ts'
 import {buildAgreementCrumbs} from './agreement-crumbs.ts'
@@ -126,12 +129,22 @@ export function agreementSigningFormRoutes(router: Routes, deps: Deps): void {
     requireOpen(row) {
       if (row.state !== 'draft') throw conflict('agreement.problem.notADraft')
     },
-    fields: {...paperApprovalFields, makerSignedOn},
+    fields: {
+      ...paperApprovalFields,
+      makerName: field.asRemovableField(
+        field.text(255, {label: 'agreement.changeFromPaper.makerName', optional: true}),
+      ),
+      makerSignedOn,
+    },
+    adapt: (row) => (hasExternalReceivingParty(row) ? {} : {makerName: null}),
     async widgets(row, t, ctx) {
       const {signer} = await createSignerSuggestions(deps, 'agreement-signed')(row, t, ctx)
       return {signer: {...signer, label: 'agreement.fromPaper.signer'}}
     },
-    values: (row) => (row.receiverName ? {signer: row.receiverName} : {}),
+    async values(row) {
+      const {makerName, receiverName} = await withExpectedStandIn(deps, deps.db, row, findPrintedOrExpectedSigner)
+      return {makerName, ...(receiverName && {signer: receiverName})}
+    },
     version: (row) => row.version,
     page: async (row, t) => ({callout: await withDeviations(deps, row, t, null)}),
     check: validateSigningOrder,

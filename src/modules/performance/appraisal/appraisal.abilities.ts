@@ -1,4 +1,5 @@
 import type {Abilities, ConditionSource, DefineAbilities, Office} from '#core'
+import {hasActorLeft} from '#modules/personnel'
 import {excludeFormerUnitRecords, getServingOfficialId} from '../actor-links.store.ts'
 import type {AppraisalRoundState, AppraisalState} from './tables.ts'
 
@@ -76,8 +77,11 @@ export const appraisalAbilities: DefineAbilities = ({actor, allow, forbid, has, 
   forbid('read', 'AppraisalResult', {...own, state: {$in: unreleasedStates}})
   allow('read', 'AppraisalResult', {...own, state: {$in: resultReleasedAppraisalStates}})
   allow('read', 'Appraisal', own)
-  allow(['read', 'self-assess'], 'AppraisalShare', own)
-  allow('develop', 'Appraisal', {...own, state: {$in: unreleasedStates}})
+  allow('read', 'AppraisalShare', own)
+  if (!hasActorLeft(tied)) {
+    allow('self-assess', 'AppraisalShare', own)
+    allow('develop', 'Appraisal', {...own, state: {$in: unreleasedStates}})
+  }
   allow('acknowledge', 'Appraisal', {...own, state: 'told'})
   allow('grieve', 'Appraisal', {...own, state: {$in: resultReleasedAppraisalStates}})
   allow(['read', 'withdraw'], 'AppraisalGrievance', own)

@@ -20,12 +20,12 @@ import {
 import {
   countAppraisalSegmentsAwaitingAssessor,
   countAppraisalSegmentsAwaitingOfficial,
-  countOpenAppraisalSteps,
   countPendingAppraisals,
+  listOpenAppraisalSteps,
   type PendingAppraisalCount,
 } from './tasks.store.ts'
 
-type OpenSteps = Awaited<ReturnType<typeof countOpenAppraisalSteps>>[number]
+type OpenSteps = Awaited<ReturnType<typeof listOpenAppraisalSteps>>[number]
 
 /**
  * Lists the user's appraisal tasks as official, appraiser, reviewer or HR. A step is one counted row, because a
@@ -95,7 +95,7 @@ export const appraisalDeadlines = defineDeadlineSource(
     audienceWithPermission('edit', roundSubject),
   ),
   {
-    list: ({db, clock}) => countOpenAppraisalSteps(db, clock.today()),
+    list: ({db, clock}) => listOpenAppraisalSteps(db, clock.today()),
     toTasks: listAppraisalTasks,
     // The briefing leaves out the steps of single appraisals, because hundreds of them would swamp its total.
   },

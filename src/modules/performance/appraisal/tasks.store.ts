@@ -223,38 +223,42 @@ export async function countPendingAppraisals(
   return toPendingCount(await formsDue[action](db, {rows: visible(ability, action, 'Appraisal', 'appraisal')}))
 }
 
+const queryOpenSegmentSteps = cachedQuery((db: Reader, {today}: {today: Day}) =>
+  openShares(db, sqlTrue, today).select(['appraisalShare.state', 'agreedBy', 'scoredBy']).distinct(),
+)
+
+/** Asks each round whether it has an appraisal at each step, so that the time does not grow with the appraisals. */
+const queryOpenFormSteps = cachedQuery((db: Reader) =>
+  (['scored', 'forwarded', 'reviewed', 'told'] as const)
+    .map((state) =>
+      db
+        .selectFrom('appraisalRound')
+        .select([sql.lit(state).as('state'), 'reviewedBy', 'acknowledgedBy'])
+        .where(({exists, selectFrom}) =>
+          exists(
+            selectFrom('appraisal')
+              .select('appraisal.roundId')
+              .whereRef('appraisal.roundId', '=', 'appraisalRound.id')
+              .where('appraisal.state', '=', state),
+          ),
+        ),
+    )
+    .reduce((all, step) => all.unionAll(step)),
+)
+
 /**
- * Counts the open steps of all appraisals by unit, status and due date, without checking permissions. The status is that
+ * Lists the steps at which any appraisal is open, with their due dates, without checking permissions. The status is that
  * of a segment or of a whole appraisal.
  */
-export const countOpenAppraisalSteps = cached(async (db: Reader, today: Day) => {
-  const [ofShares, ofForms] = await Promise.all([
-    openShares(db, sqlTrue, today)
-      .innerJoin('appraisal', 'appraisal.id', 'appraisalShare.appraisalId')
-      .select(({fn}) => ['appraisal.unitId', 'appraisalShare.state', 'agreedBy', 'scoredBy', fn.countAll().as('count')])
-      .groupBy(['appraisal.unitId', 'appraisalShare.state', 'agreedBy', 'scoredBy'])
-      .execute(),
-    db
-      .selectFrom('appraisal')
-      .innerJoin('appraisalRound', 'appraisalRound.id', 'appraisal.roundId')
-      .select(({fn}) => [
-        'appraisal.unitId',
-        'appraisal.state',
-        'reviewedBy',
-        'acknowledgedBy',
-        fn.countAll().as('count'),
-      ])
-      .where('appraisal.state', 'in', ['scored', 'forwarded', 'reviewed', 'told'])
-      .groupBy(['appraisal.unitId', 'appraisal.state', 'reviewedBy', 'acknowledgedBy'])
-      .execute(),
-  ])
+export const listOpenAppraisalSteps = cached(async (db: Reader, today: Day) => {
+  const [ofSegments, ofForms] = await Promise.all([queryOpenSegmentSteps(db, {today}), queryOpenFormSteps(db, {})])
   return [
-    ...ofShares.map((row) => ({...row, dueOn: row.state === 'agreeing' ? row.agreedBy : row.scoredBy})),
-    ...ofForms.map((row) => ({
-      ...row,
-      dueOn: row.state === 'scored' || row.state === 'forwarded' ? row.reviewedBy : row.acknowledgedBy,
+    ...ofSegments.map(({state, agreedBy, scoredBy}) => ({state, dueOn: state === 'agreeing' ? agreedBy : scoredBy})),
+    ...ofForms.map(({state, reviewedBy, acknowledgedBy}) => ({
+      state,
+      dueOn: state === 'scored' || state === 'forwarded' ? reviewedBy : acknowledgedBy,
     })),
-  ].map(({unitId, state, dueOn, count}) => ({unitId, state, dueOn, count: Number(count)}))
+  ]
 })
 
 /** Counts a round's appraisals by status. */

@@ -2,7 +2,12 @@
 // even through a chain of appraisers.
 import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound} from '#lib'
-import {findDepartedOfficialIds, findOfficialsByName, provinceOfUnit} from '#modules/personnel'
+import {
+  findDepartedOfficialIds,
+  findOfficialsByName,
+  formatNameWithPositionNumber,
+  provinceOfUnit,
+} from '#modules/personnel'
 import {scheduleJob} from '#services/jobs'
 import {addDays} from '#thai'
 import {field, type Input} from '#web'
@@ -50,7 +55,7 @@ async function requireOfficialIdByName(db: Reader, unitId: string, typed: string
   const [only, other] = matches
   if (!only) throw invalidField('assessor', 'appraisal.problem.nobody', {name: typed})
   if (other) {
-    const which = matches.map((each) => `${each.name} (${each.positionNumber ?? '-'})`).join(', ')
+    const which = matches.map(formatNameWithPositionNumber).join(', ')
     throw invalidField('assessor', 'appraisal.problem.several', {which})
   }
   return only.id

@@ -1,4 +1,4 @@
-import type {Reader} from '#core'
+import {cachedQuery, type Reader} from '#core'
 import {fiscalYearEndSql, unitNameOn} from '#modules/personnel'
 import {indicatorValueScale, multiplyDivideRounded} from '../decimal.ts'
 import {parseIndicatorFraction} from '../indicator/measurement.ts'
@@ -23,6 +23,38 @@ function assessedFigures(
   }
 }
 
+const queryCascadedResults = cachedQuery(
+  (db: Reader, {agreementIds, period}: {agreementIds: string[]; period: number}) =>
+    db
+      .selectFrom('indicator as parent')
+      .innerJoin('indicator', 'indicator.parentId', 'parent.id')
+      .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
+      .innerJoin('unit', 'unit.id', 'agreement.unitId')
+      .leftJoin('agreementReport as report', (join) =>
+        join
+          .onRef('report.agreementId', '=', 'agreement.id')
+          .on('report.period', '=', period)
+          .on('report.sentOn', 'is not', null),
+      )
+      .leftJoin('indicatorResult as result', (join) =>
+        join.onRef('result.indicatorId', '=', 'indicator.id').onRef('result.period', '=', 'report.period'),
+      )
+      .select(['parent.id as parentId', 'indicator.id', 'indicator.weight', 'indicator.measure', 'indicator.direction'])
+      .select([
+        'agreement.level',
+        'agreement.unitId',
+        'agreement.officialId',
+        'agreement.makerName',
+        unitNameOn('unit', fiscalYearEndSql('agreement.fiscalYear')).as('unitName'),
+      ])
+      .select(['result.id as resultId', 'result.score', 'result.value', 'result.numerator', 'result.denominator'])
+      .select(['result.assessedValue', 'indicator.fraction'])
+      .where('parent.agreementId', 'in', agreementIds)
+      .where('indicator.weight', '>', 0)
+      .where('agreement.state', 'in', ['signed', 'half-signed'])
+      .orderBy('agreement.id'),
+)
+
 /**
  * Loads, by parent indicator ID, the cascaded indicators with their submitted results for a period. No permission
  * filter applies, so that every user gets the same combined figure.
@@ -32,35 +64,7 @@ export async function loadCascadedResults(
   agreementIds: string[],
   period: number,
 ): Promise<Map<string, CascadedResult[]>> {
-  const rows = await db
-    .selectFrom('indicator as parent')
-    .innerJoin('indicator', 'indicator.parentId', 'parent.id')
-    .innerJoin('agreement', 'agreement.id', 'indicator.agreementId')
-    .innerJoin('unit', 'unit.id', 'agreement.unitId')
-    .leftJoin('agreementReport as report', (join) =>
-      join
-        .onRef('report.agreementId', '=', 'agreement.id')
-        .on('report.period', '=', period)
-        .on('report.sentOn', 'is not', null),
-    )
-    .leftJoin('indicatorResult as result', (join) =>
-      join.onRef('result.indicatorId', '=', 'indicator.id').onRef('result.period', '=', 'report.period'),
-    )
-    .select(['parent.id as parentId', 'indicator.id', 'indicator.weight', 'indicator.measure', 'indicator.direction'])
-    .select([
-      'agreement.level',
-      'agreement.unitId',
-      'agreement.officialId',
-      'agreement.makerName',
-      unitNameOn('unit', fiscalYearEndSql('agreement.fiscalYear')).as('unitName'),
-    ])
-    .select(['result.id as resultId', 'result.score', 'result.value', 'result.numerator', 'result.denominator'])
-    .select(['result.assessedValue', 'indicator.fraction'])
-    .where('parent.agreementId', 'in', agreementIds)
-    .where('indicator.weight', '>', 0)
-    .where('agreement.state', 'in', ['signed', 'half-signed'])
-    .orderBy('agreement.id')
-    .execute()
+  const rows = await queryCascadedResults(db, {agreementIds, period})
   const carriers = rows.map(({makerName, unitName, resultId, score, assessedValue, fraction, ...row}) => ({
     ...row,
     ...(assessedValue !== null && assessedFigures(assessedValue, row.denominator, {...row, fraction})),

@@ -1,23 +1,13 @@
 import {type Caller, type Deps, type Translate, translator} from '#core'
-import {orNotFound} from '#lib'
-import {
-  buildApprovalRequest,
-  describeDocumentRequests,
-  listRequestDifferences,
-  parseDecisionContent,
-  toDocumentView,
-} from '#services/approvals'
-import {loadTimeline} from '#services/history'
+import {loadYearlyDocumentPage} from '#services/approvals'
 import type {Lang} from '#thai'
-import {callout, loadRecordPanels, pageHead} from '#web'
+import {callout, pageHead} from '#web'
 import {agreementsPath} from '../agreement/agreement.ts'
-import {agreementClosingApprovalKind} from './closing.paper.ts'
-import {listClosingApprovalRequests} from './closing.store.ts'
+import {yearlyClosing} from './closing.actions.ts'
 import {listYearEndScoreWarnings, readAgencyScores} from './closing.text.ts'
 import {
   type AgreementClosing,
   closingPath,
-  closingSubject,
   formatAgreementClosingTitle,
   resultNoticePath,
   type YearEndClosingKey,
@@ -35,31 +25,16 @@ export async function closingPage(deps: Deps, caller: Caller, closing: Agreement
   const {db} = deps
   const {id} = closing
   const t = translator(lang)
-  const path = closingPath(id)
-  const requests = await listClosingApprovalRequests(db, id)
-  const {open, approved} = requests
-  const current = open ?? approved[0]
-  const document = current
-    ? parseDecisionContent(current)
-    : orNotFound(await buildApprovalRequest(db, agreementClosingApprovalKind, id)).document
-  const differences = current ? await listRequestDifferences(deps, db, current) : []
+  const {model, isOpen, isDraft, differences} = await loadYearlyDocumentPage(deps, caller, yearlyClosing, closing, lang)
   const {agencies} = await readAgencyScores(db, closing)
-  const history = await loadTimeline(deps, caller, closingSubject, id, lang)
   return {
     ...pageHead(formatAgreementClosingTitle(closing, t), ...buildAgreementClosingCrumbs(closing, t)),
-    ...describeDocumentRequests(requests, path, t),
-    fromPaper: open ? null : `${path}/from-paper`,
+    ...model,
+    fromPaper: isOpen ? null : `${closingPath(id)}/from-paper`,
     callouts: [
-      ...buildWarningCallout(
-        t('agreementClosing.changed'),
-        differences.map(({key, values}) => t(key, values)),
-      ),
-      ...buildWarningCallout(t('agreementClosing.gaps'), current ? [] : await listYearEndScoreWarnings(db, id, t)),
+      ...buildWarningCallout(t('agreementClosing.changed'), differences),
+      ...buildWarningCallout(t('agreementClosing.gaps'), isDraft ? await listYearEndScoreWarnings(db, id, t) : []),
     ],
-    document: toDocumentView(document),
     notices: agencies.map(({agreement, name}) => ({name, href: resultNoticePath(agreement.id)})),
-    panels: await loadRecordPanels(deps, caller, {subject: closingSubject, id}, lang),
-    history: history.events,
-    allHistory: history.all,
   }
 }

@@ -1,10 +1,15 @@
 // The approval request for the year-end score sheet (closing sheet), and each agency's printed result notice.
 import {type Reader, translator} from '#core'
-import {type ApprovalKind, listDecisionSteps, toDocumentView, yearlyDocumentApprovalRoutes} from '#services/approvals'
-import {readSignatureLines} from '#services/documents'
+import {
+  type ApprovalKind,
+  buildYearlyApprovalHooks,
+  buildYearlyAuthorGuard,
+  readApprovingSignature,
+  toDocumentView,
+} from '#services/approvals'
 import {type Day, fiscalYearEnd, formatDay} from '#thai'
 import {agreementPath} from '../agreement/agreement.ts'
-import {proposeAgreementClosing} from './closing.actions.ts'
+import {yearlyClosing} from './closing.actions.ts'
 import {
   type FinalScore,
   findAgreementClosing,
@@ -42,31 +47,19 @@ export const buildResultNoticePrintout = (
  */
 export async function readSignedResultNotice(db: Reader, {agreementId, decisionId, closedOn}: FinalScore) {
   const frozen = (await listResultNoticeSnapshots(db, decisionId)).find((row) => row.agreementId === agreementId)
-  const step = (await listDecisionSteps(db, decisionId)).findLast(({outcome}) => outcome === 'approve')
+  const signed = await readApprovingSignature(db, decisionId)
   return (
     frozen &&
-    buildResultNoticePrintout(
-      agreementId,
-      readResultNoticeJson(frozen.notice),
-      readSignatureLines(step?.signature ?? '[]'),
-      closedOn,
-    )
+    buildResultNoticePrintout(agreementId, readResultNoticeJson(frozen.notice), signed?.signature ?? [], closedOn)
   )
 }
 
 export const agreementClosingApprovalKind: ApprovalKind = {
+  ...buildYearlyApprovalHooks(yearlyClosing),
   label: 'agreementClosing.one',
-  subject: closingSubject,
-  routes: yearlyDocumentApprovalRoutes,
   href: closingPath,
   draw: buildClosingApprovalDocument,
-  propose: proposeAgreementClosing,
-  // The text of the year-end score sheet stays editable after approval. Such edits apply to the next amendment of the
-  // sheet.
-  async requireAuthor(_, db, {ability}, id) {
-    const {unitId} = await agreementClosings.require(db, ability, id, 'propose')
-    return {record: {subject: closingSubject, subjectId: id, unitId}, href: closingPath(id), stage: 'draft'}
-  },
+  requireAuthor: buildYearlyAuthorGuard(agreementClosings, closingSubject, closingPath),
   async earliestDay(db, id) {
     const closing = await findAgreementClosing(db, {id})
     return closing && fiscalYearEnd(closing.fiscalYear)
@@ -80,11 +73,4 @@ export const agreementClosingApprovalKind: ApprovalKind = {
       model: buildResultNoticePrintout(agreementId, readResultNoticeJson(notice), signature),
     }))
   },
-  ended: async (tx, id, {state}) =>
-    agreementClosings.tell(
-      tx,
-      await agreementClosings.locked(tx, id, null),
-      state === 'approved' ? 'approved' : 'returned',
-    ),
-  reopen: async (tx, id) => agreementClosings.tell(tx, await agreementClosings.locked(tx, id, null), 'proposed'),
 }

@@ -1,21 +1,20 @@
 import {can, type Deps} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {addYearlyDocumentApprovalForms, requestDocumentName} from '#services/approvals'
-import {buildDraftLinksNotice, showDocument, showDraftDocument} from '#services/documents'
+import {addYearlyDocumentApprovalForms, findExpectedSigner, offerRequestSigners} from '#services/approvals'
+import {showDocument, showDraftDocument} from '#services/documents'
 import {type Ctx, createRecordByIdLoader, formGroup, type PageRouteRegistrar, show} from '#web'
 import {loadRequestedAgreement} from '../agreement/load-agreement.routes.ts'
 import {scoreAgreements} from '../dashboard/scoring.ts'
 import {loadAgreementScoringData} from '../dashboard/year.store.ts'
 import {loadAgreementYearContext} from '../dashboard/year-context.ts'
-import {beginAgreementClosing, proposeAgreementClosing} from './closing.actions.ts'
+import {beginAgreementClosing, yearlyClosing} from './closing.actions.ts'
 import {buildAgreementClosingCrumbs, closingPage} from './closing.page.ts'
 import {buildResultNoticePrintout, readSignedResultNotice, resultNoticeView} from './closing.paper.ts'
-import {buildResultNotice, listYearEndScoreWarnings} from './closing.text.ts'
+import {findAgreementClosing} from './closing.store.ts'
+import {buildResultNotice} from './closing.text.ts'
 import {
-  type AgreementClosing,
   agreementClosingApprovalKindName,
-  agreementClosingOnPaperKind,
   agreementClosings,
   closingPath,
   closingSubject,
@@ -48,19 +47,14 @@ export const closingRoutes: PageRouteRegistrar = (router, deps) => {
     show(ctx, deps, 'performance/closing/show', page)
   })
   router.get(resultNoticePath(':id'), (ctx) => showNotice(ctx, deps))
-  addYearlyDocumentApprovalForms<AgreementClosing>(router, deps, {
+  addYearlyDocumentApprovalForms(router, deps, yearlyClosing, {
     path,
     messages,
-    subject: closingSubject,
-    signedAct: agreementClosingOnPaperKind,
     load: createRecordByIdLoader(deps, agreementClosings, 'propose'),
     above: (row, t) => [
       ...buildAgreementClosingCrumbs(row, t),
       {label: formatAgreementClosingTitle(row, t), href: closingPath(row.id)},
     ],
-    draftLinks: ({id}, t) => buildDraftLinksNotice(t, requestDocumentName(agreementClosingApprovalKindName), id),
-    warnings: ({id}, t) => listYearEndScoreWarnings(deps.db, id, t),
-    propose: proposeAgreementClosing,
   })
 }
 
@@ -69,16 +63,22 @@ export const closingRoutes: PageRouteRegistrar = (router, deps) => {
  * notice is shown as a draft until the year-end score sheet is signed.
  */
 async function showNotice(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id, level, unitName} = await loadRequestedAgreement(ctx, deps)
+  const {id, level, unitName, fiscalYear} = await loadRequestedAgreement(ctx, deps)
   const read = await loadAgreementScoringData(deps.db, ctx.state.caller.ability, {ids: [id]})
   const [scored] = scoreAgreements(read, deps.clock.today())
   if (!scored || level !== 'agency') throw notFound()
   if (scored.final)
     return showDocument(ctx, deps, resultNoticeView, orNotFound(await readSignedResultNotice(deps.db, scored.final)))
+  const unitId = orNotFound(await findRootUnitId(deps.db))
+  const closing = await findAgreementClosing(deps.db, {unitId, fiscalYear})
+  const toSign = {matter: agreementClosingApprovalKindName, subjectId: closing?.id ?? unitId, unitId}
+  const signers = closing ? await offerRequestSigners(ctx, deps, toSign) : []
+  const {lines} = await findExpectedSigner(deps, deps.db, toSign)
   await showDraftDocument(
     ctx,
     deps,
     resultNoticeView,
-    buildResultNoticePrintout(id, buildResultNotice({...scored, name: unitName}), []),
+    buildResultNoticePrintout(id, buildResultNotice({...scored, name: unitName}), lines),
+    signers,
   )
 }

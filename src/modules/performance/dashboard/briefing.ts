@@ -22,7 +22,7 @@ export const agreementBriefingItems: NonNullable<Module['briefing']> = async ({d
   const list = 'monday.list.indicators'
   const year = lastYear[0]?.agreement.fiscalYear
   const row = year
-    ? {text: {key: 'monday.of', values: {list, of: String(year)}}, note, href: `${href}?year=${year}`, count}
+    ? {text: {key: 'monday.ofYear', values: {list, year}}, note, href: `${href}?year=${year}`, count}
     : {text: {key: list}, note, href, count}
   const lines = outdated.map(({agreementId, period}) => ({
     text: {key: 'agreement.outdated.list'},

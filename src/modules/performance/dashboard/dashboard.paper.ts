@@ -72,6 +72,7 @@ export function dashboardSheet(
   return {
     name: title,
     sheet: String(year),
+    keepsStoredValues: true,
     headings: [
       of('agency.title'),
       t('cascade.level.title'),

@@ -4,7 +4,7 @@
 import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type Ctx, getPageViewerContext, type PageViewerContextWithActor, parseQueryParams} from '#web'
 import {agreementsPath, formatResponsiblePartyName} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
@@ -24,10 +24,11 @@ export async function loadAgreementYearContext(ctx: Ctx, deps: Deps): Promise<Ag
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
   const yearParam = parseQueryParams(ctx).year ?? ''
-  const directory = await unitDirectory(deps.db)
+  const year = /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today)
+  const directory = await unitDirectory(deps.db, fiscalYearEnd(year))
   return {
     ...reader,
-    year: /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today),
+    year,
     nameOf: (agreement) => formatResponsiblePartyName(agreement, directory.get(agreement.unitId)?.label),
   }
 }

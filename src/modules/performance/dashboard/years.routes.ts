@@ -3,6 +3,7 @@ import {orNotFound} from '#lib'
 import {type Ctx, idParam, pageHead, type Routes, show} from '#web'
 import {buildGaugeChart} from '#web/charts'
 import {agreementPath, agreementsPath} from '../agreement/agreement.ts'
+import {formatShortAgreementTitle} from '../agreement/agreement-crumbs.ts'
 import {formatDecimal, formatScore, formatWeight} from '../decimal.ts'
 import {frameworkName} from '../framework/framework.ts'
 import {highestScore} from '../indicator/score.ts'
@@ -63,16 +64,18 @@ function yearsPage(of: ScoredAgreement, years: readonly ScoredAgreement[], reade
   return {
     ...pageHead(
       title,
-      {label: t('dashboard.tabs.label'), href: agreementsPath},
-      {label: `${name} ${of.agreement.fiscalYear}`, href: agreementPath(of.agreement.id)},
+      {label: t('agreement.many'), href: agreementsPath},
+      {label: formatShortAgreementTitle({...of.agreement, unitName: name}, t), href: agreementPath(of.agreement.id)},
     ),
     lead: t('dashboard.comparison.lead', {name, framework: frameworkName(of.agreement.framework, lang)}),
     years: totals,
-    cautions: years.flatMap((each) => listScoreCaveats(each, t).map((text) => `${each.agreement.fiscalYear}: ${text}`)),
+    cautions: years.flatMap((each) =>
+      listScoreCaveats(each, t).map((text) => `${t('date.fy', {year: each.agreement.fiscalYear})}: ${text}`),
+    ),
     chart: buildGaugeChart(
       t('dashboard.comparison.share'),
       totals.map(({year, href, score, period, share, shareSaid}) => ({
-        label: period ? `${year} · ${period}` : String(year),
+        label: [t('date.shortFy', {year}), period].filter(Boolean).join(' · '),
         href,
         value: score ? `${shareSaid} (${score})` : shareSaid,
         width: share,

@@ -5,6 +5,7 @@ import {type ImportTarget, periodSheetName} from '#lib/tables'
 import {
   buildImportFormOptions,
   buildImportPanel,
+  checkImportConfirmation,
   findUploadedTable,
   formatColumnProblem,
   parsePreviewVersion,
@@ -289,8 +290,12 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   const writes = can(ability, row.what === indicatorImportKind ? 'draft' : 'report', 'Agreement', agreement)
   if (!writes) throw notFound()
+  const page = previewPage(agreement, row, writes, getPageViewerContext(ctx, deps))
   show(ctx, deps, 'performance/import/preview', {
-    ...previewPage(agreement, row, writes, getPageViewerContext(ctx, deps)),
+    ...page,
+    blocked:
+      page.apply &&
+      (await checkImportConfirmation(ctx, deps, (tx) => applyAgreementImport(tx, agreement.id, id, null))),
     reading: buildImportPanel(ctx, await findUploadedTable(deps, id), row.state === 'read'),
   })
 }

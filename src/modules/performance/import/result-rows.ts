@@ -1,6 +1,6 @@
 import {langs, translator} from '#core'
 import type {Problem} from '#lib'
-import {cleanCell, decodeRowPosition, type ParsedTable, type TableRow} from '#lib/tables'
+import {buildAcceptedWordsHint, cleanCell, decodeRowPosition, type ParsedTable, type TableRow} from '#lib/tables'
 import {collectColumnProblems} from '#services/imports'
 import {calculateResultValue, listImplausibleResultWarnings, type ResultCalculationBasis} from '../indicator/figures.ts'
 import {indicatorResultFields, numeratorDenominatorFields} from '../indicator/indicator.fields.ts'
@@ -31,6 +31,12 @@ function normaliseYesNo(text: string): string {
   if (means('layout.yes', yes)) return 'yes'
   return means('layout.no', no) ? 'no' : text
 }
+
+/** The error for any other word. It names the words of the template, which is always in Thai. */
+const unknownAnswerProblem = (): Problem => ({
+  field: 'value',
+  message: buildAcceptedWordsHint(['layout.yes', 'layout.no'].map((key) => ({label: translator('th')(key)}))),
+})
 
 /**
  * Parses a row's numerator and denominator. The workbook is prefilled with both the result and these two figures, and
@@ -78,7 +84,7 @@ export function parseResultRows({rows, reading}: ParsedTable, grid: ResultGrid):
     const wrong: Problem[] = [
       ...(indicator ? [] : [{field: 'name', message: {key: 'agreementImport.unknownIndicator'}}]),
       ...(indicator && seen.has(indicator.id) ? [{field: 'name', message: {key: 'agreementImport.twice'}}] : []),
-      ...parsed.problems,
+      ...parsed.problems.map((each) => (isAnswer && each.field === 'value' ? unknownAnswerProblem() : each)),
       ...inParts,
       ...(known && parsed.data && row.problems.length + inParts.length === 0
         ? validateIndicatorResult(known, {...parsed.data, ...figures, notDue})

@@ -187,7 +187,7 @@ export function ownIndicatorsPage(rows: readonly OwnedIndicatorRow[], {actor, to
     targets: formatIndicatorTargets(row, t),
   }))
   const columns: Column<(typeof items)[number]>[] = [
-    {label: 'agreement.field.fiscalYear', of: ({year}) => String(year)},
+    {label: 'list.fiscalYear', of: ({year}) => t('date.fy', {year})},
     {label: 'agreement.field.weight', of: ({weight}) => weight, as: 'number'},
     {label: 'agreement.field.targets', of: ({targets}) => targets},
   ]

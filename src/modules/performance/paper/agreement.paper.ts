@@ -1,10 +1,16 @@
 // The printed performance agreement (คำรับรองการปฏิบัติราชการ), with its indicators on a landscape page. Official
 // documents are always in Thai.
 
-import {type Reader, translator} from '#core'
+import {type Deps, type Reader, translator} from '#core'
 import {readJson} from '#lib'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {findOpenDecision, listPartySignatures} from '#services/approvals'
+import {
+  findExpectedSigner,
+  findOpenDecision,
+  findPendingSigner,
+  listPartySignatures,
+  type RequestDocument,
+} from '#services/approvals'
 import {
   blockToPlainLines,
   type DocumentBody,
@@ -14,10 +20,17 @@ import {
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatDay, isSameName} from '#thai'
-import {agreementPath, agreementSubject, getAgreementSigners} from '../agreement/agreement.ts'
+import {
+  agreementDocumentType,
+  agreementPath,
+  agreementSubject,
+  getAgreementSigners,
+  hasExternalReceivingParty,
+} from '../agreement/agreement.ts'
 import {listAgreementChanges} from '../agreement/change.store.ts'
 import {buildAgreementClauses, requireAgreementAuthor} from '../agreement/clauses.ts'
 import {formatIndicatorNumber, formatWeight, scoreUnitsPerPoint} from '../decimal.ts'
+import {getFrameworkVersion} from '../framework/framework.ts'
 import {describeIndicatorMeasurement} from '../indicator/measurement.ts'
 import {levelPointsByScale} from '../indicator/score.ts'
 import type {AgreementTable, IndicatorTable} from '../tables.ts'
@@ -60,6 +73,30 @@ async function withActualSigners(db: Reader, agreement: AgreementTable): Promise
   return signed
 }
 
+/** Describes an agreement for the choice of its signer. Returns null if the printout offers no choice. */
+export function describeAgreementToSign(agreement: AgreementTable): RequestDocument | null {
+  const {id, state, unitId, framework, fiscalYear} = agreement
+  const isGovernorsDraft = state === 'draft' && getFrameworkVersion(framework, fiscalYear).receiver.side !== 'head'
+  return state === 'proposed' || isGovernorsDraft ? {matter: agreementDocumentType, subjectId: id, unitId} : null
+}
+
+/**
+ * Returns an unsigned agreement with the person who is expected to sign last on a party's behalf.
+ * @param findSigner finds that person, by default for the next printout
+ */
+export async function withExpectedStandIn(
+  deps: Deps,
+  db: Reader,
+  agreement: AgreementTable,
+  findSigner = findExpectedSigner,
+): Promise<AgreementTable> {
+  const toSign = describeAgreementToSign(agreement)
+  const signer = toSign && (await (agreement.state === 'draft' ? findSigner : findPendingSigner)(deps, db, toSign))
+  if (!signer?.name || signer.capacity === 'holder') return agreement
+  const party = hasExternalReceivingParty(agreement) ? 'maker' : 'receiver'
+  return {...agreement, [`${party}Name`]: signer.name, [`${party}Post`]: signer.lines.slice(1).join(' ')}
+}
+
 /**
  * Returns the ID of the approval request that stores the agreement's text as it was submitted, or null for a draft.
  * Later amendments to the indicators do not change that text.
@@ -72,12 +109,12 @@ async function freezingRequestId(db: Reader, {id, state, decisionId}: AgreementT
 export const agreementDocumentTemplate: DocumentTemplate = {
   name: 'performance-agreement',
   view: 'performance/paper/agreement',
-  async draw(_deps, db, id, on) {
+  async draw(deps, db, id, on) {
     const found = await loadAgreementWithIndicators(db, id)
     if (!found) return null
     const {officialId, unitId, makerName} = found.agreement
     const name = (await loadUnitDirectoryOnDate(db, on)).get(unitId)?.label ?? makerName
-    const signed = await withActualSigners(db, found.agreement)
+    const signed = await withExpectedStandIn(deps, db, await withActualSigners(db, found.agreement))
     const {document, wording} = buildAgreementClauses(signed, [])
     const requestId = await freezingRequestId(db, signed)
     const body = (await loadBodyWithCustomWording(db, wording, id, {requestId})) ?? document

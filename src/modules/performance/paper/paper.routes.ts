@@ -1,7 +1,9 @@
 import {can, type Deps} from '#core'
 import {notFound, readJson} from '#lib'
 import {unitDirectory} from '#modules/personnel'
+import {offerRequestSigners} from '#services/approvals'
 import {showDocument, showIssuedDocument, signerNote} from '#services/documents'
+import {fiscalYearEnd} from '#thai'
 import {type Ctx, idParam, type Routes, translatorFor} from '#web'
 import {findVisibleAgreement} from '../agreement/agreement.store.ts'
 import {agreementPath} from '../agreement/agreement.ts'
@@ -9,7 +11,7 @@ import {validateIndicatorsForSigning} from '../indicator/indicator.ts'
 import {formatOutdatedReportWarning} from '../report/outdated.ts'
 import {formatReportVerification} from '../report/report.page.ts'
 import {listOutdatedReports} from '../report/report.store.ts'
-import {agreementDocumentTemplate} from './agreement.paper.ts'
+import {agreementDocumentTemplate, describeAgreementToSign} from './agreement.paper.ts'
 import {loadAgreementWithIndicators, loadPeriodReportAndResults} from './paper.store.ts'
 import {agreementReportTemplate, buildAgreementReportDocument} from './report.paper.ts'
 
@@ -21,6 +23,8 @@ export function agreementDocumentRoutes(router: Routes, deps: Deps): void {
     const drafting = agreement.signedOn === null
     const problems = drafting ? validateIndicatorsForSigning(indicators, agreement.scale) : []
     const since = problems.map(({message}) => signerNote(translatorFor(ctx), message))
+    const toSign = describeAgreementToSign(agreement)
+    if (toSign) since.push(...(await offerRequestSigners(ctx, deps, toSign)))
     await showIssuedDocument(ctx, deps, agreementDocumentTemplate, agreement.id, {drafting, since})
   })
   router.get(`${one}/reports/:period/print`, async (ctx) => {
@@ -54,7 +58,7 @@ async function loadAgreementForPrint(ctx: Ctx, deps: Deps) {
   const seen = await findVisibleAgreement(deps.db, ability, id)
   const found = seen && (await loadAgreementWithIndicators(deps.db, id))
   if (!found) throw notFound()
-  const directory = await unitDirectory(deps.db)
+  const directory = await unitDirectory(deps.db, fiscalYearEnd(found.agreement.fiscalYear))
   const {officialId, makerName, unitId} = found.agreement
   return {...found, unit: officialId === null ? (directory.get(unitId)?.label ?? makerName) : makerName}
 }

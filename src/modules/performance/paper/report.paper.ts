@@ -3,7 +3,7 @@
 
 import type {Deps, Reader} from '#core'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {findOfficeHolderName} from '#services/approvals'
+import {listDocumentSigners} from '#services/approvals'
 import {type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
 import {agreementPath} from '../agreement/agreement.ts'
 import {formatOptionalScore} from '../agreement/agreements.page.ts'
@@ -37,22 +37,36 @@ type ReportPayload = {
   results: readonly IndicatorResultTable[]
   report: AgreementReportTable | undefined
   unit: string
-  signer?: string | undefined
+  /** `post` is set for someone who signs on the head's behalf. */
+  signer?: {name: string; post?: string} | undefined
 }
 
 /**
- * Finds a report's signer: the person who signed it on paper, or else the post holder on the submission date, because
- * the head may have changed since the agreement.
+ * Finds a report's signer: the person who signed it on paper, or else the usual signer on the submission date, because
+ * the head may have changed since the agreement. A report from before the archive was never printed for a delegate.
  */
-async function findReportSigner(deps: Deps, db: Reader, agreement: AgreementTable, {id, sentOn}: AgreementReportTable) {
-  const signer = await findAgreementPaperSigner(db, agreement.id, id)
-  if (signer || agreement.officialId) return signer ?? agreement.makerName
-  const heads = listUnitHeadRoles(await loadUnitDirectoryOnDate(db), agreement.unitId)
-  for (const office of agreement.level === 'province' ? (['governor'] as const) : heads) {
-    const name = await findOfficeHolderName(deps, db, office, agreement.unitId, sentOn ?? undefined)
-    if (name) return name
-  }
-  return undefined
+async function findReportSigner(
+  deps: Deps,
+  db: Reader,
+  agreement: AgreementTable,
+  {id, sentOn}: AgreementReportTable,
+  isEarlier: boolean,
+) {
+  const {unitId, level, officialId, makerName} = agreement
+  const onPaper = await findAgreementPaperSigner(db, agreement.id, id)
+  if (onPaper || officialId) return {name: onPaper ?? makerName}
+  const heads = listUnitHeadRoles(await loadUnitDirectoryOnDate(db), unitId)
+  const [office = 'governor', ...others] = level === 'province' ? [] : heads
+  const signers = await listDocumentSigners(deps, db, {
+    offices: [office, ...others],
+    unitId,
+    matter: 'performance-documents',
+    day: sentOn,
+    isBarred: ({capacity}) => isEarlier && capacity === 'delegated',
+  })
+  const signer = signers.find(({name}) => name)
+  if (!signer?.name) return undefined
+  return {name: signer.name, ...(signer.capacity !== 'holder' && {post: signer.lines.slice(1).join(' ')})}
 }
 
 export const agreementReportTemplate: DocumentTemplate = {
@@ -66,7 +80,7 @@ export const agreementReportTemplate: DocumentTemplate = {
     const {officialId, unitId, makerName} = found.agreement
     const unit = (officialId === null && (await loadUnitDirectoryOnDate(db, on)).get(unitId)?.label) || makerName
     const {results} = await loadPeriodReportAndResults(db, agreementId, period)
-    const signer = await findReportSigner(deps, db, found.agreement, report)
+    const signer = await findReportSigner(deps, db, found.agreement, report, on !== undefined)
     const model = buildAgreementReportDocument({...found, results, report, period, unit, signer})
     return {model, named: officialId === null ? [{kind: 'Unit', id: unitId, name: unit}] : []}
   },
@@ -92,7 +106,9 @@ export function buildAgreementReportDocument({
   const {fiscalYear, scale, makerName, makerPost} = agreement
   // The agreement's original signer may have had a job title such as 'acting for X'. If someone else signs this report,
   // drop the 'acting for' part and print only X.
-  const post = signer === makerName ? makerPost : makerPost.replace(/^.*(ราชการแทน|รักษาการในตำแหน่ง)\s*/, '')
+  const post =
+    signer?.post ??
+    (signer?.name === makerName ? makerPost : makerPost.replace(/^.*(ราชการแทน|รักษาการในตำแหน่ง)\s*/, ''))
   const full = highestScore(report?.scale ?? scale) / scoreUnitsPerPoint
   const missing = translateToThai('setting.records.missing')
   return {
@@ -137,6 +153,6 @@ export function buildAgreementReportDocument({
           {label: 'แผนการดำเนินงานต่อไป', text: report.plans ?? missing},
         ]
       : [],
-    signer: {name: signer ?? '.'.repeat(40), post},
+    signer: {name: signer?.name ?? '.'.repeat(40), post},
   }
 }

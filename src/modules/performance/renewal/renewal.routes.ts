@@ -43,11 +43,15 @@ export function agreementRenewalRoutes(router: Routes, deps: Deps): void {
       const {ability, t} = reader
       const plan = await planAgreementRenewals(deps, deps.db, ability, year)
       const values = {year, before: year - 1}
+      const tabs = buildAgreementYearLinks(agreementRenewalPath, year, years).map((tab) => ({
+        ...tab,
+        label: t('date.fy', {year: tab.label}),
+      }))
       const place = {
         ...pageHead(t('agreement.renewal.title'), {label: t('agreement.many'), href: `${agreementsPath}?year=${year}`}),
         lead: t('agreement.renewal.lead', values),
         address: `${agreementRenewalPath}?year=${year}`,
-        tabs: [{label: t('list.fiscalYear'), tabs: buildAgreementYearLinks(agreementRenewalPath, year, years)}],
+        tabs: [{label: t('list.fiscalYear'), tabs}],
         heads: ['agreement.field.maker', 'agreement.field.framework', 'agreement.renewal.outcome'],
         none: t('agreement.renewal.none', values),
         act: {verb: t('agreement.renewal.submit'), total: plan.filter(({hasWork}) => hasWork).length},

@@ -2,8 +2,9 @@
 
 import {notFound} from '#lib'
 import {
-  findOfficeHolderOn,
+  findExpectedSigner,
   formatOfficePosition,
+  formatSignerNameLine,
   listDecisionSteps,
   listRecordDecisions,
   loadApprovalKinds,
@@ -48,7 +49,13 @@ export const roundAnnouncementTemplate: DocumentTemplate = {
     const approval = latest?.state === 'approved' ? lastStep : undefined
     // The governor may also sign the announcement of an agency's own round.
     const office = round.unitKind === 'province' || lastStep?.office === 'governor' ? 'governor' : 'unit-head'
-    const holder = await findOfficeHolderOn(deps, db, office, round.unitId, round.announcedOn ?? deps.clock.today())
+    const query = {offices: [office], unitId: round.unitId, matter: appraisalRoundApprovalKindName} as const
+    const {name: signerName, lines} = approval
+      ? {name: approval.signedByName, lines: readSignatureLines(approval.signature ?? '[]')}
+      : await findExpectedSigner(deps, db, {...query, subjectId: id})
+    // Someone who signs on another's behalf has a line between the name and the position.
+    const signedAs = lines.slice(1, -1)
+    const signer = formatOfficePosition(office, names)
     const model = {
       title: drawn.title,
       crumbs: [],
@@ -57,11 +64,10 @@ export const roundAnnouncementTemplate: DocumentTemplate = {
       numberLine: null,
       document: toDocumentView(drawn.document),
       announcedOn: round.announcedOn,
-      signer: formatOfficePosition(office, names),
-      signerName: approval?.signedByName ?? holder?.name ?? null,
-      // If someone signed on another's behalf, the signature block says so between the name (first line) and the
-      // position (last line). Extract those middle lines.
-      signedAs: readSignatureLines(approval?.signature ?? '[]').slice(1, -1),
+      signer,
+      signerName,
+      signedAs,
+      signature: [formatSignerNameLine(signerName), ...signedAs, signer],
       back: roundPath(id),
     }
     const name = await loadLetterhead(deps, db, round.unitId)

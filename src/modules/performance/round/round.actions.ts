@@ -8,7 +8,7 @@ import {
   submitForApproval,
   withdrawPriorPaperApproval,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {
   type PaperActionHandler,
   type PaperEntryTarget,
@@ -201,7 +201,8 @@ export async function announceRound(
   input: RoundPublicationInput & SignedOriginalScanInput,
 ): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, id, 'approved')
-  const {version, scan, signerChanges, ...published} = input
+  const {version, scan, signerChanges, announcedOn, announcementNumber} = input
+  const published = {announcedOn, announcementNumber}
   assertVersionUnchanged(round, version)
   if (published.announcedOn > tx.today) throw invalidField('announcedOn', 'appraisal.problem.notYet')
   if (round.approvedOn !== null && published.announcedOn < round.approvedOn)
@@ -211,13 +212,8 @@ export async function announceRound(
     on: published.announcedOn,
   })
   await appraisalRounds.change(tx, round, {...published, state: 'announced'}, 'announced')
-  await archiveIssuedDocument(tx, deps, roundAnnouncementTemplate, id, {on: published.announcedOn})
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: roundAnnouncementTemplate.name, subjectId: id, record: toAppraisalRoundRecordRef(round)},
-    {scan, signerChanges},
-  )
+  const issued = {subjectId: id, record: toAppraisalRoundRecordRef(round), on: published.announcedOn}
+  await archiveSignedDocument(tx, deps, roundAnnouncementTemplate, issued, {scan, signerChanges})
 }
 
 /**
@@ -299,6 +295,7 @@ export async function loadRoundSigningPolicy(
     (await roundById(typing.db, subjectId))?.unitKind === 'province' ? [] : (['unit-head', 'head-of-office'] as const)
   return buildSigningPolicyForOffices(typing, {
     offices: [...heads, 'governor', ...others],
+    subjectId,
     unitId,
     matter: appraisalRoundApprovalKindName,
   })

@@ -10,11 +10,12 @@ import {
   documentCell,
   numericCell,
 } from '#services/approvals'
-import {buildBodyFromStandardWording, type PlaceholderValue} from '#services/documents'
+import {buildBodyFromStandardWording, type PlaceholderValue, replaceArchivedSignature} from '#services/documents'
 import {formatDay} from '#thai'
 import type {AppraisalRoundTable} from '../appraisal/tables.ts'
 import {formatWeight} from '../decimal.ts'
-import {requireRoundAnnouncementAuthor} from './announcement.paper.ts'
+import {requireRoundAnnouncementAuthor, roundAnnouncementTemplate} from './announcement.paper.ts'
+import {announcementNumbering} from './announcement-numbering.ts'
 import {findAppraisalSourceWarning} from './announcement-warnings.ts'
 import {finishRoundApproval, proposeRound, reopenRound} from './round.actions.ts'
 import {type AppraisalRoundRow, roundById} from './round.store.ts'
@@ -52,8 +53,13 @@ export const roundApproval: ApprovalKind = {
     return doubt && t(doubt.key, doubt.values)
   },
   propose: proposeRound,
+  numbering: announcementNumbering,
   ended: finishRoundApproval,
   reopen: reopenRound,
+  correctSigner: (tx, subjectId, correction) =>
+    replaceArchivedSignature(tx, {kind: roundAnnouncementTemplate.name, subjectId}, correction, {
+      signedAs: correction.to.lines.slice(1, -1),
+    }),
 }
 
 const formatLongDate = (day: string) => formatDay(day, 'th', 'long')

@@ -1,6 +1,13 @@
-import {canSome, type Deps} from '#core'
+import {canSome, type Deps, type Translate} from '#core'
 import {conflict, forbidden, notFound, orNotFound} from '#lib'
-import {buildSubmitForApprovalForm, decisionPath, decisionStateBadge, paperApprovalFields} from '#services/approvals'
+import {
+  buildApprovalScanNotes,
+  buildSubmitForApprovalForm,
+  decisionPath,
+  decisionStateBadge,
+  offerRequestSigners,
+  paperApprovalFields,
+} from '#services/approvals'
 import {showDestroyedRecord} from '#services/disposal'
 import {buildDraftLinksNotice, showIssuedDocument, signedOriginalFields, signerNote} from '#services/documents'
 import {createSignerSuggestions} from '#services/from-paper'
@@ -20,6 +27,7 @@ import {
   parseQueryParams,
   type Routes,
   show,
+  toFiscalYearOptions,
   translatorFor,
   withdrawalButton,
 } from '#web'
@@ -103,7 +111,11 @@ export function roundRoutes(router: Routes, deps: Deps): void {
     fields: {fiscalYear: field.integer(2550, 2700, {kind: 'select', blank: null}), unitId: field.reference()},
     widgets: (units) => ({
       fiscalYear: {
-        options: [0, 1, -1].map((ahead) => String(thisYear() + ahead)).map((value) => ({value, label: value})),
+        options: (t: Translate) =>
+          toFiscalYearOptions(
+            [0, 1, -1].map((ahead) => thisYear() + ahead),
+            t,
+          ),
       },
       unitId: {options: toNamedSelectOptions(units)},
     }),
@@ -286,5 +298,10 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
     ? [await findAppraisalSourceWarning(deps.db, round), getLateAnnouncementWarning(round, deps.clock.today())]
     : []
   const since = warnings.flatMap((warning) => (warning ? [signerNote(translatorFor(ctx), warning)] : []))
-  await showIssuedDocument(ctx, deps, roundAnnouncementTemplate, round.id, {drafting, since})
+  const {ability} = ctx.state.caller
+  const scans = drafting ? [] : await buildApprovalScanNotes(deps, ability, round.decisionId, translatorFor(ctx))
+  const offices = [round.unitKind === 'province' ? 'governor' : 'unit-head'] as const
+  const toSign = {offices, matter: roundAnnouncementTemplate.name, subjectId: round.id, unitId: round.unitId}
+  if (drafting) since.push(...(await offerRequestSigners(ctx, deps, toSign)))
+  await showIssuedDocument(ctx, deps, roundAnnouncementTemplate, round.id, {drafting, since: [...since, ...scans]})
 }

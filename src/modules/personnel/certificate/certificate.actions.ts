@@ -1,18 +1,19 @@
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalidField, notFound, orNotFound} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, signedOriginalFields} from '#services/documents'
+import {archiveSignedDocument, signedOriginalFields} from '#services/documents'
 import {certificateRegisterCode, issueRegisterNumber, type RegisterNumberRequest} from '#services/registers'
 import {fullName} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {findVisibleOfficial, lockVisibleOfficial} from '../official/official-file.store.ts'
 import type {OfficialRow} from '../official/official-row.ts'
+import {isNotAppointed} from '../official/official-status.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {
   buildCertificateContent,
   buildCertificateHeadAndSignature,
   certificateTemplate,
-  listCertificateSigners,
+  loadCertificateSigning,
 } from './certificate.paper.ts'
 import {certificates, findVisibleCertificate} from './certificate.store.ts'
 import type {CertificatePayload} from './certificate.ts'
@@ -71,6 +72,7 @@ export async function requestCertificate(
 ): Promise<string> {
   const row = orNotFound(await findVisibleOfficial(tx.db, tx.ability, officialId))
   if (!canRequestCertificate(tx.ability, row)) throw forbidden()
+  if (isNotAppointed(row)) throw conflict('newcomer.problem.noService')
   return certificates.add(
     tx,
     {
@@ -107,19 +109,24 @@ export async function answerCertificateRequest(
   tx.require('issue', 'Certificate', row)
   const locked = await certificates.locked(tx, id, null)
   if (locked.state !== 'waiting' || locked.version !== version) throw conflict('certificate.problem.answered')
+  if (outcome === 'issue' && isNotAppointed(row)) throw conflict('newcomer.problem.noService')
   const answered = {answeredAt: tx.now, answeredByName: tx.actor.name}
   if (outcome === 'refuse') {
     const why = {unitId: row.unitId, ...(reason !== null && {reason})}
     await certificates.change(tx, locked, {...answered, state: 'refused', reason}, 'refused', why)
     return outcome
   }
-  const signer = (await listCertificateSigners(deps, tx.db, row)).find((each) => each.id === signerId)
-  if (!signer) throw invalidField('signer', 'form.choiceRequired')
   if (request.withSalary === 1 && row.salary === null) throw invalidField('outcome', 'certificate.problem.noSalary')
   const on = issuedOn ?? tx.today
   if (on > tx.today) throw invalidField('issuedOn', 'register.problem.notYet')
-  const {text} = await buildCertificateContent(tx.db, row, request)
-  const payload = {text, ...(await buildCertificateHeadAndSignature(tx.db, row, signer, on))}
+  const {signers} = await loadCertificateSigning(deps, tx.db, row, on)
+  const signer = signers.find((each) => each.id === signerId)
+  if (!signer) {
+    const names = signers.map(({name, lines}) => name ?? lines.at(-1)).join(', ')
+    throw invalidField('signer', 'original.problem.noAuthority', {names})
+  }
+  const {text, indents} = await buildCertificateContent(tx.db, row, request)
+  const payload = {text, indents, ...(await buildCertificateHeadAndSignature(tx.db, row, signer, on))}
   const provinceId = await provinceOfUnit(tx.db, row.unitId)
   const holder = {subject: 'Certificate', subjectId: id, label: `หนังสือรับรอง ${fullName(row)}`, on}
   const wanted: RegisterNumberRequest = typed ? {manner: 'external', number: typed, reason: null} : {manner: 'next'}
@@ -135,10 +142,14 @@ export async function answerCertificateRequest(
     unitId: row.unitId,
     after: {number: `${number}/${year}`},
   })
-  const template = certificateTemplate()
-  await archiveIssuedDocument(tx, deps, template, id, {on})
   const record = {subject: 'Certificate', subjectId: id, unitId: row.unitId}
-  await attachSignedOriginal(tx, deps, {kind: template.name, subjectId: id, record}, {scan, signerChanges})
+  await archiveSignedDocument(
+    tx,
+    deps,
+    certificateTemplate(),
+    {subjectId: id, record, on},
+    {signerId, scan, signerChanges},
+  )
   return outcome
 }
 

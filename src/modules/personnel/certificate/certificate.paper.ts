@@ -1,8 +1,15 @@
 // The printed certificate: a draft that HR can reword, and the text that is stored when it is issued.
+
 import {can, type Deps, type Reader} from '#core'
 import {forbidden, orNotFound} from '#lib'
-import {type DocumentSigner, listDocumentSigners} from '#services/approvals'
-import {type DocumentTemplate, loadBodyWithCustomWording} from '#services/documents'
+import {loadDocumentSigning} from '#services/approvals'
+import {
+  type DocumentSigner,
+  type DocumentSigning,
+  type DocumentTemplate,
+  loadBodyWithCustomWording,
+  pickDocumentSigner,
+} from '#services/documents'
 import {formatDocumentNumber} from '#services/registers'
 import {type Day, formatDay, fullName} from '#thai'
 import {loadOfficialDatedRows} from '../official/official-file.store.ts'
@@ -14,7 +21,13 @@ import {documentBodyToParagraphs} from '../paragraphs.ts'
 import {provinceOfUnit} from '../unit/unit.store.ts'
 import {findOfficeIdOfUnit, loadUnitLetterheads} from '../unit/unit-directory.ts'
 import {type CertificateRow, certificateById, findVisibleCertificate} from './certificate.store.ts'
-import {buildCertificateBody, certificatePrintPath, certificatesPath, readCertificatePayload} from './certificate.ts'
+import {
+  buildCertificateBody,
+  type CertificatePayload,
+  certificatePrintPath,
+  certificatesPath,
+  readCertificatePayload,
+} from './certificate.ts'
 
 const blank = '................'
 
@@ -24,11 +37,25 @@ const offices = ['governor', 'head-of-office', 'unit-head'] as const
 type CertificateDeps = Pick<Deps, 'abilityOf' | 'modules' | 'clock'>
 
 /**
- * Lists the people who may sign a certificate today. For staff of a group, the head of the group's parent office signs.
+ * Loads who may sign an official's certificate. For staff of a group, the head of the group's parent office signs.
+ * Nobody signs their own certificate.
  */
-export async function listCertificateSigners(deps: CertificateDeps, db: Reader, {unitId}: {unitId: string}) {
-  return listDocumentSigners(deps, db, {offices, unitId: await findOfficeIdOfUnit(db, unitId), matter: 'certificate'})
-}
+export const loadCertificateSigning = async (
+  deps: CertificateDeps,
+  db: Reader,
+  {id, unitId}: Pick<OfficialRow, 'id' | 'unitId'>,
+  day?: Day | null,
+) =>
+  loadDocumentSigning(deps, db, {
+    offices,
+    unitId: await findOfficeIdOfUnit(db, unitId),
+    matter: 'personnel-documents',
+    day,
+    isBarred: ({officialId}) => officialId === id,
+  })
+
+const toParagraphs = ({text, indents}: Pick<CertificatePayload, 'text' | 'indents'>) =>
+  text.map((each, at) => ({text: each, indent: indents?.[at] ?? 0}))
 
 /** Builds the text that a certificate would have if it were issued now. */
 export async function buildCertificateContent(db: Reader, row: OfficialRow, request: CertificateRow) {
@@ -43,10 +70,12 @@ export async function buildCertificateContent(db: Reader, row: OfficialRow, requ
     {row, unit, breaks, movedOn},
     terms,
   )
-  return {
-    text: documentBodyToParagraphs((await loadBodyWithCustomWording(db, wording, request.id)) ?? document),
-    wording,
-  }
+  const body = (await loadBodyWithCustomWording(db, wording, request.id)) ?? document
+  const indents = [
+    ...(body.opening ? [0] : []),
+    ...body.blocks.map((block) => (block.kind === 'text' && block.indent) || 0),
+  ]
+  return {text: documentBodyToParagraphs(body), indents, wording}
 }
 
 /**
@@ -56,13 +85,13 @@ export async function buildCertificateContent(db: Reader, row: OfficialRow, requ
 export async function buildCertificateHeadAndSignature(
   db: Reader,
   row: OfficialRow,
-  signer: DocumentSigner | undefined,
+  signer: DocumentSigner,
   on: Day | null,
 ) {
   const unit = await findOfficeIdOfUnit(db, row.unitId)
-  const signature = signer?.lines ?? []
+  const signature = signer.lines
   const office =
-    signer?.office === 'unit-head'
+    signer.office === 'unit-head'
       ? ((await loadUnitLetterheads(db, [unit])).get(unit) ?? '')
       : (signature.at(-1) ?? '').replace(/^(ผู้ว่าราชการ|หัวหน้า)/, '')
   return {office, givenOn: `ให้ไว้ ณ วันที่ ${on ? formatDay(on, 'th', 'long') : blank}`, signature}
@@ -75,12 +104,18 @@ export const formatCertificateNumber = ({number, numberYear}: CertificateRow): s
 export function certificateDocument(row: CertificateRow, back: string) {
   const payload = row.said === null ? null : readCertificatePayload(row.said)
   const number = `${formatCertificateNumber(row) ?? ''}${row.state === 'revoked' ? ' (ยกเลิกแล้ว)' : ''}`
-  return {title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`, crumbs: [], back, number, ...payload}
+  return {
+    title: `หนังสือรับรอง ที่ ${number} ${fullName(row)}`,
+    crumbs: [],
+    back,
+    number,
+    ...payload,
+    paragraphs: payload ? toParagraphs(payload) : [],
+  }
 }
 
 /**
- * Creates the document template for certificates. `signerId` selects a draft's signer, which defaults to the first
- * eligible signer.
+ * Creates the document template for certificates. `signerId` overrides the signer who was chosen for a draft.
  */
 export const certificateTemplate = (signerId?: string): DocumentTemplate => ({
   name: 'certificate',
@@ -89,19 +124,26 @@ export const certificateTemplate = (signerId?: string): DocumentTemplate => ({
     const request = await certificateById(db, id)
     if (!request) return null
     const named = [{kind: 'Official', id: request.officialId, name: fullName(request)}]
-    if (request.issuedOn) return {model: certificateDocument(request, certificatesPath), named}
     const row = orNotFound((await officialsByIds(db, [request.officialId])).get(request.officialId))
-    const signers = await listCertificateSigners(deps, db, row)
-    const frame = await buildCertificateHeadAndSignature(
-      db,
-      row,
-      signers.find((each) => each.id === signerId) ?? signers[0],
-      null,
-    )
-    const {text, wording} = await buildCertificateContent(db, row, request)
+    const all = await loadCertificateSigning(deps, db, row, request.issuedOn)
+    if (request.issuedOn) return {model: certificateDocument(request, certificatesPath), named, signing: all}
+    const requestedSigner = all.signers.find((each) => each.id === signerId)
+    const signing: DocumentSigning = requestedSigner ? {...all, signers: [requestedSigner]} : all
+    // The letterhead depends on the signer, so the choice is applied here.
+    const signer = await pickDocumentSigner(db, {kind: 'certificate', subjectId: id}, signing)
+    const frame = await buildCertificateHeadAndSignature(db, row, signer, null)
+    const {wording, ...content} = await buildCertificateContent(db, row, request)
     const back = `${certificatesPath}/${id}/issue`
-    const model = {title: `หนังสือรับรอง ${fullName(row)}`, crumbs: [], back, number: blank, text, ...frame}
-    return {model, named, wording}
+    const model = {
+      title: `หนังสือรับรอง ${fullName(row)}`,
+      crumbs: [],
+      back,
+      number: blank,
+      ...content,
+      paragraphs: toParagraphs(content),
+      ...frame,
+    }
+    return {model, named, wording, signing}
   },
   async requireAuthor(_, db, {ability}, id) {
     const {officialId, unitId, state} = orNotFound(await findVisibleCertificate(db, ability, id))

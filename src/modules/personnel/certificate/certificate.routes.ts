@@ -3,6 +3,7 @@ import {forbidden, idPattern, type Message, notFound, orNotFound} from '#lib'
 import {
   buildDraftLinksNotice,
   findLastEditionNumber,
+  pickDocumentSigner,
   showDocument,
   showIssuedDocument,
   signerNote,
@@ -19,7 +20,6 @@ import {
   type Routes,
   translatorFor,
   wasRedirectedAfterChange,
-  withQuery,
 } from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
@@ -42,7 +42,7 @@ import {
   buildCertificateContent,
   certificateDocument,
   certificateTemplate,
-  listCertificateSigners,
+  loadCertificateSigning,
 } from './certificate.paper.ts'
 import {type CertificateRow, findVisibleCertificate, listCertificatesByState} from './certificate.store.ts'
 import {certificatePrintPath, certificatesPath} from './certificate.ts'
@@ -89,16 +89,19 @@ export function certificateRoutes(router: Routes, deps: Deps): void {
     fields: {...certificateAnswerFields, ...certificateNumberingFields},
     widgets: async ({official}) => ({
       signer: {
-        options: (await listCertificateSigners(deps, deps.db, official)).map(({id, lines}) => ({
-          value: id,
-          label: lines.map((line) => line.replace(/\s+/g, ' ')).join(' '),
-        })),
+        options: (await (await loadCertificateSigning(deps, deps.db, official)).listRecentSigners()).map(
+          ({id, lines}) => ({
+            value: id,
+            label: lines.map((line) => line.replace(/\s+/g, ' ')).join(' '),
+          }),
+        ),
       },
     }),
-    values: async ({official}) => ({
-      outcome: 'issue',
-      signer: (await listCertificateSigners(deps, deps.db, official))[0]?.id,
-    }),
+    async values({row, official}) {
+      const signing = await loadCertificateSigning(deps, deps.db, official)
+      const printed = await pickDocumentSigner(deps.db, {kind: 'certificate', subjectId: row.id}, signing, true)
+      return {outcome: 'issue', signer: printed.id}
+    },
     version: ({row}) => row.version,
     page: ({row}, t) => ({
       title: t('certificate.issueFor', {name: fullName(row)}),
@@ -152,23 +155,14 @@ const retirementWarnings = ({clock}: Deps, {retiresOn: day, status}: OfficialRow
     ? [{key: 'certificate.pastRetirement', values: {day}}]
     : []
 
-/**
- * Shows a certificate's draft, with a link to a copy for each possible signer. Only users who may issue the certificate
- * can see it.
- */
+/** Shows a certificate's draft. Only users who may issue the certificate can see it. */
 async function printDraft(ctx: Ctx, deps: Deps, {id, state, officialId, unitId}: CertificateRow): Promise<void> {
   if (state !== 'waiting' || !can(ctx.state.caller.ability, 'issue', 'Certificate', {id: officialId, unitId}))
     throw notFound()
   const {official} = await loadCertificateToIssue(ctx, deps)
   const t = translatorFor(ctx)
   const warnings = retirementWarnings(deps, official).map((warning) => signerNote(t, warning))
-  const copies = (await listCertificateSigners(deps, deps.db, official)).map((signer) => ({
-    text: t('certificate.draftFor', {signer: signer.lines.join(' ')}),
-    href: withQuery(certificatePrintPath(id), {signer: signer.id}),
-  }))
-  await showIssuedDocument(ctx, deps, certificateTemplate(parseQueryParams(ctx).signer), id, {
-    since: [...warnings, ...copies],
-  })
+  await showIssuedDocument(ctx, deps, certificateTemplate(parseQueryParams(ctx).signer), id, {since: warnings})
 }
 
 async function loadRequestedOfficial(ctx: Ctx, deps: Deps) {

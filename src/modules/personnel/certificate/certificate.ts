@@ -17,6 +17,8 @@ export const certificatePrintPath = (id: string): string => `${certificatesPath}
 const certificatePayloadSchema = z.object({
   office: z.string(),
   text: z.array(z.string()),
+  /** The level of indentation of each paragraph. Earlier releases stored none. */
+  indents: z.array(z.number()).optional(),
   givenOn: z.string(),
   signature: z.array(z.string()),
 })

@@ -1,5 +1,14 @@
 import {type RawBuilder, type SqlBool, sql} from 'kysely'
-import {type Ability, cached, canAccessAllMatchingRows, type Reader, runQueryWithCache, visible} from '#core'
+import {
+  type Ability,
+  cached,
+  cachedQuery,
+  canAccessAllMatchingRows,
+  preventIndexUse,
+  type Reader,
+  runQueryWithCache,
+  visible,
+} from '#core'
 import {pluckIds, sumCounts} from '#lib'
 import type {Day} from '#thai'
 import type {DateCursor} from '../date-cursor.ts'
@@ -44,29 +53,50 @@ function selectVisibleEmployees(db: Reader, ability: Ability, {units, may}: Cont
 }
 
 const tabCondition = (tab: ContractTab, until: Day): RawBuilder<SqlBool> => {
+  if (tab === 'all') return sql`1 = 1`
   if (tab === 'none') return sql`contract.ends_on is null`
   return tab === 'due' ? sql`contract.ends_on <= ${until}` : sql`contract.ends_on > ${until}`
 }
 
-/**
- * Loads, by unit, the IDs of the employees whose contract ends by a date. It is cached, because the query scans every
- * contract ever recorded.
- */
-const loadDueContractsByUnit = cached(async (db: Reader, until: Day) => {
-  const rows = await selectEmployees(db)
-    .select(['official.id', 'official.unitId'])
-    .where(tabCondition('due', until))
-    .execute()
-  return [...Map.groupBy(rows, ({unitId}) => unitId)].map(([unitId, due]) => ({unitId, ids: new Set(pluckIds(due))}))
+/** Lists the employees in service who have no contract beyond a date, and says whether each has any contract. */
+const queryUnrenewedEmployees = cachedQuery((db: Reader, {until}: {until: Day}) => {
+  const contracts = db
+    .selectFrom('officialEntry as contract')
+    .select('contract.id')
+    .where('contract.officialId', '=', sql.ref<string>('official.id'))
+    .where('contract.kind', '=', 'contract')
+    .where('contract.supersededAt', 'is', null)
+  return db
+    .selectFrom('official')
+    .select(({eb, exists}) => [
+      'official.id',
+      'official.unitId',
+      exists(contracts.where(preventIndexUse(eb(sql.ref('contract.validTo'), 'is not', null)))).as('hasContract'),
+    ])
+    .where('official.personnelType', '=', contractStaffCategory)
+    .where('official.status', '<>', leftServiceStatus)
+    .where(({eb, not, exists}) =>
+      not(exists(contracts.where(preventIndexUse(eb(sql.ref('contract.validTo'), '>', until))))),
+    )
 })
 
-/** The number of contracts that end by a day. */
-export async function countDueContracts(db: Reader, ability: Ability, until: Day): Promise<number> {
+/** Loads, by unit, the IDs of the employees whose latest contract ends by a date, and of those who have none. */
+const loadUnrenewedEmployeesByUnit = cached(async (db: Reader, until: Day) => {
+  const rows = await queryUnrenewedEmployees(db, {until})
+  const groupByUnit = (hasContract: boolean) => {
+    const inTab = rows.filter((row) => Boolean(row.hasContract) === hasContract)
+    return [...Map.groupBy(inTab, ({unitId}) => unitId)].map(([unitId, own]) => ({unitId, ids: new Set(pluckIds(own))}))
+  }
+  return {due: groupByUnit(true), none: groupByUnit(false)}
+})
+
+/** Counts the rows of the tabs `due` and `none` for Today, from one list that all users share. */
+export async function countUnrenewedContracts(db: Reader, ability: Ability, tab: 'due' | 'none', until: Day) {
   const {own} = resolveOfficialScope(ability, 'read')
   const reads = (unitId: string, id = '') =>
     canAccessAllMatchingRows(ability, 'read', 'Official', {id, unitId}, 'contract')
   return sumCounts(
-    (await loadDueContractsByUnit(db, until)).map(({unitId, ids}) =>
+    (await loadUnrenewedEmployeesByUnit(db, until))[tab].map(({unitId, ids}) =>
       reads(unitId) ? ids.size : Number(own !== null && ids.has(own) && reads(unitId, own)),
     ),
   )
@@ -87,7 +117,8 @@ export async function countContracts(
       count('none').as('none'),
     ]),
   )
-  return {due: Number(found?.due), later: Number(found?.later), none: Number(found?.none)}
+  const counts = {due: Number(found?.due), later: Number(found?.later), none: Number(found?.none)}
+  return {...counts, all: sumCounts(Object.values(counts))}
 }
 
 export type ContractRow = Awaited<ReturnType<typeof listContractRows>>[number]

@@ -12,9 +12,9 @@ export const getContractRenewalCutoff = (today: Day): Day => addMonths(today, mo
 
 /**
  * The tabs of the contract list. `due` has the contracts that have ended or end within six months, and `none` the
- * employees with no recorded contract.
+ * employees with no recorded contract. `all` has the rows of all three.
  */
-export const contractTabs = ['due', 'later', 'none'] as const
+export const contractTabs = ['due', 'later', 'none', 'all'] as const
 export type ContractTab = (typeof contractTabs)[number]
 
 type ContractFilter = {tab: ContractTab; unit: string}

@@ -135,7 +135,7 @@ function pickOneRowPerDate(rows: DatedRow[], ordered: ReadonlySet<string>): Date
 
 const contact = ['sex', 'education', 'phone', 'email'] as const
 const probation = ['onProbationSince', 'probationEvaluations', 'probationExtended', 'probationExtendedAgain'] as const
-const absence = ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn'] as const
+const absence = ['absentSince', 'absenceExcused', 'disciplinaryCaseOpenedOn', 'noDisciplinaryCase'] as const
 
 /**
  * Merges the fields of two personnel files that have no history of dated values. Identity comes from `kept`, the
@@ -223,7 +223,10 @@ async function mergeLeave(tx: Tx, {forms, halves, unitId}: Awaited<ReturnType<ty
       'duplicate-cancelled',
       more,
     )
-    if (copy.hasCertificate > kept.hasCertificate) await leaves.change(tx, kept, {hasCertificate: 1}, 'corrected', more)
+    // A certificate on either form outweighs a 'no', which outweighs no answer.
+    const {hasCertificate} = copy
+    if ((hasCertificate ?? -1) > (kept.hasCertificate ?? -1))
+      await leaves.change(tx, kept, {hasCertificate}, 'corrected', more)
   }
   for (const [kept, other] of halves) {
     const joined = Object.fromEntries(leaveTotalColumns.map((name) => [name, kept[name] ?? other[name]]))
@@ -342,6 +345,12 @@ export async function mergePersonnelFiles(
 export async function voidPersonnelFile(tx: Tx, id: string, {reason, version}: ConfirmationInput): Promise<void> {
   const row = await lockMergeableFile(tx, id)
   if (version !== row.version) throw conflict('duplicate.refused.changed')
+  await deletePersonnelFile(tx, row, reason)
+}
+
+/** Voids a locked personnel file, without checking any permission. @throws Refusal conflict if records depend on it */
+export async function deletePersonnelFile(tx: Tx, row: OfficialRow, reason: string): Promise<void> {
+  const {id} = row
   const plan = await planFileVoiding(tx.db, row)
   await checkPlanAndDropRows(tx, plan, reason)
   const roles = (await loadOverseers(tx.db, tx.today)).ever(id)

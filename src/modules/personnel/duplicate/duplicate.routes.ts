@@ -43,7 +43,7 @@ import {
 type Reader = {caller: Caller; lang: Lang}
 
 const buildCrumbs = (t: Translate) => [
-  {label: t('official.many'), href: officialsPath},
+  {label: t('personnel.official.list.title'), href: officialsPath},
   {label: t('duplicate.title'), href: duplicatesPath},
 ]
 

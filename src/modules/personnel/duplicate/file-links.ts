@@ -12,7 +12,7 @@ import {
   mergedOrVoidedFiles,
   voidPersonnelFilePath,
 } from './former-file.ts'
-import {returnToServicePath} from './namesake.ts'
+import {returnToServiceKind, returnToServicePath} from './namesake.ts'
 
 /** Returns the path to which a merged or voided file's URL redirects, or null if the user may not know of the file. */
 export async function findMergedOrVoidedFileRedirect(db: Reader, ability: Ability, id: string): Promise<string | null> {
@@ -42,7 +42,7 @@ export function buildFileLifecycleMenu(ability: Ability, {row, former}: File, to
     ...(back
       ? [
           {
-            label: t(row.isElsewhere ? 'duplicate.menu.moveIn' : 'duplicate.menu.reinstate'),
+            label: t(`duplicate.menu.${returnToServiceKind(row)}`),
             href: back,
             icon: 'briefcase',
           },

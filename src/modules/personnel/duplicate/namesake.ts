@@ -8,7 +8,7 @@ import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
 import {officialPath} from '../official/official.ts'
 import {loadOfficialsByBlindIndex} from '../official/official-batch.store.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
-import {leftServiceStatus, resolveOfficialStatus} from '../official/official-status.ts'
+import {isNotAppointed, leftServiceStatus, resolveOfficialStatus} from '../official/official-status.ts'
 import {
   appendUnusualValuesConfirmation,
   areUnusualValuesConfirmed,
@@ -32,7 +32,9 @@ async function namesakes(db: Reader, {firstName, surname, birthDate}: EnteredIde
  */
 export function buildPossibleDuplicateWarning(ability: Ability, rows: readonly OfficialRow[]): Message {
   const seen = rows.find((row) => can(ability, 'read', 'Official', row))
-  return {key: `duplicate.namesake.${seen ? (seen.status === leftServiceStatus ? 'left' : 'seen') : 'unseen'}`}
+  return {
+    key: `duplicate.namesake.${seen ? (seen.status === leftServiceStatus && !isNotAppointed(seen) ? 'left' : 'seen') : 'unseen'}`,
+  }
 }
 
 /**
@@ -85,6 +87,10 @@ export const returnToServicePath = (ability: Ability, row: OfficialRow, today: D
       : newOrderForOfficialPath('instate', row.id)
     : null
 
+/** Names the order that `returnToServicePath` starts, as the last part of a message key. */
+export const returnToServiceKind = (row: OfficialRow) =>
+  isNotAppointed(row) ? 'appoint' : row.isElsewhere ? 'moveIn' : 'reinstate'
+
 /** Builds the notice above a rejected new-official form, listing existing files that may belong to the same person. */
 export async function buildExistingFilesNotice(
   {db, keys, clock}: Deps,
@@ -101,13 +107,13 @@ export async function buildExistingFilesNotice(
     const back = returnToServicePath(ability, row, clock.today())
     return [
       {text: t('duplicate.known.open', {name, status: resolveOfficialStatus(row)}), href: officialPath(row.id)},
-      ...(back
-        ? [{text: t(row.isElsewhere ? 'duplicate.known.moveIn' : 'duplicate.known.reinstate', {name}), href: back}]
-        : []),
+      ...(back ? [{text: t(`duplicate.known.${returnToServiceKind(row)}`, {name}), href: back}] : []),
     ]
   })
   const text = t(
-    rows.some(({status}) => status === leftServiceStatus) ? 'duplicate.known.left' : 'duplicate.known.serving',
+    rows.some((row) => row.status === leftServiceStatus && !isNotAppointed(row))
+      ? 'duplicate.known.left'
+      : 'duplicate.known.serving',
   )
   return {tone: 'attention', title: t('duplicate.known.title'), text, items}
 }

@@ -4,10 +4,11 @@ import {sql} from 'kysely'
 import {preventIndexUse, type Reader, type SqlCondition, yieldToEventLoop} from '#core'
 import {pluckIds, readJson} from '#lib'
 import {bangkokDay, type Day, fullName} from '#thai'
+import {loadFormerOfficialNames} from '../official/moment/moment.names.ts'
 import {applyPostingsOnDate, hasNotLeftService} from '../official/moment/moment.store.ts'
 import {formatPositionName} from '../official/official.ts'
 import {leftServiceStatus, suspendedStatus} from '../official/official-status.ts'
-import {listServiceBreaks, type ServiceBreak} from '../official/tenure/index.ts'
+import {findLevelSince, listServiceBreaks, type ServiceBreak} from '../official/tenure/index.ts'
 import type {EntryDetails} from './entry.ts'
 
 export type Career = {
@@ -17,6 +18,8 @@ export type Career = {
   /** If the career was loaded as of a past date, the unit to which the official belonged on that date. */
   formerUnitId?: string | undefined
   name: string
+  /** If the career was loaded as of a past date, and the official has changed name since: the name on that date. */
+  formerName?: string | undefined
   post: string
   personnelType: string
   /**
@@ -156,6 +159,7 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
   const officialsOnDate = new Map(
     (on ? await applyPostingsOnDate(db, officials, on) : officials).map((row) => [row.id, row]),
   )
+  const formerNames = on ? await loadFormerOfficialNames(db, ids, on) : null
   const posted = byOfficial(postings)
   const noted = byOfficial(entries)
   const statusesById = byOfficial(statuses.reverse())
@@ -169,18 +173,12 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
           on: validFrom ?? '',
           name: String(readJson<EntryDetails>(details)[field] ?? ''),
         }))
-    const posts = posted.get(row.id) ?? []
-    const other = posts.findIndex(
-      (each) => each.positionType !== row.positionType || each.positionLevel !== row.positionLevel,
-    )
-    const days = posts
-      .slice(0, other < 0 ? undefined : other)
-      .flatMap((each) => each.validFrom ?? each.positionSince ?? [])
     return {
       id: row.id,
       unitId: present.unitId,
       formerUnitId: on && row.unitId,
       name: fullName(row),
+      formerName: formerNames?.get(row.id),
       post: formatPositionName(row),
       personnelType: row.personnelType,
       enteredOn: row.enteredOn,
@@ -189,7 +187,7 @@ async function loadCareerBatch(db: Reader, ids: string[], on?: Day): Promise<Car
         : named('contract', 'payGroup')[0]?.name || null,
       breaks: listServiceBreaks(row.enteredOn, statusesById.get(row.id) ?? []),
       stands: row.status === leftServiceStatus ? 'left' : row.status === suspendedStatus ? 'suspended' : 'serves',
-      levelSince: days.at(-1) ?? null,
+      levelSince: findLevelSince(posted.get(row.id) ?? [], row),
       pay: [],
       decorations: named('decoration'),
       penalties: named('penalty'),

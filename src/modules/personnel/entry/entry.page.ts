@@ -17,7 +17,7 @@ import {
 } from './entry-summary.ts'
 
 export const buildPersonnelFileCrumbs = (row: OfficialRow, t: Translate) => [
-  {label: t('official.many'), href: officialsPath},
+  {label: t('personnel.official.list.title'), href: officialsPath},
   {label: fullName(row), href: officialPath(row.id)},
 ]
 

@@ -1,6 +1,6 @@
 // Actions that hand over an official's responsibilities. They grant no extra permission: each responsibility is
 // transferred by its own module's action, with the permissions of the user who agreed.
-import {type Caller, type Deps, type ExtraEventFields, type Tx, transact, translator} from '#core'
+import {type Caller, type Deps, type ExtraEventFields, runAndRollBack, type Tx, transact, translator} from '#core'
 import {conflict, invalid, type Message, newId, type Problem, Refusal} from '#lib'
 import {isSingleRecordRole} from '#services/accounts'
 import type {ResponsibilityHolder, ResponsibilityKind} from '#services/handover'
@@ -96,18 +96,6 @@ async function transferAll(
       )
   }
   return {refused, passed}
-}
-
-async function runAndRollBack<T>(deps: Deps, caller: Caller, act: (tx: Tx) => Promise<T>): Promise<T> {
-  const rollBack = new Error('only a trial')
-  let result!: T
-  await transact(deps, {...caller, submission: null}, async (tx) => {
-    result = await act(tx)
-    throw rollBack
-  }).catch((error) => {
-    if (error !== rollBack) throw error
-  })
-  return result
 }
 
 /**

@@ -1,6 +1,6 @@
 import type {Reader} from '#core'
 import {type Problem, pluckIds} from '#lib'
-import {findOfficialsByName, type OfficialNameMatch} from '#services/accounts'
+import {findOfficialsByName, formatNameWithPositionNumber} from '#services/accounts'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
 import {field, type Input, rowField} from '#web'
@@ -77,8 +77,6 @@ export const buildHandBackRowFields = (view?: HandoverView) =>
 export const handBackFields = {orderNumber: handoverFields.orderNumber, rows: buildHandBackRowFields()}
 export type HandBackInput = Input<typeof handBackFields>
 
-const formatNameWithPosition = ({name, positionNumber}: OfficialNameMatch) => `${name} (${positionNumber ?? '-'})`
-
 const findSuccessorsByName = (
   db: Reader,
   {handover: {units, from}}: HandoverView,
@@ -96,7 +94,7 @@ export async function loadHandoverFormValues(db: Reader, view: HandoverView) {
   const names = view.rows.map(({entry}) => {
     const namesakes = called.get(entry?.successorName ?? '') ?? []
     const meant = namesakes.find(({id}) => id === entry?.successorId)
-    return meant?.positionNumber && namesakes.length > 1 ? formatNameWithPosition(meant) : entry?.successorName
+    return meant?.positionNumber && namesakes.length > 1 ? formatNameWithPositionNumber(meant) : entry?.successorName
   })
   const successor = [...Map.groupBy(names.filter(Boolean), String)].sort((a, b) => b[1].length - a[1].length)[0]?.[0]
   const isBegun = view.rows.some(({state}) => state === 'proposed' || state === 'agreed' || state === 'failed')
@@ -143,7 +141,7 @@ export async function resolveHandoverChoices(db: Reader, view: HandoverView, inp
     if (all.length === 0) return refuse(at, 'succession.problem.nobody', {name})
     if (others.length === 0) return refuse(at, 'succession.problem.himself')
     if (serving.length > 1)
-      return refuse(at, 'succession.problem.several', {which: serving.map(formatNameWithPosition).join(', ')})
+      return refuse(at, 'succession.problem.several', {which: serving.map(formatNameWithPositionNumber).join(', ')})
     return serving[0] ? findResponsibilityHolder(db, serving[0].id) : refuse(at, 'succession.problem.out')
   }
   const choices: HandoverChoice[] = []

@@ -3,9 +3,9 @@
 
 import {type Ability, can, type Reader} from '#core'
 import {allUnits} from '../unit/unit.store.ts'
-import {buildUnitDirectory} from '../unit/unit-directory.ts'
+import {buildUnitDirectory, type UnitDirectory} from '../unit/unit-directory.ts'
+import {loadImportUnits} from '../workbook/import-units.store.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
-import {toImportUnits} from '../workbook/unit-vocabulary.ts'
 import type {WorkbookUnitNameLookup} from './import-row.ts'
 
 export type ImportUnitLookup = {
@@ -18,17 +18,21 @@ export type ImportUnitLookup = {
 
 export async function loadImportUnitLookup(db: Reader, ability: Ability): Promise<ImportUnitLookup> {
   const directory = buildUnitDirectory(await allUnits(db))
-  const units = toImportUnits(directory.values(), (unitId) => can(ability, 'create', 'Official', {unitId}))
+  const units = await loadImportUnits(db, (unitId) => can(ability, 'create', 'Official', {unitId}))
   const officeOf = (unitId: string) => directory.get(unitId)?.officeId
   return {
     units,
     within: new Set(units.filter(({barred}) => !barred).map(({id}) => id)),
     officeOf,
-    namesOf(unitId) {
-      const unit = directory.get(unitId)
-      if (!unit) return
-      const office = directory.get(unit.officeId) ?? unit
-      return {office: office.name, group: office === unit ? null : unit.name}
-    },
+    namesOf: createWorkbookUnitNameLookup(directory),
   }
 }
+
+export const createWorkbookUnitNameLookup =
+  (directory: UnitDirectory): WorkbookUnitNameLookup =>
+  (unitId) => {
+    const unit = directory.get(unitId)
+    if (!unit) return
+    const office = directory.get(unit.officeId) ?? unit
+    return {office: office.name, group: office === unit ? null : unit.name}
+  }

@@ -1,7 +1,8 @@
 // The rows of an import preview, each with the person, the outcome and the reasons for it.
 import {type Reader, type Translate, translator} from '#core'
 import type {Keys, Message} from '#lib'
-import {decodeRowPosition} from '#lib/tables'
+import {decodeRowPosition, formatRowPositions} from '#lib/tables'
+import {formatColumnProblem} from '#services/imports'
 import {isNationalId, type Lang, maskNationalId, normaliseIdentifierNumber} from '#thai'
 import {buildPager, formModel, withQuery} from '#web'
 import {personnelColumnHeading, personnelWorkbookColumns} from '../workbook/columns.ts'
@@ -117,6 +118,33 @@ export async function listRejectedImportRows({db, keys}: RowDeps, {id}: Pick<Imp
   return rows.map(({sheetRow, content}) => ({row: sheetRow, problems: content.problems ?? []}))
 }
 
+const maxRejectedExamples = 3
+
+/**
+ * Builds the callout with which a preview begins: the first rejected rows with their reasons, and links to all rejected
+ * rows and to those with warnings. Returns null if there are none, or if the user has opened one of these lists.
+ */
+export async function buildRowsToCheckCallout({db, keys}: RowDeps, row: ImportTable, {view}: RowFilter, t: Translate) {
+  const {id, state, refused, warned} = row
+  if (state !== 'previewed' || refused + warned === 0 || view === 'refused' || view === 'warned') return null
+  const first = await selectImportRows(db, id, {
+    outcomes: ['refused'],
+    touched: 0,
+    after: 0,
+    limit: maxRejectedExamples,
+  })
+  const examples = first.map((each) => {
+    const {name, problems = []} = decryptRow(keys, each).content
+    const reasons = problems.slice(0, 1).map(({column, problem}) => formatColumnProblem({column, message: problem}, t))
+    const place = formatRowPositions([each.sheetRow], parseImportSheetNames(row))
+    return {text: t('table.problem.inRow', {place, what: [name, ...reasons].filter(Boolean).join(' · ')}), href: null}
+  })
+  const links = (['refused', 'warned'] as const)
+    .filter((each) => row[each] > 0)
+    .map((each) => ({text: t(`import.toCheck.${each}`, {count: row[each]}), href: `${pathOf(id, {view: each})}#rows`}))
+  return {tone: 'attention', title: t('import.toCheck.title'), text: null, items: [...examples, ...links]}
+}
+
 /** Builds the row list of an import page, with its tabs, search and filters. An unreadable file has no tabs or rows. */
 export function importRowsPage(
   row: ImportTable,
@@ -187,7 +215,7 @@ function filtersOf(row: ImportTable, {view, column}: RowFilter, t: Translate) {
     label: 'import.row.column',
     blank: 'import.row.anyColumn',
     optional: true,
-    options: options.map(({field, heading}) => ({value: field, label: heading})),
+    options: options.map(({field, heading}) => ({value: field, label: t('table.problem.column', {column: heading})})),
   } as const
   const form = formModel({fields: [field], submission: null}, {column}, [], t)
   return {

@@ -97,17 +97,19 @@ export function importPage(seen: ImportPageInput) {
   const {row, fileName, job, t} = seen
   const underWay = isJobActive(job)
   const waits = row.state === 'unreadable' && seen.unanswered > 0
+  const asks = waits || (row.state === 'previewed' && seen.unanswered > 0)
   const here = importPath(row.id)
   return {
     ...pageHead(fileName, {label: t('import.title'), href: importsPath}),
     id: row.id,
     href: here,
     version: row.version,
-    state: {...importStatusBadge(row.state, t), ...(waits && {label: t('import.state.asking')})},
+    state: {...importStatusBadge(row.state, t), ...(asks && {label: t('import.state.asking')})},
     sentence: waits ? t('table.sent.look') : leadOf(row, underWay, t),
     outcomes: row.state === 'previewed' ? t('import.page.outcomes', countsOf(row)) : null,
     counts: countsOf(row),
     underWay,
+    isOver: row.state === 'applied' || row.state === 'reversed',
     progress: underWay && job ? progressOf(job, t) : null,
     failed: job?.state === 'failed' && job.error ? formatMessage(job.error, t) : null,
     ...fileCallouts(row, t),

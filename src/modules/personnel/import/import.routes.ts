@@ -46,7 +46,12 @@ import {buildExamplePersonnelWorkbook} from './import-example.ts'
 import {buildMissingOfficialsCallout} from './import-missing.ts'
 import {findExceededImportChangeLimit} from './import-moves.ts'
 import {formatImportedName} from './import-plan.ts'
-import {importRowsPage, listRejectedImportRows, loadImportPreviewRows} from './import-rows.page.ts'
+import {
+  buildRowsToCheckCallout,
+  importRowsPage,
+  listRejectedImportRows,
+  loadImportPreviewRows,
+} from './import-rows.page.ts'
 import type {ImportTable} from './tables.ts'
 
 /** The maximum number of conflicting rows that the import page lists. */
@@ -213,12 +218,18 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const unanswered = reading?.questions.length ?? 0
   const count = row.state === 'applied' ? await countUnregisteredPositions(deps.db, caller.ability) : 0
   const fill = [{text: t('positionImport.fill.title'), href: createPositionsFromOfficialsPath}]
+  const rows = await loadImportPreviewRows(deps, row, ctx.query)
   return {
     ...importPage({...seen, touched, tooMany, unanswered}),
     reading,
+    // Once the rows can be read, they show the result of the column mapping, so the mapping itself is folded.
+    showsMapping: reading !== null && (reading.unsent || (reading.unfolded && row.rowsRead === 0)),
+    // The answers will change the rows, so the rows are folded until the user asks for them.
+    foldsRows: unanswered > 0 && ctx.query.view === undefined && ctx.query.q === undefined,
+    toCheck: isJobActive(job) ? null : await buildRowsToCheckCallout(deps, row, rows.filter, t),
     missing: await buildMissingOfficialsCallout(deps.db, caller.ability, parseImportWarnings(row), t),
     posts: count > 0 ? {tone: 'info', title: null, text: t('positionImport.fill.offer', {count}), items: fill} : null,
-    ...importRowsPage(row, await loadImportPreviewRows(deps, row, ctx.query), {namesOf, lang}),
+    ...importRowsPage(row, rows, {namesOf, lang}),
     history: events,
     allHistory: all,
   }

@@ -3,10 +3,12 @@ import type {Deps, Tx} from '#core'
 import {buildSigningPolicyForOffices} from '#services/approvals'
 import {
   buildSignerCheckContext,
+  identifySigner,
   recordSignatureWithoutPageNotice,
   type SignerCheckContext,
   type SigningPolicy,
 } from '#services/from-paper'
+import type {Day} from '#thai'
 import {listOfficialIdsAndNames} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {getUnitHeadApproverPosition} from './approver.ts'
@@ -49,6 +51,27 @@ export async function loadLeaveSigningAuthority(
     concerned: await listOfficialIdsAndNames(typing.db, [officialId]),
     about: {subject: 'OfficialLeaveTotal', subjectId: officialId, href: officialLeavePath(officialId)},
   }
+}
+
+/**
+ * Finds the level of authority that the recorded positions and mandates give the signer of a paper leave form, if it is
+ * the approver's or a higher one. A deputy governor has the governor's level only under a mandate.
+ */
+export async function findRecordedSignerLevel(
+  typing: SignerCheckContext,
+  {approver, unitId}: Pick<LeaveWithUnit, 'approver' | 'unitId'>,
+  {decidedByName, decidedOn}: {decidedByName: string; decidedOn: Day},
+) {
+  const directory = await loadUnitDirectoryOnDate(typing.db)
+  for (const level of levels.slice(levels.indexOf(approver))) {
+    const unit = directory.get(findLeaveApprovingUnit({approver: level, unitId}, directory) ?? '')
+    if (!unit) continue
+    const offices = [getUnitHeadApproverPosition(unit)]
+    const power = buildSigningPolicyForOffices(typing, {offices, unitId: unit.id, matter: 'leave'})
+    if ((await identifySigner(typing, power, decidedByName, decidedOn)).holder)
+      return unit.kind === 'province' ? 'governor' : level
+  }
+  return null
 }
 
 type DecidedLeave = LeaveWithUnit &

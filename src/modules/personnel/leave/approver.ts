@@ -1,40 +1,68 @@
-// Determines who approves a leave request, using the office's table of approval limits.
+// Determines who approves a leave request, using the office's table of approvers.
 
-import type {Actor, Office, Reader} from '#core'
+import {cached, type Office, type Reader} from '#core'
+import {selectRoleHolders} from '#services/accounts'
 import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
+import type {Day} from '#thai'
 import {listOfficeHoldersFromRegister} from '../office-holders.store.ts'
-import type {DirectoryUnit, UnitDirectory} from '../unit/unit-directory.ts'
+import {type DirectoryUnit, loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
 import {countConsecutiveLeaveDays, type LeaveRequest} from './balance.ts'
-import type {LeaveLaw, LeaveLawDeps} from './law.ts'
+import {type LeaveLaw, type LeaveLawDeps, loadLeaveLaw} from './law.ts'
 import {isMedicalLeaveKind, type LeaveApprover, type LeaveKind} from './leave.ts'
-import type {OfficialLeaveProfile} from './person.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
+import {filterLeaveInProfile, type OfficialLeaveProfile} from './person.ts'
+import type {LeaveTable} from './tables.ts'
 import {findLeaveApprovingUnit} from './waiting.ts'
 
-/** The leave types that the head of an office approves regardless of their length. */
-const kindsApprovedByHead: readonly LeaveKind[] = ['vacation', 'maternity', 'paternity', 'call-up']
+/** The offices in the table of approvers, lowest first. The table names an office by its position here, from 1. */
+const approvingOffices = ['district', 'head', 'governor'] as const
 
-function findApproverByLimits(
+/**
+ * Whether the rule `interior/leave-approver` lets an office approve a leave (LV-12). For sick and personal leave it
+ * gives each office's most days at one time, and for every other type the lowest office.
+ */
+function mayApprove(
+  office: (typeof approvingOffices)[number],
+  person: OfficialLeaveProfile,
+  request: LeaveRequest,
+  law: LeaveLaw,
+): boolean {
+  const {kind, fromDay} = request
+  const name = getApproverParameter(office, kind)
+  const value = law.number('approver', name, fromDay)
+  return name.endsWith('Days')
+    ? countConsecutiveLeaveDays(person, request, law) <= value
+    : approvingOffices.indexOf(office) + 1 >= value
+}
+
+function getApproverParameter(office: (typeof approvingOffices)[number], kind: LeaveKind): string {
+  if (isMedicalLeaveKind(kind)) return `${office}SickDays`
+  // The regulation calls child care a form of personal leave, and gives it no column of its own.
+  if (kind === 'personal' || kind === 'child-care') return `${office}PersonalDays`
+  return `${kind === 'call-up' ? 'callUp' : kind}Approver`
+}
+
+/** Whether a parameter of the table of approvers concerns this type of leave. */
+export const isApproverParameterOf = (name: string, kind: LeaveKind): boolean =>
+  approvingOffices.some((office) => getApproverParameter(office, kind) === name)
+
+function findApproverInTable(
   person: OfficialLeaveProfile,
   request: LeaveRequest,
   directory: UnitDirectory,
   law: LeaveLaw,
 ): LeaveApprover {
-  const {kind, fromDay} = request
-  if (!isMedicalLeaveKind(kind) && kind !== 'personal') return kindsApprovedByHead.includes(kind) ? 'head' : 'governor'
-  const days = countConsecutiveLeaveDays(person, request, law)
-  const isWithin = (who: string) =>
-    days <= law.number('approver', `${who}${isMedicalLeaveKind(kind) ? 'Sick' : 'Personal'}Days`, fromDay)
-  if (!isWithin('governor')) return 'department'
-  if (!isWithin('head')) return 'governor'
+  if (!mayApprove('governor', person, request, law)) return 'department'
+  if (!mayApprove('head', person, request, law)) return 'governor'
   const office = directory.get(directory.get(person.unitId)?.officeId ?? '')
   // The head of the district administration office (ที่ทำการปกครองอำเภอ) is the district chief, who ranks with the
   // heads of provincial agencies.
   const isLower = office?.kind === 'district-office' && !/^ที่(ทำการปกครอง|ว่าการ)/.test(office.name)
-  if (!isLower || isWithin('district')) return 'head'
+  if (!isLower || mayApprove('district', person, request, law)) return 'head'
   return office.reportsToId === office.provinceId ? 'governor' : 'above'
 }
 
-type ApproverContext = {db: Reader; actor: Actor; directory: UnitDirectory; law: LeaveLaw}
+type ApproverContext = {db: Reader; directory: UnitDirectory; law: LeaveLaw}
 
 /**
  * Determines who approves a leave request. Heads of offices and auditors report to no other head, so they apply to the
@@ -45,25 +73,51 @@ export async function determineLeaveApprover(
   request: LeaveRequest,
   around: ApproverContext,
 ): Promise<LeaveApprover> {
-  const {db, actor, directory, law} = around
-  const approver = findApproverByLimits(person, request, directory, law)
+  const {db, directory, law} = around
+  const approver = findApproverInTable(person, request, directory, law)
   const unit = directory.get(person.unitId)
   if (approver !== 'head' || !unit) return approver
   if (unit.kind === 'audit-unit' || unit.kind === 'province') return 'governor'
   const office = directory.get(unit.officeId)?.kind === 'provincial-office' ? 'head-of-office' : 'unit-head'
-  const byRole = actor.grants.some(({role, scopeId}) => role === office && scopeId === unit.officeId)
-  if (byRole && actor.officialId === person.id) return 'governor'
-  const heads = await listOfficeHoldersFromRegister(db, {
-    office,
-    unitId: unit.officeId,
-    from: request.askedOn,
-    to: request.askedOn,
-  })
-  // If the applicant heads their own office, the governor approves the leave. Compare the unit as well, because `heads`
-  // also lists people who act as the head of a different unit.
-  return heads.some(({officialId, unitId}) => officialId === person.id && unitId === unit.officeId)
-    ? 'governor'
-    : 'head'
+  return (await headsOwnOffice(db, person.id, office, unit.officeId, request.askedOn)) ? 'governor' : 'head'
+}
+
+/** Whether an official heads the office `officeId` on a date, by the role of an account or by the register. */
+const headsOwnOffice = cached(
+  async (db, officialId: string, office: 'head-of-office' | 'unit-head', officeId: string, day: Day) => {
+    const byRole = await selectRoleHolders(db, [office], day)
+      .innerJoin('account', 'account.id', 'roleGrant.accountId')
+      .where('roleGrant.scopeId', '=', officeId)
+      .where('account.officialId', '=', officialId)
+      .executeTakeFirst()
+    if (byRole) return true
+    const heads = await listOfficeHoldersFromRegister(db, {office, unitId: officeId, from: day, to: day})
+    // Compare the unit as well, because `heads` also lists people who act as the head of a different unit.
+    return heads.some((head) => head.officialId === officialId && head.unitId === officeId)
+  },
+)
+
+/**
+ * Gives each pending request the approver that it has now, because the table or the applicant's office may have changed
+ * since the request was made. Decided leave keeps the approver that was stored with the decision.
+ */
+export async function withCurrentApprovers<Row extends LeaveTable>(
+  deps: LeaveLawDeps,
+  db: Reader,
+  rows: Row[],
+): Promise<Row[]> {
+  const officialIds = rows.flatMap(({state, officialId}) => (state === 'waiting' ? officialId : []))
+  if (officialIds.length === 0) return rows
+  const around = {db, directory: await loadUnitDirectoryOnDate(db), law: await loadLeaveLaw(deps, db)}
+  const people = await loadOfficialLeaveProfiles(db, [...new Set(officialIds)])
+  const current: Row[] = []
+  for (const row of rows) {
+    // A later request that adjoins this one raises only its own approver, until it is approved.
+    const counts = ({id, state}: LeaveTable) => id < row.id || (id > row.id && state === 'approved')
+    const person = row.state === 'waiting' && filterLeaveInProfile(people.get(row.officialId)!, counts)
+    current.push(person ? {...row, approver: await determineLeaveApprover(person, row, around)} : row)
+  }
+  return current
 }
 
 export const getUnitHeadApproverPosition = ({kind}: DirectoryUnit): Office =>

@@ -3,13 +3,8 @@
 
 import type {Deps, Reader} from '#core'
 import {type AssertSchemaAccepts, createImmutableJsonReader} from '#lib'
-import {
-  buildSignatureBlockLines,
-  findSignerTitleLines,
-  listEligibleSigners,
-  loadOfficeNames,
-  pickLikelySigner,
-} from '#services/approvals'
+import {listDocumentSigners} from '#services/approvals'
+import type {DocumentSigner} from '#services/documents'
 import {bangkokDay, type Calendar, type Day, fiscalYearOf, formatDay, formatNumber, isSameName} from '#thai'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {getUnitHeadApproverPosition, loadLeaveApproverTitle} from './approver.ts'
@@ -53,25 +48,37 @@ function statisticsOf(person: OfficialLeaveProfile, form: Form, law: LeaveLaw) {
   }
 }
 
-/** Finds the person who decided on the approver's behalf or, for a pending request, currently acts for the approver. */
-async function actingSigner(deps: FormDeps, person: OfficialLeaveProfile, {approver, decidedOn, decidedByName}: Form) {
+/**
+ * Loads who may sign a leave form as its approver, or returns null if that approver is outside the province. A delegate
+ * comes last, because the office's rules on leave have already chosen the approver.
+ */
+export async function loadLeaveSigning(deps: FormDeps, person: OfficialLeaveProfile, {approver, decidedOn}: Form) {
   const directory = await loadUnitDirectoryOnDate(deps.db)
   const unit = directory.get(
     findLeaveApprovingUnit({approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}, directory) ?? '',
   )
   if (!unit) return null
-  const office = getUnitHeadApproverPosition(unit)
-  const step = {office, unitId: unit.id, matter: 'leave', amount: null, proposedBy: null}
-  const holders = await listEligibleSigners(deps, deps.db, step, decidedOn ?? deps.clock.today())
-  const signer = decidedByName ? holders.find(({name}) => isSameName(name, decidedByName)) : pickLikelySigner(holders)
-  if (!signer?.mandate || signer.officialId === person.id) return null
-  const [, ...lines] = buildSignatureBlockLines(
-    signer.name,
-    office,
-    signer.mandate,
-    await loadOfficeNames(deps, deps.db, unit.id),
+  const signers = await listDocumentSigners(deps, deps.db, {
+    offices: [getUnitHeadApproverPosition(unit)],
+    unitId: unit.id,
+    matter: 'leave',
+    day: decidedOn,
+    isBarred: ({officialId}) => officialId === person.id,
+  })
+  signers.sort((one, other) => Number(one.capacity === 'delegated') - Number(other.capacity === 'delegated'))
+  return {unitId: unit.id, signers}
+}
+
+/** Returns the name and the lines of a person who signs on the approver's behalf, or null for the approver. */
+export const toActingLeaveSigner = (signer: DocumentSigner | undefined) =>
+  signer?.name && signer.capacity !== 'holder' ? {name: signer.name, lines: signer.lines.slice(1)} : null
+
+/** Finds the person who decided on the approver's behalf or, if nobody is named, acts for the approver. */
+async function actingSigner(deps: FormDeps, person: OfficialLeaveProfile, form: Form) {
+  const {signers = []} = (await loadLeaveSigning(deps, person, form)) ?? {}
+  return toActingLeaveSigner(
+    signers.find(({name}) => !form.decidedByName || isSameName(name ?? '', form.decidedByName)),
   )
-  return {name: signer.name, lines}
 }
 
 /** Loads the position lines for the signature of a person who decided in their own right, not on another's behalf. */
@@ -79,16 +86,9 @@ async function deciderPost(deps: FormDeps, unitId: string, {approver, decidedOn:
   const directory = await loadUnitDirectoryOnDate(deps.db)
   const unit = directory.get(findLeaveApprovingUnit({approver, unitId}, directory) ?? '')
   if (!unit || !day || !decidedByName) return []
-  return findSignerTitleLines(
-    deps,
-    deps.db,
-    decidedByName,
-    [getUnitHeadApproverPosition(unit), 'deputy-governor', 'governor'],
-    {
-      unitId: unit.id,
-      day,
-    },
-  )
+  const offices = [getUnitHeadApproverPosition(unit), 'deputy-governor', 'governor'] as const
+  const signers = await listDocumentSigners(deps, deps.db, {offices, unitId: unit.id, matter: 'leave', day})
+  return signers.find(({name}) => isSameName(name ?? '', decidedByName))?.lines.slice(1) ?? []
 }
 
 async function buildFormContent(deps: FormDeps, person: OfficialLeaveProfile, form: Form) {

@@ -16,7 +16,13 @@ import {
 } from './days.ts'
 import {halfDaysToDays} from './half-year.store.ts'
 import type {LeaveLaw} from './law.ts'
-import {findFiscalHalfYear, getFiscalYearDateRange, isMedicalLeaveKind, type LeaveKind} from './leave.ts'
+import {
+  findFiscalHalfYear,
+  getFiscalYearDateRange,
+  isMedicalLeaveKind,
+  isVacationWaitingPeriodExemption,
+  type LeaveKind,
+} from './leave.ts'
 import {
   countLeaveDaysOnlyInAgencyTotal,
   countVacationDaysOnlyInAgencyTotal,
@@ -29,11 +35,12 @@ import {
   type OfficialLeaveProfile,
   servedElsewhereDuring,
 } from './person.ts'
+import {findSpouseLeaveCountingStart} from './spouse-leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /** The fields of a leave request that the rules need. The request may not have been stored yet. */
 export type LeaveRequest = Leave &
-  Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
+  Pick<LeaveTable, 'birthOn' | 'ceremonyOn' | 'spousePostedOn' | 'returnedFrom' | 'hasCertificate' | 'askedOn'>
 
 /** The leave types that have a yearly limit. */
 export const limitedLeaveKinds = ['vacation', 'sick', 'personal'] as const
@@ -76,12 +83,7 @@ export const isLeaveUsageKnown = (
     : isLeaveYearFullyRecorded(person, year) &&
       (!isSickOrPersonalLeave(kind) || countLeaveDaysOnlyInAgencyTotal(person, year, calendar) === 0))
 
-export const countLeaveDaysUsed = (
-  person: OfficialLeaveProfile,
-  kind: LeaveKind,
-  year: number,
-  law: LeaveLaw,
-): number =>
+const countLeaveDaysUsed = (person: OfficialLeaveProfile, kind: LeaveKind, year: number, law: LeaveLaw): number =>
   sumDaysOfLeaveRequests(person, kind, year, law) +
   (kind === 'vacation' ? countVacationDaysOnlyInAgencyTotal(person, year, law.calendar) : 0)
 
@@ -103,7 +105,8 @@ export function calculateVacationEntitlement(
   const hasServed = (years: string) => addYears(person.servingSince, number(years)) <= from
   const waitEnds = addMonths(person.servingSince, law.number('sixMonths', 'months', from))
   const isExempt = person.leaves.some(
-    ({returnedFrom, fromDay}) => returnedFrom && person.servingSince <= fromDay && fromDay < waitEnds,
+    ({returnedFrom, fromDay}) =>
+      isVacationWaitingPeriodExemption(returnedFrom) && person.servingSince <= fromDay && fromDay < waitEnds,
   )
   const rightFrom = isExempt ? person.servingSince : waitEnds
   const fresh = rightFrom <= to ? number('days') : 0
@@ -193,6 +196,22 @@ function listLeaveSharingLimit(person: OfficialLeaveProfile, request: LeaveReque
 }
 
 /**
+ * Builds the facts about an official's return to the service. The reason for the break may be on any leave form of the
+ * waiting period. If no form states it, `returnedFromDuty` is left out.
+ */
+function buildReturnFacts(person: OfficialLeaveProfile, request: LeaveRequest, law: LeaveLaw): Facts {
+  const serviceBreak = findLastServiceBreak(person)
+  const waitEnds = addMonths(person.servingSince, law.number('sixMonths', 'months', request.fromDay))
+  const whileWaiting = person.leaves.filter(({fromDay}) => person.servingSince <= fromDay && fromDay < waitEnds)
+  const reason = request.returnedFrom ?? whileWaiting.findLast(({returnedFrom}) => returnedFrom)?.returnedFrom ?? null
+  return {
+    ...(serviceBreak?.from && {leftOn: serviceBreak.from}),
+    returnedFrom: isVacationWaitingPeriodExemption(reason) ? reason : null,
+    ...((reason !== null || !serviceBreak) && {returnedFromDuty: reason === 'military' || reason === 'assignment'}),
+  }
+}
+
+/**
  * Builds the data that compliance rules need to check a leave request. `earlier` is a copy of `person` that holds only
  * the leave counted before this request. The yearly limits are those of the fiscal year in which the leave starts.
  */
@@ -203,8 +222,8 @@ export function buildLeaveRequestFacts(
   earlier = person,
 ): Facts {
   const request = withLeaveInterruptions(leave, person.leaves)
-  const {kind, fromDay, toDay, askedOn, birthOn, ceremonyOn, returnedFrom} = request
-  const leftOn = findLastServiceBreak(person)?.from
+  const {kind, fromDay, toDay, askedOn, birthOn, ceremonyOn, hasCertificate} = request
+  const countedFrom = kind === 'spouse' ? findSpouseLeaveCountingStart(person.leaves, request, law) : fromDay
   const year = fiscalYearOf(fromDay)
   const vacation = calculateLeaveBalance(person, 'vacation', year, law)
   const days = sumLeaveDays(listLeaveSharingLimit(earlier, request, law), law.calendar)
@@ -225,10 +244,10 @@ export function buildLeaveRequestFacts(
     ...{kind, fromDay, toDay, askedOn, personnelType: person.personnelType, servingSince: person.servingSince},
     ...(birthOn !== null && {birthOn}),
     ...(ceremonyOn && {ceremonyOn}),
-    ...(leftOn && {leftOn}),
-    returnedFrom,
+    ...(countedFrom && {countedFrom}),
+    ...buildReturnFacts(person, request, law),
     ...((vacation.isWhole || (vacation.days >= daysInYear && kind === 'vacation')) && {entitled: vacation.days}),
-    hasCertificate: request.hasCertificate === 1,
+    ...(hasCertificate !== null && {hasCertificate: hasCertificate === 1}),
     isYearOfEntry: fiscalYearOf(person.enteredOn) === year,
     days,
     daysInARow: Math.max(countConsecutiveLeaveDays(earlier, request, law), kind === 'maternity' ? days : 0),

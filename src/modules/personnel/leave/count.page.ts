@@ -1,6 +1,6 @@
 // The live preview in the leave form: the number of days requested and the results of the rules.
 
-import type {Caller, Deps, Translate} from '#core'
+import type {Deps, Translate} from '#core'
 import {fiscalYearOf, formatDay, type Lang} from '#thai'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {determineLeaveApprover, loadLeaveApproverTitle} from './approver.ts'
@@ -14,7 +14,7 @@ import {
 import {countLeaveDays, type Leave, type LeaveSpan, splitLeaveAtInterruptions, withLeaveInterruptions} from './days.ts'
 import {listLeaveApprovalWarnings, listUnpaidLeaveWarnings} from './effects.ts'
 import {loadLeaveLaw} from './law.ts'
-import {getFiscalYearDateRange} from './leave.ts'
+import {getFiscalYearDateRange, isVacationWaitingPeriodExemption} from './leave.ts'
 import {countLeaveDaysOnlyInAgencyTotal, type OfficialLeaveProfile} from './person.ts'
 import {validateLeaveRequest} from './validation.ts'
 
@@ -40,7 +40,6 @@ export const formatLeavePeriods = (leave: Leave, lang: Lang, t: Translate): stri
 /** Builds the preview of a leave request: the remaining balance, the approver and any warnings. */
 export async function buildLeavePreview(
   deps: Deps,
-  caller: Caller,
   person: OfficialLeaveProfile,
   request: LeaveRequest,
   lang: Lang,
@@ -49,14 +48,14 @@ export async function buildLeavePreview(
   const {db} = deps
   const law = await loadLeaveLaw(deps, db)
   const directory = await unitDirectory(db)
-  const approver = await determineLeaveApprover(person, request, {db, actor: caller.actor, directory, law})
+  const approver = await determineLeaveApprover(person, request, {db, directory, law})
   const title = await loadLeaveApproverTitle(deps, db, {approver, unitId: person.unitId}, directory)
   const year = fiscalYearOf(request.fromDay)
   const balances = limitedLeaveKinds.flatMap((kind) => {
     if (kind !== toLeaveLimitKind(request.kind)) return []
     // Show no leave balance for an official who is returning to service. Such an official is exempt from the waiting
     // period for vacation, but the balance reflects the exemption only after the request is saved.
-    if (request.returnedFrom) return []
+    if (isVacationWaitingPeriodExemption(request.returnedFrom)) return []
     const {left, isWhole} = calculateLeaveBalance(person, kind, year, law)
     const days = Math.max(
       0,

@@ -1,4 +1,4 @@
-// Selects the leave for which compliance results are stored: leave that is pending, has not ended, or breaches a rule.
+// Selects the leave for which compliance results are stored: leave that is pending, has not ended, or may breach a rule.
 import {setImmediate} from 'node:timers/promises'
 import {type Reader, type RecordBatchSelector, readBatch} from '#core'
 import {pluckIds} from '#lib'
@@ -7,9 +7,10 @@ import {leftServiceStatus} from '../official/official-status.ts'
 import {buildStoredLeaveFacts} from './balance.ts'
 import type {LeaveLaw} from './law.ts'
 import {activeLeaveStates, leaveEventSubjects} from './leave.store.ts'
-import {leaveSignerCapacities} from './leave.ts'
+import {isSignedTooLow} from './leave.ts'
 import {filterLeaveNearLimit} from './near-limit.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
+import {findUnitAtLeaveDecision} from './person.ts'
 import type {LeaveTable} from './tables.ts'
 
 const isActive = ({state}: Pick<LeaveTable, 'state'>) => activeLeaveStates.some((each) => each === state)
@@ -27,8 +28,10 @@ async function readRecords(db: Reader, ids: string[], law: LeaveLaw, day: Day) {
   return rows.flatMap((row) => {
     const person = people.get(row.officialId)!
     const facts = buildStoredLeaveFacts(person, row, law)
-    return isOpen(row, day) || law.isBreached(facts, day)
-      ? [{id: row.id, label: person.name, unitId: person.unitId, facts}]
+    // Access to leave follows the official, but a breach stays with the unit in which the leave was decided.
+    const owedBy = {unitId: findUnitAtLeaveDecision(person, row.decidedOn)}
+    return isOpen(row, day) || law.mayBeBreached(facts, day)
+      ? [{id: row.id, label: person.name, unitId: person.unitId, owedBy, facts}]
       : []
   })
 }
@@ -71,9 +74,6 @@ async function readActiveSpans(db: Reader, after: string) {
   return rows.filter(isActive)
 }
 
-const isSignedTooLow = ({signedAs, approver}: Pick<LeaveTable, 'signedAs' | 'approver'>) =>
-  signedAs !== null && leaveSignerCapacities.indexOf(signedAs) < leaveSignerCapacities.indexOf(approver)
-
 /** For each official who has ever left the service, the day of the latest change of status. */
 async function readLatestReturns(db: Reader) {
   const statuses = db.selectFrom('officialStatus').where('supersededAt', 'is', null)
@@ -111,7 +111,7 @@ async function scanLeave(db: Reader, law: LeaveLaw, day: Day, after: string): Pr
       )
     ).values())
       for (const leave of person.leaves)
-        if (unsettledIds.has(leave.id) && law.isBreached(buildStoredLeaveFacts(person, leave, law), day))
+        if (unsettledIds.has(leave.id) && law.mayBeBreached(buildStoredLeaveFacts(person, leave, law), day))
           found.add(leave.id)
     await setImmediate()
   }

@@ -20,6 +20,11 @@ const rules = {
   delegation: 'interior/leave-within-delegation',
 }
 
+export const leaveDelegationRules = [rules.approver, rules.delegation]
+
+/** The facts that are unknown only while a question on the leave form is unanswered. */
+const askedFacts = ['hasCertificate', 'returnedFromDuty', 'countedFrom']
+
 type RuleName = keyof typeof rules
 export type LeaveLawDeps = Pick<Deps, 'modules' | 'clock' | 'officeLaw'>
 export type LeaveLaw = Awaited<ReturnType<typeof loadLeaveLaw>>
@@ -38,8 +43,14 @@ export async function loadLeaveLaw({modules, clock, officeLaw}: LeaveLawDeps, db
   return {
     calendar: await holidayCalendar(db),
     number,
-    isBreached: (facts: Facts, day: Day) =>
-      read.values().some(({evaluate}) => evaluate(facts, day).outcome === 'breached'),
+    /** Whether the leave breaches a rule, or may do so depending on an unanswered question of its form. */
+    mayBeBreached: (facts: Facts, day: Day) =>
+      read.values().some(({evaluate}) => {
+        const {outcome, missing} = evaluate(facts, day)
+        return (
+          outcome === 'breached' || (outcome === 'undecided' && missing.facts.some((name) => askedFacts.includes(name)))
+        )
+      }),
     /**
      * Returns the results of the applicable rules, for the partial `law/result`. Only a high-severity breach rejects a
      * request; other breaches are warnings.

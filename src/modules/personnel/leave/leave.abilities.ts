@@ -5,7 +5,8 @@ declare module '#core' {
   interface Permissions {
     /**
      * Permissions on leave, checked against the official's `id` and current `unitId`, so that access follows a
-     * transfer. For `decide`, the unit is the one whose head approves.
+     * transfer. For `decide`, the unit is the one whose head approves. A row of the leave tables is checked against the
+     * unit in which its days were served.
      */
     OfficialLeave: 'read' | 'ask' | 'decide' | 'record'
   }

@@ -2,15 +2,15 @@
 import {assertVersionUnchanged, type Deps, type Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, notFound, orNotFound} from '#lib'
 import {withAbilitiesBuiltOnce} from '#services/accounts'
-import {withdrawSignatures} from '#services/from-paper'
+import {buildSignerCheckContext, withdrawSignatures} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import type {Day, Lang} from '#thai'
 import type {Input, VersionedInput} from '#web'
 import {buildFieldError} from '#web/fields'
 import {isOwnPersonnelFile} from '../official/signers.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
-import {determineLeaveApprover} from './approver.ts'
-import {recordApproverSignature} from './approver-signature.ts'
+import {determineLeaveApprover, withCurrentApprovers} from './approver.ts'
+import {findRecordedSignerLevel, recordApproverSignature} from './approver-signature.ts'
 import {snapshotLeaveForm} from './as-signed.ts'
 import {buildLeaveRequestFacts, findFirstUnpaidDate} from './balance.ts'
 import {countLeaveDays, firstHalfDayIndex, halfDayIndexToDate, type Leave, lastHalfDayIndex} from './days.ts'
@@ -32,7 +32,13 @@ import {
 } from './person.ts'
 import type {LeaveTable} from './tables.ts'
 import {validateLeaveOverlap, validateLeaveRequest} from './validation.ts'
-import {canDecideLeave, findLeaveSignerCapacity, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
+import {
+  canCancelOwnLeave,
+  canDecideLeave,
+  findLeaveSignerCapacity,
+  hasLeavePermission,
+  isLeaveAwaitingDecision,
+} from './waiting.ts'
 
 /** `Deps` with the language in which a refusal quotes a rule. */
 type LeaveDeps = Deps & {lang: Lang}
@@ -103,7 +109,7 @@ export async function recordLeave(
 ): Promise<string> {
   const person = await lockPerson(tx, officialId)
   tx.require('record', 'OfficialLeave', person)
-  const {decidedOn, decidedByName, signedAs} = input
+  const {decidedOn, decidedByName} = input
   assertNotSignedInFuture(tx, decidedOn)
   const request = await buildValidatedRequest(
     tx,
@@ -115,6 +121,10 @@ export async function recordLeave(
       state: 'approved',
     },
   )
+  const signing = withAbilitiesBuiltOnce(deps)
+  const placed = {approver: request.approver, unitId: findUnitAtLeaveDecision(person, decidedOn)}
+  const signedAs =
+    input.signedAs ?? (await findRecordedSignerLevel(buildSignerCheckContext(tx, signing), placed, input))
   const approval = {
     state: 'approved',
     decidedOn,
@@ -123,10 +133,9 @@ export async function recordLeave(
     approvedHalves: await countHalfDays(tx, request),
   } as const
   const leave = {...request, ...approval, officialId, cancelFromNoon: 0}
-  const signing = withAbilitiesBuiltOnce(deps)
   const asSigned = await snapshotLeaveForm({...signing, db: tx.db}, person, leave)
   const id = await leaves.add(tx, {...leave, asSigned}, 'recorded', {unitId: person.unitId})
-  await recordApproverSignature(tx, signing, {...leave, id, unitId: person.unitId})
+  await recordApproverSignature(tx, signing, {...leave, id, signedAs: input.signedAs, unitId: person.unitId})
   return id
 }
 
@@ -154,7 +163,9 @@ export async function decideLeave(
   id: string,
   input: VersionedInput<typeof leaveDecisionFields>,
 ): Promise<void> {
-  const {row, person, placed, at} = await lockLeave(tx, id, input.version)
+  const {row, person, at} = await lockLeave(tx, id, input.version)
+  const [{approver} = row] = await withCurrentApprovers(deps, tx.db, [row])
+  const placed = {...row, ...at, approver}
   const isOnPaper = input.decidedOn !== null
   const directory = await loadUnitDirectoryOnDate(tx.db)
   const allowed = isOnPaper
@@ -173,10 +184,12 @@ export async function decideLeave(
   else if (await isOwnPersonnelFile(tx, row.officialId)) throw forbidden()
   if (row.cancelFrom === null) {
     const state = outcome === 'approve' ? 'approved' : 'refused'
-    const signedAs = isOnPaper ? input.signedAs : findLeaveSignerCapacity(tx.ability, placed, directory)
+    const signedAs = isOnPaper
+      ? (input.signedAs ?? (await findRecordedSignerLevel(buildSignerCheckContext(tx, signing), placed, decided)))
+      : findLeaveSignerCapacity(tx.ability, placed, directory)
     const approvedHalves = await countHalfDays(tx, row)
-    const asSigned = await snapshotLeaveForm({...signing, db: tx.db}, person, {...row, ...decided})
-    return leaves.change(tx, row, {...decided, signedAs, remark, state, approvedHalves, asSigned}, state, at)
+    const asSigned = await snapshotLeaveForm({...signing, db: tx.db}, person, {...row, ...decided, approver})
+    return leaves.change(tx, row, {...decided, approver, signedAs, remark, state, approvedHalves, asSigned}, state, at)
   }
   // The cancellation's date and signer go only into the audit event; the leave keeps those of its original approval.
   const more = {...at, after: decided}
@@ -200,8 +213,7 @@ export async function cancelLeave(
   input: VersionedInput<typeof leaveCancellationFields>,
 ): Promise<void> {
   const {row, placed, at} = await lockLeave(tx, id, input.version)
-  if (!hasLeavePermission(tx.ability, 'ask', placed) && !hasLeavePermission(tx.ability, 'record', placed))
-    throw forbidden()
+  if (!canCancelOwnLeave(tx.ability, placed) && !hasLeavePermission(tx.ability, 'record', placed)) throw forbidden()
   const {cancelFrom, remark} = input
   if (row.state === 'waiting') return leaves.change(tx, row, {state: 'cancelled', remark}, 'withdrawn', at)
   if (row.state !== 'approved' || cancelFrom === null) throw conflict('leave.problem.notApproved')

@@ -3,13 +3,7 @@ import {type Day, daysBetween} from '#thai'
 import {field, type Input} from '#web'
 import {buildFieldError} from '#web/fields'
 import type {Leave} from './days.ts'
-import {
-  isMedicalLeaveKind,
-  type LeaveKind,
-  leaveKinds,
-  leaveSignerCapacities,
-  vacationWaitingPeriodExemptions,
-} from './leave.ts'
+import {isMedicalLeaveKind, type LeaveKind, leaveKinds, leaveSignerCapacities, reasonsForServiceBreak} from './leave.ts'
 import type {LeaveTable} from './tables.ts'
 
 /**
@@ -32,12 +26,13 @@ const ifKind = (...kinds: LeaveKind[]) => ({field: 'kind', is: kinds})
 export const leaveKindFields = {
   birthOn: field.date({optional: true, neededWhen: 'leave.needed.birthOn', shownIf: ifKind('paternity')}),
   ceremonyOn: field.date({optional: true, shownIf: ifKind('ordination')}),
-  returnedFrom: field.select(vacationWaitingPeriodExemptions, 'leave.returnedFrom', {
+  spousePostedOn: field.date({optional: true, help: true, shownIf: ifKind('spouse')}),
+  returnedFrom: field.select(reasonsForServiceBreak, 'leave.returnedFrom', {
     optional: true,
     help: true,
     shownIf: ifKind('vacation'),
   }),
-  hasCertificate: field.checkbox({shownIf: ifKind(...leaveKinds.filter(isMedicalLeaveKind))}),
+  hasCertificate: field.yesNo({shownIf: ifKind(...leaveKinds.filter(isMedicalLeaveKind))}),
 }
 
 export const leaveFields = {
@@ -87,8 +82,9 @@ export const toLeaveRuleColumns = (input: CountInput & Input<typeof leaveKindFie
   ...spanOf(input),
   birthOn: input.kind === 'paternity' ? input.birthOn : null,
   ceremonyOn: input.kind === 'ordination' ? input.ceremonyOn : null,
+  spousePostedOn: input.kind === 'spouse' ? input.spousePostedOn : null,
   returnedFrom: input.kind === 'vacation' ? input.returnedFrom : null,
-  hasCertificate: Number(input.hasCertificate && isMedicalLeaveKind(input.kind)),
+  hasCertificate: input.hasCertificate !== null && isMedicalLeaveKind(input.kind) ? Number(input.hasCertificate) : null,
 })
 
 export const toLeaveColumns = (input: LeaveInput) => ({
@@ -98,7 +94,12 @@ export const toLeaveColumns = (input: LeaveInput) => ({
   standIn: input.standIn,
 })
 
-export const toLeaveFormValues = (row: LeaveTable) => ({...row, from: row.fromDay, to: row.toDay})
+export const toLeaveFormValues = (row: LeaveTable) => ({
+  ...row,
+  from: row.fromDay,
+  to: row.toDay,
+  hasCertificate: row.hasCertificate === null ? null : row.hasCertificate ? 'yes' : 'no',
+})
 
 export function validateLeaveDates({from, to, startsAtNoon, endsAtNoon}: Partial<CountInput>): Problem[] {
   if (from === undefined || to === undefined) return []

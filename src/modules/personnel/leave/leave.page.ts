@@ -1,18 +1,17 @@
 // Builds the detail page of a leave request and its printable form.
 
 import {type Caller, type Deps, type Translate, translator} from '#core'
-import {findOfficeHolderOn} from '#services/approvals'
-import type {DocumentNote} from '#services/documents'
+import {type DocumentNote, findPrintedBlockSignerId, offerSignerLinks, pickDocumentSigner} from '#services/documents'
 import {loadSignerNotes} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
 import {addDays, type Calendar, type Day, formatDay, fullName, type Lang} from '#thai'
-import {callout, optionalFact} from '#web'
+import {type Ctx, callout, optionalFact} from '#web'
 import {loadNameChangeEntries} from '../entry/entry.store.ts'
 import {getDisplayNameAsOf} from '../entry/name-history.ts'
 import {formatPositionName} from '../official/official.ts'
 import {loadUnitDirectoryOnDate, unitDirectory} from '../unit/unit-directory.ts'
-import {getUnitHeadApproverPosition, loadLeaveApproverTitle} from './approver.ts'
-import {formatLeaveFormDate, loadLeaveFormContent} from './as-signed.ts'
+import {loadLeaveApproverTitle} from './approver.ts'
+import {formatLeaveFormDate, loadLeaveFormContent, loadLeaveSigning, toActingLeaveSigner} from './as-signed.ts'
 import {buildStoredLeaveFacts, toLeaveLimitKind} from './balance.ts'
 import {formatLeavePeriods, formatLeaveSpan} from './count.page.ts'
 import {canCountLeaveDays, countLeaveCalendarDays, countLeaveDays, withLeaveInterruptions} from './days.ts'
@@ -30,9 +29,9 @@ import {
 } from './person.ts'
 import {validateLeaveOverlap} from './validation.ts'
 import {
+  canCancelOwnLeave,
   canDecideLeave,
   canSeeLeaveReason,
-  findLeaveApprovingUnit,
   hasLeavePermission,
   isLeaveAwaitingDecision,
   isLeaveCancellationApprover,
@@ -47,12 +46,12 @@ export const leaveStatusBadge = ({state, cancelFrom}: LeaveRow, t: Translate) =>
 
 export const officialLeaveCrumbs = ({id, name}: {id: string; name: string}, t: Translate) => [
   {label: t('leave.many'), href: leavesPath},
-  {label: name, href: officialLeavePath(id)},
+  {label: t('leave.of', {name}), href: officialLeavePath(id)},
 ]
 
 export const leaveCrumbs = (row: LeaveRow, t: Translate) => [
   ...officialLeaveCrumbs({id: row.officialId, name: fullName(row)}, t),
-  {label: t(`leave.kind.${row.kind}`), href: leavePath(row.id)},
+  {label: `${t(`leave.kind.${row.kind}`)} · ${fullName(row)}`, href: leavePath(row.id)},
 ]
 
 /**
@@ -129,7 +128,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   const records = hasLeavePermission(ability, 'record', row)
   const isActive = row.state === 'waiting' || row.state === 'approved'
   const decides = canDecideLeave(ability, row, directory)
-  const cancels = isActive && (records || hasLeavePermission(ability, 'ask', row))
+  const cancels = isActive && (records || canCancelOwnLeave(ability, row))
   const [next = null, ...menu] = [
     ...link(isLeaveAwaitingDecision(row) && decides, 'decision', 'check'),
     ...link(isLeaveAwaitingDecision(row) && records && !decides, 'decision', 'check', 'leave.signed.title'),
@@ -141,6 +140,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
   const noteOn = await loadSignerNotes(deps.db, [row.id], t)
   const seesRemark = seesReason || isLeaveCancellationApprover(caller, row, directory)
   const results = isActive ? law.results(buildStoredLeaveFacts(person, row, law), lang) : []
+  const [correction = null] = link(records, 'correction', 'pencil')
   const split = withLeaveInterruptions(row, person.leaves)
   const counts = {counted: countLeaveDays(split, law.calendar), inARow: countLeaveCalendarDays(row)}
   return {
@@ -161,8 +161,12 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...optionalFact(t('leave.field.reason'), row.reason && (seesReason ? row.reason : t('leave.reasonHidden'))),
       ...optionalFact(t('leave.field.birthOn'), day(row.birthOn)),
       ...optionalFact(t('leave.field.ceremonyOn'), day(row.ceremonyOn)),
+      ...optionalFact(t('leave.field.spousePostedOn'), day(row.spousePostedOn)),
       ...optionalFact(t('leave.field.returnedFrom'), row.returnedFrom && t(`leave.returnedFrom.${row.returnedFrom}`)),
-      ...optionalFact(t('leave.field.hasCertificate'), row.hasCertificate && seesReason ? t('layout.yes') : null),
+      ...optionalFact(
+        t('leave.field.hasCertificate'),
+        row.hasCertificate !== null && seesReason ? t(row.hasCertificate ? 'layout.yes' : 'layout.no') : null,
+      ),
       ...optionalFact(t('leave.field.unpaidFrom'), day(row.unpaidFrom)),
       // The contact address during sick leave may be a hospital ward, so it is hidden like the reason.
       ...optionalFact(t('leave.field.contact'), seesReason || !isMedicalLeaveKind(row.kind) ? row.contact : null),
@@ -176,7 +180,7 @@ export async function leavePage(deps: Deps, caller: Caller, row: LeaveRow, lang:
       ...optionalFact(t('leave.field.decidedOn'), day(row.decidedOn)),
       ...optionalFact(t('leave.field.remark'), row.remark && (seesRemark ? row.remark : t('leave.reasonHidden'))),
     ],
-    law: results,
+    law: results.map((result) => (result.outcome === 'undecided' ? {...result, fix: correction} : result)),
     met: results.filter(({isMet}) => isMet).length,
     history: await loadTimeline(deps, caller, 'OfficialLeave', row.id, lang),
   }
@@ -203,20 +207,47 @@ export async function listLeaveWarningsForSigner(deps: Deps, row: LeaveRow, read
   return warningsIn('th').map((forSigner, at) => ({text: shown[at] ?? forSigner, href: null, forSigner}))
 }
 
+/** Loads who may sign a leave form that names no decider yet, and which of them the form names. */
+async function loadFormSigner(deps: Deps, person: OfficialLeaveProfile, row: LeaveRow) {
+  const signing = row.decidedByName ? null : await loadLeaveSigning(deps, person, row)
+  if (!signing) return null
+  const address = {kind: 'leave-form', subjectId: row.id}
+  // A later choice for other forms says nothing about who signed a form that is already decided.
+  const signer = row.decidedOn ? signing.signers[0] : await pickDocumentSigner(deps.db, address, signing)
+  return {address, signing, signer}
+}
+
+/** Finds whom the latest printout of an undecided leave form named as its approver, or would name. */
+export async function findLeaveFormSignerName(deps: Deps, row: LeaveRow) {
+  const person = (await loadOfficialLeaveProfiles(deps.db, [row.officialId])).get(row.officialId)!
+  const found = await loadFormSigner(deps, person, row)
+  if (!found) return null
+  const printedId = await findPrintedBlockSignerId(deps.db, found.address)
+  return (found.signing.signers.find(({id}) => id === printedId) ?? found.signer).name
+}
+
+/** Lets a user who records or decides leave choose the signer on the print page of an undecided form. */
+export async function offerLeaveSigners(ctx: Ctx, deps: Deps, row: LeaveRow): Promise<DocumentNote[]> {
+  const {person} = await loadLeaveContext(deps, ctx.state.caller, row)
+  const found = row.decidedOn ? null : await loadFormSigner(deps, person, row)
+  return found ? offerSignerLinks(ctx, deps, found.address, found.signing, found.signer) : []
+}
+
 /**
  * Builds the printed leave form. Values that are not recorded stay blank, to be filled in by hand. `t` must be the Thai
  * translator.
  */
 export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t: Translate) {
-  const {directory, person, approver, unit, office} = await loadLeaveContext(deps, caller, row)
+  const {person, approver, unit, office} = await loadLeaveContext(deps, caller, row)
   const today = deps.clock.today()
   const asOf = row.decidedOn ?? today
   const names = (await loadNameChangeEntries(deps.db, [person.id])).get(person.id) ?? []
   const own = isMedicalLeaveKind(row.kind) ? 'sick' : row.kind
-  const {addressee, statistics, acting, deciderPost = [], span, days} = await loadLeaveFormContent(deps, person, row)
+  const content = await loadLeaveFormContent(deps, person, row)
+  const {addressee, statistics, deciderPost = [], span, days} = content
   const {fresh, carried, last, rows} = statistics
-  const over = directory.get(findLeaveApprovingUnit(row, directory) ?? '')
-  const holder = over && (await findOfficeHolderOn(deps, deps.db, getUnitHeadApproverPosition(over), over.id, asOf))
+  const signer = (await loadFormSigner(deps, person, row))?.signer
+  const acting = row.decidedOn ? content.acting : toActingLeaveSigner(signer)
   const kind = t(`leave.kind.${own}`)
   const name = row.kind === 'vacation' ? 'ใบลาพักผ่อน' : 'ใบลาป่วย ลาคลอดบุตร ลากิจส่วนตัว'
   return {
@@ -228,7 +259,7 @@ export async function leaveDocument(deps: Deps, caller: Caller, row: LeaveRow, t
     askedOn: formatLeaveFormDate(row.askedOn),
     kind,
     to: addressee ?? approver,
-    approverName: row.decidedByName ?? acting?.name ?? holder?.name ?? null,
+    approverName: row.decidedByName ?? acting?.name ?? signer?.name ?? null,
     deciderPost,
     actingLines: acting?.lines ?? [],
     name: fullName(getDisplayNameAsOf(names, {asOf, knownOn: null}, today, row)),

@@ -1,7 +1,7 @@
 import {can, type Deps, recordReadAccess, translator} from '#core'
 import {conflict, forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {showDocument} from '#services/documents'
-import {signerWidget} from '#services/from-paper'
+import {type SigningPolicy, signerWidget} from '#services/from-paper'
 import {holidayCalendar} from '#services/settings'
 import {fullName, type Lang} from '#thai'
 import {
@@ -24,6 +24,7 @@ import {
 } from '#web'
 import {buildFieldError} from '#web/fields'
 import {unitDirectory} from '../unit/unit-directory.ts'
+import {withCurrentApprovers} from './approver.ts'
 import {loadLeaveSigningAuthority} from './approver-signature.ts'
 import {buildLeaveRequestFacts} from './balance.ts'
 import {buildLeavePreview, formatLeaveSpan} from './count.page.ts'
@@ -47,11 +48,13 @@ import {
   validateOwnLeaveForm,
 } from './leave.fields.ts'
 import {
+  findLeaveFormSignerName,
   hasPrintableLeaveForm,
   leaveCrumbs,
   leaveDocument,
   leavePage,
   listLeaveWarningsForSigner,
+  offerLeaveSigners,
   officialLeaveCrumbs,
 } from './leave.page.ts'
 import {findVisibleLeave, type LeaveRow, leaves, listUnreadLeaveRejections} from './leave.store.ts'
@@ -60,7 +63,13 @@ import {leaveOverviewRoutes, requireOfficialLeaveProfile} from './overview.route
 import {loadOfficialLeaveProfiles} from './person.store.ts'
 import {findLastServiceBreak, omitLeaveFromProfile} from './person.ts'
 import {leaveTotalsRoutes} from './totals.routes.ts'
-import {canDecideLeave, canSeeLeaveReason, hasLeavePermission, isLeaveAwaitingDecision} from './waiting.ts'
+import {
+  canCancelOwnLeave,
+  canDecideLeave,
+  canSeeLeaveReason,
+  hasLeavePermission,
+  isLeaveAwaitingDecision,
+} from './waiting.ts'
 
 const fields = {...leaveDayCalculatorFields, ...leaveKindFields}
 
@@ -104,7 +113,7 @@ function countRoutes(router: Routes, deps: Deps): void {
       title: request && days,
       text: request ? null : t('leave.count.waits'),
       items: null,
-      ...(request && person && (await buildLeavePreview(deps, caller, person, request, lang, t))),
+      ...(request && person && (await buildLeavePreview(deps, person, request, lang, t))),
     }
     const form = formModel(
       {fields: buildFormWidgets(leaveDayCalculatorFields, 'leave', t).visible, submission: null},
@@ -132,10 +141,15 @@ async function withCount({db}: Deps, {page}: FormViewContext, official: string, 
   return {...shown, rest, hasReturned, count: withQuery(leaveDayCalculatorPath, {official, except})}
 }
 
-async function offerApprovers(deps: Deps, leave: Pick<LeaveRow, 'officialId' | 'unitId' | 'approver'>, {state}: Ctx) {
+async function offerApprovers(
+  deps: Deps,
+  leave: Pick<LeaveRow, 'officialId' | 'unitId' | 'approver'>,
+  {state}: Ctx,
+  findExpectedName?: SigningPolicy['findExpectedName'],
+) {
   const typing = {...deps, actor: state.caller.actor}
   const power = await loadLeaveSigningAuthority(typing, {...leave, signedAs: null})
-  return {decidedByName: await signerWidget(typing, power, state.body.decidedOn)}
+  return {decidedByName: await signerWidget(typing, {...power, findExpectedName}, state.body.decidedOn)}
 }
 
 type ConfirmationOptions = {lang: Lang; isApproved: boolean; except?: string}
@@ -210,11 +224,13 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   /** Loads the leave named in the URL, with the user's permissions on it. */
   async function leaveOf(ctx: Ctx) {
     const {ability} = ctx.state.caller
-    const row = orNotFound(await findVisibleLeave(deps.db, ability, String(ctx.params.id)))
+    const stored = orNotFound(await findVisibleLeave(deps.db, ability, String(ctx.params.id)))
+    const [row = stored] = await withCurrentApprovers(deps, deps.db, [stored])
     const directory = await unitDirectory(deps.db)
     return {
       ...row,
       asks: hasLeavePermission(ability, 'ask', row),
+      cancels: canCancelOwnLeave(ability, row),
       records: hasLeavePermission(ability, 'record', row),
       decides: canDecideLeave(ability, row, directory),
       seesReason: await canSeeLeaveReason(deps.db, ctx.state.caller, row, directory),
@@ -251,12 +267,13 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   router.get(`${leaveRoutePath}/print`, async (ctx) => {
     const row = await loadIf((it) => it.seesReason)(ctx)
     if (!hasPrintableLeaveForm(row)) throw notFound()
+    const signers = row.records || row.decides ? await offerLeaveSigners(ctx, deps, row) : []
     await showDocument(
       ctx,
       deps,
       'personnel/leave/print',
       await leaveDocument(deps, ctx.state.caller, row, translator('th')),
-      await listLeaveWarningsForSigner(deps, row, ctx.state.lang),
+      [...(await listLeaveWarningsForSigner(deps, row, ctx.state.lang)), ...signers],
     )
   })
   form('decision', {
@@ -270,7 +287,8 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
       ...(decides && {decidedOn: null, decidedByName: null}),
       ...((decides || cancelFrom !== null) && {signedAs: null}),
     }),
-    widgets: async (row, _, ctx) => (row.decides ? {} : offerApprovers(deps, row, ctx)),
+    widgets: async (row, _, ctx) =>
+      row.decides ? {} : offerApprovers(deps, row, ctx, () => findLeaveFormSignerName(deps, row)),
     version,
     page: ({decides}, t) => (decides ? {} : {title: t('leave.signed.title')}),
     lead: (row, _, ctx) => about(row, ctx),
@@ -285,7 +303,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
   })
   form('cancellation', {
     path: `${leaveRoutePath}/cancellation`,
-    load: loadIf((it) => it.asks || it.records),
+    load: loadIf((it) => it.cancels || it.records),
     requireOpen: requireActive,
     fields: leaveCancellationFields,
     adapt: ({state}) => (state === 'approved' ? {} : {cancelFrom: null, cancelFromNoon: null}),
@@ -308,6 +326,7 @@ function oneLeaveRoutes(router: Routes, deps: Deps): void {
     requireOpen: requireActive,
     fields: {...leaveFields, signedAs: leaveSignatureFields.signedAs, why: correctionReason},
     adapt: ({state}) => (state === 'approved' ? {} : {signedAs: null}),
+    widgets: () => ({why: {label: 'leave.field.correctionReason'}}),
     merges: true,
     values: toLeaveFormValues,
     version,

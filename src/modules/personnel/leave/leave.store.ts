@@ -130,6 +130,21 @@ export async function listActiveLeave(
   )
 }
 
+/** Lists the approved leave that was signed and began on or after a date. Does not check permissions. */
+export const listLeaveSignedSince = (db: Reader, day: Day) =>
+  db
+    .selectFrom('officialLeave')
+    .selectAll()
+    .where('state', '=', 'approved')
+    .where('signedAs', 'is not', null)
+    .where('decidedOn', '>=', day)
+    .where('fromDay', '>=', day)
+    .orderBy('officialId')
+    .execute()
+
+export const selectLeaveIdsOfOfficials = (db: Reader, officialIds: string[]) =>
+  db.selectFrom('officialLeave').select('id').where('officialId', 'in', officialIds)
+
 /** Finds a leave record by id without checking permissions. */
 export const findLeaveById = (db: Reader, id: string) => rowById(db, 'officialLeave', id)
 

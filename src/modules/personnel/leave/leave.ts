@@ -62,3 +62,13 @@ export const listFiscalHalfYears = (year: number) =>
 
 /** The reasons for a break in service that exempt a returning official from the waiting period for vacation. */
 export const vacationWaitingPeriodExemptions = ['military', 'assignment', 'politics'] as const
+
+export const reasonsForServiceBreak = [...vacationWaitingPeriodExemptions, 'other'] as const
+
+export const isVacationWaitingPeriodExemption = (reason: string | null): boolean =>
+  vacationWaitingPeriodExemptions.some((each) => each === reason)
+
+type Signing = {signedAs: (typeof leaveSignerCapacities)[number] | null; approver: LeaveApprover}
+
+export const isSignedTooLow = ({signedAs, approver}: Signing): boolean =>
+  signedAs !== null && leaveSignerCapacities.indexOf(signedAs) < leaveSignerCapacities.indexOf(approver)

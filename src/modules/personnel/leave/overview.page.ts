@@ -28,10 +28,10 @@ import {
   officialLeavePath,
   officialLeaveTotalPath,
 } from './leave.ts'
+import {listLeaveAwaitingUser} from './pending.ts'
 import {formatLeaveFigure, halfYearLeaveColumns} from './people.page.ts'
 import {loadOfficialLeaveProfiles} from './person.store.ts'
 import {calculatePersonHalfYearLeave, countLeaveDaysOnlyInAgencyTotal, type OfficialLeaveProfile} from './person.ts'
-import {listLeaveAwaitingUser} from './waiting.ts'
 
 export const canSeeOthersLeave = (ability: Ability) =>
   canSome(ability, 'record', 'OfficialLeave') || canSome(ability, 'decide', 'OfficialLeave')
@@ -108,7 +108,7 @@ export async function leaveOverviewPage(deps: Deps, reader: PageViewerContextWit
   }
   const others = canSeeOthersLeave(ability) && {
     tabs: leaveTabs('today', today, t),
-    waiting: (await listLeaveAwaitingUser(db, reader)).map(withName),
+    waiting: (await listLeaveAwaitingUser(deps, reader)).map(withName),
     away: (await listApprovedLeaveOnDate(db, ability, today))
       .map((row, _, all) =>
         withLeaveInterruptions(

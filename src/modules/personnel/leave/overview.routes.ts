@@ -5,7 +5,7 @@ import {fiscalYearOf} from '#thai'
 import {type Ctx, getPageViewerContext, pageHead, parseQueryParams, type Routes, show, withQuery} from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
-import {leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
+import {getFiscalYearDateRange, leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
 import {
   buildLeaveYearLinks,
   canSeeOthersLeave,
@@ -59,15 +59,22 @@ export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
       const {ability, today, t} = reader
       const year = yearOf(ctx)
       const table = {path: leaveYearPath, keep: {year: String(year)}, messages: 'leave.year', columns: leaveYearColumns}
-      const directory = await unitDirectory(deps.db)
-      const offices = leaveAgencyOptions(directory, (unit) => can(ability, 'read', 'OfficialLeave', unit))
+      const period = getFiscalYearDateRange(year)
+      const directory = await unitDirectory(deps.db, period.to)
+      const offices = leaveAgencyOptions(directory, (unit) => can(ability, 'read', 'OfficialLeave', unit), period.from)
       const list = await applyListSortAndGrouping(ctx, await leaveYearSource(deps, ctx, year), {
         pageSize: officialListPageSize,
         pagingParameters: ['from'],
       })
-      const items = await loadLeaveYearRows(deps, list.rows ?? (await loadLeavePeoplePage(deps.db, ctx)), year)
+      const {rows, hasMore} = list.rows
+        ? {rows: list.rows, hasMore: false}
+        : await loadLeavePeoplePage(deps.db, ctx, {period, today})
+      const items = (await loadLeaveYearRows(deps, rows, year)).map((item) => ({
+        ...item,
+        under: item.served ? `${item.under} · ${t('leave.year.servedDays', item.served)}` : item.under,
+      }))
       return list.complete({
-        ...buildLeavePeopleTable(ctx, table, items, offices, reader),
+        ...buildLeavePeopleTable(ctx, table, {items, hasMore}, offices, reader),
         ...pageHead(t('leave.year.title', {year}), {label: t('leave.many'), href: leavesPath}),
         lead: t('leave.year.lead'),
         tabs: leaveTabs('year', today, t),

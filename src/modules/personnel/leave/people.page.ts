@@ -1,9 +1,9 @@
 // The two tables with a row for each person: the year's leave, and the half-year's totals.
 
-import type {Ability, Deps, Reader, Translate} from '#core'
+import type {Deps, Reader, Translate} from '#core'
 import {pluckIds} from '#lib'
 import type {SpreadsheetExport} from '#services/lists'
-import {fiscalYearOf, formatNumber, fullName} from '#thai'
+import {fiscalYearOf, formatNumber} from '#thai'
 import {
   buildPager,
   type Ctx,
@@ -15,11 +15,10 @@ import {
   withQuery,
 } from '#web'
 import {officialListPageSize} from '../official/list/list.ts'
-import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {
   calculateLeaveBalance,
   calculateVacationEntitlement,
-  countLeaveDaysUsed,
   isLeaveUsageKnown,
   type LimitedLeaveKind,
   limitedLeaveKinds,
@@ -29,14 +28,16 @@ import {sumLeaveDays} from './days.ts'
 import type {LeaveTotalMismatch} from './half-year.store.ts'
 import {type LeaveLaw, loadLeaveLaw} from './law.ts'
 import {getFiscalYearDateRange, officialLeavePath} from './leave.ts'
-import {loadOfficialLeaveProfiles, searchLeavePeople} from './person.store.ts'
+import {loadOfficialLeaveProfiles} from './person.store.ts'
 import {
   countLeaveDaysOnlyInAgencyTotal,
+  countVacationDaysOnlyInAgencyTotal,
   filterLeaveInProfile,
   isLeaveYearFullyRecorded,
   listLeaveInFiscalYear,
   type OfficialLeaveProfile,
 } from './person.ts'
+import {type LeaveTablePerson, type LeaveTableQuery, loadLeaveTableRows, omitLeaveAfterTransfer} from './table-rows.ts'
 
 /**
  * Lists the open agencies for which `allows` is true, as select options. Agencies closed after the date `since` are
@@ -59,26 +60,13 @@ export const parseLeavePeopleFilter = (ctx: Ctx) => {
   return {q: q.trim().slice(0, 100), unit: unit.slice(0, 26)}
 }
 
-/** Loads one page of people for a leave table, plus one extra row to detect whether another page follows. */
-export const loadLeavePeoplePage = (db: Reader, ctx: Ctx) =>
-  listOfficialsForLeaveTable(db, ctx.state.caller.ability, parseLeavePeopleFilter(ctx), {
-    offset: readPageOffset(ctx),
-    limit: officialListPageSize + 1,
-  })
-
-export async function listOfficialsForLeaveTable(
-  db: Reader,
-  ability: Ability,
-  {q, unit}: ReturnType<typeof parseLeavePeopleFilter>,
-  range = {offset: 0, limit: Number.MAX_SAFE_INTEGER},
-) {
-  const directory = await unitDirectory(db)
-  const unitIds = unit ? [...directory.values()].filter(({officeId}) => officeId === unit).map(({id}) => id) : null
-  const rows = await searchLeavePeople(db, ability, {q, unitIds, ...range})
-  return rows.map((row) => ({...row, name: fullName(row), under: directory.get(row.unitId)?.label ?? ''}))
-}
-
-export type LeaveTablePerson = Awaited<ReturnType<typeof listOfficialsForLeaveTable>>[number]
+export const loadLeavePeoplePage = (db: Reader, ctx: Ctx, when: Omit<LeaveTableQuery, 'q' | 'unit'>) =>
+  loadLeaveTableRows(
+    db,
+    ctx.state.caller.ability,
+    {...parseLeavePeopleFilter(ctx), ...when},
+    {offset: readPageOffset(ctx), limit: officialListPageSize},
+  )
 
 export const halfYearLeaveColumns = ['leaveDays', 'leaveTimes', 'lateTimes', 'unexcusedDays', 'daysAway']
 
@@ -92,14 +80,14 @@ export function formatLeaveFigure(figures: Figures, name: string, t: Translate):
   return typeof figures[name] === 'number' ? formatNumber(figures[name]) : null
 }
 
-type Item<F = Figures> = {href: string; name: string; under: string; figures: F}
+type Item<F = Figures> = {href: string | null; name: string; under: string; figures: F; isBalanceHidden?: boolean}
 type Table = {path: string; keep?: Record<string, string>; messages: string; columns: readonly string[]}
 
 /** Builds a table of people and their leave figures. A null figure is shown as missing, never as 0. */
 export function buildLeavePeopleTable(
   ctx: Ctx,
   {path, keep = {}, messages, columns}: Table,
-  found: readonly Item[],
+  {items, hasMore}: {items: readonly Item[]; hasMore: boolean},
   offices: {value: string; label: string}[],
   {t}: PageViewerContext,
 ) {
@@ -119,15 +107,13 @@ export function buildLeavePeopleTable(
     name,
     label: `${messages}.${name}`,
     as: 'number' as const,
-    of: ({figures}: Item) => formatLeaveFigure(figures, name, t),
+    of: ({figures, isBalanceHidden}: Item) =>
+      name === 'left' && isBalanceHidden ? t('list.hiddenValue') : formatLeaveFigure(figures, name, t),
   }))
   const place = {title: '', empty: {why: t('leave.nobody'), todo: null, action: null}}
   return {
-    ...listPage(place, 'personnel.official.name', found.slice(0, officialListPageSize), cells, t),
-    pager: buildPager(
-      offset > 0 ? at(null) : null,
-      found.length > officialListPageSize ? at(offset + officialListPageSize) : null,
-    ),
+    ...listPage(place, 'personnel.official.name', items, cells, t),
+    pager: buildPager(offset > 0 ? at(null) : null, hasMore ? at(offset + officialListPageSize) : null),
     search: {
       action: path,
       q: filter.q,
@@ -142,14 +128,26 @@ export function buildLeavePeopleTable(
 
 export const leaveYearColumns = ['sick', 'personal', 'vacation', 'other', 'carried', 'left', 'withoutForms'] as const
 
-export function calculateLeaveYearFigures(all: OfficialLeaveProfile, year: number, law: LeaveLaw) {
+/** Calculates the leave taken on the days `within` a year. `carried` and `left` are always those of the whole year. */
+export function calculateLeaveYearFigures(
+  all: OfficialLeaveProfile,
+  year: number,
+  law: LeaveLaw,
+  within = getFiscalYearDateRange(year),
+) {
   const person = filterLeaveInProfile(all, ({state}) => state === 'approved')
   const leaves = listLeaveInFiscalYear(person, year)
   const sum = (kind: LimitedLeaveKind | undefined) => {
-    if (kind) return isLeaveUsageKnown(person, kind, year, law) ? countLeaveDaysUsed(person, kind, year, law) : null
+    if (kind) {
+      if (!isLeaveUsageKnown(person, kind, year, law)) return null
+      const alike = leaves.filter((leave) => toLeaveLimitKind(leave.kind) === kind)
+      const withoutForms =
+        kind === 'vacation' ? countVacationDaysOnlyInAgencyTotal(person, year, law.calendar, within) : 0
+      return sumLeaveDays(alike, law.calendar, within) + withoutForms
+    }
     const others = leaves.filter((leave) => !limitedLeaveKinds.some((each) => each === toLeaveLimitKind(leave.kind)))
     return others.length > 0 || isLeaveYearFullyRecorded(person, year)
-      ? sumLeaveDays(others, law.calendar, getFiscalYearDateRange(year))
+      ? sumLeaveDays(others, law.calendar, within)
       : null
   }
   const hasTotal = all.totals.some((total) => fiscalYearOf(total.halfYearFrom) === year && total.leaveHalves !== null)
@@ -158,7 +156,7 @@ export function calculateLeaveYearFigures(all: OfficialLeaveProfile, year: numbe
     ...{sick: sum('sick'), personal: sum('personal'), vacation: sum('vacation'), other: sum(undefined)},
     carried: calculateVacationEntitlement(all, year, law).carried,
     left: isWhole && isLeaveUsageKnown(all, 'vacation', year, law) ? left : null,
-    withoutForms: hasTotal ? countLeaveDaysOnlyInAgencyTotal(all, year, law.calendar) : null,
+    withoutForms: hasTotal ? countLeaveDaysOnlyInAgencyTotal(all, year, law.calendar, within) : null,
   }
 }
 
@@ -166,14 +164,26 @@ export async function loadLeaveYearRows(deps: Deps, rows: readonly LeaveTablePer
   const law = await loadLeaveLaw(deps, deps.db)
   const ids = pluckIds(rows)
   const people = await loadOfficialLeaveProfiles(deps.db, ids)
-  return rows.map(({id, name, under}) => {
-    const href = withQuery(officialLeavePath(id), {year})
-    return {id, name, under, href, figures: calculateLeaveYearFigures(people.get(id)!, year, law)}
+  return rows.map((row) => {
+    const {id, name, under, counted, served} = row
+    const href = row.mayOpen ? withQuery(officialLeavePath(id), {year}) : null
+    const figures = calculateLeaveYearFigures(omitLeaveAfterTransfer(people.get(id)!, row), year, law, counted)
+    // The year's balance would reveal the vacation taken at the new office.
+    const isBalanceHidden = row.hiddenFrom !== null
+    return {
+      id,
+      name,
+      under,
+      served,
+      href,
+      isBalanceHidden,
+      figures: isBalanceHidden ? {...figures, left: null} : figures,
+    }
   })
 }
 
 export function buildLeaveYearSheet(
-  items: readonly Item<Record<string, number | null>>[],
+  items: Awaited<ReturnType<typeof loadLeaveYearRows>>,
   year: number,
   {t}: PageViewerContext,
 ): SpreadsheetExport {
@@ -181,15 +191,17 @@ export function buildLeaveYearSheet(
     'personnel.official.name',
     'leave.field.unit',
     ...leaveYearColumns.map((name) => `leave.year.${name}`),
+    'leave.year.served',
   ]
   return {
     name: t('leave.year.title', {year}),
     sheet: t('leave.many'),
     headings: headings.map((key) => t(key)),
-    rows: items.map(({name, under, figures}) => [
+    rows: items.map(({name, under, served, figures}) => [
       name,
       under,
       ...leaveYearColumns.map((each) => figures[each] ?? null),
+      served && t('leave.year.servedDays', served),
     ]),
     count: items.length,
     eventOf: (rows) => ({type: 'personnel.leave.exported', subject: 'OfficialLeave', subjectId: 'all', after: {rows}}),

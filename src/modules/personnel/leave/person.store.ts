@@ -1,8 +1,10 @@
 // Loads officials with all the records from which their leave balances are calculated.
-import {type Ability, cachedQuery, inBatches, lockRow, preventIndexUse, type Reader, type Tx, visible} from '#core'
+
+import {type Ability, cachedQuery, inBatches, lockRow, type Reader, type Tx, visible} from '#core'
 import {buildNormalisedSearchText, type Day, endOfTime, fullName} from '#thai'
 import {leftServiceStatus, servingElsewhereStatus} from '../official/official-status.ts'
 import {matchesCurrentOfficialText} from '../official/search/index.ts'
+import {mayHaveServedCondition, type StaffPeriod} from '../official/staff.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
 import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {type LeaveDateRange, withLeaveInterruptions} from './days.ts'
@@ -27,25 +29,36 @@ export const lockOfficialForLeave = ({db, ability}: Tx, id: string) =>
 export const lockOfficial = ({db}: Tx, id: string) =>
   lockRow(db, db.selectFrom('official').select(['id', 'unitId']).where('id', '=', id)).executeTakeFirst()
 
-type SearchQuery = {q: string; unitIds: string[] | null; offset: number; limit: number}
+/** `alsoIds` are officials who are found although they do not match `q`. */
+type SearchQuery = {
+  q: string
+  alsoIds: string[]
+  unitIds: string[] | null
+  period: StaffPeriod
+  offset: number
+  limit: number
+}
 
-/**
- * Searches the officials whose leave the user may read, sorted by name. Former staff appear only in a search by name.
- */
-export const searchLeavePeople = (db: Reader, ability: Ability, {q, unitIds, offset, limit}: SearchQuery) =>
+/** Searches the officials who may have served in these units in a period, sorted by name. Does not check permissions. */
+export const searchLeavePeople = (db: Reader, {q, alsoIds, unitIds, period, offset, limit}: SearchQuery) =>
   db
     .selectFrom('official')
-    // Makes the database read in name order until the page is full, instead of sorting all officials.
-    .where(preventIndexUse(visible(ability, 'read', 'OfficialLeave', 'official')))
-    .select(['official.id', 'title', 'firstName', 'surname', 'unitId'])
-    .$if(q === '', (all) => all.where('status', '<>', leftServiceStatus))
-    .$if(q !== '', (all) => all.where(matchesCurrentOfficialText(buildNormalisedSearchText(q))))
-    .$if(unitIds !== null, (all) => all.where('unitId', 'in', ['', ...(unitIds ?? [])]))
+    .select(['official.id', 'title', 'firstName', 'surname', 'unitId', 'enteredOn'])
+    .where(mayHaveServedCondition(period, unitIds))
+    .$if(q !== '', (all) =>
+      all.where(({or, eb}) =>
+        or([matchesCurrentOfficialText(buildNormalisedSearchText(q)), eb('official.id', 'in', ['', ...alsoIds])]),
+      ),
+    )
     .orderBy('sortKey')
     .orderBy('official.id')
     .limit(limit)
     .offset(offset)
     .execute()
+
+/** Lists the officials who have had another name. Does not check permissions. */
+export const listRenamedOfficials = (db: Reader) =>
+  db.selectFrom('official').select(['id', 'enteredOn']).where('formerNames', 'is not', null).execute()
 
 export function selectOfficialsWithLeaveTotalAndForms(db: Reader, ability: Ability, {from, to}: LeaveDateRange) {
   const approved = db.selectFrom('officialLeave').select('officialId').where('state', '=', 'approved')

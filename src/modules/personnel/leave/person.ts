@@ -89,11 +89,20 @@ export function validateLeaveWithinService(
 }
 
 /**
- * Finds the posting that counts for a half-year: the posting at the start of its last month, when the salary round
- * freezes its payroll.
+ * Returns the date whose posting counts for a half-year: the start of its last month, when the salary round freezes its
+ * payroll.
  */
-export const findHalfYearPosting = (person: OfficialLeaveProfile, {from}: LeaveDateRange) =>
-  findLeavePostingOnDate(person, addMonths(from, 5))
+export const getHalfYearPostingDate = ({from}: LeaveDateRange): Day => addMonths(from, 5)
+
+export const findHalfYearPosting = (person: OfficialLeaveProfile, half: LeaveDateRange) =>
+  findLeavePostingOnDate(person, getHalfYearPostingDate(half))
+
+/** Lists a year's halves, or only those whose totals were due from the office in which the days `within` were served. */
+const listReportedHalves = (year: number, within?: LeaveDateRange) =>
+  listFiscalHalfYears(year).filter((half) => {
+    const day = getHalfYearPostingDate(half)
+    return !within || (within.from <= day && day <= within.to)
+  })
 
 const isComplete = (person: OfficialLeaveProfile, half: LeaveDateRange) =>
   !servedElsewhereDuring(person, half) && (findHalfYearPosting(person, half)?.complete.includes(half.from) ?? false)
@@ -133,8 +142,9 @@ export const countVacationDaysOnlyInAgencyTotal = (
   person: OfficialLeaveProfile,
   year: number,
   calendar: Calendar,
+  within?: LeaveDateRange,
 ): number =>
-  listFiscalHalfYears(year).reduce((sum, half) => {
+  listReportedHalves(year, within).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.vacationHalves ?? 0) / 2
     const forms = person.leaves.filter(({kind}) => kind === 'vacation')
     return sum + (sent && Math.max(0, sent - sumLeaveDays(forms, calendar, half)))
@@ -149,8 +159,9 @@ export const countLeaveDaysOnlyInAgencyTotal = (
   person: OfficialLeaveProfile,
   year: number,
   calendar: Calendar,
+  within?: LeaveDateRange,
 ): number =>
-  listFiscalHalfYears(year).reduce((sum, half) => {
+  listReportedHalves(year, within).reduce((sum, half) => {
     const sent = (findHalfYearTotal(person, half)?.leaveHalves ?? 0) / 2
     return sum + Math.max(0, sent - countHalfYearLeave(person.leaves, calendar, half).days)
   }, 0)

@@ -1,11 +1,12 @@
-// Defines leave as a subject of compliance rules. Finished leave has stored results only if it breaches a rule, but the
-// leave page evaluates the rules for any leave.
+// Defines leave as a subject of compliance rules. Finished leave has stored results only if it breaches a rule or leaves
+// a question unanswered, but the leave page evaluates the rules for any leave.
 import {can} from '#core'
 import type {RuleSubject, Subject} from '#core/rules'
 import {personnelTypeFact} from '../official/rule-subject/rule-subject.ts'
+import {applyLeaveDelegation} from './delegation.actions.ts'
 import {hasAnyLeave, loadLeaveForRuleCheck} from './judged-leave.store.ts'
-import {loadLeaveLaw} from './law.ts'
-import {leaveEventSubjects, listLeaveToRecheck} from './leave.store.ts'
+import {leaveDelegationRules, loadLeaveLaw} from './law.ts'
+import {leaveEventSubjects, listLeaveToRecheck, selectLeaveIdsOfOfficials} from './leave.store.ts'
 import {leaveKinds, leaveSignerCapacities, vacationWaitingPeriodExemptions} from './leave.ts'
 import {findFormToFixLeaveBreach} from './resolving-forms.ts'
 
@@ -33,6 +34,20 @@ const subject: Subject = {
     birthOn: dateFact('วันที่ภริยาคลอดบุตร', 'day of the birth'),
     ceremonyOn: dateFact('วันอุปสมบทหรือวันเดินทางไปประกอบพิธีฮัจย์', 'day of the ordination or departure'),
     leftOn: dateFact('วันออกจากราชการก่อนบรรจุกลับ', 'day of leaving before the return'),
+    countedFrom: {
+      ...dateFact(
+        'วันเริ่มนับการลา เมื่อรวมช่วงก่อนหน้าในคราวที่คู่สมรสไปต่างประเทศคราวเดียวกัน',
+        'start of the leave, with earlier periods of the spouse’s same posting abroad',
+      ),
+      question: {th: 'วันที่คู่สมรสเริ่มไปปฏิบัติงานในต่างประเทศคราวนี้', en: 'the day on which the spouse’s posting abroad began'},
+    },
+    returnedFromDuty: {
+      type: 'flag',
+      label: {
+        th: 'บรรจุกลับหลังรับราชการทหารหรือไปปฏิบัติงานตามความประสงค์ของทางราชการ',
+        en: 'reinstated after military service or a government assignment',
+      },
+    },
     returnedFrom: {
       type: 'text',
       none: true,
@@ -51,7 +66,11 @@ const subject: Subject = {
     approver: capacityFact('ผู้มีอำนาจอนุญาต', 'who has to approve'),
     signedAs: capacityFact('ฐานะของผู้ลงนามอนุญาต', 'capacity of the signer'),
     isYearOfEntry: {type: 'flag', label: {th: 'เป็นปีที่บรรจุ', en: 'in the year of entry'}},
-    hasCertificate: {type: 'flag', label: {th: 'มีใบรับรองแพทย์', en: 'has a doctor’s certificate'}},
+    hasCertificate: {
+      type: 'flag',
+      label: {th: 'มีใบรับรองแพทย์', en: 'has a doctor’s certificate'},
+      question: {th: 'มีใบรับรองแพทย์หรือไม่', en: 'whether there is a doctor’s certificate'},
+    },
   },
 }
 
@@ -66,5 +85,7 @@ export const leaveRuleSubject: RuleSubject = {
   mend: findFormToFixLeaveBreach,
   mayMend: (ability, {unitId}) => can(ability, 'record', 'OfficialLeave', {unitId}),
   touchedBy: {hears: leaveEventSubjects, ids: listLeaveToRecheck},
+  staysWithUnit: {selectRecordIds: selectLeaveIdsOfOfficials},
   keeper: 'hr-head',
+  delegation: {rules: leaveDelegationRules, apply: applyLeaveDelegation},
 }

@@ -31,7 +31,7 @@ export async function saveScheduledLeave(
   if (problems.length > 0) throw invalid(problems)
   if (isThere) return leaves.change(tx, await lockPendingLeave(tx, id), whole, 'corrected', {unitId})
   const request = {state: 'waiting', approver: 'governor', askedOn: tx.today} as const
-  await leaves.add(tx, {...whole, ...request, hasCertificate: 0, cancelFromNoon: 0}, 'asked', {unitId}, id)
+  await leaves.add(tx, {...whole, ...request, cancelFromNoon: 0}, 'asked', {unitId}, id)
 }
 
 /**

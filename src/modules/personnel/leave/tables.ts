@@ -40,8 +40,12 @@ export type LeaveTable = Recorded & {
   birthOn: Day | null
   /** The date of the ordination, or of the departure for the hajj. */
   ceremonyOn: Day | null
+  /** The start of the spouse's posting abroad, for leave to accompany a spouse. */
+  spousePostedOn: Day | null
+  /** Why a reinstated official had left the service, or null if the form does not say. */
   returnedFrom: string | null
-  hasCertificate: number
+  /** Null if the form does not say. */
+  hasCertificate: number | null
   /** The first unpaid date, for leave types whose pay ends on a date known in advance. */
   unpaidFrom: Day | null
   state: LeaveState

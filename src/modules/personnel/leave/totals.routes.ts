@@ -20,7 +20,8 @@ import {
   parseLeavePeopleFilter,
 } from './people.page.ts'
 import {loadOfficialLeaveProfiles, selectOfficialsWithLeaveTotalAndForms} from './person.store.ts'
-import {calculatePersonHalfYearLeave, findHalfYearPosting} from './person.ts'
+import {calculatePersonHalfYearLeave, findHalfYearPosting, getHalfYearPostingDate} from './person.ts'
+import {omitLeaveAfterTransfer} from './table-rows.ts'
 import {
   allAgenciesOption,
   buildLeaveTotalsImportFormat,
@@ -55,10 +56,9 @@ function requireRecordableHalfYear(ctx: Ctx): LeaveDateRange {
 
 async function officesFor({db}: Deps, ctx: Ctx, action: 'read' | 'record') {
   const {ability} = ctx.state.caller
-  // When recording leave, also offer agencies that closed after the half-year began. An agency that was merged into
-  // another must still report its last half-year, although its staff are now listed under the other agency.
-  const since = action === 'record' ? requireHalfYear(ctx).from : undefined
-  return leaveAgencyOptions(await unitDirectory(db), (unit) => can(ability, action, 'OfficialLeave', unit), since)
+  // An agency that closed after the half-year began is offered too, because it must still report that half-year.
+  const {from, to} = requireHalfYear(ctx)
+  return leaveAgencyOptions(await unitDirectory(db, to), (unit) => can(ability, action, 'OfficialLeave', unit), from)
 }
 
 async function totalsPage(deps: Deps, ctx: Ctx) {
@@ -66,17 +66,21 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
   const reader = getPageViewerContext(ctx, deps)
   const {ability, today, t} = reader
   const path = leaveTotalsPath(half.from)
-  const rows = await loadLeavePeoplePage(deps.db, ctx)
+  const {rows, hasMore} = await loadLeavePeoplePage(deps.db, ctx, {
+    period: half,
+    today,
+    officeOn: getHalfYearPostingDate(half),
+  })
   const calendar = await holidayCalendar(deps.db)
   const people = await loadOfficialLeaveProfiles(deps.db, pluckIds(rows))
   const hrefOf = ({id, unitId}: {id: string; unitId: string}) =>
     can(ability, 'record', 'OfficialLeave', {id, unitId}) ? `${path}/officials/${id}` : officialLeavePath(id)
-  const items = rows.map(({id, unitId, name, under}) => ({
-    id,
-    name,
-    under,
-    href: hrefOf({id, unitId}),
-    figures: calculatePersonHalfYearLeave(people.get(id)!, half, calendar),
+  const items = rows.map((row) => ({
+    id: row.id,
+    name: row.name,
+    under: row.under,
+    href: row.mayOpen ? hrefOf({id: row.id, unitId: row.unitToday}) : null,
+    figures: calculatePersonHalfYearLeave(omitLeaveAfterTransfer(people.get(row.id)!, row), half, calendar),
   }))
   const withBoth = await selectOfficialsWithLeaveTotalAndForms(deps.db, ability, half)
   const figures = await loadHalfYearLeave(deps.db, withBoth, half)
@@ -94,7 +98,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     ]),
   )
   const makers = [...(await loadOfficialLeaveProfiles(deps.db, [...stated.values()].flat())).values()]
-  const directory = await unitDirectory(deps.db)
+  const directory = await unitDirectory(deps.db, half.to)
   function statedText({value, label}: (typeof offices)[number]) {
     const maker = makers.find(
       (each) =>
@@ -109,7 +113,7 @@ async function totalsPage(deps: Deps, ctx: Ctx) {
     ...buildLeavePeopleTable(
       ctx,
       {path, messages: 'leaveTotal.column', columns: halfYearLeaveColumns},
-      items,
+      {items, hasMore},
       offices,
       reader,
     ),

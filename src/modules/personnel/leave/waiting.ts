@@ -1,10 +1,11 @@
-// Determines who may decide a leave request, who may see its reason, and which requests await a user.
+// Determines who may decide a leave request and who may see its reason.
 
-import {type Ability, type Caller, can, canSome, type Reader} from '#core'
+import {type Ability, type Caller, can, type Reader} from '#core'
+import {isFormerOfficial} from '#services/accounts'
 import {isSameName} from '#thai'
-import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
+import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {leaveApproverRoles, mandateCoversLeave} from './leave.abilities.ts'
-import {findLeaveDeciderAccount, type LeaveRow, listUndecidedLeave} from './leave.store.ts'
+import {findLeaveDeciderAccount, type LeaveRow} from './leave.store.ts'
 import {isMedicalLeaveKind, type LeaveApprover} from './leave.ts'
 
 type LeaveWithUnit = {officialId: string; unitId: string; approver: LeaveApprover}
@@ -28,6 +29,10 @@ export const hasLeavePermission = (
   row: {officialId: string; unitId: string},
 ) => can(ability, action, 'OfficialLeave', {id: row.officialId, unitId: row.unitId})
 
+/** Whether the user may withdraw or cancel a leave as its owner. After a departure only HR can change the leave. */
+export const canCancelOwnLeave = (ability: Ability, row: Parameters<typeof hasLeavePermission>[2]): boolean =>
+  hasLeavePermission(ability, 'ask', row) && !isFormerOfficial(ability)
+
 /** Whether the user may decide a leave request. A higher approver may decide in place of a lower approver. */
 export const canDecideLeave = (ability: Ability, row: LeaveWithUnit, directory: UnitDirectory) =>
   can(ability, 'decide', 'OfficialLeave', {id: row.officialId, unitId: findLeaveApprovingUnit(row, directory)})
@@ -43,7 +48,7 @@ export const findLeaveSignerCapacity = (ability: Ability, row: LeaveWithUnit, di
 type User = Pick<Caller, 'actor' | 'ability'>
 
 /** Whether the user is the request's designated approver, rather than a higher approver who could also decide it. */
-function isDesignatedApprover({actor, ability}: User, row: LeaveWithUnit, directory: UnitDirectory): boolean {
+export function isDesignatedApprover({actor, ability}: User, row: LeaveWithUnit, directory: UnitDirectory): boolean {
   const own = actor.grants.filter(({role}) => leaveApproverRoles.some((it) => it === role)).map(({scopeId}) => scopeId)
   // Count only delegations at the approver's level. For example, someone who signs for the governor in certain agencies
   // is not the designated approver of leave that those agencies' heads approve.
@@ -86,14 +91,3 @@ export const isLeaveCancellationApprover = (caller: User, row: LeaveRow, directo
 
 export const isLeaveAwaitingDecision = ({state, cancelFrom}: Pick<LeaveRow, 'state' | 'cancelFrom'>) =>
   state === 'waiting' || cancelFrom !== null
-
-/** Lists the pending leave requests that the user must decide, or record once they are signed on paper. */
-export async function listLeaveAwaitingUser(db: Reader, {actor, ability}: User): Promise<LeaveRow[]> {
-  if (!canSome(ability, 'decide', 'OfficialLeave') && !canSome(ability, 'record', 'OfficialLeave')) return []
-  const rows = await listUndecidedLeave(db, ability)
-  if (rows.length === 0) return []
-  const directory = await unitDirectory(db)
-  return rows.filter(
-    (row) => hasLeavePermission(ability, 'record', row) || isDesignatedApprover({actor, ability}, row, directory),
-  )
-}

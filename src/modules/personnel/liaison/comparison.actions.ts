@@ -6,11 +6,10 @@ import {fullName} from '#thai'
 import {withDerivedEducationLabel} from '../entry/education.ts'
 import {nationalIdIndex, type OfficialRow} from '../official/official-row.ts'
 import {isDepartedStatus, leftServiceStatus} from '../official/official-status.ts'
-import {allUnits} from '../unit/unit.store.ts'
 import {loadUnitDirectoryOnDate, type UnitDirectory} from '../unit/unit-directory.ts'
+import {loadImportUnits} from '../workbook/import-units.store.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
 import type {PersonnelImportField} from '../workbook/officials-form.ts'
-import {toImportUnits} from '../workbook/unit-vocabulary.ts'
 import {deleteComparisonDifferences, hasDecidedDifferences, listOfficialsToCompare} from './comparison.store.ts'
 import {
   buildComparisonImportFormat,
@@ -36,7 +35,7 @@ export async function createComparisonUploadHandler(
 ): Promise<ImportHandler<PersonnelImportField>> {
   if (!canSome(ability, 'edit', 'Comparison')) throw forbidden()
   const office = await findUploaderOffice(deps.db, actor)
-  const units = toImportUnits(await allUnits(deps.db), (unitId) => can(ability, 'edit', 'Comparison', {unitId}))
+  const units = await loadImportUnits(deps.db, (unitId) => can(ability, 'edit', 'Comparison', {unitId}))
   const head = {unitId: office.unitId ?? '', system: about.system ?? '', covers: about.covers ?? ''}
   return {
     office,

@@ -106,7 +106,10 @@ export function comparisonRoutes(router: Routes, deps: Deps): void {
     path: `${comparisonPath(':id')}/withdrawal`,
     load: createRecordByIdLoader(deps, comparisons, 'edit'),
     ...withdrawalForm(deps, comparisonWithdrawal),
-    page: ({id, fileName}) => ({above: [{label: fileName, href: comparisonPath(id)}], grave: true}),
+    page: ({id, system, fileName}, t) => ({
+      above: [{label: t('comparison.titleOf', {system, fileName}), href: comparisonPath(id)}],
+      grave: true,
+    }),
     flash: 'comparison.said.removed',
   })
   form('remove', {

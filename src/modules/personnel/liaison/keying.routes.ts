@@ -173,7 +173,7 @@ async function linesPage(ctx: Ctx, deps: Deps, shown: FormViewContext) {
     title: t('liaison.keying.title', {number}),
     crumbs: [
       {...liaisonCrumb(t), href: externalEntryPath},
-      {label: subject, href: orderPath(order.id)},
+      {label: number ? `${subject} (${number})` : subject, href: orderPath(order.id)},
       {label: t('comparison.state.toKey'), href: null},
     ],
     lead: t('liaison.keying.lead', {issuer, number, subject, effectiveOn, orderedOn: order.orderedOn ?? effectiveOn}),

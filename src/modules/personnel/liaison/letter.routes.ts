@@ -105,6 +105,7 @@ const letterList = (deps: Deps) =>
     path: commissionLettersPath,
     messages: 'commissionLetter',
     title: 'liaison.title',
+    exportName: 'liaison.exportName',
     lead: 'commissionLetter.listLead',
     allows: (ability) => canSome(ability, 'read', 'CommissionLetter'),
     async items({ability}) {
@@ -119,6 +120,7 @@ const letterList = (deps: Deps) =>
         .map((row) => ({...row, href: commissionLetterPath(row.id), name: row.title, under: row.number}))
     },
     head: 'commissionLetter.field.title',
+    exportEvent: {type: 'personnel.commission-letters.exported'},
     columns: [
       {
         label: 'commissionLetter.field.datedOn',
@@ -138,7 +140,12 @@ const letterList = (deps: Deps) =>
         label: 'commissionLetter.field.answerer',
         of: ({answerer, answeredOn}, {t}) => formatNameAndDateByline(answerer, answeredOn, t),
       },
-      {label: 'comparison.field.state', arranged: {name: 'state'}, of: (row, {today, t}) => statusBadge(row, today, t)},
+      {
+        label: 'comparison.field.state',
+        arranged: {name: 'state'},
+        ranks: ['late', 'waits', 'answeredLate', 'answered', 'noted'].map((name) => `commissionLetter.stands.${name}`),
+        of: (row, {today, t}) => statusBadge(row, today, t),
+      },
     ],
     add: {
       path: `${commissionLettersPath}/new`,
@@ -148,7 +155,7 @@ const letterList = (deps: Deps) =>
     place: ({ability, t}) => liaisonSectionHeader(ability, commissionLettersPath, t),
   })
 
-const above = (t: Translate) => [liaisonCrumb(t), {label: t('commissionLetter.many'), href: commissionLettersPath}]
+const above = (t: Translate) => [{...liaisonCrumb(t), href: commissionLettersPath}]
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const row = await requireLetter(ctx, deps)

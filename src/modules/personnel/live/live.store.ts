@@ -1,4 +1,5 @@
 // Queries for province-wide staff statistics. They do not check permissions.
+
 import type {Reader} from '#core'
 import {pluckIds} from '#lib'
 import {addDays, type Day, fiscalYearStart} from '#thai'
@@ -6,6 +7,7 @@ import {loadServiceTimelines} from '../departure/departure.store.ts'
 import {isOutOfServiceOn} from '../departure/departure.ts'
 import {applyPostingsOnDate} from '../official/moment/moment.store.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
+import {listUnitStaff} from '../official/staff.store.ts'
 import type {OrderAction} from '../order/order.ts'
 
 const unitsOf = (db: Reader, provinceId: string) =>
@@ -18,7 +20,7 @@ const unitsOf = (db: Reader, provinceId: string) =>
 async function readService(db: Reader, provinceId: string) {
   const rows = await db
     .selectFrom('official')
-    .select(['id', 'enteredOn', 'status', 'unitId', 'personnelType', 'positionType', 'positionId', 'retiresOn'])
+    .select(['id', 'enteredOn', 'status', 'personnelType', 'retiresOn'])
     .where('unitId', 'in', unitsOf(db, provinceId))
     .execute()
   const timelineFor = await loadServiceTimelines(db, pluckIds(rows), 'expected')
@@ -35,25 +37,38 @@ async function readService(db: Reader, provinceId: string) {
 }
 
 /** Lists the staff in service on a date, with their position and unit as of that date. */
-export async function listProvinceStaffOnDate(db: Reader, provinceId: string, day: Day, today: Day) {
-  const staff = (await readService(db, provinceId)).filter(({servesOn}) => servesOn(day))
-  return day < today ? applyPostingsOnDate(db, staff, day) : staff
+export async function listProvinceStaffOnDate(db: Reader, provinceId: string, day: Day) {
+  const staff = await listUnitStaff(db, pluckIds(await unitsOf(db, provinceId).execute()), day)
+  const postings = staff.map((row) => ({
+    ...row,
+    status: '',
+    positionId: null as string | null,
+    positionType: null as string | null,
+  }))
+  return applyPostingsOnDate(db, postings, day)
 }
 
-/**
- * Lists the province's positions and whether each is filled today. Only officials still in service count. A retiree's
- * position is therefore vacant, even if no order has recorded the retirement.
- */
-export async function listPositionOccupancy(db: Reader, provinceId: string, today: Day) {
-  const staff = await listProvinceStaffOnDate(db, provinceId, today, today)
+/** Lists the positions that the province had on a date, and whether one of that date's `staff` held each. */
+export async function listPositionOccupancy(
+  db: Reader,
+  provinceId: string,
+  day: Day,
+  staff: readonly {positionId: string | null}[],
+) {
   const heldIds = new Set(staff.map(({positionId}) => positionId))
-  const posts = await db
-    .selectFrom('position')
-    .select(['id', 'kind'])
-    .where('abolishedOn', 'is', null)
-    .where('unitId', 'in', unitsOf(db, provinceId))
+  const states = await db
+    .selectFrom('positionState')
+    .innerJoin('position', 'position.id', 'positionState.positionId')
+    .select(['positionId', 'position.kind', 'abolished'])
+    .where('position.unitId', 'in', unitsOf(db, provinceId))
+    .where('supersededAt', 'is', null)
+    .where((where) => where('validFrom', 'is', null).or('validFrom', '<=', day))
+    .orderBy('validFrom')
+    .orderBy('positionState.id')
     .execute()
-  return posts.map(({id, kind}) => ({kind, isHeld: heldIds.has(id)}))
+  return [...new Map(states.map((state) => [state.positionId, state])).values()]
+    .filter(({abolished}) => abolished === 0)
+    .map(({positionId, kind}) => ({kind, isHeld: heldIds.has(positionId)}))
 }
 
 /** Selects the entries of non-secret orders that take effect on or after `from`. */

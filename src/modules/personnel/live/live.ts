@@ -23,10 +23,10 @@ const countByStaffCategory = (staff: {personnelType: string}[]): string[] =>
   )
 
 export const provinceStructurePage: YearlyReportGenerator = async (context) => {
-  const {db, provinceId, on, t} = context
+  const {db, provinceId, t} = context
   const day = reportDate(context)
   const directory = await loadUnitDirectoryOnDate(db, day)
-  const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
+  const staff = await listProvinceStaffOnDate(db, provinceId, day)
   const units = [...directory.values()].filter((unit) => unit.provinceId === provinceId)
   const ofOffice = Map.groupBy(staff, ({unitId}) => directory.get(unitId)?.officeId)
   const offices = units.filter(
@@ -90,18 +90,18 @@ async function buildCriteriaBlocks(context: GeneratedReportContext): Promise<Gen
 const yearsAhead = 5
 
 export const hrPlanLivePage: YearlyReportGenerator = async (context) => {
-  const {db, provinceId, fiscalYear, on, t} = context
+  const {db, provinceId, fiscalYear, t} = context
   const day = reportDate(context)
-  const staff = await listProvinceStaffOnDate(db, provinceId, day, on)
+  const staff = await listProvinceStaffOnDate(db, provinceId, day)
   if (staff.length === 0) return null
-  const posts = [...Map.groupBy(await listPositionOccupancy(db, provinceId, on), ({kind}) => kind)].map(
+  const posts = [...Map.groupBy(await listPositionOccupancy(db, provinceId, day, staff), ({kind}) => kind)].map(
     ([kind, all]) => {
       const filled = all.filter(({isHeld}) => isHeld).length
       return [kind, ...[all.length, filled, all.length - filled].map(formatNumber)]
     },
   )
   const ofPosts: GeneratedReportBlock = {
-    heading: t('yearTold.plan.posts', {day: on}),
+    heading: t('yearTold.plan.posts', {day}),
     text: t('yearTold.plan.postsBasis'),
     table: {head: ['kind', 'all', 'held', 'vacant'].map((name) => t(`yearTold.plan.${name}`)), rows: posts.sort()},
   }
@@ -151,7 +151,7 @@ export const hrReportLivePage: YearlyReportGenerator = async (context) => {
   const {db, provinceId, fiscalYear, on, t} = context
   const from = fiscalYearStart(fiscalYear)
   const day = reportDate(context)
-  const staff = from <= on ? await listProvinceStaffOnDate(db, provinceId, day, on) : []
+  const staff = from <= on ? await listProvinceStaffOnDate(db, provinceId, day) : []
   if (staff.length === 0) return null
   const moved = await countPeopleByOrderAction(db, provinceId, fiscalYear)
   const types = Map.groupBy(staff, ({positionType}) => positionType || t('yearTold.report.noType'))

@@ -68,27 +68,29 @@ export async function insertOfficials(db: Writer, officials: OfficialRow[], time
 }
 
 const insertBatch = (db: Writer, rows: OfficialRow[], times: Times): Promise<void> =>
-  awaitPipelinedStatements([
-    insertOfficialRows(db, rows),
-    insertMany(
-      db,
-      'officialPosting',
-      rows.map((row) => ({
-        ...newDatedRow(row.id, postingStartDate(row, times), times),
-        ...toPostingColumns(row, row.positionId),
-      })),
-    ),
-    insertMany(
-      db,
-      'officialSalary',
-      rows.map((row) => ({...newDatedRow(row.id, null, times), salary: row.salary})),
-    ),
-    insertMany(
-      db,
-      'officialStatus',
-      rows.map((row) => ({...newDatedRow(row.id, null, times), ...toStoredOfficialStatus(resolveOfficialStatus(row))})),
-    ),
-  ])
+  awaitPipelinedStatements([insertOfficialRows(db, rows), ...insertFirstDatedRows(db, rows, times)])
+
+/** Starts the posting, salary and status histories of officials from their current values. */
+export const insertFirstDatedRows = (db: Writer, rows: readonly OfficialRow[], times: Times) => [
+  insertMany(
+    db,
+    'officialPosting',
+    rows.map((row) => ({
+      ...newDatedRow(row.id, postingStartDate(row, times), times),
+      ...toPostingColumns(row, row.positionId),
+    })),
+  ),
+  insertMany(
+    db,
+    'officialSalary',
+    rows.map((row) => ({...newDatedRow(row.id, null, times), salary: row.salary})),
+  ),
+  insertMany(
+    db,
+    'officialStatus',
+    rows.map((row) => ({...newDatedRow(row.id, null, times), ...toStoredOfficialStatus(resolveOfficialStatus(row))})),
+  ),
+]
 
 /** The day on which the official's posting began; null if that day is unknown or still to come. */
 const postingStartDate = ({positionSince}: OfficialValues, {today}: Times): Day | null =>

@@ -2,7 +2,7 @@ import type {RecordedEvent} from '#core'
 import type {OfficialHistoryRow} from '../tables.ts'
 import type {OfficialHistoryKind, StatusRow} from './official-file.store.ts'
 import {type OfficialRow, type OfficialValues, postingFields, readOfficialField} from './official-row.ts'
-import {leftServiceStatus} from './official-status.ts'
+import {isNotAppointed, leftServiceStatus} from './official-status.ts'
 
 /** The fields stored in each of an official's three histories: posting, salary and status. */
 export const fieldsByOfficialHistoryKind = {
@@ -41,6 +41,7 @@ export const loggedOfficialFields = [
   'absentSince',
   'absenceExcused',
   'disciplinaryCaseOpenedOn',
+  'noDisciplinaryCase',
 ] as const satisfies readonly (keyof OfficialRow)[]
 
 const nameAndContactFields = ['title', 'firstName', 'surname', 'phone', 'email']
@@ -51,7 +52,7 @@ export const correctsOnlyNameOrContact = ({type, changedFields = []}: RecordedEv
   changedFields.length > 0 &&
   changedFields.every((field) => nameAndContactFields.includes(field))
 
-const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused'])
+const flags = new Set(['probationExtended', 'probationExtendedAgain', 'absenceExcused', 'noDisciplinaryCase'])
 
 /**
  * Returns one field of an official in the form that the audit trail stores. Yes/no columns are converted from 1 and 0
@@ -75,8 +76,8 @@ export function diffOfficialFields(row: OfficialRow, next: OfficialRow) {
   return {before: of(row), after: of(next)}
 }
 
-export const isDepartureStatusRow = ({status, supersededAt}: StatusRow): boolean =>
-  status === leftServiceStatus && supersededAt === null
+export const isDepartureStatusRow = (row: StatusRow): boolean =>
+  row.status === leftServiceStatus && row.supersededAt === null && !isNotAppointed(row)
 
 /**
  * Lists the rows of an official's posting, salary or status history that can be withdrawn. These have taken effect and

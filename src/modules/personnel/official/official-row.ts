@@ -106,6 +106,7 @@ export function buildNewOfficialRow(
     absentSince: null,
     absenceExcused: null,
     disciplinaryCaseOpenedOn: null,
+    noDisciplinaryCase: null,
     createdAt: now,
     changedAt: now,
     version: 1,

@@ -8,6 +8,7 @@ export const officialStatuses = [
   'พักราชการ',
   'พ้นจากราชการ',
   'รับราชการที่อื่น',
+  'ยังไม่ได้บรรจุ',
 ] as const
 export type OfficialStatus = (typeof officialStatuses)[number]
 
@@ -40,21 +41,34 @@ export const leftServiceStatus: OfficialStatus = 'พ้นจากราชก
  */
 export const servingElsewhereStatus: OfficialStatus = 'รับราชการที่อื่น'
 
+/**
+ * The status of a newcomer whose first appointment has not taken effect. Like `servingElsewhereStatus`, it is stored as
+ * `leftServiceStatus`, so the person is in no list of current staff and holds no position.
+ */
+export const notAppointedStatus: OfficialStatus = 'ยังไม่ได้บรรจุ'
+
+/** The statuses that are stored as `leftServiceStatus`, by their value of `isElsewhere`. Null means really left. */
+export const statusesStoredAsLeft: readonly OfficialStatus[] = [notAppointedStatus, servingElsewhereStatus]
+
 export type StoredStatus = {status: string; isElsewhere?: number | null | undefined}
 
 export const resolveOfficialStatus = ({status, isElsewhere}: StoredStatus): OfficialStatus =>
-  status === leftServiceStatus && isElsewhere === 1 ? servingElsewhereStatus : (status as OfficialStatus)
+  (status === leftServiceStatus && statusesStoredAsLeft[isElsewhere ?? -1]) || (status as OfficialStatus)
+
+export const isNotAppointed = (row: StoredStatus): boolean => resolveOfficialStatus(row) === notAppointedStatus
 
 export const toStoredOfficialStatus = (status: OfficialStatus): {status: OfficialStatus; isElsewhere: number | null} =>
-  status === servingElsewhereStatus ? {status: leftServiceStatus, isElsewhere: 1} : {status, isElsewhere: null}
+  statusesStoredAsLeft.includes(status)
+    ? {status: leftServiceStatus, isElsewhere: statusesStoredAsLeft.indexOf(status)}
+    : {status, isElsewhere: null}
 
 export const departureStatuses = [servingElsewhereStatus, leftServiceStatus] as const
 
-/** Whether a status means that the official has left the service or serves elsewhere. */
+/** Whether a status means that the official has left the service, serves elsewhere or is not appointed yet. */
 export const isDepartedStatus = (status: string | null | undefined): boolean =>
-  status === leftServiceStatus || status === servingElsewhereStatus
+  status === leftServiceStatus || statusesStoredAsLeft.some((each) => each === status)
 
-export const offDutyStatuses: readonly string[] = [leftServiceStatus, servingElsewhereStatus, suspendedStatus]
+export const offDutyStatuses: readonly string[] = [leftServiceStatus, ...statusesStoredAsLeft, suspendedStatus]
 
 /**
  * Informal Thai terms for each status. A departure followed by a date is not matched, because that date may be in the

@@ -38,7 +38,7 @@ import {
   toPostingColumns,
   tryDecryptNationalId,
 } from './official-row.ts'
-import {leftServiceStatus, servingElsewhereStatus, toStoredOfficialStatus} from './official-status.ts'
+import {leftServiceStatus, statusesStoredAsLeft, toStoredOfficialStatus} from './official-status.ts'
 import {loadOverseers} from './overseer.store.ts'
 import {archiveProbationAndAbsence} from './rule-subject/rule-subject.past.store.ts'
 import {pickProbationAndAbsence} from './rule-subject/rule-subject.ts'
@@ -74,8 +74,8 @@ export async function createOfficial(tx: Tx, keys: Keys, body: OfficialFormBody)
     ...(await validateOfficialUnit(tx, values.unitId, null)),
     ...(await validateNationalIdUnique(tx, keys, values, null)),
   )
-  // Skip the vacancy check for an official who has yet to move in, because the predecessor may still hold the position.
-  if (problems.length === 0 && values.status !== servingElsewhereStatus)
+  // Skip the vacancy check for an official who has yet to arrive, because the predecessor may still hold the position.
+  if (problems.length === 0 && !statusesStoredAsLeft.includes(values.status))
     problems.push(
       ...(await validatePositionAvailable(tx, {
         named: values as ParsedOfficial,

@@ -40,8 +40,8 @@ const payloadOf = async ({db}: Tx, {subject, subjectId, type}: RecordedEvent) =>
  * Raises an alert if renaming a position makes its holder gain or lose an oversight role. These roles follow from job
  * titles, both in the position register and in the official's personnel file.
  */
-async function alertRetitled(tx: Tx, {postings, officesOf}: Overseers, event: RecordedEvent): Promise<void> {
-  const holdings = postings.filter(({positionId}) => positionId === event.subjectId)
+async function alertRetitled(tx: Tx, {listPostingsTo, officesOf}: Overseers, event: RecordedEvent): Promise<void> {
+  const holdings = await listPostingsTo(event.subjectId)
   for (const post of new Map(holdings.map((each) => [each.officialId, each])).values()) {
     const {before, after} = await payloadOf(tx, event)
     if (!after?.positionTitle) return

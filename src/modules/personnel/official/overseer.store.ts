@@ -24,7 +24,7 @@ const retirementCutoff = ({enteredOn, retiresOn}: OfficialState) =>
 export type Overseers = Awaited<ReturnType<typeof loadOverseers>>
 
 /**
- * Loads the province's oversight officers and returns lookup functions. Runs three queries, however many officials are
+ * Loads the province's oversight officers and returns lookup functions. Runs four queries, however many officials are
  * looked up.
  */
 export async function loadOverseers(db: Reader, day: string) {
@@ -33,12 +33,18 @@ export async function loadOverseers(db: Reader, day: string) {
     .select(['id', 'kind', 'name'])
     .where('kind', 'in', ['province', 'provincial-office'])
     .execute()
-  const postings = await db
-    .selectFrom('officialPosting as posting')
-    .leftJoin('position', 'position.id', 'posting.positionId')
-    .select(['officialId', 'positionId', 'posting.unitId', 'position.title'])
-    .select(['positionTitle', 'posting.positionType', 'positionLevel'])
-    .where('posting.unitId', 'in', ['', ...units.map(({id}) => id)])
+  const postings = db
+    .selectFrom('officialPosting')
+    .select(['positionId', 'unitId', 'positionTitle', 'positionType', 'positionLevel'])
+    .where('unitId', 'in', ['', ...units.map(({id}) => id)])
+    .distinct()
+  // The units' postings grow with every year, but their positions do not. So only the postings to oversight positions
+  // are read.
+  const posts = await db
+    .selectFrom(postings.as('post'))
+    .leftJoin('position', 'position.id', 'post.positionId')
+    .selectAll('post')
+    .select('position.title')
     .execute()
   const grants = await db
     .selectFrom('roleGrant')
@@ -55,7 +61,7 @@ export async function loadOverseers(db: Reader, day: string) {
         .where('office', 'in', topOffices),
     )
     .execute()
-  const registered = new Map(postings.map(({positionId, title}) => [positionId, title]))
+  const registered = new Map(posts.map(({positionId, title}) => [positionId, title]))
   const rolesOf = (id: string) => grants.filter(({officialId}) => officialId === id).map(({role}) => role)
   function officesOf(post: Post): Role[] {
     const unit = units.find(({id}) => id === post.unitId)
@@ -66,9 +72,24 @@ export async function loadOverseers(db: Reader, day: string) {
   }
   const serves = ({status}: OfficialState) => !offDutyStatuses.includes(status)
   const activeOffices = (row: OfficialState) => (serves(row) ? officesOf(row) : [])
-  const postingsByOfficial = Map.groupBy(postings, ({officialId}) => officialId)
+  const topPosts = posts.filter((post) => officesOf(post).length > 0)
+  const topPostings = await postings
+    .select('officialId')
+    .where(({or, eb}) =>
+      or([
+        eb('positionTitle', 'in', ['', ...topPosts.flatMap(({positionTitle}) => positionTitle ?? [])]),
+        eb('positionId', 'in', ['', ...topPosts.flatMap(({positionId}) => positionId ?? [])]),
+      ]),
+    )
+    .execute()
+  const postingsByOfficial = Map.groupBy(topPostings, ({officialId}) => officialId)
   return {
-    postings,
+    /** Lists the postings to a position in the province or its office, each with the position's registered title. */
+    async listPostingsTo(positionId: string) {
+      if (!registered.has(positionId)) return []
+      const rows = await postings.select('officialId').where('positionId', '=', positionId).execute()
+      return rows.map((row) => ({...row, title: registered.get(positionId)}))
+    },
     officesOf,
     now: (row: OfficialRow) => toRoleMessages(serves(row) ? [...rolesOf(row.id), ...officesOf(row)] : []),
     /**

@@ -47,7 +47,7 @@ export async function describeAuthorityLimits(
   const units = await loadUnitLetterheads(db, agencies)
   const kinds = await loadApprovalKinds(deps.modules)
   const labels = matters.map((matter) =>
-    matter === orderApprovalKindName ? t('order.title') : t(kinds.get(matter)?.label ?? matter),
+    matter === orderApprovalKindName ? t('order.fullName') : t(kinds.get(matter)?.label ?? matter),
   )
   return phrases(
     matters.length > 0 ? `เฉพาะเรื่อง${joinThaiList(labels)}` : line.action === 'delegate' && 'ในทุกเรื่อง',

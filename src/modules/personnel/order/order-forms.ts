@@ -4,8 +4,8 @@ import {conflict, forbidden, orNotFound} from '#lib'
 import {signerWidget} from '#services/from-paper'
 import {type Ctx, formGroup, idParam, type Routes} from '#web'
 import {canDraftOrders} from './order.actions.ts'
-import {orders} from './order.store.ts'
-import {orderPath, ordersPath} from './order.ts'
+import {listCorrectableOrders, orders} from './order.store.ts'
+import {formatOrderNumber, orderPath, ordersPath} from './order.ts'
 import {buildProvincialOrderSigningPolicy} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
 
@@ -56,10 +56,25 @@ export const orderForms = (router: Routes, deps: Deps) =>
  */
 export async function loadOrderSignerSuggestions(deps: Deps, unitId: string, {state}: Ctx) {
   const typing = {...deps, actor: state.caller.actor}
-  const {suggestions = []} = await signerWidget(
+  const {suggestions = [], values} = await signerWidget(
     typing,
     buildProvincialOrderSigningPolicy(typing, unitId),
     state.body.orderedOn,
   )
-  return {signedByName: {suggestions, help: 'order.signerHelp'}}
+  return {
+    signedByName: {
+      suggestions,
+      help: values ? 'order.signerHelpWithNames' : 'order.signerHelp',
+      ...(values && {values}),
+    },
+  }
+}
+
+const maxOrderOptions = 200
+
+/** Builds the choices of an order's heading: the orders that it can correct, and the suggested signers. */
+export async function loadOrderHeadingWidgets(deps: Deps, unitId: string, ctx: Ctx) {
+  const correctable = await listCorrectableOrders(deps.db, ctx.state.caller.ability, maxOrderOptions)
+  const options = correctable.map((row) => ({value: row.id, label: `${formatOrderNumber(row) ?? ''} ${row.subject}`}))
+  return {correctsOrderId: {options}, ...(await loadOrderSignerSuggestions(deps, unitId, ctx))}
 }

@@ -5,7 +5,7 @@ import {scheduleJob} from '#services/jobs'
 import type {Upload} from '#web'
 import {createOrderMandates} from './acting/acting.actions.ts'
 import {validateOrderBeforeIssue} from './effect/effect.ts'
-import {isOfficialInOrders, listOrderLines, orders} from './order.store.ts'
+import {isOfficialInOrders, listOrderLines, orderById, orders} from './order.store.ts'
 import {applyOrdersJob, formatOrderNumber, grantsMandate, isDisciplinaryOrderKind, undoesAnotherOrder} from './order.ts'
 import {recordOrderSignature} from './signer.actions.ts'
 import type {OrderTable} from './tables.ts'
@@ -72,28 +72,30 @@ export async function putRecordedOrderInForce(
  * Prevents users from changing their own file alone: a user who drafts the undoing of an order about themselves must
  * let a colleague put it in force.
  */
-async function assertSecondPerson({db, actor}: Tx, {kind, correctsOrderId, recordedBy}: OrderTable): Promise<void> {
-  if (!undoesAnotherOrder(kind) || recordedBy !== actor.accountId) return
-  if (await isOfficialInOrders(db, [correctsOrderId ?? ''], actor.officialId ?? ''))
+async function assertSecondPerson({db, actor}: Tx, order: OrderTable): Promise<void> {
+  if (!undoesAnotherOrder(order.kind) || order.recordedBy !== actor.accountId) return
+  if (await isOfficialInOrders(db, await listEarlierOrderIds(db, order), actor.officialId ?? ''))
     throw forbidden('order.problem.ownTakenBack')
 }
 
-/** Whether an order changes the user's own personnel file, because it or the order that it undoes names the user. */
-export const isOrderAboutActor = (db: Reader, {officialId}: Tx['actor'], order: OrderTable): Promise<boolean> =>
-  officialId === null
-    ? Promise.resolve(false)
-    : isOfficialInOrders(
-        db,
-        [order.id, ...(undoesAnotherOrder(order.kind) ? [order.correctsOrderId ?? ''] : [])],
-        officialId,
-      )
+/** Lists the order that this one undoes and, if that is a correction, the order that then applies again. */
+async function listEarlierOrderIds(db: Reader, {kind, correctsOrderId}: OrderTable): Promise<string[]> {
+  const undone = undoesAnotherOrder(kind) ? await orderById(db, correctsOrderId ?? '') : undefined
+  if (!undone) return []
+  return undone.kind === 'correct' ? [undone.id, undone.correctsOrderId ?? ''] : [undone.id]
+}
+
+/** Whether an order changes the user's own personnel file, because it or an order that it affects names the user. */
+export const isOrderAboutActor = async (db: Reader, {officialId}: Tx['actor'], order: OrderTable): Promise<boolean> =>
+  officialId !== null && isOfficialInOrders(db, [order.id, ...(await listEarlierOrderIds(db, order))], officialId)
 
 export async function putOrderInForce(tx: Tx, order: OrderTable, changes: Partial<OrderTable>): Promise<void> {
   const issued = {...order, ...changes}
   const after = {number: formatOrderNumber(issued), effectiveOn: order.effectiveOn}
   await orders.change(tx, order, {...changes, state: 'in-force', issued: 1}, 'issued', {after})
   if (undoesAnotherOrder(order.kind) || grantsMandate(order.kind)) await createOrderMandates(tx, issued)
-  if (order.effectiveOn <= tx.today) await scheduleJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
+  if (order.effectiveOn <= tx.today || order.kind === 'correct')
+    await scheduleJob(tx.db, {kind: applyOrdersJob, slot: applyOrdersJob})
 }
 
 export const canDraftOrders = (ability: Tx['ability'], unitId: string): boolean =>

@@ -16,8 +16,8 @@ export const orderIssueFields = {
     optionalIdentifierNumber(6),
   ),
   reason: field.textarea(1000, {label: 'order.issue.reason', optional: true}),
-  ...orderSignatureFields,
+  orderedOn: orderSignatureFields.orderedOn,
 }
-export type OrderIssueInput = VersionedInput<typeof orderIssueFields>
+export type OrderIssueInput = VersionedInput<typeof orderIssueFields & typeof orderSignatureFields>
 
 export const orderCorrectionReason = field.textarea(2000, {label: 'order.correction.reason'})

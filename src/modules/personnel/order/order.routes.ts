@@ -1,34 +1,34 @@
-import {type Deps, recordReadAccess, type Translate} from '#core'
-import {type Message, notFound} from '#lib'
+import {type Deps, type Reader, recordReadAccess, type Translate} from '#core'
+import {notFound} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
-import {buildSubmitForApprovalForm, requestDocumentName} from '#services/approvals'
+import {
+  buildApprovalScanNotes,
+  buildSubmitForApprovalForm,
+  offerRequestSigners,
+  requestDocumentName,
+} from '#services/approvals'
 import {
   buildDraftLinksNotice,
   editDocumentWordingPath,
-  type SignedOriginalScanInput,
   showIssuedDocument,
   signedOriginalFields,
 } from '#services/documents'
 import {listFileViewsForUser} from '#services/files'
-import {
-  buildNumberGapWarnings,
-  formatDocumentNumber,
-  nextOrderNumber,
-  orderRegisterCode,
-  registerYear,
-} from '#services/registers'
+import {isSameName} from '#thai'
 import {type Ctx, type FormViewContext, field, parseQueryParams, type Routes, translatorFor} from '#web'
+import {buildFieldError} from '#web/fields'
 import {listOrdersInBatch} from './folder.store.ts'
-import {isSalaryAmendment, loadSalaryRoundHooks} from './increase/increase.ts'
-import {attachOrderScan, putRecordedOrderInForce} from './order.actions.ts'
-import {type OrderIssueInput, orderIssueFields, orderNumberingMethods} from './order.fields.ts'
-import {findRequestApprovalDate, loadApproverSignature, orders} from './order.store.ts'
+import {buildOrderNumberingOptions, listOrderIssueQuestions} from './numbering.ts'
+import {attachOrderScan, canDraftOrders, putRecordedOrderInForce} from './order.actions.ts'
+import {orderIssueFields} from './order.fields.ts'
+import {findRequestApprovalDate, loadOrderApprover, orders} from './order.store.ts'
 import {isDisciplinaryOrderKind, orderApprovalKindName, orderPath} from './order.ts'
 import {orderForms, requireVisibleOrder} from './order-forms.ts'
-import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.ts'
+import {buildOrderDifferencesNotice, loadOrderPage} from './page/page.load.ts'
 import {loadOrderPayVisibility, orderDocumentTemplate, revealOrderNationalIds} from './paper/paper.page.ts'
 import {orderApprovalKind} from './paper/paper.proposal.ts'
 import {issueOrder, proposeOrder, refreshOutdatedOrder} from './proposal.actions.ts'
+import {describeOrderToSign} from './signer.actions.ts'
 import {signerChangesRoutes} from './signer-changes/signer-changes.routes.ts'
 import {
   buildSignerChangesPrompt,
@@ -38,6 +38,21 @@ import {
 import type {OrderTable} from './tables.ts'
 
 const orderRoutePath = orderPath(':id')
+
+/** The choice `signedBy` only reveals the signer's fields, which count whenever they are sent. */
+const ifOtherSigner = {field: 'signedBy', is: ['other']}
+
+/** Returns the signer whom the numbering form states. It is the approver unless somebody else is named. */
+async function readStatedSigner(
+  db: Reader,
+  order: OrderTable,
+  input: Record<'signedByName' | 'signedByPost', string | null>,
+) {
+  const approver = await loadOrderApprover(db, order.decisionId)
+  const signedByName = input.signedByName ?? approver.signedByName
+  const isOther = !isSameName(signedByName, approver.signedByName)
+  return {approver, isOther, signedByName, signedByPost: input.signedByPost ?? (isOther ? '' : approver.signedByPost)}
+}
 
 export function orderRoutes(router: Routes, deps: Deps): void {
   const form = orderForms(router, deps)
@@ -91,36 +106,62 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     ...compared,
     fields: {
       ...orderIssueFields,
+      signedBy: field.radios(['approver', 'other'], 'order.issue', {label: 'order.signedByName', optional: true}),
+      signedByName: field.text(200, {label: 'order.issue.otherName', optional: true, shownIf: ifOtherSigner}),
+      signedByPost: field.text(200, {label: 'order.signedByPost', optional: true, shownIf: ifOtherSigner}),
       ...signedOriginalFields,
       together: field.checkbox({label: 'order.issue.together', help: 'order.issue.togetherHelp', optional: true}),
       asSigned: field.checkbox({label: 'order.issue.asSigned', help: 'order.issue.asSignedHelp', optional: true}),
     },
     page: async (order, t) => ({callout: await buildSignerChangesPrompt(deps.db, order, t)}),
-    questions: (order, input) => issueQuestions(deps, order, input),
-    async widgets(order, t, _, {refused, values}) {
-      const year = registerYear((await findRequestApprovalDate(deps.db, order.decisionId)) ?? deps.clock.today())
-      const next = formatDocumentNumber({number: await nextOrderNumber(deps.db, order.unitId, year), year})
+    async check({signedByName = null, signedByPost = null}, order) {
+      const stated = await readStatedSigner(deps.db, order, {signedByName, signedByPost})
+      return stated.isOther && !stated.signedByPost ? [buildFieldError('signedByPost', 'form.required')] : []
+    },
+    async questions(order, input) {
+      const {approver, isOther, signedByName: name} = await readStatedSigner(deps.db, order, input)
+      return [
+        ...(await listOrderIssueQuestions(deps, order, input)),
+        ...(isOther ? [{key: 'order.issue.otherSigner', values: {name, approver: approver.signedByName}}] : []),
+        ...(input.signerChanges
+          ? [{key: (await findSignerChangesBlocker(deps.db, order)) ?? 'order.issue.correctFirst'}]
+          : []),
+      ]
+    },
+    async widgets(order, t, {state}, {refused, values}) {
+      const {signedByName: name, signedByPost: post} = await loadOrderApprover(deps.db, order.decisionId)
+      const scans = await buildApprovalScanNotes(deps, state.caller.ability, order.decisionId, t)
+      const day = (await findRequestApprovalDate(deps.db, order.decisionId)) ?? deps.clock.today()
       const otherChanges = {label: 'order.signerChanges.other', help: 'order.signerChanges.otherHelp'}
       return {
-        manner: {options: orderNumberingMethods.map((value) => ({value, label: t(`order.issue.${value}`, {next})}))},
+        manner: {options: await buildOrderNumberingOptions(deps.db, order.unitId, day, t)},
+        signedBy: {
+          options: [
+            {value: 'approver', label: name, help: post},
+            {value: 'other', label: t('order.issue.other')},
+          ],
+          optional: false,
+        },
+        signedByName: {optional: false},
+        signedByPost: {optional: false},
+        scan: scans.length > 0 ? {shownIf: ifOtherSigner} : {},
         together: await together(order),
         signerChanges: (await findRequestBeforeSignerChanges(deps.db, order)) ? otherChanges : {},
         asSigned: refused?.key === 'decision.problem.outdated' || values?.asSigned ? {} : null,
       }
     },
     // usually the order is signed by whoever approved it, on that day
-    async values({decisionId}) {
-      const [name = '', ...post] = decisionId === null ? [] : await loadApproverSignature(deps.db, decisionId)
-      const signedByName = name.replace(/^\((.*)\)$/, '$1')
-      return {
-        manner: 'next',
-        orderedOn: (await findRequestApprovalDate(deps.db, decisionId)) ?? deps.clock.today(),
-        signedByName,
-        signedByPost: post.join(' '),
-      }
-    },
+    values: async ({decisionId}) => ({
+      manner: 'next',
+      signedBy: 'approver',
+      orderedOn: (await findRequestApprovalDate(deps.db, decisionId)) ?? deps.clock.today(),
+      ...(await loadOrderApprover(deps.db, decisionId)),
+    }),
     version: ({version}) => version,
-    run: (tx, {id}, input, {version}) => issueOrder(tx, deps, id, {...input, version}),
+    async run(tx, order, input, {version}) {
+      const {signedByName, signedByPost} = await readStatedSigner(tx.db, order, input)
+      await issueOrder(tx, deps, order.id, {...input, signedByName, signedByPost, version})
+    },
     flash: 'order.said.issued',
   })
   signerChangesRoutes(router, deps)
@@ -143,28 +184,6 @@ function wordingLinks({id, origin, state}: OrderTable, t: Translate) {
   return {...callout, items: [...callout.items, memo]}
 }
 
-async function issueQuestions(
-  deps: Deps,
-  order: OrderTable,
-  {manner, number, orderedOn, signerChanges}: Omit<OrderIssueInput, 'version'> & SignedOriginalScanInput,
-): Promise<Message[]> {
-  const {salaryRoundId, unitId} = order
-  const register = {provinceId: unitId, code: orderRegisterCode}
-  return [
-    ...(salaryRoundId && !isSalaryAmendment(order)
-      ? await (await loadSalaryRoundHooks(deps)).questions(deps.db, salaryRoundId)
-      : []),
-    ...(manner === 'external' ? await buildNumberGapWarnings(deps.db, register, Number(number), orderedOn) : []),
-    ...(signerChanges
-      ? [
-          {key: 'order.issue.appliedAsRecorded'},
-          {key: (await findSignerChangesBlocker(deps.db, order)) ?? 'order.issue.correctFirst'},
-        ]
-      : []),
-    ...(manner === 'next' && number !== null ? [{key: 'order.issue.numberIgnored', values: {number}}] : []),
-  ]
-}
-
 /**
  * Shows the printable version of one of the province's own orders. Other authorities' orders exist only as scans, and a
  * disciplinary order's document is in its docket.
@@ -176,6 +195,9 @@ async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   const fill = await revealOrderNationalIds(deps, order, caller)
   if (Object.keys(fill).length > 0)
     await recordReadAccess(deps, caller, async (tx) => orders.tell(tx, order, 'revealed'))
+  const mayChoose =
+    (order.state === 'draft' || order.state === 'proposed') && canDraftOrders(caller.ability, order.unitId)
+  const signers = mayChoose ? await offerRequestSigners(ctx, deps, await describeOrderToSign(deps.db, order)) : []
   const t = translatorFor(ctx)
   const scans = order.issued
     ? await listFileViewsForUser(deps, caller.ability, {subject: 'Order', id: order.id}, t)
@@ -186,6 +208,9 @@ async function printOrder(ctx: Ctx, deps: Deps): Promise<void> {
   await showIssuedDocument(ctx, deps, orderDocumentTemplate, order.id, {
     may: await loadOrderPayVisibility(deps.db, order, caller),
     fill,
-    since,
+    since:
+      order.issued && scans.length === 0
+        ? await buildApprovalScanNotes(deps, caller.ability, order.decisionId, t)
+        : [...since, ...signers],
   })
 }

@@ -110,11 +110,17 @@ export const findApprovingStep = (db: Reader, decisionId: string) =>
 export const loadApproverSignature = async (db: Reader, decisionId: string): Promise<string[]> =>
   readSignatureLines((await findApprovingStep(db, decisionId))?.signature ?? '[]')
 
+/** Loads the name and position of the person who approved an order, and who usually also signs it. */
+export async function loadOrderApprover(db: Reader, decisionId: string | null) {
+  const [name = '', ...post] = decisionId === null ? [] : await loadApproverSignature(db, decisionId)
+  return {signedByName: name.replace(/^\((.*)\)$/, '$1'), signedByPost: post.join(' ')}
+}
+
 /** Returns the date on which an approval request was approved, or null if it was not. */
 export const findRequestApprovalDate = async (db: Reader, decisionId: string | null): Promise<Day | null> =>
   (decisionId === null ? undefined : await findApprovingStep(db, decisionId))?.signedOn ?? null
 
-/** The orders that another order may correct or cancel, newest first. */
+/** The orders that another order may correct or cancel, newest first. A correction can only be cancelled. */
 export const listCorrectableOrders = (db: Reader, ability: Ability, limit: number): Promise<OrderTable[]> =>
   db
     .selectFrom('personnelOrder')
@@ -122,7 +128,7 @@ export const listCorrectableOrders = (db: Reader, ability: Ability, limit: numbe
     .where(visible(ability, 'draft', 'Order', 'personnelOrder'))
     // Nearly all orders are in these states, so reading backwards by ID is quicker than sorting them all.
     .where((where) => preventIndexUse(where('state', 'in', ['in-force', 'applied'])))
-    .where('kind', 'not in', ['correct', 'cancel', ...disciplineKinds])
+    .where('kind', 'not in', ['cancel', ...disciplineKinds])
     .orderBy('id', 'desc')
     .limit(limit)
     .execute()

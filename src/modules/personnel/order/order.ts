@@ -25,9 +25,14 @@ export const orderPath = (id: string): string => `${ordersPath}/${id}`
  * records the line's legally required details.
  */
 export const orderLinePath = (id: string): string => `${ordersPath}/lines/${id}`
-/** The path that starts a new order with its type and first official preselected, for links from other pages. */
+/** The path of the form for a new order of one type about one official, for links from other pages. */
 export const newOrderForOfficialPath = (kind: OrderKind, officialId: string, origin: OrderOrigin = 'own'): string =>
-  `${ordersPath}${origin === 'own' ? '' : '/recorded'}/new?${new URLSearchParams({kind, official: officialId})}`
+  `${ordersPath}${origin === 'own' ? '' : '/recorded'}/new?${new URLSearchParams({kind, officialId})}`
+
+/** The path of the form that drafts a newcomer's appointment order. */
+export const appointNewcomerPath = `${ordersPath}/newcomer/new`
+/** The path of the form that adds a newcomer to a draft order. */
+export const addNewcomerPath = (id: string): string => `${orderPath(id)}/newcomers/new`
 
 /** The number of entries shown on one page of an order. */
 export const orderLinesPerPage = 50
@@ -80,6 +85,8 @@ export const grantsMandate = (kind: OrderKind): boolean =>
 
 /** The actions that the compliance rules check as appointments. */
 export const appointmentOrderActions: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'promote']
+/** The actions whose entry must name a new unit or position. */
+export const actionsNeedingPlace: readonly OrderAction[] = ['instate', 'relocate', 'transfer', 'move-in', 'second']
 export const resignationOrderActions: readonly OrderAction[] = ['resign']
 
 /**
@@ -194,9 +201,13 @@ export const orderStates = Object.keys(tones) as OrderState[]
  */
 export const activeOrderStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force', 'applied']
 
-export const orderStatusBadge = (state: OrderState, t: Translate) => ({
+/** An order that a correction has replaced is stored as cancelled, so the label depends on the order that undid it. */
+export const orderStatusLabel = (state: OrderState, t: Translate, undoneBy?: {kind: OrderKind}): string =>
+  t(state === 'cancelled' && undoneBy?.kind === 'correct' ? 'order.replaced' : `order.state.${state}`)
+
+export const orderStatusBadge = (state: OrderState, t: Translate, undoneBy?: {kind: OrderKind}) => ({
   tone: tones[state],
-  label: t(`order.state.${state}`),
+  label: orderStatusLabel(state, t, undoneBy),
 })
 
 /** The authorities under which an order can be issued, regardless of who signs it. */

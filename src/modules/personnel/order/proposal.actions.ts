@@ -14,7 +14,7 @@ import {
   replaceOutdatedRequest,
   submitForApproval,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {issueRegisterNumber, orderRegisterCode} from '#services/registers'
 import {isSameName} from '#thai'
 import {isApprovedByDelegate} from './acting/acting.actions.ts'
@@ -266,12 +266,10 @@ export async function issueOrder(tx: Tx, deps: Deps, id: string, input: Input): 
   if (scan) await attachOrderScan(tx, deps, id, scan, 'scan')
   for (const [at, each] of issued.entries())
     await numberOrder(tx, deps, await orders.locked(tx, each.id, each.version), input, number + at)
-  const record = {subject: 'Order', subjectId: id, unitId: order.unitId}
-  await attachSignedOriginal(tx, deps, {kind: orderDocumentTemplate.name, subjectId: id, record}, {signerChanges})
 }
 
 async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, number: number): Promise<void> {
-  const {manner, reason, orderedOn, signedByName, signedByPost} = input
+  const {manner, reason, orderedOn, signedByName, signedByPost, signerChanges} = input
   for (const id of parseSalaryIncreaseTerms(order)?.waitsFor ?? []) {
     const {state, subject = ''} = (await orderById(tx.db, id)) ?? {}
     if (state !== 'in-force' && state !== 'applied') throw invalidField('', 'order.problem.waitsFor', {subject})
@@ -289,5 +287,12 @@ async function numberOrder(tx: Tx, deps: Deps, order: OrderTable, input: Input, 
   const [approver = ''] = await loadApproverSignature(tx.db, order.decisionId ?? '')
   if (!isSameName(approver.slice(1, -1), signedByName)) await recordOrderSignature(tx, deps, {...order, ...signed})
   await putOrderInForce(tx, order, signed)
-  await archiveIssuedDocument(tx, deps, orderDocumentTemplate, order.id, {on: orderedOn})
+  const record = {subject: 'Order', subjectId: order.id, unitId: order.unitId}
+  await archiveSignedDocument(
+    tx,
+    deps,
+    orderDocumentTemplate,
+    {subjectId: order.id, record, on: orderedOn},
+    {signerChanges},
+  )
 }

@@ -4,11 +4,14 @@ import type {Deps, Reader, Tx} from '#core'
 import {forbidden, invalid, pluckIds} from '#lib'
 import {
   buildSigningPolicyForOffices,
+  findExpectedSigner,
   findOfficeHolderOn,
   listDecisionSteps,
   loadApprovalKinds,
+  type RequestDocument,
   toDocumentView,
 } from '#services/approvals'
+import type {SignatureBlock} from '#services/documents'
 import {filesOfRecord} from '#services/files'
 import {
   buildSignerCheckContext,
@@ -29,7 +32,7 @@ import {loadUnitDirectoryOnDate} from '../unit/unit-directory.ts'
 import {listOrderUnitIds} from './concerned-units.store.ts'
 import {listOrderLinesSharingApproval, listOrdersSharingApproval} from './folder.store.ts'
 import {loadSalaryRoundHooks} from './increase/increase.ts'
-import {listOrderLines, orderById} from './order.store.ts'
+import {listOrderLines, loadOrderApprover, orderById} from './order.store.ts'
 import {formatOrderNumber, grantsMandate, orderApprovalKindName, undoesAnotherOrder} from './order.ts'
 import type {OrderLineTable, OrderTable} from './tables.ts'
 
@@ -148,6 +151,34 @@ export const buildProvincialOrderSigningPolicy = (
   concernedUnits: string[] | 'any' = 'any',
 ): SigningPolicy =>
   buildSigningPolicyForOffices(typing, {offices: ['governor'], unitId, matter: orderApprovalKindName, concernedUnits})
+
+/** Converts the lines under a signature to an order's columns. */
+export const toOrderSignerColumns = ({name, lines}: SignatureBlock) => ({
+  signedByName: name,
+  signedByPost: lines.slice(1).join(' '),
+})
+
+/**
+ * Finds whom an order names before it is issued: its approver, or else the expected signer whom it does not
+ * concern.
+ */
+export async function findExpectedOrderSigner(deps: Deps, db: Reader, order: OrderTable) {
+  if (order.state === 'approved') return loadOrderApprover(db, order.decisionId)
+  return toOrderSignerColumns(await findExpectedSigner(deps, db, await describeOrderToSign(db, order)))
+}
+
+/** Describes an order for the lookup of its signers. An order in a folder is signed through the folder's request. */
+export async function describeOrderToSign(db: Reader, order: OrderTable): Promise<RequestDocument> {
+  const {acting, changed} = await peopleIn(db, order)
+  return {
+    matter: orderApprovalKindName,
+    subjectId: order.folderId ?? order.id,
+    unitId: order.unitId,
+    day: order.orderedOn,
+    concernedUnits: await listOrderUnitIds(db, order),
+    isBarred: (signer) => hasInterestInDocument(signer, {listed: [...changed, ...(signer.mandate ? acting : [])]}),
+  }
+}
 
 /**
  * Loads the rules for who may sign this personnel order. If an outside authority such as a ministry issued it, the

@@ -117,7 +117,8 @@ export type OrderLineTable = {
   eve?: string | null
   /**
    * The official's values before the order, as JSON, for fields that have no history table, such as the start of
-   * probation. They are restored if the order is undone.
+   * probation. They are restored if the order is undone. An applied appointment has null here only if an earlier
+   * release applied it, which started no probation.
    */
   heldBefore: Json<Partial<OfficialRow>> | null
   appliedAt: string | null

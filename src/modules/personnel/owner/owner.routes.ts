@@ -169,7 +169,7 @@ export function fileOwnerRoutes(router: Routes, deps: Deps): void {
     path: `${officialRoutePath}/certifications/:row/withdrawal`,
     load: (ctx: Ctx) => requireOwnFile(ctx, deps),
     fields: {reason: correctionReason},
-    page: (row) => ({above: [{label: fullName(row), href: ownerPath(row.id)}], back: ownerPath(row.id)}),
+    page: (row, t) => ({above: [{label: t('entry.owner.title'), href: ownerPath(row.id)}], back: ownerPath(row.id)}),
     run: (tx, {id}, {reason}, {param}) => withdrawCertification(tx, id, param('row'), reason),
     redirect: (_, {id}) => ownerPath(id),
   })

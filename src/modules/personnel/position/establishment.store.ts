@@ -20,7 +20,7 @@ export function loadEstablishmentRows(db: Reader, ability: Ability, {units, kind
   const each = db
     .selectFrom('position')
     .select(['id', 'unitId', 'kind', 'positionType', 'levelLow', 'levelHigh', 'number', 'title', 'frozen', 'numberKey'])
-    .select((where) => where.case().when(positionOccupiedCondition(where)).then(1).else(0).end().as('held'))
+    .select((where) => where.case().when(positionOccupiedCondition(where, today)).then(1).else(0).end().as('held'))
     .where('abolishedOn', 'is', null)
     .where(visible(ability, 'read', 'Position', 'position'))
     .$if(units !== null, (query) => query.where('unitId', 'in', units?.length ? units : ['']))

@@ -4,9 +4,15 @@ import {leftServiceStatus} from '../official/official-status.ts'
 
 /**
  * A period in which an official held a position. `from` is null if the start date is unknown. `to` is the day after the
- * period ends, or null if it continues.
+ * period ends, or null if it continues. `isEntry` marks a period that begins with the official's entry into service.
  */
-export type PositionHoldingPeriod = {officialId: string; positionId: string; from: Day | null; to: Day | null}
+export type PositionHoldingPeriod = {
+  officialId: string
+  positionId: string
+  from: Day | null
+  to: Day | null
+  isEntry?: true
+}
 
 type DatedRow = {validFrom: Day | null; id: string}
 export type PostingRow = DatedRow & {positionId: string | null}
@@ -47,6 +53,12 @@ export function listPositionHoldings(
   }
   return found
 }
+
+/** Removes the time before the entry date from the holdings of an official whose file was opened in advance. */
+export const startHoldingsAtEntry = (holdings: PositionHoldingPeriod[], enteredOn: Day): PositionHoldingPeriod[] =>
+  holdings
+    .filter(({to}) => to === null || to > enteredOn)
+    .map((each) => ((each.from ?? '') <= enteredOn ? {...each, from: enteredOn, isEntry: true} : each))
 
 export const isPositionHeldOn = ({from, to}: PositionHoldingPeriod, day: Day): boolean =>
   (from === null || from <= day) && (to === null || to > day)

@@ -1,12 +1,12 @@
 // Creates entries in the position register from the position numbers in officials' personnel files. The user only has
-// to enter each office's department.
+// to check each office's department.
 import {canSome, type Deps, type Tx, translator} from '#core'
 import {forbidden, invalidField, newId} from '#lib'
 import {field, formGroup, type Routes, rowField} from '#web'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {positionsPath} from './position.ts'
 import {groupUnregisteredPositions} from './position-fill.store.ts'
-import {savePositionImportPreview} from './position-import.actions.ts'
+import {savePositionImportPreview, schedulePositionImport} from './position-import.actions.ts'
 import {loadUsedPositionKeys} from './position-import.store.ts'
 import {
   checkPositionRows,
@@ -30,11 +30,10 @@ const rowsFor = (departments: Departments) =>
 
 /**
  * Creates an import preview of positions from the personnel files. The user types a parent department for each office,
- * and offices without one are skipped.
- * @returns the id of the preview
+ * and offices without one are skipped. With `isApplied`, the valid rows go into the register without a second form.
  * @throws Refusal `invalid` if no department is named
  */
-async function preview(tx: Tx, named: {key: string; department: string | null}[]): Promise<string> {
+async function importFromFiles(tx: Tx, named: {key: string; department: string | null}[], isApplied: boolean) {
   const rows = (await groupUnregisteredPositions(tx.db, tx.ability)).flatMap(({office, people}) => {
     const department = named.find(({key}) => key === office.id)?.department
     if (!department) return []
@@ -63,7 +62,9 @@ async function preview(tx: Tx, named: {key: string; department: string | null}[]
   )
   const id = newId()
   await savePositionImportPreview(tx, {id, name: translator('th')('positionImport.fill.source'), again: false}, checked)
-  return id
+  const isScheduled = isApplied && checked.accepted.length > 0
+  if (isScheduled) await schedulePositionImport(tx, id, null)
+  return {id, isScheduled}
 }
 
 export function positionFillRoutes(router: Routes, deps: Deps): void {
@@ -79,10 +80,17 @@ export function positionFillRoutes(router: Routes, deps: Deps): void {
     },
     elsewhere: (found) =>
       found.length > 0 ? null : {location: positionsPath, flash: {key: 'positionImport.fill.none'}},
-    fields: {departments: rowsFor([])},
+    fields: {
+      departments: rowsFor([]),
+      apply: field.checkbox({label: 'positionImport.fill.apply', help: 'positionImport.fill.applyHelp'}),
+    },
     adapt: (found) => ({departments: rowsFor(found)}),
-    suggest: (found) => Object.fromEntries(found.map(({office, name}) => [rowField('department', office.id), name])),
-    run: (tx, _, {departments}) => preview(tx, departments),
-    redirect: positionImportPath,
+    suggest: (found) => ({
+      ...Object.fromEntries(found.map(({office, name}) => [rowField('department', office.id), name])),
+      apply: true,
+    }),
+    run: (tx, _, {departments, apply}) => importFromFiles(tx, departments, apply),
+    redirect: ({id}) => positionImportPath(id),
+    flash: ({isScheduled}) => (isScheduled ? null : 'positionImport.fill.said'),
   })
 }

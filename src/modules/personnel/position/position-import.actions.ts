@@ -13,6 +13,7 @@ import {isJobActive, type JobRunner, loadJobProgress, scheduleJob} from '#servic
 import {addYears, type Day} from '#thai'
 import {allUnits} from '../unit/unit.store.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
+import {loadImportUnits} from '../workbook/import-units.store.ts'
 import {maxListImportRows} from '../workbook/list-import.ts'
 import {findUploaderOffice} from '../workbook/office.ts'
 import {alternativePersonnelHeadings} from '../workbook/officials-form.ts'
@@ -24,7 +25,7 @@ import {
   staffCategoryAllowedValues,
 } from '../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../workbook/unit-lookup.ts'
-import {buildUnitColumnAllowedValues, toImportUnits} from '../workbook/unit-vocabulary.ts'
+import {buildUnitColumnAllowedValues} from '../workbook/unit-vocabulary.ts'
 import {addPositions} from './position.actions.ts'
 import {buildNewPositionRow} from './position.ts'
 import {loadPositionsByKey, loadUsedPositionKeys, positionImports} from './position-import.store.ts'
@@ -186,7 +187,7 @@ export async function createPositionImportHandler(
   {actor, ability}: Caller,
 ): Promise<ImportHandler<ParsedPositionField>> {
   if (!canSome(ability, 'edit', 'Position')) throw forbidden()
-  const units = toImportUnits(await allUnits(db), (unitId) => can(ability, 'edit', 'Position', {unitId}))
+  const units = await loadImportUnits(db, (unitId) => can(ability, 'edit', 'Position', {unitId}))
   const directory = await unitDirectory(db)
   return {
     office: await findUploaderOffice(db, actor),
@@ -251,6 +252,22 @@ async function previewedImport(tx: Tx, id: string): Promise<PositionImportTable>
   return row
 }
 
+/**
+ * Validates an import against the current register, and returns the rows that it adds.
+ * @throws Refusal conflict if a unit or position number has become unavailable since the file was read.
+ */
+export async function preparePositionImport(tx: Tx, id: string) {
+  const row = await previewedImport(tx, id)
+  const {accepted} = readJson<PositionImportPreview>(row.content)
+  const open = new Set((await allUnits(tx.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))
+  const numbers = accepted.map(({post}) => post.number)
+  const used = await loadUsedPositionKeys(tx.db, numbers)
+  const mayAdd = ({post, post: {unitId}}: AcceptedPositionRow) =>
+    !used.has(positionIdentityKey(post)) && open.has(unitId) && can(tx.ability, 'edit', 'Position', {unitId})
+  if (!accepted.every(mayAdd)) throw conflict('positionImport.problem.changed')
+  return {row, accepted}
+}
+
 const batchSize = 250
 
 /**
@@ -261,14 +278,7 @@ const batchSize = 250
 export const applyPositionImport: JobRunner = async (deps, run) => {
   try {
     return await transact(deps, run.caller, async (tx) => {
-      const row = await previewedImport(tx, String(run.payload.importId))
-      const {accepted} = readJson<PositionImportPreview>(row.content)
-      const open = new Set((await allUnits(tx.db)).filter(({closedOn}) => closedOn === null).map(({id}) => id))
-      const numbers = accepted.map(({post}) => post.number)
-      const used = await loadUsedPositionKeys(tx.db, numbers)
-      const mayAdd = ({post, post: {unitId}}: AcceptedPositionRow) =>
-        !used.has(positionIdentityKey(post)) && open.has(unitId) && can(tx.ability, 'edit', 'Position', {unitId})
-      if (!accepted.every(mayAdd)) throw conflict('positionImport.problem.changed')
+      const {row, accepted} = await preparePositionImport(tx, String(run.payload.importId))
       for (let done = 0; done < accepted.length; done += batchSize) {
         await addImportedPositions(tx, accepted.slice(done, done + batchSize))
         run.progress((done + batchSize) / accepted.length)

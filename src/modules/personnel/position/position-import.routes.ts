@@ -3,7 +3,13 @@ import {forbidden, type Message, orNotFound, readJson} from '#lib'
 import {writeWorkbook} from '#lib/sheets'
 import {decodeRowPosition} from '#lib/tables'
 import {loadTimeline} from '#services/history'
-import {buildImportFormOptions, buildImportPanel, findUploadedTable, parsePreviewVersion} from '#services/imports'
+import {
+  buildImportFormOptions,
+  buildImportPanel,
+  checkImportConfirmation,
+  findUploadedTable,
+  parsePreviewVersion,
+} from '#services/imports'
 import {isJobActive, type JobProgress, loadJobProgress} from '#services/jobs'
 import {listRoutes} from '#services/lists'
 import {
@@ -26,7 +32,7 @@ import {
   translateRowProblems,
 } from '../workbook/list-import.page.ts'
 import {formatLevelRange, positionsPath} from './position.ts'
-import {schedulePositionImport} from './position-import.actions.ts'
+import {preparePositionImport, schedulePositionImport} from './position-import.actions.ts'
 import {positionImports} from './position-import.store.ts'
 import {
   type AcceptedPositionRow,
@@ -166,7 +172,7 @@ const exampleRows = [
 
 const positionsExample = (t: Translate): Promise<Uint8Array> =>
   writeWorkbook({
-    sheet: t('position.many'),
+    sheet: t('position.exportName'),
     headings: positionImportFields.map((field) => positionImportHeadings[field]),
     rows: exampleRows.map((each) => positionImportFields.map((field) => each[field])),
   })
@@ -212,5 +218,6 @@ async function loadImport(ctx: Ctx, deps: Deps) {
   const underWay = row.state === 'previewed' && isJobActive(job)
   const reading = buildImportPanel(ctx, await findUploadedTable(deps, row.id), row.state === 'previewed' && !underWay)
   const model = positionImportPage({row, job, underWay, reading, query: parseQueryParams(ctx), t: translatorFor(ctx)})
-  return {...model, history: events, allHistory: all}
+  const blocked = model.apply && (await checkImportConfirmation(ctx, deps, (tx) => preparePositionImport(tx, row.id)))
+  return {...model, blocked, history: events, allHistory: all}
 }

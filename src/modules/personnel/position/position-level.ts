@@ -27,6 +27,26 @@ export const positionLevels: readonly PositionLevel[] = [
   ...new Set(positionTypes.flatMap((type) => levelsByPositionType[type])),
 ]
 
+/**
+ * The levels of all position types in one order, lowest first, for sorting lists. The order follows the levels' salary
+ * ceilings. Where those are equal, general posts come first, then knowledge, managerial and executive posts.
+ */
+export const rankedPositionLevels: readonly (readonly [PositionType, PositionLevel])[] = [
+  ['ทั่วไป', 'ปฏิบัติงาน'],
+  ['วิชาการ', 'ปฏิบัติการ'],
+  ['ทั่วไป', 'ชำนาญงาน'],
+  ['วิชาการ', 'ชำนาญการ'],
+  ['ทั่วไป', 'อาวุโส'],
+  ['วิชาการ', 'ชำนาญการพิเศษ'],
+  ['อำนวยการ', 'ต้น'],
+  ['ทั่วไป', 'ทักษะพิเศษ'],
+  ['วิชาการ', 'เชี่ยวชาญ'],
+  ['อำนวยการ', 'สูง'],
+  ['วิชาการ', 'ทรงคุณวุฒิ'],
+  ['บริหาร', 'ต้น'],
+  ['บริหาร', 'สูง'],
+]
+
 /** The position level codes that have the same meaning in all government HR systems (PS-03). */
 const codedTypes: Readonly<Record<string, PositionType>> = {O: 'ทั่วไป', K: 'วิชาการ'}
 

@@ -2,24 +2,23 @@
 import {type Ability, cached, type Deps, type Translate} from '#core'
 import {readJson} from '#lib'
 import {type ColumnValue, hiddenValue, type ListSource} from '#services/lists'
-import type {Day} from '#thai'
 import {agencyColumn} from '../list-columns.ts'
 import {civilServant, personnelTypes} from '../official/official.ts'
 import {positionOccupancyStatuses} from './position.ts'
-import {levelsByPositionType, type PositionLevel, positionTypes} from './position-level.ts'
+import {levelsByPositionType, type PositionLevel, rankedPositionLevels} from './position-level.ts'
 import {formatPositionTypeAndLevels, resolvePositionOccupancy} from './position-list.page.ts'
 import {listPositions, type PositionListQuery} from './position-list.store.ts'
 import {type PositionsParams, type PositionWithHolders, withPositionHolders} from './read-positions.ts'
 
 /**
  * The labels of every civil service level, and every range of levels, that a position can have. They are ordered by
- * position type, and then from the lowest level up.
+ * the highest level of the range, and then by the lowest.
  */
-const ranks = positionTypes.flatMap((positionType) => {
+const ranks = rankedPositionLevels.flatMap(([positionType, levelHigh]) => {
   const levels: readonly PositionLevel[] = levelsByPositionType[positionType]
-  return levels.flatMap((levelLow, index) =>
-    levels.slice(index).map((levelHigh) => formatPositionTypeAndLevels({positionType, levelLow, levelHigh})),
-  )
+  return levels
+    .slice(0, levels.indexOf(levelHigh) + 1)
+    .map((levelLow) => formatPositionTypeAndLevels({positionType, levelLow, levelHigh}))
 })
 
 const noRank = 'no-rank'
@@ -33,15 +32,12 @@ function holderName({holders: [holder]}: PositionWithHolders): ColumnValue {
 
 /**
  * Reads all positions that match `query`, which is JSON so that the cache compares it by value.
- * `_today` is only part of the cache key, because the date since which a position is vacant depends on today's date.
  */
-const readAllPositions = cached(
-  async (db, deps: Deps, ability: Ability, query: string, needsHolders: boolean, _today: Day) => {
-    const rows = await listPositions(db, ability, readJson<PositionListQuery>(query), null, Number.MAX_SAFE_INTEGER)
-    if (needsHolders) return withPositionHolders(deps, ability, rows)
-    return rows.map((row): PositionWithHolders => ({row, holders: [], since: null}))
-  },
-)
+const readAllPositions = cached(async (db, deps: Deps, ability: Ability, query: string, needsHolders: boolean) => {
+  const rows = await listPositions(db, ability, readJson<PositionListQuery>(query), null, Number.MAX_SAFE_INTEGER)
+  if (needsHolders) return withPositionHolders(deps, ability, rows)
+  return rows.map((row): PositionWithHolders => ({row, holders: [], since: null}))
+})
 
 /**
  * The sortable and countable source of the position list. Holders are loaded only if a requested column needs them, so
@@ -64,7 +60,7 @@ export const positionsSource = (
       // as missing data.
       value: ({row}) => formatPositionTypeAndLevels(row) || (row.kind === civilServant ? null : noRank),
       valueLabel: (rank) => (rank === noRank ? t('position.noRank') : rank),
-      order: ranks,
+      order: [noRank, ...ranks],
     },
     agencyColumn<PositionWithHolders>(directory, ({row}) => row.unitId, t),
     {name: 'department', label: t('position.field.department'), value: ({row}) => row.department},
@@ -82,6 +78,6 @@ export const positionsSource = (
   ],
   readAll(columnNames) {
     const needsHolders = columnNames.some((name) => columnsOfHolders.includes(name))
-    return readAllPositions(deps.db, deps, ability, JSON.stringify(asks), needsHolders, deps.clock.today())
+    return readAllPositions(deps.db, deps, ability, JSON.stringify(asks), needsHolders)
   },
 })

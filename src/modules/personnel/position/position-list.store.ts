@@ -1,24 +1,24 @@
 import {type ExpressionBuilder, sql} from 'kysely'
 import {type Ability, columnContains, type Database, type Reader, runQueryWithCache, visible} from '#core'
-import {buildNormalisedSearchText, compareThaiText, stripThousandsSeparators} from '#thai'
-import {leftServiceStatus} from '../official/official-status.ts'
+import {buildNormalisedSearchText, compareThaiText, type Day, stripThousandsSeparators} from '#thai'
+import {inServiceCondition} from '../official/staff.store.ts'
 import type {KeysetCursor, PositionFilter} from './position-list.ts'
 
 /** The parameters for listing positions. `units` holds the IDs of the units to include, or null for all units. */
-export type PositionListQuery = {filter: PositionFilter; units: string[] | null}
+export type PositionListQuery = {filter: PositionFilter; units: string[] | null; today: Day}
 
 /** Builds the SQL condition that a serving official holds the position. */
-export const positionOccupiedCondition = (where: ExpressionBuilder<Database, 'position'>) =>
+export const positionOccupiedCondition = (where: ExpressionBuilder<Database, 'position'>, today: Day) =>
   where.exists(
     where
       .selectFrom('official')
       .select('official.id')
       .whereRef('official.positionId', '=', 'position.id')
-      .where('official.status', '<>', leftServiceStatus),
+      .where(inServiceCondition(today)),
   )
 
 /** The posts that match the filter, without abolished ones. */
-function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only}, units}: PositionListQuery) {
+function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only}, units, today}: PositionListQuery) {
   let query = db
     .selectFrom('position')
     .where('position.abolishedOn', 'is', null)
@@ -32,10 +32,10 @@ function filtered(db: Reader, ability: Ability, {filter: {text, ministry, only},
     query = query.where((where) =>
       where.or([where('position.levelLow', '=', level), where('position.levelHigh', '=', level)]),
     )
-  if (state === 'occupied') query = query.where(positionOccupiedCondition)
+  if (state === 'occupied') query = query.where((where) => positionOccupiedCondition(where, today))
   if (state === 'vacant' || state === 'frozen')
     query = query
-      .where((where) => where.not(positionOccupiedCondition(where)))
+      .where((where) => where.not(positionOccupiedCondition(where, today)))
       .where('position.frozen', '=', state === 'frozen' ? 1 : 0)
   const sought = buildNormalisedSearchText(stripThousandsSeparators(text))
   return sought === '' ? query : query.where(({ref}) => columnContains(ref('position.searchText'), sought))

@@ -1,4 +1,4 @@
-import {type Caller, can, type Deps, type Translate, translator} from '#core'
+import {type Caller, can, canSome, type Deps, type Translate, translator} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay, fullName, type Lang} from '#thai'
 import {fact, type PageViewerContext, type Panel, pageHead} from '#web'
@@ -6,6 +6,7 @@ import {listOfficialEntries} from '../entry/entry.store.ts'
 import {officialPath} from '../official/official.ts'
 import type {OfficialRow} from '../official/official-row.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
+import {appointNewcomerPath} from '../order/order.ts'
 import {unitsPath} from '../unit/unit.ts'
 import {type UnitDirectory, unitDirectory} from '../unit/unit-directory.ts'
 import {
@@ -63,6 +64,10 @@ export function positionPage(read: PositionPageData, {ability, lang, today, t}: 
         : since === null
           ? t('position.neverHeld')
           : t('position.vacantSince', {since: formatDay(since, lang, 'long')}),
+    appoint:
+      canEdit && holders.length === 0 && row.frozen === 0 && canSome(ability, 'draft', 'Order')
+        ? `${appointNewcomerPath}?position=${row.id}`
+        : null,
     shared: holders.length > 1 ? t('position.shared', {count: holders.length}) : null,
     facts: factsOf(row, directory, t),
     power: describeGovernorPower(row, holders, t),

@@ -92,8 +92,9 @@ async function sheetOf(ctx: Ctx, deps: Deps): Promise<SpreadsheetExport> {
   const unitId = resolveExportUnitId(directory, filter.unit)
   const source = positionsSource(deps, caller.ability, params, t)
   return buildSortedOrGroupedExport(source, {query, lang: ctx.state.lang}, (arranged) => ({
-    name: t('position.many'),
-    sheet: t('position.many'),
+    name: t('position.exportName'),
+    sheet: t('position.exportName'),
+    keepsStoredValues: true,
     headings: [
       ...columns.map((column) => t(`position.field.${column}`)),
       t('position.stateLabel'),
@@ -277,7 +278,7 @@ async function showPosition(ctx: Ctx, deps: Deps): Promise<void> {
   const ids = [...new Set(holdings.map(({officialId}) => officialId))]
   const details = {
     row,
-    holders: (await loadCurrentPositionHolders(deps.db, ability, [row.id])).get(row.id) ?? [],
+    holders: (await loadCurrentPositionHolders(deps.db, ability, [row.id], deps.clock.today())).get(row.id) ?? [],
     holdings,
     officials: await loadVisibleOfficialNames(deps.db, ability, ids),
     states: await listPositionHistoryRows(deps.db, row.id),

@@ -16,15 +16,16 @@ import {
   type Writer,
 } from '#core'
 import {newId} from '#lib'
-import {buildNormalisedSearchText, type Day} from '#thai'
+import {bangkokDay, buildNormalisedSearchText, type Day} from '#thai'
 import {leftServiceStatus} from '../official/official-status.ts'
+import {inServiceCondition} from '../official/staff.store.ts'
 import {deriveUnitHeadTitle} from './head-title.ts'
 import {
   isPositionHeldOn,
   listPositionHoldings,
   type PositionHoldingPeriod,
-  type PostingRow,
   type StatusRow,
+  startHoldingsAtEntry,
 } from './occupancy.ts'
 import {pickPositionColumns, positionPath} from './position.ts'
 import {createPositionResolver} from './position-link.store.ts'
@@ -169,7 +170,8 @@ const everPosted = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
 const postingRows = cachedQuery((db: Reader, {ids}: {ids: readonly string[]}) =>
   db
     .selectFrom('officialPosting')
-    .select(['id', 'officialId', 'validFrom', 'positionId'])
+    .innerJoin('official', 'official.id', 'officialPosting.officialId')
+    .select(['officialPosting.id', 'officialId', 'validFrom', 'officialPosting.positionId', 'enteredOn', 'createdAt'])
     .where('officialId', 'in', ids)
     .where('supersededAt', 'is', null),
 )
@@ -193,9 +195,13 @@ export async function loadPositionHoldings(db: Reader, ids: string[]): Promise<M
   const found: PositionHoldingPeriod[] = []
   await inBatches([...officials], async (batch) => {
     const [postings, statuses] = await Promise.all([postingRows(db, {ids: batch}), statusRows(db, {ids: batch})])
-    const posted: Map<string, PostingRow[]> = Map.groupBy(postings, ({officialId}) => officialId)
+    const posted = Map.groupBy(postings, ({officialId}) => officialId)
     const stated: Map<string, StatusRow[]> = Map.groupBy(statuses, ({officialId}) => officialId)
-    for (const id of batch) found.push(...listPositionHoldings(id, posted.get(id) ?? [], stated.get(id) ?? []))
+    for (const [id, own] of posted) {
+      const holdings = listPositionHoldings(id, own, stated.get(id) ?? [])
+      const {enteredOn, createdAt} = own[0]!
+      found.push(...(enteredOn > bangkokDay(createdAt) ? startHoldingsAtEntry(holdings, enteredOn) : holdings))
+    }
   })
   const ofWanted = found.filter(({positionId}) => wanted.has(positionId))
   return Map.groupBy(
@@ -204,13 +210,13 @@ export async function loadPositionHoldings(db: Reader, ids: string[]): Promise<M
   )
 }
 
-const holderRows = cached((db, ids: string[]) =>
+const holderRows = cached((db, ids: string[], today: Day) =>
   readInBatches(ids, (batch) =>
     db
       .selectFrom('official')
       .select(['id', 'positionId', 'unitId', 'title', 'firstName', 'surname', 'positionLevel'])
       .where('positionId', 'in', batch)
-      .where('status', '<>', leftServiceStatus)
+      .where(inServiceCondition(today))
       .orderBy('sortKey'),
   ),
 )
@@ -218,9 +224,9 @@ const holderRows = cached((db, ids: string[]) =>
 /**
  * Loads the current holders of these positions, by position id. `official` is null if the user may not see that holder.
  */
-export async function loadCurrentPositionHolders(db: Reader, ability: Ability, ids: string[]) {
+export async function loadCurrentPositionHolders(db: Reader, ability: Ability, ids: string[], today: Day) {
   return Map.groupBy(
-    (await holderRows(db, ids)).map(({positionId, unitId, ...official}) => ({
+    (await holderRows(db, ids, today)).map(({positionId, unitId, ...official}) => ({
       id: official.id,
       positionId,
       unitId,

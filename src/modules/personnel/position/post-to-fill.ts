@@ -40,10 +40,10 @@ const problem = (why: string, values?: Record<string, string>): Problem => ({
 
 /**
  * Whether another official's time in a position overlaps a new posting to it, which starts on `since` and has no end
- * date. If `since` is unknown, only today's holder counts as a conflict.
+ * date. If `since` is unknown, only today's holder, or a newcomer who is yet to enter, counts as a conflict.
  */
 const conflictsWithPosting = (each: PositionHoldingPeriod, since: Day | null, today: Day): boolean =>
-  since === null ? isPositionHeldOn(each, today) : each.to === null || each.to > since
+  since === null && !each.isEntry ? isPositionHeldOn(each, today) : each.to === null || each.to > (since ?? today)
 
 /** Locks the post, so that two people cannot fill it at the same time. */
 const lockForUpdate = (db: Writer, id: string) =>

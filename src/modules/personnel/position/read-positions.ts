@@ -21,7 +21,7 @@ export async function parsePositionListRequest(deps: Deps, query: OfficialListPa
   const filter = readPositionFilter(query)
   const directory = await unitDirectory(deps.db)
   const units = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
-  return {filter, directory, asks: {filter, units}}
+  return {filter, directory, asks: {filter, units, today: deps.clock.today()}}
 }
 
 export async function readPositions(
@@ -39,10 +39,10 @@ export async function withPositionHolders(
   rows: PositionTable[],
 ): Promise<PositionWithHolders[]> {
   const ids = pluckIds(rows)
-  const holders = await loadCurrentPositionHolders(db, ability, ids)
+  const today = clock.today()
+  const holders = await loadCurrentPositionHolders(db, ability, ids, today)
   const vacant = ids.filter((id) => !holders.has(id))
   const holdings = await loadPositionHoldings(db, vacant)
-  const today = clock.today()
   return rows.map((row) => ({
     row,
     holders: holders.get(row.id) ?? [],

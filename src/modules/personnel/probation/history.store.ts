@@ -11,7 +11,7 @@ export async function readProbations(db: Reader, rows: readonly Probationer[]): 
   const ids = pluckIds(rows)
   const past = await loadProbationAndAbsenceHistory(db, ids)
   const dated = Map.groupBy(await readProbationEvaluations(db, ids), ({officialId}) => officialId)
-  const orders = Map.groupBy(await readResultOrders(db, ids), ({officialId}) => officialId)
+  const orders = Map.groupBy(await readProbationResultOrders(db, ids), ({officialId}) => officialId)
   return new Map(
     rows.map((row) => [
       row.id,
@@ -35,7 +35,7 @@ export async function listOfficialsInProbationOrders(db: Reader, events: readonl
   return lines.map(({officialId}) => officialId)
 }
 
-const readResultOrders = (db: Reader, officialIds: string[]) =>
+export const readProbationResultOrders = (db: Reader, officialIds: string[]) =>
   readInBatches(officialIds, (ids) =>
     db
       .selectFrom('personnelOrderLine as line')

@@ -58,3 +58,12 @@ export const listRequiredProbationSteps = (
     // If a probation ended early, steps that were not yet due are no longer required.
     return steps.filter(({facts}) => facts.probationStepOn !== null || (law.dueOn(facts) ?? endedOn) < endedOn)
   })
+
+/**
+ * Returns the date on which a probation step was taken. If that date is unknown or the step can no longer be taken,
+ * returns its deadline. Returns null if the step is still to be taken.
+ */
+export function findProbationStepEndDate({facts, hasLapsed}: Occurrence, law: RuleParametersAndEvaluator): Day | null {
+  if (typeof facts.probationStepOn === 'string') return facts.probationStepOn
+  return facts.probationStepOn === null && !hasLapsed ? null : law.dueOn(facts)
+}

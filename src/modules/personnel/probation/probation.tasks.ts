@@ -2,12 +2,25 @@
 import {can, canSome} from '#core'
 import type {RuleSubject} from '#core/rules'
 import {literalMessage} from '#services/briefing'
-import {audienceWithPermission, defineDeadlineSource, summariseAsOneLine} from '#services/tasks'
+import {
+  audienceWithPermission,
+  buildSummaryTask,
+  defineDeadlineSource,
+  summariseAsOneLine,
+  type TaskLoader,
+} from '#services/tasks'
 import {addMonths, fullName} from '#thai'
 import {officialPath} from '../official/official.ts'
 import {isProbationResultKey} from './occurrences.ts'
 import {loadAllProbationers, loadOfficialsWithResultOrder} from './probation.store.ts'
-import {probationEvaluationPath, probationRuleId, probationsPath, readFirstEvaluationMonths} from './probation.ts'
+import {
+  probationEvaluationPath,
+  probationRuleId,
+  probationsPath,
+  readFirstEvaluationMonths,
+  unstartedProbationsPath,
+} from './probation.ts'
+import {listUnstartedProbations} from './unstarted.store.ts'
 
 const evaluationLabel = {key: 'personnel.tile.probation'}
 
@@ -37,6 +50,13 @@ export const firstEvaluationDeadlines = defineDeadlineSource(audienceWithPermiss
       overdue.filter((row) => can(ability, 'read', 'Official', row, 'onProbationSince')).length,
     ),
 })
+
+export const unstartedProbationTasks: TaskLoader = async ({db}, {ability}) =>
+  buildSummaryTask(
+    'newcomer.unstarted.task',
+    (await listUnstartedProbations(db, ability)).length,
+    unstartedProbationsPath,
+  )
 
 /** Words the last evaluation of a probation or of an extension, and the order on the result. */
 export const wordProbationDeadline: RuleSubject['deadlineTask'] = async (deadline, {db}) => {

@@ -9,6 +9,7 @@ import type {OfficialListParams} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 
 export const probationsPath = `${officialsPath}/probations`
+export const unstartedProbationsPath = `${probationsPath}/unstarted`
 export const probationEvaluationPath = (officialId: string): string =>
   `${officialPath(officialId)}/probation-evaluation`
 

@@ -13,7 +13,7 @@ import {buildOfficialRecordAsOf, filterOfficialHistoryAsOf} from '../official/mo
 import {parseAsOfDateParams} from '../official/moment/moment.page.ts'
 import {formatPositionName, officialPath} from '../official/official.ts'
 import {findVisibleOfficial, loadOfficialDatedRows} from '../official/official-file.store.ts'
-import {resolveOfficialStatus} from '../official/official-status.ts'
+import {isNotAppointed, resolveOfficialStatus} from '../official/official-status.ts'
 import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../official/study-leave.store.ts'
 import {findOngoingServiceBreak, listServiceBreaksFromFile} from '../official/tenure/index.ts'
 import {listPersonnelFileOrders, orderNumbersByHistoryRow} from '../order/list/list.official.ts'
@@ -66,11 +66,13 @@ function recordDocument({file, moment, today, orders, keeper}: PrintoutData) {
     facts: [
       {label: t('official.field.nationalId'), value: file.maskedId ?? t('official.paper.notKnown')},
       {label: t('official.field.birthDate'), value: day(file.row.birthDate)},
-      {label: t('official.field.enteredOn'), value: day(file.row.enteredOn)},
+      ...(isNotAppointed(file.row) ? [] : [{label: t('official.field.enteredOn'), value: day(file.row.enteredOn)}]),
       {label: t('official.field.personnelType'), value: row.personnelType},
       {label: t('official.field.unitId'), value: unitLabelOnDate(file.directory, row.unitId, lastDayHere) ?? ''},
       {label: t('official.field.status'), value: resolveOfficialStatus(withStudyLeaveStatus(row, file.studying))},
-      {label: t('official.field.retiresOn'), value: day(gone ? gone.from : file.row.retiresOn)},
+      gone
+        ? {label: t('official.field.leftOn'), value: day(gone.from)}
+        : {label: t('official.field.retiresOn'), value: day(file.row.retiresOn)},
     ],
     education: degrees.length > 0 || moment ? degrees : typedEducation(file.row.education),
     training: listed('training'),

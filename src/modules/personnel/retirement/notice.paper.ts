@@ -1,11 +1,14 @@
 // The announcement (ประกาศ) of those who retire at the end of a fiscal year, with a list attached.
-import {can, type Reader} from '#core'
+import {can, type Deps, type Reader} from '#core'
 import {notFound} from '#lib'
+import {loadDocumentSigning} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type EditableDocument,
   findCustomWording,
   loadBodyWithCustomWording,
+  pickDocumentSigner,
+  toDocumentView,
 } from '#services/documents'
 import {addDays, bangkokDay, type Day, fiscalYearEnd, fiscalYearOf, formatDay, fullName} from '#thai'
 import {withQuery} from '#web'
@@ -76,6 +79,9 @@ async function provinceAndYear(db: Reader, id: string, today: Day) {
   throw notFound()
 }
 
+const loadNoticeSigning = (deps: Deps, db: Reader, unitId: string) =>
+  loadDocumentSigning(deps, db, {unitId, matter: 'personnel-documents'})
+
 /**
  * Makes the wording of the yearly retirement announcement editable, separately for each year. Signed copies are
  * attached to the province's record instead of to a year, so that those of past years stay accessible.
@@ -89,20 +95,30 @@ export const editableRetirementNotice: EditableDocument = {
     const href = id === unitId ? retirementNoticePath : `${retirementNoticePath}?year=${year}`
     return {record: {subject: 'Unit', subjectId: unitId, unitId}, href, stage: 'draft'}
   },
-  async draft({clock}, db, id) {
-    const {unitId, province, year} = await provinceAndYear(db, id, clock.today())
+  async draft(deps, db, id) {
+    const {unitId, province, year} = await provinceAndYear(db, id, deps.clock.today())
     const {wording} = noticeBody(unitId, {year, count: '…', civil: '…', province, since: 'ตั้งแต่วันที่ …'})
-    return {title: `ประกาศผู้พ้นจากราชการเพราะครบเกษียณอายุ ปีงบประมาณ พ.ศ. ${year}`, wording, names: [], takesUrgency: false}
+    return {
+      title: `ประกาศผู้พ้นจากราชการเพราะครบเกษียณอายุ ปีงบประมาณ พ.ศ. ${year}`,
+      wording,
+      names: [],
+      takesUrgency: false,
+      signing: await loadNoticeSigning(deps, db, unitId),
+    }
   },
 }
 
-type Notice = {unitId: string; year: number; rows: readonly Retirement[]; directory: UnitDirectory; signature: string[]}
+type Notice = {unitId: string; year: number; rows: readonly Retirement[]; directory: UnitDirectory}
 
 /**
  * Builds the retirement announcement for a fiscal year, always in Thai. The law that it cites applies only to civil
  * servants (RT-01).
  */
-export async function buildRetirementAnnouncement(db: Reader, {unitId, year, rows, directory, signature}: Notice) {
+export async function buildRetirementAnnouncement(deps: Deps, {unitId, year, rows, directory}: Notice) {
+  const {db} = deps
+  const subjectId = await findRetirementNoticeWordingId(db, unitId, year)
+  const signing = await loadNoticeSigning(deps, db, unitId)
+  const {lines: signature} = await pickDocumentSigner(db, {kind: noticeKind, subjectId}, signing)
   const usual = addDays(fiscalYearEnd(year), 1)
   const isUsual = rows.every(({retiresOn}) => retiresOn === usual)
   const civil = rows.filter(({personnelType}) => personnelType === civilServant).length
@@ -110,6 +126,7 @@ export async function buildRetirementAnnouncement(db: Reader, {unitId, year, row
   const subject = `เรื่อง ผู้พ้นจากราชการเพราะครบเกษียณอายุ เมื่อสิ้นปีงบประมาณ พ.ศ. ${year}`
   const since = isUsual ? `ตั้งแต่วันที่ ${formatDay(usual, 'th', 'long')} เป็นต้นไป` : 'ตั้งแต่วันที่ที่ปรากฏในบัญชีรายชื่อ'
   const {document, wording} = noticeBody(unitId, {year, count: rows.length, civil, province, since})
+  const body = (await loadBodyWithCustomWording(db, wording, subjectId)) ?? document
   return {
     title: `ประกาศ${province} ${subject}`,
     crumbs: [],
@@ -119,9 +136,8 @@ export async function buildRetirementAnnouncement(db: Reader, {unitId, year, row
     ]),
     head: `ประกาศ${province}`,
     subject,
-    text: documentBodyToParagraphs(
-      (await loadBodyWithCustomWording(db, wording, await findRetirementNoticeWordingId(db, unitId, year))) ?? document,
-    ),
+    text: documentBodyToParagraphs(body),
+    document: toDocumentView(body),
     given: 'ประกาศ ณ วันที่ ................................................',
     signature,
     isUsual,

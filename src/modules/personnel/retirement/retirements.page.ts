@@ -103,7 +103,7 @@ function buildYearsChart(read: ChartData, t: Translate) {
     bars: buildBarChart(
       t('personnel.retirement.ahead'),
       table.years.map(({year, count}) => ({
-        label: String(year),
+        label: t('date.shortFy', {year}),
         count,
         href: yearHref(read, year),
         shade: isInRange(year) ? 'strong' : 'pale',

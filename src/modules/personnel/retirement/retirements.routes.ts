@@ -1,7 +1,6 @@
 import {canSome, type Deps, translator} from '#core'
 import {conflict, notFound, pluckIds} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {listDocumentSigners} from '#services/approvals'
 import {showDocument, showWithSignedCopies} from '#services/documents'
 import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes, type SpreadsheetExport} from '#services/lists'
 import {arabicDigits, formatDay, fullName} from '#thai'
@@ -212,18 +211,7 @@ async function printNotice(ctx: Ctx, deps: Deps): Promise<void> {
   const reading = {...params, span: retirementDateRange(year), may: 'read' as const}
   const rows = await listRetirements(deps.db, ability, reading, {after: null, limit: maxNoticeRows})
   const unitId = [...directory.values()].find(({parentId}) => parentId === null)?.id ?? ''
-  const [signer] = await listDocumentSigners(deps, deps.db, {
-    offices: ['governor'],
-    unitId,
-    matter: 'retirement-notice',
-  })
-  const notice = await buildRetirementAnnouncement(deps.db, {
-    unitId,
-    year,
-    rows,
-    directory,
-    signature: signer?.lines ?? [],
-  })
+  const notice = await buildRetirementAnnouncement(deps, {unitId, year, rows, directory})
   const sheet = {view: 'personnel/official/retirement-notice', model: notice, period: `ปีงบประมาณ พ.ศ. ${year}`}
   const wordingId = await findRetirementNoticeWordingId(deps.db, unitId, year)
   await showWithSignedCopies(ctx, deps, editableRetirementNotice, unitId, {...sheet, wordingId})

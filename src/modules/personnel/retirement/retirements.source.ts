@@ -1,16 +1,11 @@
 // The columns by which the list of people leaving service can be sorted and counted.
 import type {Ability, Reader, Translate} from '#core'
 import type {ListSource} from '#services/lists'
-import {agencyColumn, nameColumn} from '../list-columns.ts'
+import {agencyColumn, nameColumn, rankedLevelNames} from '../list-columns.ts'
 import {formatPositionLevel, personnelTypes} from '../official/official.ts'
-import {levelsByPositionType, positionTypes} from '../position/position-level.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {retirementFiscalYear} from './retirement-filter.ts'
 import {listRetirements, type Retirement, type RetirementQuery} from './retirements.store.ts'
-
-const levels = positionTypes.flatMap((type) =>
-  levelsByPositionType[type].map((level) => formatPositionLevel(type, level) ?? level),
-)
 
 export const retirementsSource = (
   db: Reader,
@@ -25,7 +20,7 @@ export const retirementsSource = (
       name: 'level',
       label: t('personnel.official.positionLevel'),
       value: (row) => formatPositionLevel(row.positionType, row.positionLevel),
-      order: levels,
+      order: rankedLevelNames,
     },
     agencyColumn<Retirement>(directory, (row) => row.unitId, t),
     {
@@ -47,6 +42,7 @@ export const retirementsSource = (
       name: 'year',
       label: t('personnel.retirement.fiscalYear'),
       value: ({retiresOn}) => retiresOn && String(retirementFiscalYear(retiresOn)),
+      valueLabel: (year) => t('date.fy', {year}),
       order: [],
     },
   ],

@@ -21,6 +21,7 @@ import {
   type RosterColumnName,
   rosterColumnNames,
 } from './columns.ts'
+import type {RosterRow} from './roster.store.ts'
 
 /** The filter value that selects officials for whom a column has no recorded value. */
 export const unrecordedFilterValue = 'unrecorded'
@@ -58,6 +59,8 @@ export const rosterColumnAndFilterFields = {
   serviceTo: years,
   retiresOnFrom: field.date(optional),
   retiresOnTo: field.date(optional),
+  notTrainedSince: field.date(optional),
+  inLevelBefore: field.date(optional),
   asOf: field.date({...optional, help: true}),
   within: field.hidden(optionalText(8000)),
 }
@@ -70,6 +73,12 @@ export const parseRosterStaffListFilter = (within: string) =>
 
 export const rosterEqualityFilters = ['agency', 'kind', 'level', 'sex', 'educationLevel', 'status'] as const
 export const rosterRangeFilters = ['age', 'service', 'retiresOn'] as const
+
+/** The filters that find the officials whose date in a column is before a given day, or who have no such date. */
+export const rosterBeforeFilters = [
+  {name: 'notTrainedSince', column: 'lastTrainedOn'},
+  {name: 'inLevelBefore', column: 'levelSince'},
+] as const
 
 /** The default columns. The national ID and salary are shown only on request. */
 const defaultColumns: RosterColumnName[] = ['positionTitle', 'level', 'agency', 'age', 'service', 'retiresOn']
@@ -101,7 +110,7 @@ export const toRosterQueryParams = <Options extends Pick<RosterOptionsInput, 'co
   columns: columns.join(','),
 })
 
-type Filter = {name: RosterColumnName; passes(value: ColumnValue): boolean}
+type Filter = {name: RosterColumnName; passes(value: ColumnValue, row: RosterRow): boolean}
 
 /**
  * Converts the user's date range to a range of stored retirement dates. An official's last day is 30 September, but the
@@ -127,11 +136,20 @@ export function buildRosterFilters(choice: RosterOptionsInput): Filter[] {
       value !== null && value !== hiddenValue && value >= (from ?? value) && value <= (to ?? value)
     return from === null && to === null ? [] : {name, passes}
   })
+  const before = rosterBeforeFilters.flatMap(({name, column}): Filter[] => {
+    const day = choice[name]
+    // Staff without a level have no date either, but are waiting for no promotion.
+    const passes: Filter['passes'] = (value, row) =>
+      value === null
+        ? column !== 'levelSince' || row.positionLevel !== null
+        : value !== hiddenValue && value < (day ?? '')
+    return day ? [{name: column, passes}] : []
+  })
   const hasDegree = choice.degree ? createDegreeMatcher(choice.degree) : null
   const degrees: Filter[] = hasDegree
     ? [{name: 'degrees', passes: (value) => typeof value === 'string' && hasDegree(value)}]
     : []
-  return [...equal, ...between, ...degrees]
+  return [...equal, ...between, ...before, ...degrees]
 }
 
 export const formatRosterFilterValue = (
@@ -169,5 +187,6 @@ export function buildRosterFormWidgets(ability: Ability, directory: UnitDirector
     widgets[`${name}From`] = null
     widgets[`${name}To`] = null
   }
+  for (const {name, column} of rosterBeforeFilters) if (!offered.includes(column)) widgets[name] = null
   return widgets
 }

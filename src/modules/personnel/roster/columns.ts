@@ -9,13 +9,15 @@ import {isDepartedStatus} from '../official/official-status.ts'
 import {resolveOfficialSex} from '../official/sex.ts'
 import {
   adjustStartForServiceBreaks,
+  findLevelSince,
   findOngoingServiceBreak,
+  isSameLevel,
   monthsBetween,
   type ServiceBreak,
 } from '../official/tenure/index.ts'
 import {retirementFiscalYear} from '../retirement/retirement-filter.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
-import type {RosterRow} from './roster.store.ts'
+import type {RosterPosting, RosterRow} from './roster.store.ts'
 
 export type RosterDetails = Record<'nationalId' | 'positionSince' | 'phone' | 'email', string | null> & {
   salary: number | null
@@ -29,6 +31,8 @@ export type RosterCellContext = {
   degrees(row: RosterRow): readonly Pick<PersonnelEntry, 'details'>[]
   breaks(row: RosterRow): readonly ServiceBreak[]
   details(row: RosterRow): RosterDetails | null
+  lastTrainedOn(row: RosterRow): Day | null
+  postings(row: RosterRow): readonly RosterPosting[]
 }
 
 /**
@@ -37,7 +41,7 @@ export type RosterCellContext = {
  */
 type Column = {
   field: string
-  needs?: 'degrees' | 'breaks' | 'details'
+  needs?: 'degrees' | 'breaks' | 'details' | 'trainings' | 'postings'
   as?: 'day' | 'number' | 'money'
   of(row: RosterRow, facts: RosterCellContext): string | number | null
 }
@@ -98,6 +102,13 @@ function levelOf({personnelType, positionType, positionLevel}: RosterRow): strin
   return personnelType === civilServant ? null : notApplicablePositionLevel
 }
 
+/** A posting that is still pending counts only if the roster, for a future date, already shows its level. */
+function levelSinceOf(row: RosterRow, {postings}: RosterCellContext): Day | null {
+  if (row.positionLevel === null) return null
+  const inForce = postings(row).filter((posting) => Number(posting.pending) !== 1 || isSameLevel(posting, row))
+  return findLevelSince(inForce, row)
+}
+
 const declared = {
   positionTitle: ofRow('positionTitle'),
   level: {field: 'positionLevel', of: levelOf},
@@ -112,6 +123,7 @@ const declared = {
   enteredOn: {...ofRow('enteredOn'), as: 'day'},
   service: {field: 'enteredOn', needs: 'breaks', as: 'number', of: serviceOf},
   positionSince: {...ofDetails('positionSince'), as: 'day'},
+  levelSince: {field: 'positionSince', needs: 'postings', as: 'day', of: levelSinceOf},
   retiresOn: {field: 'retiresOn', needs: 'breaks', as: 'day', of: retirementOf},
   retirementYear: {field: 'retiresOn', needs: 'breaks', of: retirementYearOf},
   educationLevel: {
@@ -125,6 +137,7 @@ const declared = {
     of: (row, {degrees}) => formatHighestEducation(row.education, degrees(row)),
   },
   degrees: {field: 'education', needs: 'degrees', of: degreesOf},
+  lastTrainedOn: {field: 'training', needs: 'trainings', as: 'day', of: (row, {lastTrainedOn}) => lastTrainedOn(row)},
   phone: ofDetails('phone'),
   email: ofDetails('email'),
   salary: {...ofDetails('salary'), as: 'money'},
@@ -150,9 +163,10 @@ export function formatRosterValue(
   t: Translate,
 ): string {
   if (value === hiddenValue) return t('list.hiddenValue')
-  if (value === null) return t('roster.unrecorded')
+  if (value === null) return t(name === 'lastTrainedOn' ? 'roster.neverTrained' : 'roster.unrecorded')
   if (name === 'agency' || name === 'unit') return directory.get(String(value))?.name ?? t('roster.unrecorded')
   if (name === 'level' && value === notApplicablePositionLevel) return t('roster.noLevel')
+  if (name === 'retirementYear') return t('date.fy', {year: value})
   if (name !== 'educationLevel') return String(value)
   return t(value === 'other' ? 'roster.otherEducation' : `entry.value.educationLevel.${value}`)
 }

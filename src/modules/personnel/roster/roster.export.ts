@@ -9,6 +9,7 @@ import {
   splitRowsIntoBatches,
 } from '#services/lists'
 import {formatDay} from '#thai'
+import {listMovedOutNotes} from '../official/list/list.read.ts'
 import {buildRosterFilters, parseRosterColumnsAndFilters} from './choice.ts'
 import {formatRosterValue, type RosterColumnName, readRosterCell, rosterColumns} from './columns.ts'
 import {createRosterLoader, type Roster} from './roster.read.ts'
@@ -33,11 +34,13 @@ export const rosterSheet: SpreadsheetExportLoader = async (deps, {ability}, {que
     arrangedBy = columnNames as RosterColumnName[]
     return roster.rowsWith(arrangedBy)
   }
+  const notes = roster.day === roster.today ? [] : await listMovedOutNotes(deps.db, ability, roster.day, t)
   const source = {columns: rosterListColumns(ability, roster.directory, lang), readAll}
   return buildSortedOrGroupedExport(source, {query, lang}, (arranged) => ({
     name: `${t('roster.title')} ${formatDay(roster.day, lang, 'short')}`,
     sheet: t('roster.title'),
     headings: [t('personnel.official.name'), ...names.map((name) => t(`roster.field.${name}`))],
+    notes,
     rows: rows(arranged),
     count: null,
     eventOf: (count) =>
@@ -53,6 +56,8 @@ function toWorkbookCell(
 ): ExportCellValue {
   const {as} = rosterColumns[name]
   if (typeof value === 'number') return as === 'money' ? value / 100 : value
+  // Programs read this cell, so the year stays in the Buddhist Era in both languages.
+  if (typeof value === 'string' && name === 'retirementYear') return value
   return typeof value === 'string' && as === 'day' ? {date: value} : formatRosterValue(name, value, directory, t)
 }
 

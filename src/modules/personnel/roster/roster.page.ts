@@ -9,6 +9,7 @@ import {
   formatRosterFilterValue,
   parseRosterStaffListFilter,
   type RosterOptionsInput,
+  rosterBeforeFilters,
   rosterEqualityFilters,
   rosterRangeFilters,
   toRosterQueryParams,
@@ -69,7 +70,7 @@ export async function rosterPage(roster: Roster, after: OfficialListCursor | nul
   const sentence = choice.status === null ? 'roster.sentenceInService' : 'roster.sentence'
   const mayExport = rows.length > 0 && canSome(ability, 'export', 'Official')
   return {
-    ...pageHead(t('roster.title'), {label: t('official.many'), href: officialsPath}),
+    ...pageHead(t('roster.title'), {label: t('personnel.official.list.title'), href: officialsPath}),
     lead: total === null ? t('roster.continued', {day}) : t(sentence, {count: total, day}),
     notes: listRosterCaveats(
       roster,
@@ -122,7 +123,11 @@ export function rosterFilterLabels({choice, directory}: Roster, {lang, t}: PageV
     name,
     label: `${t(`roster.field.${name}`)} · ${text}`,
   })
-  const limits = [...rosterRangeFilters.flatMap((name) => [`${name}From`, `${name}To`] as const), 'asOf' as const]
+  const limits = [
+    ...rosterRangeFilters.flatMap((name) => [`${name}From`, `${name}To`] as const),
+    ...rosterBeforeFilters.map(({name}) => name),
+    'asOf' as const,
+  ]
   const within = officialFilterToParams(parseRosterStaffListFilter(choice.within ?? '')).map(
     ([, value]) => directory.get(value)?.label ?? value,
   )

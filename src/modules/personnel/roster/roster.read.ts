@@ -3,12 +3,14 @@
 import {type Ability, buildFieldPermissionCheck, cached, type Deps, yieldToEventLoop} from '#core'
 import {pluckIds, readJson} from '#lib'
 import type {ColumnValue} from '#services/lists'
-import type {Day} from '#thai'
+import {type Day, fullName} from '#thai'
 import {buildPastOfficialListQuery, chooseOfficialListStrategy} from '../official/list/list.read.ts'
 import {applyFilterToOfficialScope, parseOfficialListFilter, resolveOfficialScope} from '../official/list/list.ts'
+import {loadFormerNameParts} from '../official/moment/moment.names.ts'
 import {loadDatedRowsInForce} from '../official/moment/moment.store.ts'
+import {loadTransfersSince} from '../official/moment/moment.transfers.store.ts'
 import {tryDecryptNationalId} from '../official/official-row.ts'
-import {isDepartedStatus} from '../official/official-status.ts'
+import {allStatusesFilterValue, isDepartedStatus} from '../official/official-status.ts'
 import type {OfficialListCursor} from '../official/search/index.ts'
 import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../official/study-leave.store.ts'
 import {listServiceBreaks} from '../official/tenure/index.ts'
@@ -28,6 +30,8 @@ import {
 } from './columns.ts'
 import {
   loadDegreesOnDate,
+  loadLastTrainingDays,
+  loadPostingsUpToDate,
   loadRosterBatch,
   loadStatusHistoryOfLeavers,
   type RosterQuery,
@@ -35,6 +39,12 @@ import {
   rosterBatchSize,
   selectRosterDetails,
 } from './roster.store.ts'
+
+/**
+ * `count` needs the permission to read. For a past date it also yields those who have since moved out of the user's
+ * units, so its rows must be shown only as totals.
+ */
+type RosterAction = 'read' | 'export' | 'count'
 
 export type Roster = Awaited<ReturnType<typeof createRosterLoader>>
 
@@ -45,24 +55,41 @@ export type Roster = Awaited<ReturnType<typeof createRosterLoader>>
 export async function createRosterLoader(
   deps: Deps,
   ability: Ability,
-  action: 'read' | 'export',
+  action: RosterAction,
   choice: RosterOptionsInput,
   today = deps.clock.today(),
 ) {
   const day = choice.asOf ?? today
   const asOf = day === today ? null : day
-  const directory = await unitDirectory(deps.db)
+  const directory = await unitDirectory(deps.db, asOf ?? undefined)
   const may = fieldsReadable(ability)
   const filters = buildRosterFilters(choice)
   const filtered = filters.map(({name}) => name)
-  const scope = {...resolveOfficialScope(ability, action), own: null}
+  const scope = {...resolveOfficialScope(ability, action === 'count' ? 'read' : action), own: null}
   const agency = choice.agency === unrecordedFilterValue ? null : choice.agency
   const filter = choice.within
     ? parseRosterStaffListFilter(choice.within)
     : parseOfficialListFilter({unit: agency ?? '', kind: choice.kind ?? ''})
 
+  // A search by text matches today's position, which the former agency must not learn in this way.
+  const countsMovedOut = action === 'count' && day < today && filter.text === ''
+  const movedOut = countsMovedOut ? (await loadTransfersSince(deps.db, scope.units, day)).movedOut : []
+
+  /** Drops the new colleagues of those who moved out, and checks the fields of the latter against their former unit. */
+  function keepOwnStaff(rows: RosterRow[]): RosterRow[] {
+    if (movedOut.length === 0) return rows
+    const formerUnits = new Map(movedOut.map(({id, unitId}) => [id, unitId]))
+    const own = new Set(scope.units)
+    return rows
+      .map((row) => ({...row, unitToday: formerUnits.get(row.id) ?? row.unitToday}))
+      .filter(({unitToday}) => own.has(unitToday))
+  }
+
   async function questionOf(): Promise<RosterQuery> {
-    if (asOf !== null) return buildPastOfficialListQuery(deps.db, scope, filter, directory)
+    if (asOf !== null) {
+      const past = await buildPastOfficialListQuery(deps.db, scope, filter, directory, asOf)
+      return {...past, units: past.units && [...new Set([...past.units, ...movedOut.map(({unitToday}) => unitToday)])]}
+    }
     const narrowed = applyFilterToOfficialScope(scope, filter, directory)
     return {...narrowed, ...(await chooseOfficialListStrategy(deps.db, scope, filter, narrowed)), within: null}
   }
@@ -83,6 +110,8 @@ export async function createRosterLoader(
     const degrees = needs.has('degrees') ? await loadDegreesOnDate(deps.db, ids, day) : null
     const statuses = needs.has('breaks') ? await loadStatusHistoryOfLeavers(deps.db, ids, day) : null
     const details = needs.has('details') ? await detailsOn(deps, ids, asOf, names.includes('nationalId')) : null
+    const trainings = needs.has('trainings') ? await loadLastTrainingDays(deps.db, ids, day) : null
+    const postings = needs.has('postings') ? await loadPostingsUpToDate(deps.db, ids, day) : null
     return {
       day,
       directory,
@@ -90,7 +119,19 @@ export async function createRosterLoader(
       degrees: ({id}) => degrees?.get(id) ?? [],
       breaks: ({id, enteredOn}) => listServiceBreaks(enteredOn, statuses?.get(id) ?? []),
       details: ({id}) => details?.get(id) ?? null,
+      lastTrainedOn: ({id}) => trainings?.get(id) ?? null,
+      postings: ({id}) => postings?.get(id) ?? [],
     }
+  }
+
+  /** Gives the officials the names that they had on the roster's date, where the user may see former names. */
+  async function withPastNames(rows: RosterRow[]): Promise<RosterRow[]> {
+    if (asOf === null) return rows
+    const names = await loadFormerNameParts(deps.db, pluckIds(rows), asOf)
+    return rows.map((row) => {
+      const name = names.get(row.id)
+      return name && may(row, 'formerNames') ? {...row, name: fullName(name)} : row
+    })
   }
 
   /** Yields the officials who match the filters, in batches and in name order, after the cursor. */
@@ -99,10 +140,11 @@ export async function createRosterLoader(
     const studying = await loadOfficialsOnStudyLeave(deps.db, day)
     for (let from = after; ; await yieldToEventLoop()) {
       const read = await loadRosterBatch(deps.db, question, asOf, from)
-      const shown = read.map((row) => withStudyLeaveStatus(row, studying))
+      const entered = choice.status === allStatusesFilterValue ? read : read.filter(({enteredOn}) => enteredOn <= day)
+      const shown = (await withPastNames(keepOwnStaff(entered))).map((row) => withStudyLeaveStatus(row, studying))
       const rows = choice.status === null ? shown.filter(isInService) : shown
       const facts = await factsOf(rows, filtered)
-      yield rows.filter((row) => filters.every(({name, passes}) => passes(readRosterCell(name, row, facts))))
+      yield rows.filter((row) => filters.every(({name, passes}) => passes(readRosterCell(name, row, facts), row)))
       if (read.length < rosterBatchSize) return
       from = read.at(-1) ?? null
     }
@@ -122,7 +164,7 @@ const readValuedRows = cached(
     _,
     deps: Deps,
     ability: Ability,
-    action: 'read' | 'export',
+    action: RosterAction,
     choice: string,
     today: Day,
     names: readonly RosterColumnName[],

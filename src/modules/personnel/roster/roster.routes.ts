@@ -55,7 +55,7 @@ export function rosterRoutes(router: Routes, deps: Deps): void {
   })
   const form = formGroup(router, deps, {
     messages: 'roster',
-    above: (_, t) => [{label: t('official.many'), href: officialsPath}],
+    above: (_, t) => [{label: t('personnel.official.list.title'), href: officialsPath}],
   })
   form('choice', {
     path: rosterOptionsFormPath,

@@ -3,11 +3,13 @@ import {type Ability, type Translate, translator} from '#core'
 import {createObjectCache} from '#lib'
 import type {ListColumn} from '#services/lists'
 import type {Lang} from '#thai'
+import {rankedLevelNames} from '../list-columns.ts'
 import type {UnitDirectory} from '../unit/unit-directory.ts'
 import {rosterFilterValues} from './choice.ts'
 import {
   canReadRosterColumn,
   formatRosterValue,
+  notApplicablePositionLevel,
   type RosterColumnName,
   rosterColumnNames,
   rosterColumns,
@@ -17,7 +19,7 @@ import type {RosterRowWithValues} from './roster.read.ts'
 const unsortableColumns: readonly RosterColumnName[] = ['degrees', 'phone', 'email', 'nationalId']
 
 const options: Partial<Record<RosterColumnName, Partial<ListColumn<RosterRowWithValues>>>> = {
-  level: {order: rosterFilterValues.level},
+  level: {order: [notApplicablePositionLevel, ...rankedLevelNames]},
   kind: {order: rosterFilterValues.kind},
   status: {order: rosterFilterValues.status},
   educationLevel: {order: rosterFilterValues.educationLevel},
@@ -59,6 +61,7 @@ function buildListColumn(
     name,
     label: t(`roster.field.${name}`),
     value: ({values}) => values[name] ?? null,
+    unrecordedLabel: formatRosterValue(name, null, directory, t),
     ...(kind
       ? {kind}
       : {valueLabel: (value) => (hasLabel(value) ? formatRosterValue(name, value, directory, t) : value)}),

@@ -11,6 +11,7 @@ import {
   type PastOfficialListQuery,
   type PastOfficialListRow,
 } from '../official/search/index.ts'
+import type {LevelPosting} from '../official/tenure/index.ts'
 import type {OfficialTable} from '../tables.ts'
 
 const extraColumns = {
@@ -38,7 +39,10 @@ export const rosterBatchSize = 1000
  * that date.
  */
 export function loadRosterBatch(db: Reader, question: RosterQuery, asOf: Day | null, from: OfficialListCursor | null) {
-  const view = asOf === null ? currentOfficialsView : buildPastOfficialsView({asOf, knownOn: null}, question.within)
+  const view =
+    asOf === null
+      ? currentOfficialsView
+      : buildPastOfficialsView({asOf, knownOn: null}, question.within, question.without)
   const columns = {...view.columns, ...extraColumns, unitToday: 'official.unit_id'}
   const wider = {...view, name: `roster of ${view.name}`, columns}
   return listOfficialsWithChosenColumns<RosterRow>(db, {...question, from, back: false, limit: rosterBatchSize}, wider)
@@ -53,7 +57,7 @@ export const selectRosterDetails = (db: Reader, ids: string[]) =>
     .execute()
 
 /**
- * Placeholders for a full batch of ids, so that each statement is prepared once. The two queries below run for every
+ * Placeholders for a full batch of ids, so that each statement is prepared once. The queries below run for every
  * official, and are much faster as handwritten SQL.
  */
 const placeholders = Array(rosterBatchSize).fill('?').join(', ')
@@ -81,4 +85,25 @@ export async function loadStatusHistoryOfLeavers(db: Reader, ids: string[], day:
     await rawQuery<Row>(db, text, [...padded(ids), leftServiceStatus, day]),
     ({officialId}) => officialId,
   )
+}
+
+/** Loads the last day of each official's latest training up to a date. A training that still runs counts as that date. */
+export async function loadLastTrainingDays(db: Reader, ids: string[], day: Day) {
+  const text = `select official_id as officialId, max(coalesce(valid_to, valid_from)) as lastDay from official_entry
+    where official_id in (${placeholders}) and kind = 'training' and superseded_at is null and valid_from <= ?
+    group by official_id`
+  const rows = await rawQuery<{officialId: string; lastDay: Day}>(db, text, [...padded(ids), day])
+  return new Map(rows.map(({officialId, lastDay}) => [officialId, lastDay < day ? lastDay : day]))
+}
+
+/** A posting is `pending` while its order is not yet applied. */
+export type RosterPosting = LevelPosting & {officialId: string; pending: number}
+
+/** Loads the postings of these officials up to a date, latest first. */
+export async function loadPostingsUpToDate(db: Reader, ids: string[], day: Day) {
+  const text = `select official_id as officialId, valid_from as validFrom, position_since as positionSince,
+    position_type as positionType, position_level as positionLevel, pending from official_posting
+    where official_id in (${placeholders}) and superseded_at is null and coalesce(valid_from, '') <= ?
+    order by valid_from desc, id desc`
+  return Map.groupBy(await rawQuery<RosterPosting>(db, text, [...padded(ids), day]), ({officialId}) => officialId)
 }

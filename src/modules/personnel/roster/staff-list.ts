@@ -23,6 +23,8 @@ const detailFields = [
   'serviceTo',
   'retiresOnFrom',
   'retiresOnTo',
+  'notTrainedSince',
+  'inLevelBefore',
 ] as const satisfies (keyof RosterOptionsInput)[]
 
 /**

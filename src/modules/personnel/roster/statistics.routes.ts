@@ -118,7 +118,7 @@ function allowedReader(ctx: Ctx, deps: Deps): PageViewerContext {
 async function loadStatistics(ctx: Ctx, deps: Deps) {
   const reader = allowedReader(ctx, deps)
   const {ability, t} = reader
-  const roster = await createRosterLoader(deps, ability, 'read', {
+  const roster = await createRosterLoader(deps, ability, 'count', {
     ...parseRosterColumnsAndFilters(parseQueryParams(ctx), ability),
     columns: [],
   })
@@ -131,7 +131,7 @@ async function frameOf(ctx: Ctx, deps: Deps, problems: readonly Problem[]) {
   const widgets = buildRosterFormWidgets(ability, await unitDirectory(deps.db), t)
   const {visible} = buildFormWidgets(filterFields, 'roster', t, widgets)
   return {
-    ...pageHead(t('staffStatistics.title'), {label: t('official.many'), href: officialsPath}),
+    ...pageHead(t('staffStatistics.title'), {label: t('personnel.official.list.title'), href: officialsPath}),
     action: staffStatisticsPath,
     keep: [],
     form: formModel({fields: visible, submission: null}, parseQueryParams(ctx), problems, t),

@@ -1,7 +1,7 @@
 import {type Caller, cached, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, notFound, orNotFound, pluckIds, sumCounts} from '#lib'
 import {listRoutes} from '#services/lists'
-import {fullName, listPhoneNumbers} from '#thai'
+import {type Day, fullName, listPhoneNumbers} from '#thai'
 import {
   buildPager,
   type Ctx,
@@ -14,6 +14,7 @@ import {
   translatorFor,
   withQuery,
 } from '#web'
+import {loadEnteredOfficialCounts} from '../official/entered.store.ts'
 import {
   applyFilterToOfficialScope,
   encodeOfficialListCursor,
@@ -26,7 +27,6 @@ import {
 import {formatPositionName} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
-import {loadOfficialCounts} from '../official/search/index.ts'
 import {scoreUnitHeadLikelihood} from '../position/head-title.ts'
 import {findVisibleUnit, unitRows} from '../unit/unit.store.ts'
 import {isSubunitWithinOffice} from '../unit/unit.ts'
@@ -54,7 +54,7 @@ const frameOf = (current: string, t: Translate) => ({
   ],
 })
 
-async function staffDirectoryPage(db: Reader, caller: Caller, query: OfficialListParams, t: Translate) {
+async function staffDirectoryPage({db, clock}: Deps, caller: Caller, query: OfficialListParams, t: Translate) {
   const {directory, units} = await unitsFor(db, caller)
   const filter = parseOfficialListFilter({q: query.q, unit: query.unit})
   const narrowed = applyFilterToOfficialScope(
@@ -63,7 +63,14 @@ async function staffDirectoryPage(db: Reader, caller: Caller, query: OfficialLis
     directory,
   )
   const {from} = parseOfficialListCursor({after: query.after})
-  const found = await listDirectoryStaff(db, narrowed.units ?? [], narrowed.text, query.after, officialListPageSize + 1)
+  const found = await listDirectoryStaff(
+    db,
+    narrowed.units ?? [],
+    narrowed.text,
+    query.after,
+    officialListPageSize + 1,
+    clock.today(),
+  )
   const last = found.length > officialListPageSize ? found[officialListPageSize - 1] : undefined
   const params = {q: filter.text, unit: filter.unit}
   const chosen = units.find(({id}) => id === filter.unit)
@@ -110,8 +117,8 @@ function headOf(unit: DirectoryUnit, staff: readonly Candidate[]) {
   return head && !other ? {name: fullName(head), post: head.positionTitle} : null
 }
 
-const unitHeads = cached(async (db) => {
-  const candidates = Map.groupBy(await listUnitHeadCandidates(db), ({unitId}) => unitId)
+const unitHeads = cached(async (db, today: Day) => {
+  const candidates = Map.groupBy(await listUnitHeadCandidates(db, today), ({unitId}) => unitId)
   return new Map([...(await unitDirectory(db))].map(([id, unit]) => [id, headOf(unit, candidates.get(id) ?? [])]))
 })
 
@@ -126,10 +133,10 @@ type ChartNode = {
 }
 
 /** Builds the organisation chart along reporting lines. Each unit's count includes the staff of the units below it. */
-async function chartPage(db: Reader, caller: Caller, t: Translate) {
+async function chartPage({db, clock}: Deps, caller: Caller, t: Translate) {
   const {units} = await unitsFor(db, caller)
-  const heads = await unitHeads(db)
-  const {byUnit} = await loadOfficialCounts(db)
+  const heads = await unitHeads(db, clock.today())
+  const {byUnit} = await loadEnteredOfficialCounts(db, clock.today())
   const reporting = Map.groupBy(units, ({reportsToId}) => reportsToId)
   function boxOf(unit: DirectoryUnit): ChartNode {
     const below = (reporting.get(unit.id) ?? []).map(boxOf)
@@ -153,7 +160,7 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
     path: staffDirectoryPath,
     view: 'personnel/staff-directory/index',
-    page: (ctx) => staffDirectoryPage(deps.db, allowedCaller(ctx), parseQueryParams(ctx), translatorFor(ctx)),
+    page: (ctx) => staffDirectoryPage(deps, allowedCaller(ctx), parseQueryParams(ctx), translatorFor(ctx)),
     async filters(ctx) {
       const {units} = await unitsFor(deps.db, allowedCaller(ctx))
       const {text, unit} = parseOfficialListFilter(parseQueryParams(ctx))
@@ -168,12 +175,7 @@ export function staffDirectoryRoutes(router: Routes, deps: Deps): void {
     },
   })
   router.get(organisationChartPath, async (ctx) =>
-    show(
-      ctx,
-      deps,
-      'personnel/staff-directory/chart',
-      await chartPage(deps.db, allowedCaller(ctx), translatorFor(ctx)),
-    ),
+    show(ctx, deps, 'personnel/staff-directory/chart', await chartPage(deps, allowedCaller(ctx), translatorFor(ctx))),
   )
   formGroup(router, deps, {
     messages: 'staffDirectory',

@@ -1,17 +1,10 @@
 import {cached, type Reader} from '#core'
+import type {Day} from '#thai'
+import {loadEnteredOfficialsView} from '../official/entered.store.ts'
 import {parseOfficialListCursor} from '../official/list/list.ts'
-import {leftServiceStatus} from '../official/official-status.ts'
-import {
-  bucketsFor,
-  currentOfficialsView,
-  listOfficialsWithChosenColumns,
-  type OfficialListRow,
-} from '../official/search/index.ts'
-
-const inService = {
-  ...currentOfficialsView,
-  where: {text: 'official.status <> ?', values: [leftServiceStatus], leads: false},
-}
+import {inServiceStatusFilterValue} from '../official/official-status.ts'
+import {bucketsFor, listOfficialsWithChosenColumns, type OfficialListRow} from '../official/search/index.ts'
+import {inServiceCondition} from '../official/staff.store.ts'
 
 /** Above this many units, one scan of the name index is faster than a scan for each unit. */
 const maxUnitsForSeparateScans = 12
@@ -21,21 +14,32 @@ const maxUnitsForSeparateScans = 12
  * searched.
  */
 export const listDirectoryStaff = cached(
-  async (db: Reader, units: readonly string[], text: string, after: string | undefined, limit: number) => {
+  async (db: Reader, units: readonly string[], text: string, after: string | undefined, limit: number, today: Day) => {
     const {from} = parseOfficialListCursor({after})
     const wide = units.length > maxUnitsForSeparateScans
     const shelves = wide && text !== '' ? await bucketsFor(db, text) : null
-    const question = {units, own: null, only: {}, text, nowOnly: true, wide, shelves, from, back: false, limit}
-    return listOfficialsWithChosenColumns<OfficialListRow>(db, question, inService)
+    const question = {
+      units,
+      own: null,
+      only: {status: inServiceStatusFilterValue},
+      text,
+      nowOnly: true,
+      wide,
+      shelves,
+      from,
+      back: false,
+      limit,
+    }
+    return listOfficialsWithChosenColumns<OfficialListRow>(db, question, await loadEnteredOfficialsView(db, today))
   },
 )
 
 /** Lists the serving officials whose position type or title suggests that they head a unit. */
-export const listUnitHeadCandidates = (db: Reader) =>
+export const listUnitHeadCandidates = (db: Reader, today: Day) =>
   db
     .selectFrom('official')
     .select(['unitId', 'title', 'firstName', 'surname', 'positionTitle', 'positionType', 'positionLevel'])
-    .where('status', '<>', leftServiceStatus)
+    .where(inServiceCondition(today))
     .where((where) =>
       where.or([
         where('positionType', 'in', ['บริหาร', 'อำนวยการ']),

@@ -18,10 +18,28 @@ export type UnitDirectory = ReadonlyMap<string, DirectoryUnit>
 
 const histories = new WeakMap<UnitDirectory, Awaited<ReturnType<typeof listChangedUnitStates>>>()
 
-/** Loads all current units (cached), with the former names that `unitLabelOnDate` needs. */
-export const unitDirectory = cached(async (db): Promise<UnitDirectory> => {
-  const directory = buildUnitDirectory(await allUnits(db))
-  histories.set(directory, await listChangedUnitStates(db))
+/**
+ * Loads all units (cached), with the former names that `unitLabelOnDate` needs. With `on`, each unit has the name and
+ * place that it had on that date. Unlike `loadUnitDirectoryOnDate`, it keeps the units that were not open then, because
+ * a report on a period also names those that closed during it.
+ */
+export const unitDirectory = cached(async (db, on?: Day): Promise<UnitDirectory> => {
+  const history = await listChangedUnitStates(db)
+  const statesById = Map.groupBy(history, ({unitId}) => unitId)
+  function rewind(unit: Unit): Unit {
+    const states = statesById.get(unit.id)
+    if (!on || !states) return unit
+    const {name, kind, parentId} = states.findLast(({validFrom}) => (validFrom ?? '') <= on) ?? states[0] ?? unit
+    return {
+      ...unit,
+      name,
+      kind,
+      parentId,
+      closedOn: unit.closedOn !== null && unit.closedOn <= on ? unit.closedOn : null,
+    }
+  }
+  const directory = buildUnitDirectory((await allUnits(db)).map(rewind))
+  histories.set(directory, history)
   return directory
 })
 

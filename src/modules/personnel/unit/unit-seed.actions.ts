@@ -15,7 +15,7 @@ import {
 } from '#services/imports'
 import {createUnitLookup} from '../workbook/unit-lookup.ts'
 import {rejectDuplicateAbbreviation} from './unit.actions.ts'
-import {allUnits, insertUnits, unitRows} from './unit.store.ts'
+import {allUnits, insertUnits, listChangedUnitStates, unitRows} from './unit.store.ts'
 import {type Unit, unitsPath, validateUnitPlacement} from './unit.ts'
 import {createRegisteredUnitFinder, normaliseUnitName, parseUnitImportRows, type UnitImportRow} from './unit-table.ts'
 import {type UnitImportField, unitImportFormat} from './unit-table-form.ts'
@@ -84,7 +84,7 @@ const seedTable = async (tx: Tx, table: ParsedTable<UnitImportField>): Promise<S
 export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[], onKnown?: OnKnown): Promise<SeedCounts> {
   tx.require('import', 'Unit', {})
   const known = await allUnits(tx.db)
-  const {added, problems} = planUnits(known, rows, onKnown)
+  const {added, problems} = planUnits(known, await listChangedUnitStates(tx.db), rows, onKnown)
   if (problems.length > 0) throw invalid(problems)
   if (added.length === 0) return {added: 0, known: rows.length}
   await rejectDuplicateAbbreviation(insertUnits(tx.db, added, tx.now))
@@ -95,10 +95,19 @@ export async function seedUnits(tx: Tx, rows: readonly UnitImportRow[], onKnown?
 
 /**
  * Matches each imported row to an existing unit by its parent unit and its name, ignoring differences in formatting.
- * Unit names are unique only within one parent.
+ * Unit names are unique only within one parent. A former name or parent matches too, so that a table from before a renaming, move or merger opens no unit twice.
  */
-function planUnits(known: readonly Unit[], rows: readonly UnitImportRow[], onKnown?: OnKnown) {
-  const byPlace = new Map(known.map((unit) => [`${unit.parentId} ${normaliseUnitName(unit.name)}`, unit]))
+function planUnits(
+  known: readonly Unit[],
+  history: readonly (Pick<Unit, 'name' | 'parentId'> & {unitId: string})[],
+  rows: readonly UnitImportRow[],
+  onKnown?: OnKnown,
+) {
+  const byId = new Map(known.map((unit) => [unit.id, unit]))
+  const places = [...history, ...known.map((unit) => ({...unit, unitId: unit.id}))]
+  const byPlace = new Map(
+    places.map(({unitId, parentId, name}) => [`${parentId} ${normaliseUnitName(name)}`, byId.get(unitId)]),
+  )
   // Units can be keyed by name here, because a name that another row refers to has been validated as unique in the
   // table.
   const named = new Map<string, Unit>()

@@ -2,6 +2,7 @@
 import {type Action, assertVersionUnchanged, hasChangedFields, isDuplicateKeyError, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, Refusal} from '#lib'
 import {invalidateAllAbilities} from '#services/accounts'
+import {rewriteLetterhead} from '#services/settings'
 import type {Day} from '#thai'
 import type {LatestChangeInput} from '../latest-change.ts'
 import {leftServiceStatus} from '../official/official-status.ts'
@@ -130,6 +131,31 @@ export async function renameUnit(tx: Tx, id: string, input: UnitRenameInput): Pr
   const isChange = manner === 'change'
   const when = {since: isChange ? since : null, verb: isChange ? 'renamed' : 'corrected'}
   await changeUnit(tx, unit, {name, abbreviation, ministry}, when)
+  await spreadProvinceName(tx, unit, name, when)
+}
+
+/**
+ * Carries a province's new name into the letterhead and into the names of its units, such as สำนักงานคลังจังหวัด… and
+ * อำเภอเมือง…, from which letters take their addressees and signers' titles. Does nothing for any other kind of unit.
+ */
+async function spreadProvinceName(tx: Tx, province: Unit, newName: string, when: Change): Promise<void> {
+  const before = province.name.replace(/^จังหวัด\s*/, '')
+  const after = newName.replace(/^จังหวัด\s*/, '')
+  if (province.kind !== 'province' || before === after || before === '') return
+  // The name must end there, or correcting ยโส would also change a unit that is already called …ยโสธร.
+  const rewrite = (text: string) =>
+    text.replace(/(?<=จังหวัด|เมือง|จ\.)[^\s,)]+/g, (word) => {
+      const start = word.slice(0, -before.length)
+      return word.endsWith(before) && /(?:^|จังหวัด|เมือง)$/.test(start) ? start + after : word
+    })
+  const units = await allUnits(tx.db)
+  for (const unit of units) {
+    const name = rewrite(unit.name)
+    const isOwn = unit.provinceId === province.id && unit.id !== province.id && unit.closedOn === null
+    if (isOwn && name !== unit.name && !isUnitNameTaken(units, {...unit, name}))
+      await changeUnit(tx, unit, {name}, when)
+  }
+  await rewriteLetterhead(tx, rewrite, `${province.name} → ${newName}`)
 }
 
 /**
@@ -242,6 +268,7 @@ export const unitChangeCorrection = unitRows.correction({
     const changes = isRedated ? await redate(tx, last, previous, since) : await withdrawChange(tx, unit, last, previous)
     const more = {unitId: unit.id, reason, before: {since: last.validFrom}, after: {since: isRedated ? since : null}}
     await rejectDuplicateAbbreviation(unitRows.change(tx, unit, changes, isRedated ? 'redated' : 'taken-back', more))
+    if ('name' in changes) await spreadProvinceName(tx, unit, changes.name, {since: null, verb: 'corrected'})
     await invalidateAllAbilities(tx)
   },
 })

@@ -4,9 +4,9 @@ import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
 import {type Ctx, idParam, loadRecordPanels, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
+import {loadEnteredOfficialCounts} from '../official/entered.store.ts'
 import {resolveOfficialScope} from '../official/list/list.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
-import {loadOfficialCounts} from '../official/search/index.ts'
 import {buildActingAppointmentsPanel} from '../order/acting/acting.panel.ts'
 import {unitPage} from './unit.page.ts'
 import {allUnits, findVisibleUnit, listUnitStates, listUnitsOnDate} from './unit.store.ts'
@@ -194,10 +194,10 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
 const single = (value: string | string[] | undefined): string => (Array.isArray(value) ? value[0] : value) ?? ''
 
 /** Counts the serving staff of each unit whose people the user may see. Returns null if there is no such unit. */
-async function countVisibleStaff({db}: Pick<Deps, 'db'>, ability: Ability): Promise<Map<string, number> | null> {
+async function countVisibleStaff({db, clock}: Deps, ability: Ability): Promise<Map<string, number> | null> {
   const {units} = resolveOfficialScope(ability, 'read')
   if (units?.length === 0) return null
-  const {byUnit} = await loadOfficialCounts(db)
+  const {byUnit} = await loadEnteredOfficialCounts(db, clock.today())
   const seen = units ?? (await allUnits(db)).map(({id}) => id)
   return new Map(
     seen.map((id) => {

@@ -13,6 +13,8 @@ export type ImportUnit = {
   abbreviation: string | null
   parentId: string | null
   kind: string
+  /** Names under which an older workbook may list the unit. */
+  formerNames?: readonly string[]
   barred?: 'closed' | 'outOfReach'
 }
 
@@ -58,8 +60,13 @@ export function createUnitLookup(units: readonly ImportUnit[]) {
   const offices = index((unit) =>
     isSubunitWithinOffice(unit) || unit.parentId === null ? [] : [expandUnitName(unit.name)],
   )
+  const former = index(({formerNames = []}) =>
+    formerNames.flatMap((name) => [normaliseForMatching(name), expandUnitName(name)]),
+  )
   const find = (text: string) =>
-    [exact, called].map((it) => it.get(normaliseForMatching(text)) ?? it.get(expandUnitName(text))).find(Boolean)
+    [exact, called, former]
+      .map((it) => it.get(normaliseForMatching(text)) ?? it.get(expandUnitName(text)))
+      .find(Boolean)
   return {
     byId,
     above,

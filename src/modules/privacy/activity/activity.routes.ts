@@ -132,7 +132,7 @@ async function showOne(ctx: Ctx, deps: Deps): Promise<void> {
       : [],
     cards: [
       {title: t('processing.one'), facts: describeProcessingActivity(it, t)},
-      {title: t('processing.columns'), facts: await describePersonalDataColumns(deps, it.key, lang)},
+      {title: t('processing.columns'), facts: await describePersonalDataColumns(deps, it.key, lang), isLong: true},
     ].filter(({facts}) => facts.length > 0),
     files: null,
     panels: [],

@@ -10,7 +10,7 @@ import {
 } from '#core'
 import {conflict, invalidField} from '#lib'
 import {sheetMediaTypes, writeWorkbook} from '#lib/sheets'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {attachUploads, storeFile} from '#services/files'
 import {removeScans} from '#services/from-paper'
 import {describeEventType, listReadableEvents, loadReadableRecordSets, toEventFilter} from '#services/history'
@@ -26,6 +26,7 @@ import type {
 import {
   breachNoticeTemplate,
   breachSupplementArchiveReason,
+  breachSupplementDraftTemplate,
   dataSubjectNotificationTemplate,
   sentBreachSupplementTemplate,
 } from './breach.papers.ts'
@@ -119,20 +120,31 @@ export async function recordBreach(tx: Tx, deps: Deps, input: BreachDetailsInput
   return breaches.add(tx, 'edit', {unitId, ...(await columnsOf(tx, deps, input, tx.now))})
 }
 
-type Correction = BreachDetailsInput & {wrongScans: string[]; reason: string | null; completedOn?: Day | null}
+type Correction = BreachDetailsInput & {
+  wrongScans: string[]
+  reason: string | null
+  completedOn?: Day | null
+  isNoticeComplete?: boolean | null
+}
+
+const toFlag = (answer: boolean | null | undefined) => (typeof answer === 'boolean' ? Number(answer) : null)
 
 export async function updateBreachDetails(
   tx: Tx,
   deps: Deps,
   id: string,
-  {wrongScans, reason, completedOn, ...input}: Correction,
+  {wrongScans, reason, completedOn, isNoticeComplete, ...input}: Correction,
   version: number,
 ) {
   const row = await lockBreachForStep(tx, 'facts', id, version)
   await removeScans(tx, breachSubject, id, {wrongScans, reason})
   const lateReason = row.notifiedAt ? row.lateReason : input.lateReason
   const columns = await columnsOf(tx, deps, {...input, lateReason}, row.knownAt)
-  await breaches.change(tx, row, {...columns, completedOn: completedOn ?? row.completedOn})
+  await breaches.change(tx, row, {
+    ...columns,
+    completedOn: completedOn ?? row.completedOn,
+    isNoticeComplete: toFlag(isNoticeComplete),
+  })
 }
 
 /**
@@ -146,22 +158,30 @@ async function send(
   on: Day,
   input: Partial<BreachTable> & SignedOriginalScanInput,
 ) {
-  const {scan, signerChanges, ...changes} = input
+  const {signerId, scan, signerChanges, ...changes} = input
   const missing = listBlankBreachNoticeParts(row)
   const earlier = getBreachNoticeCompletionDate(row)
   const completedOn = earlier === null && missing.length === 0 ? (row.completedOn ?? on) : (earlier ?? row.completedOn)
   const sent = {...changes, lastSentOn: on, completedOn, partsMissing: JSON.stringify(missing)}
   await breaches.change(tx, row, sent, row.notifiedAt ? 'supplemented' : 'notified')
   const template = row.notifiedAt ? sentBreachSupplementTemplate : breachNoticeTemplate
-  await archiveIssuedDocument(tx, deps, template, row.id, {on, reason: row.notifiedAt && breachSupplementArchiveReason})
   const record = {subject: breachSubject, subjectId: row.id, unitId: row.unitId}
-  await attachSignedOriginal(tx, deps, {kind: template.name, subjectId: row.id, record}, {scan, signerChanges})
+  const supplement = row.notifiedAt && {
+    reason: breachSupplementArchiveReason,
+    draft: {kind: breachSupplementDraftTemplate.name, subjectId: row.id},
+  }
+  const issued = {subjectId: row.id, record, on, ...supplement}
+  await archiveSignedDocument(tx, deps, template, issued, {signerId, scan, signerChanges})
 }
 
 export async function recordBreachNotice(tx: Tx, deps: Deps, id: string, input: BreachNoticeInput, version: number) {
-  const {notifiedOn, notifiedTime, withoutReason: _, ...rest} = input
+  const {notifiedOn, notifiedTime, withoutReason: _, isNoticeComplete, ...rest} = input
   const row = await lockBreachForStep(tx, 'notice', id, version)
-  await send(tx, deps, row, notifiedOn, {...rest, notifiedAt: bangkokInstant(notifiedOn, notifiedTime)})
+  await send(tx, deps, row, notifiedOn, {
+    ...rest,
+    isNoticeComplete: toFlag(isNoticeComplete),
+    notifiedAt: bangkokInstant(notifiedOn, notifiedTime),
+  })
 }
 
 export async function recordBreachSupplement(
@@ -206,7 +226,14 @@ export async function attachBreachEvidence(tx: Tx, deps: Deps, id: string, uploa
 }
 
 const clearedColumns = {
-  notice: {notifiedAt: null, lastSentOn: null, completedOn: null, letter: null, partsMissing: null},
+  notice: {
+    notifiedAt: null,
+    lastSentOn: null,
+    completedOn: null,
+    letter: null,
+    partsMissing: null,
+    isNoticeComplete: null,
+  },
   telling: {toldOn: null, toldHow: null, remedy: null},
 }
 

@@ -41,12 +41,14 @@ export const breachDetailFields = {
   measures: longText,
   lateReason: longText,
 }
+export const noticeCompletenessField = field.yesNo({help: true})
 export const breachNoticeFields = {
   notifiedOn: field.actDay(),
   notifiedTime: time,
   letter,
   lateReason: longText,
   withoutReason: field.checkbox({optional: true}),
+  isNoticeComplete: noticeCompletenessField,
 }
 export const breachSupplementFields = {lastSentOn: field.actDay(), letter}
 export const dataSubjectNotificationFields = {
@@ -56,8 +58,9 @@ export const dataSubjectNotificationFields = {
 }
 
 export type BreachDetailsInput = Input<typeof breachDetailFields>
-export type BreachNoticeInput = Omit<Input<typeof breachNoticeFields>, 'withoutReason'> & {
+export type BreachNoticeInput = Omit<Input<typeof breachNoticeFields>, 'withoutReason' | 'isNoticeComplete'> & {
   withoutReason?: boolean
+  isNoticeComplete?: boolean | null
 } & SignedOriginalScanInput
 export type BreachSupplementInput = Input<typeof breachSupplementFields> & SignedOriginalScanInput
 export type DataSubjectNotificationInput = Input<typeof dataSubjectNotificationFields>

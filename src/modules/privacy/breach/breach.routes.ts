@@ -2,12 +2,7 @@ import {canSome, type Deps, type Translate, type Tx} from '#core'
 import {conflict, forbidden, notFound, readJson, shortIdCode} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {showDestroyedRecord} from '#services/disposal'
-import {
-  buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
-  showIssuedDocument,
-  signedOriginalFields,
-} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listFileViews} from '#services/files'
 import {buildScanOptions, mistakenlyAttachedScansField} from '#services/from-paper'
 import {loadTimeline} from '#services/history'
@@ -35,6 +30,7 @@ import {
   breachNoticeFields,
   breachSupplementFields,
   dataSubjectNotificationFields,
+  noticeCompletenessField,
   validateBreachDetails,
   validateBreachNotice,
   validateNoticeCompletionDate,
@@ -55,6 +51,8 @@ import {
   breachResponseSteps,
   breachSubject,
   getBreachNoticeCompletionDate,
+  listBlankBreachNoticeParts,
+  listPartsBlankAtNotice,
 } from './breach.ts'
 
 const breachRoute = breachPath(':id')
@@ -119,6 +117,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     ...step('facts'),
     fields: {
       ...breachDetailFields,
+      isNoticeComplete: noticeCompletenessField,
       completedOn: field.actDay({optional: true}),
       wrongScans: mistakenlyAttachedScansField,
       reason: field.textarea(2000, {label: 'dataBreach.removalReason', optional: true, rows: 2}),
@@ -132,12 +131,14 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     adapt: (row) => ({
       ...(row.notifiedAt ? {knownOn: null, knownTime: null, lateReason: null} : {knownOn: since('')}),
       ...(getBreachNoticeCompletionDate(row) === null && {completedOn: null}),
+      ...(!(row.notifiedAt && listPartsBlankAtNotice(row).length > 0) && {isNoticeComplete: null}),
     }),
     values: ({knownAt, kinds, ...row}) => ({
       ...row,
       knownOn: bangkokDay(knownAt),
       knownTime: bangkokDateTime(knownAt).slice(11),
       kinds: readJson(kinds),
+      isNoticeComplete: row.isNoticeComplete === null ? null : row.isNoticeComplete ? 'yes' : 'no',
     }),
     check: (input, row) => [
       ...validateBreachDetails(input, row, moment()),
@@ -149,12 +150,11 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     ...step('notice'),
     fields: {...breachNoticeFields, ...signedOriginalFields},
     page: pageWithDraft(breachNoticeTemplate.name, breachPrintPages.notice),
-    questions: ({id}, {letter, notifiedOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, notifiedOn, {
-        kind: breachNoticeTemplate.name,
-        subjectId: id,
-      }),
-    adapt: ({knownAt}) => ({notifiedOn: since(bangkokDay(knownAt))}),
+    part: signedDocumentPart(deps, breachNoticeTemplate, {day: 'notifiedOn', number: 'letter'}),
+    adapt: (row) => ({
+      notifiedOn: since(bangkokDay(row.knownAt)),
+      ...(listBlankBreachNoticeParts(row).length === 0 && {isNoticeComplete: null}),
+    }),
     values: ({lateReason}) => ({notifiedOn: today(), lateReason}),
     check: (input, row) => validateBreachNotice(input, row, moment()),
     ...versioned(act.recordBreachNotice),
@@ -163,7 +163,7 @@ function breachFormRoutes(router: Routes, deps: Deps): void {
     ...step('supplement'),
     fields: {...breachSupplementFields, ...signedOriginalFields},
     page: pageWithDraft(breachSupplementDraftTemplate.name, breachPrintPages.supplement),
-    questions: (_, {letter, lastSentOn}) => listDuplicateRegistryNumberQuestions(deps.db, letter, lastSentOn),
+    part: signedDocumentPart(deps, breachSupplementDraftTemplate, {day: 'lastSentOn', number: 'letter'}),
     adapt: ({lastSentOn}) => ({lastSentOn: since(lastSentOn ?? '')}),
     values: () => ({lastSentOn: today()}),
     ...versioned(act.recordBreachSupplement),

@@ -34,6 +34,8 @@ export type BreachTable = PrivacyRecordColumns & {
   lateReason: string | null
   /** A JSON array of the `requiredBreachNoticeParts` that were missing from the latest notice. */
   partsMissing: Json<string[]> | null
+  /** Whether the notice that was sent had the parts that are blank in Mukda. Null if nobody has said. */
+  isNoticeComplete: number | null
   toldOn: Day | null
   toldHow: string | null
   remedy: string | null
@@ -59,8 +61,16 @@ export const addHoursToInstant = (instant: string, hours: number): string => add
 export const listBlankBreachNoticeParts = (row: BreachTable): string[] =>
   requiredBreachNoticeParts.filter((part) => row[part] === null || (part === 'nature' && row.persons === null))
 
-export const listMissingNoticeParts = (row: BreachTable): string[] =>
+/** Lists the parts that were blank in Mukda when the latest notice was sent, or are blank now if none was sent. */
+export const listPartsBlankAtNotice = (row: BreachTable): string[] =>
   row.partsMissing === null ? listBlankBreachNoticeParts(row) : readJson(row.partsMissing)
+
+export const listMissingNoticeParts = (row: BreachTable): string[] =>
+  row.isNoticeComplete === 1 ? [] : listPartsBlankAtNotice(row)
+
+/** Whether a notice was sent while parts were blank, and nobody has said whether it lacked them. */
+export const isNoticeContentUnknown = (row: BreachTable): boolean =>
+  row.notifiedAt !== null && row.isNoticeComplete === null && listPartsBlankAtNotice(row).length > 0
 
 /**
  * Whether a letter about a data breach, sent on `day`, counts as on time. It does if it was sent by the notification

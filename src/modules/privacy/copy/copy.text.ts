@@ -2,12 +2,7 @@
 
 import {type Deps, readMessageAreas, recordKinds, translator} from '#core'
 import {once, readJson} from '#lib'
-import {
-  describeDifference,
-  describeEntryPayload,
-  servingElsewhereStatus,
-  tryDecryptNationalId,
-} from '#modules/personnel'
+import {describeDifference, describeEntryPayload, resolveOfficialStatus, tryDecryptNationalId} from '#modules/personnel'
 import {loadApprovalKinds} from '#services/approvals'
 import {
   findTrailFieldLabel,
@@ -38,7 +33,7 @@ const keyOrThirdPartyPattern =
  * Columns that could reveal a confidential complaint case: the date on which a case was opened, and HR's reasons
  * concerning a decoration.
  */
-const docketRevealingColumns = ['disciplinaryCaseOpenedOn', 'ground', 'whyDropped']
+const docketRevealingColumns = ['disciplinaryCaseOpenedOn', 'noDisciplinaryCase', 'ground', 'whyDropped']
 
 const isDisclosed = (column: string): boolean =>
   column in referenceColumns ||
@@ -148,7 +143,8 @@ function formatColumnValue(
   const t = translator('th')
   if (value === null || value === '' || value === '[]') return null
   if (column === 'nationalIdSealed') return tryDecryptNationalId(deps.keys, {nationalIdSealed: String(value)})
-  if (column === 'status' && row.isElsewhere) return servingElsewhereStatus
+  if (column === 'status' && typeof row.isElsewhere === 'number')
+    return resolveOfficialStatus({status: String(value), isElsewhere: row.isElsewhere})
   if (column in referenceColumns) return names(getReferencedRecordType(column) ?? '', String(value))
   if (typeof value === 'number' && hundredthsColumnPattern.test(column)) return String(value / 100)
   if (booleanColumnPattern.test(column)) return t(value ? 'layout.yes' : 'layout.no')

@@ -137,7 +137,7 @@ export function disposalRoutes(router: Routes, deps: Deps): void {
     load: createRecordByIdLoader(deps, disposals, 'edit'),
     above: (list, t) => [
       ...retentionCrumbs('disposal', t),
-      {label: formatDisposalNumber(list), href: disposalPath(list.id)},
+      {label: formatListTitle(list, t), href: disposalPath(list.id)},
     ],
   })
   const step = {

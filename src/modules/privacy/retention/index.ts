@@ -33,7 +33,7 @@ export const retention: Module = {
   jobs: {[recordDestructionJobName]: destroyListedRecords},
   nav: [
     {
-      label: 'retention.nav',
+      label: 'retention.many',
       href: retentionPath,
       group: 'governance',
       order: 5,

@@ -55,7 +55,7 @@ export const traffic: Module = {
   jobs: {[purgeJob]: purgeExpiredTraffic},
   nav: [
     {
-      label: 'traffic.nav',
+      label: 'traffic.title',
       href: trafficPath,
       group: 'office',
       order: 11,

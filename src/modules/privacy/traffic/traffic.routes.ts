@@ -26,7 +26,7 @@ export function trafficRoutes(router: Routes, deps: Deps): void {
     fields,
     values: () => ({fromDay: wallClockDate(deps.clock), toDay: wallClockDate(deps.clock)}),
     lead: async () => ({days: await readSetting(deps.db, 'traffic.keptDays', deps.clock.today())}),
-    page: (_, t) => ({title: t('traffic.one')}),
+    page: (_, t) => ({title: t('traffic.title')}),
     check: ({fromDay, toDay}) =>
       fromDay && toDay && toDay < fromDay ? [buildFieldError('toDay', 'traffic.problem.order')] : [],
     handle: (_, input, {ctx}) => exportTrafficWorkbook(ctx, deps, input),

@@ -2,13 +2,7 @@
 
 import type {Reader} from '#core'
 import type {Message} from '#lib'
-import {
-  buildMemorandumModel,
-  findOfficeHolderName,
-  formatOfficePosition,
-  loadLetterhead,
-  loadOfficeNames,
-} from '#services/approvals'
+import {buildMemorandumModel, loadDocumentSigning, loadLetterhead, loadOfficeNames} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
@@ -72,17 +66,16 @@ export const assessmentResultsLetterTemplate: DocumentTemplate = {
       from: names.office,
       letter: row.sentLetter,
     })
-    const signerName = await findOfficeHolderName(deps, db, 'governor', row.unitId, day)
+    const signing = await loadDocumentSigning(deps, db, {unitId: row.unitId, matter: 'quality-letters', day})
     const model = {
       ...sheet,
       date: row.sentOn && sheet.date,
       refers: await readPreviousLetterReference(db, row, names.office),
-      signerName,
-      signer: formatOfficePosition('governor', names),
+      ...signing.model,
       responsibleUnit: names.unit,
       back: assessmentPath(id),
     }
-    return {model, wording, named: [{kind: 'Unit', id: row.unitId, name: unitName}]}
+    return {model, wording, signing, named: [{kind: 'Unit', id: row.unitId, name: unitName}]}
   },
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, sentOn} = await assessments.require(db, ability, id, 'edit')

@@ -10,7 +10,7 @@ import {
   submitForApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import type {AssessmentSendingInput} from './assessment.fields.ts'
 import {assessments} from './assessment.store.ts'
 import {
@@ -98,9 +98,9 @@ export async function recordAssessmentResultsSent(
   const isUnstated =
     row.sentOn === null && getManuallyEnteredVerdict(row, await scoresOfAssessments(tx.db, [id])) === null
   await assessments.change(tx, row, {sentOn, sentLetter, ...(isUnstated && {conclusion: null})}, 'sent')
-  await archiveIssuedDocument(tx, deps, assessmentResultsLetterTemplate, id, {on: sentOn})
   const record = {subject: assessmentSubject, subjectId: id, unitId: row.unitId}
-  await attachSignedOriginal(tx, deps, {kind: assessmentResultsLetterTemplate.name, subjectId: id, record}, original)
+  const issued = {subjectId: id, record, on: sentOn, isSamePaper: row.sentOn !== null}
+  await archiveSignedDocument(tx, deps, assessmentResultsLetterTemplate, issued, original)
 }
 
 /**

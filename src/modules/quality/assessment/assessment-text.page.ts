@@ -57,4 +57,4 @@ export const scoreOptions = (scale: ScoringScale, lang: Lang, t: Translate) => [
   ...(scale.notApplicable ? [{value: notApplicableScore, label: t('assessment.score.na')}] : []),
 ]
 
-export const assessmentListCrumbs = (t: Translate) => [{label: t('assessment.many'), href: assessmentsPath}]
+export const assessmentListCrumbs = (t: Translate) => [{label: t('quality.nav'), href: assessmentsPath}]

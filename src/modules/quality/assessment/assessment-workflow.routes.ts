@@ -5,8 +5,8 @@ import {conflict} from '#lib'
 import {buildAuditApprovalRequestForm, loadRecordWarningNotes} from '#modules/audit'
 import {
   buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
   showIssuedDocument,
+  signedDocumentPart,
   signedOriginalFields,
   signerNote,
 } from '#services/documents'
@@ -131,11 +131,8 @@ export function assessmentWorkflowRoutes(router: Routes, deps: Deps): void {
         ? null
         : buildDraftLinksNotice(t, assessmentResultsLetterTemplate.name, id, `${assessmentPath(id)}/letter`),
     }),
-    questions: ({id}, {sentLetter, sentOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, sentLetter, sentOn, {
-        kind: assessmentResultsLetterTemplate.name,
-        subjectId: id,
-      }),
+    adapt: ({sentOn}) => (sentOn ? {signerId: null} : {}),
+    part: signedDocumentPart(deps, assessmentResultsLetterTemplate, {day: 'sentOn', number: 'sentLetter'}),
     values: (row) => row,
     ...versionAndLead,
     run: (tx, {id}, input, {version}) => recordAssessmentResultsSent(tx, deps, id, {...input, version}),

@@ -75,7 +75,7 @@ function assessmentsPage({rows, scores, cycle}: AssessmentsPageData, {ability, l
     calculateAssessmentResult(byAssessment.get(row.id) ?? [], requireStandardsEdition(row.edition).scale)?.percent ??
     null
   return {
-    title: t('assessment.many'),
+    title: t('quality.nav'),
     ...qualityTabs('assessments', ability, t),
     begin: canSome(ability, 'prepare', 'QualityAssessment') ? `${assessmentsPath}/new` : null,
     prepare: canSome(ability, 'edit', 'QualityAssessment') ? `${externalAssessmentsPath}/new` : null,

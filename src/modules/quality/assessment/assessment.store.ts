@@ -1,5 +1,6 @@
 import {
   type Ability,
+  buildNameLookup,
   cachedQuery,
   entity,
   type Reader,
@@ -9,6 +10,7 @@ import {
   type SqlCondition,
   visible,
 } from '#core'
+import {formatFiscalYear} from '#thai'
 import {assessmentPath, assessmentSubject, selfAssessmentKind} from './assessment.ts'
 import type {QualityAssessmentTable} from './tables.ts'
 
@@ -20,7 +22,7 @@ export const assessments = entity('qualityAssessment', {
   // Viewing an assessment's change history requires the `inspect` permission. This hides it from external assessors,
   // who see only their own notes in the audit trail.
   historyReadBy: 'inspect',
-  name: 'fiscalYear',
+  name: buildNameLookup('qualityAssessment', ({fiscalYear}, lang) => formatFiscalYear(fiscalYear, lang)),
   page: {
     label: 'quality.record.assessment',
     messages: 'assessment',

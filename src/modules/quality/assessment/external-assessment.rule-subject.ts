@@ -1,8 +1,8 @@
-import {translator} from '#core'
+import {type Reader, type RecordedEvent, translator} from '#core'
 import type {Facts, RuleFunctionDefinition, RuleSubject, Subject} from '#core/rules'
 import {assessorsById, loadAssessorConflictRecords} from '../assessor/assessor.store.ts'
 import {findAssessorConflicts} from '../assessor/conflict-of-interest.ts'
-import {listAssessmentSelections} from '../assessor/selection.store.ts'
+import {listAssessmentSelections, listSelectedAssessors} from '../assessor/selection.store.ts'
 import {buildAssessorTeamRuleFacts, listAssessmentAuthors, type SelectedAssessor} from '../assessor/selection.ts'
 import {findFormToFixExternalAssessmentBreach} from '../resolving-forms.ts'
 import {requireStandardsEdition} from '../standard/standard.ts'
@@ -38,7 +38,7 @@ const externalAssessment: Subject = {
       type: 'flag',
       label: {th: 'การมีผู้ประเมินที่ถือวุฒิบัตร CIA', en: 'one of the team holds the CIA'},
     },
-    standardsRated: {type: 'int', label: {th: 'จำนวนมาตรฐานที่ประเมินแล้ว', en: 'standards rated'}},
+    standardsRated: {type: 'int', ofEntries: true, label: {th: 'จำนวนมาตรฐานที่ประเมินแล้ว', en: 'standards rated'}},
     standardsInForce: {type: 'int', label: {th: 'จำนวนมาตรฐานที่ใช้บังคับ', en: 'standards in force'}},
     improvementPlanOn: {
       type: 'date',
@@ -101,7 +101,7 @@ export const externalAssessmentRuleSubject: RuleSubject = {
   touchedBy: {
     // A change to these records can affect whether an assessor is independent and qualified.
     hears: ['Assessor', 'Official', 'Auditor', 'AuditorKin'],
-    ids: async (db) => (await loadExternalAssessmentBatch(db, {after: null, limit: maxRechecked})).map(({id}) => id),
+    ids: listAssessmentsToRecheck,
   },
 }
 
@@ -122,9 +122,15 @@ function resultFacts(row: QualityAssessmentTable, rated: number | undefined): Fa
 }
 
 /**
- * The maximum number of external assessments that are rechecked after a change. With one assessment every five years,
- * an office never reaches this limit.
+ * Any official may be an assessor's namesake, so a change to an official concerns every assessment under way. A completed
+ * assessment is judged as of its completion. It waits for the nightly check, unless the official is one of its assessors.
  */
-const maxRechecked = 200
+async function listAssessmentsToRecheck(db: Reader, events: readonly RecordedEvent[]): Promise<string[]> {
+  const concernsAll = events.some(({subject}) => subject !== 'Official')
+  const changed = new Set<string | null>(events.map(({subjectId}) => subjectId))
+  return (await listSelectedAssessors(db))
+    .filter(({completedOn, officialId}) => concernsAll || completedOn === null || changed.has(officialId))
+    .map(({assessmentId}) => assessmentId)
+}
 
 const th = translator('th')

@@ -3,7 +3,7 @@ import {listAuditUnitRelatives} from '#modules/audit'
 import {
   findOfficialsByName,
   listOfficialRelatives,
-  listUnitStaffOnDate,
+  listUnitStaff,
   loadOfficialTenures,
   provinceOfUnit,
 } from '#modules/personnel'
@@ -65,7 +65,7 @@ export async function loadAssessorConflictRecords(
     ...[...found.values()].flat().map(({id}) => id),
     ...assessors.flatMap(({officialId}) => officialId ?? []),
   ])
-  const auditors = listUnitStaffOnDate(db, [unitId], day).then((rows) => rows.map(({id}) => id))
+  const auditors = listUnitStaff(db, [unitId], day).then((rows) => rows.map(({id}) => id))
   const {relatives, kin, ...records} = await awaitAll({
     called,
     tenure: officials.then((ids) => loadOfficialTenures(db, [...new Set(ids)])),

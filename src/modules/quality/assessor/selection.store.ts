@@ -27,6 +27,15 @@ export const listAssessmentSelections = async (
         .orderBy('id')
         .execute()
 
+/** Lists the assessors who were ever selected, each with the completion date of the assessment. */
+export const listSelectedAssessors = (db: Reader) =>
+  db
+    .selectFrom('assessmentAssessor')
+    .innerJoin('qualityAssessment', 'qualityAssessment.id', 'assessmentAssessor.assessmentId')
+    .innerJoin('assessor', 'assessor.id', 'assessmentAssessor.assessorId')
+    .select(['assessmentAssessor.assessmentId', 'qualityAssessment.completedOn', 'assessor.officialId'])
+    .execute()
+
 /** Lists all selections of one assessor, latest first. */
 export const selectionsOfAssessor = (db: Reader, assessorId: string): Promise<AssessmentAssessorTable[]> =>
   db

@@ -16,10 +16,8 @@ import {evidenceSubject, evidenceWithdrawalPath, newEvidencePath} from './eviden
 export function evidenceRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<{standard: string}>(router, deps, {
     messages: 'readiness',
-    above: ({standard}, t) => [
-      {label: t('quality.nav'), href: qualityPath},
-      {label: standard, href: standardPath(standard)},
-    ],
+    above: (_, t) => [{label: t('quality.nav'), href: qualityPath}],
+    back: ({standard}) => standardPath(standard),
   })
   form('new', {
     path: newEvidencePath(':code'),

@@ -107,7 +107,7 @@ export function quarterPage({quarter, grounds}: MonitoredQuarter, others: readon
     lead: t('monitoring.days', {from: grounds.conduct.from, to: grounds.conduct.day}),
     crumbs: [
       {label: t('quality.nav'), href: qualityPath},
-      {label: t('quality.tab.monitoring'), href: monitoringPath},
+      {label: t('monitoring.title'), href: monitoringPath},
       {label: name, href: null},
     ],
     quarters: others.map((other) => ({

@@ -1,6 +1,6 @@
 // Calculates the five-year cycles in each of which the audit unit must have an external quality assessment.
 import type {Facts, Occurrence} from '#core/rules'
-import {buildNumberedOccurrenceLabel, listDutyIntervals} from '#modules/compliance'
+import {buildNumberedOccurrenceLabel, listDutyIntervals, openAfterRecordedAct} from '#modules/compliance'
 import {addDays, type Day} from '#thai'
 
 type ExternalHistory = {
@@ -47,6 +47,7 @@ export function listExternalAssessmentCycles(history: ExternalHistory): Occurren
       name: buildNumberedOccurrenceLabel(index + 1).name,
       facts,
       hasLapsed,
+      ...openAfterRecordedAct(assessedOn, String(facts.countsFrom), recordsBeginOn),
     }),
   )
 }

@@ -94,7 +94,7 @@ export const programmeRuleSubject: RuleSubject = {
   deadlineTask({ruleId, dueOn}, {clock}) {
     if (ruleId !== cycleRule) return {}
     if (clock.today() < addMonths(dueOn, -assessmentDueWarningMonths)) return null
-    return {label: {key: 'quality.tile.due'}, about: {key: 'quality.nav'}, href: assessmentsPath}
+    return {label: {key: 'quality.tile.due'}, about: {key: 'quality.fullName'}, href: assessmentsPath}
   },
   async facts(deps, which, on = null) {
     const {db, clock} = deps

@@ -46,7 +46,7 @@ export function readinessPage(
   const count = (holds: (row: (typeof rows)[number]) => boolean) => String(rows.filter(holds).length)
   const since = t('readiness.since', {day: before.day})
   return {
-    title: t('readiness.title'),
+    title: t('quality.nav'),
     lead: t(years === 1 ? 'readiness.leadYear' : 'readiness.lead', {day, years}),
     ...qualityTabs('readiness', ability, t),
     day: {

@@ -14,7 +14,7 @@ import {
   show,
 } from '#web'
 import {buildFieldError} from '#web/fields'
-import {qualityTabs} from '../quality-tabs.ts'
+import {qualityPath, qualityTabs} from '../quality-tabs.ts'
 import {parseScoreBands} from './bands.ts'
 import {saveEditionChoice} from './edition-choice.actions.ts'
 import {loadUnitStandardsEdition, readEditionChoice, readVerdictScoreBands} from './edition-choice.store.ts'
@@ -68,6 +68,7 @@ function standardsPage(
         .filter((group) => group.part === part.code)
         .map((group) => ({
           code: group.code,
+          isFirst: group === edition.groups[0],
           name: group[lang],
           standards: edition.standards
             .filter((standard) => standard.group === group.code)
@@ -98,35 +99,36 @@ export function standardRoutes(router: Routes, deps: Deps): void {
   // The editions are loaded before any page is shown, so that an invalid file is reported with its name and property.
   listStandardsEditions()
   router.get(standardsPath, (ctx) => showStandards(ctx, deps))
-  formGroup(router, deps, {messages: 'standard', above: (_, t) => [{label: t('standard.title'), href: standardsPath}]})(
-    'choice',
-    {
-      path: choicePath(':edition'),
-      async load(ctx: Ctx) {
-        const {ability} = ctx.state.caller
-        if (!canSome(ability, 'correct', 'QualityProgramme'))
-          throw canSome(ability, 'read', 'QualityProgramme') ? forbidden() : notFound()
-        const unit = await requireOwnAuditUnit(deps.db, ability, 'correct', 'QualityProgramme')
-        const {edition, name} = orNotFound(findStandardsEdition(String(ctx.params.edition)))
-        return {
-          unitId: unit.id,
-          edition,
-          name: name[ctx.state.lang],
-          choice: await readEditionChoice(deps.db, unit.id, edition),
-        }
-      },
-      fields: {
-        usedFrom: field.date({optional: true, help: true}),
-        bands: field.textarea(1000, {optional: true, help: true, rows: 6}),
-      },
-      values: ({choice}) => choice,
-      version: ({choice}) => choice?.version ?? 0,
-      lead: ({name}) => ({name}),
-      check: ({bands}) => (bands && !parseScoreBands(bands) ? [buildFieldError('bands', 'standard.invalidBands')] : []),
-      run: (tx, {unitId, edition}, input, {version}) => saveEditionChoice(tx, {unitId, edition, ...input}, version),
-      redirect: (_, {edition}) => `${standardsPath}?edition=${edition}`,
+  formGroup(router, deps, {
+    messages: 'standard',
+    above: (_, t) => [{label: t('quality.nav'), href: qualityPath}],
+    back: () => standardsPath,
+  })('choice', {
+    path: choicePath(':edition'),
+    async load(ctx: Ctx) {
+      const {ability} = ctx.state.caller
+      if (!canSome(ability, 'correct', 'QualityProgramme'))
+        throw canSome(ability, 'read', 'QualityProgramme') ? forbidden() : notFound()
+      const unit = await requireOwnAuditUnit(deps.db, ability, 'correct', 'QualityProgramme')
+      const {edition, name} = orNotFound(findStandardsEdition(String(ctx.params.edition)))
+      return {
+        unitId: unit.id,
+        edition,
+        name: name[ctx.state.lang],
+        choice: await readEditionChoice(deps.db, unit.id, edition),
+      }
     },
-  )
+    fields: {
+      usedFrom: field.date({optional: true, help: true}),
+      bands: field.textarea(1000, {optional: true, help: true, rows: 6}),
+    },
+    values: ({choice}) => choice,
+    version: ({choice}) => choice?.version ?? 0,
+    lead: ({name}) => ({name}),
+    check: ({bands}) => (bands && !parseScoreBands(bands) ? [buildFieldError('bands', 'standard.invalidBands')] : []),
+    run: (tx, {unitId, edition}, input, {version}) => saveEditionChoice(tx, {unitId, edition, ...input}, version),
+    redirect: (_, {edition}) => `${standardsPath}?edition=${edition}`,
+  })
 }
 
 /** Shows an edition of the standards to any user who may read quality assessments. */

@@ -1,22 +1,15 @@
 // The letter that notifies an official of their salary result. Each letter has its own page, to be folded and sealed.
 
 import {type Deps, type Reader, translator} from '#core'
-import {formatOrderNumber, formatPositionName, unitDirectory} from '#modules/personnel'
-import {
-  type DocumentBlock,
-  documentCell,
-  findOfficeHolderOn,
-  listEligibleSigners,
-  numericCell,
-  textBlock,
-} from '#services/approvals'
+import {formatOrderNumber, formatPositionName, unitDirectory, withNamesOnDate} from '#modules/personnel'
+import {type DocumentBlock, documentCell, numericCell, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type EditableDocument,
   loadBodyWithCustomWording,
   toDocumentView,
 } from '#services/documents'
-import {type Day, formatDay, fullName, isSameName} from '#thai'
+import {type Day, formatDay, fullName} from '#thai'
 import {loadGrievanceTimeLimitDays} from '../law.ts'
 import {
   buildArrearsParagraphs,
@@ -29,6 +22,7 @@ import {ordersOfRound, roundById, salaryRoundEntity} from '../round/round.store.
 import {isEmployeeRound, roundName, roundPath, salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
 import {describeIncreaseCalculation} from './calculation-steps.ts'
+import {createSalaryLetterSignatureFinder, loadSalaryLetterSigning, salaryLettersName} from './letter-signer.ts'
 import {listSalaryLineVersionsInRound, type SalaryLineWithNames} from './line.store.ts'
 import {parseSalaryFactsFromPersonnelFile} from './line.ts'
 
@@ -104,7 +98,7 @@ const hasSentLetters = async (db: Reader, roundId: string): Promise<boolean> =>
  * a person's result.
  */
 export const editableSalaryLetters: EditableDocument = {
-  name: 'salary-letter',
+  name: salaryLettersName,
   isNeverArchived: true,
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, orderedOn} = await salaryRoundEntity.require(db, ability, id, 'edit')
@@ -114,7 +108,7 @@ export const editableSalaryLetters: EditableDocument = {
       stage: (await hasSentLetters(db, id)) ? 'frozen' : 'draft',
     }
   },
-  async draft(_, db, id) {
+  async draft(deps, db, id) {
     const round = await roundById(db, id)
     if (!round) return null
     const result = {opening: 'ตามคำสั่ง …', orderedOn: null, effectiveOn: null, steps: [], notes: [], remark: null}
@@ -124,31 +118,20 @@ export const editableSalaryLetters: EditableDocument = {
       wording,
       names: [],
       takesUrgency: false,
+      signing: await loadSalaryLetterSigning(deps, db, round),
     }
   },
 }
 
-/**
- * Returns the governor as the letter's signer if the order's signer has left office by the letter's date. Otherwise
- * returns null, and the order's signer also signs the letter.
- */
-async function findReplacementSigner(
-  deps: Deps,
-  unitId: string,
-  signerName: string | null,
-  orderedOn: Day | null,
-  day: Day,
-) {
-  const step = {office: 'governor', unitId, matter: 'personnel-order', amount: null, proposedBy: null} as const
-  const maySign = async (on: Day) =>
-    (await listEligibleSigners(deps, deps.db, {...step, concernedUnits: 'any'}, on)).some(({name}) =>
-      isSameName(name, signerName ?? ''),
-    )
-  if ((await maySign(day)) || !(await maySign(orderedOn ?? day))) return null
-  return {
-    signerName: (await findOfficeHolderOn(deps, deps.db, 'governor', unitId, day))?.name ?? null,
-    signerPost: `ผู้ว่าราชการ${(await unitDirectory(deps.db)).get(unitId)?.name ?? ''}`,
+/** Loads the name and unit on each line's letter. A letter that was sent keeps those of its date. */
+async function loadAddressees(db: Reader, lines: readonly SalaryLineWithNames[]) {
+  const addressees = new Map<string, {name: string; unit: string}>()
+  for (const [sentOn, some] of Map.groupBy(lines, ({letterSentOn}) => letterSentOn)) {
+    const units = await unitDirectory(db, sentOn ?? undefined)
+    for (const line of sentOn ? await withNamesOnDate(db, some, sentOn, ({officialId}) => officialId) : some)
+      addressees.set(line.id, {name: fullName(line), unit: units.get(line.unitId)?.label ?? ''})
   }
+  return addressees
 }
 
 export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, lines: readonly SalaryLineWithNames[]) {
@@ -157,7 +140,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
   const issuedTo = await loadIssuedSalaryLookup(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
   const {owed} = await loadOrderArrears(db, round, amended)
-  const units = await unitDirectory(db)
+  const addressees = await loadAddressees(db, lines)
   const results = lines.map((line, at) => {
     const order = orders.find(({id}) => id === line.orderId)
     const issued = issuedTo(line.officialId)
@@ -168,9 +151,8 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
     return {
       isFirst: at === 0,
       datedOn: line.letterSentOn ?? clock.today(),
-      name: fullName(line),
+      ...addressees.get(line.id)!,
       post: formatPositionName(parseSalaryFactsFromPersonnelFile(line)),
-      unit: units.get(line.unitId)?.label ?? '',
       opening: t(line.edition > 1 && hadResult ? 'salaryRound.paper.amended' : 'salaryRound.paper.ordered', {
         issuer: order?.issuer ?? '',
         number: (order && formatOrderNumber(order)) ?? '',
@@ -195,19 +177,15 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
   // Salary letters are generated afresh each time instead of being archived. They use the default wording from the time
   // of the round's first order, so that later edits to that wording do not alter them.
   const moment = {firstEditionId: orders.map(({id}) => id).sort()[0]}
-  const successors = new Map<string, Awaited<ReturnType<typeof findReplacementSigner>>>()
+  const findSignature = await createSalaryLetterSignatureFinder(deps, round)
   const letters = []
   for (const result of results) {
-    const {signerName, orderedOn, datedOn} = result
-    const key = `${signerName} ${orderedOn} ${datedOn}`
-    if (!successors.has(key))
-      successors.set(key, await findReplacementSigner(deps, round.unitId, signerName, orderedOn, datedOn))
     const {document, wording} = letterBody(round.unitId, result, days)
     const body = (await loadBodyWithCustomWording(db, wording, round.id, moment)) ?? document
     letters.push({
       ...result,
-      ...successors.get(key),
-      date: longDay(datedOn).replace('พ.ศ. ', ''),
+      ...(await findSignature(result)),
+      date: longDay(result.datedOn).replace('พ.ศ. ', ''),
       document: toDocumentView(body),
     })
   }

@@ -9,7 +9,7 @@ import {
 } from '#modules/personnel'
 import {formatDay, fullName} from '#thai'
 import {parseSalaryFactsFromPersonnelFile} from '../line/line.ts'
-import {isEmployeeRound} from '../round/round.ts'
+import {isEmployeeRound, salaryRoundDates} from '../round/round.ts'
 import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import {buildIncreaseFiguresFromResult, increaseEffectiveDate, type SalaryResult} from './order.ts'
 
@@ -42,6 +42,7 @@ type Draft = {
 export async function createSalaryOrderDrafter(tx: Tx, round: SalaryRoundTable) {
   const units = await loadUnitDirectoryOnDate(tx.db)
   const agencyOf = ({line}: SalaryResult) => units.get(units.get(line.unitId)?.officeId ?? '')?.name ?? ''
+  const {from, to} = salaryRoundDates(round)
   return async ({kind, pool, heading, correctsOrderId, terms, results}: Draft): Promise<string> => {
     const {line: first} = results[0] as SalaryResult
     const isSpecial = kind === 'special-pay'
@@ -69,7 +70,7 @@ export async function createSalaryOrderDrafter(tx: Tx, round: SalaryRoundTable) 
       ...{kind, effectiveOn, correctsOrderId, lines, unitId: round.unitId, salaryRoundId: round.id},
       issuer: units.get(round.unitId)?.name ?? '',
       subject: `${correctsOrderId ? t('salaryRound.order.amending', {what}) : what} (${pool.name.slice(0, 110)})`,
-      terms: {...terms, poolId: pool.id, department: pool.name, roundOn: round.effectiveOn, pay},
+      terms: {...terms, poolId: pool.id, department: pool.name, roundOn: round.effectiveOn, period: {from, to}, pay},
     })
     const named = problems.slice(0, maxNamed).map(({officialId, problems: found}) => {
       const name = fullName(results.find(({line}) => line.officialId === officialId)?.line ?? first)

@@ -3,7 +3,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import type {Day} from '#thai'
 import {listIssuedSalaryLetters, listSalaryLineVersionsInRound, updateSalaryLines} from '../line/line.store.ts'
 import {assertDateUpToToday} from '../round/round.actions.ts'
@@ -38,9 +38,14 @@ export async function publishIncreaseRates(
 ): Promise<void> {
   const round = await lockOrderedRound(tx, id, 'publishedOn', publishedOn)
   await salaryRoundEntity.change(tx, round, {publishedOn}, 'published')
-  await archiveIssuedDocument(tx, deps, increaseRatesAnnouncementTemplate, id, {on: publishedOn})
   const record = {subject: 'SalaryRound', subjectId: id, unitId: round.unitId}
-  await attachSignedOriginal(tx, deps, {kind: increaseRatesAnnouncementTemplate.name, subjectId: id, record}, original)
+  await archiveSignedDocument(
+    tx,
+    deps,
+    increaseRatesAnnouncementTemplate,
+    {subjectId: id, record, on: publishedOn},
+    original,
+  )
 }
 
 /**

@@ -2,7 +2,7 @@
 // steps, and each may be left for later.
 import type {Deps} from '#core'
 import {loadAppraisalRoundsEndingOn, publishTopRatedOfficials} from '#modules/performance'
-import {buildDraftLinksNotice, signedOriginalFields} from '#services/documents'
+import {buildDraftLinksNotice, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {type Ctx, createRecordByIdLoader, field, formGroup, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
 import {countUnsentLetters} from '../line/line.store.ts'
@@ -43,8 +43,9 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
       letterSentOn: field.actDay(optional),
       sentToPayerOn: field.actDay(optional),
     },
+    part: signedDocumentPart(deps, increaseRatesAnnouncementTemplate, {day: 'publishedOn'}),
     adapt: ({publishedOn, namesRoundId, unsent, sentToPayerOn}) => ({
-      ...(publishedOn ? {publishedOn: null, scan: null, signerChanges: null} : {}),
+      ...(publishedOn ? {publishedOn: null, signerId: null, scan: null, signerChanges: null} : {}),
       ...(namesRoundId ? {} : {number: null}),
       ...(unsent > 0 ? {} : {letterSentOn: null}),
       ...(sentToPayerOn ? {sentToPayerOn: null} : {}),
@@ -70,7 +71,13 @@ export function notificationRoutes(router: Routes, deps: Deps): void {
     async run(tx, {id, namesRoundId}, {publishedOn, number, letterSentOn, sentToPayerOn, ...original}) {
       if (publishedOn) await publishIncreaseRates(tx, deps, id, publishedOn, original)
       if (publishedOn && number && namesRoundId)
-        await publishTopRatedOfficials(tx, deps, namesRoundId, {publishedOn, number, percents: [], version: 0})
+        await publishTopRatedOfficials(tx, deps, namesRoundId, {
+          publishedOn,
+          number,
+          signerId: original.signerId,
+          percents: [],
+          version: 0,
+        })
       if (letterSentOn) await recordSalaryLettersSent(tx, id, letterSentOn)
       if (sentToPayerOn) await recordListSentToPayingOffice(tx, id, sentToPayerOn)
     },

@@ -6,6 +6,7 @@ import {
   buildDraftLinksNotice,
   showIssuedDocument,
   showWithSignedCopies,
+  signedDocumentPart,
   signedOriginalFields,
   signerNote,
 } from '#services/documents'
@@ -80,6 +81,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
     path: `${roundRoute}/publication`,
     requireOpen: assertRoundHasIssuedOrder,
     fields: {publishedOn: field.actDay(), ...signedOriginalFields},
+    part: signedDocumentPart(deps, increaseRatesAnnouncementTemplate, {day: 'publishedOn'}),
     page: ({id, publishedOn}, t) => ({
       callout: publishedOn
         ? null

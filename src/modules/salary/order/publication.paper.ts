@@ -4,7 +4,7 @@
 import {type Reader, translator} from '#core'
 import {listAppraisedOfficialIds, loadAppraisalRoundsEndingOn, publishedGrades} from '#modules/performance'
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {type DocumentBlock, documentCell, findOfficeHolderOn, numericCell, textBlock} from '#services/approvals'
+import {type DocumentBlock, documentCell, loadDocumentSigning, numericCell, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
@@ -84,15 +84,9 @@ export const increaseRatesAnnouncementTemplate: DocumentTemplate = {
     const pay = isEmployeeRound(round) ? 'ค่าตอบแทนพนักงานราชการ' : 'เงินเดือนข้าราชการ'
     const roundName = `การเลื่อน${pay} ณ วันที่ ${formatDay(round.effectiveOn, 'th', 'long')}`
     const title = t('salaryRound.paper.publication', {round: roundName})
-    const governor = await findOfficeHolderOn(
-      deps,
-      db,
-      'governor',
-      round.unitId,
-      round.publishedOn ?? deps.clock.today(),
-    )
-    const signerName = governor?.name ?? null
-    const model = {title, crumbs: [], back: '/', province, grades, rows, signerName, publishedOn: round.publishedOn}
+    const {unitId, publishedOn} = round
+    const signing = await loadDocumentSigning(deps, db, {unitId, matter: 'salary-documents', day: publishedOn})
+    const model = {title, crumbs: [], back: '/', province, grades, rows, publishedOn, ...signing.model}
     const names = await topNames(db, round)
     const table: DocumentBlock = {
       kind: 'table',
@@ -111,7 +105,7 @@ export const increaseRatesAnnouncementTemplate: DocumentTemplate = {
       optional: {จังหวัด: province, รอบ: roundName},
     })
     const whole = {...model, names, document: toDocumentView(document)}
-    return {model: whole, wording, named: [{kind: 'Unit', id: round.unitId, name: province}]}
+    return {model: whole, wording, signing, named: [{kind: 'Unit', id: round.unitId, name: province}]}
   },
   async requireAuthor(_, db, {ability}, id) {
     const {unitId, publishedOn} = await salaryRoundEntity.require(db, ability, id, 'edit')

@@ -111,11 +111,14 @@ function buildMenu(round: SalaryRoundTable, hasOrders: boolean, t: Translate) {
     href: `${path}/${end}`,
     icon,
   })
+  const list = (name: string, end: string) => ({
+    ...item(name, end, 'download'),
+    label: t('salaryRound.list.withTodaysNames', {list: t(`salaryRound.${name}`)}),
+  })
   const form = (name: string, end: string, icon = 'pencil') => item(`form.${name}.title`, end, icon)
-  const forPayer =
-    round.orderedOn || round.sentOrders ? [item('list.payer', 'payer.xlsx', 'download'), form('payer', 'payer')] : []
-  const whole = round.sentOrders ? [item('list.everybody', 'payer.xlsx?everybody=yes', 'download')] : []
-  const always = [form('screening', 'screening'), item('list.dpis', 'dpis.xlsx', 'download'), ...forPayer, ...whole]
+  const forPayer = round.orderedOn || round.sentOrders ? [list('list.payer', 'payer.xlsx'), form('payer', 'payer')] : []
+  const whole = round.sentOrders ? [list('list.everybody', 'payer.xlsx?everybody=yes')] : []
+  const always = [form('screening', 'screening'), list('list.dpis', 'dpis.xlsx'), ...forPayer, ...whole]
   if (round.state === 'open')
     return [
       form('conditions', 'conditions'),

@@ -103,7 +103,7 @@ const payRiseRound: Subject = {
       type: 'date',
       label: {th: 'วันที่ประกาศร้อยละและรายชื่อ', en: 'day percentages and names were published'},
     },
-    lettersUnsent: count('จำนวนหนังสือแจ้งผลที่ยังไม่ได้ส่ง', 'letters not sent'),
+    lettersUnsent: {...count('จำนวนหนังสือแจ้งผลที่ยังไม่ได้ส่ง', 'letters not sent'), ofEntries: true},
     lastLetterSentOn: {
       type: 'date',
       absent: null,
@@ -124,7 +124,7 @@ const employeeRise: Subject = {
   label: {th: 'การเลื่อนค่าตอบแทนพนักงานราชการ', en: 'increase of a government employee'},
   facts: {
     effectiveOn,
-    halfYearsScored: count('จำนวนครึ่งปีที่มีผลการประเมิน', 'half-years with a score'),
+    halfYearsScored: {...count('จำนวนครึ่งปีที่มีผลการประเมิน', 'half-years with a score'), ofEntries: true},
     meanScore: number('คะแนนเฉลี่ย', 'mean score'),
     monthsServed: {type: 'int', absent: 12, label: {th: 'จำนวนเดือนเต็มที่ปฏิบัติงาน', en: 'whole months at work'}},
     percent,

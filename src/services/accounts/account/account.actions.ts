@@ -2,7 +2,9 @@ import {type Alert, isDuplicateKeyError, type Reader, type Tx} from '#core'
 import {conflict, invalid, invalidField, newId, orNotFound, type Problem} from '#lib'
 import type {Lang} from '#thai'
 import {revokePasswordLinks} from '../link/account-link.store.ts'
+import {findOfficialsByName} from '../official/name-search.store.ts'
 import {personById} from '../official/person.store.ts'
+import {listRoleHolderIds} from '../role-grant/role-grant.store.ts'
 import {toRoleMessages} from '../role-grant/role-grant.ts'
 import {listUnexpiredRoles} from '../second-person/second-person.store.ts'
 import {buildAccessGainAlert, buildRoleRemovalAlert} from '../second-person/second-person.ts'
@@ -101,6 +103,21 @@ export async function renameAccount(tx: Tx, id: string, {name, version}: {name: 
   tx.record({type: 'identity.account.renamed', subject: 'Account', subjectId: id, ...was, alert})
 }
 
+/**
+ * Whether an unlinked head of HR is being linked to the only file that bears the account's name. The head of HR reads
+ * that file already, and the link only adds the restrictions on one's own file, so it needs no alert.
+ */
+async function isHrHeadsOwnFile(
+  tx: Tx,
+  account: {id: string; name: string; officialId: string | null},
+  nameInFile: string,
+) {
+  if (account.officialId !== null || !(await listRoleHolderIds(tx.db, 'hr-head', tx.today)).includes(account.id))
+    return false
+  const files = (await findOfficialsByName(tx.db, null, [account.name])).get(account.name) ?? []
+  return files.length === 1 && files[0]?.name === nameInFile
+}
+
 /** Links an account to an official, whose name it takes, or unlinks it if `officialId` is null. */
 export async function linkAccountToOfficial(
   tx: Tx,
@@ -111,9 +128,10 @@ export async function linkAccountToOfficial(
   tx.require('tie', 'Account', account)
   if (account.officialId === officialId) return
   await assertOfficialAvailable(tx, officialId)
-  // Build the alert first, so that it uses the account's previous name, which the oversight officers know.
-  const alert = await buildOfficialLinkAlert(tx, id, officialId)
   const name = (await findOfficialName(tx.db, officialId)) ?? account.name
+  const isQuiet = officialId !== null && (await isHrHeadsOwnFile(tx, account, name))
+  // Build the alert first, so that it uses the account's previous name, which the oversight officers know.
+  const alert = isQuiet ? undefined : await buildOfficialLinkAlert(tx, id, officialId)
   if (!(await updateAccountRow(tx.db, account, {officialId, name}))) throw conflict('refusal.changed')
   const isRenamed = name !== account.name
   const was = {

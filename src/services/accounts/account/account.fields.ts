@@ -14,6 +14,14 @@ export const accountNameField = (extras: {autocomplete: string; width?: 'medium'
       .refine((name) => accountNamePattern.test(name), 'identity.account.nameForm'),
   )
 
+export const optionalAccountNameField = (extras: {help: true}) =>
+  field.withSchema(
+    field.text(40, {optional: true, autocomplete: 'off', width: 'medium', ...extras}),
+    optionalText(40)
+      .transform((name) => (name === null ? null : normaliseUsername(name)))
+      .refine((name) => name === null || accountNamePattern.test(name), 'identity.account.nameForm'),
+  )
+
 export const accountDisplayNameField = (extras?: {autocomplete: string}) =>
   field.text(255, {label: 'identity.account.name', help: 'identity.account.nameHelp', ...extras})
 

@@ -17,6 +17,7 @@ import {
   translatorFor,
 } from '#web'
 import {buildAccountFormView, validateSubmittedPassword} from '../form-page.ts'
+import {isFormerOfficial} from '../official/departed.ts'
 import {personById} from '../official/person.store.ts'
 import {rawPasswordSchema} from '../password/new-password.ts'
 import {changePassword} from '../password/password.actions.ts'
@@ -109,6 +110,7 @@ async function ownPage(ctx: Ctx, deps: Deps) {
       fact(t('identity.account.person'), person?.name ?? null, {note: person?.unit ?? null}),
     ],
     grants: await buildGrantRows(deps, ability, grants, ctx.state.lang),
+    hasLeft: isFormerOfficial(ability),
     panels: await loadRecordPanels(deps, ctx.state.caller, {subject: 'Account', id: account.id}, ctx.state.lang),
     language,
     submit: t('form.save'),

@@ -1,23 +1,27 @@
 import {type Deps, hasRole, type Role, type Tx, translator} from '#core'
 import {conflict, isMailAddress} from '#lib'
 import {buildAbsoluteMailUrl, queueMail} from '#services/mail'
+import {readSetting} from '#services/settings'
+import {fullName} from '#thai'
 import {insertAccountWithAuditEvent} from '../account/account.actions.ts'
 import {type CreatedPasswordLink, insertPasswordLinkWithAuditEvent} from '../link/account-link.actions.ts'
 import {passwordLinkExpiry} from '../link/account-link.ts'
 import {grantRole} from '../role-grant/role-grant.actions.ts'
 import {lockUnrevokedGrants} from '../role-grant/role-grant.store.ts'
 import {grantState, provincialHrRoles, toRoleMessages} from '../role-grant/role-grant.ts'
-import {loadTakenAccountNames} from './invitation.store.ts'
+import {findOfficialWithoutAccountById, loadTakenAccountNames} from './invitation.store.ts'
 import {generateAccountName, type Invitee, invitationValidityDays, maxInvitees} from './invitation.ts'
 
 /** An official selected for invitation, with the roles to grant over that official's own office. */
 export type SelectedInvitee = {person: Invitee; roles: readonly Role[]}
 
 /**
- * The result of inviting one official. `link` is the password setup link. It is null if the official already uses an
+ * The result of inviting one person. `link` is the password setup link. It is null if the person already uses an
  * account, which then only receives the new roles.
  */
-export type InvitationResult = SelectedInvitee & {
+export type AccountSlip = {
+  person: {name: string; office: {name: string}}
+  roles: readonly Role[]
   accountName: string
   link: CreatedPasswordLink | null
   mailed: boolean
@@ -36,12 +40,12 @@ export async function inviteOfficials(
   deps: Deps,
   chosen: readonly SelectedInvitee[],
   terms: InvitationOptions,
-): Promise<InvitationResult[]> {
+): Promise<AccountSlip[]> {
   if (chosen.length === 0) throw conflict('invitation.problem.nobody')
   if (chosen.length > maxInvitees)
     throw conflict('invitation.problem.tooMany', {count: chosen.length, most: maxInvitees})
   const taken = await loadTakenAccountNames(tx.db)
-  const invited: InvitationResult[] = []
+  const invited: AccountSlip[] = []
   for (const {person, roles} of chosen) {
     tx.require('make', 'Invitation', person)
     const accountName = person.accountName ?? generateAccountName(person.email, taken)
@@ -65,13 +69,44 @@ export async function inviteOfficials(
   return invited
 }
 
+/** Creates the password setup link for a printed invitation. The link works only after a second person confirms it. */
+export const issueWaitingLink = (tx: Tx, accountId: string) =>
+  insertPasswordLinkWithAuditEvent(tx, accountId, passwordLinkExpiry(tx.now, invitationValidityDays), {
+    alwaysWaits: true,
+  })
+
+/**
+ * Creates an account for somebody whom a department wants to invite, such as a committee member. The person who prints
+ * the slip could use it, so its link waits for an oversight officer, and no alert is needed.
+ * @returns null if the official has left the service or already has an account, which is never touched
+ * @throws Refusal forbidden
+ */
+export async function requestInvitation(
+  tx: Tx,
+  {name, officialId}: {name: string; officialId: string | null},
+  from: {unitId: string; name: string},
+): Promise<AccountSlip | null> {
+  tx.require('request', 'Invitation', {unitId: from.unitId})
+  const official = officialId === null ? null : await findOfficialWithoutAccountById(tx.db, officialId)
+  if (official === undefined) return null
+  const accountName = generateAccountName(official?.email ?? null, await loadTakenAccountNames(tx.db))
+  const accountId = await insertAccountWithAuditEvent(tx, {
+    accountName,
+    name: official ? fullName(official) : name,
+    officialId,
+    lang: 'th',
+  })
+  const link = await issueWaitingLink(tx, accountId)
+  return {person: {name, office: from}, roles: [], accountName, link, mailed: false, waitingRoles: 0}
+}
+
 const maxNamesInAlert = 20
 
 /**
  * Raises one alert to the oversight officers for the whole batch of invitations. Anyone who has a printed invitation
  * can set that account's password and read the official's personnel file.
  */
-function raiseInvitationAlert(tx: Tx, invited: readonly InvitationResult[]): void {
+function raiseInvitationAlert(tx: Tx, invited: readonly AccountSlip[]): void {
   const names = invited.slice(0, maxNamesInAlert).map(({person}) => person.name)
   if (invited.length > maxNamesInAlert) names.push('…')
   const offices = [...new Set(invited.map(({person}) => person.office.name))]
@@ -112,10 +147,13 @@ async function queueInvitationMail(
 ): Promise<boolean> {
   if (email === null || !isMailAddress(email)) return false
   const t = translator('th')
+  const office = await readSetting(tx.db, 'office.name', tx.today)
+  const phone = await readSetting(tx.db, 'office.phone', tx.today)
   const text = [
-    t('invitation.mail.text', {name, accountName, expiresAt}),
+    t('invitation.mail.text', {name, office, accountName, expiresAt}),
     buildAbsoluteMailUrl(deps, `/links/${token}`),
+    phone ? `${office}\n${t('invitation.mail.phone', {phone})}` : office,
   ].join('\n\n')
-  const content = {subject: t('invitation.mail.subject'), text, until: expiresAt}
+  const content = {subject: t('invitation.mail.subject', {office}), text, until: expiresAt}
   return (await queueMail(tx, deps, {to: {accountId, address: email}, ...content})) !== null
 }

@@ -1,5 +1,6 @@
 import {type Deps, getActiveIdentityProvider, translator} from '#core'
 import {buildQrCodeDataUrl} from '#lib'
+import {readSetting} from '#services/settings'
 import {
   buildCheckboxListPage,
   type Ctx,
@@ -7,10 +8,11 @@ import {
   pageHead,
   readPageOffset,
   rowField,
+  show,
   translatorFor,
 } from '#web'
 import {getPublicBaseUrl} from '../link/account-link.page.ts'
-import type {InvitationResult} from './invitation.actions.ts'
+import type {AccountSlip} from './invitation.actions.ts'
 import {type InvitationOffice, type Invitee, invitationsPath, type OfficeInviteeCounts} from './invitation.ts'
 
 /**
@@ -79,13 +81,15 @@ export function inviteesPage(
  * Builds the printable invitation slips, which are shown only once. They are always in Thai, and each office starts on
  * a new sheet.
  */
-export function invitationSlipsPage(ctx: Ctx, deps: Deps, invited: readonly InvitationResult[]) {
+async function invitationSlipsPage(ctx: Ctx, deps: Deps, invited: readonly AccountSlip[], back: string) {
   const t = translatorFor(ctx)
   const thai = translator('th')
+  const system = thai('invitation.slip.system', {office: await readSetting(deps.db, 'office.name', deps.clock.today())})
   const slips = invited.flatMap(({person, roles, accountName, link, mailed}) => {
     if (!link || mailed) return []
     const url = `${getPublicBaseUrl(ctx, deps)}/links/${link.token}`
     const lines = [
+      system,
       thai('invitation.slip.account', {accountName}),
       ...roles.map((role) => thai('invitation.slip.role', {role: thai(`role.${role}`)})),
       thai('invitation.slip.how', {expiresAt: link.expiresAt}),
@@ -104,10 +108,11 @@ export function invitationSlipsPage(ctx: Ctx, deps: Deps, invited: readonly Invi
   const notes = Object.entries(counts)
     .filter(([, count]) => count > 0)
     .map(([what, count]) => ({text: t(`invitation.made.${what}`, {count}), href: null}))
+  if (invited.some(({link}) => link?.waits)) notes.push({text: t('invitation.slipsWait'), href: null})
   return {
     title: t('invitation.slip.title'),
     crumbs: [],
-    back: invitationsPath,
+    back,
     sheet: {notes, imprint: null},
     counts,
     offices: [...Map.groupBy(slips, ({office}) => office)].map(([name, own], at, all) => ({
@@ -117,3 +122,7 @@ export function invitationSlipsPage(ctx: Ctx, deps: Deps, invited: readonly Invi
     })),
   }
 }
+
+/** Answers a form with the slips that it created. `back` is the page to go to after printing them. */
+export const showAccountSlips = async (ctx: Ctx, deps: Deps, slips: readonly AccountSlip[], back: string) =>
+  show(ctx, deps, 'accounts/invitation/slips', await invitationSlipsPage(ctx, deps, slips, back), 201)

@@ -11,7 +11,6 @@ import {
   readPageOffset,
   requireSelectedRows,
   rowField,
-  show,
   toRowSelection,
   validateRowSelection,
   wantsJson,
@@ -19,8 +18,8 @@ import {
 import {buildFieldError, optionalChoice} from '#web/fields'
 import {accountsCrumb} from '../account/account.page.ts'
 import {findOfficialsByName, type OfficialNameMatch} from '../official/name-search.store.ts'
-import {type InvitationResult, inviteOfficials, type SelectedInvitee} from './invitation.actions.ts'
-import {invitationOfficesPage, invitationSlipsPage, inviteesPage} from './invitation.page.ts'
+import {type AccountSlip, inviteOfficials, type SelectedInvitee} from './invitation.actions.ts'
+import {invitationOfficesPage, inviteesPage, showAccountSlips} from './invitation.page.ts'
 import {
   countInviteesByOffice,
   type InviterContext,
@@ -175,8 +174,8 @@ export function invitationRoutes(router: Routes, deps: Deps): void {
   }
   const form = formGroup(router, deps, {messages: 'invitation', back: () => invitationsPath})
   const byMail = () => (isMailEnabled(deps) ? {} : {delivery: null})
-  const respond = (invited: InvitationResult[], _: unknown, ctx: Ctx) =>
-    show(ctx, deps, 'accounts/invitation/slips', invitationSlipsPage(ctx, deps, invited), 201)
+  const respond = (invited: AccountSlip[], _: unknown, ctx: Ctx) =>
+    showAccountSlips(ctx, deps, invited, invitationsPath)
   form('offices', {
     path: invitationsPath,
     load,

@@ -22,6 +22,9 @@ export const findOfficialWithoutAccount = (db: Reader, nationalIdIndex: string) 
     .where('account.id', 'is', null)
     .executeTakeFirst()
 
+export const findOfficialWithoutAccountById = (db: Reader, id: string) =>
+  selectServingOfficials(db).where('official.id', '=', id).where('account.id', 'is', null).executeTakeFirst()
+
 export async function loadTakenAccountNames(db: Reader): Promise<Set<string>> {
   const rows = await db.selectFrom('account').select('accountName').execute()
   return new Set(rows.map(({accountName}) => accountName))

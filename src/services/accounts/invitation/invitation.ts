@@ -4,6 +4,8 @@ import type {Role} from '#core'
 import {accountNamePattern, normaliseUsername} from '../account/account.ts'
 
 export const invitationsPath = '/accounts/from-register'
+export const staffRolesPath = '/accounts/staff'
+export const invitationConfirmationPath = '/accounts/confirmations/invitations'
 
 /**
  * The number of days for which an invitation link is valid. It outlasts an ordinary password setup link, because

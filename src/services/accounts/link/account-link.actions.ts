@@ -1,4 +1,4 @@
-import type {Role, Tx} from '#core'
+import {can, type Role, type Tx} from '#core'
 import {conflict, forbidden, hashToken, newId, newToken, orNotFound} from '#lib'
 import {overseerRoles} from '#services/alerts'
 import {accountById, findVisibleAccount} from '../account/account.store.ts'
@@ -13,8 +13,14 @@ import {
   decideConfirmationRequirement,
   hasAvailableSecondApprover,
 } from '../second-person/second-person.ts'
-import type {AccountLinkTable} from '../tables.ts'
-import {insertPasswordLink, loadPasswordLink, revokePasswordLinks, updatePasswordLink} from './account-link.store.ts'
+import type {AccountLinkTable, RoleGrantTable} from '../tables.ts'
+import {
+  insertPasswordLink,
+  listOpenPasswordLinks,
+  loadPasswordLink,
+  revokePasswordLinks,
+  updatePasswordLink,
+} from './account-link.store.ts'
 import {getPasswordResetApprovalRule, passwordLinkExpiry, passwordLinkState} from './account-link.ts'
 
 /**
@@ -57,11 +63,13 @@ export async function insertPasswordLinkWithAuditEvent(
   tx: Tx,
   accountId: string,
   expiresAt: string,
-  options: ConfirmationOverride & {alerts?: boolean} = {},
+  options: ConfirmationOverride & {alerts?: boolean; alwaysWaits?: boolean} = {},
 ): Promise<CreatedPasswordLink> {
   const token = newToken()
   const link = {
-    ...(await getAccountRecoveryApprovalRequirement(tx, accountId, options)),
+    ...(options.alwaysWaits
+      ? {awaitsSecond: 1, confirmRole: null, waived: null}
+      : await getAccountRecoveryApprovalRequirement(tx, accountId, options)),
     ...newLink(tx, accountId, token),
     expiresAt,
   }
@@ -127,11 +135,26 @@ const requireConfirmableLink = async (tx: Tx, id: string) => {
 /** Confirms a password setup link as the second person. The link becomes usable, and its validity period restarts. */
 export async function confirmPasswordLink(tx: Tx, id: string, {version}: {version: number}): Promise<void> {
   assertHumanActor(tx)
-  const {accountId} = await requireConfirmableLink(tx, id)
-  const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now, expiresAt: passwordLinkExpiry(tx.now)}
+  const {accountId, expiresAt: printedExpiry} = await requireConfirmableLink(tx, id)
+  const restarted = passwordLinkExpiry(tx.now)
+  const expiresAt = printedExpiry > restarted ? printedExpiry : restarted
+  const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now, expiresAt}
   if (!(await updatePasswordLink(tx.db, {id, version}, confirmed))) throw conflict('refusal.changed')
   const alert = await checkSecondApproverEligibility(tx, accountId, 'identity.link.reset')
   tx.record({type: 'identity.account.link-confirmed', subject: 'Account', subjectId: accountId, alert})
+}
+
+/**
+ * Confirms the first password setup link that was issued together with this role, if the actor may confirm links.
+ * Whoever vouches for the role vouches for its holder's account.
+ */
+export async function confirmLinkIssuedWithGrant(tx: Tx, grant: RoleGrantTable): Promise<void> {
+  const [link] = await listOpenPasswordLinks(tx.db, grant.accountId, tx.now)
+  if (!link || link.createdAt !== grant.grantedAt || link.createdBy !== grant.grantedBy || link.confirmRole !== null)
+    return
+  if (!can(tx.ability, 'confirm', 'AccountLink', link) || (await accountById(tx.db, grant.accountId))?.hasPassword)
+    return
+  await confirmPasswordLink(tx, link.id, link)
 }
 
 /** Rejects a password setup link as the second person, so that it can never be used. */

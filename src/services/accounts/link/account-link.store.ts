@@ -49,6 +49,23 @@ const selectUnconfirmedLinks = cachedQuery((db: Reader, {rows, now}: {rows: SqlC
     .where('account.closedAt', 'is', null)
     .where('accountLink.expiresAt', '>', now)
     .where(rows)
+    // A first link that was issued with a waiting role is confirmed with that role, and is not listed beside it.
+    .where(({not, exists, selectFrom}) =>
+      not(
+        exists(
+          selectFrom('roleGrant')
+            .select('roleGrant.id')
+            .whereRef('roleGrant.accountId', '=', 'accountLink.accountId')
+            .whereRef('roleGrant.grantedAt', '=', 'accountLink.createdAt')
+            .whereRef('roleGrant.grantedBy', '=', 'accountLink.createdBy')
+            .where('roleGrant.awaitsSecond', '=', 1)
+            .where('roleGrant.confirmedAt', 'is', null)
+            .where('roleGrant.revokedAt', 'is', null)
+            .where('accountLink.confirmRole', 'is', null)
+            .where('account.passwordHash', 'is', null),
+        ),
+      ),
+    )
     .orderBy('accountLink.id'),
 )
 

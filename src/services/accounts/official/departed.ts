@@ -1,14 +1,21 @@
 // Finds officials who have retired or left. Role grants cannot answer this, because a role is ended only after its
 // holder has gone.
-import type {Deps, Reader} from '#core'
+import {type Ability, canSome, type Deps, type Reader} from '#core'
 import type {Day} from '#thai'
 
 declare module '#core' {
+  interface Permissions {
+    /** Held only by a user who has left the service for good. */
+    OwnDeparture: 'read'
+  }
   interface Module {
     /** Returns the ids among `officialIds` of the officials who have retired or left by `day`. */
     departedOfficials?(db: Reader, officialIds: string[], day: Day): Promise<string[]>
   }
 }
+
+/** Whether the user has left the service for good. It costs no query, so pages use it to choose what to offer. */
+export const isFormerOfficial = (ability: Ability): boolean => canSome(ability, 'read', 'OwnDeparture')
 
 type Person = {name: string; officialId?: string | null}
 

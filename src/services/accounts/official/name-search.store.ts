@@ -12,6 +12,13 @@ export type OfficialNameMatch = {
   positionTitle: string | null
 }
 
+/** Writes an official's name with the position number in brackets, if the official has one. */
+export const formatNameWithPositionNumber = ({
+  name,
+  positionNumber,
+}: Pick<OfficialNameMatch, 'name' | 'positionNumber'>): string =>
+  positionNumber ? `${name} (${positionNumber})` : name
+
 /** Splits a name from a trailing position number in brackets, which distinguishes officials with the same name. */
 export function splitNameAndPositionNumber(written: string): {name: string; positionNumber: string | null} {
   const found = /(?<=.)\(([^()]+)\)$/.exec(written)

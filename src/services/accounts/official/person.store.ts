@@ -5,6 +5,8 @@ import {sql} from 'kysely'
 import {cachedQuery, columnMatchesSearch, type Reader, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import {compareThaiText, fullName} from '#thai'
+import {selectRoleHolders} from '../role-grant/role-grant.store.ts'
+import {provincialHrRoles} from '../role-grant/role-grant.ts'
 
 export type LinkableOfficial = {
   id: string
@@ -122,3 +124,13 @@ export async function unitNames(db: Reader, ids: readonly (string | null)[]): Pr
     .execute()
   return new Map(rows.map(({id, name, office, isShared}) => [id, isShared && office ? `${name} ${office}` : name]))
 }
+
+/** Lists HR's accounts that have no personnel file, once the register has any. */
+export const listUnlinkedHrAccounts = (db: Reader, today: string) =>
+  db
+    .selectFrom('account')
+    .select(['id', 'name'])
+    .where((where) => where.and({officialId: null, closedAt: null}))
+    .where('id', 'in', selectRoleHolders(db, provincialHrRoles, today))
+    .where(({exists}) => exists(db.selectFrom('official').select('official.id')))
+    .execute()

@@ -1,7 +1,6 @@
 import {type Caller, type Deps, hasRole} from '#core'
 import type {Task} from '#services/tasks'
-import {selectRoleHolders} from '../role-grant/role-grant.store.ts'
-import {provincialHrRoles} from '../role-grant/role-grant.ts'
+import {listUnlinkedHrAccounts} from './person.store.ts'
 
 /**
  * Lists a reminder for each HR user whose account is not linked to their own personnel file. Without that link, Mukda
@@ -10,13 +9,7 @@ import {provincialHrRoles} from '../role-grant/role-grant.ts'
  */
 export async function unlinkedHrAccountTasks({db, clock}: Deps, {actor}: Caller): Promise<Task[]> {
   if (!hasRole(actor, 'administrator', 'chief-auditor')) return []
-  const unlinked = await db
-    .selectFrom('account')
-    .select(['id', 'name'])
-    .where((where) => where.and({officialId: null, closedAt: null}))
-    .where('id', 'in', selectRoleHolders(db, provincialHrRoles, clock.today()))
-    .where(({exists}) => exists(db.selectFrom('official').select('official.id')))
-    .execute()
+  const unlinked = await listUnlinkedHrAccounts(db, clock.today())
   return unlinked.map(({id, name}) => ({
     label: {key: 'identity.untied.tile'},
     about: {key: 'identity.untied.about', values: {name}},

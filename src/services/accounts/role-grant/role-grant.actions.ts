@@ -2,6 +2,7 @@ import type {Alert, NewEvent, Tx} from '#core'
 import {conflict, forbidden, invalid, invalidField, newId, orNotFound} from '#lib'
 import {addDays, type Day} from '#thai'
 import {accountById, findVisibleAccount, hasOtherRoleHolder, invalidateAbility} from '../account/account.store.ts'
+import {confirmLinkIssuedWithGrant} from '../link/account-link.actions.ts'
 import {listOpenPasswordLinks, revokePasswordLinks} from '../link/account-link.store.ts'
 import {unitNames} from '../official/person.store.ts'
 import {hasPeerConfirmer} from '../second-person/peer-scope.store.ts'
@@ -38,9 +39,10 @@ import {
 
 /**
  * Options for granting a role. A grant that takes effect without a second person's confirmation normally raises an
- * alert. Set `inBatch` if the caller will raise one combined alert for several such grants instead.
+ * alert. Set `inBatch` if the caller will raise one combined alert for several such grants instead. With
+ * `alwaysWaits`, the grant awaits confirmation whatever its role, so it raises no alert.
  */
-type GrantOptions = ConfirmationOverride & {inBatch?: boolean}
+type GrantOptions = ConfirmationOverride & {inBatch?: boolean; alwaysWaits?: boolean}
 
 /**
  * Grants a role to an account and returns the grant's id. A privileged role awaits a second person's confirmation; a
@@ -53,9 +55,10 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
   if (accountId === tx.actor.accountId) throw forbidden('identity.grant.notSelf')
   tx.require('grant', 'RoleGrant', {...grant, accountId})
   if (account.closedAt !== null) throw conflict('identity.account.closedAlready')
-  const second = isPrivilegedRole(grant.role)
-    ? await decideConfirmationRequirement(tx, await hasConfirmer(tx, accountId, grant), how)
-    : {awaitsSecond: 0, waived: null}
+  const second =
+    isPrivilegedRole(grant.role) && !how.alwaysWaits
+      ? await decideConfirmationRequirement(tx, await hasConfirmer(tx, accountId, grant), how)
+      : {awaitsSecond: how.alwaysWaits ? 1 : 0, waived: null}
   for (const other of await lockUnrevokedGrants(tx.db, accountId)) {
     if (!hasSameRoleAndScope(other, grant) || !grantPeriodsOverlap(other, grant)) continue
     // An overlapping grant is an error, except that the server console may replace a grant that is still unconfirmed.
@@ -213,6 +216,7 @@ export async function confirmGrant(
   const confirmed = {confirmedBy: tx.actor.accountId, confirmedAt: tx.now}
   const alert = await checkSecondApproverEligibility(tx, grant.accountId, `role.${grant.role}`)
   await applyGrantChange(tx, {...grant, version}, confirmed, 'confirmed', {alert})
+  await confirmLinkIssuedWithGrant(tx, grant)
 }
 
 /**

@@ -193,14 +193,10 @@ async function reasonPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable, verb: str
   const t = translatorFor(ctx)
   const [row] = await buildGrantRows(deps, ctx.state.caller.ability, [grant], ctx.state.lang)
   const back = `/accounts/grants/${grant.id}`
+  const name = t('identity.grant.sentence', {role: row?.role ?? '', name: row?.account ?? ''})
   return {
-    ...buildAccountFormView(
-      t(`identity.grant.${verb}.title`),
-      [{label: t('identity.grant.one'), href: back}],
-      shown,
-      t,
-    ),
-    lead: t('identity.grant.sentence', {role: row?.role ?? '', name: row?.account ?? ''}),
+    ...buildAccountFormView(t(`identity.grant.${verb}.title`), [{label: name, href: back}], shown, t),
+    lead: name,
     follows: t(`identity.grant.${verb}.follows`),
     action: `${back}/${verb}`,
     back,

@@ -5,6 +5,8 @@ import {type Ctx, fact, formGroup, formModel, idParam, pageHead, type Routes, sh
 import {reasonField} from '../account/account.fields.ts'
 import {accountById, accountNames} from '../account/account.store.ts'
 import {buildAccountFormView} from '../form-page.ts'
+import {invitationConfirmationPath} from '../invitation/invitation.ts'
+import {listWaitingInvitations} from '../invitation/waiting-invitations.ts'
 import {confirmPasswordLink, rejectPasswordLink} from '../link/account-link.actions.ts'
 import {listPasswordLinksToConfirm, loadPasswordLink} from '../link/account-link.store.ts'
 import {passwordLinkState} from '../link/account-link.ts'
@@ -27,7 +29,8 @@ export function confirmationRoutes(router: Routes, deps: Deps): void {
     view: 'accounts/confirmation/index',
     async page(ctx) {
       if (!canSome(ctx.state.caller.ability, 'confirm', 'RoleGrant')) throw forbidden()
-      return confirmationsPage(ctx, deps)
+      const hasInvitations = (await listWaitingInvitations(deps, ctx.state.caller.ability)).length > 0
+      return {...(await confirmationsPage(ctx, deps)), invitations: hasInvitations ? invitationConfirmationPath : null}
     },
   })
   router.get('/accounts/links/:id', async (ctx) => {

@@ -1,5 +1,8 @@
+import {pluckIds} from '#lib'
 import {buildSummaryTask, loadTaskItems, type TaskLoader} from '#services/tasks'
 import {accountNames} from '../account/account.store.ts'
+import {invitationConfirmationPath} from '../invitation/invitation.ts'
+import {listWaitingInvitations} from '../invitation/waiting-invitations.ts'
 import {listPasswordLinksToConfirm} from '../link/account-link.store.ts'
 import {factorResetPath} from '../mfa/mfa.ts'
 import {listFactorResetsToConfirm} from '../mfa/reset.store.ts'
@@ -15,6 +18,7 @@ export const confirmationTasks: TaskLoader = async ({db, clock}, {ability}) => {
   const accountIds = [...grants, ...links, ...resets].map(({accountId}) => accountId)
   const named = await loadTaskItems(accountIds.length, async () => {
     const names = await accountNames(db, accountIds)
+    const invitations = links.length > 1 ? pluckIds(await listWaitingInvitations({db, clock}, ability)) : []
     const about = (key: string, accountId: string, values = {}) => ({
       key,
       values: {name: names.get(accountId) ?? '', ...values},
@@ -26,7 +30,7 @@ export const confirmationTasks: TaskLoader = async ({db, clock}, {ability}) => {
       })),
       ...links.map(({id, accountId}) => ({
         about: about('identity.link.sentence', accountId),
-        form: `/accounts/links/${id}`,
+        form: invitations.includes(id) ? invitationConfirmationPath : `/accounts/links/${id}`,
       })),
       ...resets.map(({id, accountId}) => ({
         about: about('factor.reset.sentence', accountId),

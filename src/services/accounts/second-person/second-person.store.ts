@@ -15,6 +15,11 @@ export const isInitialSetupPeriod = async (db: Reader): Promise<boolean> =>
     .where('lastSignInAt', 'is not', null)
     .executeTakeFirst())
 
+/** Whether the installation is still empty: it has no personnel file, and has never had a role but the administrator's. */
+export const canCreateFirstHrHead = async (db: Reader): Promise<boolean> =>
+  !(await db.selectFrom('roleGrant').select('id').where('role', '<>', 'administrator').limit(1).executeTakeFirst()) &&
+  !(await db.selectFrom('official').select('id').limit(1).executeTakeFirst())
+
 /** Builds a query for the mandates that have not ended by `day`, including unconfirmed and future mandates. */
 export const selectUnexpiredMandates = (db: Reader, day: string) =>
   db

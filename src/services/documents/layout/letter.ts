@@ -1,6 +1,8 @@
 // Reformats a newly rendered letter to follow the regulation on official correspondence. This affects the footer and
 // the dates of documents that the letter cites.
+
 import {containsClass, type DocumentElement, type DocumentNode, hasClass, replaceElements} from '../elements.ts'
+import {isCopiesLine} from './letter-fields.ts'
 
 /** Removes the era (พ.ศ.) from the dates of documents that a letter cites: ลงวันที่ 15 มกราคม 2570. */
 export const removeEraFromCitedDates = (text: string): string =>
@@ -26,7 +28,7 @@ export function formatLetterFooterAndDates(main: DocumentElement): DocumentEleme
   return replaceElements(main, (node) => {
     const children = node.children.flatMap((child): DocumentNode[] => {
       if (typeof child !== 'string') return [child]
-      return hasClass(node, 'sign-foot') ? footLines(child) : [removeEraFromCitedDates(child)]
+      return hasClass(node, 'sign-foot') && !isCopiesLine(node) ? footLines(child) : [removeEraFromCitedDates(child)]
     })
     return [{...node, children}]
   })

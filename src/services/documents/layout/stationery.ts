@@ -1,4 +1,5 @@
 // Applies the office's address, telephone, emblem and digits to its documents.
+
 import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
 import {type Day, replaceUnprintableCharacters} from '#thai'
@@ -9,6 +10,13 @@ import {currentEmblemId, loadEmblemDataUrl} from '../emblem/emblem.store.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
 import {completeDocumentHead} from './head.ts'
 import {formatLetterFooterAndDates} from './letter.ts'
+import {
+  applyLetterFieldChanges,
+  type LetterFieldChanges,
+  numberReferencesAndEnclosures,
+  withHangingIndent,
+} from './letter-fields.ts'
+import {withUnbrokenCapacity} from './signature-lines.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayoutModel = {
@@ -47,6 +55,8 @@ export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, da
   return stored ? stored === 'thai' : usesThaiDigits(db, day)
 }
 
+type EditedModel = {document?: Partial<DocumentBody> | null; letterChanges?: LetterFieldChanges[]}
+
 /** Renders a document in the form in which it is archived. A document is Thai, whatever its reader's language. */
 export function renderDocumentForArchive(
   {render}: Pick<Deps, 'render'>,
@@ -55,14 +65,15 @@ export function renderDocumentForArchive(
   stationery: Stationery,
 ) {
   const page = render(view, {...model, ...emptyLayoutModel, sheet: {...emptyLayoutModel.sheet, ...stationery}}, 'th')
-  const urgency = (model as {document?: Partial<DocumentBody> | null}).document?.urgency
-  return completeDocumentHead(formatLetterFooterAndDates(parseDocumentHtml(page)), {...stationery, urgency})
+  const {document, letterChanges = []} = model as EditedModel
+  const main = numberReferencesAndEnclosures(applyLetterFieldChanges(parseDocumentHtml(page), letterChanges))
+  return completeDocumentHead(formatLetterFooterAndDates(main), {...stationery, urgency: document?.urgency})
 }
 
 const findEmblemId = (node: DocumentElement): string | undefined =>
   node.attributes['data-file'] ?? childElements(node).map(findEmblemId).find(Boolean)
 
-/** Prepares a rendered or archived document for output: loads its emblem, repairs pasted glyphs and sets the digits. */
+/** Prepares a rendered or archived document for output: loads its emblem, repairs glyphs, and sets indents and digits. */
 export async function prepareDocumentForOutput(
   deps: Deps,
   main: DocumentElement,
@@ -73,15 +84,12 @@ export async function prepareDocumentForOutput(
   const {'data-digits': _, ...attributes} = main.attributes
   const printable = replaceElements({...main, attributes}, (node) => {
     if (hasClass(node, 'emblem')) return src ? [{...node, attributes: {...node.attributes, src}}] : []
+    if (hasClass(node, 'sign-line')) return [withUnbrokenCapacity(node)]
     // Drop empty paragraphs. At a page break, the last lines of text should move to the new page with the signature. An
     // empty paragraph would be moved in their place.
     if (hasClass(node, 'paper-text') && node.children.length === 0) return []
-    return [
-      {
-        ...node,
-        children: node.children.map((each) => (typeof each === 'string' ? replaceUnprintableCharacters(each) : each)),
-      },
-    ]
+    const children = node.children.map((each) => (typeof each === 'string' ? replaceUnprintableCharacters(each) : each))
+    return [withHangingIndent({...node, children})]
   })
   return thaiDigits ? withThaiDigits(printable) : printable
 }

@@ -1,17 +1,16 @@
-import type {Caller, Deps, Reader, Tx} from '#core'
-import {conflict, notFound, orNotFound} from '#lib'
+import type {Deps, Tx} from '#core'
+import {orNotFound} from '#lib'
 import {storeFile} from '#services/files'
 import type {Day} from '#thai'
-import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
-import {parseDocumentHtml} from '../sheet-html.ts'
+import {archiveIssuedDocument, type IssueOptions} from '../archive.ts'
+import {listDocumentEditions} from '../issued.store.ts'
 import type {ClosingBalance} from '../tables.ts'
-import {type DocumentAuthorAccess, loadDocumentTemplates} from '../template.ts'
+import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
 import {type SignedOriginalScanInput, scanFileExtensions} from './original.fields.ts'
-import {findSignedOriginal, insertSignedOriginal, replaceScan, updateSignedOriginal} from './original.store.ts'
-import {canOpenEditionScan, hasBlankNumber} from './original.ts'
+import {findSignedOriginal, insertSignedOriginal, updateSignedOriginal} from './original.store.ts'
 
-type RegistryNumber = {letter: string | null; signedOn: Day | null}
-type Changes = SignedOriginalScanInput & {
+export type RegistryNumber = {letter: string | null; signedOn: Day | null}
+export type SignedOriginalChanges = SignedOriginalScanInput & {
   numbered?: RegistryNumber
   balance?: ClosingBalance | undefined
   removeScan?: boolean
@@ -27,7 +26,7 @@ export async function saveSignedOriginal(
   {keys}: Deps,
   id: string,
   record: DocumentAuthorAccess['record'],
-  changes: Changes,
+  changes: SignedOriginalChanges,
 ) {
   const {scan, signerChanges = null, numbered, balance, removeScan, reason} = changes
   const before = await findSignedOriginal(tx.db, id)
@@ -78,46 +77,27 @@ export async function attachSignedOriginal(
   })
 }
 
-export type DocumentEditionRef = {kind: string; subjectId: string; edition: number}
-export type ArchivedEdition = Awaited<ReturnType<typeof loadEditionForAuthor>>
+type SignedDocument = {subjectId: string; record: DocumentAuthorAccess['record']} & Omit<
+  IssueOptions,
+  'signerId' | 'isSignedOnPaper'
+>
 
 /**
- * Loads an archived edition with its signed original, for an author of the document.
- * @throws Refusal not-found, forbidden
+ * Archives a document with what the form for the signed paper states: its signer, its scan and the signer's changes.
+ * The calling code must have checked the permission.
+ * @throws Refusal invalid if the signer had no authority on the document's date
  */
-export async function loadEditionForAuthor(deps: Deps, db: Reader, caller: Caller, address: DocumentEditionRef) {
-  const {kind, subjectId, edition} = address
-  const template = (await loadDocumentTemplates(deps)).find(({name}) => name === kind)
-  if (!template?.requireAuthor) throw notFound()
-  const author = await template.requireAuthor(deps, db, caller, subjectId)
-  const editions = await listDocumentEditions(db, kind, subjectId)
-  if (!editions.some((each) => each.edition === edition)) throw notFound()
-  const row = await loadDocumentEdition(db, kind, subjectId, edition)
-  if (!canOpenEditionScan(template, row, author)) throw notFound()
-  const isLast = editions.at(-1)?.edition === edition
-  const isNumberOpen = template.hasReplaceableNumber || hasBlankNumber(parseDocumentHtml(row.sheet))
-  const takesNumber = isNumberOpen && (isLast || !template.recordNumber)
-  return {...address, ...author, template, row, takesNumber, original: await findSignedOriginal(db, row.id)}
-}
-
-/** Records or corrects the signed original of an archived edition. @throws Refusal not-found, forbidden, conflict */
-export async function recordSignedOriginal(
+export async function archiveSignedDocument(
   tx: Tx,
   deps: Deps,
-  address: DocumentEditionRef,
-  {letter, signedOn, version, ...changes}: Changes & RegistryNumber & {version: number},
+  template: DocumentTemplate,
+  {subjectId, record, ...issued}: SignedDocument,
+  signed: SignedOriginalScanInput & {numbered?: RegistryNumber},
 ): Promise<void> {
-  const {template, row, record, original, takesNumber} = await loadEditionForAuthor(deps, tx.db, tx.caller, address)
-  if (version !== (original?.version ?? 0)) throw conflict('refusal.changed')
-  const forRecord = takesNumber && template.recordNumber && letter && signedOn ? {letter, signedOn} : null
-  const saved = forRecord
-    ? {...changes, signerChanges: changes.signerChanges ?? original?.signerChanges}
-    : {...changes, numbered: {letter, signedOn: letter && signedOn}}
-  if (!forRecord || original || saved.scan || saved.signerChanges)
-    await saveSignedOriginal(tx, deps, row.id, record, saved)
-  if (original?.fileId && (changes.scan || changes.removeScan))
-    await replaceScan(tx.db, original.fileId, (await findSignedOriginal(tx.db, row.id))?.fileId ?? null)
-  // Record the registry number last, because doing so archives a new edition. That edition inherits the scan saved
-  // above, so both editions have it.
-  if (forRecord) await template.recordNumber?.(tx, deps, address.subjectId, forRecord)
+  await archiveIssuedDocument(tx, deps, template, subjectId, {
+    ...issued,
+    signerId: signed.signerId,
+    isSignedOnPaper: true,
+  })
+  await attachSignedOriginal(tx, deps, {kind: template.name, subjectId, record}, signed)
 }

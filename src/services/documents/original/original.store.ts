@@ -1,6 +1,9 @@
+import {hash} from 'node:crypto'
 import {sql} from 'kysely'
-import {type Reader, rowById, type Writer} from '#core'
+import {type Reader, rowById, type Tx, type Writer} from '#core'
+import {newId} from '#lib'
 import type {Day} from '#thai'
+import {insertIssuedDocument, listDocumentEditions, signedCopyKind} from '../issued.store.ts'
 import type {ClosingBalance, SignedOriginalTable} from '../tables.ts'
 
 export const findSignedOriginal = (
@@ -43,7 +46,7 @@ const letterKey = '"letter":"'
 export async function listRegistryNumbersInYear(db: Reader, day: Day) {
   const year = day.slice(0, 4)
   // The document's registry number is under the `letter` key of the JSON in the `model` column. That JSON can be large,
-  // so read only 160 characters, starting at the key.
+  // so read only 160 characters, starting at the key. The number of a pair's second letter follows directly.
   const excerpt = sql<string>`substr(model, instr(model, ${letterKey}), 160)`
   const rows = await db
     .selectFrom('issuedPaper')
@@ -59,8 +62,57 @@ export async function listRegistryNumbersInYear(db: Reader, day: Day) {
     .execute()
   return [...rows, ...unarchived.map((row) => ({...row, kind: unarchivedDocumentType, excerpt: ''}))].flatMap(
     ({kind, subjectId, letter, excerpt}) => {
-      const number = letter ?? /^"letter":"([^"]+)"/.exec(excerpt)?.[1]
-      return number ? {kind, subjectId, number} : []
+      const [, first, second] = /^"letter":"([^"]+)"(?:,"secondLetter":"([^"]+)")?/.exec(excerpt) ?? []
+      return [letter ?? first, second].flatMap((number) => (number ? {kind, subjectId, number} : []))
     },
   )
+}
+
+export type SignedCopy = Awaited<ReturnType<typeof listSignedCopies>>[number]
+
+/** Lists the signed copies of a never-archived document, the latest first. A withdrawn copy has no date and is left out. */
+export const listSignedCopies = (db: Reader, name: string, subjectId: string) =>
+  db
+    .selectFrom('issuedPaper')
+    .innerJoin('signedOriginal', 'signedOriginal.id', 'issuedPaper.id')
+    .select(['edition', 'reason as period', 'model', 'letter', 'signedOn', 'fileId', 'signerChanges'])
+    .select(['closingOn', 'closingCount', 'closingAmount'])
+    .where('subjectId', '=', subjectId)
+    .where('kind', '=', signedCopyKind(name))
+    .where('signedOn', 'is not', null)
+    .$narrowType<{signedOn: Day}>()
+    .orderBy('signedOn', 'desc')
+    .orderBy('edition', 'desc')
+    .execute()
+
+const emptySheet = '<main></main>'
+
+/**
+ * Inserts the archive entry for a signed copy and returns its ID. The entry has no text, because the records may have
+ * changed since the copy was printed. Its period is stored in the `reason` column.
+ */
+export async function insertSignedCopy(
+  tx: Tx,
+  name: string,
+  subjectId: string,
+  {signedOn, period, signature}: {signedOn: Day; period: string | null; signature: string[] | undefined},
+): Promise<string> {
+  const id = newId()
+  const kind = signedCopyKind(name)
+  await insertIssuedDocument(tx.db, {
+    id,
+    kind,
+    subjectId,
+    edition: (await listDocumentEditions(tx.db, kind, subjectId)).length + 1,
+    issuedOn: signedOn,
+    reason: period,
+    afterwards: 0,
+    model: JSON.stringify({signature}),
+    sheet: emptySheet,
+    hash: hash('sha256', emptySheet),
+    named: '[]',
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+  })
+  return id
 }

@@ -43,11 +43,11 @@ export const hasBlankNumber = (node: DocumentElement): boolean =>
  */
 function withRegistryNumber(main: DocumentElement, original: SignedOriginalTable | undefined): DocumentElement {
   const {letter, signedOn} = original ?? {}
-  if (!letter) return main
+  if (!letter && !signedOn) return main
   const date = signedOn && removeEraFromDate(formatDay(signedOn, 'th', 'long'))
   const fill = (node: DocumentNode): DocumentNode => {
     if (typeof node === 'string') return node
-    if (hasClass(node, 'memo-blank')) return letter
+    if (hasClass(node, 'memo-blank')) return letter ?? node
     if (date && hasClass(node, 'letter-date')) return {...node, children: [date]}
     const [label] = childElements(node)
     if (date && label && hasClass(label, 'memo-label') && getNodeText(label) === 'วันที่')
@@ -64,8 +64,11 @@ export function modelWithRegistryNumber<Model extends object>(
   original: SignedOriginalTable | undefined,
 ): Model {
   const {letter, signedOn} = original ?? {}
-  if (!letter) return model
-  return {...model, letter, ...(signedOn && 'date' in model && {date: formatDay(signedOn, 'th', 'long')})}
+  return {
+    ...model,
+    ...(letter && {letter}),
+    ...(signedOn && 'date' in model && {date: formatDay(signedOn, 'th', 'long')}),
+  }
 }
 
 /** Adds the registry number to an archived sheet, and a remark if the signer changed the wording by hand. */
@@ -82,9 +85,14 @@ export function addRegistryNumberAndSignerRemark(
  * Returns the date printed in an archived document's letterhead. It can be earlier than the issue date: a memorandum
  * bears the date of its submission but is archived only when it is decided.
  */
-export function readPrintedDate({model, issuedOn}: IssuedDocumentTable): Day {
-  const printed = readThaiDate(String(parseArchivedDocumentViewModel(model).date ?? ''))
-  return printed.ok ? printed.day : issuedOn
+export const readPrintedDate = ({model, issuedOn}: IssuedDocumentTable): Day =>
+  readDateFromModel(parseArchivedDocumentViewModel(model)) ?? issuedOn
+
+/** Reads the date in the head of a view model, or of the first of its `leaves`. */
+export function readDateFromModel(model: object): Day | null {
+  const {date, leaves} = model as {date?: unknown; leaves?: {date?: unknown}[]}
+  const printed = readThaiDate(String(date ?? leaves?.[0]?.date ?? ''))
+  return printed.ok ? printed.day : null
 }
 
 /** The usual maximum number of days between a document's printed date and the date that the registry gives it. */

@@ -1,25 +1,33 @@
 // Stores a signed document's registry number and any handwritten changes by its signer. This is for documents whose
 // scan is kept elsewhere, such as with the approval request.
-import type {Deps, Reader, Tx} from '#core'
+import type {Caller, Deps, Reader, Tx} from '#core'
 import {childElements, hasClass} from '../elements.ts'
 import {listDocumentEditions, loadDocumentEdition} from '../issued.store.ts'
 import {emptyLayoutModel} from '../layout/stationery.ts'
 import {parseDocumentHtml} from '../sheet-html.ts'
-import type {DocumentAuthorAccess, DocumentTemplate} from '../template.ts'
+import {type DocumentAuthorAccess, type DocumentTemplate, nullIfRefused} from '../template.ts'
 import {saveSignedOriginal} from './original.actions.ts'
 import {findSignedOriginal} from './original.store.ts'
-import {hasBlankNumber} from './original.ts'
+import {extractRegistryNumbers, hasBlankNumber} from './original.ts'
 
 /**
  * Whether the user can enter a registry number while recording the signature of a document that is not yet archived.
  */
-export async function canEnterRegistryNumber(deps: Deps, db: Reader, template: DocumentTemplate, subjectId: string) {
+export async function canEnterRegistryNumber(
+  deps: Deps,
+  db: Reader,
+  caller: Caller,
+  template: DocumentTemplate,
+  subjectId: string,
+) {
   if (template.hasReplaceableNumber) return true
-  const drawn = template.recordNumber ? null : await template.draw(deps, db, subjectId)
-  return (
-    drawn !== null &&
-    hasBlankNumber(parseDocumentHtml(deps.render(template.view, {...drawn.model, ...emptyLayoutModel}, 'th')))
-  )
+  const drawn = await template.draw(deps, db, subjectId)
+  if (!drawn) return false
+  const main = parseDocumentHtml(deps.render(template.view, {...drawn.model, ...emptyLayoutModel}, 'th'))
+  if (!template.recordNumber) return hasBlankNumber(main)
+  // Only an author may change a record that has its own number.
+  const author = await template.requireAuthor?.(deps, db, caller, subjectId).catch(nullIfRefused)
+  return Boolean(author) && extractRegistryNumbers(main).length === 0
 }
 
 /**
@@ -52,7 +60,7 @@ export async function saveRegistryNumberAndSignerChanges(
   if (letter === before.letter && signerChanges === before.signerChanges) return
   await saveSignedOriginal(tx, deps, last.id, record, {
     signerChanges,
-    numbered: {letter, signedOn: letter && before.signedOn},
+    numbered: {letter, signedOn: letter || !before.letter ? before.signedOn : null},
   })
 }
 

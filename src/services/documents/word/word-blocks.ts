@@ -53,7 +53,7 @@ function convertElement(node: DocumentElement, place: BlockLayout): WordBlock[] 
     case 'article':
       return inner()
     case 'section':
-      return hasClass(node, 'slip') ? keepOnOnePage([horizontalRule(), ...inner()]) : inner()
+      return hasClass(node, 'slip') ? keepOnOnePage([horizontalRule(node), ...inner()]) : inner()
     case 'div':
       return convertDiv(node, place)
     case 'h2':
@@ -81,6 +81,7 @@ function convertDiv(node: DocumentElement, place: BlockLayout): WordBlock[] {
   if (name === 'garuda-room') return [emblemBlock(node)]
   if (name === 'sign-line') return signature(node, place)
   if (name === 'sign-lines') return layOutSideBySide(childElements(node), 2, place.width, signatureInCell)
+  if (name === 'slip-columns') return convertSlipColumns(node, place.width)
   if (name === 'slip-reference')
     return [
       paragraphBlock({...spacerParagraphFormat, ...keepTogether}),
@@ -119,6 +120,21 @@ const convertCellContent = (node: DocumentElement, width: number): WordBlock[] =
 const signatureInCell = (node: DocumentElement, width: number) =>
   signature(node, {width, manner: {size: fontSizes.text}}, 0)
 
+function convertSlipCell(node: DocumentElement, width: number): WordBlock[] {
+  if (hasClass(node, 'sign-line')) return signatureInCell(node, width)
+  return hasClass(node, 'slip-step') || hasClass(node, 'slip-reference')
+    ? childElements(node).flatMap((child) => convertSlipCell(child, width))
+    : convertCellContent(node, width)
+}
+
+/** Puts two steps of a routing slip in a row. The QR code and its text fill the spare cell, or else a row of their own. */
+function convertSlipColumns(node: DocumentElement, width: number): WordBlock[] {
+  const cells = childElements(node).flatMap((child, at) =>
+    hasClass(child, 'slip-reference') && at % 2 === 0 ? childElements(child) : child,
+  )
+  return keepWithPrevious(layOutSideBySide(cells, 2, width, convertSlipCell))
+}
+
 /** A signature, centred in the right half of the page. A page break never splits it. */
 function signature(node: DocumentElement, {width}: BlockLayout, left = Math.round(width * 0.44)): WordBlock[] {
   const rows = childElements(node).map(withoutLastBreak)
@@ -146,9 +162,13 @@ function withoutLastBreak(node: DocumentElement): DocumentElement {
   return typeof last === 'object' && last.tag === 'br' ? {...node, children: node.children.slice(0, -1)} : node
 }
 
-/** A line across the page. */
-const horizontalRule = () =>
-  paragraphBlock({border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}}, keepNext: true})
+/** The line above a routing slip. It takes less room above a slip with columns. */
+const horizontalRule = (slip: DocumentElement) =>
+  paragraphBlock({
+    ...(childElements(slip).some((child) => hasClass(child, 'slip-columns')) && spacerParagraphFormat),
+    border: {bottom: {style: BorderStyle.SINGLE, size: 8, space: 1}},
+    keepNext: true,
+  })
 
 function convertHeading(node: DocumentElement, isName: boolean): WordBlock[] {
   const format: IParagraphOptions = isName
@@ -165,6 +185,7 @@ function convertParagraph(node: DocumentElement, {width, manner, format = {}}: B
   const [name] = node.classes
   const emblem = childElements(node).find((child) => hasClass(child, 'emblem'))
   if (emblem) return [nameWithEmblem(getNodeText(node), emblem, width)]
+  if (hasClass(node, 'hanging')) return [convertHangingLine(node, manner)]
   switch (name) {
     case undefined:
     case 'quiet':
@@ -212,6 +233,20 @@ function convertParagraph(node: DocumentElement, {width, manner, format = {}}: B
   }
 }
 
+/** Converts a label and its text to one paragraph, in which every line of the text begins after the label. */
+function convertHangingLine(node: DocumentElement, manner: RunStyle): WordBlock {
+  const isFoot = hasClass(node, 'sign-foot')
+  const size = isFoot ? fontSizes.table : manner.size
+  const [label = node, ...text] = childElements(node)
+  const left = Math.round(estimateTextWidthInLetters(getNodeText(label)) * estimateLetterWidth(size) + cmToTwips(0.4))
+  return paragraphBlock({
+    children: toTabSeparatedRuns([{...label, children: [label]}, ...text], {...manner, size}),
+    indent: {left, hanging: left},
+    tabStops: [leftAt(left)],
+    ...(isFoot ? {keepLines: true} : {spacing: {after: gap / 2}}),
+  })
+}
+
 const leftAt = (position: number) => ({type: TabStopType.LEFT, position})
 
 /**
@@ -233,11 +268,12 @@ function letterStops(node: DocumentElement, middle: number) {
 function bodyText(node: DocumentElement, manner: RunStyle): WordBlock[] {
   const lines = toWordLines(node.children, {...manner, white: 'lines'})
   while (lines.at(-1)?.length === 0) lines.pop()
+  const level = [1, 2, 3].find((each) => hasClass(node, `indent-${each}`)) ?? 0
   return lines.map((children, at) =>
     paragraphBlock({
       children,
       alignment: AlignmentType.THAI_DISTRIBUTE,
-      indent: {firstLine: at === 0 ? firstLineIndent : 0},
+      indent: {firstLine: at === 0 ? firstLineIndent : 0, ...(level > 0 && {left: level * cmToTwips(0.9)})},
       spacing: {after: at === lines.length - 1 ? gap : 0},
       ...(hasClass(node, 'paper-label') && {keepNext: true, spacing: {after: 0}}),
     }),

@@ -2,10 +2,12 @@
 
 import type {Reader} from '#core'
 import type {DocumentBody} from '../body.ts'
+import {findPrintedDraft} from '../draft/draft.store.ts'
+import {listDocumentEditions} from '../issued.store.ts'
 import type {WordingTable} from '../tables.ts'
 import {markRestrictedAmountsInWording} from './typed-facts.ts'
 import {listWordingVersions} from './wording.store.ts'
-import {fillWordingPlaceholders, normaliseWording, validateWording, type Wording} from './wording.ts'
+import {fillWordingPlaceholders, shippedText, validateWording, type Wording} from './wording.ts'
 
 /**
  * The point in time after which edits to a document's wording are ignored, so that a submitted or archived document
@@ -22,22 +24,32 @@ export type WordingVersionCutoff = {
    * change does not apply to this document.
    */
   firstEditionId?: string | undefined
+  /** When the draft was printed. A later change of the unit's default does not apply either. */
+  printedId?: string | undefined
+}
+
+/** Finds when a draft was printed. A document that follows the default does so again once that draft is archived. */
+export async function findPrintedId(db: Reader, wording: Wording, subjectId: string): Promise<string | undefined> {
+  const {kind = '', printedId} = (await findPrintedDraft(db, wording.kind, subjectId)) ?? {}
+  if (!printedId) return undefined
+  const last = wording.followsDefault ? (await listDocumentEditions(db, kind, subjectId)).at(-1) : undefined
+  return last && last.id > printedId ? undefined : printedId
 }
 
 export function selectApplicableWordingVersion(
   versions: WordingTable[],
   wording: Wording,
-  {requestId, firstEditionId}: WordingVersionCutoff,
+  {requestId, firstEditionId, printedId}: WordingVersionCutoff,
 ) {
   const counted = versions.filter(({id}) => !requestId || id < requestId)
   const own = counted.find(({subjectId}) => subjectId !== null)
-  const until = wording.followsDefault ? undefined : firstEditionId
+  const [until] = [printedId, wording.followsDefault ? undefined : firstEditionId].sort()
   const office = counted.find(({id, subjectId}) => subjectId === null && (!until || id < until))
   const saved = own?.wording ?? office?.wording ?? null
   // Saved wording can become invalid when a new Mukda release requires a placeholder that the text lacks. The standard
   // wording is then used.
   const isOutdated = saved !== null && validateWording(saved, wording).length > 0
-  const text = saved === null || isOutdated ? normaliseWording(wording.shipped) : saved
+  const text = saved === null || isOutdated ? shippedText(wording) : saved
   return {text, saved, isOutdated, urgency: own?.urgency ?? null}
 }
 
@@ -51,7 +63,7 @@ export async function loadBodyWithCustomWording(
   const {text, saved, urgency} = selectApplicableWordingVersion(
     await listWordingVersions(db, wording, subjectId),
     wording,
-    moment,
+    {...moment, printedId: await findPrintedId(db, wording, subjectId)},
   )
   if (saved === null && urgency === null) return null
   return {...fillWordingPlaceholders(markRestrictedAmountsInWording(text, wording), wording), ...(urgency && {urgency})}

@@ -1,11 +1,18 @@
 // Finds and loads the document that a URL of the wording editor refers to.
 import type {Caller, Deps, Reader} from '#core'
-import {notFound, orNotFound} from '#lib'
-import {listDocumentEditions} from '../issued.store.ts'
+import {notFound, orNotFound, readJson} from '#lib'
+import {pickDocumentSigner} from '../draft/chosen-signer.ts'
+import {findDocumentDraft} from '../draft/draft.store.ts'
+import {type DocumentSigning, isSameSignature} from '../draft/signing.ts'
+import {getNodeText} from '../elements.ts'
+import {issuedDocumentById, listDocumentEditions} from '../issued.store.ts'
+import {type LetterFields, readLetterFields} from '../layout/letter-fields.ts'
+import {blankStationery, renderDocumentForArchive} from '../layout/stationery.ts'
+import {readArchivedSignature} from '../original/archived-signature.ts'
 import {canEditDocumentWording} from '../original/original.ts'
 import type {DocumentPeriod} from '../period.ts'
 import {type DocumentAuthorGuard, type DocumentTemplate, loadDocumentTemplates} from '../template.ts'
-import {selectApplicableWordingVersion} from './current-wording.ts'
+import {findPrintedId, selectApplicableWordingVersion} from './current-wording.ts'
 import {listWordingVersions} from './wording.store.ts'
 import type {Wording} from './wording.ts'
 
@@ -16,6 +23,11 @@ type Draft = {
   names: string[]
   /** Only letters and memoranda bear a mark of urgency. */
   takesUrgency: boolean
+  signing?: DocumentSigning | undefined
+  /** The heads and feet that Mukda proposes for the letters on the sheet. */
+  letters?: LetterFields[]
+  /** The text of a sheet without wording, whose restricted values must not be typed into its head. */
+  sheetText?: string
 }
 
 export type EditableDocument = {
@@ -47,9 +59,12 @@ function fromTemplate(template: DocumentTemplate): EditableDocument[] {
   const draft: EditableDocument['draft'] = async (deps, db, subjectId) => {
     const drawn = await template.draw(deps, db, subjectId)
     if (!drawn) return null
-    const {model, wording, named} = drawn
+    const {model, wording, named, signing} = drawn
     const takesUrgency = 'to' in model && Boolean(model.to)
-    return {title: model.title, wording, names: named.map((each) => each.name), takesUrgency}
+    const main = renderDocumentForArchive(deps, template.view, model, blankStationery)
+    const names = named.map((each) => each.name)
+    const sheetText = wording ? '' : getNodeText(main)
+    return {title: model.title, wording, names, takesUrgency, signing, letters: readLetterFields(main), sheetText}
   }
   return requireAuthor ? [{name, requireAuthor, draft, template, isNeverArchived, recurringKind}] : []
 }
@@ -58,6 +73,15 @@ export async function listEditableDocuments(deps: Pick<Deps, 'modules'>): Promis
   const others = await Promise.all(deps.modules.map((module) => module.editableDocuments?.(deps) ?? []))
   return [...(await loadDocumentTemplates(deps)).flatMap(fromTemplate), ...others.flat()]
 }
+
+/** Stands in for the wording of a document that has none. Its saved versions have no text, and detect concurrent edits. */
+const buildEmptyWording = ({signing, sheetText = ''}: Draft, unitId: string | null): Wording => ({
+  kind: 'no-wording',
+  unitId: signing?.unitId ?? unitId ?? '',
+  shipped: '',
+  required: {},
+  privateAmounts: [sheetText],
+})
 
 export type EditedDocument = Awaited<ReturnType<typeof loadDocumentForEditing>>
 
@@ -78,12 +102,23 @@ export async function loadDocumentForEditing(
   const [editable = listed] = ofPeriod ? fromTemplate(ofPeriod) : []
   const {may = () => false, fill = {}, ...author} = await editable.requireAuthor(deps, db, caller, subjectId)
   const draft = await editable.draft(deps, db, subjectId)
-  if (!draft?.wording) throw notFound()
-  const {wording} = draft
+  if (!draft || !(draft.wording || draft.signing || draft.letters?.length)) throw notFound()
+  const wording = draft.wording ?? buildEmptyWording(draft, author.record.unitId)
   const editions = await listDocumentEditions(db, name, subjectId)
   const versions = await listWordingVersions(db, wording, subjectId)
+  const address = {kind: name, subjectId}
+  const savedLetters = (await findDocumentDraft(db, address))?.letters
+  const cutoff = {firstEditionId: editions[0]?.id, printedId: await findPrintedId(db, wording, subjectId)}
+  const last = editions.at(-1)
+  const archived = author.stage === 'unsigned' && last ? await issuedDocumentById(db, last.id) : undefined
+  const signature = archived && readArchivedSignature(archived)
+  const archivedSigner = draft.signing?.signers.find((each) => isSameSignature(each, signature))
   return {
     ...draft,
+    hasWording: draft.wording !== undefined,
+    letters: draft.letters ?? [],
+    letterChanges: savedLetters ? readJson(savedLetters) : [],
+    signer: archivedSigner ?? (draft.signing && (await pickDocumentSigner(db, address, draft.signing))),
     ...author,
     name,
     subjectId,
@@ -93,8 +128,8 @@ export async function loadDocumentForEditing(
     fill,
     wording,
     versions,
-    lastEdition: editions.at(-1),
-    current: selectApplicableWordingVersion(versions, wording, {firstEditionId: editions[0]?.id}),
-    isOpen: await canEditDocumentWording(db, author.stage, editions.at(-1)),
+    lastEdition: last,
+    current: selectApplicableWordingVersion(versions, wording, cutoff),
+    isOpen: await canEditDocumentWording(db, author.stage, last),
   }
 }

@@ -1,6 +1,6 @@
 // Detects case details, such as names and amounts, that a user has typed literally into a document's wording instead of
 // using their placeholders.
-import {arabicDigits} from '#thai'
+import {arabicDigits, readThaiDate} from '#thai'
 import {blockToPlainLines} from '../body.ts'
 import {listWithheldPassages, markRestrictedPassage, type RestrictedPassageTexts, redactPassages} from '../withheld.ts'
 import {getPlaceholderValues, type Wording} from './wording.ts'
@@ -91,4 +91,35 @@ export function findValuesNeedingPlaceholders(text: string, wording: Wording, na
   const nameParts = names.filter((name) => allText.includes(name)).flatMap((name) => name.split(' '))
   const values = [...phrases.filter(isDistinctive), ...(allText.match(datesAndFigures) ?? []), ...nameParts]
   return findValuesTypedIntoWording(values, text, wording)
+}
+
+const amountPattern = /\d{1,3}(?:,\d{3})+(?:\.\d+)?|\d+(?:\.\d+)?(?= ?บาท)/g
+const datePattern = /\d{1,2} ?[ก-๎.]+ ?(?:พ\.ศ\. ?)?\d{2,4}|\d{1,2}\/\d{1,2}\/\d{2,4}/g
+
+/** Finds the amounts and dates in a text. Each key is the value, whatever its spelling. */
+function findAmountsAndDates(text: string): Map<string, string> {
+  const plain = arabicDigits(text)
+  const amounts = (plain.match(amountPattern) ?? []).map(
+    (typed) => [String(Number(typed.replaceAll(',', ''))), typed] as const,
+  )
+  const dates = (plain.match(datePattern) ?? []).flatMap((typed) => {
+    const read = readThaiDate(typed)
+    return read.ok ? [[read.day, typed] as const] : []
+  })
+  return new Map([...amounts, ...dates])
+}
+
+/**
+ * Finds the amounts and dates that were typed into a wording and are not among the document's facts. Those of
+ * `earlierText` are left out. A fact that the user may not read does not count, so that a guess is never confirmed.
+ */
+export function findUnknownAmountsAndDates(
+  text: string,
+  earlierText: string,
+  wording: Wording,
+  may: MayRead,
+): string[] {
+  const facts = redactPassages([...listPrivateTexts(wording), ...(wording.otherFacts ?? [])].join('\n'), may)
+  const known = findAmountsAndDates([facts, wording.shipped, earlierText].join('\n'))
+  return [...findAmountsAndDates(text)].flatMap(([value, typed]) => (known.has(value) ? [] : typed))
 }

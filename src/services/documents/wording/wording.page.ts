@@ -6,11 +6,13 @@ import {editDocumentWordingPath} from '../paths.ts'
 import {periodQuery} from '../period.ts'
 import {fillRestrictedPassagesInModel, redactModelPassages} from '../withheld.ts'
 import type {EditedDocument} from './editable.ts'
+import {buildLetterPreview} from './letter-form.ts'
 import {
   fillWordingPlaceholders,
   getPlaceholderValues,
   maxWordingLength,
   normaliseWording,
+  shippedText,
   validateWording,
 } from './wording.ts'
 
@@ -29,7 +31,7 @@ export const redactPassagesWithheldFromAuthor = <Model extends object>(
  */
 export function initialEditorText({versions, wording, current}: EditedDocument, from: string | undefined): string {
   const version = versions.find(({id}) => id === from)
-  if (version || from === 'shipped') return version?.wording ?? normaliseWording(wording.shipped)
+  if (version || from === 'shipped') return version?.wording ?? shippedText(wording)
   return current.saved ?? current.text
 }
 
@@ -40,12 +42,21 @@ export function initialEditorText({versions, wording, current}: EditedDocument, 
 export const wordingEditorPath = ({name, subjectId, period}: EditedDocument, from?: string): string =>
   withQuery(editDocumentWordingPath(name, subjectId), {from, ...periodQuery(period)})
 
-export function buildWordingEditorModel(document: EditedDocument, text: string, t: Translate) {
+export function buildWordingEditorModel(
+  document: EditedDocument,
+  text: string,
+  values: Readonly<Record<string, unknown>>,
+  t: Translate,
+) {
+  const signer = document.signing?.signers.find(({id}) => id === values.signerId) ?? document.signer
   const wording = redactPassagesWithheldFromAuthor(document.wording, document)
   const isValid = text.length <= maxWordingLength && validateWording(text, wording).length === 0
   const restorable = document.versions.filter((version) => version.subjectId === null || version.wording !== null)
   return {
-    preview: isValid ? toDocumentView(fillWordingPlaceholders(text, wording)) : null,
+    hasWording: document.hasWording,
+    letterPreview: {...buildLetterPreview(document, values), signature: signer?.lines ?? []},
+    preview:
+      isValid && document.hasWording ? toDocumentView(fillWordingPlaceholders(normaliseWording(text), wording)) : null,
     placeholders: [...getPlaceholderValues(wording)].map(([name, fact]) => {
       const value = typeof fact === 'string' ? fact : fact.flatMap(blockToPlainLines).join(' ')
       return {

@@ -1,11 +1,16 @@
+import {z} from 'zod'
 import type {Deps} from '#core'
 import {conflict, notFound, Refusal} from '#lib'
 import {type Ctx, field, formGroup, parseFields, parseQueryParams, type Routes, translatorFor} from '#web'
 import {checkboxFlag} from '#web/fields'
 import {urgencies} from '../body.ts'
+import {toSignerOptions} from '../draft/signing.ts'
 import {editDocumentWordingPath} from '../paths.ts'
 import type {DocumentPeriod} from '../period.ts'
 import {type EditedDocument, loadDocumentForEditing} from './editable.ts'
+import {findEditorTitle} from './editor-title.ts'
+import {buildLetterFields, readLetterChanges, readLetterFormValues, validateLetterChanges} from './letter-form.ts'
+import {findUnknownAmountsAndDates} from './typed-facts.ts'
 import {saveWording, validateEditedWording} from './wording.actions.ts'
 import {
   buildWordingEditorModel,
@@ -13,7 +18,9 @@ import {
   redactPassagesWithheldFromAuthor,
   wordingEditorPath,
 } from './wording.page.ts'
-import {maxWordingLength} from './wording.ts'
+import {maxWordingLength, normaliseWording} from './wording.ts'
+
+const blankLetter = {subject: '', to: '', references: '', enclosed: '', copies: ''}
 
 const periodFields = {from: field.date(), to: field.date()}
 
@@ -50,18 +57,42 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
       if (!isOpen) throw conflict('wording.problem.frozen')
     },
     fields: {
-      wording: field.textarea(maxWordingLength, {rows: 14, help: true}),
+      signerId: field.text(200, {kind: 'radios', optional: true}),
+      letters: buildLetterFields({letters: [blankLetter]}),
+      wording: field.asRemovableField(
+        field.withSchema(
+          field.textarea(maxWordingLength, {rows: 14, help: true}),
+          z.preprocess(
+            (text) => (typeof text === 'string' ? normaliseWording(text) : text),
+            field.prose(maxWordingLength).schema,
+          ),
+        ),
+      ),
       urgency: field.select(urgencies, 'wording.urgency', {optional: true}),
-      asDefault: field.checkbox({help: true}),
+      asDefault: field.asRemovableField(field.checkbox({help: true})),
       preview: field.hidden(checkboxFlag()),
     },
-    adapt: ({takesUrgency}) => (takesUrgency ? {} : {urgency: null}),
+    adapt: (document) => ({
+      letters: buildLetterFields(document),
+      ...(!document.takesUrgency && {urgency: null}),
+      ...(!document.hasWording && {wording: null, urgency: null, asDefault: null}),
+    }),
+    widgets: ({signing, hasWording}) => ({
+      signerId:
+        signing && (signing.signers[1] || !hasWording)
+          ? {options: toSignerOptions(signing.signers), optional: false}
+          : null,
+    }),
     values: (document, ctx) => ({
       wording: initialEditorText(document, parseQueryParams(ctx).from),
       urgency: document.current.urgency,
+      signerId: document.signer?.id,
+      ...readLetterFormValues(document),
     }),
     version: ({versions}) => versions.length,
     page: (document, t) => ({
+      title: findEditorTitle(t, {...document, wording: document.hasWording}) ?? '',
+      ...(!document.hasWording && {lead: t('wording.withoutText.lead'), verb: t('wording.withoutText.submit')}),
       action: wordingEditorPath(document),
       callout: document.current.isOutdated
         ? {tone: 'attention', title: t('wording.outdated'), text: null, items: []}
@@ -71,12 +102,24 @@ export function wordingRoutes(router: Routes, deps: Deps): void {
     async model(document, {page, state}, ctx) {
       await document.secretCase?.recordView()
       const text = String(state.values?.wording ?? initialEditorText(document, parseQueryParams(ctx).from))
-      return {...(await page()), ...buildWordingEditorModel(document, text, translatorFor(ctx))}
+      return {...(await page()), ...buildWordingEditorModel(document, text, state.values ?? {}, translatorFor(ctx))}
     },
-    check: ({wording, asDefault = false}, document) =>
-      wording ? validateEditedWording(document, wording, asDefault) : [],
+    check: ({wording, asDefault, letters = []}, document, ctx) => [
+      ...(wording ? validateEditedWording(document, wording, asDefault ?? false) : []),
+      ...validateLetterChanges(document, readLetterChanges(document, letters, ctx.state.body)),
+    ],
+    questions({current, wording, may}, input) {
+      const values = findUnknownAmountsAndDates(input.wording ?? '', current.text, wording, may)
+        .slice(0, 5)
+        .join(', ')
+      return values ? [{key: 'wording.question.unknownFacts', values: {values}}] : []
+    },
     previewIf: 'preview',
-    run: (tx, {name, subjectId, period}, input, {version}) =>
-      saveWording(tx, deps, name, subjectId, {...input, version, period}),
+    flash: (_, {hasWording}) => (hasWording ? 'wording.form.edit.said' : 'wording.withoutText.said'),
+    run(tx, document, input, {version, ctx}) {
+      const {name, subjectId, period} = document
+      const letters = readLetterChanges(document, input.letters, ctx.state.body)
+      return saveWording(tx, deps, name, subjectId, {...input, letters, version, period})
+    },
   })
 }

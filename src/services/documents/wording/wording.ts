@@ -35,6 +35,8 @@ export type Wording = {
    * each wrapped with `markRestrictedPassage`.
    */
   privateAmounts?: readonly string[]
+  /** Texts that the document prints outside its body, such as its annex. Their amounts and dates count as its facts. */
+  otherFacts?: readonly string[]
   /**
    * Set for documents whose editions are each submitted separately. A new draft then uses the unit's latest default
    * wording, even if an earlier edition has already been archived.
@@ -58,8 +60,25 @@ export const getPlaceholderValues = ({required, optional = {}}: Wording): Map<st
 
 const nonEmptyLines = (text: string): string[] => text.split('\n').flatMap((line) => line.trim() || [])
 
-/** Removes indentation and empty lines, which have no effect on the document. */
-export const normaliseWording = (text: string): string => nonEmptyLines(text).join('\n')
+/** Returns the shipped wording without the indentation that it has in the source code. */
+export const shippedText = ({shipped}: Pick<Wording, 'shipped'>): string => nonEmptyLines(shipped).join('\n')
+
+const maxIndent = 3
+
+/** Measures an indent in steps of two spaces, so that one space too many makes no further level. */
+const measureIndent = (line: string): number =>
+  Math.floor((/^\s*/.exec(line)?.[0] ?? '').replaceAll('\t', '    ').length / 2)
+
+/**
+ * Removes empty lines, and writes each level of indentation as one tab. The least indented lines are ordinary
+ * paragraphs.
+ */
+export function normaliseWording(text: string): string {
+  const lines = text.split(/\r\n?|\n/).filter((line) => line.trim())
+  const widths = [...new Set(lines.map(measureIndent))].sort((one, other) => one - other)
+  const tabs = (line: string) => '\t'.repeat(Math.min(maxIndent, widths.indexOf(measureIndent(line))))
+  return lines.map((line) => tabs(line) + line.trim().replace(/\t+/g, ' ')).join('\n')
+}
 
 const listPlaceholders = (text: string): string[] => [...text.matchAll(placeholder)].map(([, name = '']) => name)
 
@@ -102,12 +121,15 @@ const fillLine = (line: string, facts: Map<string, PlaceholderValue>): string =>
  */
 export function fillWordingPlaceholders(text: string, wording: Wording): DocumentBody {
   const facts = getPlaceholderValues(wording)
-  const parts = nonEmptyLines(text).flatMap((line): (string | DocumentBlock)[] => {
+  const parts = text.split('\n').flatMap((indented): (string | DocumentBlock)[] => {
+    const line = indented.trim()
+    const indent = indented.search(/[^\t]/)
     const fact = facts.get(listPlaceholders(line)[0] ?? '')
     if (typeof fact === 'object') return [...fact]
     const filled = fillLine(line.replace(headingMark, ''), facts)
     if (filled === '') return []
-    return [headingMark.test(line) ? {kind: 'heading', text: filled} : filled]
+    if (headingMark.test(line)) return [{kind: 'heading', text: filled}]
+    return [indent > 0 ? {kind: 'text', text: filled, indent} : filled]
   })
   const opening = typeof parts[0] === 'string' ? String(parts.shift()) : ''
   const closing = typeof parts.at(-1) === 'string' ? String(parts.pop()) : ''
@@ -123,5 +145,5 @@ export function fillWordingPlaceholders(text: string, wording: Wording): Documen
 export function buildBodyFromStandardWording(wording: Wording): {document: DocumentBody; wording: Wording} {
   const [problem] = validateWording(wording.shipped, wording)
   if (problem) throw new Error(`The shipped wording of ${wording.kind} is invalid: ${JSON.stringify(problem)}`)
-  return {document: fillWordingPlaceholders(wording.shipped, wording), wording}
+  return {document: fillWordingPlaceholders(shippedText(wording), wording), wording}
 }

@@ -74,6 +74,7 @@ const answerList = (deps: Deps) =>
         }))
     },
     head: 'table.field.written',
+    exportEvent: {type: 'table.answers.exported'},
     columns: [
       {label: 'table.field.answer', arranged: {name: 'answer', sortOnly: true}, of: ({means}) => means},
       {label: 'table.answer.office', arranged: {name: 'office'}, of: ({office}) => office},

@@ -1,5 +1,5 @@
 // Receives an uploaded table, and parses it again after the user has answered the import's questions.
-import {type Caller, can, type Deps, type Tx, transact} from '#core'
+import {type Caller, can, type Deps, runAndRollBack, type Tx, transact} from '#core'
 import {
   addMs,
   createWholeContentQueue,
@@ -307,15 +307,11 @@ const reportAtFileField = <T>(read: () => Promise<T>): Promise<T> =>
     throw error instanceof Refusal ? invalidField('file', error.reason.key, error.reason.values) : error
   })
 
-/**
- * Thrown to roll back a dry run. An import without its own preview page is previewed by running it and rolling back, so
- * that the preview and the import cannot differ.
- */
-const rollBack = new Error('the import was only tried out')
 const maxProblems = 200
 
 /**
- * Runs the import, rolls it back, and stores the outcome in `reading.trial`.
+ * Runs the import, rolls it back, and stores the outcome in `reading.trial`. An import without its own preview page is
+ * previewed in this way, so that the preview and the import cannot differ.
  * @returns the validation refusal, or null if there was none
  */
 async function dryRunImport(
@@ -326,11 +322,11 @@ async function dryRunImport(
 ): Promise<Refusal | null> {
   reading.trial = {taken: null, problems: []}
   if (rows.length === 0 || listUnansweredImportQuestions(reading).length > 0) return null
-  const error = await transact(deps, {...caller, submission: null}, async (tx) => {
-    await take(tx)
-    throw rollBack
-  }).catch((thrown: unknown) => thrown)
-  if (error === rollBack) {
+  const error = await runAndRollBack(deps, caller, take).then(
+    () => null,
+    (thrown: unknown) => thrown,
+  )
+  if (error === null) {
     reading.trial.taken = rows.length - countRowNotes(reading, 'unmatched', 'skipped', 'differs', 'known')
     return null
   }

@@ -1,7 +1,7 @@
 // Shows how an uploaded table was interpreted, with choices for the uploader to correct the interpretation (partial
 // `table/reading`).
 
-import {can, type Translate} from '#core'
+import {can, nameImportColumn, type Translate, translator} from '#core'
 import {type Message, newId, readJson} from '#lib'
 import {acceptedSheetExtensions, sheetLimitsMessage} from '#lib/sheets'
 import {
@@ -11,6 +11,7 @@ import {
   listUnansweredImportQuestions,
   type TableReadReport,
 } from '#lib/tables'
+import type {Lang} from '#thai'
 import {type Ctx, type FieldDefinition, type FormState, field, formModel, translatorFor} from '#web'
 import {hashQuestionKey, translateImportChoices} from '../answer/answer.ts'
 import {buildRowNoteViews, listIgnoredImportColumns} from '../row-notes.ts'
@@ -28,11 +29,15 @@ export const questionFieldName = ({id}: ImportQuestion): string => `a-${hashQues
 
 const maxRadioChoices = 4
 
-function buildQuestionField(question: ImportQuestion, t: Translate): FieldDefinition {
+function buildQuestionField(question: ImportQuestion, lang: Lang): FieldDefinition {
   const {asks, choices, answer, samples} = question
   const kind = choices.length <= maxRadioChoices && !samples ? 'radios' : 'select'
   const field = {name: questionFieldName(question), kind, label: asks.key, values: asks.values ?? {}} as const
-  return {...field, options: translateImportChoices(choices, t), ...(answer !== null && {blank: null})}
+  const options = translateImportChoices(choices, translator(lang)).map((option) => ({
+    ...option,
+    label: nameImportColumn(option.label, lang),
+  }))
+  return {...field, options, ...(answer !== null && {blank: null})}
 }
 
 const callout = (tone: string, title: string, lines: readonly (Message | null)[][], t: Translate) => {
@@ -69,7 +74,7 @@ export function buildImportPanel(ctx: Ctx, sent: UploadedTable | null, open: boo
   const forOffice = can(ctx.state.caller.ability, 'edit', 'TableAnswer', sent)
   const answers = Object.fromEntries(questions.map((each) => [questionFieldName(each), each.answer]))
   const draft = may && sent.draft !== null ? readJson(sent.draft) : {}
-  const fields = questions.map((each) => buildQuestionField(each, t))
+  const fields = questions.map((each) => buildQuestionField(each, ctx.state.lang))
   const definition = {fields, submission: newId(), version: sent.version}
   const values = {...answers, ...draft, ...(formState?.refused ? {} : formState?.values)}
   const {list, fields: _, ...form} = formModel(definition, values, formState?.problems ?? [], t)
@@ -84,7 +89,8 @@ export function buildImportPanel(ctx: Ctx, sent: UploadedTable | null, open: boo
     return {id, column, value, rows, answer, means, samples, field: {...field, ...help}}
   })
   const columns = all.filter(({answer, samples}) => answer !== null && samples)
-  const isPlain = ({column, means}: (typeof all)[number]) => column === means
+  const isPlain = ({column, means}: (typeof all)[number]) =>
+    (column && nameImportColumn(column, ctx.state.lang)) === means
   // A query string means that the user is browsing the rows and has already seen the column mapping.
   const isFirstLook = ctx.querystring === ''
   const wrong = [

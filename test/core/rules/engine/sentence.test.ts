@@ -30,6 +30,15 @@ test('a result sentence can show a comparison’s expected value, and shows null
   t.is(english, 'Not answered within 15 days, by 16 January 2027; answered: none.')
 })
 
+test('an English result sentence has the singular after the number 1', async (t) => {
+  const english = async (days: number) => {
+    const catalogue = buildTestCatalogue({parameters: {days}})
+    return (await sentences({receivedOn: '2027-01-01', answeredOn: null}, '2027-03-05', catalogue))[1] ?? ''
+  }
+  t.regex(await english(1), /within 1 day,/)
+  t.regex(await english(21), /within 21 days,/)
+})
+
 test('an undecided result lists the unrecorded facts by their translated labels', async (t) => {
   t.deepEqual(await sentences({receivedOn: '2027-01-01'}, '2027-02-05'), [
     'ข้อมูลไม่พอวินิจฉัย เพราะยังไม่ได้บันทึก: วันตอบ',

@@ -1,5 +1,8 @@
 import test from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
+import {findUnitByName} from '#modules/personnel'
+import {serve} from '../../../support/app.ts'
+import {submitSetUpForm} from '../../../support/client.ts'
 import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
 import {
   readActionsSignedOnPaper,
@@ -7,6 +10,7 @@ import {
   submitWithScan,
 } from '../../../support/modules/audit/audit-paper.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
+import {createTestPerson} from '../../../support/people.ts'
 import {
   buildCsvUploads,
   enterExistingAuditWork,
@@ -58,6 +62,30 @@ test('a findings import with an invalid row is rejected entirely, and importing 
   for (const _ of [1, 2])
     await record('/audit/findings/import', {}, buildCsvUploads([findingImportCsvHeader, row('15/6/2569')]))
   t.is((await deps.db.selectFrom('finding').select('id').execute()).length, 1)
+})
+
+test('a findings import knows an office’s former name, and accepts a merged office for the time before its merger', async (t) => {
+  const {deps, record, refused} = await setUpAuditUnitWithDraftPlan(t)
+  const health = 'สำนักงานสาธารณสุขจังหวัดมุกดาหาร'
+  const [merged, renamed] = [(await findUnitByName(deps.db, agency))!, (await findUnitByName(deps.db, health))!]
+  const hr = (await serve(t, deps)).as(
+    (await createTestPerson(deps, {roles: ['hr-head'], unitId: merged.parentId})).cookie,
+  )
+  const since = '1/9/2569'
+  await submitSetUpForm(hr, `/personnel/units/${renamed.id}/naming`, {
+    ...{name: 'สำนักงานสุขภาพ', ministry: renamed.ministry, manner: 'change', since, version: renamed.version},
+  })
+  await submitSetUpForm(hr, `/personnel/units/${merged.id}/merger`, {
+    intoId: renamed.id,
+    since,
+    version: merged.version,
+  })
+  const row = (name: string, day: string) => `${name},เรื่อง,ยส 1/2,${day},ขาดใบเสร็จ,จัดหา,สูง,31/3/2571,,,`
+  const table = (...rows: string[]) => buildCsvUploads([findingImportCsvHeader, ...rows])
+  t.regex(await refused('/audit/findings/import', {}, table(row(agency, since))), /แถว 2 /)
+  await record('/audit/findings/import', {}, table(row(agency, '15/3/2569'), row(health, '15/3/2569')))
+  const stored = await deps.db.selectFrom('finding').select('agencyId').orderBy('id').execute()
+  t.deepEqual(stored, [{agencyId: merged.id}, {agencyId: renamed.id}])
 })
 
 test('if the office has no audit unit, the page explains who can create the unit', async (t) => {

@@ -171,7 +171,7 @@ test('the rules require a plan to be based on a risk assessment from the last tw
   const office = await setUpAuditPlanning(t)
   const {deps, chief, auditor, plan, road, well} = office
   await runJobs(deps)
-  await isBreached(t, chief, plan, /ความเสี่ยงสูง/, /ความเสี่ยงสูงจำนวน 2 หน่วย/)
+  t.like(await told(chief, plan, /ความเสี่ยงสูง/), {outcome: 'undecided'})
   await postAndAssertAccepted(t, auditor, `${plan}/items`, planItemInput(office, {auditableId: idFromPath(road)}))
   await postAndAssertAccepted(t, auditor, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจในปีนี้'})
   await runJobs(deps)
@@ -186,7 +186,7 @@ test('the rules require a plan to be based on a risk assessment from the last tw
   t.not((await told(chief, plan, /ประเมินความเสี่ยง/)).outcome, 'breached')
 })
 
-test('an annual plan is in breach until it cites the existing long-term plan', async (t) => {
+test('a draft annual plan is undecided until it cites the existing long-term plan', async (t) => {
   const office = await setUpAuditPlanning(t)
   const {deps, chief, governor, plan, agency} = office
   const longTerm = await postAndAssertAccepted(t, chief, '/audit/long-term-plans', {
@@ -199,7 +199,7 @@ test('an annual plan is in breach until it cites the existing long-term plan', a
   const paper = await postAndAssertAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor', note: ''})
   await postAndAssertAccepted(t, governor, `${paper}/signature`, approveInput)
   await runJobs(deps)
-  await isBreached(t, chief, plan, /ระยะยาว/, /มีแผนการตรวจสอบระยะยาวแล้ว/)
+  t.like(await told(chief, plan, /ระยะยาว/), {outcome: 'undecided', mend: {href: `${plan}/foundation`}})
   const longTermPlanId = idFromPath(longTerm)
   await postAndAssertAccepted(t, chief, `${plan}/foundation`, {...foundation, longTermPlanId})
   await runJobs(deps)

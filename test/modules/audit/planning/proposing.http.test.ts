@@ -92,7 +92,7 @@ test('a plan’s submission page lists the warnings about the plan', async (t) =
   t.true(html.includes((await readPageJson(chief, plan)).capacity.sentence), 'in the words of the plan’s page')
   t.regex(html, /ยังไม่ได้สรุปผลการประเมินความเสี่ยง/)
   t.regex(await against(), /ความเสี่ยงสูง 1 เรื่อง/)
-  t.regex(html, /law-breached/, 'with the results of its rules')
+  t.regex(html, /law-undecided/, 'with the results of its rules')
   const [{edit}] = (await readPageJson(chief, plan)).items
   await postAndAssertAccepted(t, chief, edit, planItemInput(office, {auditableId: idFromPath(road), version: '1'}))
   await postAndAssertAccepted(t, chief, `${plan}/omissions/${idFromPath(well)}`, {reason: 'สตง. ตรวจ'})

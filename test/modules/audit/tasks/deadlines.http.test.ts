@@ -1,11 +1,15 @@
 import test, {type ExecutionContext} from 'ava'
-import type {Deps} from '#core'
+import {type Deps, transact} from '#core'
+import {newId} from '#lib'
+import {scheduleAuditor} from '#modules/audit/planning/schedule/slot.actions.ts'
 import {runComplianceCheck} from '#modules/compliance'
 import {buildTaskQueue, collectTasks, summariseOverdueDeadlines} from '#services/tasks'
 import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../../support/modules/audit/audit-plans.ts'
 import {buildChiefAuditorContext, evidenceUploads, verificationInput} from '../../../support/modules/audit/duties.ts'
+import {setUpApprovedPlan} from '../../../support/modules/audit/engagements.ts'
 import {externalFindingInput} from '../../../support/modules/audit/external-findings.ts'
+import {writeFixtureInTransaction} from '../../../support/modules/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
 import {setUpEngagementReadyForReport} from '../../../support/modules/audit/reports.ts'
 import {insertTestOfficial} from '../../../support/modules/personnel/officials.ts'
@@ -63,7 +67,7 @@ test('the agency owes a response, and the team chases it once it is overdue, in 
   ])
   t.deepEqual((await readTasks(deps, auditor, id)).all, [
     'myWork.step.response',
-    'followUp.tile.overdue',
+    'myWork.chaseAction',
     'myWork.followUp',
   ])
 })
@@ -131,4 +135,106 @@ test('an undelivered document request is overdue while its audit is open, and no
   t.deepEqual(await overdueIn(), [2, 2, true, ...Array(3).fill('เกินกำหนด 3 วัน')])
   await bring({state: 'closed', closedOn: '2027-02-01'})
   t.deepEqual(await overdueIn(), [0, 0, false, ...Array(3).fill('ไม่ได้ส่งก่อนงานตรวจสอบสิ้นสุด')])
+})
+
+test('a missed start or end of fieldwork is the lead’s task and reaches the briefing, unnamed before the notice', async (t) => {
+  const {deps, chief, auditor, governor, engagementId, bring} = await setUpAuditedAgency(t)
+  const slot = {
+    officialId: chief.caller.actor.officialId ?? '',
+    fromDay: '2027-02-01',
+    toDay: '2027-02-05',
+    personDays: 5,
+  }
+  await transact(deps, chief.caller, (tx) =>
+    scheduleAuditor(tx, {...slot, what: `engagement.${engagementId}`, accept: [], reason: null}),
+  )
+  setToday(deps, '2027-02-08')
+  const briefed = async () =>
+    (await summariseOverdueDeadlines(deps, await loadCallerOfClient(deps, governor.client)))
+      .filter(({list}) => String(list).startsWith('myWork.late'))
+      .flatMap(({list, lines}) => lines.map(({href}) => `${list} ${href}`))
+  t.deepEqual((await readTasks(deps, chief, engagementId)).rows, ['overdue myWork.leads 2027-02-05'])
+  t.deepEqual((await readTasks(deps, auditor, engagementId)).rows, [])
+  t.deepEqual(await briefed(), [`myWork.late.fieldwork /audit/engagements/${engagementId}`])
+  await bring({state: 'notified', startedOn: null})
+  t.deepEqual(await briefed(), [`myWork.late.start /audit/engagements/${engagementId}`])
+  await bring({state: 'planned', notifiedOn: null})
+  t.deepEqual(await briefed(), ['myWork.late.start /audit/engagements'])
+})
+
+test('a procedure falls to the lead if it has no auditor, or if its auditor has lost the role', async (t) => {
+  const {deps, chief, auditor, engagementId} = await setUpAuditedAgency(t)
+  const row = {engagementId, position: 1, subject: 'ก', purpose: 'ก', what: 'ก', version: 1}
+  const procedures = [
+    {...row, id: newId(), dueOn: '2027-01-11', officialId: null},
+    {...row, id: newId(), dueOn: '2027-01-12', officialId: auditor.caller.actor.officialId},
+  ]
+  await writeFixtureInTransaction(deps, (db) => db.insertInto('auditProcedure').values(procedures).execute())
+  const rows = async () => (await readTasks(deps, chief, engagementId)).rows.filter((it) => it.includes('procedure'))
+  t.deepEqual(await rows(), ['overdue myWork.procedure 2027-01-11'])
+  await writeFixtureInTransaction(deps, (db) =>
+    db.deleteFrom('roleGrant').where('accountId', '=', auditor.accountId).execute(),
+  )
+  t.deepEqual(await rows(), ['overdue myWork.procedure 2027-01-11', 'overdue myWork.procedure 2027-01-12'])
+})
+
+test('the chief audit executive sees a missed end of fieldwork in an audit that somebody else leads', async (t) => {
+  const {deps, chief, auditor, engagementId} = await setUpAuditedAgency(t)
+  const slot = {officialId: auditor.caller.actor.officialId ?? '', fromDay: '2027-02-01', toDay: '2027-02-05'}
+  await transact(deps, chief.caller, (tx) =>
+    scheduleAuditor(tx, {...slot, personDays: 5, what: `engagement.${engagementId}`, accept: [], reason: null}),
+  )
+  await writeFixtureInTransaction(deps, (db) => db.updateTable('engagementMember').set({role: 'member'}).execute())
+  t.deepEqual((await readTasks(deps, chief, engagementId)).rows, [])
+  setToday(deps, '2027-02-08')
+  t.deepEqual((await readTasks(deps, chief, engagementId)).rows, ['overdue myWork.step.fieldwork 2027-02-05'])
+})
+
+test('chasing an overdue response rests the auditors’ row for two weeks, and leaves the agency’s row overdue', async (t) => {
+  const {deps, auditor, contact, issued} = await setUpAuditedAgency(t)
+  const id = await issued()
+  await moveTo(deps, '2027-08-02')
+  const {action, form} = await readPageJson(auditor, `/audit/findings/${id}/follow-ups`)
+  await postAndAssertAccepted(t, auditor, action, {
+    onDay: '2/8/2570',
+    words: 'โทรศัพท์ทวงถาม',
+    version: String(form.version),
+  })
+  t.deepEqual((await readTasks(deps, auditor, id)).rows, ['later myWork.step.response 2027-08-16'])
+  t.deepEqual((await readTasks(deps, contact, id)).rows, ['overdue auditee.task.to-answer 2027-02-09'])
+})
+
+test('the engagement page shows the response date of Today, and the later date of the letter beside it', async (t) => {
+  const {deps, chief, contact, issued, engagement} = await setUpAuditedAgency(t)
+  const id = await issued()
+  await runComplianceCheck(deps, {full: true})
+  t.deepEqual((await readTasks(deps, contact, id)).rows, ['later auditee.task.to-answer 2027-02-09'])
+  const {facts} = await readPageJson(chief, `/audit/engagements/${(await engagement()).id}`)
+  t.like(
+    facts.find(({label}: {label: string}) => label === 'ครบกำหนดชี้แจง'),
+    {
+      value: '9 กุมภาพันธ์ พ.ศ. 2570',
+      note: 'หนังสือส่งร่างรายงานกำหนดไว้วันที่ 10 กุมภาพันธ์ พ.ศ. 2570',
+    },
+  )
+})
+
+test('a planned audit is on the chief’s Today once, from its first month until it is opened', async (t) => {
+  const {deps, chief, auditor, governor} = await setUpApprovedPlan(t)
+  const {unopened} = await readPageJson(chief, '/audit/engagements?year=2571')
+  const {prepare, open} = unopened[0]
+  const rowsOf = async (who: TestPersonWithClient) => (await readTasks(deps, who, prepare)).rows
+  await moveTo(deps, '2027-10-31')
+  t.deepEqual(await rowsOf(chief), [])
+  await moveTo(deps, '2027-11-01')
+  t.deepEqual(await rowsOf(chief), ['later myWork.openPlanned 2027-11-30'])
+  await moveTo(deps, '2027-12-01')
+  t.deepEqual(await Promise.all([chief, auditor, governor].map(rowsOf)), [
+    ['overdue myWork.openPlanned 2027-11-30'],
+    [],
+    [],
+  ])
+  t.true((await chief.client.get('/')).text.includes(prepare))
+  await postAndAssertAccepted(t, chief, open.action)
+  t.false((await chief.client.get('/')).text.includes(prepare))
 })

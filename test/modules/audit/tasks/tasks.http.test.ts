@@ -3,6 +3,7 @@ import fc from 'fast-check'
 import {buildLegacyQueue} from '#app/home-json-queue.ts'
 import {anonymousActor, translator} from '#core'
 import {newId} from '#lib'
+import {buildTaskQueue} from '#services/tasks'
 import {addDays} from '#thai'
 import {onceOf} from '../../../support/database.ts'
 import type {TestPersonWithClient} from '../../../support/modules/audit/audit-office.ts'
@@ -139,9 +140,9 @@ onceOf(test)('every task appears on Today exactly once, whatever its due date', 
   const days = fc.option(fc.integer({min: -20, max: 20}).map((count) => addDays(today, count)))
   fc.assert(
     fc.property(fc.array(fc.tuple(days, days), {maxLength: 12}), (all) => {
-      const labels = {label: {key: 'home.title'}, about: {key: 'home.title'}}
+      const labels = {label: {key: 'layout.today'}, about: {key: 'layout.today'}}
       const tasks = all.map(([dueOn, cameOn], at) => ({...labels, href: `/${at}`, dueOn, ...(cameOn && {cameOn})}))
-      const found = {tasks, entries: [], openSteps: [], counted: null}
+      const found = {tasks, queue: buildTaskQueue(tasks, today), entries: [], openSteps: [], counted: null}
       const {queue, later} = buildLegacyQueue(found, {actor: anonymousActor, today, lang: 'th', t: translator('th')})
       const shown = [...queue.flatMap((row) => (row.items.length > 0 ? row.items : [row])), ...(later?.rows ?? [])]
       t.deepEqual(shown.map(({href}) => href).sort(), tasks.map(({href}) => href).sort())

@@ -82,7 +82,7 @@ test('a task can be assigned on an acknowledged agenda item but not on a deferre
   await post((await read(items[0] ?? '')).task, resolutionTaskInput)
   const [noting, given, ...more] = (await minutes()).parts[3].items[0].resolution
   t.deepEqual([noting, more], ['ที่ประชุมรับทราบ', []])
-  t.regex(given, /^มอบหมาย สำนักงานคลัง.*สำรวจครุภัณฑ์/)
+  t.regex(given, /^มอบหมายให้สำนักงานคลัง.*สำรวจครุภัณฑ์/)
   const next = await post('/meetings', {committeeId, ...called, heldOn: '15/2/2570'})
   t.regex(JSON.stringify((await read(next)).agenda[2]), /ติดตามมติ/)
 })

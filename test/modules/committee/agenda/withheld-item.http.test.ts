@@ -3,7 +3,9 @@ import {agendaItemInput, postAcceptedForm, setUpMeetingForToday} from '../../../
 
 test('a recused member sees a notice that an agenda item is withheld, but not the item’s title, on the agenda and in the minutes', async (t) => {
   const title = 'ย้ายนายปิติไปต่างอำเภอ'
-  const office = await setUpMeetingForToday(t, {items: [agendaItemInput({title, parties: 'ปิติ ยินดี'})]})
+  const office = await setUpMeetingForToday(t, {
+    items: [agendaItemInput({title, background: 'ความเป็นมา', proposal: 'ให้ย้าย', parties: 'ปิติ ยินดี'})],
+  })
   const {
     secretary,
     members,
@@ -21,6 +23,7 @@ test('a recused member sees a notice that an agenda item is withheld, but not th
   const text = 'เรื่องที่ 4.1 ไม่แสดงให้ท่าน เพราะท่านไม่มีส่วนร่วมในเรื่องนั้น'
   const sheet = (await concerned.client.get(`${meeting}/print`)).text
   t.regex(sheet, /4\.1 ไม่แสดง/)
+  t.is(/<main.*<\/main>/s.exec(sheet)?.[0].match(/ไม่แสดง/g)?.length, 1)
   t.false(sheet.includes(title))
   t.true((await chair.client.get(`${meeting}/print`)).text.includes(title))
   for (const path of [meeting, `${meeting}/minutes`, `${meeting}/minutes/print`]) {
@@ -33,7 +36,7 @@ test('a recused member sees a notice that an agenda item is withheld, but not th
   const parts = (await concerned.client.getJson(`${meeting}/minutes`)).json().document.parts
   t.deepEqual(
     parts.map(({none}: {none: string | null}) => none),
-    ['ไม่มีข้อมูล', 'ไม่มีข้อมูล', 'ไม่มีข้อมูล', text, 'ไม่มีข้อมูล'],
+    ['ไม่มี', 'ไม่มี', 'ไม่มี', text, 'ไม่มี'],
   )
 })
 

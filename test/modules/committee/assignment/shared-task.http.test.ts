@@ -22,7 +22,7 @@ async function forAll(t: ExecutionContext) {
   const own: string = (await head.getJson('/assignments')).json().items[0].href
   await postAcceptedForm(t, head, `${own}/answer`, {state: 'done', outcome: 'พบสี่รายการ', version: '1'})
   const other = (await rows()).findLast(({ownerUnitId}) => ownerUnitId !== treasuryId)!
-  const minuted = async () => [...((await secretary.get(`${minutes}/print`)).text.match(/มอบหมาย [^<]+/g) ?? [])]
+  const minuted = async () => [...((await secretary.get(`${minutes}/print`)).text.match(/มอบหมายให้[^<]+/g) ?? [])]
   return {...office, rows, own, other, otherPath: `/assignments/tasks/${other.id}`, minuted}
 }
 
@@ -30,7 +30,7 @@ test('each agency answers a shared task separately, and documents and lists show
   const {secretary, item, staff, rows, own, other, otherPath, minuted, plan, followUps} = await forAll(t)
   const neighbour = await staff('unit-head', 'นายอื่น ไกล', other.ownerUnitId ?? '')
   t.deepEqual([(await neighbour.get(otherPath)).status, (await neighbour.get(own)).status], [200, 404])
-  t.deepEqual(await minuted(), [`มอบหมาย ${who}: ${resolutionTaskInput.what} ภายในวันที่ 29 มกราคม พ.ศ. 2570`])
+  t.deepEqual(await minuted(), [`มอบหมายให้${who} ${resolutionTaskInput.what} ภายในวันที่ 29 มกราคม พ.ศ. 2570`])
   const letter = `/resolutions/${other.resolutionId}/letters/new?to=${encodeURIComponent(who)}`
   for (const path of [item, '/resolutions/tasks', letter])
     t.is((await secretary.get(path)).text.split(resolutionTaskInput.what).length, 2, path)
@@ -49,7 +49,7 @@ test('a task with several assignees is corrected or removed for all of them at o
   t.regex((await secretary.get(path)).text, /<input[^>]+value="ทุกส่วนราชการ"/)
   t.is((await secretary.postJson(path, {...correction, who: 'ทุกอำเภอ'})).status, 422)
   await postAcceptedForm(t, secretary, path, {...correction, what: 'สำรวจรถ', dueOn: ''})
-  t.deepEqual([await minuted(), await answers()], [[`มอบหมาย ${who}: สำรวจรถ`], before])
+  t.deepEqual([await minuted(), await answers()], [[`มอบหมายให้${who} สำรวจรถ`], before])
   t.is((await secretary.postJson(path, correction)).status, 409)
   await postAcceptedForm(t, secretary, path, {...correction, remove: 'yes', version: '2'})
   t.deepEqual([await minuted(), await rows()], [[], []])
@@ -63,7 +63,7 @@ test('minutes list the owners instead of “all agencies” once one agency is r
     reopen: 'yes',
     version: '2',
   })
-  t.regex((await minuted()).join(), /^มอบหมาย ทุกส่วนราชการ:/)
+  t.regex((await minuted()).join(), /^มอบหมายให้ทุกส่วนราชการ /)
   t.is(
     (await secretary.postJson(toTaskCorrectionPath(otherPath), {...correction, who: treasuryOfficeName})).status,
     422,

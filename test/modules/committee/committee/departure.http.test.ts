@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {Refusal} from '#lib'
+import {committeeRuleSubject} from '#modules/committee/committee/committee.rule-subject.ts'
 import {
   isLinkedFromTodayPage,
   setUpMeetingWithResolution,
@@ -129,4 +130,14 @@ test('the committee composition rule does not count a secretary who has left', a
   await leave(from.officialId, '10/1/2570')
   await runJobsOrFail(t, deps)
   t.regex((await secretary.get(path)).text, /เลขานุการ 0 คน \(ต้องมี 1 คน/)
+})
+
+test('a change to an official has only that official’s committees checked again', async (t) => {
+  const {deps, from, to, committeeId, seat} = await officeWithLeaver(t)
+  await seat('elected')
+  const touched = (subjectId: string | null) =>
+    committeeRuleSubject.touchedBy?.ids(deps.db, [
+      {type: 'test.happened', subject: 'Official', subjectId: subjectId ?? ''},
+    ])
+  t.deepEqual([await touched(from.officialId), await touched(to.officialId)], [[committeeId], []])
 })

@@ -39,7 +39,7 @@ test('in an ordinary committee the member-secretary signs and votes, and the vic
   await postAcceptedForm(t, client, `${meeting}/ending`)
   const {text} = await client.get(`${await postAcceptedForm(t, client, `${meeting}/minutes`)}/print`)
   t.regex(text, /นางสุดา จดไว[^<]+กรรมการและเลขานุการ/)
-  t.regex(text, /ประธานในที่ประชุมสำหรับเรื่องนี้: นายวีระ/)
+  t.regex(text, /นายวีระ \S+ เป็นประธานในที่ประชุมสำหรับเรื่องนี้/)
   t.notRegex(text, /อนุกรรมการ/)
 })
 

@@ -115,7 +115,7 @@ test('a decided item and a comment on it can be corrected until the minutes are 
   for (const other of [secretary, members[1]!.client]) t.is((await other.post(withdraw, {reason})).status, 403)
   await postAcceptedForm(t, author, withdraw, {reason})
   t.is(await remark(author), undefined)
-  t.regex((await author.get(item)).text, /ถ้อยคำเฉพาะ/)
+  t.regex((await author.getJson(item)).text, /ถ้อยคำเฉพาะ/, 'the history keeps the withdrawn comment')
   t.notRegex((await recused.get(minutes)).text, /ถ้อยคำ(เฉพาะ|แรก|หลัง)/)
 
   const {version, list} = (await page(secretary, correction)).form

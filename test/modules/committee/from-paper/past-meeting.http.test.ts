@@ -39,7 +39,7 @@ async function office(t: ExecutionContext) {
   const confirms = async (path: string) => (await page(path)).agenda[1].items.map(({title}: {title: string}) => title)
   async function outcomes() {
     await runComplianceCheck(deps)
-    const results = deps.db.selectFrom('ruleResult').select(['ruleId', 'outcome'])
+    const results = deps.db.selectFrom('ruleResult').select(['ruleId', 'outcome', 'subjectId'])
     return results.where('subject', 'in', ['meeting', 'resolution']).execute()
   }
   return {...made, record, recorded, page, plan, confirms, outcomes}
@@ -71,7 +71,7 @@ test('details not collected for a past meeting cause no breach, and the next mee
   await recorded({number: '9', doneOn: '8/12/2569'})
   const past = await recorded()
   const next = await plan()
-  t.deepEqual([...new Set((await outcomes()).map(({outcome}) => outcome))].sort(), ['not-applicable', 'undecided'])
+  t.deepEqual([...new Set((await outcomes()).map(({outcome}) => outcome))].sort(), ['not-applicable'])
   await postAcceptedForm(t, secretary, `${next}/notice`, {letter: 'ว 1', sentOn: '11/1/2570', version: '1'})
   for (const {id} of members) await postAcceptedForm(t, secretary, `${next}/arrivals`, {memberId: id})
   await postAcceptedForm(t, secretary, `${next}/opening`)
@@ -80,7 +80,7 @@ test('details not collected for a past meeting cause no breach, and the next mee
   await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'assent', text: 'รับรอง'})
   await postAcceptedForm(t, secretary, `${next}/ending`)
   const confirmations = (await outcomes()).filter(({ruleId}) => ruleId.endsWith('minutes-confirmed-next-meeting'))
-  t.deepEqual(confirmations.map(({outcome}) => outcome).sort(), ['met', 'not-applicable', 'undecided'])
+  t.deepEqual(confirmations.map(({outcome}) => outcome).sort(), ['met', 'not-applicable'])
   t.is((await secretary.post(`${past}/withdrawal`, {reason, version: '1'})).status, 409)
 })
 
@@ -125,14 +125,14 @@ test('correcting a past meeting’s date, number and wording updates the resolut
 test('withdrawing a past meeting removes its tasks, compliance results and agenda items, and makes its number available again', async (t) => {
   const {deps, secretary, recorded, page, plan, confirms, outcomes} = await office(t)
   await recorded({number: '2', doneOn: '4/1/2570', 'who-1': '', 'dueOn-1': ''})
-  const before = (await outcomes()).length
   const past = await recorded()
   const next = await plan()
-  await outcomes()
+  const hasResults = async () => (await outcomes()).some(({subjectId}) => past.endsWith(subjectId))
+  t.true(await hasResults())
   t.is(await postAcceptedForm(t, secretary, `${past}/withdrawal`, {reason, version: '1'}), '/meetings')
   t.deepEqual(await confirms(next), ['รับรองรายงานการประชุม ครั้งที่ 2/2570'])
   t.deepEqual((await page('/resolutions/tasks')).items, [])
-  t.is((await outcomes()).length, before)
+  t.false(await hasResults())
   t.is((await deps.db.selectFrom('file').select('id').execute()).length, 1)
   const again = await recorded()
   const [{id}] = (await page('/resolutions')).items

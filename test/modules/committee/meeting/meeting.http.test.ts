@@ -134,7 +134,7 @@ test('postponing a meeting after the invitation issues a new notice, keeps the a
   t.like(seen.notices, [{title: 'เลื่อนจากวันที่ 25 มกราคม พ.ศ. 2570', text: 'ประธานติดราชการด่วน'}])
   const invitation = (await secretary.get(`${meeting}/invitation`)).text
   t.regex(invitation, /ขอเลื่อนการประชุม[\s\S]*25 มกราคม[\s\S]*เนื่องจากประธานติดราชการด่วน จึงขอเลื่อนการประชุมเป็นวันที่ 1 กุมภาพันธ์/)
-  t.regex((await member.get(meeting)).text, /เลื่อนประชุม[\s\S]*ประธานติดราชการด่วน/, 'and why')
+  t.regex((await member.get(meeting)).text, /เลื่อนจากวันที่[\s\S]*ประธานติดราชการด่วน/, 'and why')
   t.regex((await member.get('/')).text, /ตอบรับการประชุม(?:(?!href=).)*1 ก\.พ\. 2570/s)
   t.like((await secretary.getJson('/')).json().coming.rows, [{label: 'เข้าประชุม', on: '2027-02-01', href: meeting}])
 })

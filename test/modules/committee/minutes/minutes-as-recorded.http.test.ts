@@ -76,7 +76,7 @@ test('the minutes print a resolution only for items on which the meeting decided
   const [deferred, short, unopened, withdrawn] = parts[3].items
   t.deepEqual(parts[0].items[0].resolution, [])
   t.deepEqual(deferred.resolution, ['ให้นำเรื่องนี้เสนอที่ประชุมครั้งต่อไป'])
-  t.regex(short.paragraphs.join(), /ไม่ครบองค์ประชุม: อยู่ 2 จากผู้มีสิทธิ 6.*ไม่ได้มีมติ/)
+  t.regex(short.paragraphs.join(), /2 คน จากผู้มีสิทธิ 6 คน จึงไม่ครบองค์ประชุม.*ไม่ได้มีมติ/)
   t.regex(unopened.paragraphs.join(), /ไม่ได้นำขึ้นพิจารณา/)
   t.notRegex(unopened.paragraphs.join(), /ออกจากห้อง/)
   t.is(withdrawn.title, '4.4 (ถอนเรื่อง)')
@@ -100,11 +100,12 @@ test('minutes include proposals, who presided, the order of items, departures, g
   await post(`${items[0]}/resolution`, {way: 'by-name', text: motionText, ...choices})
   at('09:45')
   const {present, course, parts} = await end()
-  t.regex(present[0], /^นายสมชาย ใจดี – ปลัดจังหวัด – ประธาน.*\(ออกจากห้องประชุมเวลา 09\.35 น\.\)$/)
-  t.regex(course.join(), /ประธานในที่ประชุม: นายสมชาย.* ครบองค์ประชุม: อยู่ 6.*4\.2, 4\.1/)
-  t.regex(parts[3].items[0].paragraphs.join(), /ข้อเสนอ: อนุมัติให้ย้าย.*สมชาย.*สำหรับเรื่องนี้: นายปิติ/)
-  t.regex(parts[3].items[0].resolution.join(), /เรียกชื่อ.*ไม่เห็นชอบ: นายมานะ/)
-  t.regex(parts[3].items[1].paragraphs.join(), /สำหรับเรื่องนี้: นางสาวมาลี/)
+  t.regex(present[0], /^นายสมชาย ใจดี – ปลัดจังหวัด – ประธาน.*\(ออกจากห้องประชุมเวลา 09\.35 น\. ไม่ได้ร่วมพิจารณาเรื่องใด\)$/)
+  t.notRegex(parts[3].items[0].paragraphs.join(), /สมชาย/, 'an early departure is stated once')
+  t.regex(course.join(), /นายสมชาย \S+ เป็นประธานในที่ประชุม.*อยู่ในที่ประชุม 6 คน.*จึงครบองค์ประชุม.*4\.2, 4\.1/)
+  t.regex(parts[3].items[0].paragraphs.join(), /ข้อเสนอ อนุมัติให้ย้าย.*นายปิติ \S+ เป็นประธานในที่ประชุมสำหรับเรื่องนี้/)
+  t.regex(parts[3].items[0].resolution.join(), /เรียกชื่อ.*ผู้ไม่เห็นชอบ ได้แก่ นายมานะ/)
+  t.regex(parts[3].items[1].paragraphs.join(), /นางสาวมาลี[^,"]* เป็นประธานในที่ประชุมสำหรับเรื่องนี้/)
   for (const guests of ['นายผิด', 'นายแขก นิติกร']) await edit(`${meeting}/minutes/edit`, {guests, takenBy: 'เลขา'})
   t.deepEqual((await minutes()).attending, ['นายแขก นิติกร'])
   const word = await fetch(`${secretary.url}${meeting}/minutes/print?as=word`, {
@@ -119,9 +120,12 @@ test('minutes include proposals, who presided, the order of items, departures, g
   t.regex((await secretary.post(record, absent)).text, /โปรดเลือกกรรมการที่อยู่ในห้องประชุม/)
   await edit(record, hours)
   t.is((await minutes()).present[0], present[0])
-  t.regex(JSON.stringify((await minutes()).parts), /สำหรับเรื่องนี้: นางชูใจ.*สำหรับเรื่องนี้: นางสาวมาลี/)
+  t.regex(
+    JSON.stringify((await minutes()).parts),
+    /นางชูใจ[^,"]* เป็นประธานในที่ประชุมสำหรับเรื่องนี้.*นางสาวมาลี[^,"]* เป็นประธานในที่ประชุมสำหรับเรื่องนี้/,
+  )
   await edit(record, {opened: '07:00', ended: '08:00', came, stayed: came[1]})
-  t.regex((await minutes()).present[0], /\(ออกจากห้องประชุมระหว่างการประชุม\)/, 'no hour is invented')
+  t.regex((await minutes()).present[0], /\(ออกจากห้องประชุมระหว่างการประชุม [^\d]*\)/, 'no hour is invented')
   t.notRegex((await minutes()).present[1], /ออกจากห้อง/)
 })
 

@@ -134,7 +134,7 @@ test('a defeated motion is printed before its vote count, and the decision after
   const {secretary, meeting, item, post, end, html, idOf} = await sitting(t)
   const path = `${item}/resolution`
   const vote = {...lost, instead: 'ไม่อนุมัติ'}
-  const order = /ย้ายนายดำ[\s\S]{1,120}: ไม่ผ่าน[\s\S]{1,60}และมีมติว่า ไม่อนุมัติ/
+  const order = /ย้ายนายดำ[\s\S]{1,120}ไม่เห็นชอบ \d เสียง[\s\S]{1,60}และมีมติว่า ไม่อนุมัติ/
   t.regex((await secretary.post(path, {...vote, confirmed: 'none'})).text, order)
   for (const text of ['ให้ยกคำขอ', 'ให้ระงับการย้าย']) t.is((await secretary.post(path, {...lost, text})).status, 422)
   await post(path, vote)
@@ -150,10 +150,13 @@ test('members who voted for a defeated motion are treated as dissenting from the
   const choices = Object.fromEntries(ids.map((id, nth) => [`choice-${id}`, nth < 2 ? 'for' : 'against']))
   const vote = {way: 'by-name', text: motionText, ...choices}
   await post(`${item}/resolution`, vote)
+  t.like(await facts(), {dissentersWithoutReason: undefined})
+  t.is((await secretary.post(`${item}/dissents`, {memberId: ids[0] ?? ''})).status, 422)
+  for (const memberId of ids.slice(0, 2)) await post(`${item}/dissents`, {memberId, withoutReason: 'yes'})
   t.like(await facts(), {dissentersWithoutReason: 2})
   t.is((await secretary.post(`${item}/dissents`, {memberId: ids[5] ?? '', reason: 'เร็วไป'})).status, 422)
   for (const memberId of ids.slice(0, 2)) await post(`${item}/dissents`, {memberId, reason: 'ควรย้าย'})
-  t.regex(JSON.stringify(await end()), /มีความเห็นแย้ง: ควรย้าย/)
+  t.regex(JSON.stringify(await end()), /มีความเห็นแย้งว่า ควรย้าย/)
   await edit(`${item}/vote`, vote)
   t.like(await facts(), {dissentersWithoutReason: 0})
 })
@@ -162,7 +165,7 @@ test('ending a meeting closes an open announcement item, and the minutes name th
   const {secretary, meeting, item, member, end, read} = await sitting(t, [agendaItemInput({part: '1'})])
   for (const nth of [0, 1]) await member('departures', nth)
   await member('presider', 2)
-  t.regex((await end()).parts[0].items[0].paragraphs.join(), /สำหรับเรื่องนี้: นางสาวมาลี/)
+  t.regex((await end()).parts[0].items[0].paragraphs.join(), /นางสาวมาลี รักไทย เป็นประธานในที่ประชุมสำหรับเรื่องนี้/)
   t.is((await read(item)).badge.label, 'เลื่อนไปครั้งหน้า')
   const word = await fetch(`${secretary.url}${meeting}/minutes/print?as=word`, {
     headers: {cookie: secretary.cookie ?? ''},

@@ -22,5 +22,5 @@ test('minutes are due at the next meeting, so they are not overdue when their ow
   })
   t.like(await outcome(), {outcome: 'due', dueOn: '2027-02-26'})
   const [facts] = await meetingRuleSubject.facts(deps, {ids: [id]}, null)
-  t.like(facts?.facts, {nextMeetingHeldOn: null, nextMeetingPlannedOn: '2027-02-26', absentWithoutReason: 1})
+  t.like(facts?.facts, {nextMeetingHeldOn: null, nextMeetingPlannedOn: '2027-02-26', absentWithoutReason: undefined})
 })

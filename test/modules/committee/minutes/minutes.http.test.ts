@@ -69,8 +69,8 @@ test('minutes approved with corrections stay unconfirmed until they are correcte
   const {next, confirming} = await nextMeeting(t, office)
   await postAcceptedForm(t, secretary, `${confirming}/resolution`, {...assent, corrected: 'yes'})
   t.is((await secretary.getJson(minutes)).json().badge.label, 'ส่งให้กรรมการแล้ว')
-  t.is((await secretary.getJson(`${next}/room`)).json().items[0].confirm, minutes)
-  t.is((await secretary.getJson(next)).json().agenda[1].items[0].confirm, minutes)
+  t.is((await secretary.getJson(`${next}/room`)).json().items[0].confirm, `${meeting}/proceedings`)
+  t.is((await secretary.getJson(next)).json().agenda[1].items[0].confirm, `${meeting}/proceedings`)
   t.is((await members[0]?.client.getJson(next))?.json().agenda[1].items[0].confirm, null, 'the secretary’s affair')
 })
 

@@ -56,7 +56,7 @@ test('an overdue finding can be proposed to a committee, which sees only what wa
   t.regex(offer.background, /ให้เรียกใบสำคัญและเรียกเงินคืน/)
   t.notRegex(JSON.stringify(offer), /ผู้เบิกไม่ทราบระเบียบ|12 รายการ/, 'cause and evidence stay with the audit')
   t.regex((await secretary.client.get('/')).text, /บรรจุเรื่องเข้าวาระการประชุม/)
-  t.is((await secretary.client.get(offer.place)).status, 409, 'no meeting lies ahead')
+  t.is((await secretary.client.get(offer.place)).status, 303, 'no meeting lies ahead')
   const meeting = await postAcceptedForm(t, secretary.client, '/meetings', {
     ...meetingOf(committeeId),
     heldOn: '20/4/2570',
@@ -126,6 +126,7 @@ test('putting a draft order on an agenda recuses the members named in it, and th
   const read = panelIn((await hr.getJson(order)).json())
   t.like(read?.items[0], {text: 'เห็นชอบให้ออกคำสั่ง', badge: {label: 'ผ่าน'}})
 
+  t.true((await hr.get('/')).text.includes(read?.cite ?? '-'), 'citing the resolution is a task')
   const citation = await hr.get(read?.cite ?? '')
   t.deepEqual(await listHtmlValidationErrors(citation.text), [])
   const {id: resolutionId} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()

@@ -57,8 +57,8 @@ test('a page number is parsed with Thai or Arabic digits, a prefix or a letter s
 
 test('the viewer shows the pack’s page numbers and jumps to a page, or explains why the page is unavailable', async (t) => {
   const {deps, secretary, member, recused, meeting, first, secret, last, paper, secretPaper} = await numbered(t)
-  t.regex((await member.client.get(meeting)).text, /ไปที่หน้า.*หน้า 3–4.*หน้า 5–5ก/s)
-  t.regex((await member.client.get(first)).text, /ไปที่หน้า.*หน้า 3–4.*หน้า 5<.*หน้า 5ก</s)
+  t.regex((await member.client.get(meeting)).text, /หน้า 3–4.*หน้า 5–5ก.*ไปที่หน้า/s)
+  t.regex((await member.client.get(first)).text, /หน้า 3–4.*ไปที่หน้า.*หน้า 5<.*หน้า 5ก</s)
   t.like(await model(member.client, last), {minutesPages: '11–12', papers: [{sheets: [{label: 'หน้า 1 ของไฟล์'}]}]})
   const go = (page: string, {client} = member) => client.get(`${meeting}/page?number=${encodeURIComponent(page)}`)
   const places = {

@@ -101,6 +101,27 @@ test('the secretary can print a member’s meeting pack, which includes secret p
   t.is((await secretary.post(`${meeting}/pack/paper`, {memberId: recused.accountId})).status, 422)
 })
 
+test('one form registers the paper packs of all members, and leads to a PDF for each', async (t) => {
+  const {secretary, members, recused, meeting, pack, secret} = await setUpMeetingWithEnclosures(t)
+  const path = `${meeting}/pack/paper`
+  const {options} = (await model(secretary, path)).form.fields.memberId
+  t.true(options.every(({selected}: {selected: boolean}) => selected))
+  const memberId = members.map(({id}) => id)
+  for (const wrong of [[], [...memberId, 'x']]) t.is((await secretary.post(path, {memberId: wrong})).status, 422)
+  const page = (await secretary.post(path, {memberId})).location ?? ''
+  t.is(page, `${meeting}/pack?seats=1111`, 'short enough to be stored for a large committee')
+  t.deepEqual(
+    (await model(secretary, page)).copies.map(({file}: {file: string}) => file),
+    memberId.map((id) => `${pack}?member=${id}`),
+  )
+  t.deepEqual(
+    (await model(secretary, secret)).copies.rows.map(({name}: {name: string}) => name),
+    members.filter((each) => each !== recused).map(({name}) => name),
+  )
+  t.is((await recused.client.get(page)).status, 403)
+  t.is((await secretary.get(page.replace('/pack', '/pack.pdf'))).status, 404)
+})
+
 test('a password-protected or corrupt PDF is reported on upload and only listed in the pack; a picture is merged and a Word file is attached', async (t) => {
   const {deps, secretary, member, last, secret, pack} = await setUpMeetingWithEnclosures(t)
   const locked = {field: 'files', name: 'ล็อก.pdf', bytes: await buildTestPdf(['ก'], {userPassword: 'x'})}

@@ -45,16 +45,17 @@ test('one submission records twelve items and drafts minutes with the entered ti
   t.is(where, 'ณ ห้องประชุมภูผาเทิบ และผ่านสื่ออิเล็กทรอนิกส์')
   t.deepEqual(
     present.map((line: string) => /\((.*)\)$/.exec(line)?.[1]),
-    [undefined, undefined, undefined, 'ผ่านสื่ออิเล็กทรอนิกส์', 'เข้าห้องประชุมเวลา 10.05 น.'],
+    [undefined, undefined, undefined, 'ผ่านสื่ออิเล็กทรอนิกส์', 'เข้าห้องประชุมเวลา 10.05 น. ตั้งแต่เรื่องที่ 4.3'],
   )
   t.regex(absent.join(), /มานะ.*\(ติดราชการ\)/)
   t.deepEqual(attending, ['นายแขก นิติกร'])
-  t.regex(course.join(), /อยู่ 4 จากผู้มีสิทธิ 6/)
+  t.regex(course.join(), /4 คน จากผู้มีสิทธิ 6/)
   t.notRegex(course.join(), /ตามลำดับ/)
   const [first, skipped, voted, resolved] = parts[3].items
-  t.regex(first.paragraphs.join(), /ไม่อยู่ในห้องประชุม.*ชูใจ/)
+  t.notRegex(first.paragraphs.join(), /ชูใจ/, 'a late arrival is stated once')
+  t.notRegex([...course, ...voted.paragraphs, ...voted.resolution].join(), /: /, 'minutes have no labels of a screen')
   t.regex(skipped.paragraphs.join(), /ไม่ได้นำขึ้นพิจารณา/)
-  t.regex([...voted.paragraphs, ...voted.resolution].join(), /อภิปรายกว้างขวาง.*เห็นชอบ 4.*ไม่เห็นชอบ: นางสาวมาลี/)
+  t.regex([...voted.paragraphs, ...voted.resolution].join(), /อภิปรายกว้างขวาง.*เห็นชอบ 4.*ผู้ไม่เห็นชอบ ได้แก่ นางสาวมาลี/)
   t.is(resolved.resolution[0], 'เห็นชอบตามที่เสนอ')
 })
 
@@ -90,7 +91,7 @@ test('proceedings with a lost quorum and a voter who has a conflict of interest 
   const asked = (await submit({...typed, confirmed: 'none'})).text
   t.regex(asked, /เรื่องที่ 4\.1: ไม่ครบองค์ประชุม[\s\S]*เรื่องที่ 4\.2: นายมานะ อดทน มีส่วนได้เสีย/)
   await record({...typed, confirmed: /name="confirmed" value="(\w+)"/.exec(asked)?.[1]})
-  t.regex((await minutes()).parts[3].items[0].paragraphs.join(), /ไม่ครบองค์ประชุม: อยู่ 2/)
+  t.regex((await minutes()).parts[3].items[0].paragraphs.join(), /2 คน จาก.*ไม่ครบองค์ประชุม/)
   t.deepEqual(await deps.db.selectFrom('resolution').select(['present', 'conflicted']).orderBy('itemId').execute(), [
     {present: 2, conflicted: 0},
     {present: 6, conflicted: 1},
@@ -296,7 +297,7 @@ test('using the live meeting page after the meeting date does not put the order 
   const {course, present, parts} = await minutes()
   t.notRegex(course.join(), /ตามลำดับ/)
   t.notRegex(present.join(), /ห้องประชุม/)
-  t.regex(parts[3].items[2].paragraphs.join(), /ไม่อยู่ในห้องประชุม.*ปิติ/)
+  t.regex(parts[3].items[2].paragraphs.join(), /ปิติ.*ไม่อยู่ในห้องประชุม/)
   t.notRegex(parts[3].items[1].paragraphs.join(), /ไม่ได้นำขึ้นพิจารณา/)
 })
 
@@ -310,8 +311,8 @@ test('when the presiding vice-chair is recused from an item, another member can 
   await member('presider', 2)
   for (const item of items) await post(`${item}/resolution`, {way: 'assent', text: 'เห็นชอบ'})
   const {course, parts} = await end()
-  t.regex(course.join(), /ประธานในที่ประชุม: นายวีระ/)
-  t.regex(parts[3].items[0].paragraphs.join(), /สำหรับเรื่องนี้: นางสาวมาลี/)
+  t.regex(course.join(), /นายวีระ \S+ เป็นประธานในที่ประชุม/)
+  t.regex(parts[3].items[0].paragraphs.join(), /นางสาวมาลี รักไทย เป็นประธานในที่ประชุมสำหรับเรื่องนี้/)
   t.notRegex(parts[3].items[1].paragraphs.join(), /สำหรับเรื่องนี้/)
 })
 
@@ -321,7 +322,7 @@ test('an agenda item that was only acknowledged keeps that outcome when it gets 
   await post(`${items[0]}/tasks`, {what: 'รายงานผล', who: 'สำนักงานจังหวัด'})
   t.like(await readProceedingsDefaults(secretary, meeting), proceedingsRowInput(items[0], {outcome: 'noted'}))
   await record({ended: '12.00', ...proceedingsRowInput(items[0], {text: 'ข้อความที่ซ่อนอยู่'})})
-  t.deepEqual((await minutes()).parts[3].items[0].resolution, ['ที่ประชุมรับทราบ', 'มอบหมาย สำนักงานจังหวัด: รายงานผล'])
+  t.deepEqual((await minutes()).parts[3].items[0].resolution, ['ที่ประชุมรับทราบ', 'มอบหมายให้สำนักงานจังหวัด รายงานผล'])
 })
 
 test('the secretary is asked to confirm if a member left early but is not marked absent from any item, or if a change would delete a dissent', async (t) => {
@@ -330,7 +331,11 @@ test('the secretary is asked to confirm if a member left early but is not marked
   await post(`${items[2]}/dissents`, {memberId: members[3]?.id, reason: 'ข้อมูลไม่พอ'})
   const leftEarly = {confirmed: 'none', ...proceedingsRowInput(members[3]?.id, {left: '11.00'})}
   t.regex((await submit(leftEarly)).text, /นายปิติ ยินดี มาสายหรือกลับก่อน แต่ระบบยังนับ/)
-  const asked = (await submit({...leftEarly, ...absentFromItemInput(items[2], members[3], 'out')})).text
+  const missedVote = {
+    ...absentFromItemInput(items[2], members[3], 'out'),
+    ...proceedingsRowInput(items[2], {abstained: '0'}),
+  }
+  const asked = (await submit({...leftEarly, ...missedVote})).text
   t.regex(asked, /ความเห็นแย้งของ นายปิติ ยินดี/)
   t.notRegex(asked, /แต่ระบบยังนับ/)
   await record({...leftEarly, ...absentFromItemInput(items[1], members[3], 'out')})

@@ -80,7 +80,7 @@ test('a defeated motion is shown as defeated in the letter to its party, the min
   await postAcceptedForm(t, secretary, `${item}/opening`)
   await postAcceptedForm(t, secretary, `${item}/resolution`, {way: 'show', for: '2', against: '4', text: motion})
   const defeated = `ไม่เห็นชอบข้อเสนอต่อไปนี้: ${motion}`
-  const vote = 'เห็นชอบ 2 ไม่เห็นชอบ 4 งดออกเสียง 0: ไม่ผ่าน'
+  const vote = 'มีผู้เห็นชอบ 2 เสียง ไม่เห็นชอบ 4 เสียง และไม่มีผู้งดออกเสียง'
 
   const {id} = await deps.db.selectFrom('resolution').select('id').executeTakeFirstOrThrow()
   const written = {concerned: 'ปิติ ยินดี', addressee: 'ปิติ ยินดี', text: 'จึงเรียนมาเพื่อโปรดทราบ', signer: 'ประธาน'}
@@ -97,6 +97,6 @@ test('a defeated motion is shown as defeated in the letter to its party, the min
     const {status, text} = await secretary.get(path)
     t.is(status, 200, path)
     t.true(text.includes(defeated), path)
-    if (path !== '/resolutions') t.true(text.includes(vote), path)
+    if (papers.includes(path)) t.true(text.includes(vote) && !text.includes(': ไม่ผ่าน'), path)
   }
 })

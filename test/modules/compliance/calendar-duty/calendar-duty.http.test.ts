@@ -59,7 +59,7 @@ test('each missed period is a separate breach, which links the responsible role 
     ['risk-plan-yearly', 'control-secretary', ['2027-12-30', '2028-12-30']],
     ['internal-control-report-in-90-days', 'control-secretary', ['2027-12-29', '2028-12-29']],
     ['ethics-report-in-october', 'hr-head', ['2027-10-31', '2028-10-31']],
-    ['gift-policy-yearly', 'hr-head', ['2027-09-30', '2028-09-30']],
+    ['gift-policy-yearly', 'hr-head', ['2028-09-30']],
     ['disclosure-items-published', 'hr-head', ['2027-04-30', '2028-04-30']],
     ['pmqa-submitted', 'hr-head', ['2027-10-31', '2028-10-31']],
     ['agreement-made-yearly', 'hr-head', ['2027-10-31', '2028-10-31']],

@@ -207,6 +207,7 @@ test('the forecast covers an official who serves for only part of the period, an
     enteredOn: '2027-02-01',
     absentSince: '2027-02-02',
     absenceExcused: 0,
+    noDisciplinaryCase: 1,
   })
   for (const [officialId, validFrom, status] of [
     [absent, '2027-01-18', leftServiceStatus],
@@ -286,7 +287,7 @@ test('the forecast job brings a stale forecast up to date, even if it was made t
 
 test('the forecast can be extended on request, up to one year ahead', async (t) => {
   const {deps, hr, model, treasury} = await setUpComplianceOffice(t)
-  await insertCompliantOfficial(deps, treasury, {absentSince: '2027-06-01', absenceExcused: 0})
+  await insertCompliantOfficial(deps, treasury, {absentSince: '2027-06-01', absenceExcused: 0, noDisciplinaryCase: 1})
   for (const until of ['2027-01-15', '2028-01-17', 'พรุ่งนี้เช้า']) {
     t.is((await hr.getJson(`${path}?until=${until}`)).status, 422)
     t.regex((await hr.get(`${path}?until=${until}`)).text, /aria-invalid/)
@@ -303,7 +304,7 @@ test('the forecast can be extended on request, up to one year ahead', async (t) 
 test('an interrupted check resumes where it stopped and includes changes made meanwhile; a forecast covers all batches', async (t) => {
   const {deps, treasury, absent, outcome} = await setUpComplianceOffice(t)
   for (let made = 1; made < 260; made++)
-    await insertCompliantOfficial(deps, treasury, {absentSince: '2027-01-05', absenceExcused: 0})
+    await insertCompliantOfficial(deps, treasury, {absentSince: '2027-01-05', absenceExcused: 0, noDisciplinaryCase: 1})
   t.is((await calculateBreachForecast(deps, '2027-01-20')).length, 260)
   const stop = new AbortController()
   const first = await runComplianceCheck(deps, {full: true, signal: stop.signal, onProgress: () => stop.abort()})

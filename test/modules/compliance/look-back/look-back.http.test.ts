@@ -9,7 +9,7 @@ const path = '/compliance/look-back'
 
 test('the look-back page compares a past date’s results as stored at the time with results recalculated from today’s records', async (t) => {
   const {deps, hr, as, model, treasury, province} = await setUpComplianceOffice(t)
-  const away = {absentSince: '2026-12-01', absenceExcused: 0}
+  const away = {absentSince: '2026-12-01', absenceExcused: 0, noDisciplinaryCase: 1}
   const excused = await insertCompliantOfficial(deps, treasury, away)
   const still = await insertCompliantOfficial(deps, treasury, away)
   await runComplianceCheck(depsWithToday(deps, '2027-01-10'))

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import {findRootUnitId, runComplianceCheck} from '#modules/compliance'
+import {loadCheckState} from '#modules/compliance/check.store.ts'
 import type {StatementLine} from '#modules/compliance/statement/statement.ts'
 import {runJobs} from '#services/jobs'
 import {type Client, serve} from '../../../support/app.ts'
@@ -194,4 +195,16 @@ test('a breach that disappears because a rule’s parameter was relaxed is liste
     await runComplianceCheck(deps)
   }
   t.regex((await removedFor(keeper)).at(-1).cause, /ตัวเลขของเกณฑ์ \(ผู้แก้ไขล่าสุด/)
+})
+
+test('the first check of a release rechecks results under unchanged rules, and names the release as the cause', async (t) => {
+  const {deps, late, governor} = await officeInBreach(t)
+  await runComplianceCheck(deps)
+  // The new release reads other facts from the record, which nobody has edited.
+  await deps.db.updateTable('official').set({onProbationSince: null}).where('id', '=', late).execute()
+  const law = JSON.stringify({...(await loadCheckState(deps.db)).law, release: 'earlier'})
+  await deps.db.updateTable('checkState').set({law}).execute()
+  await runComplianceCheck(deps)
+  t.regex((await removedFor(governor))[0]?.cause ?? '', /มากับโปรแกรม/)
+  t.deepEqual(await readOpenAlertTexts(governor), [])
 })

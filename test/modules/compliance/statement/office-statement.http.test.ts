@@ -268,7 +268,7 @@ test('a long absence and its disciplinary case count only in the secret annex', 
   const {deps, head, governor, accused, save, propose} = await office(t)
   const edition = await save(begin)
   const before = await read(head, `${edition}/print`)
-  await changeOfficial(deps, accused.officialId, {absentSince: '2026-11-01', absenceExcused: 0})
+  await changeOfficial(deps, accused.officialId, {absentSince: '2026-11-01', absenceExcused: 0, noDisciplinaryCase: 1})
   await runComplianceCheck(deps)
   t.deepEqual(await read(head, `${edition}/print`), before)
   const request = await propose(edition)

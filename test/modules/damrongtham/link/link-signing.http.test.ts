@@ -1,5 +1,5 @@
 import test, {type ExecutionContext} from 'ava'
-import {referralApprovalKind} from '#modules/damrongtham/link/letter.paper.ts'
+import {referralApprovalKind} from '#modules/damrongtham/link/letter.proposal.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../../support/modules/damrongtham/links.ts'
 import {createLetterEditingActions} from '../../../support/modules/damrongtham/rewording.ts'
 import {buildNamedPdfUpload} from '../../../support/services/stored-files.ts'

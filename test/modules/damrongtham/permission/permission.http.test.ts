@@ -93,19 +93,20 @@ test('when a rule counts working days, the task and the compliance result have t
   t.is((await loadServiceCounterTaskDeadlines(deps, office, 'permission.due.')).delay, '2027-04-22')
 })
 
-test('after twelve weeks without explaining a permit’s delay, each letter fulfils only one of the missed weekly explanations', async (t) => {
+test('after twelve weeks without explaining a permit’s delay, one letter is late for the first week and settles the others as missed', async (t) => {
   const {first, on} = await counter(t)
   const at = await (await on('2027-03-01')).take(`${first}/request`, {...applicant, receivedOn: '1/3/2570'})
-  const {deps, take} = await on('2027-06-10')
+  const {deps, take, dues} = await on('2027-06-10')
   const states = async () =>
     (await checkAndListRuleResults({deps}, 'public-sector-development/permission-delay-explained')).map(
       ({state}) => state,
     )
   await take(`${at}/delay`, {why: 'รอตรวจสถานที่', explainedOn: '8/6/2570'})
-  t.deepEqual(await states(), ['late', ...Array(10).fill('open'), 'due'])
+  t.deepEqual(await states(), ['late', ...Array(10).fill('past'), 'due'])
+  t.is((await dues()).delay, '2027-06-15')
   await take(`${at}/delay`, {why: 'รอลงนาม', explainedOn: '9/6/2570'})
   await take(`${at}/decision`, {decision: 'granted', decidedOn: '10/6/2570'})
-  t.deepEqual(await states(), ['late', 'late', ...Array(9).fill('past')])
+  t.deepEqual(await states(), ['late', ...Array(10).fill('past'), 'met'])
 })
 
 test('an applicant can be asked only for the documents listed as missing at receipt, and a later version of the citizens’ manual does not affect the application', async (t) => {

@@ -169,6 +169,8 @@ test('auditors see counts by agency and topic, including on the risk pages, but 
   ])
   for (const page of ['/audit/risk', '/audit/risk/grid'])
     t.regex((await auditor.get(page)).text, /id="centre-matters".*ที่ทำการปกครองอำเภอดอนตาล/s)
+  const pastYear = (await auditor.get('/audit/risk?year=2569')).text
+  t.regex(pastYear, /id="centre-matters".*ไม่มีเรื่องที่ส่งต่อให้หน่วยงานตั้งแต่ 1 ต[^<]*2567 ถึง 30 ก[^<]*2569/s)
   for (const page of [first.address, '/damrongtham/reports']) t.is((await auditor.get(page)).status, 404)
 })
 

@@ -1,12 +1,14 @@
 import test, {type ExecutionContext} from 'ava'
 import {modules} from '#app/modules.ts'
 import {evaluateRule} from '#core/rules/engine/evaluate.ts'
+import {newId} from '#lib'
+import {runComplianceCheck} from '#modules/compliance'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance/catalogue.ts'
 import type {DocketStepDetails, InquiryMember} from '#modules/integrity/docket/details.ts'
 import {assignPersonToDocket} from '#modules/integrity/docket/guard.ts'
 import {lockDocket} from '#modules/integrity/docket/lock.ts'
 import {calculateDeemedServiceDate} from '#modules/integrity/step/serving.ts'
-import {summariseAsOneLine, summariseOverdueDeadlines} from '#services/tasks'
+import {collectTasks, summariseAsOneLine, summariseOverdueDeadlines} from '#services/tasks'
 import {buildDefaultHolidayCalendar} from '#thai'
 import type {Client} from '../../../support/app.ts'
 import {countQueries} from '../../../support/databases/queries.ts'
@@ -251,7 +253,7 @@ test('My work lists the user’s own case deadlines, identified only by referenc
   await inquiry.inquired(true, '2027-01-11')
   t.deepEqual(await work(investigator), [`ประชุมคณะกรรมการครั้งแรก ${inquiry.address}`])
   const owed = [`กลั่นกรองเรื่อง ${fresh.address}`, `ตอบผู้ร้องหรือแจ้งความคืบหน้า ${fresh.address}`]
-  t.deepEqual(await work(head), owed)
+  t.deepEqual(await work(head), ['กลั่นกรองเรื่องร้องเรียนใหม่ /integrity/complaints', ...owed])
   t.deepEqual((await work(officer)).slice(0, 2), owed)
   t.deepEqual([...(await work(governor)), ...(await work(accused))], [])
   t.notRegex((await head.get('/')).text, /จำเลย|เรียกรับเงิน/)
@@ -292,4 +294,57 @@ test('a time limit set by the office applies from its start date, and only limit
       ['2027-01-29', true],
     ],
   )
+})
+
+/** Sets up a complaint of 1 December 2026 whose complainant has had no answer. */
+async function unansweredComplaint(t: ExecutionContext) {
+  const made = await office(t)
+  const {deps, head} = made
+  const {id, put} = await made.docket({receivedOn: '2026-12-01'})
+  const isOnToday = async () => {
+    await runComplianceCheck(deps, {full: true})
+    const tasks = await collectTasks(deps, await loadCallerOfClient(deps, head))
+    return tasks.some(
+      ({label, dueOn}) => label.key === 'deadline.tellComplainant.name' && (dueOn ?? '') < deps.clock.today(),
+    )
+  }
+  return {...made, id, put, isOnToday}
+}
+
+test('an unanswered complaint stays on Today after its case has closed, until the complainant is answered', async (t) => {
+  const {deps, id, put, setDay, isOnToday} = await unansweredComplaint(t)
+  await deps.db
+    .updateTable('docket')
+    .set({state: 'closed-no-accusation', closedOn: '2026-12-10'})
+    .where('id', '=', id)
+    .execute()
+  setDay('2027-03-01')
+  t.true(await isOnToday())
+  await put('told', {what: 'receipt'}, '2027-03-01')
+  t.false(await isOnToday())
+})
+
+test('a docket’s deadline is not overdue while an approved exception covers it', async (t) => {
+  const {deps, id, province: unitId, setDay, isOnToday} = await unansweredComplaint(t)
+  t.true(await isOnToday())
+  const key = {
+    subject: 'complaint',
+    subjectId: id,
+    ruleId: 'prime-minister/complaint-answered-in-15-days',
+    occurrence: '',
+  }
+  const followUpId = newId()
+  await deps.db
+    .insertInto('resultFollowUp')
+    .values({...key, id: followUpId, unitId, fact: 'receivedOn', version: 1})
+    .execute()
+  const texts = {ruleTitle: '-', recordLabel: '-', justification: '-', evidence: '-', recordedByName: '-'}
+  const approval = {state: 'approved', approvedOn: '2027-01-15', untilOn: '2027-01-31'} as const
+  await deps.db
+    .insertInto('resultException')
+    .values({...texts, ...approval, id: newId(), followUpId, unitId, recordedAt: deps.clock.now()})
+    .execute()
+  t.false(await isOnToday())
+  setDay('2027-02-01')
+  t.true(await isOnToday())
 })

@@ -137,7 +137,7 @@ test('the deadline for a gift to a family member runs from when the official lea
   const {official, report, results, live} = await giftOffice(t)
   const family = {receivedOn: '1/11/2569', receiver: 'นางดี ตรงดี', relation: 'มารดา'}
   const {address: path, send} = await report(official, family)
-  t.like(await results(), [{outcome: 'breached'}])
+  t.like(await results(), [{outcome: 'undecided'}])
   await send(official, 'edit', {...silk, ...family, knownOn: '10/1/2570'})
   t.deepEqual(await results(), [{outcome: 'due', dueOn: '2027-02-14'}])
   const stale = await official.post(`${path}/edit`, {...silk, occasion: 'อีกแท็บ', version: '1'})

@@ -9,6 +9,7 @@ import {listInvalidFields} from '../../../support/modules/integrity/dockets.ts'
 import {setUpDisciplinaryInquiryOffice} from '../../../support/modules/integrity/inquiries.ts'
 import {
   offenceInput,
+  salaryDeductionInput,
   setUpDisciplinaryDecisionOffice,
   suspensionInput,
 } from '../../../support/services/disciplinary-decisions.ts'
@@ -95,6 +96,38 @@ once(
     await acceptsEarlierText(t, deps, /ลงโทษไล่ (นายผิด วินัยจริง) ออกจากราชการ/, 'ลงโทษไล่ออกจากราชการ $1')
   },
 )
+
+for (const [kind, fields] of [
+  ['amended', {was: 'ผู้รับจ้าง', reads: 'ผู้ขาย'}],
+  ['revoked', {}],
+] as const)
+  once(
+    `a penalty is ${kind} by an order that names the official and the power, unless it was submitted without them`,
+    async (t) => {
+      const {deps, minor} = await setUpDisciplinaryDecisionOffice(t)
+      const {take, send, sign, page, paper} = await minor()
+      await take('penalty-ordered', salaryDeductionInput)
+      await send(kind, {step: (await page()).steps[0].id, words: 'พิมพ์ผิด', ...fields})
+      await acceptsEarlierText(t, deps, /ซึ่งมีผลต่อ .*? (?=นั้น")|อาศัยอำนาจตามความใน .*?\) /g, '')
+      t.is((await sign()).status, 200)
+      t.regex(await paper(), /ซึ่งมีผลต่อ นายผิด วินัยจริง ตำแหน่ง.*อาศัยอำนาจตามความใน \.+ \(ระบุมาตราและกฎหมายที่ให้อำนาจ\) จึง/)
+    },
+  )
+
+once('a grievance decision states the further remedy, unless it was submitted without it', async (t) => {
+  const {deps, docket, officer} = await setUpDisciplinaryDecisionOffice(t)
+  const {put, send, sign, page} = await docket({kind: 'grievance'}, [])
+  await put('grievance-filed', {causeKnownOn: '2026-09-20'}, '2026-10-01')
+  await send('grievance-decided', {outcome: 'dismissed', words: 'ไม่มีหลักฐาน'})
+  await acceptsEarlierText(
+    t,
+    deps,
+    /,{"kind":"text","text":"(จึงวินิจฉัย[^"]*)"}],"closing":"หากผู้ร้องทุกข์[^"]*"/,
+    '],"closing":"$1"',
+  )
+  t.is((await sign()).status, 200)
+  t.regex((await officer.get((await page()).steps[0].paper)).text, /ไม่เห็นด้วยกับคำวินิจฉัยนี้ มีสิทธิโต้แย้งต่อ.*ระบุกฎหมายและมาตรา/)
+})
 
 once(
   'in a case that needed no inquiry, the letter to the committee states the accusation or else refers to the case file',

@@ -25,7 +25,6 @@ const fixedPapers = [
   'order-served',
   'meeting',
   'statement',
-  'charged',
   'heard',
   'penalty-served',
   'hand-over-received',
@@ -72,7 +71,8 @@ for (const [name, story] of Object.entries(caseStepScenarios))
           .where('kind', '=', kind)
           .orderBy('id', 'desc')
           .executeTakeFirstOrThrow()
-        if (paper === null || fixedPapers.includes(kind)) continue
+        const isCommitteeCharge = kind === 'charged' && paper?.includes('คณะกรรมการสอบสวนจึงแจ้ง')
+        if (paper === null || fixedPapers.includes(kind) || isCommitteeCharge) continue
         const editor = editDocumentWordingPath('docket-paper', id)
         t.is((await outsider.get(editor)).status, 404, kind)
         t.is((await submitEditedWording(officer, editor, withSentence, {asDefault: 'on'})).status, 303, kind)

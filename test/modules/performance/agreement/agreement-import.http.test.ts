@@ -76,3 +76,12 @@ test('importing a period’s results does not overwrite a result that was report
   const broken = {field: 'file', name: 'x.xlsx', bytes: Buffer.from('not a workbook')}
   t.is((await clerk.client.upload(path, {}, broken)).status, 422)
 })
+
+test('an unknown word as the result of a yes-or-no indicator is answered with the accepted words', async (t) => {
+  const {clerk, signed} = await setUpAgreementOffice(t, april)
+  const workbook = await file(['ตัวชี้วัด', 'ผล'], [[agreementIndicatorInputs[2]?.name ?? '', 'เกือบ']])
+  const {location} = await clerk.client.upload(`${await signed()}/imports/6`, {}, workbook)
+  t.deepEqual((await readAgreementPage(clerk, location ?? '')).items[0].problems, [
+    'ผลการดำเนินงาน: ใช้คำใดคำหนึ่งต่อไปนี้: ใช่, ไม่ใช่',
+  ])
+})

@@ -14,6 +14,7 @@ import {
   setUpAgreementResultsOffice,
 } from '../../../support/modules/performance/period-results.ts'
 import {listHtmlValidationErrors} from '../../../support/pages/html.ts'
+import {deputyName, insertDeputyWithMandates} from '../../../support/services/deputy.ts'
 import {signRequestOnScreen} from '../../../support/services/paper-office.ts'
 import {setToday} from '../../../sweeps/duties/scenarios.ts'
 
@@ -242,3 +243,12 @@ test('after approval, the agency’s Today page links to its result notice, and 
   setToday(deps, '2028-02-01')
   t.false(await isNotified())
 })
+
+for (const kind of [null, 'delegated', 'acting-for'] as const)
+  test(`under the mandate ${kind}, a draft result notice names the usual signer, and a signed one the real signer`, async (t) => {
+    const {deps, approve, notice} = await reportedYear(t)
+    if (kind) await insertDeputyWithMandates(deps, {kind})
+    t.is((await notice()).includes(deputyName), kind !== null)
+    t.is(await approve(), 303)
+    t.false((await notice()).includes(deputyName))
+  })

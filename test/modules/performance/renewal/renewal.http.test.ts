@@ -354,10 +354,11 @@ test('a draft agreement labels an acting head as acting, and a report by the nex
   const {makerPost: post} = await partiesOf(office, agency)
   const acting = {makerName: 'นางแทน ทำการ', makerPost: `นักวิชาการคลัง รักษาราชการแทน ${post}`}
   t.like(await partiesOf(office, await draftOf(treasury)), acting)
+  const signer = async () => (await readAgreementPage(hr, `${agency}/reports/6/print`)).signer
+  t.deepEqual(await signer(), {name: acting.makerName, post: acting.makerPost})
   await deps.db.updateTable('agreement').set(acting).execute()
   await deps.db.deleteFrom('mandate').execute()
   await staff('head-of-office', 'หัวหน้าสำนักงาน')
-  const signer = async () => (await readAgreementPage(hr, `${agency}/reports/6/print`)).signer
   t.regex((await signer()).name, /^\.+$/)
   await staff('unit-head', 'นายใหม่ มาแทน', {unitId})
   t.deepEqual(await signer(), {name: 'นายใหม่ มาแทน', post})

@@ -1,5 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Role} from '#core'
+import {countUnrenewedContracts} from '#modules/personnel/contract/contract.store.ts'
 import {addMonths} from '#thai'
 import {serve, testDay, testDeps} from '../../../support/app.ts'
 import {countQueries} from '../../../support/databases/queries.ts'
@@ -7,6 +8,7 @@ import {insertOfficialFromForm} from '../../../support/modules/personnel/officia
 import {treasuryOfficeName} from '../../../support/modules/personnel/personnel-file.ts'
 import {insertExampleUnits} from '../../../support/modules/personnel/province.ts'
 import {createTestPerson} from '../../../support/people.ts'
+import {loadCallerOfClient} from '../../../support/services/tasks.ts'
 
 const path = '/personnel/officials/contracts'
 const employee = {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: ''}
@@ -63,7 +65,7 @@ test('the list of expiring contracts covers exactly the next six months, with ex
 })
 
 test('a contract that has a successor is not listed as expiring, and a pending renewal order is linked', async (t) => {
-  const {hr, employed} = await house(t)
+  const {deps, hr, employed} = await house(t)
   const renewed = await employed('ต่อแล้ว', '2027-03-31')
   await hr.post(`/personnel/officials/${renewed.id}/entries/contract`, {
     contractNumber: '9/2570',
@@ -79,6 +81,9 @@ test('a contract that has a successor is not listed as expiring, and a pending r
   const page = (await hr.getJson(path)).json()
   t.deepEqual(names(page), ['รอ'])
   t.deepEqual(page.items[0].renewal, {label: 'ร่าง', href: order})
+  const {ability} = await loadCallerOfClient(deps, hr)
+  t.is(await countUnrenewedContracts(deps.db, ability, 'due', '2027-03-31'), 1)
+  t.is(await countUnrenewedContracts(deps.db, ability, 'due', '2027-03-30'), 0)
 })
 
 test('the contract list is empty for users who may not read contracts, and only registrars can export it', async (t) => {

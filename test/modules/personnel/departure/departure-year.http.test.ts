@@ -121,8 +121,9 @@ test('the HR plan counts a retiring official’s position as vacant from the ret
     const id = await insertTestOfficial(deps, treasury, {birthDate, positionNumber})
     await deps.db.updateTable('official').set({positionId: post[0]?.id}).where('id', '=', id).execute()
   }
-  const readPlanOn = (day: string) =>
-    readGeneratedReportLines({...desk, deps: {...deps, clock: {...deps.clock, today: () => day}}}, 'hr-plan', 2570)
+  const readPlanOn = (day: string, year = 2570) =>
+    readGeneratedReportLines({...desk, deps: {...deps, clock: {...deps.clock, today: () => day}}}, 'hr-plan', year)
   t.true((await readPlanOn('2027-09-30'))?.includes('ข้าราชการ | 2 | 2 | 0'))
-  t.true((await readPlanOn('2027-10-01'))?.includes('ข้าราชการ | 2 | 1 | 1'))
+  t.true((await readPlanOn('2027-10-01', 2571))?.includes('ข้าราชการ | 2 | 1 | 1'))
+  t.true((await readPlanOn('2027-10-01'))?.includes('ข้าราชการ | 2 | 2 | 0'), 'the closed year stays as it ended')
 })

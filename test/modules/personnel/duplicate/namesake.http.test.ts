@@ -89,7 +89,7 @@ test('adding a former official offers their old file and a reinstatement order (
   const order = lines.replace(/\/lines.*/, '')
   t.is((await hr.post(`${order}/lines`, {officialId: id, toUnitId: treasury})).status, 303)
   t.regex((await page(`${order}/print`)).opening, /มีคำสั่งให้บรรจุ นายกลับมา \S+ กลับเข้ารับราชการ/)
-  await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
+  await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury, toSalary: '25470'})
   t.is((await file(id))?.status, 'ปฏิบัติราชการ')
   t.false(await offers(id))
 })
@@ -97,7 +97,7 @@ test('adding a former official offers their old file and a reinstatement order (
 test('an order for a returning official is labelled as a reinstatement (บรรจุกลับ) on its page, in lists and in the personnel file', async (t) => {
   const {deps, hr, treasury, page, inForce} = await setUpPersonnelOrderOffice(t)
   const {id} = await insertOfficialFromForm(deps, 2, treasury, left)
-  const order = await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury})
+  const order = await inForce({kind: 'instate'}, {officialId: id, toUnitId: treasury, toSalary: '25470'})
   const {lead, lines} = await page(order)
   const lists = [
     '/personnel/orders',

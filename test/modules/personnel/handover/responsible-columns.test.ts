@@ -18,7 +18,7 @@ const reasons: Record<string, string> = {
     'link_entry.* meeting_reply.* minutes.* minutes_comment.* paper_record.* plan_edition.earlier_by position_import.* ' +
     'removed_breach.* review_note.* risk_opinion.* role_grant.granted_by role_grant.revoked_by sign_off.* ' +
     'traffic_line.* unsealing.* visit_remark.* work_hours.* working_paper.* agenda_offer.account_id ' +
-    'docket_step.details meeting.presider_id paper_comparison.signer register_number.reserved_by resolution_letter.signer',
+    'document_draft.* docket_step.details meeting.presider_id paper_comparison.signer register_number.reserved_by resolution_letter.signer',
   'names the person whom the record is about':
     'accused.* agenda_offer.concerned appraisal.official_id appraisal_grievance.* appraisal_share.official_id assessor.* ' +
     'auditor_acknowledgement.* auditor_duty.* auditor_kin.* auditor_leave.* auditor_training.* certificate.* ' +

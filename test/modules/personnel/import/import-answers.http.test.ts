@@ -45,6 +45,7 @@ test('the import asks once what an unknown value means; the answer is reused for
   const {id, as, page, send, hr} = await desk(t)
   const first = await send(hr, await unknown())
   t.like(first, {counts: {created: 1, refused: 2}, reading: {questions: {length: 1, 0: {value: 'ตึกสอง', rows: 2}}}})
+  t.is(first.state.label, 'รอคำตอบ')
   t.regex(first.apply.follows.join(), /คำถามที่ไม่ได้ตอบ 1 ข้อ/)
   t.like((await page(hr, (await answer(hr, first, id(treasuryOfficeName))).location)).counts, {created: 3, refused: 0})
   const colleague = await as('hr-head')

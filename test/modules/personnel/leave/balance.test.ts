@@ -25,7 +25,7 @@ const law: LeaveLaw = {
   calendar: weekdayCalendar,
   number: (rule, name) => numbers[rule]![name]!,
   results: () => [],
-  isBreached: () => false,
+  mayBeBreached: () => false,
 }
 
 const employee = {personnelType: 'พนักงานราชการ'}

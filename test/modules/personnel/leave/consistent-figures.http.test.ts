@@ -155,11 +155,14 @@ test('a reported vacation balance is overridden when the leave forms give a lowe
 
 test('maternity and paternity limits apply per birth, however many leave forms cover it', async (t) => {
   const {paper} = await office(t)
-  t.is((await paper('paternity', '16/11/2569', '27/11/2569', {birthOn: '1/11/2569'})).status, 303)
+  t.is((await paper('paternity', '16/11/2569', '27/11/2569', {birthOn: '1/11/2569', signedAs: 'head'})).status, 303)
   for (const birthOn of ['1/11/2569', '31/10/2569'])
-    t.regex((await paper('paternity', '2/11/2569', '13/11/2569', {birthOn, confirmed: 'no'})).text, /20 วันทำการ เกิน 15/)
-  t.is((await paper('paternity', '2/11/2569', '6/11/2569', {birthOn: '1/11/2569'})).status, 303)
-  t.is((await paper('paternity', '1/11/2570', '12/11/2570', {birthOn: '1/11/2570'})).status, 303)
+    t.regex(
+      (await paper('paternity', '2/11/2569', '13/11/2569', {birthOn, confirmed: 'no', signedAs: 'head'})).text,
+      /20 วันทำการ เกิน 15/,
+    )
+  t.is((await paper('paternity', '2/11/2569', '6/11/2569', {birthOn: '1/11/2569', signedAs: 'head'})).status, 303)
+  t.is((await paper('paternity', '1/11/2570', '12/11/2570', {birthOn: '1/11/2570', signedAs: 'head'})).status, 303)
   await paper('maternity', '1/1/2570', '1/3/2570')
   t.regex((await paper('maternity', '1/5/2570', '31/5/2570', {confirmed: 'no'})).text, /91 วัน เกิน 90/)
   t.is((await paper('maternity', '1/5/2570', '30/5/2570')).status, 303)

@@ -5,7 +5,7 @@ import {setUpOfficeForLeaveTests} from '../../../support/modules/personnel/leave
 const form = '/personnel/leave/new'
 
 test('the 60 days’ notice for ordination leave is measured up to the ceremony date, and approving the leave excuses shorter notice', async (t) => {
-  const {self, as, province, id} = await setUpOfficeForLeaveTests(t)
+  const {self, clerk, id} = await setUpOfficeForLeaveTests(t)
   const leave = {kind: 'ordination', from: '2027-03-10', to: '2027-04-10'}
   const preview = async (ceremonyOn: string) =>
     (await self.get(`/personnel/leave/count?${new URLSearchParams({...leave, ceremonyOn, official: id})}`)).text
@@ -13,8 +13,8 @@ test('the 60 days’ notice for ordination leave is measured up to the ceremony 
   t.regex(await preview('2027-03-15'), /ไม่ถึง 60 วัน/)
   t.regex((await self.post(form, {...leave, ceremonyOn: '2027-04-11'})).text, /href="#f-ceremonyOn"/)
   const path = (await self.postJson(form, {...leave, ceremonyOn: '2027-03-15'})).location ?? ''
-  const governor = await as({roles: ['governor'], unitId: province})
-  await governor.post(`${path}/decision`, {outcome: 'approve', version: '1'})
+  const signed = {decidedOn: '2027-01-15', decidedByName: 'นายปลัด กระทรวง', signedAs: 'department'}
+  await clerk.post(`${path}/decision`, {outcome: 'approve', ...signed, version: '1'})
   t.regex((await self.get(path)).text, /ถือว่าได้ผ่อนผัน/)
 })
 
@@ -40,7 +40,7 @@ test('a returning official need not wait six months for vacation after military 
       })
       .execute()
   t.regex((await self.get(form)).text, /name="returnedFrom"/)
-  for (const other of ['', 'politics']) t.regex((await ask(other)).text, /ไม่ครบ 6 เดือน/)
+  for (const other of ['other', 'politics']) t.regex((await ask(other)).text, /ไม่ครบ 6 เดือน/)
   const {text} = await self.get((await ask('military')).location ?? '')
   t.regex(text, /กลับจากการรับราชการทหาร/)
   t.notRegex(text, /military/)

@@ -346,8 +346,8 @@ test('the yearly leave table counts only approved days, and distinguishes zero f
 test('compliance checks store results for finished leave only if it breaches a rule', async (t) => {
   const {deps, id} = await setUpOfficeForLeaveTests(t)
   const lawful = await insertTestLeave(deps, id, ['personal', '2026-12-01', '2026-12-01'])
-  const finished = await insertTestLeave(deps, id, ['sick', '2026-10-01', '2026-11-23'])
-  const long = await insertTestLeave(deps, id, ['sick', '2027-01-04', '2027-02-02'])
+  const finished = await insertTestLeave(deps, id, ['sick', '2026-10-01', '2026-11-23'], {hasCertificate: 0})
+  const long = await insertTestLeave(deps, id, ['sick', '2027-01-04', '2027-02-02'], {hasCertificate: 0})
   await runComplianceCheck(deps)
   const results = deps.db.selectFrom('ruleResult').select(['subjectId', 'ruleId']).where('subject', '=', 'leave')
   t.deepEqual(await results.where('subjectId', '=', lawful).execute(), [])

@@ -180,5 +180,5 @@ test('positions are created from the numbers in personnel files once the user na
   await client.post(`${location}/application`, {})
   await runJobs(deps)
   t.deepEqual(await numbers(), ['2'])
-  t.is((await client.getJson(path)).json().form.list.length, 1, 'its holder now holds the post')
+  t.is((await client.getJson(path)).json().form.list.length, 2, 'its holder now holds the post')
 })

@@ -84,6 +84,7 @@ test('an official’s leaving the service keeps existing probation and absence b
       onProbationSince,
       absentSince,
       absenceExcused: 'no',
+      noDisciplinaryCase: 'yes',
       ...leaving,
     })
     setToday(deps, '2027-12-01')

@@ -153,7 +153,7 @@ test('the probation calendar links a fully evaluated official to a prefilled ord
   const start: string = item.results[0].href
   const form = (await hr.getJson(start)).json()
   t.regex(form.form.fields.subject.value, /นายครบ ใจดี/)
-  t.deepEqual(form.hidden, [{name: 'official', value: official.id}])
+  t.like(form.hidden, [{value: 'probation-passed'}, {name: 'officialId', value: official.id}])
   const typed = {kind: 'probation-passed', subject: 'พ้นการทดลอง', effectiveOn: '15/1/2570', official: official.id}
   const {location} = await hr.post('/personnel/orders', typed)
   t.is((await hr.getJson(location ?? '')).json().lines[0].name, 'นายครบ ใจดี')

@@ -12,7 +12,7 @@ export const servicesCorrections: Record<string, TableCorrectionMethod> = {
   calendar_feed: ['/account/calendar/removal'],
   decision: [...signatures, '/decisions/:id/update', '/decisions/:id/amendment'],
   decision_reading: {derived: 'It notes that a signer opened a paper.'},
-  decision_step: signatures,
+  decision_step: [...signatures, '/decisions/:id/signers/:step'],
   deleted_record: {derived: 'It is what the disposal of a record leaves.'},
   document_wording: ['/documents/:kind/:id/wording'],
   signed_original: ['/documents/:kind/:id/originals/:edition', '/decisions/:id/number'],

@@ -5,10 +5,13 @@ import {externalAssessmentInput, externalAssessmentsUrl} from '../quality/qualit
 import {setUpAuditOffice, type TestPersonWithClient} from './audit-office.ts'
 import {approveInput, postAndAssertAccepted, readPageJson} from './audit-plans.ts'
 
-/** An audit unit whose records begin with fiscal year 2570. */
-export async function setUpAuditUnitForYearlyDuties(t: ExecutionContext, options: {today?: string} = {}) {
+/** An audit unit whose records begin, by default, with fiscal year 2570. */
+export async function setUpAuditUnitForYearlyDuties(
+  t: ExecutionContext,
+  {recordsBeginOn = '2026-10-01', ...options}: {today?: string; recordsBeginOn?: Day} = {},
+) {
   const office = await setUpAuditOffice(t, options)
-  await setRecordsBeginDate(office.deps, 'records.audit', '2026-10-01')
+  await setRecordsBeginDate(office.deps, 'records.audit', recordsBeginOn)
   const auditorId = office.auditor.caller.actor.officialId ?? ''
   return {...office, owner: office.chief.client, auditorId, auditorPage: `/audit/auditors/${auditorId}`}
 }

@@ -42,6 +42,18 @@ export async function setUpUnrecordedPastMeeting(
   return {...office, ...createProceedingsFormActions(t, office)}
 }
 
+/** A meeting whose minutes were sent, and a second one that was held on 20 January 2570 and is not recorded yet. */
+export async function setUpMinutesToAdopt(t: ExecutionContext) {
+  const office = await setUpUnrecordedPastMeeting(t, [agendaItemInput()])
+  const {meeting, committeeId, plain, items, record, post, read} = office
+  await record({...plain, ...proceedingsRowInput(items[0], {discussion: 'งบประมาณ 50,000 บาท'})})
+  await post(`${meeting}/minutes/sending`)
+  const next = await post('/meetings', {committeeId, heldOn: '20/1/2570', startsAt: '09:30', place: 'ห้องเดิม'})
+  await post(`${next}/notice`, {letter: 'มห 0017/ว 13', sentOn: '16/1/2570', version: '1'})
+  const confirming: string = (await read(next)).agenda[1].items[0].href
+  return {...office, next, confirming}
+}
+
 export function createProceedingsFormActions(
   t: ExecutionContext,
   office: Awaited<ReturnType<typeof setUpMeetingWithManualClock>>,

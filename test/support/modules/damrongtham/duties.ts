@@ -28,7 +28,7 @@ export async function setUpConsumerDispute(t: ExecutionContext, result?: 'agreed
   const take = (step: string, fields: CentreFormFields) =>
     submitAndConfirm(t, office.owner, `${office.matter.address}/consumer/${step}`, fields)
   office.on(result ? '2027-01-15' : '2027-01-04')
-  await take('sheet', consumerComplaintInput)
+  await take('sheet', {...consumerComplaintInput, notices: 'none'})
   if (result) {
     await take('invitation', {plannedOn: '2027-01-07', beginsAt: '9.30', venue: 'ห้องไกล่เกลี่ย'})
     await take('record', {heldOn: '2027-01-07', present: 'สองฝ่าย', result})

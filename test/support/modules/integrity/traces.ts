@@ -80,8 +80,10 @@ export async function snapshotAllPages(
   const paths = [...new Set(['/', ...withoutIds, ...more])]
   // Pages are fetched twice and compared, but viewing a page adds events to the audit trail. The trail's own pages are
   // therefore fetched last in the first snapshot and first in the second, so that no page views fall between them.
-  const [trails = [], others = []] = [true, false].map((is) => paths.filter((path) => path.startsWith('/trail') === is))
-  for (const some of earlier ? [trails, others] : [others, trails]) {
+  // A docket's history shows the exports of its list, so its pages come between the two groups.
+  const groupOf = (path: string) => (path.startsWith('/trail') ? 2 : path.startsWith('/integrity/dockets/') ? 1 : 0)
+  for (const group of earlier ? [2, 1, 0] : [0, 1, 2]) {
+    const some = paths.filter((path) => groupOf(path) === group)
     await awaitPendingAccessLogWrites()
     for (const [name, who] of Object.entries(outsiders))
       for (const path of some) {

@@ -18,7 +18,7 @@ export async function insertTestLeave(
 ): Promise<string> {
   const id = newId()
   const row = {
-    ...{id, officialId, kind, fromDay, toDay, startsAtNoon: 0, endsAtNoon: 0, hasCertificate: 0, cancelFromNoon: 0},
+    ...{id, officialId, kind, fromDay, toDay, startsAtNoon: 0, endsAtNoon: 0, cancelFromNoon: 0},
     ...{state: 'approved', askedOn: fromDay, approver: 'head', ...testRecordedByColumns, version: 1, ...more},
   }
   await deps.db

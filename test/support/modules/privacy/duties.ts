@@ -24,7 +24,8 @@ export async function setUpPendingDataBreach(t: ExecutionContext, owes: 'notice'
   const path = locationHeader(await owner.postJson(`${dataBreachesUrl}/new`, facts))
   const take = async (step: string, fields: object) =>
     t.is((await owner.postJson(`${path}/${step}`, fields)).status, 200)
-  if (owes !== 'notice') await take('notice', {notifiedOn: '2027-01-14', notifiedTime: '9.00'})
-  if (owes === 'supplement') await take('facts', {...known, ...parts})
+  const stated = owes === 'supplement' && {isNoticeComplete: 'no'}
+  if (owes !== 'notice') await take('notice', {notifiedOn: '2027-01-14', notifiedTime: '9.00', ...stated})
+  if (owes === 'supplement') await take('facts', {...known, ...parts, ...stated})
   return {deps, owner, take}
 }

@@ -96,6 +96,6 @@ export const compatibilityExceptions: CompatibilityException[] = [
   {
     files: styles,
     features: 'selectors.details-content properties.content-visibility',
-    reason: 'Without them, the folded list of rules that are met is printed as its count.',
+    reason: 'Without them, a fold that is closed is printed as its heading and count.',
   },
 ]

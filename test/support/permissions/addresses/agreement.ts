@@ -12,6 +12,7 @@ export const buildAgreementRouteAccess = (officials: TestAccountName[]): Record<
   const hr: RouteAccess = ['hr-head', 'hr-officer']
   return {
     'GET /agreements': reads,
+    'GET /agreements/export.xlsx': reads,
     'POST /agreements': gives,
     'GET /agreements/new': gives,
     'GET /agreements/renewal': gives,

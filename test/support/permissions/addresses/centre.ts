@@ -15,6 +15,7 @@ export const centreRouteAccess: Record<string, RouteAccess> = {
   // Registering and maintaining matters.
   'GET /damrongtham': reads,
   'GET /damrongtham/matters': reads,
+  'GET /damrongtham/matters/export.xlsx': reads,
   'POST /damrongtham/matters': keeps,
   'GET /damrongtham/matters/new': keeps,
   'POST /damrongtham/matters/new': keeps,

@@ -19,6 +19,7 @@ export const ethicsRouteAccess: Record<string, RouteAccess> = {
   'GET /duties/ethics/questions/:id': works,
   ...buildFormAccess('/duties/ethics/questions/:id', ['answer'], hr),
   'GET /duties/ethics/breaches': seesBreaches,
+  'GET /duties/ethics/breaches/export.xlsx': seesBreaches,
   'GET /duties/ethics/breaches/:id': seesBreaches,
   ...buildFormAccess('/duties/ethics/breaches', ['of/:official', ':id/edit'], hr),
   'GET /duties/ethics/years/:id/plan': dutyReaderAccounts,

@@ -16,6 +16,7 @@ const form = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST 
 
 export const giftRouteAccess: Record<string, RouteAccess> = {
   'GET /integrity/gifts': officials,
+  'GET /integrity/gifts/export.xlsx': officials,
   ...form('/integrity/gifts/new', officials),
   'GET /integrity/gifts/:id': officials,
   'GET /integrity/gifts/:id/print': officials,

@@ -47,7 +47,9 @@ export const integrityRouteAccess: Record<string, RouteAccess> = {
 
   // The routes that list dockets, and that manage who is involved in a docket or barred from it.
   'GET /integrity/complaints': hasLists,
+  'GET /integrity/complaints/export.xlsx': hasLists,
   'GET /integrity/cases': hasLists,
+  'GET /integrity/cases/export.xlsx': hasLists,
   'GET /integrity/own': 'everybody',
   'GET /integrity/own/:step': 'everybody',
   ...form('/integrity/dockets/:id/accused/new'),

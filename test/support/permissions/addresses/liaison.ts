@@ -20,6 +20,7 @@ export const liaisonRouteAccess: Record<string, RouteAccess> = {
   ...form('/personnel/liaison/keying/orders/:id', hr),
   ...form('/personnel/liaison/keying/differences', registers),
   'GET /personnel/liaison/letters': readsLetters,
+  'GET /personnel/liaison/letters/export.xlsx': readsLetters,
   'GET /personnel/liaison/letters/:id': readsLetters,
   ...form('/personnel/liaison/letters/new', hr),
   ...form('/personnel/liaison/letters/:id/change', hr),

@@ -1,5 +1,13 @@
 import type {RouteAccess, TestAccountName} from '../addresses.ts'
 
+const listsExceptions: TestAccountName[] = [
+  'governor',
+  'deputy-governor',
+  'head-of-office',
+  'chief-auditor',
+  'auditor',
+  'auditor-2',
+]
 const both = (path: string, may: RouteAccess) => ({[`GET ${path}`]: may, [`POST ${path}`]: may})
 const one = '/compliance/results/:id'
 const edition = '/compliance/statements/:id'
@@ -14,18 +22,13 @@ const reads = [...new Set<TestAccountName>([...prepares, ...opensAnnex, 'auditor
 export const ruleResultRouteAccess: Record<string, RouteAccess> = {
   ...both(`${one}/assignment`, 'everybody'),
   ...both(`${one}/explanation`, 'everybody'),
+  ...both(`${one}/before-records`, 'everybody'),
   ...both(`${one}/exception`, 'everybody'),
   ...both(`${one}/exception/from-paper`, 'everybody'),
   ...both(`${one}/exception/end`, 'everybody'),
   ...both('/audit/findings/from-results', ['chief-auditor', 'auditor', 'auditor-2']),
-  'GET /compliance/exceptions': [
-    'governor',
-    'deputy-governor',
-    'head-of-office',
-    'chief-auditor',
-    'auditor',
-    'auditor-2',
-  ],
+  'GET /compliance/exceptions': listsExceptions,
+  'GET /compliance/exceptions/export.xlsx': listsExceptions,
   'GET /compliance/years/:year/statement/print': 'everybody',
   'GET /compliance/years/:year/statement.xlsx': 'everybody',
   'GET /compliance/years/:year/removed': 'everybody',

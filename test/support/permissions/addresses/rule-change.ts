@@ -22,6 +22,7 @@ export const ruleChangeRouteAccess: Record<string, RouteAccess> = {
   'POST /compliance/look-back': reads,
   'GET /compliance/rules/to-read': 'everybody',
   [`GET ${changes}`]: reads,
+  [`GET ${changes}/export.xlsx`]: reads,
   [`GET ${changes}/rules.zip`]: reads,
   [`GET ${changes}/:id`]: reads,
   [`GET ${changes}/new`]: keeps,

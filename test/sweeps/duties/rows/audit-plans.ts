@@ -1,3 +1,4 @@
+import type {ExecutionContext} from 'ava'
 import {runComplianceCheck} from '#modules/compliance'
 import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
 import {paperApprovalInput, sampleScanUpload} from '../../../support/modules/audit/audit-paper.ts'
@@ -15,7 +16,29 @@ import {
   treasuryOfficeName,
 } from '../../../support/modules/audit/duties.ts'
 import {auditMeetingInput} from '../../../support/modules/audit/programmes.ts'
+import type {LinkedForm} from '../linked-form.ts'
 import type {RuleTestCases} from '../row.ts'
+
+/**
+ * Has the governor approve a draft plan with the part that it lacks. The breach is then resolved in a new edition, in
+ * which `complete` adds the part.
+ */
+async function approveIncomplete(
+  t: ExecutionContext,
+  office: Awaited<ReturnType<typeof setUpAuditPlanning>>,
+  complete: (head: ReturnType<typeof buildChiefAuditorContext>) => Promise<unknown>,
+) {
+  const head = buildChiefAuditorContext(t, office)
+  const approve = async () =>
+    postAndAssertAccepted(t, office.governor, `${await office.propose()}/signature`, approveInput)
+  await approve()
+  async function resolve(form: LinkedForm) {
+    await form.send({reason: 'เพิ่มส่วนที่ขาด'})
+    await complete(head)
+    await approve()
+  }
+  return {...head, resolve}
+}
 
 export const rows: RuleTestCases = {
   deadlines: [
@@ -107,7 +130,9 @@ export const rows: RuleTestCases = {
           `${office.plan}/items`,
           planItemInput(office, {auditableId: idFromPath(office.road)}),
         )
-        return {...buildChiefAuditorContext(t, office), resolve: (form) => form.send({reason: 'สตง. ตรวจในปีนี้'})}
+        return approveIncomplete(t, office, ({form}) =>
+          form(`${office.plan}/omissions/${idFromPath(office.well)}`).send({reason: 'สตง. ตรวจในปีนี้'}),
+        )
       },
     },
     {
@@ -128,10 +153,10 @@ export const rows: RuleTestCases = {
         })
         const request = await postAndAssertAccepted(t, chief, `${longTerm}/proposal`, {route: 'governor'})
         await postAndAssertAccepted(t, governor, `${request}/signature`, approveInput)
-        return {
-          ...buildChiefAuditorContext(t, office),
-          resolve: (form) => form.send({longTermPlanId: idFromPath(longTerm)}),
-        }
+        await postAndAssertAccepted(t, chief, `${office.plan}/items`, planItemInput(office))
+        return approveIncomplete(t, office, ({form}) =>
+          form(`${office.plan}/foundation`).send({longTermPlanId: idFromPath(longTerm)}),
+        )
       },
     },
     {

@@ -131,6 +131,7 @@ export const rows: RuleTestCases = {
     {
       rule: 'public-sector-development/permission-delay-explained',
       secondDueOn: '2027-02-13',
+      settlesEarlierRounds: true,
       arrange: async (t) => ({
         ...(await setUpPermitApplication(t)),
         dueOn: '2027-02-06',
@@ -143,7 +144,7 @@ export const rows: RuleTestCases = {
       rule: 'interior/complaint-routed',
       async arrange(t) {
         const office = await setUpTriagedPetition(t)
-        await office.matter.put({topic: 'การใช้อำนาจของเจ้าหน้าที่รัฐ', concernAskedOn: '2027-01-04'})
+        await office.matter.put({topic: 'การใช้อำนาจของเจ้าหน้าที่รัฐ', concernAskedOn: '2027-01-04', centreOnly: 1})
         return {...office, resolve: (form) => form.send({end: 'ours', words: 'เป็นเจ้าหน้าที่ของรัฐวิสาหกิจ'})}
       },
     },

@@ -219,7 +219,7 @@ export const rows: RuleTestCases = {
       async arrange(t) {
         const {deps, owner} = await setUpCaseSignedOnPaper(t, [
           ...seriousGroundsSteps,
-          ['inquiry-ordered', {...inquiryCommitteeInput, members: '', asSigned: 'yes'}],
+          ['inquiry-ordered', {...inquiryCommitteeInput, members: '', noneQualified: 'yes', asSigned: 'yes'}],
         ])
         return {deps, owner, resolve: ({href}) => postDocketCorrection(owner, href, inquiryCommitteeInput)}
       },

@@ -1,13 +1,7 @@
 import type {ExecutionContext} from 'ava'
-import {setUpAuditOffice} from '../../../support/modules/audit/audit-office.ts'
 import {paperApprovalInput, sampleScanUpload, submitWithScan} from '../../../support/modules/audit/audit-paper.ts'
 import {idFromPath, postAndAssertAccepted} from '../../../support/modules/audit/audit-plans.ts'
-import {
-  buildChiefAuditorContext,
-  evidenceUploads,
-  importFindings,
-  verificationInput,
-} from '../../../support/modules/audit/duties.ts'
+import {buildChiefAuditorContext, evidenceUploads, verificationInput} from '../../../support/modules/audit/duties.ts'
 import {externalFindingInput} from '../../../support/modules/audit/external-findings.ts'
 import {setUpAuditInFieldwork} from '../../../support/modules/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../support/modules/audit/follow-up.ts'
@@ -101,20 +95,7 @@ export const rows: RuleTestCases = {
       }),
     },
   ],
-  breaches: [
-    {
-      rule: 'internal-auditors/finding-five-parts',
-      async arrange(t) {
-        const office = await setUpAuditOffice(t)
-        await importFindings(t, office, ['15/12/2569'])
-        const parts = {criteria: 'ระเบียบ', cause: 'ไม่ทราบระเบียบ', effect: 'ขาดหลักฐาน', owner: 'หัวหน้าฝ่าย'}
-        return {
-          ...buildChiefAuditorContext(t, office),
-          resolve: (form) => form.send({...parts, reason: 'เพิ่มตามรายงานเดิม'}),
-        }
-      },
-    },
-  ],
+  breaches: [],
   enforced: [
     {
       rules: ['internal-auditors/closure-verified'],

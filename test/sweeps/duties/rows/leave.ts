@@ -30,7 +30,11 @@ const warnedOnScreen: Case[] = [
   ['interior/leave-within-delegation', {...leave('personal', '2026-02-03'), signedAs: 'none'}, {signedAs: 'head'}],
   ['prime-minister/long-leave', leave('child-care', '2026-11-30'), shortened],
   ['prime-minister/personal-leave-paid', leave('personal', '2026-04-30'), shortened],
-  ['prime-minister/sick-leave-certificate', leave('sick', '2026-03-27'), {hasCertificate: 'yes'}],
+  [
+    'prime-minister/sick-leave-certificate',
+    {...leave('sick', '2026-03-27'), hasCertificate: 'no'},
+    {hasCertificate: 'yes'},
+  ],
   ['prime-minister/sick-leave-paid', leave('sick', '2026-05-29'), shortened],
 ]
 

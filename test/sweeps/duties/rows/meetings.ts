@@ -1,9 +1,6 @@
 import type {ExecutionContext} from 'ava'
 import {electronicMeetingSafeguards} from '#modules/committee/meeting/meeting.ts'
-import {
-  approveMinutesWithCorrections,
-  setUpMeetingWithManualClock,
-} from '../../../support/modules/committee/meeting-room.ts'
+import {setUpMeetingWithManualClock} from '../../../support/modules/committee/meeting-room.ts'
 import {
   agendaItemInput,
   postAcceptedForm,
@@ -63,13 +60,17 @@ export const rows: RuleTestCases = {
         const office = await decided(t)
         for (const step of ['minutes', 'minutes/sending']) await office.post(`${office.meeting}/${step}`)
         const next = await openOn(t, office, nextOn)
-        await approveMinutesWithCorrections(t, office.owner, next)
+        // A resolution would meet the deadline by itself, so the item is only noted.
+        const noteMinutes = async (meeting: string) =>
+          office.post(`${(await office.read(meeting)).agenda[1].items[0].href}/closing`, {as: 'noted'})
+        await noteMinutes(next)
         await office.post(`${next}/ending`)
         return {
           ...office,
           dueOn: nextOn,
           async perform(doneOn, form) {
             const meeting = doneOn === nextOn ? next : await openOn(t, office, doneOn)
+            if (meeting !== next) await noteMinutes(meeting)
             await office.edit(form.href, {meetingId: meeting.split('/').at(-1)})
           },
         }
@@ -81,7 +82,9 @@ export const rows: RuleTestCases = {
       rule: 'administrative-procedure/dissent-with-reasons',
       async arrange(t) {
         const office = await decided(t, {vote: {way: 'show', for: '5', against: '1'}})
-        return {...office, resolve: (form) => form.send({memberId: office.members[2]!.id, reason: 'ข้อมูลไม่พอ'})}
+        const memberId = office.members[2]!.id
+        await office.post(`${office.items[0]}/dissents`, {memberId, withoutReason: 'yes'})
+        return {...office, resolve: (form) => form.send({memberId, reason: 'ข้อมูลไม่พอ'})}
       },
     },
     {
@@ -113,10 +116,13 @@ export const rows: RuleTestCases = {
         const office = await setUpCommitteeWithMembers(t, {members: 1})
         const meeting = await openOn(t, office, '2027-01-15', {electronic: 'yes', controls: 'identity'})
         await postAcceptedForm(t, office.secretary, `${meeting}/ending`)
+        const {version} = await office.deps.db.selectFrom('meeting').select('version').executeTakeFirstOrThrow()
+        const stated = {controls: 'identity', missingControls: ['voting', 'traffic'], reason, version: String(version)}
+        t.is((await office.secretary.post(`${meeting}/controls`, stated)).status, 303)
         return {
           ...office,
           owner: office.secretary,
-          resolve: (form) => form.send({controls: [...electronicMeetingSafeguards], reason}),
+          resolve: (form) => form.send({controls: [...electronicMeetingSafeguards], missingControls: [], reason}),
         }
       },
     },

@@ -79,7 +79,7 @@ export const rows: RuleTestCases = {
   breaches: [
     fileRow(
       'civil-service/absence-over-15-days',
-      {absentSince: '2026-12-01', absenceExcused: 'no'},
+      {absentSince: '2026-12-01', absenceExcused: 'no', noDisciplinaryCase: 'yes'},
       {disciplinaryCaseOpenedOn: '2027-01-10'},
     ),
     fileRow('civil-service/retirement-date', {retiresOn: '2049-10-01'}, {retiresOn: '2048-10-01'}),

@@ -148,7 +148,8 @@ export const rows: RuleTestCases = {
       secondDueOn: '2032-09-30',
       settlesEarlierRounds: true,
       async arrange(t) {
-        const {deps, owner, chief} = await setUpAuditUnitForYearlyDuties(t)
+        // The records cover the whole cycle, so no assessment can be on paper only.
+        const {deps, owner, chief} = await setUpAuditUnitForYearlyDuties(t, {recordsBeginOn: '2022-10-01'})
         await enterPastAssessment(t, chief, '2022-09-30')
         return {
           deps,

@@ -53,6 +53,7 @@ export const pictures: ScreenshotSpecsByName = {
   retirements: {as, path: '/personnel/officials/retirements', mark},
   certificate: {as, path: '/personnel/certificates', prepare: follow('a[href*="/issue"]')},
   positions: {as, path: '/personnel/positions', mark},
+  newcomer: {as, path: '/personnel/orders/newcomer/new'},
   order: {as, path: '/personnel/orders?state=draft', prepare: openFirstRow, mark},
   leave: {as, path: '/personnel/leave', prepare: follow('a[href*="/totals/"]'), mark},
   liaison: {as, path: '/personnel/liaison/comparisons', mark},

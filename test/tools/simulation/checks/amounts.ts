@@ -1,5 +1,7 @@
 // Checks that salaries, leave, money owed and deadlines in Mukda equal those of the simulation's model.
+
 import {pageText} from '../../../support/modules/audit/audit-figures.ts'
+import {readYearlyLeave} from '../leave-table.ts'
 import {addDays, dayInFiscalYear, fiscalYearOf, formatDateForInput} from '../model/days.ts'
 import {calculateCarriedVacationDays, countLeaveDaysInYear, countRemainingVacationDays, salaryOn} from '../model/law.ts'
 import {firstYear, type SimulatedOffice} from '../office.ts'
@@ -17,12 +19,9 @@ async function salaries(office: SimulatedOffice, compare: CompareValues<'salarie
 async function leave(office: SimulatedOffice, compare: CompareValues<'leave figures'>) {
   const year = fiscalYearOf(office.today)
   if (year < firstYear) return
-  const rows = await office.items<{id: string; figures: Record<string, number | null>}>(
-    'hr',
-    '/personnel/leave/officials',
-  )
+  const figuresOf = await readYearlyLeave(office, `year=${year}`)
   for (const [post, person] of office.model.holders) {
-    const figures = rows.find(({id}) => id === person.officialId)?.figures ?? {}
+    const figures = figuresOf(person.officialId)
     // The current year shows 'not recorded' for a leave type without any leave form, which is compared as zero.
     for (const kind of ['vacation', 'sick', 'personal'] as const)
       compare('leave figures', `${kind} of the ${post}`, figures[kind] ?? 0, countLeaveDaysInYear(person, kind, year))

@@ -6,6 +6,7 @@ import {currentRuleCatalogue, listRulesOfSubject} from '#modules/compliance/cata
 import {hasStepLeft, listDeadlineRuleIds} from '#modules/compliance/deadline/open-deadlines.ts'
 import {evaluateRecords} from '#modules/compliance/evaluate-records.ts'
 import {loadEvaluationRules} from '#modules/compliance/evaluation-rules.ts'
+import {addBeforeRecordsAnswers} from '#modules/compliance/follow-up/before-records.store.ts'
 import {openUrgencyRanks} from '#modules/compliance/result.ts'
 import {listRuleSubjects} from '#modules/compliance/rule-subject.ts'
 import {summariseOverdueDeadlines} from '#services/tasks'
@@ -23,7 +24,8 @@ async function evaluateOpenDeadlines(deps: Deps, ruleIds: string[]): Promise<Dat
   for (const ruleSubject of listRuleSubjects(deps.modules)) {
     const rules = listRulesOfSubject(catalogue, ruleSubject).filter(({id}) => ruleIds.includes(id))
     if (rules.length === 0) continue
-    const records = await ruleSubject.facts(deps, {after: null, limit: 100_000}, null)
+    const facts = await ruleSubject.facts(deps, {after: null, limit: 100_000}, null)
+    const records = await addBeforeRecordsAnswers(deps.db, ruleSubject, facts)
     const results = await evaluateRecords(law, ruleSubject, rules, records)
     for (const result of results) {
       const {ruleId, urgency, late, dueOn} = result

@@ -39,13 +39,11 @@ export const unfinishedWorkVisibilityCheck = defineSimulationCheck({
           const linkOn = async (path: string) => (await links(post, path)).find((each) => each.startsWith(href))
           const link = (await linkOn('/')) ?? (await linkOn(list))
           compare('matters in sight', `${href} for ${post} at ${list}`, link !== undefined, true)
-          if (link)
-            compare(
-              'matters opened',
-              `${link} shows ${title}`,
-              (await office.text(post, link)).includes(extractComparableText(title)),
-              true,
-            )
+          if (!link) continue
+          const isInText = (await office.text(post, link)).includes(extractComparableText(title))
+          // A form names its record in the breadcrumbs.
+          const isNamed = isInText || JSON.stringify((await office.read(post, link)).crumbs ?? []).includes(title)
+          compare('matters opened', `${link} shows ${title}`, isNamed, true)
         }
     }
   },

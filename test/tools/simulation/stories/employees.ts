@@ -1,10 +1,12 @@
 // Simulates one government employee per agency: leave, appraisal, a wage increase, and the renewal or end of the
 // contract.
+
 import assert from 'node:assert/strict'
 import {idFromPath} from '../../../support/modules/audit/audit-plans.ts'
 import {newOfficialInput} from '../../../support/modules/personnel/official-form.ts'
 import {salaryRoundsTestPath} from '../../../support/modules/salary/salary.ts'
 import type {StoryRandom} from '../dice.ts'
+import {readYearlyLeave} from '../leave-table.ts'
 import {addDays, dayInFiscalYear, formatDateForInput} from '../model/days.ts'
 import {
   buildWageIncreaseDuty,
@@ -118,12 +120,7 @@ async function takeLeave(office: SimulatedOffice, dice: StoryRandom, employee: E
   await recordLeave(office, employee, {kind, ...workingDayPeriod(dayInFiscalYear(year, '07-01'), dice.between(1, 10))})
   office.figures.set(`leave of ${employee.name} in ${year}`, {
     async read() {
-      // The list shows a person who has left only in a search by name.
-      const rows = await office.items<{id: string; figures: Record<string, number>}>(
-        'hr',
-        `/personnel/leave/officials?year=${year}&q=${encodeURIComponent(surname)}`,
-      )
-      const figures = rows.find(({id}) => id === employee.officialId)?.figures ?? {}
+      const figures = (await readYearlyLeave(office, `year=${year}`))(employee.officialId)
       return {carried: figures.carried, left: figures.left, [kind]: figures[kind]}
     },
     expected: () => ({

@@ -1,5 +1,7 @@
 // Simulates leave that is requested on screen, or recorded late from paper and sometimes mistyped.
+
 import type {StoryRandom} from '../dice.ts'
+import {readYearlyLeave} from '../leave-table.ts'
 import {
   addDays,
   addMonths,
@@ -56,13 +58,7 @@ export async function recordLeave(
 
 function registerLeaveDays(office: SimulatedOffice, person: Person, kind: Leave['kind'], year: number) {
   office.figures.set(`${kind} leave of ${person.name} in ${year}`, {
-    async read() {
-      const rows = await office.items<{id: string; figures: Record<string, number | null>}>(
-        'hr',
-        `/personnel/leave/officials?year=${year}`,
-      )
-      return rows.find(({id}) => id === person.officialId)?.figures[kind] ?? 0
-    },
+    read: async () => (await readYearlyLeave(office, `year=${year}`))(person.officialId)[kind] ?? 0,
     expected: () => countLeaveDaysInYear(person, kind, year),
   })
 }

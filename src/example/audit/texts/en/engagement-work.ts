@@ -1,3 +1,5 @@
+import {formatFiscalYear} from '#thai'
+
 export const work = {
   planning: {
     scheduleReason: 'Three days of annual leave fall in this period. The work will still finish as planned',
@@ -54,7 +56,7 @@ export const work = {
       'Wound dressings',
     ],
     orderNumber: (serial: number, year: number) => `PO ${serial}/${year}`,
-    title: (year: number) => `Purchase orders for medicines, fiscal year ${year}`,
+    title: (year: number) => `Purchase orders for medicines, ${formatFiscalYear(year, 'en')}`,
     fileName: 'Purchase orders for medicines.xlsx',
     sheet: 'Register',
     controlSource: 'The annual report on purchases of medicines',

@@ -24,7 +24,7 @@ export const meetings = {
     },
   },
   development: {
-    title: 'Guidelines for developing the province’s civil servants, fiscal year 2570',
+    title: 'Guidelines for developing the province’s civil servants, FY 2027 (2570)',
     background: 'The Human Resources Group has surveyed the development needs of 32 agencies.',
     proposal: 'To approve the guidelines for developing the province’s civil servants as proposed',
     task: 'Instruct the province’s agencies to follow the guidelines',
@@ -48,7 +48,7 @@ export const meetings = {
     proposal: 'To approve the appraisal framework as proposed',
   },
   oversight: {
-    title: 'Oversight plan for provincial projects, fiscal year 2570',
+    title: 'Oversight plan for provincial projects, FY 2027 (2570)',
     proposal: 'To oversee the 5 projects in the proposed list and report to the committee every quarter',
   },
   advice: {

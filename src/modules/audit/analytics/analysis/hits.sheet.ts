@@ -87,6 +87,7 @@ export function hitsSheet(db: Reader, read: LedgerWithResult, locale: Locale): S
   return {
     name: `${formatAnalysisName(result.kind, t)} ${ledger.title}`.replaceAll('/', '-'),
     sheet: t('analysis.hit.sheet'),
+    keepsStoredValues: true,
     headings: [
       t('analysis.hit.number'),
       ...columns.map(({label}) => label),

@@ -47,6 +47,7 @@ export async function rankingSheet(db: Reader, ledger: LedgerTable, {lang, t}: L
   return {
     name: `${t('analysis.ranking.title')} ${ledger.title}`.replaceAll('/', '-'),
     sheet: t('analysis.ranking.title'),
+    keepsStoredValues: true,
     headings: [
       t('analysis.hit.number'),
       t('hit.ranking.score'),

@@ -37,6 +37,7 @@ import {
 } from './ledger.page.ts'
 import {ledgers, listLedgerDependants, listLedgerRowsAfter} from './ledger.store.ts'
 import {ledgerPath} from './ledger.ts'
+import {askAboutRepeatedFile, askAboutRepeatedRows} from './repeated-ledger.ts'
 import type {LedgerTable} from './tables.ts'
 
 const ledgersRoute = `${engagementsPath}/:id/ledgers`
@@ -76,6 +77,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
         return {kind, title, engagementId: engagement.id}
       },
     ),
+    questions: ({id}, _, ctx) => askAboutRepeatedFile(deps, ctx, id),
   })
   listRoutes(router, deps, {path: ledgerRoute, view: 'audit/ledger/show', page: (ctx) => loadLedger(ctx, deps)})
   form('tie', {
@@ -99,6 +101,7 @@ export function ledgerRoutes(router: Routes, deps: Deps): void {
       back: ledgerPath(ledger),
     }),
     check: (input, {entry: ledger}) => validateLedgerReconciliation(input, ledger),
+    questions: ({entry: ledger}, _, ctx) => askAboutRepeatedRows(deps, ctx, ledger),
     run(tx, {entry: ledger, hasUnreadChoices}, input, {version}) {
       // Confirming a ledger cannot be undone. Refuse if the user has changed answers to the import's questions but the
       // file has not yet been parsed again with them.

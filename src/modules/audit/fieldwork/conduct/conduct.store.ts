@@ -1,12 +1,14 @@
 // Loads the records that show how an audit unit conducts its work. The number of queries does not depend on the number
 // of years covered.
+
 import {type ExpressionBuilder, expressionBuilder, sql} from 'kysely'
 import {awaitAll, type Database, type Reader} from '#core'
 import {pluckIds} from '#lib'
+import {listUnitStaff, loadFormerNameLookup} from '#modules/personnel'
 import {type Day, fiscalYearOf, fullName} from '#thai'
 import {latestResponseSubquery} from '../../follow-up/finding/answer/answer.store.ts'
 import {followUpNotWithdrawnCondition} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {listOpenAuditUnits, loadAuditorBatchAsOf, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
+import {listOpenAuditUnits, loadAuditorRecords} from '../../planning/auditor/auditor.store.ts'
 import {
   isReportedOnPaper,
   parseReportComplianceSnapshot,
@@ -94,12 +96,10 @@ export type AuditUnitWorkRecords = Awaited<ReturnType<typeof loadAuditUnitWorkRe
 export type EngagementForQualityReview = Awaited<ReturnType<typeof engagementsSince>>[number]
 export type FindingForQualityReview = Awaited<ReturnType<typeof findingsSince>>[number]
 
-const maxAuditors = 200
-
-/** Loads an audit unit's work records from the date `since`, and the auditors who serve on `day`. */
+/** Loads an audit unit's work records from the date `since`, and the auditors who served between then and `day`. */
 export async function loadAuditUnitWorkRecords(db: Reader, unitId: string, since: Day, day: Day) {
   const {charters, plans, looks, units, ...rows} = await awaitAll({
-    ...loadAuditorsAndRecords(db, unitId, day),
+    ...loadAuditorsAndRecords(db, unitId, since, day),
     units: listOpenAuditUnits(db),
     confirmations: db
       .selectFrom('independenceConfirmation')
@@ -121,12 +121,17 @@ export async function loadAuditUnitWorkRecords(db: Reader, unitId: string, since
   }
 }
 
-function loadAuditorsAndRecords(db: Reader, unitId: string, day: Day) {
-  const auditors = loadAuditorBatchAsOf(db, {after: null, limit: maxAuditors}, day).then((rows) =>
-    rows.filter((row) => row.unitId === unitId).map((row) => ({id: row.id, name: fullName(row)})),
-  )
-  const auditorRecords = auditors.then((all) => loadAuditorRecords(db, pluckIds(all)))
-  return {auditors, auditorRecords}
+function loadAuditorsAndRecords(db: Reader, unitId: string, since: Day, day: Day) {
+  const staff = listUnitStaff(db, [unitId], {from: since, to: day})
+  const auditorRecords = staff.then((all) => loadAuditorRecords(db, pluckIds(all)))
+  const listAuditorsOn = staff.then(async (all) => {
+    const formerName = await loadFormerNameLookup(db, pluckIds(all))
+    return (on: Day) =>
+      all
+        .filter(({stays}) => stays.some(({from, to}) => from <= on && on <= to))
+        .map((row) => ({id: row.id, name: fullName(formerName(row.id, on) ?? row)}))
+  })
+  return {listAuditorsOn, auditorRecords}
 }
 
 const isFilledFlag = (column: string) => sql<number>`case when coalesce(${sql.ref(column)}, '') = '' then 0 else 1 end`

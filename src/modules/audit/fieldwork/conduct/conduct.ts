@@ -20,7 +20,12 @@ type FindingWithStatus = FindingForQualityReview & {
  * was submitted in the period, `begun` those whose fieldwork began, and `issued` the unit's own findings sent to
  * agencies. `open` lists its findings of any age that were still open on `day`.
  */
-export type AuditUnitWorkSummary = Omit<AuditUnitWorkRecords, 'engagements' | 'findings' | 'looks'> & {
+export type AuditUnitWorkSummary = Omit<
+  AuditUnitWorkRecords,
+  'engagements' | 'findings' | 'looks' | 'listAuditorsOn'
+> & {
+  /** The auditors who served on `day`, under their names of that date. */
+  auditors: {id: string; name: string}[]
   day: Day
   from: Day
   reported: ReportedEngagement[]
@@ -44,7 +49,7 @@ export type {AuditUnitWorkRecords}
 const consulting = 'consulting'
 
 export function buildAuditUnitWorkSummary(
-  {engagements, findings, looks, ...rows}: AuditUnitWorkRecords,
+  {engagements, findings, looks, listAuditorsOn, ...rows}: AuditUnitWorkRecords,
   from: Day,
   day: Day,
 ): AuditUnitWorkSummary {
@@ -58,6 +63,7 @@ export function buildAuditUnitWorkSummary(
   const own = reported.filter(({source}) => source === 'own')
   return {
     ...rows,
+    auditors: listAuditorsOn(day),
     day,
     from,
     reported: alive.filter((row): row is ReportedEngagement => within(row.reportSubmittedOn) && row.report !== null),

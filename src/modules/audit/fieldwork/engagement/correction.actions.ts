@@ -18,6 +18,7 @@ import {findAutomaticDistributionEntry} from '../report/distribution.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
 import {engagementMembers, listTeamMemberships} from '../team/team.store.ts'
+import {findStatedApprovalDate} from './approval-date.ts'
 import {dateColumnByState} from './correction.ts'
 import {recordEngagementStep} from './engagement.actions.ts'
 import type {EngagementCorrectionInput} from './engagement.fields.ts'
@@ -40,8 +41,8 @@ export async function loadEngagementCorrectionValues(db: Reader, row: Engagement
   const all: EngagementCorrectionInput = {
     ...row,
     personDays: row.planId === null ? row.personDays : null,
-    // Only an approval recorded from paper can be corrected. An on-screen signature already has the correct date.
-    programmeApprovedOn: approval?.signedOn ?? null,
+    // Only an approval date that somebody typed can be corrected. An on-screen signature already has the correct date.
+    programmeApprovedOn: approval?.signedOn ?? findStatedApprovalDate({engagement: row, signOffs}),
     signer: approval?.name ?? null,
     // Leave the fieldwork start date out of this form if it was entered from a paper document. That document's
     // 'recorded from paper' entry holds the same date, so the user corrects it there.

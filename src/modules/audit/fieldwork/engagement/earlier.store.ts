@@ -11,8 +11,14 @@ export type EarlierEngagement = Pick<EngagementTable, 'id' | 'title' | 'fiscalYe
  */
 type CopyableTable = 'auditProcedure' | 'matrixRow'
 
+/** What an audit is compared by. A plan item has these before its engagement is opened. */
+export type ComparedAudit = Pick<
+  EngagementTable,
+  'unitId' | 'fiscalYear' | 'number' | 'planItemId' | 'agencyId' | 'title'
+>
+
 /** The unit's earlier engagements that were not cancelled, the latest first. */
-const earlierThan = (db: Reader, {unitId, fiscalYear, number}: EngagementTable) =>
+const earlierThan = (db: Reader, {unitId, fiscalYear, number}: ComparedAudit) =>
   db
     .selectFrom('engagement')
     .where('engagement.unitId', '=', unitId)
@@ -41,7 +47,7 @@ export const earlierEngagementQuery = (db: Reader, engagement: EngagementTable, 
  * and agency, or are planned for or linked to the same auditable area. Two areas are the same if one was copied from
  * the other for a new year, or if their name and agency match.
  */
-export function buildSameAuditSubjectCondition(db: Reader, {unitId, planItemId, agencyId, title}: EngagementTable) {
+export function buildSameAuditSubjectCondition(db: Reader, {unitId, planItemId, agencyId, title}: ComparedAudit) {
   const auditableAreas = db
     .selectFrom('planItem')
     .innerJoin('auditable as own', 'own.id', 'planItem.auditableId')
@@ -66,7 +72,7 @@ export const findEarlierAuditOfSubject = (db: Reader, engagement: EngagementTabl
     .executeTakeFirst()
 
 /** The reported audits of the same subject that the reader may read, the latest first. */
-export const listEarlierAuditsOfSubject = (db: Reader, ability: Ability, engagement: EngagementTable) =>
+export const listEarlierAuditsOfSubject = (db: Reader, ability: Ability, engagement: ComparedAudit) =>
   earlierThan(db, engagement)
     .selectAll('engagement')
     .where(buildSameAuditSubjectCondition(db, engagement))

@@ -70,6 +70,7 @@ export const engagementComplianceSchema: Subject = {
       },
     },
     impairmentsUndisclosed: {
+      ofEntries: true,
       type: 'int',
       label: {
         th: 'จำนวนเหตุกระทบความเที่ยงธรรมที่ยังไม่ได้เปิดเผย',
@@ -77,6 +78,7 @@ export const engagementComplianceSchema: Subject = {
       },
     },
     workingPapersUnreviewed: {
+      ofEntries: true,
       type: 'int',
       label: {th: 'จำนวนกระดาษทำการที่ยังไม่ได้สอบทาน', en: 'working papers not reviewed'},
     },
@@ -87,8 +89,8 @@ export const engagementComplianceSchema: Subject = {
         en: 'working papers reviewed by their own preparer, undisclosed',
       },
     },
-    hasObjectives: {type: 'flag', label: {th: 'การระบุวัตถุประสงค์', en: 'objectives are stated'}},
-    hasScope: {type: 'flag', label: {th: 'การระบุขอบเขต', en: 'scope is stated'}},
-    hasConclusion: {type: 'flag', label: {th: 'การระบุข้อสรุป', en: 'a conclusion is stated'}},
+    hasObjectives: {type: 'flag', ofEntries: true, label: {th: 'การระบุวัตถุประสงค์', en: 'objectives are stated'}},
+    hasScope: {type: 'flag', ofEntries: true, label: {th: 'การระบุขอบเขต', en: 'scope is stated'}},
+    hasConclusion: {type: 'flag', ofEntries: true, label: {th: 'การระบุข้อสรุป', en: 'a conclusion is stated'}},
   },
 }

@@ -1,9 +1,9 @@
-// The columns by which the engagements of a year can be sorted and counted.
+// The columns by which the engagements can be sorted and counted.
 import type {Reader} from '#core'
 import type {ListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
-import {agenciesById} from '../../agencies.ts'
-import {engagementBadge} from './engagement.page.ts'
+import {loadAgenciesOfYear} from '../../agencies.ts'
+import {engagementBadge, formatEngagementNumber} from './engagement.page.ts'
 import {
   type EngagementFilter,
   type ListedEngagement,
@@ -20,7 +20,7 @@ export async function buildEngagementListSource(
   unitIds: readonly string[],
   filter: EngagementFilter,
 ): Promise<ListSource<Row>> {
-  const agencies = await agenciesById(db)
+  const agencies = await loadAgenciesOfYear(db, filter.year)
   return {
     columns: [
       {name: 'title', label: t('engagement.one'), value: (row) => row.title, sortOnly: true},
@@ -28,7 +28,8 @@ export async function buildEngagementListSource(
         name: 'number',
         label: t('engagement.number'),
         kind: 'number',
-        value: (row) => (row.carriedFrom ?? filter.year) * 10_000 + row.number,
+        value: (row) => row.fiscalYear * 10_000 + row.number,
+        exported: (row) => formatEngagementNumber(row, t),
         sortOnly: true,
       },
       {
@@ -51,7 +52,7 @@ export async function buildEngagementListSource(
       {name: 'steppedOn', label: t('engagement.latest'), kind: 'day', value: (row) => row.steppedOn, sortOnly: true},
     ],
     async readAll() {
-      const rows: Row[] = [...(await listCarriedOverEngagements(db, ability, filter))]
+      const rows: Row[] = filter.isAllYears ? [] : [...(await listCarriedOverEngagements(db, ability, filter))]
       const limit = engagementsPageSize + 1
       for (let before: string | null = null; ; ) {
         const batch: Row[] = await listEngagements(db, ability, unitIds, filter, {before, limit, planning: null})

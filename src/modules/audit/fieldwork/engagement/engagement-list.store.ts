@@ -4,6 +4,7 @@ import {sql} from 'kysely'
 import {
   type Ability,
   buildConcatenatedQuery,
+  cached,
   cachedConcatenatedQuery,
   forceIndexHint,
   isDatabaseServer,
@@ -41,6 +42,7 @@ const listColumns = {
   id: 'id',
   title: 'title',
   number: 'number',
+  fiscalYear: 'fiscal_year',
   kind: 'kind',
   state: 'state',
   agencyId: 'agency_id',
@@ -49,11 +51,17 @@ const listColumns = {
 } as const
 
 /** A row of the engagement list. `step` is the latest step taken, and `steppedOn` its date. */
-export type ListedEngagement = Pick<EngagementTable, 'id' | 'title' | 'number' | 'kind' | 'state' | 'agencyId'> &
+export type ListedEngagement = Pick<
+  EngagementTable,
+  'id' | 'title' | 'number' | 'fiscalYear' | 'kind' | 'state' | 'agencyId'
+> &
   ({step: EngagementStep; steppedOn: string} | {step: null; steppedOn: null})
 
-/** The filter of the engagement list. `officialId` selects engagements whose current team includes that official. */
-export type EngagementFilter = {year: number; state?: string; officialId?: string}
+/**
+ * The filter of the engagement list. `officialId` selects engagements whose current team includes that official. With
+ * `isAllYears`, `year` is the current year and selects nothing.
+ */
+export type EngagementFilter = {year: number; isAllYears?: true; state?: string; officialId?: string}
 
 type Condition = readonly [text: string, ...values: (string | number)[]]
 
@@ -124,14 +132,29 @@ const unopenedFrom = `annual_audit_plan join plan_edition on plan_edition.plan_i
  * that a later plan carries over or drops, and those that continue an unplanned audit from an earlier year, whose
  * engagement exists but is not linked by `planItemId`.
  */
-const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ?
-  and plan_edition.state = 'approved' and opened.id is null
+const isUnopened = `plan_edition.state = 'approved' and opened.id is null
   and not exists (select 1 from engagement as special where special.id = plan_item.lineage_id)
   and not exists (select 1 from plan_item as later join plan_edition as its on its.id = later.edition_id
     where later.lineage_id = plan_item.lineage_id and its.state = 'approved'
     and later.carried_from_year > coalesce(plan_item.carried_from_year, 0))
   and not exists (select 1 from plan_drop join plan_edition as its on its.id = plan_drop.edition_id
     where plan_drop.lineage_id = plan_item.lineage_id and its.state = 'approved')`
+const unopenedWhere = `annual_audit_plan.unit_id = ? and annual_audit_plan.fiscal_year = ? and ${isUnopened}`
+
+/** Lists the items of all approved plans of a year that have no engagement yet, without checking permissions. */
+export const listAllUnopenedPlanItems = cached((db: Reader, year: number) =>
+  db
+    .selectFrom('planItem')
+    .innerJoin('planEdition', 'planEdition.id', 'planItem.editionId')
+    .select(['planItem.lineageId', 'planItem.what', 'planItem.months', 'planEdition.unitId', 'planEdition.planId'])
+    .where(
+      'planItem.id',
+      'in',
+      sql<string>`(select plan_item.id from ${sql.raw(unopenedFrom)} where annual_audit_plan.fiscal_year = ${year} and ${sql.raw(isUnopened)})`,
+    )
+    .orderBy('planItem.position')
+    .execute(),
+)
 
 /**
  * Values for the whole list page, such as the number of plan items without an engagement (`unopened`). The query
@@ -150,12 +173,13 @@ export async function listEngagements(
   db: Reader,
   ability: Ability,
   units: readonly string[],
-  {year, state, officialId}: EngagementFilter,
+  {year, isAllYears, state, officialId}: EngagementFilter,
   {before, limit, planning}: PageCursor & {planning: string | null},
 ): Promise<(ListedEngagement & PageSummaryColumns)[]> {
   const reached = getAccessCondition(db, ability, units)
   const {condition, index} = reached
-  const conditions: Condition[] = [condition, ['fiscal_year = ?', year]]
+  const conditions: Condition[] = [condition]
+  if (!isAllYears) conditions.push(['fiscal_year = ?', year])
   if (state !== undefined) conditions.push(['state = ?', state])
   if (officialId !== undefined) conditions.push([onTeam, officialId])
   if (before !== null) conditions.push(['id < ?', before])
@@ -169,7 +193,7 @@ export async function listEngagements(
     }
     return buildConcatenatedQuery<ListedEngagement & PageSummaryColumns>(
       db,
-      {columns, order: ['id'], numbers: ['number', 'unopened']},
+      {columns, order: ['id'], numbers: ['number', 'fiscalYear', 'unopened']},
       (selected) => `select ${selected} from engagement${index} where ${where} order by id desc limit ${limit}`,
     )
   })
@@ -223,7 +247,7 @@ function engagementsBefore(
 export const listCarriedOverEngagements = (db: Reader, ability: Ability, filter: EngagementFilter) =>
   engagementsBefore(db, ability, filter, true)
     .select(['id', 'title', 'number', 'kind', 'state', 'agencyId', 'reportSubmittedOn', 'fiscalYear as carriedFrom'])
-    .select([sql.raw(listColumns.step).as('step'), sql.raw(listColumns.steppedOn).as('steppedOn')])
+    .select(['fiscalYear', sql.raw(listColumns.step).as('step'), sql.raw(listColumns.steppedOn).as('steppedOn')])
     .where((where) => where('state', '<>', 'cancelled').or('planItemId', 'is', null))
     .orderBy('id', 'desc')
     .$castTo<ListedEngagement & Pick<EngagementTable, 'reportSubmittedOn'> & {carriedFrom: number}>()
@@ -262,11 +286,11 @@ export async function listEngagementFiscalYears(
 /** Parses the fiscal years that have engagements from a row of `listEngagements`, latest first. */
 export const parseEngagementYears = ({years}: PageSummaryColumns): number[] => latestFirst(years.split(',').map(Number))
 
-type PlannedItem = Pick<PlanItemTable, 'lineageId' | 'what' | 'kind' | 'months' | 'personDays'>
+type PlannedItem = Pick<PlanItemTable, 'lineageId' | 'agencyId' | 'what' | 'kind' | 'months' | 'personDays'>
 type JoinedAgency = {unitName: string; unitKind: string; agencyClosedOn: string | null; aboveName: string | null}
 
 const unopened = `select plan_item.lineage_id as lineageId, plan_item.what, plan_item.kind, plan_item.months,
-  plan_item.person_days as personDays, agency.name as unitName, agency.kind as unitKind,
+  plan_item.person_days as personDays, plan_item.agency_id as agencyId, agency.name as unitName, agency.kind as unitKind,
   agency.closed_on as agencyClosedOn, above.name as aboveName
   from ${unopenedFrom} join unit as agency on agency.id = plan_item.agency_id
   left join unit as above on above.id = agency.parent_id

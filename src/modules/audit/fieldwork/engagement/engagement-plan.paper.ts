@@ -15,10 +15,12 @@ import {withAgencyNameAsOf} from '../../agency.store.ts'
 import {loadAuditorNames} from '../../planning/auditor/auditor.store.ts'
 import {buildMatrixPrintBlocks} from '../matrix/matrix.paper.ts'
 import {matrixPath} from '../matrix/matrix.ts'
-import {programmePath} from '../programme/procedure.ts'
+import {formatSignatureDate} from '../paper/paper-signature.page.ts'
+import {findResponsibleOfficialId, programmePath} from '../programme/procedure.ts'
 import {findProgrammeApproval} from '../programme/programme.ts'
 import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {findProgrammeSubmission, programmeSignOffs} from '../programme/programme-review.ts'
+import {findStatedApprovalDate} from './approval-date.ts'
 import {engagementPath} from './engagement.ts'
 import {
   compareLeadFirst,
@@ -208,7 +210,9 @@ function programmeBlocks({engagement, procedures, small, papers}: EngagementWith
    * Returns the name of a procedure's assignee. A departing auditor is named only if the procedure has been started or
    * is due before the departure.
    */
-  function assigneeOf({id, officialId, dueOn}: AuditProcedureTable) {
+  function assigneeOf(procedure: AuditProcedureTable) {
+    const {id, dueOn} = procedure
+    const officialId = findResponsibleOfficialId(procedure, {engagement, small})
     const {whoName, toDay} = small.member.findLast(({who}) => who === officialId) ?? {}
     const workEnds = engagement.fieldworkEndedOn ?? dueOn
     const isStillAssigned =
@@ -253,17 +257,24 @@ function programmeBlocks({engagement, procedures, small, papers}: EngagementWith
  * Builds the signature blocks. Each shows a signature only if it is valid for the printed text, and otherwise a blank
  * line to sign on.
  */
-const buildSignatureBlocks = (file: EngagementWithRelatedRecords): Signer[] => [
-  signer('ผู้จัดทำ', findProgrammeSubmission(file)),
-  signer('ผู้สอบทานและอนุมัติ', findProgrammeApproval(file)),
-]
+function buildSignatureBlocks(file: EngagementWithRelatedRecords): Signer[] {
+  const {programmeApprovedOn} = file.engagement
+  const approval = findProgrammeApproval(file)
+  const isFirstApproval = approval === programmeSignOffs(file).find(({role}) => role === 'reviewer')
+  const statedOn = isFirstApproval ? findStatedApprovalDate(file) : null
+  const reviewer = signer('ผู้สอบทานและอนุมัติ', approval, programmeApprovedOn)
+  return [
+    signer('ผู้จัดทำ', findProgrammeSubmission(file), programmeApprovedOn),
+    statedOn ? {...reviewer, when: `${longDate(statedOn)} (${reviewer.when})`} : reviewer,
+  ]
+}
 
-const signer = (post: string, signed: SignOffTable | undefined): Signer =>
+const signer = (post: string, signed: SignOffTable | undefined, approvedOn: Day | null): Signer =>
   signed
     ? {
         name: signed.name,
         post,
-        when: longDate(signed.signedOn),
+        when: formatSignatureDate(signed, approvedOn),
         how: signed.way === 'own' ? 'ลงนามในระบบ' : t(`reviewWay.way.${signed.way}`),
       }
     : {name: '                                              ', post, when: null, how: null}

@@ -1,9 +1,10 @@
 import {type Action, can, type Translate} from '#core'
 import {decisionStateBadge} from '#services/approvals'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {formatDay, type Lang} from '#thai'
+import {fiscalYearOf, formatDay, type Lang} from '#thai'
 import {callout, confirmButton, fact, type PageViewerContextWithActor, type Panel} from '#web'
 import type {ApprovalRequestSummary} from '../../paper-refs.ts'
+import {newSlotPath} from '../../planning/schedule/slot.ts'
 import {suggestNextEngagementStep} from '../stage/next-step.page.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {engagementCorrectionMenu} from './correction.ts'
@@ -78,6 +79,8 @@ const isFollowedUp = (row: EngagementTable) => ['follow-up', 'closed'].includes(
 type EngagementPageData = {
   engagement: EngagementRow & {planYear: number | null}
   file: EngagementWithRelatedRecords
+  /** The date that Today shows for an outstanding response. A rule or an amended finding can differ from the letter. */
+  openResponseDueOn?: string | undefined
   panels: Panel[]
   papers: ApprovalRequestSummary[]
   history: RecordTimeline
@@ -104,6 +107,7 @@ export function engagementPage(read: EngagementPageData, reader: PageViewerConte
   ]
   const gate = buildNextStepPanel(engagement, file, (to) => may(teamSteps.has(to) ? 'work' : 'lead'), today, t)
   const cancel = may('lead') && engagement.reportSubmittedOn === null ? `${path}/cancellation` : null
+  const notices = [...buildNotices(read, t), ...buildMissedDaysNotices(read, may('lead'), reader)]
   return {
     title: engagement.title,
     crumbs: [
@@ -114,7 +118,10 @@ export function engagementPage(read: EngagementPageData, reader: PageViewerConte
     lead: [formatEngagementNumber(engagement, t), t(`audit.kind.${engagement.kind}`), engagement.agencyName].join(
       ' · ',
     ),
-    notices: buildNotices(read, t),
+    notices,
+    warnings: notices.filter(({tone}) => tone !== 'info'),
+    // Where the engagement came from is background, and follows its content.
+    origins: notices.filter(({tone}) => tone === 'info'),
     path: buildProgressSteps(engagement, file, lang, t),
     gate,
     next: suggestNextEngagementStep(file, Boolean(gate?.go), reader),
@@ -133,7 +140,7 @@ export function engagementPage(read: EngagementPageData, reader: PageViewerConte
       findings: file.findings.filter(({state}) => state !== 'withdrawn').length,
     }),
     rooms: buildEngagementSectionLinks(file, reader),
-    facts: buildFactRows(engagement, file, lang, t),
+    facts: buildFactRows(read, lang, t),
     papers: papers.map((approvalRequest) => ({
       ...approvalRequest,
       badge: decisionStateBadge(approvalRequest.state, t),
@@ -162,8 +169,30 @@ function buildNotices({engagement}: EngagementPageData, t: Translate) {
     ...((planYear ?? 0) > engagement.fiscalYear ? [notice('info', 'carried', {year: `${planYear}`}, null)] : []),
     ...(isRemoved ? [notice('attention', 'dropped', {}, t('engagement.notice.droppedText'))] : []),
     ...(agencyClosedOn === null ? [] : [notice('attention', 'agencyClosed', {name: agencyName}, null)]),
-    ...(specialReason === null ? [] : [notice('info', 'special', {letter: specialLetter ?? '–'}, specialReason)]),
+    ...(specialReason === null
+      ? []
+      : [
+          notice(
+            'info',
+            specialLetter ? 'special' : 'specialWithoutLetter',
+            {letter: specialLetter ?? ''},
+            specialReason,
+          ),
+        ]),
   ]
+}
+
+/** Says that all scheduled days passed before fieldwork began, and offers new dates to a user who may schedule. */
+function buildMissedDaysNotices(
+  {engagement, file: {small}}: EngagementPageData,
+  schedules: boolean,
+  {today, t}: PageViewerContextWithActor,
+) {
+  const isMissed = small.slot.length > 0 && small.slot.every(({toDay}) => toDay !== null && toDay < today)
+  if (!isMissed || engagement.startedOn !== null || isEngagementClosedOrCancelled(engagement)) return []
+  const href = newSlotPath(fiscalYearOf(today), `engagement.${engagement.id}`)
+  const items = schedules ? [{text: t('engagement.notice.reschedule'), href}] : []
+  return [{...callout('attention', t('engagement.notice.missed'), t('engagement.notice.missedText')), items}]
 }
 
 /** The states of the engagement, each with the day it was reached. */
@@ -248,7 +277,10 @@ const buildAdvicePanel = (engagement: EngagementRow, path: string, works: boolea
   reply: works ? `${path}/answer` : null,
 })
 
-function buildFactRows(engagement: EngagementRow, {small}: EngagementWithRelatedRecords, lang: Lang, t: Translate) {
+function buildFactRows({engagement, file: {small}, openResponseDueOn}: EngagementPageData, lang: Lang, t: Translate) {
+  const {responseDueOn: statedOn} = engagement
+  const responseDueOn = openResponseDueOn ?? statedOn
+  const stated = statedOn && statedOn !== responseDueOn ? t('engagement.fact.letterDueOn', {day: statedOn}) : null
   const dayFact = (key: string, day: string | null, note: string | null = null) =>
     day === null ? [] : [fact(t(`engagement.fact.${key}`), formatDay(day, lang, 'long'), {note})]
   const hours = small.hours.reduce((sum, {amount}) => sum + (amount ?? 0), 0) / 60
@@ -263,7 +295,7 @@ function buildFactRows(engagement: EngagementRow, {small}: EngagementWithRelated
     ...dayFact('startedOn', engagement.startedOn),
     ...dayFact('fieldworkEndedOn', engagement.fieldworkEndedOn),
     ...dayFact('draftIssuedOn', engagement.draftIssuedOn),
-    ...dayFact('responseDueOn', engagement.responseDueOn),
+    ...dayFact('responseDueOn', responseDueOn, stated),
     ...dayFact('reportSubmittedOn', engagement.reportSubmittedOn),
     ...dayFact('reportDecidedOn', engagement.reportDecidedOn),
     ...dayFact('closedOn', engagement.closedOn),

@@ -1,7 +1,7 @@
 import {type Action, can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {
   buildUnfinishedWorkLinks,
   type Ctx,
@@ -16,8 +16,9 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {agenciesById, agencyOptions, auditUnitIds, listAuditableAgencies} from '../../agencies.ts'
+import {agencyOptions, auditUnitIds, listAuditableAgencies, loadAgenciesOfYear} from '../../agencies.ts'
 import {showDestroyedEngagement} from '../../disposal/destroyed.page.ts'
+import {findOpenResponseDueDate} from '../../follow-up/finding/step/step.ts'
 import {loadOwnAuditUnitId} from '../../load-own-unit.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
 import {visibleAuditors} from '../../planning/auditor/auditor.store.ts'
@@ -79,28 +80,40 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const list = await applyListSortAndGrouping(ctx, await buildEngagementListSource(db, reader, unitIds, filter), {
     pageSize: engagementsPageSize,
   })
+  const agencies = await loadAgenciesOfYear(db, filter.year)
+  const showsYearWork = before === null && !list.rows && !filter.isAllYears
+  const unopened =
+    unit && !filter.isAllYears && first?.unopened !== 0 ? await listUnopenedPlanItems(db, unit.id, filter.year) : []
   const read = {
     filter,
     before,
     rows: list.rows ?? rows,
-    carried: before === null && !list.rows ? await listCarriedOverEngagements(db, ability, filter) : [],
-    agencies: await agenciesById(db),
+    carried: showsYearWork ? await listCarriedOverEngagements(db, ability, filter) : [],
+    agencies,
     years: first ? parseEngagementYears(first) : await listEngagementFiscalYears(db, ability, unitIds),
     outside: !unit,
-    unopened: unit && first?.unopened !== 0 ? await listUnopenedPlanItems(db, unit.id, filter.year) : [],
+    unopened: unopened.map((item) => ({...item, agencyName: agencies.get(item.agencyId)?.name ?? item.agencyName})),
     leads: unit !== undefined && can(ability, 'lead', 'Engagement', unit),
     auditors: unit && filter.officialId !== undefined ? await visibleAuditors(db, ability) : [],
     ownId: actor.officialId,
   }
-  const earlier = before === null && !list.rows ? await listUnfinishedEarlierAudits(db, planning, filter, reader) : null
-  const page = engagementsPage(read, reader)
+  const earlier = showsYearWork ? await listUnfinishedEarlierAudits(db, planning, filter, reader) : null
+  const {allYears, ...page} = engagementsPage(read, reader)
   // The cards for unopened plan items and earlier years' work are below the list, so these links make them visible
   // without scrolling.
   const quickFilters = [
     {label: reader.t('engagement.unopened'), href: '#unopened', value: page.unopened.length},
     ...buildUnfinishedWorkLinks(earlier),
   ].filter(({value}) => value > 0)
-  return list.complete({...page, years: list.keptIn(page.years), earlier, quickFilters})
+  const exportLink = buildListExportLink(ctx, page.items)
+  const years = {years: list.keptIn(page.years), yearLinks: list.keptIn([allYears, ...page.years])}
+  return list.complete({...page, ...years, earlier, quickFilters, export: exportLink})
+}
+
+async function loadSheet(ctx: Ctx, deps: Deps) {
+  const {unitIds, filter} = await readListRequest(ctx, deps)
+  const source = await buildEngagementListSource(deps.db, getPageViewerContext(ctx, deps), unitIds, filter)
+  return buildListExport(ctx, deps, {title: 'engagement.many', source, event: 'audit.engagements.exported'})
 }
 
 async function loadFilters(ctx: Ctx, deps: Deps) {
@@ -133,6 +146,7 @@ export function engagementRoutes(router: Routes, deps: Deps): void {
     view: 'audit/engagement/index',
     page: (ctx) => loadPage(ctx, deps),
     filters: (ctx) => loadFilters(ctx, deps),
+    sheet: (ctx) => loadSheet(ctx, deps),
   })
   openingRoutes(router, deps)
   router.get(engagementRoute, (ctx) => showEngagement(ctx, deps))
@@ -248,7 +262,7 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = orNotFound(await findEngagementIncludingDestroyed(deps.db, caller.ability, id))
   const reader = getPageViewerContext(ctx, deps)
   if (engagement.destroyedOn) {
-    const above = {label: reader.t('engagement.nav'), href: `${engagementsPath}?year=${engagement.fiscalYear}`}
+    const above = {label: reader.t('engagement.many'), href: `${engagementsPath}?year=${engagement.fiscalYear}`}
     return showDestroyedEngagement(ctx, deps, engagement, engagement.destroyedOn, above)
   }
   const [file, panels, history] = await Promise.all([
@@ -258,12 +272,25 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
     loadTimeline(deps, caller, 'Engagement', engagement.id, lang, 8),
   ])
   const beside = [...(await lastAuditPanels(deps.db, file, reader)), ...panels]
-  const data = {engagement, file, panels: beside, papers: listEngagementApprovalRequests(file), history}
+  const awaitsResponse = engagement.responseDueOn !== null && file.findings.some(({state}) => state === 'issued')
+  const openResponseDueOn = awaitsResponse ? await findOpenResponseDueDate(deps, id) : undefined
+  const data = {
+    engagement,
+    file,
+    openResponseDueOn,
+    panels: beside,
+    papers: listEngagementApprovalRequests(file),
+    history,
+  }
   const page = engagementPage(data, reader)
   const items = [{text: reader.t('engagement.form.newDays.title'), href: rescheduleLetterPath(id)}]
   const isDue =
     can(caller.ability, 'lead', 'Engagement', engagement) &&
     (await isRescheduleLetterDue(deps.db, engagement, deps.clock.today()))
   const moved = isDue ? [{tone: 'attention', title: reader.t('engagement.newDays.due'), text: null, items}] : []
-  show(ctx, deps, 'audit/engagement/show', {...page, notices: [...page.notices, ...moved]})
+  show(ctx, deps, 'audit/engagement/show', {
+    ...page,
+    notices: [...page.notices, ...moved],
+    warnings: [...page.warnings, ...moved],
+  })
 }

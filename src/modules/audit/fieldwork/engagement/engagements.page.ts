@@ -31,14 +31,18 @@ export function readEngagementFilter(
   const filter: EngagementFilter = {
     year: Number.isInteger(year) && year > 2400 && year < 2700 ? year : fiscalYearOf(today),
   }
+  if (query.year === 'all') filter.isAllYears = true
   if (engagementStates.some((each) => each === query.state)) filter.state = query.state as string
   if (idPattern.test(query.auditor ?? '')) filter.officialId = query.auditor as string
   return {filter, before: idPattern.test(query.before ?? '') ? (query.before as string) : null}
 }
 
-const filterQueryFields = ({year, state, officialId}: EngagementFilter, without = ''): [string, string][] => {
+const yearParameter = ({year, isAllYears}: EngagementFilter): string => (isAllYears ? 'all' : String(year))
+
+const filterQueryFields = (filter: EngagementFilter, without = ''): [string, string][] => {
+  const {state, officialId} = filter
   const all: [string, string | undefined][] = [
-    ['year', String(year)],
+    ['year', yearParameter(filter)],
     ['state', state],
     ['auditor', officialId],
   ]
@@ -85,16 +89,27 @@ function makeFrame(read: EngagementsPageData, {ability, today, t}: PageViewerCon
     title: t('engagement.many'),
     lead: read.outside
       ? t(canSome(ability, 'review', 'Engagement') ? 'team.peerList' : 'team.openedList')
-      : t('engagement.lead', {year: filter.year, unopened: unopened.length}),
+      : t(filter.isAllYears ? 'engagement.leadAllYears' : 'engagement.lead', {
+          year: filter.year,
+          unopened: unopened.length,
+        }),
     ...fieldworkTabs('engagements', ability, t),
-    years: buildFiscalYearTabs(engagementsPath, filter.year, years),
+    years: buildFiscalYearTabs(engagementsPath, filter.year, years).map((tab) => ({
+      ...tab,
+      current: tab.current && !filter.isAllYears,
+    })),
+    allYears: {
+      label: t('engagement.allYears'),
+      href: `${engagementsPath}?year=all`,
+      current: filter.isAllYears === true,
+    },
     add: leads ? `${engagementsPath}/new` : null,
     filters: {href: withQuery(filtersPath, fields), count: fields.length - 1},
     chips: buildFilterChips(read, t),
-    clear: withQuery(engagementsPath, filterQueryFields({year: filter.year})),
+    clear: withQuery(engagementsPath, {year: yearParameter(filter)}),
     address: withQuery(engagementsPath, fields),
     empty: {
-      why: t(narrowed ? 'engagement.noneFound' : 'engagement.none', {year: filter.year}),
+      why: t(narrowed || filter.isAllYears ? 'engagement.noneFound' : 'engagement.none', {year: filter.year}),
       todo: narrowed ? null : t('engagement.noneTodo'),
       action: null,
     },
@@ -119,7 +134,7 @@ export function engagementsPage(read: EngagementsPageData, reader: PageViewerCon
 
 function buildRows(
   rows: (ListedEngagement & {carriedFrom?: number})[],
-  {agencies, filter}: EngagementsPageData,
+  {agencies}: EngagementsPageData,
   {lang, t}: PageViewerContext,
 ) {
   const {badges, kinds, steps} = rowLabels(t)
@@ -127,7 +142,7 @@ function buildRows(
     id: row.id,
     href: engagementPath(row.id),
     title: row.title,
-    numbered: formatEngagementNumber({number: row.number, fiscalYear: row.carriedFrom ?? filter.year}, t),
+    numbered: formatEngagementNumber(row, t),
     carried: row.carriedFrom ? t('carryOver.from', {year: row.carriedFrom}) : null,
     kind: kinds[row.kind],
     agency: agencies.get(row.agencyId)?.name ?? '',
@@ -154,6 +169,7 @@ const buildUnopenedRow = (item: UnopenedPlanItem, leads: boolean, t: Translate) 
     .map((month) => t(`audit.month.${month}`))
     .join(' '),
   personDays: item.personDays,
+  prepare: leads ? `${engagementsPath}/planned/${item.lineageId}/preparation` : null,
   open: leads
     ? confirmButton(
         {
@@ -183,13 +199,13 @@ function buildFilterChips(read: FilterContext, t: Translate) {
 
 export function engagementFilters(read: FilterContext, t: Translate) {
   const {filter, auditors} = read
-  const {year, state = '', officialId = ''} = filter
+  const {state = '', officialId = ''} = filter
   const place = {
     list: t('engagement.many'),
     back: withQuery(engagementsPath, filterQueryFields(filter)),
     chosen: {state, auditor: officialId},
     count: filterQueryFields(filter).length - 1,
-    keep: [{name: 'year', value: String(year)}],
+    keep: [{name: 'year', value: yearParameter(filter)}],
   }
   const filters = [
     {

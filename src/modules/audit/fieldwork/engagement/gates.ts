@@ -6,6 +6,7 @@ import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {awaitsAgencyResponse} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {reliesOnRetractedFinding} from '../matrix/matrix.ts'
+import {listOpenProcedures} from '../programme/procedure.ts'
 import {isMatrixApproved, isProgrammeApproved} from '../programme/programme.ts'
 import {isReportedOnPaper} from './at-report.ts'
 import {type EngagementBlocker, engagementPath, isConsulting} from './engagement.ts'
@@ -36,15 +37,11 @@ const gates: Partial<Record<EngagementState, Gate>> = {
       '/team',
     ),
   ],
-  'programme-approved': (file, today) => {
-    const without = file.procedures.filter(({officialId}) => officialId === null).length
-    return [
-      ...blockUnless(file.procedures.length > 0, file, 'noProcedures', '/programme'),
-      ...blockIfAny(without, file, 'proceduresWithoutAuditor', '/programme'),
-      ...blockUnless(isProgrammeApproved(file), file, 'programmeNotReviewed', '/programme'),
-      ...teamGate(file, today),
-    ]
-  },
+  'programme-approved': (file, today) => [
+    ...blockUnless(file.procedures.length > 0, file, 'noProcedures', '/programme'),
+    ...blockUnless(isProgrammeApproved(file), file, 'programmeNotReviewed', '/programme'),
+    ...teamGate(file, today),
+  ],
   fieldwork: (file, today) =>
     isConsulting(file.engagement)
       ? [...blockUnless(file.engagement.askedBy !== null, file, 'noAgreement', '#advice'), ...teamGate(file, today)]
@@ -54,12 +51,10 @@ const gates: Partial<Record<EngagementState, Gate>> = {
           ...teamGate(file, today),
         ],
   'draft-report': (file) => {
-    const done = new Set(file.papers.map(({procedureId}) => procedureId))
-    const open = file.procedures.filter(({id, notDoneReason}) => !done.has(id) && notDoneReason === null).length
     const notes = file.papers.reduce((sum, {openNotes}) => sum + openNotes, 0)
     return [
       ...blockUnless(isProgrammeApproved(file), file, 'programmeNotReviewed', '/programme'),
-      ...blockIfAny(open, file, 'proceduresOpen', '/programme'),
+      ...blockIfAny(listOpenProcedures(file).length, file, 'proceduresOpen', '/programme'),
       ...blockIfAny(file.papers.filter(({state}) => state === 'draft').length, file, 'papersUnsigned', '/papers'),
       ...blockIfAny(file.papers.filter(({state}) => state === 'prepared').length, file, 'papersUnreviewed', '/papers'),
       ...blockIfAny(notes, file, 'notesOpen', '/papers'),

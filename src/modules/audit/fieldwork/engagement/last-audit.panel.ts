@@ -6,7 +6,7 @@ import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.t
 import {programmePath} from '../programme/procedure.ts'
 import {engagementReportPath} from '../report/report.ts'
 import {isReportedOnPaper} from './at-report.ts'
-import {listEarlierAuditsOfSubject} from './earlier.store.ts'
+import {type ComparedAudit, listEarlierAuditsOfSubject} from './earlier.store.ts'
 import {engagementPath, isEngagementClosedOrCancelled} from './engagement.ts'
 import type {EngagementWithRelatedRecords} from './read-engagement.ts'
 import type {EngagementTable} from './tables.ts'
@@ -50,7 +50,11 @@ export async function lastAuditPanels(
  * Returns the previous audit's scope, criteria and risks as suggested form values, if this engagement has none of them
  * yet.
  */
-export async function suggestScopeFromLastAudit(db: Reader, ability: Ability, engagement: EngagementTable) {
+export async function suggestScopeFromLastAudit(
+  db: Reader,
+  ability: Ability,
+  engagement: ComparedAudit & Partial<Pick<EngagementTable, 'scope' | 'criteria' | 'risks'>>,
+) {
   if (engagement.scope ?? engagement.criteria ?? engagement.risks) return null
   const [last] = await listEarlierAuditsOfSubject(db, ability, engagement)
   return last ? {scope: last.scope, criteria: last.criteria, risks: last.risks} : null

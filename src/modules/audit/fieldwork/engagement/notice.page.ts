@@ -3,7 +3,6 @@
 import {type Deps, type Reader, translator} from '#core'
 import type {Message} from '#lib'
 import {
-  findOfficeHolderName,
   formatOfficePosition,
   headingBlock,
   loadLetterhead,
@@ -18,6 +17,7 @@ import {
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import {type Day, formatDay} from '#thai'
+import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {listSlotsTrimmedAtDeparture} from '../../planning/schedule/slot.store.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {type EngagementRow, engagementById} from './engagement.store.ts'
@@ -120,6 +120,7 @@ export const auditNoticeLetter: DocumentTemplate = {
     const period = await formatAuditPeriod(db, {...engagement, notifiedOn: day}, deps.clock.today())
     const parts = noticeParts(engagement, file, day, period)
     const {document, wording} = noticeBody(engagement, names, parts)
+    const signing = await loadAuditLetterSigning(deps, db, engagement, day)
     const model = {
       title: `แจ้งการเข้าตรวจสอบ ${engagement.title}`,
       crumbs: [],
@@ -135,10 +136,9 @@ export const auditNoticeLetter: DocumentTemplate = {
       closing: document.closing,
       document: toDocumentView(document),
       responsibleUnit: names.unit,
-      signer: formatOfficePosition('governor', names),
-      signerName: await findOfficeHolderName(deps, db, 'governor', unitId, day),
+      ...signing.model,
     }
-    return {model, wording, named: await loadAuditLetterParties(deps, db, engagement)}
+    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, engagement)}
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
@@ -151,6 +151,12 @@ export const auditNoticeLetter: DocumentTemplate = {
   },
   unkept: unarchivedDocumentsQuery('audit-notice', 'engagement', 'notifiedOn'),
 }
+
+/** Returns the reference (อ้างถึง) by which a later letter cites the notice, or null if no numbered notice was issued. */
+export const formatNoticeReference = ({noticeLetter, notifiedOn}: EngagementRow, office: string): string | null =>
+  notifiedOn && noticeLetter && noticeLetter !== '-'
+    ? `หนังสือ${office} ที่ ${noticeLetter} ลงวันที่ ${formatDay(notifiedOn, 'th', 'long')}`
+    : null
 
 /** Returns the position title of the audited agency's head, to whom letters are addressed. */
 export const loadAuditeeAddressee = async (deps: Deps, db: Reader, {agencyId}: Pick<EngagementRow, 'agencyId'>) =>

@@ -1,8 +1,9 @@
 // The letter that notifies an agency of changed audit dates. The original notice stays unchanged.
 import type {Reader} from '#core'
-import {buildMemorandumModel, findOfficeHolderName, formatOfficePosition, loadOfficeNames} from '#services/approvals'
+import {buildMemorandumModel, loadOfficeNames} from '#services/approvals'
 import {buildBodyFromStandardWording, type DocumentTemplate, loadLastEditionModel} from '#services/documents'
 import {type Day, formatDay} from '#thai'
+import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {listDistributions} from '../report/report.store.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from './authorship.ts'
 import {engagementById} from './engagement.store.ts'
@@ -81,15 +82,15 @@ export const rescheduleLetter = (entry?: DistributionTable): DocumentTemplate =>
       },
     })
     const to = await loadAuditeeAddressee(deps, db, row)
+    const signing = await loadAuditLetterSigning(deps, db, row, day)
     const model = {
       ...buildMemorandumModel({title: 'แจ้งกำหนดการเข้าตรวจสอบใหม่', day, to, from: names.office, document}),
       ...(entry ? {letter: entry.letter, periods: {...days.periods, [entry.id]: days.period}} : {date: null}),
       responsibleUnit: names.unit,
-      signer: formatOfficePosition('governor', names),
-      signerName: await findOfficeHolderName(deps, db, 'governor', row.unitId, day),
+      ...signing.model,
       back: engagementPath(id),
     }
-    return {model, wording, named: await loadAuditLetterParties(deps, db, row)}
+    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, row)}
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')

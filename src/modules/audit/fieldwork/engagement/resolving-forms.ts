@@ -57,9 +57,8 @@ async function findFactForm(
   const paper = (await listWorkingPaperStates(context.deps.db, [engagement.id])).find((each) =>
     fact === 'workingPapersUnreviewed' ? each.state !== 'reviewed' : isSelfReviewed(each),
   )
-  // Link to the working paper's signatures section, which has the button to sign or review it, or else says who can
-  // review it.
-  return paper ? `${workingPaperPath(paper)}#signatures` : null
+  // The button to sign or review the working paper is at the top of its page.
+  return paper ? `${workingPaperPath(paper)}#page-actions` : null
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
@@ -13,6 +13,7 @@ import {listDroppedAudits, listEngagementsByLineage} from '../../planning/plan/c
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
+import {backdateFirstTeam} from '../team/join-team.ts'
 import {buildEngagementEventSubject} from './authorship.ts'
 import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
 import {assertPlanItemHasNoEngagement, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
@@ -27,7 +28,8 @@ import {
 import {listEngagementBlockers} from './gates.ts'
 import {auditNoticeLetter} from './notice.page.ts'
 import {readEngagementWithRelatedRecords} from './read-engagement.ts'
-import {compareScheduledAndNotifiedDates, rescheduleLetter, rescheduleLetterKind} from './reschedule-letter.paper.ts'
+import {compareScheduledAndNotifiedDates, rescheduleLetter} from './reschedule-letter.paper.ts'
+import {defaultResponseDueDate} from './response-deadline.ts'
 import type {EngagementState, EngagementTable} from './tables.ts'
 
 /**
@@ -61,8 +63,10 @@ export async function advanceEngagement(
   const starting = {...engagement, startedOn: changes.startedOn ?? engagement.startedOn}
   const file = await readEngagementWithRelatedRecords(tx.db, starting, tx.today)
   // Compare with the dates of the earlier steps, not with when they were entered, because an engagement may be recorded
-  // afterwards.
-  const last = getLatestEngagementStageDate(engagement)
+  // afterwards. A programme may really have been approved after the start, which is left to the compliance rules.
+  const last = getLatestEngagementStageDate(
+    to === 'fieldwork' ? {...engagement, programmeApprovedOn: null} : engagement,
+  )
   if (last !== null && onDay < last) throw invalidField('onDay', 'engagement.problem.beforeLastStep', {day: last})
   const blocks = listEngagementBlockers(to, file, tx.today)
   if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
@@ -184,14 +188,10 @@ export async function issueAuditNotice(
 ): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', version)
   await advanceEngagement(tx, row, 'notified', onDay, {notifiedOn: onDay, noticeLetter: letter})
+  await backdateFirstTeam(tx, id, onDay)
   await recordLetterToAuditee(tx, row, 'notice', letter, onDay)
-  await archiveIssuedDocument(tx, deps, auditNoticeLetter, id, {on: onDay})
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: auditNoticeLetter.name, subjectId: id, record: buildEngagementEventSubject(row)},
-    original,
-  )
+  const record = buildEngagementEventSubject(row)
+  await archiveSignedDocument(tx, deps, auditNoticeLetter, {subjectId: id, record, on: onDay}, original)
 }
 
 /**
@@ -214,18 +214,27 @@ export async function notifyRescheduledDates(
   const entry = (await listDistributions(tx.db, id)).at(-1)!
   const after = {issuedPaper: 'notice', recipients: [entry.recipient], sentOn: onDay, sendingWay: entry.way, letter}
   engagements.tell(tx, row, 'distributed', {after})
-  await archiveIssuedDocument(tx, deps, rescheduleLetter(entry), id, {on: onDay, isAnew: true})
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: rescheduleLetterKind, subjectId: id, record: buildEngagementEventSubject(row)},
-    original,
-  )
+  const issued = {subjectId: id, record: buildEngagementEventSubject(row), on: onDay, isAnew: true}
+  await archiveSignedDocument(tx, deps, rescheduleLetter(entry), issued, original)
 }
 
-export async function startFieldwork(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
+/**
+ * Starts fieldwork. `approvedOn` states when the work programme was approved, if it was signed in Mukda only later.
+ * @throws Refusal invalid at `approvedOn`: after the signature, or missing although fieldwork began before the signature
+ */
+export async function startFieldwork(
+  tx: Tx,
+  id: string,
+  {onDay, approvedOn, version}: Step & {approvedOn?: Day | null},
+): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', version)
-  await advanceEngagement(tx, row, 'fieldwork', onDay, {startedOn: onDay})
+  const day = row.state === 'programme-approved' ? row.programmeApprovedOn : null
+  if (day && approvedOn && approvedOn > day) throw invalidField('approvedOn', 'engagement.problem.approvedLater', {day})
+  if (day && !approvedOn && onDay < day && onDay >= (row.notifiedOn ?? ''))
+    throw invalidField('approvedOn', 'engagement.problem.approvalDayNeeded', {day})
+  const stated = day && approvedOn && approvedOn < day ? {programmeApprovedOn: approvedOn} : null
+  if (stated) await recordEngagementStep(tx, id, 'programme-approved', stated.programmeApprovedOn, null)
+  await advanceEngagement(tx, row, 'fieldwork', onDay, {startedOn: onDay, ...stated})
 }
 
 /** Ends fieldwork. The report is now due within two months (internal audit rule of the Ministry of Finance). */
@@ -245,23 +254,20 @@ export async function issueDraftReport(
   {
     onDay,
     letter,
-    responseDueOn,
+    responseDueOn: typedDueOn,
     version,
     ...original
-  }: Step & SignedOriginalScanInput & {letter: string; responseDueOn: Day},
+  }: Step & SignedOriginalScanInput & {letter: string; responseDueOn: Day | null},
 ): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', version)
+  const responseDueOn = typedDueOn ?? (await defaultResponseDueDate(deps, tx.db, onDay))
+  if (!responseDueOn) throw invalidField('responseDueOn', 'form.required')
   if (responseDueOn < onDay) throw invalidField('responseDueOn', 'engagement.problem.dueBeforeIssue')
   await advanceEngagement(tx, row, 'response', onDay, {draftIssuedOn: onDay, responseDueOn}, {letter})
   await issueFindings(tx, row, onDay)
   await recordLetterToAuditee(tx, row, 'draft-report', letter, onDay)
-  await archiveIssuedDocument(tx, deps, draftReportLetter, id, {on: onDay})
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: draftReportLetter.name, subjectId: id, record: buildEngagementEventSubject(row)},
-    original,
-  )
+  const record = buildEngagementEventSubject(row)
+  await archiveSignedDocument(tx, deps, draftReportLetter, {subjectId: id, record, on: onDay}, original)
 }
 
 export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {

@@ -5,8 +5,8 @@ import {conflict} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
 import {
   buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
   showIssuedDocument,
+  signedDocumentPart,
   signedOriginalFields,
   signerNote,
 } from '#services/documents'
@@ -27,6 +27,7 @@ import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {activateProgrammeIfReady} from '../programme/programme-review.actions.ts'
 import {canPrepareDraftReportLetter, draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
+import {approvedOnField, buildApprovedOnWidgets} from './approval-date.ts'
 import {engagementCorrection, loadEngagementCorrectionValues} from './correction.actions.ts'
 import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
 import {engagementCorrectionFields} from './engagement.fields.ts'
@@ -41,6 +42,7 @@ import {
   rescheduleLetterKind,
   rescheduleLetterPath,
 } from './reschedule-letter.paper.ts'
+import {loadResponseDueWidgets, responseDueField} from './response-deadline.ts'
 import {
   cancelEngagement,
   closeEngagement,
@@ -53,14 +55,6 @@ import {
 } from './step.actions.ts'
 
 const engagementRoute = `${engagementsPath}/:id`
-
-const responseRule = 'comptroller-general/finding-responded'
-const loadResponseDeadline = (deps: Deps) =>
-  loadRuleDeadlines(deps, deps.db, {answer: responseRule}, {days: {rule: responseRule, name: 'days'}})
-
-/** Returns the default due date for the agency's response to a draft report issued today. */
-export const defaultResponseDueDate = async (deps: Deps) =>
-  (await loadResponseDeadline(deps)).dueOn('answer', {issuedOn: deps.clock.today()})
 
 const stepDateField = (step: string) => field.actDay({label: `engagement.form.${step}.day`})
 const letter = field.text(120, {label: 'engagement.form.letter'})
@@ -83,16 +77,9 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
           ? buildDraftLinksNotice(t, auditNoticeLetter.name, id, `${engagementsPath}/${id}/notice/print`)
           : null,
     }),
-    questions: async (row, {onDay, letter}) => [
-      ...buildAuditNoticeDateWarnings(
-        (await readEngagementWithRelatedRecords(deps.db, row, today())).small.slot,
-        onDay,
-      ),
-      ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
-        kind: auditNoticeLetter.name,
-        subjectId: row.id,
-      })),
-    ],
+    part: signedDocumentPart(deps, auditNoticeLetter, {day: 'onDay', number: 'letter'}),
+    questions: async (row, {onDay}) =>
+      buildAuditNoticeDateWarnings((await readEngagementWithRelatedRecords(deps.db, row, today())).small.slot, onDay),
     async run(tx, {id}, input, {version}) {
       await issueAuditNotice(tx, deps, id, {...input, version})
       // A work programme cannot take effect before the agency is notified of the audit. If the programme is already
@@ -118,18 +105,22 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
       const notice = days && {tone: 'info', title: t('engagement.newDays.days', days), text: null, items}
       return {...shown, refused: shown.refused ?? notice}
     },
-    questions: async (row, {onDay, letter}) => [
-      ...buildAuditNoticeDateWarnings(await listSlotsTrimmedAtDeparture(deps.db, row, today()), onDay),
-      ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
-        kind: rescheduleLetterKind,
-        subjectId: row.id,
-      })),
-    ],
+    part: signedDocumentPart(deps, rescheduleLetter(), {day: 'onDay', number: 'letter'}),
+    questions: async (row, {onDay}) =>
+      buildAuditNoticeDateWarnings(await listSlotsTrimmedAtDeparture(deps.db, row, today()), onDay),
     run: (tx, {id}, input) => notifyRescheduledDates(tx, deps, id, input),
     redirect: (_, {id}) => `${rescheduleLetterPath(id)}/print`,
   })
+  form('start', {
+    path: `${engagementRoute}/start`,
+    ...step,
+    fields: {onDay: stepDateField('start'), approvedOn: approvedOnField},
+    widgets: async (row, _, ctx) =>
+      buildApprovedOnWidgets(await readEngagementWithRelatedRecords(deps.db, row, today()), ctx),
+    run: (tx, {id}, input, {version}) => startFieldwork(tx, id, {...input, version}),
+    flash: 'engagement.said.started',
+  })
   for (const [name, path, action, flash] of [
-    ['start', 'start', startFieldwork, 'engagement.said.started'],
     ['fieldworkEnd', 'fieldwork-end', endFieldwork, 'engagement.said.fieldworkEnded'],
     ['closure', 'closure', closeEngagement, 'engagement.said.closed'],
   ] as const)
@@ -146,10 +137,7 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
     fields: {
       onDay: stepDateField('draftReport'),
       letter,
-      responseDueOn: field.plannedDay({
-        label: 'engagement.form.draftReport.due',
-        help: 'engagement.form.draftReport.dueHelp',
-      }),
+      responseDueOn: responseDueField,
       ...signedOriginalFields,
     },
     page: (row, t) => ({
@@ -157,12 +145,8 @@ export function engagementStepRoutes(router: Routes, deps: Deps): void {
         ? buildDraftLinksNotice(t, draftReportLetter.name, row.id, draftLetterPath(row.id))
         : null,
     }),
-    questions: ({id}, {onDay, letter}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {kind: draftReportLetter.name, subjectId: id}),
-    widgets: async () => ({
-      responseDueOn: {values: {days: (await loadResponseDeadline(deps)).number('days', today())}},
-    }),
-    values: async () => ({onDay: today(), responseDueOn: await defaultResponseDueDate(deps)}),
+    part: signedDocumentPart(deps, draftReportLetter, {day: 'onDay', number: 'letter'}),
+    widgets: () => loadResponseDueWidgets(deps),
     run: (tx, {id}, input, {version}) => issueDraftReport(tx, deps, id, {...input, version}),
     flash: 'engagement.said.draftIssued',
   })

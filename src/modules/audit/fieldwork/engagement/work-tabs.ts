@@ -17,10 +17,10 @@ export type FieldworkTab = (typeof tabDefinitions)[number]['tab']
 /** The tabs this reader may open, and which of them is current. */
 export const fieldworkTabs = (current: FieldworkTab, ability: Ability, t: Translate) => ({
   crumbs: [
-    {label: t('engagement.nav'), href: current === 'engagements' ? null : engagementsPath},
+    {label: t('engagement.many'), href: current === 'engagements' ? null : engagementsPath},
     ...(current === 'engagements' ? [] : [{label: t(`engagement.tab.${current}`), href: null}]),
   ],
-  tabsLabel: t('engagement.nav'),
+  tabsLabel: t('engagement.many'),
   tabs: tabDefinitions
     .filter(({needs}) => canSome(ability, 'read', needs))
     .map(({tab, href}) => ({label: t(`engagement.tab.${tab}`), href, current: tab === current})),

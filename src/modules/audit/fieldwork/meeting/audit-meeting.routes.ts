@@ -53,7 +53,11 @@ async function meetingSheet(deps: Deps, engagement: EngagementRow, row: AuditMee
     office: [...new Set([unit, office])].filter(Boolean).join(' '),
     under: `เรื่อง ${engagement.title} หน่วยรับตรวจ ${agencyName} เมื่อวันที่ ${formatDay(row.heldOn, 'th', 'long')}${place}`,
     back: meetingsPath(engagement.id),
-    blocks: [headingBlock('ผู้มาประชุม'), textBlock(row.attendees), headingBlock('เรื่องที่ประชุม'), textBlock(row.minutes)],
+    blocks: [
+      headingBlock('ผู้มาประชุม'),
+      textBlock(row.attendees),
+      ...(row.minutes ? [headingBlock('เรื่องที่ประชุม'), textBlock(row.minutes)] : []),
+    ],
     signers: [
       {name: blank, post: 'ผู้จดรายงานการประชุม', when: null, how: null},
       {name: blank, post: 'ผู้ตรวจรายงานการประชุม', when: null, how: null},

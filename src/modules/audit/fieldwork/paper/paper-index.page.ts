@@ -1,4 +1,5 @@
 import type {Translate} from '#core'
+import {can} from '#core'
 import {createObjectCache} from '#lib'
 import type {PageViewerContext} from '#web'
 import {buildPager, formModel, withQuery} from '#web'
@@ -9,6 +10,7 @@ import type {EngagementTable, WorkingPaperTable} from '../engagement/tables.ts'
 import {type ListedWorkingPaper, workingPapersPageSize} from './paper-list.store.ts'
 import {
   getWorkingPaperReadOnlyReason,
+  paperReviewsPath,
   workingPaperPath,
   workingPaperStates,
   workingPapersPath,
@@ -70,6 +72,10 @@ export function workingPapersPage(
     next,
     total: fields.length === 0 ? total : null,
     pager: buildPager(onFirst ? null : withQuery(path, filter), next),
+    review:
+      counts.prepared > 0 && !why && can(reader.ability, 'review', 'Engagement', engagement)
+        ? paperReviewsPath(engagement.id)
+        : null,
     add: writes ? `${path}/new` : null,
     print: total > 0 ? `${path}/print` : null,
     empty: {

@@ -11,10 +11,10 @@ import {
   toBlockViews,
   toDocumentView,
 } from '#services/approvals'
-import {formatDay, parseTextIntoBlocks} from '#thai'
+import {parseTextIntoBlocks} from '#thai'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import type {ListedWorkingPaper} from './paper-list.store.ts'
-import {formatSampleSummary, shortHash} from './paper-signature.page.ts'
+import {formatSampleSummary, formatSignatureDate, shortHash} from './paper-signature.page.ts'
 import type {WorkingPaperDetails} from './read-paper.ts'
 import {parseStoredSample, type Sample} from './sample.ts'
 import {
@@ -27,7 +27,6 @@ import {
 } from './working-paper.ts'
 
 const t = translator('th')
-const day = (on: string | null) => (on === null ? '' : formatDay(on, 'th', 'long'))
 
 const buildHeader = ({title, agencyName, fiscalYear, number}: EngagementRow, unitName: string) => ({
   unit: unitName,
@@ -61,7 +60,7 @@ export function buildWorkingPaperPrint(read: WorkingPaperDetails, unitName: stri
  * Builds the printed signature blocks of the working paper's preparer and reviewer. A block without a currently valid
  * sign-off is a blank line to sign by hand.
  */
-function signatureLines({paper, evidence, signatures}: WorkingPaperDetails) {
+function signatureLines({engagement, paper, evidence, signatures}: WorkingPaperDetails) {
   const now = serialiseWorkingPaperForSigning(paper, evidence)
   return (['preparer', 'reviewer'] as const).map((role) => {
     const reached = role === 'preparer' ? paper.state !== 'draft' : paper.state === 'reviewed'
@@ -69,7 +68,7 @@ function signatureLines({paper, evidence, signatures}: WorkingPaperDetails) {
     return {
       role: t(`paper.role.${role}`),
       name: found?.name ?? null,
-      on: found ? day(found.signedOn) : null,
+      on: found ? formatSignatureDate(found, engagement.fieldworkEndedOn) : null,
       way: found?.way === 'own' ? 'ลงนามในระบบ' : found ? t(`reviewWay.way.${found.way}`) : null,
     }
   })

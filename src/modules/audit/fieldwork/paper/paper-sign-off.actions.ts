@@ -59,7 +59,8 @@ export async function signWorkingPaper(
   await assertAuditorIndependent(tx, engagement)
   if (!workingPaperAuthorIds(paper).includes(tx.actor.accountId ?? '')) throw forbidden('paper.problem.notPreparer')
   if (paper.state !== 'draft') throw conflict('paper.problem.signedAlready')
-  if (missingWorkingPaperParts(paper).length > 0) throw conflict('paper.problem.incomplete')
+  const evidence = await listWorkingPaperEvidence(tx.db, paper.id)
+  if (missingWorkingPaperParts(paper, evidence.length > 0).length > 0) throw conflict('paper.problem.incomplete')
   if (parseTickSheets(paper).some(isSheetConclusionOutdated)) throw conflict('sampling.problem.outdated')
   await saveSignature(tx, paper, {role: 'preparer', way: 'own'})
   const prepared = {state: 'prepared', preparerId: tx.actor.accountId, preparedOn: tx.today} as const

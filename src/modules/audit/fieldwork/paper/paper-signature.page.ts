@@ -1,5 +1,6 @@
 import type {Translate} from '#core'
 import {readJson} from '#lib'
+import {type Day, formatDay} from '#thai'
 import type {SignOffTable} from '../engagement/tables.ts'
 import {findAvailableReviewMethod, listReviewMethodStatuses} from '../programme/review-method.ts'
 import type {WorkingPaperDetails} from './read-paper.ts'
@@ -13,6 +14,10 @@ import {
 
 /** Returns the first 12 characters of a hash, enough to compare by eye. The page also includes the full hash. */
 export const shortHash = (sha256: string): string => sha256.slice(0, 12)
+
+/** Formats a signature's date for print. A signature in Mukda that is later than the work is marked as the date of entry. */
+export const formatSignatureDate = ({way, signedOn}: SignOffTable, workDoneOn: Day | null): string =>
+  `${way !== 'paper' && workDoneOn && workDoneOn < signedOn ? 'บันทึกเข้าระบบเมื่อ ' : ''}${formatDay(signedOn, 'th', 'long')}`
 
 /**
  * Builds the list of a working paper's signatures, each with its method. A signature on an earlier version also shows

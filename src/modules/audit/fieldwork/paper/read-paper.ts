@@ -99,7 +99,9 @@ export async function loadWorkingPaperDetails(ctx: Ctx, deps: Deps) {
     signatures: await listWorkingPaperSignOffs(db, paper.id),
     asked: await loadWorkingPaperReviewParams(db, engagement, paper, clock.today()),
     procedure: procedures.find(({id}) => id === paper.procedureId) ?? null,
-    unsigned: writes ? await findSigningObstacle(deps, ctx.state.caller.actor, {engagement, paper}) : null,
+    unsigned: writes
+      ? await findSigningObstacle(deps, ctx.state.caller.actor, {engagement, paper}, evidence.length > 0)
+      : null,
   }
 }
 
@@ -111,8 +113,9 @@ async function findSigningObstacle(
   {db, clock}: Deps,
   {accountId, officialId}: Actor,
   {engagement, paper}: {engagement: EngagementRow; paper: WorkingPaperRow},
+  hasEvidence: boolean,
 ): Promise<Message | null> {
-  if (paper.state !== 'draft' || missingWorkingPaperParts(paper).length > 0) return null
+  if (paper.state !== 'draft' || missingWorkingPaperParts(paper, hasEvidence).length > 0) return null
   if (parseTickSheets(paper).some(isSheetConclusionOutdated)) return {key: 'sampling.problem.concludeFirst'}
   if (!workingPaperAuthorIds(paper).includes(accountId ?? '')) return {key: 'paper.problem.notPreparer'}
   const barred = await isBarredByImpairment(db, engagement, officialId, clock.today())

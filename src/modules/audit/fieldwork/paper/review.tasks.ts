@@ -3,7 +3,7 @@ import type {Task, TaskLoader} from '#services/tasks'
 import {programmePath} from '../programme/procedure.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
 import {listProgrammesWithSignOffs, listWorkingPapersToReview} from './to-review.store.ts'
-import {workingPaperAuthorIds, workingPaperPath, workingPapersPath} from './working-paper.ts'
+import {paperReviewsPath, workingPaperAuthorIds, workingPaperPath} from './working-paper.ts'
 
 export const reviewTasks: TaskLoader = async ({db}, {actor, ability}) => {
   const {accountId} = actor
@@ -39,7 +39,8 @@ export const reviewTasks: TaskLoader = async ({db}, {actor, ability}) => {
         about: literalMessage(`${paper.reference} ${paper.paperTitle} · ${paper.title}`),
         form: workingPaperPath(paper),
       })),
-      href: `${workingPapersPath(id)}?state=prepared`,
+      // The form for all papers leaves out those with open notes.
+      href: some[0] && some.every(({openNoteId}) => openNoteId) ? workingPaperPath(some[0]) : paperReviewsPath(id),
       notice: 'decide' as const,
     })),
   ]

@@ -7,7 +7,7 @@ import type {MatrixRow} from '../matrix/matrix.ts'
 import type {WorkingPaperTable} from './tables.ts'
 
 export type WorkingPaperToReview = Pick<WorkingPaperTable, 'id' | 'reference' | 'engagementId' | 'hands'> &
-  Pick<EngagementTable, 'title'> & {paperTitle: string}
+  Pick<EngagementTable, 'title'> & {paperTitle: string; openNoteId: string | null}
 
 const preparedPapers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
   db
@@ -15,6 +15,14 @@ const preparedPapers = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
     .innerJoin('engagement', 'engagement.id', 'workingPaper.engagementId')
     .select(['workingPaper.engagementId', 'workingPaper.hands', 'engagement.title'])
     .select(['workingPaper.id', 'workingPaper.reference', 'workingPaper.title as paperTitle'])
+    .select(({selectFrom}) =>
+      selectFrom('reviewNote')
+        .select('reviewNote.id')
+        .whereRef('reviewNote.paperId', '=', 'workingPaper.id')
+        .where('reviewNote.clearedAt', 'is', null)
+        .limit(1)
+        .as('openNoteId'),
+    )
     .where(rows)
     .where('workingPaper.state', '=', 'prepared')
     .where('engagement.state', 'not in', ['closed', 'cancelled'])
@@ -36,7 +44,7 @@ const ongoingEngagements = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}
     .selectFrom('engagement')
     .select(['id', 'title'])
     .where(rows)
-    .where('state', 'in', ['notified', 'programme-approved', 'fieldwork', 'draft-report', 'response'])
+    .where('state', 'in', ['planned', 'notified', 'programme-approved', 'fieldwork', 'draft-report', 'response'])
     .orderBy('id'),
 )
 

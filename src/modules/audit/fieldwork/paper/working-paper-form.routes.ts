@@ -37,7 +37,7 @@ import {
   type WorkingPaperEditAccess,
 } from './read-paper.ts'
 import {addAddendum, createWorkingPaper, editWorkingPaper, workingPaperWithdrawal} from './working-paper.actions.ts'
-import {workingPaperFields} from './working-paper.fields.ts'
+import {selfReviewChecklistField, workingPaperFields} from './working-paper.fields.ts'
 import {
   lastWorkingPaperReference,
   listProcedureOptions,
@@ -45,9 +45,10 @@ import {
   type WorkingPaperRow,
 } from './working-paper.store.ts'
 import {
+  missingWorkingPaperParts,
   nextWorkingPaperReference,
+  proposeTextsFromProcedure,
   workingPaperPath,
-  workingPaperSelfReviewChecklist,
   workingPapersPath,
   workingPaperTextFields,
 } from './working-paper.ts'
@@ -58,10 +59,11 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
   const paperForm = {
     requireOpen: assertCanEditWorkingPapers,
     fields,
-    check: (input: Partial<Input<typeof fields>>) =>
-      workingPaperTextFields
-        .filter((part) => input.sign && input[part] === null)
-        .map((part) => buildFieldError(part, 'form.required')),
+    async check(input: Partial<Input<typeof fields>>, {paper}: WorkingPaperEditAccess & {paper?: WorkingPaperRow}) {
+      if (!input.sign) return []
+      const evidence = [...(input.files ?? []), ...(paper ? await listWorkingPaperEvidence(deps.db, paper.id) : [])]
+      return missingWorkingPaperParts(input, evidence.length > 0).map((part) => buildFieldError(part, 'form.required'))
+    },
     async widgets({engagement}: WorkingPaperEditAccess) {
       const procedures = await listProcedureOptions(deps.db, engagement.id)
       return {
@@ -84,7 +86,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
     async values({engagement}, ctx) {
       const from = (await listProcedureOptions(deps.db, engagement.id)).find(({id}) => id === ctx.query.procedure)
       const reference = nextWorkingPaperReference(await lastWorkingPaperReference(deps.db, engagement.id))
-      return {reference, procedureId: from?.id, title: from?.subject, purpose: from?.purpose}
+      return {reference, procedureId: from?.id, ...(from && proposeTextsFromProcedure(from))}
     },
     // The Today page links directly to this form, so the form names its engagement.
     page: ({engagement}, t) => ({
@@ -163,10 +165,7 @@ export function workingPaperFormRoutes(router: Routes, deps: Deps): void {
       return {...file, reviewWay: findAvailableReviewMethod(params, actor.accountId)}
     },
     fields: {
-      checklist: field.checkboxes(workingPaperSelfReviewChecklist, 'paper.check', {
-        label: 'paper.checklist',
-        help: 'paper.checklistHelp',
-      }),
+      checklist: selfReviewChecklistField,
       note: field.textarea(2000, {label: 'paper.review.note', optional: true, rows: 3}),
     },
     widgets: ({reviewWay}) => (reviewWay === 'second-look' ? {} : {checklist: null}),

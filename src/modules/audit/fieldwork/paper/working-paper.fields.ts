@@ -1,9 +1,13 @@
 // The fields of a working paper.
 import {field, type VersionedInput} from '#web'
-import {workingPaperReferenceSchema} from './working-paper.ts'
+import {workingPaperReferenceSchema, workingPaperSelfReviewChecklist} from './working-paper.ts'
 
-const longText = (part: string, max: number, rows: number) =>
-  field.prose(max, {label: `paper.${part}`, help: true, optional: true, neededWhen: 'stage.needed.signature', rows})
+const longText = (
+  part: string,
+  max: number,
+  rows: number,
+  needed: {neededWhen?: string} = {neededWhen: 'stage.needed.signature'},
+) => field.prose(max, {label: `paper.${part}`, help: `paper.help.${part}`, optional: true, ...needed, rows})
 
 export const workingPaperFields = {
   reference: field.custom(
@@ -18,9 +22,14 @@ export const workingPaperFields = {
     blank: 'paper.noProcedure',
   }),
   purpose: longText('purpose', 8000, 3),
-  source: longText('source', 8000, 3),
+  source: longText('source', 8000, 3, {neededWhen: 'stage.needed.source'}),
   workDone: longText('workDone', 40_000, 10),
   result: longText('result', 40_000, 10),
-  conclusion: longText('conclusion', 8000, 4),
+  conclusion: longText('conclusion', 8000, 4, {}),
 }
 export type WorkingPaperInput = VersionedInput<typeof workingPaperFields>
+
+export const selfReviewChecklistField = field.checkboxes(workingPaperSelfReviewChecklist, 'paper.check', {
+  label: 'paper.checklist',
+  help: 'paper.checklistHelp',
+})

@@ -30,7 +30,7 @@ export function workingPaperPage(read: WorkingPaperDetails, history: RecordTimel
   const {engagement, paper, writes, asked: params, notes} = read
   const path = workingPaperPath(paper)
   const written = getWorkingPaperReadOnlyReason(engagement)
-  const missing = missingWorkingPaperParts(paper)
+  const missing = missingWorkingPaperParts(paper, read.evidence.length > 0)
   const open = notes.filter(({clearedAt}) => clearedAt === null).length
   const method = written === null && paper.state === 'prepared' ? findAvailableReviewMethod(params, accountId) : null
   const reviewer = written === null && can(ability, 'review', 'WorkingPaper', paper)

@@ -198,7 +198,10 @@ function crossReferenceRoutes(router: Routes, deps: Deps): void {
     },
     above: ({engagement, end}, t) => [
       ...workingPaperListCrumbs(engagement, t),
-      {label: formatCrossReferencedRecord(end, t), href: crossReferencedRecordPath(end, engagement.id)},
+      {
+        label: end.kind === 'paper' ? `${end.label} ${end.title}` : formatCrossReferencedRecord(end, t),
+        href: crossReferencedRecordPath(end, engagement.id),
+      },
     ],
   })
   form('linked', {

@@ -92,7 +92,7 @@ export const listReviewNotes = (db: Reader, paperId: string): Promise<ReviewNote
 export const listProcedureOptions = (db: Reader, engagementId: string) =>
   db
     .selectFrom('auditProcedure')
-    .select(['id', 'position', 'subject', 'purpose', 'what'])
+    .select(['id', 'position', 'subject', 'purpose', 'what', 'population', 'sample'])
     .where('engagementId', '=', engagementId)
     .orderBy('position')
     .orderBy('id')

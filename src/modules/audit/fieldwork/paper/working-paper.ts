@@ -13,12 +13,14 @@ import type {
   SignOffTable,
   WorkingPaperTable,
 } from '../engagement/tables.ts'
+import type {ProcedureTexts} from '../programme/procedure.ts'
 import {parseStoredSample} from './sample.ts'
 import {signedContentSchema} from './signed-content.schema.ts'
 
 export const workingPapersPath = (engagementId: string): string => `${engagementPath(engagementId)}/papers`
 export const workingPaperPath = ({engagementId, id}: Pick<WorkingPaperTable, 'engagementId' | 'id'>): string =>
   `${workingPapersPath(engagementId)}/${id}`
+export const paperReviewsPath = (engagementId: string): string => `${engagementPath(engagementId)}/paper-reviews`
 export const tickSheetPath = (paper: Pick<WorkingPaperTable, 'engagementId' | 'id'>, key: string): string =>
   `${workingPaperPath(paper)}/ticks/${key}`
 
@@ -73,11 +75,24 @@ export const workingPaperReferenceSchema = requiredText(12).transform((text, con
 export const workingPaperTextFields = ['purpose', 'source', 'workDone', 'result', 'conclusion'] as const
 
 /**
- * Lists the required text fields of a working paper that are still empty. All must be filled in before the preparer
- * signs.
+ * Lists the text fields that must still be filled in before the preparer signs. The source is needed only if no
+ * evidence is attached, and the conclusion is optional.
  */
-export const missingWorkingPaperParts = (paper: Pick<WorkingPaperTable, (typeof workingPaperTextFields)[number]>) =>
-  workingPaperTextFields.filter((part) => paper[part] === null)
+export const missingWorkingPaperParts = (
+  paper: Partial<Pick<WorkingPaperTable, (typeof workingPaperTextFields)[number]>>,
+  hasEvidence: boolean,
+) =>
+  workingPaperTextFields.filter(
+    (part) => paper[part] === null && part !== 'conclusion' && !(part === 'source' && hasEvidence),
+  )
+
+/** Proposes the texts of a working paper that follow from its procedure. */
+export const proposeTextsFromProcedure = ({subject, purpose, what, population, sample}: ProcedureTexts) => ({
+  title: subject,
+  purpose,
+  source: population,
+  workDone: [what, sample].filter(Boolean).join('\n'),
+})
 
 /**
  * A ledger test result or ledger sample attached to a working paper. The hash covers the ledger's rows, the test's

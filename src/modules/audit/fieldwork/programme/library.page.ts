@@ -60,13 +60,16 @@ function buildSearchAndFilters(
                 label: 'programme.library.state',
                 optional: true,
                 blank: 'programme.library.inUse',
-                options: [{value: 'withdrawn', label: t('programme.library.withdrawn')}],
+                options: [
+                  {value: 'withdrawn', label: t('programme.library.withdrawn')},
+                  {value: 'all', label: t('list.all')},
+                ],
               },
             ] as const)
           : []),
       ],
     },
-    {subject: subject ?? '', state: withdrawn ? 'withdrawn' : ''},
+    {subject: subject ?? '', ...Object.fromEntries(libraryFilterParams({withdrawn}))},
     [],
     t,
   )
@@ -86,7 +89,9 @@ function buildSearchAndFilters(
     },
     chips: [
       ...(subject ? [{label: subject, href: without('subject')}] : []),
-      ...(withdrawn ? [{label: t('programme.library.withdrawn'), href: without('state')}] : []),
+      ...(withdrawn
+        ? [{label: t(withdrawn === 'all' ? 'list.all' : 'programme.library.withdrawn'), href: without('state')}]
+        : []),
     ],
     clear: action,
   }
@@ -105,7 +110,14 @@ export function procedureLibraryPage(found: LibrarySearchResult & {onFirst: bool
   const add = canSome(ability, 'edit', 'ProcedureTemplate') ? `${procedureLibraryPath}/new` : null
   return {
     ...pageHead(t('programme.library.title'), {label: t('programme.engagements'), href: engagementsPath}),
-    sentence: t(filter.withdrawn ? 'programme.library.countWithdrawn' : 'programme.library.count', {count: total}),
+    sentence: t(
+      filter.withdrawn === 'all'
+        ? 'programme.library.countAll'
+        : filter.withdrawn
+          ? 'programme.library.countWithdrawn'
+          : 'programme.library.count',
+      {count: total},
+    ),
     ...buildSearchAndFilters(procedureLibraryPath, found, true, t),
     items: shown.map((row) => {
       const canEdit = can(ability, 'edit', 'ProcedureTemplate', row)

@@ -21,8 +21,11 @@ export const procedureLibraryPageSize = 50
 const templates = (db: Reader, ability: Ability) =>
   db.selectFrom('procedureTemplate').where(visible(ability, 'read', 'ProcedureTemplate', 'procedureTemplate'))
 
+const listWithdrawnValues = (withdrawn: LibraryFilter['withdrawn']): (0 | 1)[] =>
+  withdrawn === 'all' ? [0, 1] : [withdrawn ? 1 : 0]
+
 const filterConditions = ({text, subject, withdrawn}: LibraryFilter): Expression<SqlBool>[] => [
-  sql<SqlBool>`${sql.ref('procedureTemplate.withdrawn')} = ${withdrawn ? 1 : 0}`,
+  sql<SqlBool>`${sql.ref('procedureTemplate.withdrawn')} in (${sql.join(listWithdrawnValues(withdrawn))})`,
   ...(subject ? [sql<SqlBool>`${sql.ref('procedureTemplate.subject')} = ${subject}`] : []),
   ...(text
     ? [
@@ -71,12 +74,12 @@ export async function countProcedureTemplates(db: Reader, ability: Ability, filt
 export async function listProcedureTemplateSubjects(
   db: Reader,
   ability: Ability,
-  withdrawn: boolean,
+  withdrawn: LibraryFilter['withdrawn'],
 ): Promise<string[]> {
   const rows = await templates(db, ability)
     .select(['subject', 'sortKey'])
     .distinct()
-    .where('withdrawn', '=', withdrawn ? 1 : 0)
+    .where('withdrawn', 'in', listWithdrawnValues(withdrawn))
     .orderBy('sortKey')
     .orderBy('subject')
     .limit(sql.lit(500))

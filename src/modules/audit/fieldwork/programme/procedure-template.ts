@@ -3,18 +3,22 @@
 export const procedureLibraryPath = '/audit/procedures'
 export const procedureTemplatePath = (id: string): string => `${procedureLibraryPath}/${id}`
 
-export type LibraryFilter = {text?: string; subject?: string; withdrawn: boolean}
+export type LibraryFilter = {text?: string; subject?: string; withdrawn: boolean | 'all'}
 
 export function readLibraryFilter({q, subject, state}: Record<string, unknown>): LibraryFilter {
   const text = (value: unknown) => (typeof value === 'string' ? value.trim().slice(0, 240) : '')
   const sought = text(q)
   const about = text(subject)
-  return {...(sought ? {text: sought} : {}), ...(about ? {subject: about} : {}), withdrawn: state === 'withdrawn'}
+  return {
+    ...(sought ? {text: sought} : {}),
+    ...(about ? {subject: about} : {}),
+    withdrawn: state === 'all' ? ('all' as const) : state === 'withdrawn',
+  }
 }
 
 /** Converts the library filter to query parameters. */
 export const libraryFilterParams = ({text, subject, withdrawn}: LibraryFilter): [string, string][] => [
   ...(text ? ([['q', text]] as [string, string][]) : []),
   ...(subject ? ([['subject', subject]] as [string, string][]) : []),
-  ...(withdrawn ? ([['state', 'withdrawn']] as [string, string][]) : []),
+  ...(withdrawn ? ([['state', withdrawn === 'all' ? 'all' : 'withdrawn']] as [string, string][]) : []),
 ]

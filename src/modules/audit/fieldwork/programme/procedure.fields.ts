@@ -17,9 +17,22 @@ export const procedureFields = {
   officialId: field.reference({
     help: 'programme.field.officialHelp',
     optional: true,
-    neededWhen: 'stage.needed.programme',
     blank: 'programme.field.nobody',
   }),
-  dueOn: field.plannedDay({optional: true}),
+  dueOn: field.plannedDay({optional: true, help: 'programme.field.dueOnHelp'}),
 }
 export type ProcedureInput = VersionedInput<typeof procedureFields>
+
+/** Further procedures that are added together with the first, and share its subject, purpose, auditor and due date. */
+export const furtherProceduresField = field.rows({
+  keys: ['2', '3', '4', '5'],
+  fieldsOf: (number) => ({
+    what: field.textarea(8000, {
+      label: 'programme.field.further',
+      values: {number},
+      ...(number === '2' && {help: 'programme.field.furtherHelp'}),
+      optional: true,
+      rows: 2,
+    }),
+  }),
+})

@@ -25,6 +25,32 @@ export const pickProcedureTexts = ({subject, purpose, what, population, sample}:
 export const firstProcedureDefaults = ({engagement, small, procedures}: EngagementWithRelatedRecords) =>
   procedures.length === 0 ? {subject: engagement.title, purpose: small.objective[0]?.words} : {}
 
+/** Returns the official who is responsible for a procedure: its assignee, or else the lead during fieldwork. */
+export function findResponsibleOfficialId(
+  {officialId}: Pick<AuditProcedureTable, 'officialId'>,
+  {engagement: {fieldworkEndedOn}, small}: Pick<EngagementWithRelatedRecords, 'engagement' | 'small'>,
+): string | null {
+  const leads = small.member
+    .filter(({more: role}) => role === 'lead')
+    .sort((a, b) => String(a.fromDay).localeCompare(String(b.fromDay)))
+  const lead = leads.findLast(({fromDay}) => !fieldworkEndedOn || String(fromDay) <= fieldworkEndedOn) ?? leads[0]
+  return officialId ?? lead?.who ?? null
+}
+
+/** Returns the first and last scheduled day of an audit if `dueOn` lies outside them, and null otherwise. */
+export function findAuditDaysExcluding(dueOn: Day | null, {small}: Pick<EngagementWithRelatedRecords, 'small'>) {
+  const days = small.slot.flatMap(({fromDay, toDay}) => [fromDay ?? [], toDay ?? []].flat()).sort()
+  const from = days[0]
+  const to = days.at(-1)
+  return dueOn && from && to && (dueOn < from || dueOn > to) ? {day: dueOn, from, to} : null
+}
+
+/** Lists the procedures that have neither a working paper nor a reason for leaving them out. */
+export const listOpenProcedures = ({procedures, papers}: Pick<EngagementWithRelatedRecords, 'procedures' | 'papers'>) =>
+  procedures.filter(
+    ({id, notDoneReason}) => notDoneReason === null && !papers.some(({procedureId}) => procedureId === id),
+  )
+
 /** Whether two procedures have the same subject and description. */
 export const isSameProcedure = (one: ProcedureTexts, other: ProcedureTexts): boolean =>
   one.subject === other.subject && one.what === other.what

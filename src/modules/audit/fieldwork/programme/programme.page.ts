@@ -21,6 +21,8 @@ import type {RemainingWorkPeriod} from './due-days.ts'
 import {formatDuePeriodNote} from './library.page.ts'
 import {
   calculateProcedureProgress,
+  findAuditDaysExcluding,
+  findResponsibleOfficialId,
   isSameProcedure,
   type ProcedureProgress,
   procedurePath,
@@ -125,6 +127,7 @@ export function programmePage(
     planPrint: `${engagementPath(id)}/plan/print`,
     matrix: isConsulting(engagement) ? null : {href: matrixPath(id), count: file.matrix.length},
     notice: buildProgrammeApprovalNotice(file, reader),
+    dueDates: buildDueDatesWarning(file, t),
     ways: state === 'submitted' ? listReviewMethodStatuses(params).map((found) => methodRow(found, t)) : [],
     own: state === 'submitted' && !reviews && programmePreparerIds(file).includes(actor.accountId ?? ''),
     signatures: buildSignatureRows(file, t),
@@ -154,6 +157,16 @@ const methodRow = ({way, open, reason}: ReturnType<typeof listReviewMethodStatus
 const canTakeEffect = (file: EngagementWithRelatedRecords, {today}: PageViewerContextWithActor): boolean =>
   nextEngagementState(file.engagement) === 'programme-approved' &&
   listEngagementBlockers('programme-approved', file, today).length === 0
+
+/** Warns of procedures that are due outside the audit's scheduled days, until fieldwork ends. */
+export function buildDueDatesWarning(file: EngagementWithRelatedRecords, t: Translate) {
+  const items = file.procedures.flatMap(({dueOn, notDoneReason}, at) => {
+    const days = notDoneReason === null && findAuditDaysExcluding(dueOn, file)
+    return days ? {text: t('programme.dueOutside.item', {...days, number: at + 1}), href: null} : []
+  })
+  if (items.length === 0 || file.engagement.fieldworkEndedOn !== null) return null
+  return {tone: 'attention', title: t('programme.dueOutside.title'), text: null, items}
+}
 
 /**
  * Builds the notice about the work programme's approval status. It is shown if the reviewer sent the programme back, if
@@ -211,7 +224,7 @@ function buildProcedureRow(
     what: row.what,
     population: row.population,
     sample: row.sample,
-    who: small.member.find(({who}) => who === row.officialId)?.whoName ?? null,
+    who: small.member.find(({who}) => who === findResponsibleOfficialId(row, file))?.whoName ?? null,
     dueOn: row.dueOn,
     progress: {label: t(`programme.progress.${progress}`), tone: progressTones[progress]},
     notDoneReason: row.notDoneReason,

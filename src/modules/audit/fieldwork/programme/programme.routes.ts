@@ -15,7 +15,7 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
-import {buildFieldError, requiredChoice} from '#web/fields'
+import {requiredChoice} from '#web/fields'
 import {buildNotesForSigner, calloutToTextLines, loadRecordWarningNotes} from '../../signer-notes.ts'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementPath, engagementsPath, hasReachedState} from '../engagement/engagement.ts'
@@ -30,9 +30,9 @@ import {assertNotApiToken, buildSignOnSaveCheckbox} from '../stage/sign-checkbox
 import {affirmIndependence, findPendingIndependenceAffirmation, independenceCheckbox} from '../team/team.actions.ts'
 import {copyProceduresPage, libraryProcedureOptions, maxLibraryProceduresShown} from './library.page.ts'
 import * as act from './procedure.actions.ts'
-import {procedureFields} from './procedure.fields.ts'
+import {furtherProceduresField, procedureFields} from './procedure.fields.ts'
 import {findEarlierProgramme, loadRemainingWorkPeriod} from './procedure.store.ts'
-import {firstProcedureDefaults, programmePath} from './procedure.ts'
+import {findAuditDaysExcluding, firstProcedureDefaults, programmePath} from './procedure.ts'
 import {copyProceduresFromLibrary, saveProcedureToLibrary} from './procedure-template.actions.ts'
 import {
   countProcedureTemplates,
@@ -40,7 +40,7 @@ import {
   listProcedureTemplates,
 } from './procedure-template.store.ts'
 import {readLibraryFilter} from './procedure-template.ts'
-import {buildProgrammeApprovalNotice, programmePage} from './programme.page.ts'
+import {buildDueDatesWarning, buildProgrammeApprovalNotice, programmePage} from './programme.page.ts'
 import {
   assertEngagementOpen,
   assertOnTeam,
@@ -118,16 +118,22 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     path: `${base}/procedures/new`,
     postTo: `${base}/procedures`,
     requireOpen,
-    fields: {...procedureFields, affirm: independenceCheckbox, sign: buildSignOnSaveCheckbox('programme')},
+    fields: {
+      ...procedureFields,
+      further: furtherProceduresField,
+      affirm: independenceCheckbox,
+      sign: buildSignOnSaveCheckbox('programme'),
+    },
     widgets: async (read, _, ctx) => ({...assignees(read), ...(await affirmation(read, ctx))}),
-    suggest: ({file}, {state}) => ({...firstProcedureDefaults(file), officialId: state.caller.actor.officialId}),
+    suggest: ({file}) => firstProcedureDefaults(file),
     version: () => 0,
-    check: ({sign, officialId}) =>
-      sign && officialId === null ? [buildFieldError('officialId', 'form.required')] : [],
-    async run(tx, {engagement: {id}}, {affirm, sign, ...input}, {version}) {
+    questions: ({file}, {dueOn}) => listDueDateQuestions(dueOn, file),
+    async run(tx, {engagement: {id}}, {affirm, sign, further, ...input}, {version}) {
       if (sign) assertNotApiToken(tx)
       if (affirm) await affirmIndependence(tx, id)
       await act.addProcedure(tx, id, {...input, version})
+      for (const {what} of further)
+        if (what) await act.addProcedure(tx, id, {...input, what, population: null, sample: null, version})
       if (sign) await submitProgramme(tx, id)
       return sign
     },
@@ -143,6 +149,7 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     merges: true,
     values: ({row}) => row,
     version: ({row}) => row.version,
+    questions: ({file, row}, {dueOn}) => (dueOn === row.dueOn ? [] : listDueDateQuestions(dueOn, file)),
     run: (tx, {engagement, row}, input, {version}) =>
       act.changeProcedure(tx, engagement.id, row.id, {...input, version}),
     flash: 'programme.said.changed',
@@ -194,12 +201,14 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
     }),
     page: (read, t) => ({
       lead: reviewLead(read, t),
+      callout: buildDueDatesWarning(read.file, t),
       hidden: [{name: 'content', value: programmeFingerprint(read.file)}],
     }),
     async run(tx, {engagement}, {affirm, ...input}) {
       if (affirm) await affirmIndependence(tx, engagement.id)
       await reviewProgramme(tx, engagement.id, input)
     },
+    redirect: (_, {engagement}) => engagementPath(engagement.id),
     flash: 'programme.said.approved',
   })
   form('return', {
@@ -245,6 +254,11 @@ export function programmeRoutes(router: Routes, deps: Deps): void {
   button('copied', {postTo: `${base}/copy`, run: (tx, {id}) => act.copyEarlierProgramme(tx, id)})
   button('submitted', {postTo: `${base}/submission`, run: (tx, {id}) => submitProgramme(tx, id)})
   button('effected', {postTo: `${base}/effect`, run: (tx, {id}) => activateProgramme(tx, id)})
+}
+
+function listDueDateQuestions(dueOn: string | null, file: EngagementWithDetails['file']) {
+  const values = findAuditDaysExcluding(dueOn, file)
+  return values ? [{key: 'programme.dueOutside.question', values}] : []
 }
 
 async function loadOfferedTemplates(ctx: Ctx, {db}: Deps) {
@@ -305,7 +319,10 @@ async function showPrint(ctx: Ctx, deps: Deps, draw: typeof buildEngagementPlanP
   if (!isEngagementPlanDraft(read.file)) return showDocument(ctx, deps, 'audit/programme/print', model)
   const notes = [
     ...(await buildNotesForSigner(ctx, (t) =>
-      calloutToTextLines(buildProgrammeApprovalNotice(read.file, {today: deps.clock.today(), t})),
+      [
+        buildProgrammeApprovalNotice(read.file, {today: deps.clock.today(), t}),
+        buildDueDatesWarning(read.file, t),
+      ].flatMap(calloutToTextLines),
     )),
     ...(await loadRecordWarningNotes(ctx, deps, 'Engagement', read.engagement.id)),
   ]

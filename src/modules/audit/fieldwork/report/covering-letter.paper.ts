@@ -1,29 +1,22 @@
 // The letter that sends the agencies the report, with what the governor has ordered.
-import type {Deps, Reader} from '#core'
+import type {Reader} from '#core'
 import {
   buildLabelledDocumentBlocks,
   buildMemorandumModel,
-  findOfficeHolderName,
   formatOfficePosition,
-  listDecisionSteps,
-  listEligibleSigners,
   listRecordDecisions,
+  loadDocumentSigning,
   loadOfficeNames,
 } from '#services/approvals'
-import {
-  buildBodyFromStandardWording,
-  type DocumentTemplate,
-  loadLastEditionModel,
-  readSignatureLines,
-} from '#services/documents'
-import {type Day, isSameName} from '#thai'
+import {buildBodyFromStandardWording, type DocumentTemplate, loadLastEditionModel} from '#services/documents'
 import {formatLongDateOrDash} from '../../follow-up/finding/finding.paper.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {auditLettersMatter} from '../../letter-signing.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
-import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
+import {engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
-import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
-import {listDistributions, listEngagementReports, listReportOrders, type ReportOrderRow} from './report.store.ts'
+import {formatNoticeReference, loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
+import {listDistributions, listEngagementReports, listReportOrders} from './report.store.ts'
 import {engagementReportPath, isReportDecided} from './report.ts'
 import {buildReportOrdersSection} from './report-document.ts'
 
@@ -65,14 +58,13 @@ const defaultWordingWithoutOrders = `
 
 export const coveringLetter: DocumentTemplate = {
   name: 'report-letter',
-  view: 'audit/report/letter',
+  view: 'audit/letter',
   async draw(deps, db, id) {
     const engagement = await engagementById(db, id)
     const report = (await listEngagementReports(db, id)).find(isReportDecided)
     const decision = (await listRecordDecisions(db, 'Engagement', id)).find((each) => each.id === report?.decisionId)
     if (!engagement || !report || !decision) return null
     const names = await loadOfficeNames(deps, db, engagement.unitId)
-    const signer = formatOfficePosition('governor', names)
     const orders = report.state === 'ordered' ? await listReportOrders(db, report.id) : []
     const sending = await findReportSentToAgency(db, id)
     const work = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
@@ -94,13 +86,23 @@ export const coveringLetter: DocumentTemplate = {
         งานที่ปฏิบัติ: formatAuditWorkPhrase(engagement.title, work),
         เรื่อง: engagement.title,
         หน่วยรับตรวจ: engagement.agencyName,
-        ผู้พิจารณารายงาน: signer,
+        ผู้พิจารณารายงาน: formatOfficePosition('governor', names),
         วันที่พิจารณา: formatLongDateOrDash(decision.closedOn),
       },
     })
+    const agencyIds = [...new Set([engagement, ...orders].map(({agencyId}) => agencyId))]
+    const addressees = await Promise.all(agencyIds.map((agencyId) => loadAuditeeAddressee(deps, db, {agencyId})))
+    // A delegate who may decide on the report may also sign the letter that sends it.
+    const matter = [auditLettersMatter, decision.matter]
+    const signing = await loadDocumentSigning(deps, db, {
+      unitId: engagement.unitId,
+      matter,
+      day,
+      concernedUnits: agencyIds,
+    })
     const sheet = buildMemorandumModel({
       title: `แจ้งผลการ${formatAuditWorkPhrase(engagement.title, work)}`,
-      to: await addressees(deps, db, engagement, orders),
+      to: addressees.join(', '),
       from: names.office,
       letter: sending?.letter ?? null,
       day,
@@ -114,13 +116,12 @@ export const coveringLetter: DocumentTemplate = {
       date,
       sentTo,
       enclosed,
-      signer,
-      signerName: await findOfficeHolderName(deps, db, 'governor', engagement.unitId, day),
-      signature: await deciderSignature(deps, db, decision.id, day),
+      refers: formatNoticeReference(engagement, names.office),
+      ...signing.model,
       responsibleUnit: names.unit,
       back: engagementReportPath(id),
     }
-    return {model, wording, named: await loadAuditLetterParties(deps, db, engagement)}
+    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, engagement)}
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'work')
@@ -134,26 +135,4 @@ export const coveringLetter: DocumentTemplate = {
   // `unkept` lists past documents that still need archiving, and there are none. Before this template existed, offices
   // wrote the covering letter outside Mukda.
   unkept: async () => [],
-}
-
-/**
- * Returns the covering letter's signature block, which names the person who decided on the audit report. It is empty if
- * that person no longer has the authority to sign on the letter's date.
- */
-async function deciderSignature(deps: Deps, db: Reader, decisionId: string, day: Day): Promise<string[]> {
-  const step = (await listDecisionSteps(db, decisionId)).findLast(({state}) => state === 'done')
-  if (!step) return []
-  const holdersOn = (on: Day) => listEligibleSigners(deps, db, step, on)
-  const decider = (await holdersOn(step.signedOn ?? day)).find(({name}) => isSameName(name, step.signedByName ?? ''))
-  const hasLeft = decider && !(await holdersOn(day)).some(({id}) => id === decider.id)
-  return hasLeft ? [] : readSignatureLines(step.signature ?? '[]')
-}
-
-/**
- * Returns the letter's addressees: the head of the audited agency, and the head of every other agency that receives an
- * order.
- */
-async function addressees(deps: Deps, db: Reader, engagement: EngagementRow, orders: readonly ReportOrderRow[]) {
-  const ids = new Set([engagement, ...orders].map(({agencyId}) => agencyId))
-  return (await Promise.all([...ids].map((agencyId) => loadAuditeeAddressee(deps, db, {agencyId})))).join(', ')
 }

@@ -1,9 +1,10 @@
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
+import type {EngagementTable} from '../engagement/tables.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {
@@ -62,15 +63,8 @@ export async function recordDistribution(
   engagements.tell(tx, engagement, 'distributed', {
     after: {issuedPaper: documentKind, recipients, sentOn, sendingWay: way, letter},
   })
-  await archiveLetter(tx, deps, id, before?.id)
-  if (!input.scan && !input.signerChanges) return
-  if (before || !(await findReportSentToAgency(tx.db, id))) throw invalidField('scan', 'coveringLetter.scanNeedsAgency')
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: coveringLetter.name, subjectId: id, record: buildEngagementEventSubject(engagement)},
-    input,
-  )
+  const isArchived = await archiveLetter(tx, deps, engagement, before?.id, input)
+  if (!isArchived && (input.scan || input.signerChanges)) throw invalidField('scan', 'coveringLetter.scanNeedsAgency')
 }
 
 /**
@@ -89,15 +83,25 @@ export const distributionWithdrawal = auditDocumentDistributions.withdrawal({
       throw conflict('auditCorrection.problem.ofStep')
     const before = await findReportSentToAgency(tx.db, parent.id)
     await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
-    await archiveLetter(tx, deps, parent.id, before?.id)
+    await archiveLetter(tx, deps, parent, before?.id)
   },
 })
 
 /**
  * Archives the report's covering letter when its number or date may have changed. Both come from the distribution entry
  * for the audited agency, so entries for other recipients are ignored.
+ * @returns whether the letter was archived
  */
-async function archiveLetter(tx: Tx, deps: Deps, id: string, entryBefore: string | undefined): Promise<void> {
-  const entry = await findReportSentToAgency(tx.db, id)
-  if (entry && entry.id !== entryBefore) await archiveIssuedDocument(tx, deps, coveringLetter, id, {on: entry.sentOn})
+async function archiveLetter(
+  tx: Tx,
+  deps: Deps,
+  engagement: EngagementTable,
+  entryBefore: string | undefined,
+  signed: SignedOriginalScanInput = {},
+): Promise<boolean> {
+  const entry = await findReportSentToAgency(tx.db, engagement.id)
+  if (!entry || entry.id === entryBefore) return false
+  const issued = {subjectId: engagement.id, record: buildEngagementEventSubject(engagement), on: entry.sentOn}
+  await archiveSignedDocument(tx, deps, coveringLetter, issued, signed)
+  return true
 }

@@ -1,12 +1,7 @@
 import {can, type Deps, translator} from '#core'
 import {conflict, forbidden, notFound} from '#lib'
 import {type DocumentBody, documentCell, toDocumentView} from '#services/approvals'
-import {
-  buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
-  showDocument,
-  signedOriginalFields,
-} from '#services/documents'
+import {buildDraftLinksNotice, showDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {formatDay} from '#thai'
@@ -68,6 +63,12 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
     wording: 'auditCorrection.withdrawal',
     lead: ({entry}) => ({what: `${entry.recipient} · ${entry.letter}`}),
   })
+  const signedLetter = signedDocumentPart<Awaited<ReturnType<typeof documentToSend>>>(deps, coveringLetter, {
+    day: 'sentOn',
+    number: 'letter',
+    signing: async ({id, numbersLetter}) =>
+      numbersLetter ? (await coveringLetter.draw(deps, deps.db, id))?.signing : undefined,
+  })
   form('record', {
     path: `${distributionRoute}/:paper/new`,
     postTo: `${distributionRoute}/:paper`,
@@ -75,16 +76,17 @@ export function distributionRoutes(router: Routes, deps: Deps): void {
       if (documentIssueDate(engagement, paper) === null) throw conflict('distribution.problem.notIssued')
     },
     fields: {...distributionFields, ...signedOriginalFields},
-    adapt: ({numbersLetter}) => (numbersLetter ? {} : {scan: null, signerChanges: null}),
-    questions: async ({id, numbersLetter}, {letter, sentOn}) =>
-      numbersLetter
-        ? listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id})
-        : [],
+    adapt: ({numbersLetter}) => (numbersLetter ? {} : {signerId: null, scan: null, signerChanges: null}),
+    part: {
+      ...signedLetter,
+      questions: async (read, input) => (read.numbersLetter ? signedLetter.questions(read, input) : []),
+    },
     widgets: ({usual}) => ({recipients: usual.length > 0 ? {options: buildOfficeDefinedOptions(usual)} : null}),
-    async values({engagement, paper, usual}) {
+    async values({engagement, paper, usual, numbersLetter}) {
       const sent = (await listDistributions(deps.db, engagement.id)).filter((row) => row.paper === paper)
       const received = sent.map(({recipient}) => recipient)
-      return {recipients: notYetReceived(usual, received), way: 'letter'}
+      const waiting = notYetReceived(usual, received)
+      return {recipients: numbersLetter ? proposeLetterRecipients(waiting, engagement) : waiting, way: 'letter'}
     },
     page: ({id, engagement, paper, numbersLetter}, t) => ({
       title: t('distribution.form.title', {paper: t(`distribution.paper.${paper}`)}),
@@ -150,6 +152,10 @@ export const resolveUsualRecipients = (
   usual: readonly string[],
   {agencyName}: Pick<EngagementRow, 'agencyName'>,
 ): string[] => usual.map((name) => (name === auditeePlaceholder ? agencyName : name))
+
+/** Proposes who received the report's covering letter. It is addressed to the agency, so the others are not ticked. */
+export const proposeLetterRecipients = (usual: readonly string[], {agencyName}: Pick<EngagementRow, 'agencyName'>) =>
+  usual.filter((name) => name === agencyName)
 
 /**
  * Returns the default recipients to whom a document has not been sent yet. Names are matched by prefix, because the

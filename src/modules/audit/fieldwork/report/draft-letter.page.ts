@@ -1,22 +1,21 @@
 // The letter that sends the agency the draft report.
 
+import {buildMemorandumModel, type DocumentBlock, loadLetterhead, loadOfficeNames} from '#services/approvals'
 import {
-  buildMemorandumModel,
-  type DocumentBlock,
-  formatOfficePosition,
-  loadLetterhead,
-  loadOfficeNames,
-} from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentTemplate, unarchivedDocumentsQuery} from '#services/documents'
+  buildBodyFromStandardWording,
+  type DocumentTemplate,
+  loadLastEditionModel,
+  unarchivedDocumentsQuery,
+} from '#services/documents'
 import {formatDay} from '#thai'
-import {findChiefAuditorName} from '../../chief-auditor.store.ts'
 import {findingBlocks} from '../../follow-up/finding/finding.paper.ts'
 import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
+import {loadChiefAuditorSigning} from '../../letter-signing.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
-import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
+import {formatNoticeReference, loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
 import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
 import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
 import {listDistributions} from './report.store.ts'
@@ -34,7 +33,7 @@ export const canPrepareDraftReportLetter = (engagement: EngagementRow): boolean 
 export const draftReportLetter: DocumentTemplate = {
   name: 'draft-report',
   view: 'audit/letter',
-  async draw(deps, db, id) {
+  async draw(deps, db, id, on) {
     const engagement = await engagementById(db, id)
     if (!engagement || (!engagement.draftIssuedOn && !canPrepareDraftReportLetter(engagement))) return null
     const {draftIssuedOn} = engagement
@@ -56,15 +55,18 @@ export const draftReportLetter: DocumentTemplate = {
       day,
       from,
     })
+    const signing = await loadChiefAuditorSigning(deps, db, engagement.unitId, day)
+    // A letter that has gone out keeps its reference line, even if it had none.
+    const archived = draftIssuedOn ? await loadLastEditionModel<{refers?: string | null}>(db, 'draft-report', id) : null
     const model = {
       ...sheet,
       date: draftIssuedOn && sheet.date,
-      signerName: await findChiefAuditorName(db, engagement.unitId, day),
-      signer: formatOfficePosition('unit-head', names),
+      refers: archived || on ? (archived?.refers ?? null) : formatNoticeReference(engagement, names.office),
+      ...signing.model,
       responsibleUnit: names.unit,
       back: engagementReportPath(id),
     }
-    return {model, wording, named: await loadAuditLetterParties(deps, db, engagement)}
+    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, engagement)}
   },
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')

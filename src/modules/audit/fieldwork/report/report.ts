@@ -24,6 +24,12 @@ export function draftOrderFromFinding(finding: FindingTable, response: FindingRe
   }
 }
 
+/** Proposes a report's summary in Thai, from the titles of its findings. */
+export const proposeReportSummary = (findings: readonly Pick<FindingTable, 'number' | 'title'>[]): string | null =>
+  findings.length === 0
+    ? null
+    : [`มีข้อตรวจพบ ${findings.length} เรื่อง ดังนี้`, ...findings.map(({number, title}) => `${number}. ${title}`)].join('\n')
+
 /**
  * Whether an order concerns a finding. An order that names no findings concerns the findings whose recommendation it
  * quotes.

@@ -2,10 +2,10 @@
 // closes the engagement.
 import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
-import {listDuplicateRegistryNumberQuestions, signedOriginalFields} from '#services/documents'
+import {signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
-import {type Ctx, field, type Input, type Routes, rowField} from '#web'
+import {field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
@@ -19,12 +19,11 @@ import {
 } from '../../follow-up/finding/follow-up/follow-up.fields.ts'
 import {hasAgencyEvidence} from '../../follow-up/finding/follow-up/follow-up.store.ts'
 import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
-import {engagementPath} from '../engagement/engagement.ts'
 import {isFindingOpenOrDraft, isReportSent} from '../engagement/gates.ts'
 import {closeEngagement} from '../engagement/step.actions.ts'
 import {coveringLetter, coveringLetterPath} from '../report/covering-letter.paper.ts'
 import {recordDistribution} from '../report/distribution.actions.ts'
-import {resolveUsualRecipients} from '../report/distribution.routes.ts'
+import {proposeLetterRecipients, resolveUsualRecipients} from '../report/distribution.routes.ts'
 import {usualRecipientsSettingKey} from '../report/distribution.ts'
 import {distributionFields} from '../report/report.fields.ts'
 import {engagementReportPath} from '../report/report.ts'
@@ -35,12 +34,13 @@ import {
   buildDraftDocumentLinks,
   calculateCombinedVersion,
   createEngagementStageForms,
+  type EngagementForStageForm,
   flattenRowValues,
   getRecordForFormRow,
-  loadEngagementForStageForm,
   repeatFieldsPerRecord,
   requireEngagementState,
   sectionedFormView,
+  stageFormRoute,
   validateNoFutureDates,
 } from './stage-form.ts'
 
@@ -72,8 +72,7 @@ const fields = {
 type Loaded = Awaited<ReturnType<typeof load>>
 type Finding = Loaded['findings'][number]
 
-async function load(ctx: Ctx, deps: Deps) {
-  const read = await loadEngagementForStageForm(ctx, deps, 'work')
+async function load(read: EngagementForStageForm, deps: Deps) {
   const {engagement, file} = read
   const findings = []
   const open = (await listEngagementFindings(deps.db, engagement.id)).filter(isFindingOpenOrDraft)
@@ -93,13 +92,19 @@ async function load(ctx: Ctx, deps: Deps) {
 export function engagementClosingRoutes(router: Routes, deps: Deps): void {
   const today = () => deps.clock.today()
   createEngagementStageForms(router, deps)('closing', {
-    path: `${engagementPath(':id')}/closing`,
-    load: (ctx: Ctx) => load(ctx, deps),
-    requireOpen: (read) => requireEngagementState(read, 'follow-up'),
+    ...stageFormRoute(deps, 'closing', 'follow-up', load),
     fields,
     adapt: ({findings, isSent}) => ({
       verdicts: repeatFieldsPerRecord(verdictFields, findings),
-      ...(isSent && {others: null, letter: null, sentOn: null, way: null, scan: null, signerChanges: null}),
+      ...(isSent && {
+        others: null,
+        letter: null,
+        sentOn: null,
+        way: null,
+        signerId: null,
+        scan: null,
+        signerChanges: null,
+      }),
       ...(findings.length === 0 && {onDay: null}),
     }),
     widgets: ({findings, isSent, usual, leads}) => ({
@@ -114,8 +119,8 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
         files: finding.needsFile ? {neededWhen: 'stage.needed.evidence'} : {},
       })),
     }),
-    suggest: ({findings, usual}) => ({
-      recipients: usual,
+    suggest: ({engagement, findings, usual}) => ({
+      recipients: proposeLetterRecipients(usual, engagement),
       way: 'letter',
       sentOn: today(),
       onDay: today(),
@@ -128,8 +133,13 @@ export function engagementClosingRoutes(router: Routes, deps: Deps): void {
       ...validateNoFutureDates({sentOn, onDay}, today()),
       ...verdicts.flatMap((verdict) => validateVerdict(getRecordForFormRow(findings, verdict.key), verdict)),
     ],
-    questions: ({engagement: {id}}, {letter, sentOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, sentOn, {kind: coveringLetter.name, subjectId: id}),
+    part: signedDocumentPart<Loaded>(deps, coveringLetter, {
+      day: 'sentOn',
+      number: 'letter',
+      subjectId: ({engagement}) => engagement.id,
+      signing: async ({engagement, isSent}) =>
+        isSent ? undefined : (await coveringLetter.draw(deps, deps.db, engagement.id))?.signing,
+    }),
     run(tx, read, input, {version}) {
       requireEngagementState(read, 'follow-up')
       assertCombinedVersionUnchanged(read, version)
@@ -145,7 +155,7 @@ function validateVerdict({id, needsFile}: Finding, {outcome, words, returned, fi
   // text, an amount or files, so that the input is not silently lost.
   if (outcome === 'later') return words || returned || files.length > 0 ? at('outcome', 'stage.problem.noVerdict') : []
   return [
-    ...(words === null ? at('words', 'form.required') : []),
+    ...(words === null && !(outcome === 'verified' && files.length > 0) ? at('words', 'form.required') : []),
     ...(outcome === 'verified' && needsFile && files.length === 0 ? at('files', 'followUp.problem.noEvidence') : []),
   ]
 }
@@ -177,10 +187,11 @@ async function sendAndClose(tx: Tx, deps: Deps, {engagement, findings, isSent}: 
 async function applyVerdict(
   tx: Tx,
   {id, version, verifiedOn}: Finding,
-  {outcome, words, returned, unreturnedReason, files}: Verdict,
+  {outcome, words: typed, returned, unreturnedReason, files}: Verdict,
   onDay: Day,
 ) {
-  if (outcome === 'later' || words === null) return
+  if (outcome === 'later') return
+  const words = typed ?? `ตามหลักฐานที่แนบ ${files.length} ไฟล์`
   const addsNothing = outcome === 'verified' && verifiedOn !== null && returned === null && files.length === 0
   if (addsNothing) return closeFinding(tx, id, {words, unreturnedReason, version})
   await verifyFinding(tx, id, {outcome, words, returned, onDay, version}, files)

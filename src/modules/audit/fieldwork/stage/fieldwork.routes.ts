@@ -1,26 +1,36 @@
-// The combined forms that start fieldwork (with the opening meeting) and end it (with the closing meeting and the draft
-// report).
+// The combined forms that start fieldwork (with the opening meeting) and end it (with the review of the working
+// papers, the closing meeting and the draft report).
 import type {Deps, Translate} from '#core'
-import {listDuplicateRegistryNumberQuestions, signedOriginalFields} from '#services/documents'
-import {type Ctx, field, type Routes} from '#web'
+import {signedDocumentPart, signedOriginalFields} from '#services/documents'
+import {type Ctx, field, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {engagementFindingsPath, findingPath} from '../../follow-up/finding/finding.ts'
+import {loadChiefAuditorSigning} from '../../letter-signing.ts'
+import {approvedOnField, buildApprovedOnWidgets} from '../engagement/approval-date.ts'
 import {engagementPath, isConsulting} from '../engagement/engagement.ts'
 import {hasAuditMeetingOfKind, listEngagementBlockers} from '../engagement/gates.ts'
 import {listTeamOnDate} from '../engagement/read-engagement.ts'
+import {loadResponseDueWidgets, responseDueField} from '../engagement/response-deadline.ts'
 import {
   buildEngagementBlockedRefusal,
   endFieldwork,
   issueDraftReport,
   startFieldwork,
 } from '../engagement/step.actions.ts'
-import {defaultResponseDueDate} from '../engagement/step.routes.ts'
 import {recordAuditMeeting} from '../meeting/audit-meeting.actions.ts'
 import {meetingFields} from '../meeting/audit-meeting.fields.ts'
 import {listAuditMeetings} from '../meeting/audit-meeting.store.ts'
 import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
 import {draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
 import {currentEngagementVersion, runActionsCollectingErrors} from './compose.ts'
+import {
+  adaptPaperReviewFields,
+  buildPaperReviewSections,
+  loadReviewablePapers,
+  paperReviewFields,
+  reviewTickedPapers,
+  withPapersReviewed,
+} from './paper-reviews.ts'
 import {
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
@@ -33,20 +43,20 @@ import {
   validateSignedOriginal,
 } from './stage-form.ts'
 
-const {heldOn, place, attendees} = meetingFields
+const {heldOn, place, attendees, minutes} = meetingFields
 const forDraft = {optional: true, neededWhen: 'stage.needed.draft'} as const
-const minutes = field.textarea(20_000, {rows: 5, help: 'stage.help.minutes', ...forDraft})
 
 const wrapUpFields = {
+  ...paperReviewFields,
   heldOn: field.asRemovableField(heldOn),
   place,
   attendees: field.asRemovableField(attendees),
-  minutes,
+  minutes: field.asRemovableField(minutes),
   endedOn: field.actDay({label: 'engagement.form.fieldworkEnd.day', help: 'stage.help.endedOn'}),
   issue: field.checkbox({label: 'stage.field.issue', help: 'stage.help.issue'}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forDraft}),
   onDay: field.actDay({label: 'engagement.form.draftReport.day', ...forDraft}),
-  responseDueOn: field.plannedDay({label: 'engagement.form.draftReport.due', ...forDraft}),
+  responseDueOn: responseDueField,
   ...signedOriginalFields,
 }
 
@@ -64,8 +74,13 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
     messages: 'programme.meeting',
     version: (read: {version: number}) => read.version,
   }
-  /** Throws if a precondition of the step is unmet, so that the user finds out before entering the minutes. */
-  function assertNotBlocked({file}: EngagementWithDetails, to: 'fieldwork' | 'draft-report'): void {
+  async function loadWrapUp(ctx: Ctx) {
+    const read = await common.load(ctx)
+    const papers = await loadReviewablePapers(ctx, deps, read)
+    return {...read, papers, version: calculateCombinedVersion(read.version, papers)}
+  }
+  /** Throws if a precondition of the step is unmet, so that the user finds out before filling in the form. */
+  function assertNotBlocked(file: EngagementWithDetails['file'], to: 'fieldwork' | 'draft-report'): void {
     const blocks = listEngagementBlockers(to, file, today())
     if (blocks.length > 0) throw buildEngagementBlockedRefusal(blocks)
   }
@@ -76,74 +91,87 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
       hasAuditMeetingOfKind(file, 'opening') ? `${engagementPath(engagement.id)}/start` : null,
     requireOpen(read) {
       requireEngagementState(read, 'programme-approved')
-      assertNotBlocked(read, 'fieldwork')
+      assertNotBlocked(read.file, 'fieldwork')
     },
-    fields: {onDay: field.actDay({label: 'stage.field.openedOn'}), place, attendees, minutes},
+    fields: {
+      onDay: field.actDay({label: 'stage.field.openedOn'}),
+      approvedOn: approvedOnField,
+      place,
+      attendees,
+      minutes,
+    },
+    widgets: ({file}, _, ctx) => buildApprovedOnWidgets(file, ctx),
     suggest({engagement, file}) {
       const names = listTeamOnDate(file.small, today()).map(({whoName}) => whoName)
       return {onDay: today(), place: engagement.agencyName, attendees: names.join('\n')}
     },
     check: ({onDay}) => validateNoFutureDates({onDay}, today()),
-    async run(tx, read, {onDay, minutes, ...meeting}, submission) {
+    async run(tx, read, {onDay, approvedOn, ...meeting}, submission) {
       assertCombinedVersionUnchanged(read, submission.version)
       const {id, version} = read.engagement
-      await startFieldwork(tx, id, {onDay, version})
-      if (minutes) await recordAuditMeeting(tx, id, {...meeting, minutes, kind: 'opening', heldOn: onDay, version: 0})
+      await startFieldwork(tx, id, {onDay, approvedOn, version})
+      await recordAuditMeeting(tx, id, {...meeting, kind: 'opening', heldOn: onDay, version: 0})
     },
     flash: 'engagement.said.started',
   })
   form('wrapUp', {
     path: `${engagementPath(':id')}/wrap-up`,
     ...common,
+    load: loadWrapUp,
     elsewhere: ({engagement}) => (isConsulting(engagement) ? engagementPath(engagement.id) : null),
     requireOpen(read) {
       requireEngagementState(read, 'fieldwork')
-      assertNotBlocked(read, 'draft-report')
+      assertNotBlocked(withPapersReviewed(read.file, read.papers), 'draft-report')
     },
     fields: wrapUpFields,
-    adapt: ({file}) =>
-      hasAuditMeetingOfKind(file, 'closing') ? {heldOn: null, place: null, attendees: null, minutes: null} : {},
+    adapt: ({file, papers}) => ({
+      ...adaptPaperReviewFields(papers),
+      ...(hasAuditMeetingOfKind(file, 'closing') && {heldOn: null, place: null, attendees: null, minutes: null}),
+    }),
+    widgets: () => loadResponseDueWidgets(deps),
     async suggest({engagement}) {
       const opening = (await listAuditMeetings(deps.db, engagement.id)).find(({kind}) => kind === 'opening')
-      const days = {
-        heldOn: today(),
-        endedOn: today(),
-        onDay: today(),
-        responseDueOn: await defaultResponseDueDate(deps),
-      }
+      const days = {heldOn: today(), endedOn: today(), onDay: today()}
       return {...days, place: opening?.place, attendees: opening?.attendees, issue: true}
     },
-    ...sectionedFormView(wrapUpSections),
-    check: ({heldOn, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original}, {file}) => [
+    ...sectionedFormView((read: Awaited<ReturnType<typeof loadWrapUp>>, t) => [
+      ...buildPaperReviewSections(read.papers, t),
+      ...wrapUpSections(read, t),
+    ]),
+    check: ({reviews = [], heldOn, endedOn, issue, letter, onDay, ...original}) => [
+      ...reviews.flatMap(({key, reviewed}) =>
+        reviewed ? [] : buildFieldError(rowField('reviewed', key), 'stage.problem.notReviewed'),
+      ),
       ...validateSignedOriginal(original, issue),
       ...validateNoFutureDates({heldOn, endedOn, onDay}, today()),
-      ...Object.entries({
-        ...(!hasAuditMeetingOfKind(file, 'closing') && {minutes}),
-        letter,
-        onDay,
-        responseDueOn,
-      }).flatMap(([name, value]) => (issue && value === null ? buildFieldError(name, 'form.required') : [])),
+      ...Object.entries({letter, onDay}).flatMap(([name, value]) =>
+        issue && value === null ? buildFieldError(name, 'form.required') : [],
+      ),
     ],
-    questions: ({engagement: {id}}, {issue, letter, onDay}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, issue ? letter : null, onDay, {
-        kind: draftReportLetter.name,
-        subjectId: id,
-      }),
+    part: signedDocumentPart<Awaited<ReturnType<typeof common.load>>>(deps, draftReportLetter, {
+      day: 'onDay',
+      number: 'letter',
+      onlyIf: 'issue',
+      subjectId: ({engagement}) => engagement.id,
+      signing: ({engagement}) => loadChiefAuditorSigning(deps, deps.db, engagement.unitId),
+    }),
     async run(tx, read, input, submission) {
       assertCombinedVersionUnchanged(read, submission.version)
       const {id, version} = read.engagement
-      const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn, ...original} = input
+      const {heldOn, place, attendees, minutes, endedOn, issue, letter, onDay, responseDueOn} = input
+      const {signerId, scan, signerChanges} = input
+      await reviewTickedPapers(tx, read.papers, input)
       await runActionsCollectingErrors(async (attempt) => {
         await attempt(
           () => endFieldwork(tx, id, {onDay: endedOn, version}),
           () => 'endedOn',
         )
-        if (heldOn && attendees && minutes)
+        if (heldOn && attendees && minutes !== null)
           await recordAuditMeeting(tx, id, {kind: 'closing', heldOn, place, attendees, minutes, version: 0})
-        if (issue && letter && onDay && responseDueOn)
+        if (issue && letter && onDay)
           await attempt(async () =>
             issueDraftReport(tx, deps, id, {
-              ...original,
+              ...{signerId, scan, signerChanges},
               onDay,
               letter,
               responseDueOn,

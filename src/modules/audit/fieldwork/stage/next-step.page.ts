@@ -14,8 +14,10 @@ import {
 } from '../engagement/gates.ts'
 import {type EngagementWithRelatedRecords, listEngagementApprovalRequests} from '../engagement/read-engagement.ts'
 import type {EngagementState} from '../engagement/tables.ts'
+import {listOpenProcedures} from '../programme/procedure.ts'
 import {canWorkOnEngagement} from '../programme/programme-loaders.ts'
 import {programmePreparerIds, programmeState} from '../programme/programme-review.ts'
+import {awaitsReview, withPapersReviewed} from './paper-reviews.ts'
 
 const reportBlocks = ['repliesMissing', 'objectivesUnconcluded', 'noConclusion', 'noReport']
 
@@ -28,7 +30,10 @@ const blockersResolvedByStep: Record<string, string[]> = {
   preparation: ['noObjectives', 'noScope', 'noLead'],
   procedure: ['noProcedures', 'programmeNotReviewed'],
   programmeReview: ['programmeNotReviewed'],
-  responseLetter: reportBlocks,
+  results: ['proceduresOpen'],
+  paperReview: ['papersUnreviewed'],
+  wrapUp: ['papersUnreviewed'],
+  responseAndReport: reportBlocks,
   reporting: reportBlocks,
   decision: ['reportNotDecided'],
   closing: ['findingsOpen', 'notDistributed'],
@@ -68,40 +73,50 @@ function programmeSteps(file: EngagementWithRelatedRecords, {actor}: StepContext
 }
 
 function fieldworkSteps(file: EngagementWithRelatedRecords, context: StepContext): Step[] {
-  const {papers, procedures, findings} = file
-  const {actor, leads, isFree} = context
-  const toReview = papers.find(({state, preparerId}) => state === 'prepared' && preparerId !== actor.accountId)
+  const {papers, findings} = file
+  const {actor, leads, today} = context
+  const ofOthers = papers.filter(({state, preparerId}) => state === 'prepared' && preparerId !== actor.accountId)
+  const toReview = ofOthers.filter(awaitsReview)
+  const withNotes = ofOthers.find((paper) => !awaitsReview(paper))
   const draft = papers.find(({state, preparerId}) => state === 'draft' && preparerId === actor.accountId)
-  const undone = procedures.filter(
-    (it) => it.notDoneReason === null && !papers.some((each) => each.procedureId === it.id),
-  )
-  const procedure = undone.find(({officialId}) => officialId === actor.officialId) ?? undone[0]
   const incomplete = findings.find(isFindingIncomplete)
+  const canEnd = leads && listEngagementBlockers('draft-report', withPapersReviewed(file, toReview), today).length === 0
+  const review = stepIf(toReview.length, 'paperReview', 'paper-reviews')
   return [
     ...programmeSteps(file, context),
-    ...stepIf(toReview, 'paperReview', `papers/${toReview?.id}`),
+    ...(canEnd ? [] : review),
+    ...stepIf(withNotes, 'paperNotes', `papers/${withNotes?.id}`),
     ...stepIf(draft, 'paperDraft', `papers/${draft?.id}/edit`),
-    ...stepIf(procedure, 'paper', `papers/new?procedure=${procedure?.id}`),
+    ...stepIf(listOpenProcedures(file).length, 'results', 'results'),
     ...stepIf(incomplete, 'findingDraft', `${findingPath(incomplete?.id ?? '')}/edit`),
-    ...stepIf(leads && isFree, 'wrapUp', 'wrap-up'),
+    ...(canEnd ? [{name: 'wrapUp', path: 'wrap-up'}, ...review] : []),
     {name: 'finding', path: 'findings/new'},
   ]
 }
 
 function responseSteps({engagement, findings}: EngagementWithRelatedRecords, {today}: StepContext): Step[] {
   const unanswered = findings.filter(({state, agencyId}) => state === 'issued' && agencyId === engagement.agencyId)
-  const steps = [
-    {name: 'reporting', path: 'reporting'},
+  const waits = unanswered.some((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today))
+  return [
+    {name: waits ? 'responseAndReport' : 'reporting', path: 'reporting'},
     ...stepIf(unanswered.length, 'responseLetter', 'response-letter'),
   ]
-  const waits = unanswered.some((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today))
-  return waits ? steps.reverse() : steps
+}
+
+/** The programme can be written while the notice is being signed, and approved when the notice is recorded. */
+function preparationSteps(file: EngagementWithRelatedRecords, context: StepContext): Step[] {
+  const isPrepared = listEngagementBlockers('notified', file, context.today).length === 0
+  return [
+    ...stepIf(context.leads, 'preparation', 'preparation'),
+    ...stepIf(context.leads && isPrepared, 'noticeDraft', 'notice/print'),
+    ...(isPrepared && !isConsulting(file.engagement) ? programmeSteps(file, context) : []),
+  ]
 }
 
 const stepsByState: Partial<
   Record<EngagementState, (file: EngagementWithRelatedRecords, context: StepContext) => Step[]>
 > = {
-  planned: (_, {leads}) => stepIf(leads, 'preparation', 'preparation'),
+  planned: preparationSteps,
   notified: programmeSteps,
   'programme-approved': (file, context) => [
     ...programmeSteps(file, context),

@@ -20,24 +20,29 @@ import {currentEngagementVersion, type ErrorCollectingActionRunner, runActionsCo
 
 const forNotice = {optional: true, neededWhen: 'stage.needed.notice'} as const
 
-export const preparationFields = {
+/** The fields that can be filled in before the engagement exists. */
+export const teamAndScopeFields = {
   team: field.custom({kind: 'checkboxes', help: true}, optionalCheckboxValuesSchema()),
   leadId: field.reference({kind: 'radios'}),
   fromDay: field.date(forNotice),
   toDay: field.date(forNotice),
   accept: field.custom({kind: 'checkboxes', help: true}, optionalCheckboxValuesSchema()),
   reason: field.withSchema(field.textarea(2000, {rows: 2}), optionalText(2000)),
-  objective: field.asRemovableField(field.textarea(2000, {label: 'engagement.objective.one', rows: 3})),
   ...engagementPlanFields,
+}
+
+export const preparationFields = {
+  ...teamAndScopeFields,
+  objective: field.asRemovableField(field.textarea(2000, {label: 'engagement.objective.one', rows: 3})),
   notify: field.checkbox({help: true}),
   letter: field.text(120, {label: 'engagement.form.letter', width: 'medium', ...forNotice}),
   onDay: field.actDay({label: 'engagement.form.notice.day', ...forNotice}),
   ...signedOriginalFields,
 }
-type Preparation = Input<typeof preparationFields>
+type Preparation = Input<typeof teamAndScopeFields> & Partial<Input<typeof preparationFields>>
 
-/** A scheduling warning about one auditor. The user accepts it by ticking the checkbox with this `value`. */
-export type TeamWarning = SlotWarning & {officialId: string; value: string}
+/** A scheduling warning about one auditor. The user accepts all warnings of one kind together. */
+export type TeamWarning = SlotWarning & {officialId: string}
 
 export const currentAndFutureMembers = ({small}: EngagementWithRelatedRecords, today: string) =>
   small.member.filter((member) => isMembershipActiveOnOrAfter(member, today))
@@ -63,7 +68,8 @@ export function prepareEngagement(
   input: Preparation,
 ): Promise<void> {
   const {id, version, personDays: planned} = file.engagement
-  const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay, scan, signerChanges} = input
+  const {scope, criteria, risks, objective, fromDay, toDay, notify, letter, onDay} = input
+  const {signerId = null, scan = null, signerChanges = null} = input
   const warnings: TeamWarning[] = []
   return runActionsCollectingErrors(
     async (attempt) => {
@@ -92,6 +98,7 @@ export function prepareEngagement(
         issueAuditNotice(tx, deps, id, {
           onDay,
           letter,
+          signerId,
           scan,
           signerChanges,
           version: await currentEngagementVersion(tx, id),
@@ -126,7 +133,8 @@ async function formTeam(
     isMembershipActiveOnOrAfter(member, tx.today),
   )
   const lead = members.find(({officialId}) => officialId === leadId)
-  if (lead?.role === 'member') await changeTeamLead(tx, id, lead.id, lead)
+  if (lead?.role === 'member')
+    await changeTeamLead(tx, id, lead.id, lead, lead.fromDay > fromDay ? lead.fromDay : fromDay)
   return [...new Set(members.map(({officialId}) => officialId))].filter(
     (each) => team.includes(each) || present.some(({who}) => who === each),
   )
@@ -151,14 +159,12 @@ async function scheduleAuditorDays(
     await place([])
   } catch (error) {
     if (!(error instanceof Refusal && error.detail.warnings)) throw error
-    const own = (error.detail.warnings as SlotWarning[]).map((it) => ({
-      ...it,
-      officialId,
-      value: `${officialId}.${it.kind}`,
-    }))
+    const own = (error.detail.warnings as SlotWarning[]).map((it) => ({...it, officialId}))
     warnings.push(...own)
     if (error.problems.some((problem) => problem.field !== 'accept')) throw error
-    if (!own.every(({value}) => accept.includes(value))) throw invalidField('accept', 'stage.problem.warnings')
+    // Programs may also accept a warning for a single auditor.
+    const isAccepted = ({kind}: SlotWarning) => accept.includes(kind) || accept.includes(`${officialId}.${kind}`)
+    if (!own.every(isAccepted)) throw invalidField('accept', 'stage.problem.warnings')
     await place(own)
   }
 }

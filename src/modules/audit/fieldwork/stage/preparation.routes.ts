@@ -1,27 +1,35 @@
-// The combined form that prepares an engagement: its team, audit dates, scope and notice.
+// The combined forms that prepare an engagement. One opens a plan item with its team, dates and scope. The other also
+// records the notice, and approves a work programme that has been submitted meanwhile.
 
-import type {Deps, Translate} from '#core'
-import {readJson} from '#lib'
-import {listDuplicateRegistryNumberQuestions, signedOriginalFields} from '#services/documents'
-import {type Ctx, type FormState, type Input, type Routes, translatorFor} from '#web'
+import {can, type Deps, type Translate} from '#core'
+import {forbidden, notFound} from '#lib'
+import {signedDocumentPart, signedOriginalFields} from '#services/documents'
+import {type Ctx, field, formGroup, idParam, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
-import {validateDateRangeOrder} from '../../planning/auditor/auditor.fields.ts'
+import {loadAuditLetterSigning} from '../../letter-signing.ts'
 import {findApprovedPlanItem} from '../../planning/plan/annual-audit-plan.store.ts'
-import {scheduleYearPath, slotPath} from '../../planning/schedule/slot.ts'
-import {countSpanDays} from '../../planning/schedule/working-time.ts'
+import {listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import {createHasAuditorsCheck} from '../../set-up.ts'
-import {engagementLineageId, engagementPath} from '../engagement/engagement.ts'
-import {suggestScopeFromLastAudit} from '../engagement/last-audit.panel.ts'
+import {openPlannedEngagement} from '../engagement/engagement.actions.ts'
+import {engagements} from '../engagement/engagement.store.ts'
+import {engagementPath, engagementsPath} from '../engagement/engagement.ts'
 import {auditNoticeLetter, buildAuditNoticeDateWarnings} from '../engagement/notice.page.ts'
-import {auditorOptions} from '../team/team.routes.ts'
-import {teamPath} from '../team/team.ts'
+import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
+import {programmePath} from '../programme/procedure.ts'
+import {buildDueDatesWarning} from '../programme/programme.page.ts'
+import {reviewProgramme} from '../programme/programme-review.actions.ts'
+import {programmeFingerprint, programmeState} from '../programme/programme-review.ts'
+import {findAvailableReviewMethod} from '../programme/review-method.ts'
+import {loadProgrammeReviewParams} from '../programme/review-people.ts'
+import {affirmIndependence, findPendingIndependenceAffirmation, independenceCheckbox} from '../team/team.actions.ts'
 import {
   currentAndFutureMembers,
   hasScheduledDaysFrom,
   preparationFields,
   prepareEngagement,
-  type TeamWarning,
+  teamAndScopeFields,
 } from './preparation.actions.ts'
+import {assertNotApiToken} from './sign-checkbox.ts'
 import {
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
@@ -33,30 +41,89 @@ import {
   validateNoFutureDates,
   validateSignedOriginal,
 } from './stage-form.ts'
+import {
+  buildTeamAndScopeSections,
+  buildTeamAndScopeWidgets,
+  loadTeamAndScope,
+  suggestTeamAndScope,
+  validateTeamAndDays,
+} from './team-and-scope.ts'
 
-const maxSpanDays = 366
+export function preparationRoutes(router: Routes, deps: Deps): void {
+  planItemRoutes(router, deps)
+  engagementRoutes(router, deps)
+}
+
+async function loadPlanItem(ctx: Ctx, deps: Deps) {
+  const {ability} = ctx.state.caller
+  const planItemId = idParam(ctx, 'item')
+  const found = await findApprovedPlanItem(deps.db, planItemId)
+  if (!found || !can(ability, 'read', 'Engagement', found.plan)) throw notFound()
+  if (!can(ability, 'lead', 'Engagement', found.plan)) throw forbidden()
+  const {unitId, fiscalYear} = found.plan
+  const {what: title, kind, agencyId, personDays, objective} = found.item
+  const unopened = {id: '', number: 1_000_000, state: 'planned', startedOn: null} as const
+  const audit = {...unopened, planItemId, unitId, fiscalYear, title, kind, agencyId, personDays}
+  return {...(await loadTeamAndScope(ctx, deps, audit)), planItemId, objective}
+}
+
+function planItemRoutes(router: Routes, deps: Deps): void {
+  formGroup(router, deps, {
+    messages: 'stage',
+    above: (_, t) => [{label: t('engagement.many'), href: engagementsPath}],
+  })('planItem', {
+    path: `${engagementsPath}/planned/:item/preparation`,
+    load: (ctx: Ctx) => loadPlanItem(ctx, deps),
+    async elsewhere({audit, planItemId}) {
+      const [opened] = await listEngagementsByLineage(deps.db, audit.unitId, [planItemId])
+      return opened && opened.state !== 'cancelled' ? engagementPath(opened.id) : null
+    },
+    requireOpen: createHasAuditorsCheck(deps),
+    fields: teamAndScopeFields,
+    widgets: (read, t, _, state) => buildTeamAndScopeWidgets(read, state, t),
+    suggest: (read, ctx) => suggestTeamAndScope(ctx, deps, read),
+    lead: ({audit}) => ({title: audit.title}),
+    ...sectionedFormView((read: Awaited<ReturnType<typeof loadPlanItem>>, t) =>
+      buildTeamAndScopeSections(read, [read.objective], t),
+    ),
+    check: validateTeamAndDays,
+    async run(tx, {planItemId}, input) {
+      const engagement = await engagements.locked(tx, await openPlannedEngagement(tx, planItemId), null)
+      await prepareEngagement(tx, deps, await readEngagementWithRelatedRecords(tx.db, engagement, tx.today), input)
+      return engagement.id
+    },
+    redirect: (id) => engagementPath(id),
+    created: true,
+  })
+}
 
 type Loaded = Awaited<ReturnType<typeof load>>
 
 async function load(ctx: Ctx, deps: Deps) {
   const {engagement, file} = await loadEngagementForStageForm(ctx, deps, 'lead')
-  const planned = await findApprovedPlanItem(deps.db, engagementLineageId(engagement))
-  const members = currentAndFutureMembers(file, deps.clock.today())
-  const auditors = await auditorOptions(ctx, deps, engagement, translatorFor(ctx))
+  const today = deps.clock.today()
+  const members = currentAndFutureMembers(file, today)
+  // A self-check has a checklist, and therefore only its own form.
+  const approves =
+    programmeState(file) === 'submitted' &&
+    findAvailableReviewMethod(
+      await loadProgrammeReviewParams(deps.db, file, today),
+      ctx.state.caller.actor.accountId,
+    ) === 'colleague'
   return {
-    engagement,
-    file,
-    members,
-    auditors: auditors.map((each) => ({...each, fixed: members.some(({who}) => who === each.value)})),
-    plannedAuditors: readJson(planned?.item.auditors ?? '[]'),
-    plannedMonths: readJson(planned?.item.months ?? '[]'),
-    planYear: planned?.plan.fiscalYear ?? engagement.fiscalYear,
-    lastScope: await suggestScopeFromLastAudit(deps.db, ctx.state.caller.ability, engagement),
-    version: calculateCombinedVersion(engagement.version, members, file.small.slot),
+    ...(await loadTeamAndScope(ctx, deps, engagement, members, file.small.slot)),
+    ...{engagement, file, approves},
+    version: calculateCombinedVersion(
+      engagement.version,
+      members,
+      file.small.slot,
+      approves && programmeFingerprint(file),
+    ),
   }
 }
 
-export function preparationRoutes(router: Routes, deps: Deps): void {
+function engagementRoutes(router: Routes, deps: Deps): void {
+  const today = () => deps.clock.today()
   createEngagementStageForms(router, deps)('preparation', {
     path: `${engagementPath(':id')}/preparation`,
     load: (ctx: Ctx) => load(ctx, deps),
@@ -64,49 +131,53 @@ export function preparationRoutes(router: Routes, deps: Deps): void {
       requireEngagementState(read, 'planned')
       return createHasAuditorsCheck(deps)(read, ctx)
     },
-    fields: preparationFields,
+    fields: {...preparationFields, approve: field.checkbox({help: true}), affirm: independenceCheckbox},
     adapt: ({file}) => (file.small.objective.length > 0 ? {objective: null} : {}),
-    widgets: (read, t, _, state) => ({
-      team: {options: read.auditors},
-      leadId: {options: read.auditors.map(({value, label}) => ({value, label}))},
-      ...(read.lastScope && {scope: {help: 'engagement.last.scope'}}),
-      ...dayWidgets(read, deps.clock.today()),
-      ...warningWidgets(read, state, t),
+    widgets: async (read, t, ctx, state) => ({
+      ...buildTeamAndScopeWidgets(read, state, t),
+      ...dayWidgets(read, today()),
+      approve: read.approves ? {} : null,
+      affirm:
+        read.approves &&
+        (await findPendingIndependenceAffirmation(deps.db, read.engagement, ctx.state.caller.actor, today()))
+          ? {}
+          : null,
     }),
     values: ({engagement}) => engagement,
-    suggest: (read) => ({...suggestTeam(read), ...read.lastScope, notify: true, onDay: deps.clock.today()}),
+    suggest: async (read, ctx) => ({...(await suggestTeamAndScope(ctx, deps, read)), notify: true, onDay: today()}),
     version: (read) => read.version,
     ...sectionedFormView(buildSections),
     check: (input, read) => [
-      ...validatePreparation(input, read),
+      ...validateTeamAndDays(input, read),
+      ...(['scope', 'letter', 'onDay'] as const).flatMap((name) =>
+        input.notify && input[name] === null ? buildFieldError(name, 'form.required') : [],
+      ),
       ...validateSignedOriginal(input, input.notify),
-      ...validateNoFutureDates({onDay: input.onDay}, deps.clock.today()),
+      ...validateNoFutureDates({onDay: input.onDay}, today()),
     ],
-    async questions({engagement, file}, {notify, letter, onDay, fromDay}) {
-      if (!notify || !onDay) return []
-      return [
-        ...buildAuditNoticeDateWarnings([...file.small.slot, {fromDay}], onDay),
-        ...(await listDuplicateRegistryNumberQuestions(deps.db, letter, onDay, {
-          kind: auditNoticeLetter.name,
-          subjectId: engagement.id,
-        })),
-      ]
-    },
-    async run(tx, read, input, {version}) {
+    part: signedDocumentPart<Loaded>(deps, auditNoticeLetter, {
+      day: 'onDay',
+      number: 'letter',
+      onlyIf: 'notify',
+      subjectId: ({engagement}) => engagement.id,
+      signing: ({engagement}) => loadAuditLetterSigning(deps, deps.db, engagement),
+    }),
+    questions: async ({file}, {notify, onDay, fromDay}) =>
+      notify && onDay ? buildAuditNoticeDateWarnings([...file.small.slot, {fromDay}], onDay) : [],
+    async run(tx, read, {approve, affirm, ...input}, {version}) {
       requireEngagementState(read, 'planned')
       assertCombinedVersionUnchanged(read, version)
-      await prepareEngagement(tx, deps, read.file, input)
+      const {engagement, file} = read
+      await prepareEngagement(tx, deps, file, input)
+      if (affirm) await affirmIndependence(tx, engagement.id)
+      if (approve) {
+        assertNotApiToken(tx)
+        await reviewProgramme(tx, engagement.id, {note: null, checks: [], content: programmeFingerprint(file)})
+      }
       return input.notify
     },
     flash: (isNotified) => (isNotified ? 'engagement.said.notified' : 'stage.form.preparation.said'),
   })
-}
-
-/** Suggests the annual plan's auditors as the team, unless the engagement already has members. */
-function suggestTeam({members, auditors, plannedAuditors}: Loaded) {
-  if (members.length > 0) return {leadId: members.find(({more: role}) => role === 'lead')?.who}
-  const team = plannedAuditors.filter((id) => auditors.some(({value, isBarred}) => value === id && !isBarred))
-  return {team, leadId: team[0]}
 }
 
 function dayWidgets({file: {small}, auditors}: Loaded, today: string) {
@@ -116,63 +187,46 @@ function dayWidgets({file: {small}, auditors}: Loaded, today: string) {
   return {fromDay: widget, toDay: widget}
 }
 
-function warningWidgets({auditors}: Loaded, {detail, values}: FormState, t: Translate) {
-  const options = ((detail.warnings ?? []) as TeamWarning[]).map(({value, officialId, message}) => ({
-    value,
-    label: auditors.find((each) => each.value === officialId)?.label ?? '',
-    help: t(message.key, message.values),
-  }))
-  if (options.length > 0) return {accept: {options}}
-  // If the form was rejected before the schedule was checked, keep the user's earlier answers to the warnings.
-  return {accept: {kind: 'hidden' as const}, reason: values?.reason ? {} : null}
-}
-
-function validatePreparation(input: Partial<Input<typeof preparationFields>>, {members}: Loaded) {
-  const {team = [], leadId, fromDay, toDay, notify} = input
-  const needed = [
-    ...(fromDay || toDay ? (['fromDay', 'toDay'] as const) : []),
-    ...(notify ? (['scope', 'letter', 'onDay'] as const) : []),
-  ]
-  const problems = needed.filter((name) => input[name] === null).map((name) => buildFieldError(name, 'form.required'))
-  if (leadId && !team.includes(leadId) && !members.some(({who}) => who === leadId))
-    problems.push(buildFieldError('leadId', 'stage.problem.leadNotOnTeam'))
-  if (!fromDay || !toDay) return problems
-  if (countSpanDays({fromDay, toDay}) > maxSpanDays) problems.push(buildFieldError('toDay', 'stage.problem.overAYear'))
-  return [...problems, ...validateDateRangeOrder({fromDay, toDay})]
-}
-
-function buildSections({engagement, file: {small}, members, plannedMonths, planYear}: Loaded, t: Translate) {
-  const months = plannedMonths.map((month) => t(`audit.month.${month}`)).join(' ')
-  const slots = small.slot.map(({id, whoName, fromDay, toDay}) => ({
-    label: t('stage.slot', {name: whoName ?? '', from: fromDay ?? '', to: toDay ?? ''}),
-    href: slotPath(id),
-  }))
+function buildSections(read: Loaded, t: Translate) {
+  const {engagement, file, approves} = read
+  const printPath = `${engagementPath(engagement.id)}/notice/print`
   return [
-    {
-      title: t('engagement.part.team'),
-      fields: ['team', 'leadId'],
-      links: members.length > 0 ? [{label: t('stage.link.team'), href: teamPath(engagement.id)}] : [],
-    },
-    {
-      title: t('stage.section.days'),
-      fields: ['fromDay', 'toDay', 'accept', 'reason'],
-      note: t(months ? 'stage.note.planned' : 'engagement.fact.days', {months, count: engagement.personDays}),
-      links: [...slots, {label: t('stage.link.schedule'), href: scheduleYearPath(planYear)}],
-    },
-    {
-      title: t('engagement.plan.title'),
-      fields: ['objective', 'scope', 'criteria', 'risks'],
-      texts: small.objective.map(({words: text}) => ({label: t('engagement.objective.one'), text})),
-    },
+    ...buildTeamAndScopeSections(
+      read,
+      file.small.objective.map(({words}) => words),
+      t,
+    ),
     {
       title: t('stage.section.notice'),
       fields: ['notify', 'letter', 'onDay', ...Object.keys(signedOriginalFields)],
-      links: buildDraftDocumentLinks(
-        t,
-        auditNoticeLetter.name,
-        engagement.id,
-        `${engagementPath(engagement.id)}/notice/print`,
-      ),
+      links: buildDraftDocumentLinks(t, auditNoticeLetter.name, engagement.id, printPath),
     },
+    ...(approves ? [buildProgrammeSection(read, t)] : explainMissingApproval(read, t)),
   ]
+}
+
+/** Says why a written programme cannot be approved on this form. */
+function explainMissingApproval({engagement, file}: Loaded, t: Translate) {
+  const state = programmeState(file)
+  if (state === 'empty' || state === 'approved') return []
+  const note = t(state === 'submitted' ? 'stage.note.otherApproves' : 'stage.note.programmeUnsigned')
+  const links = [{label: t('stage.next.programme.label'), href: programmePath(engagement.id)}]
+  return [{title: t('programme.title'), fields: [], note, links}]
+}
+
+function buildProgrammeSection({engagement, file}: Loaded, t: Translate) {
+  const warnings = buildDueDatesWarning(file, t)?.items.map(({text}) => text) ?? []
+  const matrix = file.matrix.length > 0 ? [t('matrix.signedWith', {count: file.matrix.length})] : []
+  return {
+    title: t('programme.title'),
+    note: [...warnings, ...matrix].join(' · '),
+    texts: file.procedures.map(({subject, purpose, what, population, sample}, at) => ({
+      label: `${at + 1}. ${subject}`,
+      text: Object.entries({purpose, what, population, sample})
+        .flatMap(([name, text]) => (text ? `${t(`programme.field.${name}`)}${t('layout.colon')}${text}` : []))
+        .join('\n'),
+    })),
+    links: [{label: t('stage.link.programme'), href: programmePath(engagement.id)}],
+    fields: ['affirm', 'approve'],
+  }
 }

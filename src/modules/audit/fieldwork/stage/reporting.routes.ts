@@ -1,8 +1,10 @@
-// The combined form for the conclusions, the replies to the agency's objections, the report with its orders, and its
-// submission.
-import type {Deps, Translate, Tx} from '#core'
+// The combined form for the agency's letter, the replies to its objections, the conclusions, the report with its orders,
+// and its submission.
+import {can, type Deps, type Translate, type Tx} from '#core'
 import {buildSubmitForApprovalForm} from '#services/approvals'
+import {createSignerSuggestions} from '#services/from-paper'
 import {readSetting} from '#services/settings'
+import type {Day} from '#thai'
 import {type Ctx, field, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {replyToAgencyResponse} from '../../follow-up/finding/answer/answer.actions.ts'
@@ -10,10 +12,9 @@ import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.stor
 import {awaitsAuditorReply} from '../../follow-up/finding/answer/answer.ts'
 import {buildOfficeDefinedOptions} from '../../follow-up/finding/finding.fields.ts'
 import {findingPath} from '../../follow-up/finding/finding.ts'
-import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
+import {awaitsAgencyResponse, isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {changeObjective, concludeEngagement} from '../engagement/engagement.actions.ts'
 import {listEngagementObjectives} from '../engagement/engagement.store.ts'
-import {engagementPath} from '../engagement/engagement.ts'
 import {
   proposeEngagementReport,
   removeReportOrder,
@@ -23,21 +24,34 @@ import {
 import {engagementReportFields, reportOrderFields, reportSubmittedOnField} from '../report/report.fields.ts'
 import {engagementReportApproval} from '../report/report.paper.ts'
 import {listEngagementReports, listReportOrders} from '../report/report.store.ts'
-import {draftOrderFromFinding, engagementReportApprovalKey, engagementReportPath} from '../report/report.ts'
+import {
+  draftOrderFromFinding,
+  engagementReportApprovalKey,
+  engagementReportPath,
+  proposeReportSummary,
+} from '../report/report.ts'
 import {runActionsCollectingErrors} from './compose.ts'
 import {buildFindingFormSections, withLatestResponses} from './finding-sections.ts'
 import {listRemainingBlockers} from './next-step.page.ts'
+import {
+  listUnansweredFindings,
+  optionalLetterFields,
+  optionalLetterRowFields,
+  recordOptionalLetter,
+  validateOptionalLetter,
+} from './response-letter.ts'
 import {
   assertCombinedVersionUnchanged,
   buildDraftDocumentLinks,
   calculateCombinedVersion,
   createEngagementStageForms,
+  type EngagementForStageForm,
   flattenRowValues,
   getRecordForFormRow,
-  loadEngagementForStageForm,
   repeatFieldsPerRecord,
   requireEngagementState,
   sectionedFormView,
+  stageFormRoute,
 } from './stage-form.ts'
 
 const forReport = {optional: true, neededWhen: 'stage.needed.report'} as const
@@ -55,6 +69,8 @@ const proposal = buildSubmitForApprovalForm(engagementReportApproval.routes, 'au
 })
 
 const fields = {
+  ...optionalLetterFields,
+  responses: repeatFieldsPerRecord(optionalLetterRowFields),
   replies: repeatFieldsPerRecord(replyFields),
   orders: repeatFieldsPerRecord(draftFields),
   objectives: repeatFieldsPerRecord(objectiveFields),
@@ -70,8 +86,7 @@ type Loaded = Awaited<ReturnType<typeof load>>
 
 const withNumbers = <Row>(rows: Row[]) => rows.map((row, at) => ({...row, number: at + 1}))
 
-async function load(ctx: Ctx, deps: Deps) {
-  const {engagement, file, leads} = await loadEngagementForStageForm(ctx, deps, 'work')
+async function load({engagement, file, leads}: EngagementForStageForm, deps: Deps, ctx: Ctx) {
   const today = deps.clock.today()
   const [report] = await listEngagementReports(deps.db, engagement.id)
   const objectives = withNumbers(await listEngagementObjectives(deps.db, engagement.id))
@@ -85,7 +100,11 @@ async function load(ctx: Ctx, deps: Deps) {
     number: it.number,
     ...draftOrderFromFinding(it, it.response, today),
   }))
-  const blocks = listRemainingBlockers('reporting', file, today)
+  const recordsLetters = can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)
+  const unanswered = recordsLetters ? listUnansweredFindings(file) : []
+  // The form can record the letter, so the missing responses do not block it.
+  const answered = file.findings.map((it) => (unanswered.includes(it) ? {...it, state: 'responded' as const} : it))
+  const blocks = listRemainingBlockers('reporting', {...file, findings: answered}, today)
   return {
     engagement,
     file,
@@ -95,6 +114,8 @@ async function load(ctx: Ctx, deps: Deps) {
     stored,
     orders: stored.length > 0 ? stored : drafts,
     blocks,
+    unanswered,
+    awaitsLetter: unanswered.some((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today)),
     proposes: leads && blocks.length === 0,
     version: calculateCombinedVersion(engagement.version, report?.version, objectives, findings, stored),
   }
@@ -109,17 +130,25 @@ const hasOneConclusion = ({objectives, engagement: {conclusion}}: Loaded): boole
 
 export function reportingRoutes(router: Routes, deps: Deps): void {
   createEngagementStageForms(router, deps)('reporting', {
-    path: `${engagementPath(':id')}/reporting`,
-    load: (ctx: Ctx) => load(ctx, deps),
-    requireOpen: (read) => requireEngagementState(read, 'response'),
+    ...stageFormRoute(deps, 'reporting', 'response', load),
     fields,
     adapt: (read) => ({
-      replies: repeatFieldsPerRecord(replyFields, read.findings.filter(awaitsAuditorReply)),
+      ...(read.unanswered.length === 0 && {doneOn: null, paperNumber: null, signer: null, scans: null}),
+      responses: repeatFieldsPerRecord(optionalLetterRowFields, read.unanswered),
+      replies: repeatFieldsPerRecord(
+        replyFields,
+        read.findings.filter((it) => awaitsAuditorReply(it) || read.unanswered.some(({id}) => id === it.id)),
+      ),
       orders: repeatFieldsPerRecord(draftFields, read.orders),
       objectives: repeatFieldsPerRecord(objectiveFields, read.objectives),
       ...(hasOneConclusion(read) && {conclusion: null}),
     }),
-    widgets: async ({report, proposes}) => ({
+    widgets: async ({report, proposes, unanswered}, t, ctx) => ({
+      ...(unanswered[0] && (await createSignerSuggestions(deps, 'agency-answered')(unanswered[0], t, ctx))),
+      ...flattenRowValues(unanswered, (finding) => {
+        const shownIf = {field: rowField('stance', finding.id), is: ['in-part', 'disagree']}
+        return {reasons: {shownIf}, reply: awaitsAuditorReply(finding) ? {} : {shownIf}}
+      }),
       summary: {rows: 6},
       rating: {
         options: buildOfficeDefinedOptions(
@@ -134,7 +163,8 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
       conclusion: engagement.conclusion,
       ...flattenRowValues([...objectives, ...stored], (row) => ({...row})),
     }),
-    suggest: ({orders}) => ({
+    suggest: ({orders, report, findings}) => ({
+      ...(!report && {summary: proposeReportSummary(findings)}),
       ...flattenRowValues(orders, (order) => ({...order})),
       ...proposal.values(),
       propose: true,
@@ -142,9 +172,12 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     version: (read) => read.version,
     ...sectionedFormView((read: Loaded, t) => buildSections(deps, read, t)),
     check: ({replies = [], orders = [], ...input}, read) => [
+      ...validateOptionalLetter(input, Boolean(input.propose) && read.awaitsLetter, deps.clock.today()),
       ...missingConclusions(input, read).map((name) => buildFieldError(name, 'form.required')),
       ...replies.flatMap(({key, reply}) =>
-        input.propose && !reply ? buildFieldError(rowField('reply', key), 'form.required') : [],
+        input.propose && !reply && isObjection(key, input, read)
+          ? buildFieldError(rowField('reply', key), 'form.required')
+          : [],
       ),
       ...orders
         .filter(({what, byWhen}) => what && byWhen && byWhen < deps.clock.today())
@@ -153,8 +186,13 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     async run(tx, read, input, {version}) {
       requireEngagementState(read, 'response')
       assertCombinedVersionUnchanged(read, version)
-      await saveConclusionsAndReplies(tx, read, input)
-      await saveReportAndOrders(tx, read, input)
+      await recordOptionalLetter(tx, deps, read.unanswered, input)
+      const findings = withLatestResponses(read.findings, await listConfirmedResponses(tx.db, read.engagement.id))
+      await saveConclusionsAndReplies(tx, {...read, findings}, input)
+      await saveReportAndOrders(tx, read, {
+        ...input,
+        orders: redraftUntouchedOrders(input.orders, read, findings, tx.today),
+      })
       const submission = {route: input.route, note: input.note, submittedOn: input.submittedOn}
       return input.propose ? proposeEngagementReport(tx, deps, read.engagement.id, submission) : null
     },
@@ -163,6 +201,27 @@ export function reportingRoutes(router: Routes, deps: Deps): void {
     flash: (decisionId) => (decisionId ? 'audit.said.proposed' : 'report.said.written'),
   })
 }
+
+/** Whether the agency objects to a finding, in an earlier response or in the letter on this form. */
+const isObjection = (id: string, {responses = []}: Partial<Input<typeof fields>>, {unanswered}: Loaded): boolean =>
+  !unanswered.some((it) => it.id === id && !awaitsAuditorReply(it)) ||
+  responses.some(({key, stance}) => key === id && stance && stance !== 'agree')
+
+/** An order that is still as it was proposed takes the responsible person from the letter on the same form. */
+const redraftUntouchedOrders = (
+  orders: Input<typeof fields>['orders'],
+  read: Loaded,
+  findings: Loaded['findings'],
+  today: Day,
+) =>
+  orders.map((order) => {
+    const finding = findings.find(({id}) => id === order.key)
+    const isUntouched =
+      order.what?.replaceAll('\r\n', '\n') === getRecordForFormRow(read.orders, order.key).what.replaceAll('\r\n', '\n')
+    return finding && isUntouched
+      ? {...order, what: draftOrderFromFinding(finding, finding.response, today).what}
+      : order
+  })
 
 /**
  * Lists the conclusion fields that are required but empty. A conclusion is required when the report is submitted, and a
@@ -190,7 +249,8 @@ async function saveConclusionsAndReplies(tx: Tx, read: Loaded, input: Input<type
   }
   for (const {key, reply} of input.replies) {
     const {response} = getRecordForFormRow(findings, key)
-    if (reply && response) await replyToAgencyResponse(tx, key, {reply, answer: response.id, version: response.version})
+    if (reply && response && response.stance !== 'agree')
+      await replyToAgencyResponse(tx, key, {reply, answer: response.id, version: response.version})
   }
 }
 
@@ -211,8 +271,14 @@ const saveReportAndOrders = (tx: Tx, {engagement: {id}, report, orders, stored}:
   })
 
 async function buildSections(deps: Deps, read: Loaded, t: Translate) {
-  const {engagement, report, findings, stored, objectives, blocks, proposes} = read
+  const {engagement, report, findings, stored, objectives, blocks, proposes, unanswered} = read
+  const letter = {
+    title: t('stage.section.letter'),
+    fields: Object.keys(optionalLetterFields),
+    note: t('stage.note.letter'),
+  }
   return [
+    ...(unanswered.length > 0 ? [letter] : []),
     ...(await buildFindingFormSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
     {title: t('report.orders.proposed'), fields: stored.map(({id}) => id)},
     {

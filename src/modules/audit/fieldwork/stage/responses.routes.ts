@@ -2,7 +2,7 @@
 // agency's letter.
 import {can, type Deps, type Tx} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
-import {commonPaperRecordFields, createSignerSuggestions, requiredScansField} from '#services/from-paper'
+import {createSignerSuggestions} from '#services/from-paper'
 import {type Ctx, formGroup, type Input, type Routes, rowField} from '#web'
 import {buildFieldError} from '#web/fields'
 import {
@@ -17,7 +17,7 @@ import {
   responsesPath,
 } from '../../follow-up/auditee/notice.ts'
 import {confirmResponse, saveFindingResponse} from '../../follow-up/auditee/response.actions.ts'
-import {responseFields, validateFindingResponse} from '../../follow-up/auditee/response.fields.ts'
+import {responseFields} from '../../follow-up/auditee/response.fields.ts'
 import {
   clearUnusedResponseDefaults,
   findCurrentResponses,
@@ -27,11 +27,19 @@ import {findingVersionNumber} from '../../follow-up/finding/answer/answer.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {displayedFindingParts, findingPath} from '../../follow-up/finding/finding.ts'
 import {listFindingResponses} from '../../follow-up/finding/follow-up/follow-up.store.ts'
-import {recordResponseLetter} from '../../from-paper/letter.actions.ts'
 import {engagementPath} from '../engagement/engagement.ts'
 import {loadEngagementWithDetails} from '../programme/programme-loaders.ts'
 import {runActionsCollectingErrors} from './compose.ts'
 import {buildFindingFormSections, type FindingWithResponse, withLatestResponses} from './finding-sections.ts'
+import {
+  letterFields,
+  letterRowFields,
+  listUnansweredFindings,
+  recordLetterForFindings,
+  responseTextFields,
+  validateLetterRows,
+  validateResponseRows,
+} from './response-letter.ts'
 import {
   assertCombinedVersionUnchanged,
   calculateCombinedVersion,
@@ -43,15 +51,8 @@ import {
   validateNoFutureDates,
 } from './stage-form.ts'
 
-const {stance, reasons, action, owner, actionDueOn, files, confirm} = responseFields
-const textFields = {stance, reasons, action, owner, actionDueOn}
-const agencyFields = {...textFields, files}
-const letterFields = {...commonPaperRecordFields, scans: requiredScansField}
-
-const checkRows = (rows: (Input<typeof textFields> & {key: string})[]) =>
-  rows.flatMap((row) =>
-    validateFindingResponse(row).map((problem) => ({...problem, field: rowField(problem.field, row.key)})),
-  )
+const {files, confirm} = responseFields
+const agencyFields = {...responseTextFields, files}
 
 function requireFindings({findings}: {findings: FindingWithResponse[]}): void {
   if (findings.length === 0) throw conflict('stage.problem.nothingToAnswer')
@@ -107,7 +108,7 @@ function agencyRoutes(router: Routes, deps: Deps): void {
       {title: t('auditee.response.confirm'), fields: ['confirm'], note: confirms ? null : t('stage.note.headConfirms')},
     ]),
     check: ({rows = []}, {findings}) => [
-      ...checkRows(rows),
+      ...validateResponseRows(rows),
       ...rows
         .filter(
           ({key, actionDueOn: day}) => day && day < deps.clock.today() && !getRecordForFormRow(findings, key).response,
@@ -162,9 +163,7 @@ function letterRoutes(router: Routes, deps: Deps): void {
     async load(ctx: Ctx) {
       const {engagement, file} = await loadEngagementWithDetails(ctx, deps)
       if (!can(ctx.state.caller.ability, 'follow-up', 'Finding', engagement)) throw forbidden()
-      const unanswered = file.findings.filter(({state}) => state === 'issued')
-      // A letter comes from a single agency, so include only the audited agency's findings.
-      const findings = unanswered.filter(({agencyId}) => agencyId === engagement.agencyId)
+      const findings = listUnansweredFindings(file)
       return {
         engagement,
         file,
@@ -173,29 +172,24 @@ function letterRoutes(router: Routes, deps: Deps): void {
       }
     },
     requireOpen: requireFindings,
-    fields: {...letterFields, rows: repeatFieldsPerRecord(textFields)},
-    adapt: ({findings}) => ({rows: repeatFieldsPerRecord(textFields, findings)}),
+    fields: {...letterFields, rows: repeatFieldsPerRecord(letterRowFields)},
+    adapt: ({findings}) => ({rows: repeatFieldsPerRecord(letterRowFields, findings)}),
     widgets: ({findings: [first]}, t, ctx) =>
       first ? createSignerSuggestions(deps, 'agency-answered')(first, t, ctx) : {},
-    suggest: ({findings}) => flattenRowValues(findings, (finding) => findingResponseDefaults(finding)),
     version: (read) => read.version,
     lead: ({engagement}) => ({agency: engagement.agencyName}),
     ...sectionedFormView(async ({findings}: {findings: FindingWithResponse[]}, t) => [
       {title: t('stage.section.letter'), fields: Object.keys(letterFields)},
       ...(await buildFindingFormSections(deps, findings, {parts: ['recommendation'], pathOf: findingPath}, t)),
     ]),
-    check: ({doneOn, rows = []}) => [...validateNoFutureDates({doneOn}, deps.clock.today()), ...checkRows(rows)],
-    async run(tx, read, {rows, ...letter}, {version}) {
+    check: ({doneOn, rows = []}) => [
+      ...validateNoFutureDates({doneOn}, deps.clock.today()),
+      ...validateLetterRows(rows),
+    ],
+    async run(tx, read, input, {version}) {
       requireFindings(read)
       assertCombinedVersionUnchanged(read, version)
-      for (const {key, ...typed} of rows) {
-        const finding = getRecordForFormRow(read.findings, key)
-        await recordResponseLetter(tx, deps, key, {
-          ...letter,
-          ...clearUnusedResponseDefaults(typed, finding),
-          version: finding.version,
-        })
-      }
+      await recordLetterForFindings(tx, deps, read.findings, input)
     },
   })
 }

@@ -7,6 +7,7 @@ import type {Day} from '#thai'
 import {type Ctx, type Fields, type FormViewContext, field, formGroup, type Routes, rowField, translatorFor} from '#web'
 import {buildFieldError} from '#web/fields'
 import type {buildResponseView} from '../../follow-up/finding/answer/answer.page.ts'
+import {engagementPath} from '../engagement/engagement.ts'
 import type {EngagementState} from '../engagement/tables.ts'
 import {
   assertOnTeam,
@@ -28,9 +29,23 @@ export async function loadEngagementForStageForm(ctx: Ctx, deps: Deps, action: '
   return {...read, leads}
 }
 
+export type EngagementForStageForm = Awaited<ReturnType<typeof loadEngagementForStageForm>>
+
 export function requireEngagementState({engagement}: EngagementWithDetails, ...states: EngagementState[]): void {
   if (!states.includes(engagement.state)) throw conflict('engagement.problem.notNext')
 }
+
+/** Returns the address, loader and guard of a combined form that is open in one state of the engagement. */
+export const stageFormRoute = <Loaded extends EngagementWithDetails>(
+  deps: Deps,
+  name: string,
+  state: EngagementState,
+  load: (read: EngagementForStageForm, deps: Deps, ctx: Ctx) => Loaded | Promise<Loaded>,
+) => ({
+  path: `${engagementPath(':id')}/${name}`,
+  load: async (ctx: Ctx): Promise<Loaded> => load(await loadEngagementForStageForm(ctx, deps, 'work'), deps, ctx),
+  requireOpen: (read: Loaded) => requireEngagementState(read, state),
+})
 
 /**
  * Derives one version number for a form that shows several records. It changes whenever a record is changed, added or
@@ -109,6 +124,8 @@ export type StageFormSection = {
   texts?: {label: string; text: string | null}[]
   response?: ReturnType<typeof buildResponseView> | null
   links?: {label: string; href: string}[]
+  /** Groups of fields that are seldom needed. A group is collapsed unless it has an error or its `openedBy` has a value. */
+  folds?: {title: string; fields: string[]; openedBy?: string}[]
 }
 
 /** Returns the form options that display the fields in titled sections. Empty sections are omitted. */
@@ -120,14 +137,20 @@ export const sectionedFormView = <R>(
     const page = await shown.page()
     const fieldsOf = (key: string) =>
       page.form.list.filter(({name}) => name === key || name.endsWith(rowField('', key)))
-    const sections = (await sectionsOf(record, translatorFor(ctx))).map(({fields, texts = [], ...section}) => ({
-      note: null,
-      response: null,
-      links: [],
-      ...section,
-      texts: texts.filter(({text}) => text),
-      list: fields.flatMap(fieldsOf),
-    }))
+    const sections = (await sectionsOf(record, translatorFor(ctx))).map(
+      ({fields, texts = [], folds = [], ...section}) => ({
+        note: null,
+        response: null,
+        links: [],
+        ...section,
+        texts: texts.filter(({text}) => text),
+        list: fields.flatMap(fieldsOf),
+        folds: folds.map(({title, fields, openedBy}) => {
+          const list = fields.flatMap(fieldsOf)
+          return {title, list, isOpen: list.some(({name, value, error}) => error || (name === openedBy && value))}
+        }),
+      }),
+    )
     return {...page, sections: sections.filter(({list, texts, note}) => list.length + texts.length > 0 || note)}
   },
 })

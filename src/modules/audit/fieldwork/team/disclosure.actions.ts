@@ -1,7 +1,7 @@
 // The chief auditor drafts the disclosure of an impairment, signs it, and then records the signed memorandum.
 import {assertVersionUnchanged, type Deps, type Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {disclosureMemo} from './disclosure.paper.ts'
@@ -68,14 +68,14 @@ export async function discloseImpairment(
   tx: Tx,
   deps: Deps,
   {engagementId, key}: {engagementId: string; key: string},
-  {scan, signerChanges, ...input}: ImpairmentDisclosureInput & SignedOriginalScanInput,
+  {signerId, scan, signerChanges, ...input}: ImpairmentDisclosureInput & SignedOriginalScanInput,
 ): Promise<string> {
   const {engagement, impairment} = await loadUndisclosed(tx, engagementId, key)
   if (input.disclosedOn > tx.today) throw invalidField('disclosedOn', 'audit.problem.notYet')
   const subjectId = await saveDisclosure(tx, {engagement, impairment}, input, 'disclosed')
   engagements.tell(tx, engagement, 'impairment-disclosed', {after: {auditor: tx.actor.name, day: input.disclosedOn}})
-  await archiveIssuedDocument(tx, deps, disclosureMemo, subjectId, {on: input.disclosedOn})
   const record = {subject: 'Impairment', subjectId, unitId: engagement.unitId}
-  await attachSignedOriginal(tx, deps, {kind: disclosureMemo.name, subjectId, record}, {scan, signerChanges})
+  const issued = {subjectId, record, on: input.disclosedOn}
+  await archiveSignedDocument(tx, deps, disclosureMemo, issued, {signerId, scan, signerChanges})
   return subjectId
 }

@@ -5,7 +5,8 @@ import {listTeamMembersFromDate} from '../../planning/schedule/slot.store.ts'
 import type {DateSpan} from '../../planning/schedule/working-time.ts'
 import type {EngagementMemberTable, EngagementTable} from '../engagement/tables.ts'
 import {loadAuditorServiceEndLookup} from './departure.store.ts'
-import {engagementMembers} from './team.store.ts'
+import {engagementMembers, listTeamMemberships} from './team.store.ts'
+import {membershipsOverlap} from './team.ts'
 
 /**
  * Adds an auditor who works on an engagement to its team, from today or from an earlier date of work. The auditor
@@ -19,6 +20,7 @@ export async function addWorkingAuditorToTeam(
 ): Promise<void> {
   const since = fromDay < tx.today ? fromDay : tx.today
   await endDepartedMemberships(tx, engagement, tx.today)
+  if (fromDay < tx.today) await backdateMembership(tx, engagement.id, officialId, fromDay)
   const team = await listTeamMembersFromDate(tx.db, engagement.id, since)
   const own = team.filter((each) => each.officialId === officialId)
   if (own.some((each) => each.toDay === null || each.toDay >= toDay)) return
@@ -39,6 +41,26 @@ export async function addWorkingAuditorToTeam(
       after: {auditor: names.get(officialId) ?? null},
     },
   )
+}
+
+/** Makes an auditor's first membership start on an earlier day of work. The team never gets two leads on one day. */
+async function backdateMembership(tx: Tx, engagementId: string, officialId: string, fromDay: Day): Promise<void> {
+  const team = (await listTeamMemberships(tx.db, engagementId)).sort((a, b) => a.fromDay.localeCompare(b.fromDay))
+  const first = team.find((each) => each.officialId === officialId)
+  if (!first || first.fromDay <= fromDay) return
+  const before = {fromDay, toDay: addDays(first.fromDay, -1)}
+  if (first.role === 'lead' && team.some((each) => each.role === 'lead' && membershipsOverlap(each, before)))
+    await engagementMembers.insert(tx, {engagementId, officialId, role: 'member', ...before})
+  else await engagementMembers.update(tx, first, {fromDay})
+}
+
+/** Makes the first members of a team count from the notice's date, if the team was entered only after that date. */
+export async function backdateFirstTeam(tx: Tx, engagementId: string, notifiedOn: Day): Promise<void> {
+  const team = await listTeamMemberships(tx.db, engagementId)
+  const [formedOn = notifiedOn] = team.map(({fromDay}) => fromDay).sort()
+  if (formedOn <= notifiedOn) return
+  for (const member of team.filter(({fromDay, toDay}) => fromDay === formedOn && (toDay ?? fromDay) >= fromDay))
+    await engagementMembers.update(tx, member, {fromDay: notifiedOn})
 }
 
 /**

@@ -1,4 +1,5 @@
 // Reads the team of an engagement for its page, with a constant number of queries.
+
 import {type Ability, can, type Deps, type Reader} from '#core'
 import {findConflictedPeople} from '#services/interests'
 import type {Day} from '#thai'
@@ -6,6 +7,7 @@ import {type AuditorRow, visibleAuditors} from '../../planning/auditor/auditor.s
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import {type EngagementWithRelatedRecords, readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
+import {findResponsibleOfficialId} from '../programme/procedure.ts'
 import {listImpairments} from './impairment.store.ts'
 import type {Impairment} from './impairment.ts'
 import {listTeamMemberships, mapPreparersToOfficials} from './team.store.ts'
@@ -51,7 +53,7 @@ export async function readTeam(
  */
 export const findAuditorsWithPossibleConflict = async (
   deps: Deps,
-  engagement: EngagementRow,
+  engagement: Pick<EngagementRow, 'state' | 'agencyId'>,
   auditors: readonly AuditorRow[],
 ) =>
   isEngagementClosedOrCancelled(engagement)
@@ -73,7 +75,8 @@ export function countMemberUnfinishedWork(
   const begun = new Set(file.papers.map(({procedureId}) => procedureId))
   return {
     procedures: file.procedures.filter(
-      (each) => each.officialId === officialId && each.notDoneReason === null && !begun.has(each.id),
+      (each) =>
+        findResponsibleOfficialId(each, file) === officialId && each.notDoneReason === null && !begun.has(each.id),
     ).length,
     papers: file.papers.filter(
       ({state, preparerId}) => state === 'draft' && (preparers.get(preparerId ?? '') ?? null) === officialId,

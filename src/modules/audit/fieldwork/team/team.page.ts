@@ -2,7 +2,7 @@ import {can, type Translate} from '#core'
 import {formatDay, fullName} from '#thai'
 import {confirmButton, type PageViewerContext, pageHead} from '#web'
 import {auditorPath} from '../../planning/auditor/auditor.ts'
-import {engagementBadge, formatEngagementNumber} from '../engagement/engagement.page.ts'
+import {engagementBadge} from '../engagement/engagement.page.ts'
 import {engagementPath, engagementsPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {EngagementDetailRow} from '../engagement/engagement-file.store.ts'
 import {engagementTabs} from '../engagement/engagement-tabs.page.ts'
@@ -33,7 +33,7 @@ export function teamPage(
     ...pageHead(
       t('team.title'),
       {label: t('engagement.many'), href: engagementsPath},
-      {label: formatEngagementNumber(engagement, t), href: engagementPath(engagement.id)},
+      {label: engagement.title, href: engagementPath(engagement.id)},
     ),
     tabs: engagementTabs(engagement, reader, 'team'),
     badge: engagementBadge(engagement, t),

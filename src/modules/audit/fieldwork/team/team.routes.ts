@@ -1,12 +1,7 @@
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
 import {forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
-import {
-  buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
-  showIssuedDocument,
-  signedOriginalFields,
-} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {fullName} from '#thai'
 import {
   type Ctx,
@@ -30,7 +25,7 @@ import {loadRequestedEngagement} from '../programme/programme-loaders.ts'
 import {discloseImpairment, draftDisclosure} from './disclosure.actions.ts'
 import {disclosureMemo, disclosurePrintPath} from './disclosure.paper.ts'
 import {impairmentById, listImpairments} from './impairment.store.ts'
-import {impairmentKey} from './impairment.ts'
+import {type EngagementForImpairments, impairmentKey} from './impairment.ts'
 import {countMemberUnfinishedWork, findAuditorsWithPossibleConflict, readTeam} from './read-team.ts'
 import * as act from './team.actions.ts'
 import {disclosureFields, peerReviewerFields, teamMemberFields} from './team.fields.ts'
@@ -179,11 +174,11 @@ export function teamRoutes(router: Routes, deps: Deps): void {
           ? buildDraftLinksNotice(t, disclosureMemo.name, row.id, disclosurePrintPath(id, row.id))
           : null,
     }),
-    questions: ({impairment: {row}}, {disclosureLetter, disclosedOn}) =>
-      listDuplicateRegistryNumberQuestions(db, disclosureLetter, disclosedOn, {
-        kind: disclosureMemo.name,
-        subjectId: row?.id ?? '',
-      }),
+    part: signedDocumentPart<Awaited<ReturnType<typeof loadOwnImpairment>>>(deps, disclosureMemo, {
+      day: 'disclosedOn',
+      number: 'disclosureLetter',
+      subjectId: ({impairment}) => impairment.row?.id ?? '',
+    }),
     run: (tx, {id, impairment}, input, {version}) =>
       discloseImpairment(tx, deps, {engagementId: id, key: impairmentKey(impairment)}, {...input, version}),
     flash: 'team.said.disclosed',
@@ -240,7 +235,12 @@ async function loadOwnImpairment(ctx: Ctx, deps: Deps) {
 }
 
 /** Builds the options for choosing team members. Each option shows any impairment that bars the auditor. */
-export async function auditorOptions(ctx: Ctx, deps: Deps, engagement: EngagementRow, t: Translate) {
+export async function auditorOptions(
+  ctx: Ctx,
+  deps: Deps,
+  engagement: EngagementForImpairments & Pick<EngagementRow, 'state'>,
+  t: Translate,
+) {
   const all = await visibleAuditors(deps.db, ctx.state.caller.ability)
   const lastDayOf = await loadLastServiceDayLookup(deps.db, pluckIds(all))
   const auditors = all.filter(

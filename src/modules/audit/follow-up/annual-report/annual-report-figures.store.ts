@@ -1,7 +1,7 @@
 import {type Deps, type Reader, translator} from '#core'
 import {pluckIds} from '#lib'
 import {loadRuleDeadlines} from '#modules/compliance'
-import {listUnitStaffOnDate} from '#modules/personnel'
+import {listUnitStaff, withNamesOnDate} from '#modules/personnel'
 import {readUnitStatus} from '#services/handover'
 import {type Day, daysBetween, fiscalYearEnd, fiscalYearStart, fullName} from '#thai'
 import {selectAgencyColumnsAsOf, withAgencyName} from '../../agency.store.ts'
@@ -244,7 +244,7 @@ async function workFigures(db: Reader, {unitId, from, asOf}: AnnualReportPeriod)
 }
 
 async function trainingFigures(db: Reader, {unitId, from, asOf}: AnnualReportPeriod) {
-  const people = await listUnitStaffOnDate(db, [unitId], asOf)
+  const people = await withNamesOnDate(db, await listUnitStaff(db, [unitId], asOf), asOf, ({id}) => id)
   const {trainings} = await loadAuditorRecords(db, pluckIds(people))
   return people.map((row) => ({
     label: fullName(row),

@@ -1,5 +1,5 @@
-import {type Ability, entity, type Reader, rowById} from '#core'
-import {type Day, fiscalYearOf} from '#thai'
+import {type Ability, buildNameLookup, entity, type Reader, rowById} from '#core'
+import {type Day, fiscalYearOf, formatFiscalYear} from '#thai'
 import type {AnnualAuditReportTable} from '../../tables.ts'
 import type {PreviouslyReportedBalance} from '../finding/opening-balance.ts'
 import {annualReportPath, readAnnualFigures} from './annual-report.ts'
@@ -7,7 +7,7 @@ import {annualReportPath, readAnnualFigures} from './annual-report.ts'
 export const annualReports = entity('annualAuditReport', {
   subject: 'AnnualAuditReport',
   event: 'audit.annual-report',
-  name: 'fiscalYear',
+  name: buildNameLookup('annualAuditReport', ({fiscalYear}, lang) => formatFiscalYear(fiscalYear, lang)),
   page: {label: 'annualReport.one', table: 'annual_audit_report', href: annualReportPath},
   // Left out of the audit trail: the status and date, which the event shows, and the frozen text and figures.
   unlogged: ['state', 'notedOn', 'document', 'figures'],

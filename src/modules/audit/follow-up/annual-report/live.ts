@@ -1,4 +1,5 @@
 // A live page that summarises a year of internal audit. It shows only counts, and names no agency.
+import {loadFormerUnitNames} from '#modules/personnel'
 import type {YearlyReportGenerator} from '#services/live-pages'
 import {formatNumber} from '#thai'
 import {listOpenAuditUnits} from '../../planning/auditor/auditor.store.ts'
@@ -19,8 +20,9 @@ export const auditResultsLivePage: YearlyReportGenerator = async ({deps, db, pro
   if (report && isAnnualReportFromPaper(report)) return null
   const figures = unit && (await calculateAnnualAuditFigures(deps, db, unit.id, fiscalYear, on))
   if (!figures || figures.plannedItems + figures.reported + figures.issued === 0) return null
+  const name = (await loadFormerUnitNames(db, [unit.id], figures.asOf)).get(unit.id) ?? unit.name
   return [
-    {text: t('yearTold.audit.lead', {unit: unit.name, day: figures.asOf})},
+    {text: t('yearTold.audit.lead', {unit: name, day: figures.asOf})},
     ...(figures.gap ? [{text: t('engagement.gap')}] : []),
     ...Object.entries(tables).map(([table, names]) => ({
       heading: t(`yearTold.audit.${table}`),

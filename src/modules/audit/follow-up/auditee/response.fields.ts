@@ -39,6 +39,20 @@ export const responseFields = {
   /** The version of the finding that the user saw when responding. */
   edition: field.hidden(z.coerce.number().int().min(1).optional().catch(undefined)),
 }
+
+/** What a letter says about the remedy. Nothing is proposed or required, because the report attributes it to the agency. */
+export const letterRemedyFields = {
+  owner: field.text(240, {label: 'auditee.responseForm.owner', help: 'auditee.responseForm.ifStated', optional: true}),
+  actionDueOn: field.plannedDay({
+    label: 'auditee.responseForm.actionDueOn',
+    help: 'auditee.responseForm.ifStated',
+    optional: true,
+  }),
+}
+
+export const validateLetterResponse = (input: Partial<ResponseInput>): Problem[] =>
+  validateFindingResponse(input).filter((problem) => !(problem.field in letterRemedyFields))
+
 export type ResponseInput = Omit<VersionedInput<typeof responseFields>, 'files' | 'edition'> & {
   edition?: number | undefined
 }

@@ -18,7 +18,7 @@ type Remedy = Pick<FindingTable, 'owner' | 'dueOn'>
  * Returns a response's default values: the finding's responsible person and due date. A due date before `earliest` is
  * omitted.
  */
-export const findingResponseDefaults = ({owner, dueOn}: Remedy, earliest: Day = '') => ({
+export const findingResponseDefaults = ({owner, dueOn}: Remedy, earliest: Day) => ({
   owner,
   actionDueOn: dueOn !== null && dueOn >= earliest ? dueOn : null,
 })

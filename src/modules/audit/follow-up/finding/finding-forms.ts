@@ -31,12 +31,12 @@ export const findingFormOptions = {
   page: (row: FindingRow, t: Translate) => ({lead: findingName(row, t)}),
 }
 
-export const findingsBoardCrumb = (t: Translate) => ({label: t('followUp.board.title'), href: findingsPath})
+export const findingsBoardCrumb = (t: Translate) => ({label: t('engagement.tab.findings'), href: findingsPath})
 
 /** Builds the breadcrumbs for a finding's form: the follow-up board, then the finding. */
-export const buildFindingFormCrumbs = ({id, title}: Pick<FindingRow, 'id' | 'title'>, t: Translate) => [
+export const buildFindingFormCrumbs = (row: FindingRow, t: Translate) => [
   findingsBoardCrumb(t),
-  {label: title, href: findingPath(id)},
+  {label: findingName(row, t), href: findingPath(row.id)},
 ]
 
 /**

@@ -1,5 +1,6 @@
 // The fields of a finding's draft, and those that other forms share with it.
 
+import {z} from 'zod'
 import type {Problem} from '#lib'
 import {field, type Input, type Option, type VersionedInput} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema, optionalText, requiredText} from '#web/fields'
@@ -10,6 +11,12 @@ export const findingTitleField = field.text(240, {label: 'finding.field.title'})
 export const severityField = field.custom(
   {kind: 'select', label: 'finding.field.severity', help: 'finding.form.severityHelp'},
   requiredText(60),
+)
+
+/** The value is undefined if the field was not sent, so that a program written before the field erases no category. */
+export const findingCategoryField = field.custom(
+  {kind: 'select', label: 'finding.field.category', optional: true},
+  z.undefined().or(optionalText(120)),
 )
 
 /**
@@ -36,6 +43,7 @@ export const findingFields = {
   title: findingTitleField,
   severity: severityField,
   seriousNotedOn: field.actDay({help: 'finding.form.seriousHelp', optional: true}),
+  category: findingCategoryField,
   agencyId: field.reference({label: 'audit.agency'}),
   repeatOf: repeatedFindingField,
   ...buildFieldsByName(findingTextParts, (part) =>
@@ -50,7 +58,7 @@ export const findingFields = {
   ),
 }
 
-type Part = 'repeatOf' | (typeof findingTextParts)[number] | (typeof findingAmountFieldNames)[number]
+type Part = 'category' | 'repeatOf' | (typeof findingTextParts)[number] | (typeof findingAmountFieldNames)[number]
 type FindingValues = VersionedInput<typeof findingFields>
 
 /** The input for a draft finding. Text parts and amounts without a value can be omitted. */

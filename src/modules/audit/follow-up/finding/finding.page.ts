@@ -1,7 +1,7 @@
 import {can, type Translate} from '#core'
 import {type RecordTimeline, toHistoryViewModel} from '#services/history'
 import {formatDay} from '#thai'
-import {type Crumb, confirmButton, fact, type PageViewerContext, type Panel, pageHead} from '#web'
+import {type Crumb, confirmButton, fact, optionalFact, type PageViewerContext, type Panel, pageHead} from '#web'
 import {engagementPath, engagementsPath, isEngagementClosedOrCancelled} from '../../fieldwork/engagement/engagement.ts'
 import type {EngagementTable, FindingEditionTable} from '../../tables.ts'
 import {formatFindingAmounts} from './balance.ts'
@@ -10,6 +10,7 @@ import {buildFindingEditionList} from './edition/edition.page.ts'
 import type {FindingRow} from './finding.store.ts'
 import {
   acceptsDraftFindings,
+  canBeCategorised,
   engagementFindingsPath,
   findingPath,
   findingTextParts,
@@ -77,7 +78,7 @@ export function findingPage(read: FindingPageData, reader: PageViewerContext) {
     missing: missing.map((part) => t(`finding.field.${part}`)).join(', ') || null,
     urgent: urgent && urgentReportNotice(urgent, row, lang, t),
     parts: findingTextParts.map((part) => ({id: part, label: t(`finding.field.${part}`), text: row[part]})),
-    facts: buildFactRows(read, day, t),
+    facts: [...buildFactRows(read, day, t), ...buildCategoryFact(row, reader)],
     money: formatFindingAmounts(row, t).map(({label, amount, note}) =>
       fact(label, `${amount} ${t('form.moneyUnit')}`, {note}),
     ),
@@ -122,6 +123,14 @@ export function findingPage(read: FindingPageData, reader: PageViewerContext) {
     panels: read.panels.filter((panel) => !sections.includes(panel)),
     ...toHistoryViewModel(read.history),
   }
+}
+
+/** The category links to its form for those who may change it. Other readers see it only if one was chosen. */
+function buildCategoryFact(row: FindingRow, {ability, t}: PageViewerContext) {
+  const label = t('finding.field.category')
+  if (!canBeCategorised(row) || !can(ability, 'draft', 'Finding', row)) return optionalFact(label, row.category)
+  const href = `${findingPath(row.id)}/category`
+  return [{...fact(label, row.category ?? t('finding.category.title'), {href}), isPrompt: row.category === null}]
 }
 
 function buildFactRows({row}: FindingPageData, day: (of: string | null) => string | null, t: Translate) {

@@ -66,7 +66,10 @@ export const findingBlocks = (row: FindingRow & {isProposedDay?: boolean}): Docu
   headingBlock(`ข้อตรวจพบที่ ${row.number} ${row.title} (ระดับ${row.severity})`),
   ...findingPartBlocks(row),
   ...findingAmountBlocks(row),
-  ...buildLabelledDocumentBlocks('ผู้รับผิดชอบ', `${row.owner ?? '-'} (${row.agencyName})`),
+  ...buildLabelledDocumentBlocks(
+    'ผู้รับผิดชอบ',
+    row.owner === row.agencyName ? row.owner : `${row.owner ?? '-'} (${row.agencyName})`,
+  ),
   ...buildLabelledDocumentBlocks(
     'กำหนดแล้วเสร็จ',
     `${formatLongDateOrDash(row.dueOn)}${row.isProposedDay ? ' เมื่อสั่งการตามที่เสนอ' : ''}`,

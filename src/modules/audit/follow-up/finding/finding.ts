@@ -59,5 +59,9 @@ export const findingStateBadge = ({state}: Pick<FindingTable, 'state'>, t: Trans
 export const acceptsDraftFindings = ({state}: Pick<EngagementTable, 'state'>): boolean =>
   state === 'fieldwork' || state === 'draft-report'
 
+/** Whether the category is changed on its own form. A draft's category is on the form of the draft. */
+export const canBeCategorised = ({state}: Pick<FindingTable, 'state'>): boolean =>
+  state !== 'draft' && state !== 'withdrawn'
+
 export const buildFieldsByName = <Name extends string, Field>(names: readonly Name[], field: (name: Name) => Field) =>
   Object.fromEntries(names.map((name) => [name, field(name)])) as Record<Name, Field>

@@ -59,6 +59,8 @@ export type FindingTable = AuditRecordMetadataColumns & {
   /** The citation of the earlier finding that this finding repeats. */
   repeatOf: string | null
   severity: string
+  /** The name of a category in the office's list, as it was when the category was chosen. */
+  category: string | null
   owner: string | null
   dueOn: string | null
   damage: number | null

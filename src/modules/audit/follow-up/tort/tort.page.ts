@@ -58,7 +58,17 @@ function moneyFacts({amount, basis, recovered, outstanding}: TortStatus, finding
   ]
 }
 
-export type TortListPageData = {torts: readonly TortSummary[]; closed: boolean; agencies: ReadonlyMap<string, Agency>}
+/** `closed` is set if only closed cases are listed, and `withClosed` if they follow the open ones. */
+export type TortListPageData = {
+  torts: readonly TortSummary[]
+  closed: boolean
+  withClosed: boolean
+  agencies: ReadonlyMap<string, Agency>
+}
+
+/** The message key of the heading over `getTortClosedOrDueDate`. */
+export const tortDateHeading = ({closed, withClosed}: Pick<TortListPageData, 'closed' | 'withClosed'>) =>
+  withClosed ? 'tort.list.dueOrClosedOn' : closed ? 'tort.field.closedOn' : 'tort.list.dueOn'
 
 /** The day on which a case was closed, or else the day on which its next step is due. */
 export const getTortClosedOrDueDate = (tort: TortSummary): Day | null => tort.closedOn ?? tort.due?.on ?? null
@@ -72,9 +82,12 @@ export const sortTortsByDueOrClosingDate = (torts: readonly TortSummary[], close
   )
 
 /**
- * Builds the page that lists either the open or the closed tort (liability for damage) cases, with their total amounts.
+ * Builds the page that lists the open, the closed or all tort (liability for damage) cases, with their total amounts.
  */
-export function tortsPage({torts, closed, agencies}: TortListPageData, {lang, today, t}: PageViewerContext) {
+export function tortsPage(
+  {torts, closed, withClosed, agencies}: TortListPageData,
+  {lang, today, t}: PageViewerContext,
+) {
   const sum = (part: 'amount' | 'recovered' | 'outstanding') => torts.reduce((all, tort) => all + tort[part], 0)
   const late = torts.filter((tort) => isLate(tort, today)).length
   const sums = {
@@ -84,14 +97,17 @@ export function tortsPage({torts, closed, agencies}: TortListPageData, {lang, to
     outstanding: sum('outstanding'),
   }
   const place = {
-    ...pageHead(t('tort.many'), {label: t('followUp.board.title'), href: findingsPath}),
-    lead: closed ? t('tort.list.leadClosed', sums) : t('tort.list.lead', {...sums, late}),
+    ...pageHead(t('tort.many'), {label: t('engagement.tab.findings'), href: findingsPath}),
+    lead: closed
+      ? t('tort.list.leadClosed', sums)
+      : t(withClosed ? 'tort.list.leadAll' : 'tort.list.lead', {...sums, late}),
     tabsLabel: t('tort.many'),
     tabs: [
-      {label: t('tort.list.open'), href: tortsPath, current: !closed},
+      {label: t('tort.list.open'), href: tortsPath, current: !closed && !withClosed},
       {label: t('tort.state.closed'), href: `${tortsPath}?state=closed`, current: closed},
+      {label: t('list.all'), href: `${tortsPath}?state=all`, current: withClosed},
     ],
-    clear: closed ? `${tortsPath}?state=closed` : tortsPath,
+    clear: closed || withClosed ? `${tortsPath}?state=${closed ? 'closed' : 'all'}` : tortsPath,
     empty: {why: t(closed ? 'tort.list.noneClosed' : 'tort.list.none'), todo: t('tort.list.todo'), action: null},
   }
   const items = torts.map((tort) => ({
@@ -110,7 +126,7 @@ export function tortsPage({torts, closed, agencies}: TortListPageData, {lang, to
     ...(closed ? [] : [{name: 'next', label: 'tort.list.next', of: ({next}: Item) => next && t(`tort.next.${next}`)}]),
     {
       name: 'day',
-      label: closed ? 'tort.field.closedOn' : 'tort.list.dueOn',
+      label: tortDateHeading({closed, withClosed}),
       of: ({day}: Item) => day && formatDay(day, lang, 'short'),
       as: 'nowrap' as const,
     },
@@ -143,9 +159,12 @@ export const tortPanels: PanelLoader = async ({db, clock}, {ability}, {subject, 
         }),
       ]
     : []
+  const badge = tortBadge(tort ?? {next: 'report', due: null, caseId: null}, today, t)
   const model = {
     href: tortPath(id),
-    badge: tortBadge(tort ?? {next: 'report', due: null, caseId: null}, today, t),
+    badge,
+    // A case with no next step is folded under this title.
+    closedTitle: tort && !tort.next && !groundlessText(finding, t) ? `${t('tort.many')} · ${badge.label}` : null,
     groundless: groundlessText(finding, t),
     facts: tort ? [...next, ...moneyFacts(tort, finding, t)] : [],
   }

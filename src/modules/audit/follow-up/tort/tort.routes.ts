@@ -3,7 +3,7 @@ import {conflict, forbidden, notFound, orNotFound, pluckIds} from '#lib'
 import {buildAcceptAttribute} from '#lib/file-kinds'
 import {listFileViewsByRecord} from '#services/files'
 import {loadTimeline} from '#services/history'
-import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
 import {agenciesById} from '../../agencies.ts'
@@ -122,7 +122,7 @@ function requireAllowedStep(ctx: Ctx, tort: LoadedTortCase, kind: TortStepKind):
 
 /** Registers the routes of tort liability cases. A case's address is nested under its finding's address. */
 export function tortRoutes(router: Routes, deps: Deps): void {
-  listRoutes(router, deps, {path: tortsPath, page: (ctx) => loadList(ctx, deps)})
+  listRoutes(router, deps, {path: tortsPath, page: (ctx) => loadList(ctx, deps), sheet: (ctx) => loadSheet(ctx, deps)})
   router.get(`${tortsPath}/:id`, (ctx) => redirectToCase(ctx, deps))
   router.get(tortRoute, (ctx) => showCase(ctx, deps))
 
@@ -242,19 +242,35 @@ export function tortRoutes(router: Routes, deps: Deps): void {
   })
 }
 
-async function loadList(ctx: Ctx, deps: Deps) {
+async function readTorts(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
-  const closed = parseQueryParams(ctx).state === 'closed'
-  const torts = sortTortsByDueOrClosingDate(
-    await listTortSummaries(deps.db, ability, closed ? 'closed' : 'open', today),
-    closed,
-  )
-  const read = {torts, closed, agencies: await agenciesById(deps.db)}
+  const {state} = parseQueryParams(ctx)
+  const closed = state === 'closed'
+  const withClosed = state === 'all'
+  const listTorts = async (which: 'open' | 'closed') =>
+    sortTortsByDueOrClosingDate(await listTortSummaries(deps.db, ability, which, today), which === 'closed')
+  const torts = [...(closed ? [] : await listTorts('open')), ...(closed || withClosed ? await listTorts('closed') : [])]
+  return {reader, read: {torts, closed, withClosed, agencies: await agenciesById(deps.db)}}
+}
+
+async function loadSheet(ctx: Ctx, deps: Deps) {
+  const {reader, read} = await readTorts(ctx, deps)
+  return buildListExport(ctx, deps, {
+    title: 'tort.many',
+    source: tortListSource(read, reader),
+    event: 'audit.torts.exported',
+  })
+}
+
+async function loadList(ctx: Ctx, deps: Deps) {
+  const {reader, read} = await readTorts(ctx, deps)
   const list = await applyListSortAndGrouping(ctx, tortListSource(read, reader))
-  const page = list.complete(tortsPage({...read, torts: list.rows ?? torts}, reader))
-  const [unit] = closed ? await listOwnAuditUnits(deps.db, ability, 'read', 'TortCase') : []
+  const torts = list.rows ?? read.torts
+  const page = list.complete({...tortsPage({...read, torts}, reader), export: buildListExportLink(ctx, torts)})
+  const [unit] =
+    read.closed || read.withClosed ? await listOwnAuditUnits(deps.db, reader.ability, 'read', 'TortCase') : []
   return unit ? await addDestroyedDataNotice(page, deps.db, {unitId: unit.id}, reader.t) : page
 }
 

@@ -1,17 +1,30 @@
 // The columns by which the list of tort cases can be sorted and counted.
 import type {ListColumn, ListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
-import {getTortClosedOrDueDate, type TortListPageData, tortBadge} from './tort.page.ts'
+import {getTortClosedOrDueDate, type TortListPageData, tortBadge, tortDateHeading} from './tort.page.ts'
 import type {TortSummary} from './tort.store.ts'
 
+const stepsInOrder: readonly NonNullable<TortSummary['next']>[] = [
+  'report',
+  'committee',
+  'inquiry',
+  'ruling',
+  'sending',
+  'opinion',
+  'order',
+  'payment',
+  'closing',
+]
+
 export function tortListSource(
-  {torts, closed, agencies}: TortListPageData,
+  {torts, closed, withClosed, agencies}: TortListPageData,
   {today, t}: PageViewerContext,
 ): ListSource<TortSummary> {
   const nextStep: ListColumn<TortSummary> = {
     name: 'next',
     label: t('tort.list.next'),
     value: ({next}) => next && t(`tort.next.${next}`),
+    order: stepsInOrder.map((step) => t(`tort.next.${step}`)),
   }
   return {
     columns: [
@@ -25,7 +38,7 @@ export function tortListSource(
       ...(closed ? [] : [nextStep]),
       {
         name: 'day',
-        label: t(closed ? 'tort.field.closedOn' : 'tort.list.dueOn'),
+        label: t(tortDateHeading({closed, withClosed})),
         kind: 'day',
         value: getTortClosedOrDueDate,
       },
@@ -39,7 +52,12 @@ export function tortListSource(
           summed: true,
         }),
       ),
-      {name: 'state', label: t('followUp.column.state'), value: (tort) => tortBadge(tort, today, t).label},
+      {
+        name: 'state',
+        label: t('followUp.column.state'),
+        value: (tort) => tortBadge(tort, today, t).label,
+        order: ['waiting', 'open', 'late', 'closed'].map((state) => t(`tort.state.${state}`)),
+      },
     ],
     readAll: () => torts,
   }

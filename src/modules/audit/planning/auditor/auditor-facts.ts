@@ -24,6 +24,7 @@ export const auditorFactDefinitions: Subject = {
     },
     trainingHoursThisFiscalYear: {
       type: 'number',
+      ofEntries: true,
       label: {th: 'จำนวนชั่วโมงการฝึกอบรมในปีงบประมาณนี้', en: 'training hours in this fiscal year'},
     },
     ethicsAcknowledgedOn: {

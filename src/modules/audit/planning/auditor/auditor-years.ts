@@ -7,10 +7,11 @@ import {
   createYearlyDutyDateLookup,
   groupCompletionsByFiscalYear,
   mayDutyPredateRecordKeeping,
+  openAfterRecordedAct,
   type RuleDeadlineCalculator,
   type YearlyDutyCompletion,
 } from '#modules/compliance'
-import {addDays, type Day, fiscalYearEnd, fiscalYearOf} from '#thai'
+import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
 import type {AuditorAcknowledgementTable, AuditorTrainingTable} from '../../tables.ts'
 import {minutesToHours} from './auditor.ts'
 
@@ -51,7 +52,13 @@ export function listEthicsYearsToCheck(
     const dueOn = deadlineOf(facts.countsFrom)
     if (year === nextYear && dueOn > addDays(today, calculateDutyReminderDays())) return []
     if (!facts.doneOn && !(years.includes(year) && isAuditorOn(dueOn))) return []
-    return {...buildYearOccurrenceLabel(year), facts, hasLapsed: !isAuditorOn(today)}
+    const previousYear = {startsOn: fiscalYearStart(year - 1), endsOn: fiscalYearEnd(year - 1)}
+    const {opensOn = fiscalYearStart(year)} = openAfterRecordedAct(
+      acts.map(({day}) => day),
+      previousYear,
+      service.recordsBeginOn,
+    )
+    return {...buildYearOccurrenceLabel(year), facts, opensOn, hasLapsed: !isAuditorOn(today)}
   })
 }
 
@@ -76,8 +83,7 @@ export function listTrainingYearsToCheck(service: AuditorTenure, rows: readonly 
     const trainings = byYear.get(year) ?? []
     const doneOn = trainings.find((_, index) => reachesGoal(trainings.slice(0, index + 1), year))?.day ?? null
     if (doneOn === null && !served.includes(year)) return []
-    const trainingHoursThisFiscalYear = doneOn || isRecorded(year) ? totalHours(trainings) : undefined
-    const facts = {yearEndsOn: fiscalYearEnd(year), trainingHoursThisFiscalYear, doneOn}
-    return {...buildYearOccurrenceLabel(year), facts, hasLapsed: !isAuditorOn(today)}
+    const facts = {yearEndsOn: fiscalYearEnd(year), trainingHoursThisFiscalYear: totalHours(trainings), doneOn}
+    return {...buildYearOccurrenceLabel(year), facts, opensOn: fiscalYearStart(year), hasLapsed: !isAuditorOn(today)}
   })
 }

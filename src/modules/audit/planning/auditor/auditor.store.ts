@@ -2,6 +2,7 @@ import {
   type Ability,
   awaitAll,
   cachedQuery,
+  can,
   type Reader,
   type RecordBatchSelector,
   readBatch,
@@ -9,7 +10,8 @@ import {
   visible,
   withEvents,
 } from '#core'
-import {leftServiceStatus, listUnitStaffOnDate, loadFormerOfficialNames} from '#modules/personnel'
+import {pluckIds} from '#lib'
+import {leftServiceStatus, listUnitStaff, loadFormerOfficialNames, withNamesOnDate} from '#modules/personnel'
 import {type Day, fullName} from '#thai'
 import type {
   AuditorAcknowledgementTable,
@@ -53,7 +55,8 @@ export const selectCurrentAuditors = (db: Reader) =>
   db
     .selectFrom('official')
     .innerJoin('unit', 'unit.id', 'official.unitId')
-    .where('unit.kind', '=', 'audit-unit')
+    // Given only the kind of the joined unit, the embedded database would read every official.
+    .where('official.unitId', 'in', db.selectFrom('unit').select('id').where('kind', '=', 'audit-unit'))
     .where('official.status', '<>', leftServiceStatus)
 
 /** Builds a subquery for the IDs of posted auditors who have not reached their retirement date. */
@@ -84,6 +87,25 @@ export const visibleAuditors = (db: Reader, ability: Ability) =>
     .orderBy('official.sortKey')
     .orderBy('official.id')
     .execute()
+
+/** Lists those who served in an audit unit in a past period, with their names at its end, ordered by name. */
+export async function listAuditorsInPeriod(
+  db: Reader,
+  ability: Ability,
+  unitId: string,
+  {fromDay, toDay}: {fromDay: Day; toDay: Day},
+): Promise<AuditorRow[]> {
+  const staff = await listUnitStaff(db, [unitId], {from: fromDay, to: toDay})
+  const rows = await db
+    .selectFrom('official')
+    .innerJoin('unit', (join) => join.on('unit.id', '=', unitId))
+    .select(columns)
+    .where('official.id', 'in', ['', ...pluckIds(staff.filter((row) => can(ability, 'read', 'Auditor', row)))])
+    .orderBy('official.sortKey')
+    .orderBy('official.id')
+    .execute()
+  return (await withNamesOnDate(db, rows, toDay, ({id}) => id)).map((row) => ({...row, unitId}))
+}
 
 export const visibleAuditor = (db: Reader, ability: Ability, id: string): Promise<AuditorRow | undefined> =>
   selectCurrentAuditors(db)
@@ -123,7 +145,7 @@ export async function loadAuditorBatch(db: Reader, which: RecordBatchSelector): 
 export async function loadAuditorBatchAsOf(db: Reader, which: RecordBatchSelector, day: Day) {
   const units = await listOpenAuditUnits(db, day)
   const unitIds = units.map(({id}) => id)
-  const posted = await listUnitStaffOnDate(db, unitIds, day)
+  const posted = await listUnitStaff(db, unitIds, day)
   if ('ids' in which) return posted.filter(({id}) => which.ids.includes(id))
   return posted.filter(({id}) => which.after === null || id > which.after).slice(0, which.limit)
 }

@@ -1,4 +1,5 @@
 import type {RuleSubject, Subject} from '#core/rules'
+import {listPaperEntries} from '#services/from-paper'
 import {approverMessageKeys, approvers} from '../../approver.ts'
 import {loadCharterBatch} from './audit-charter.store.ts'
 import {findFormToFixCharterBreach} from './resolving-forms.ts'
@@ -36,11 +37,19 @@ export const charterRuleSubject: RuleSubject = {
   keeper: 'chief-auditor',
   async facts({db}, which) {
     const rows = await loadCharterBatch(db, which)
+    // A charter that was approved on paper may have been circulated too, although the optional date was left empty.
+    const onPaper = new Set<string>()
+    for (const {id} of rows) if ((await listPaperEntries(db, {subject: 'AuditCharter', id})).length > 0) onPaper.add(id)
     return rows.map(({id, unitId, unitName, edition, approvedOn, approvedBy, publishedOn, reviewedOn}) => ({
       id,
       unitId,
       label: `กฎบัตร ฉบับที่ ${edition} ${unitName}`,
-      facts: {approvedOn, approvedBy, publishedToAuditeesOn: publishedOn, reviewedOn},
+      facts: {
+        approvedOn,
+        approvedBy,
+        publishedToAuditeesOn: publishedOn ?? (onPaper.has(id) ? undefined : null),
+        reviewedOn,
+      },
     }))
   },
   mend: findFormToFixCharterBreach,

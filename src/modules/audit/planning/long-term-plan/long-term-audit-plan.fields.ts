@@ -1,5 +1,5 @@
 import type {Problem} from '#lib'
-import {field, type Input, toUntranslatedOptions} from '#web'
+import {field, type Input, toFiscalYearOptions} from '#web'
 import {buildFieldError, multipleChoiceSchema, wholeNumber} from '#web/fields'
 import {auditKinds} from '../../audit-kind.ts'
 
@@ -29,7 +29,7 @@ export function validateLongTermPlanDuration({fromYear, toYear}: Partial<LongTer
 /** Builds the checkboxes for the years in which an item is audited. At least one year is required. */
 export const buildAuditYearsField = (years: readonly string[]) =>
   field.custom(
-    {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: toUntranslatedOptions(years)},
+    {kind: 'checkboxes', label: 'audit.longTerm.item.years', options: (t) => toFiscalYearOptions(years, t)},
     multipleChoiceSchema(years)
       .refine((chosen) => chosen.length > 0, {message: 'form.tooFew', params: {min: 1}})
       .transform((chosen) => [...new Set(chosen)].map(Number).sort((a, b) => a - b)),

@@ -97,7 +97,11 @@ const ifCarried = {optional: true, neededWhen: 'carryOver.ifCarried'} as const
 
 export const carryOverDecisionFields = {
   outcome: field.radios(['carried', 'dropped', 'open'], 'carryOver.outcome', {label: 'carryOver.field.outcome'}),
-  personDays: field.integer(1, 2000, {label: 'carryOver.field.personDays', ...ifCarried}),
+  personDays: field.integer(1, 2000, {
+    label: 'carryOver.field.personDays',
+    help: 'carryOver.help.personDays',
+    ...ifCarried,
+  }),
   budget: field.money({zero: true}, {label: 'carryOver.field.budget', help: 'carryOver.help.budget', ...ifCarried}),
   months: field.checkboxes(fiscalMonths.map(String), 'audit.month', {
     label: 'audit.planForm.item.months',

@@ -50,7 +50,7 @@ const newYearForms = (router: Routes, deps: Deps, messages: string) =>
     messages,
     keyOf: () => messages,
     above: ({edition, year}, t) => [
-      {label: t('audit.plan.many'), href: plansPath},
+      {label: t('audit.nav'), href: plansPath},
       ...(edition ? [{label: t('audit.plan.ofYear', {year}), href: planPath(edition.planId)}] : []),
     ],
   })
@@ -64,7 +64,7 @@ async function loadUnfinished(ctx: Ctx, deps: Deps) {
       number: at + 1,
       twin: findDuplicatePlanItem(read, audit),
       proposedMonths: proposed.ofUnfinished(audit.id).months,
-      daysLeft: await estimateRemainingPersonDays(deps.db, audit, read.year),
+      daysLeft: await estimateRemainingPersonDays(deps.db, audit, read),
     })),
   )
   return {...read, audits, version: calculateCombinedVersion(audits.map(({id, carried, drop}) => [id, carried, drop]))}
@@ -119,7 +119,7 @@ export function carryOverRoutes(router: Routes, deps: Deps): void {
           const isOpen = !carried && (audit.isCancelled || read.audits.some(({isDecided}) => isDecided))
           return {
             outcome: drop ? 'dropped' : isOpen ? 'open' : 'carried',
-            personDays: item?.personDays ?? daysLeft,
+            personDays: (audit.engagement?.startedOn ? carried : item)?.personDays ?? daysLeft,
             budget: (item ?? audit.item)?.budget ?? 0,
             months: item ? readJson(item.months) : audit.proposedMonths,
             reason: carried?.why ?? drop?.reason,

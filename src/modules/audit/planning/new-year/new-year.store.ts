@@ -1,13 +1,14 @@
 // Loads the data from which a new fiscal year's audit plan is drafted.
 
 import type {Ability, Reader} from '#core'
-import {pluckIds, readJson} from '#lib'
+import {pluckIds, readJson, sumCounts} from '#lib'
 import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
+import {holidayCalendar} from '#services/settings'
 import {type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {agenciesById} from '../../agencies.ts'
 import {listTeamMemberships} from '../../fieldwork/team/team.store.ts'
 import {isMembershipActiveOnOrAfter} from '../../fieldwork/team/team.ts'
-import type {AuditableTable} from '../../tables.ts'
+import type {AuditableTable, EngagementTable} from '../../tables.ts'
 import {visibleAuditors} from '../auditor/auditor.store.ts'
 import {listLongTermPlansCoveringYear} from '../long-term-plan/long-term-audit-plan.store.ts'
 import {listLongTermItems} from '../long-term-plan/long-term-item.store.ts'
@@ -20,6 +21,8 @@ import {findRiskAssessment} from '../risk/risk-assessment.store.ts'
 import {isRiskAssessmentConcluded} from '../risk/risk-assessment.ts'
 import {loadPreviousRiskScoreLookup} from '../risk/risk-grounds.store.ts'
 import {minutesToPersonDays} from '../schedule/quarters.ts'
+import {listSlotsTrimmedAtDeparture} from '../schedule/slot.store.ts'
+import {countSpanWorkingDays, type DateSpan, intersectSpans, listSpanWorkingDays} from '../schedule/working-time.ts'
 import {listYearAuditables} from '../universe/auditable.store.ts'
 import {auditableIdentityKey, auditableLineageId, removeWhitespace} from '../universe/auditable.ts'
 import {listUncopiedLastYearAuditables} from '../universe/universe-import.store.ts'
@@ -109,13 +112,13 @@ export async function listUnfinishedAuditTeam(
 }
 
 /**
- * Estimates the person-days left for an unfinished audit: the planned days less the time recorded before the new year,
- * and at least one.
+ * Estimates the person-days left for an unfinished audit, which are at least one. Few units record all their hours, so
+ * the days that were scheduled since fieldwork began also count as used, and so does the length of finished fieldwork.
  */
 export async function estimateRemainingPersonDays(
   db: Reader,
   {engagement, item}: UnfinishedAudit,
-  year: number,
+  {year, today}: Pick<NewYearPlanData, 'year' | 'today'>,
 ): Promise<number> {
   if (!engagement) return item?.personDays ?? 1
   const {minutes} = await db
@@ -124,7 +127,26 @@ export async function estimateRemainingPersonDays(
     .where('engagementId', '=', engagement.id)
     .where('workedOn', '<', fiscalYearStart(year))
     .executeTakeFirstOrThrow()
-  return Math.max(1, Math.ceil(engagement.personDays - minutesToPersonDays(Number(minutes ?? 0))))
+  const used = Math.max(
+    minutesToPersonDays(Number(minutes ?? 0)),
+    await countFieldworkDays(db, engagement, year, today),
+  )
+  return Math.max(1, Math.ceil(engagement.personDays - used))
+}
+
+/** Counts the person-days of an engagement's fieldwork before the fiscal year `year`, from its schedule and dates. */
+async function countFieldworkDays(db: Reader, engagement: EngagementTable, year: number, today: Day): Promise<number> {
+  const {startedOn, fieldworkEndedOn} = engagement
+  if (!startedOn) return 0
+  const calendar = await holidayCalendar(db)
+  const worked = {fromDay: startedOn, toDay: fiscalYearEnd(year - 1)}
+  const daysWithin = (span: DateSpan) => listSpanWorkingDays(span, calendar).filter((day) => day <= worked.toDay).length
+  const slots = await listSlotsTrimmedAtDeparture(db, engagement, today)
+  const scheduled = slots
+    .filter((slot) => intersectSpans(slot, worked))
+    .map((slot) => (slot.personDays * daysWithin(slot)) / (countSpanWorkingDays(slot, calendar) || 1))
+  if (scheduled.length > 0) return sumCounts(scheduled)
+  return fieldworkEndedOn ? daysWithin({fromDay: startedOn, toDay: fieldworkEndedOn}) : 0
 }
 
 /** Loads the unit's progress in preparing a year's audit plan. */

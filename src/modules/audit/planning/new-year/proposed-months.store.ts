@@ -57,7 +57,7 @@ export async function proposeAuditMonths(
     if (audit.isDecided || audit.isCancelled || findDuplicatePlanItem(read, audit)) continue
     const {id, what, agencyId, item, engagement} = audit
     const kind = item?.kind ?? engagement?.kind ?? 'compliance'
-    const personDays = await estimateRemainingPersonDays(db, audit, year)
+    const personDays = await estimateRemainingPersonDays(db, audit, read)
     unfinished.push({id, lineageId: id, what, agencyId, kind, personDays, months: [], times: 1, isUrgent: true})
   }
   // Prefix the suggestions' IDs, because they share one map with the unfinished audits. A suggestion to repeat an

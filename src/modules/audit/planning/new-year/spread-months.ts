@@ -13,8 +13,8 @@ type AuditWorkload = {
 }
 
 /**
- * An audit that still needs months. If `isUrgent`, it gets the earliest months with free capacity instead of the least
- * loaded months.
+ * An audit that still needs months. If `isUrgent`, it gets the earliest of the shortest runs of months with free
+ * capacity, instead of the least loaded.
  */
 export type UnscheduledPlanAudit = AuditWorkload & {id: string; times: number; isUrgent: boolean}
 
@@ -73,8 +73,8 @@ function findMonths(
       .filter((run) => freeCapacity(run.cells, share) >= audit.personDays)
       .sort(
         (a, b) =>
-          (audit.isUrgent ? a.last - b.last : 0) ||
           a.months.length - b.months.length ||
+          (audit.isUrgent ? a.last - b.last : 0) ||
           loadShareOf(a.cells) - loadShareOf(b.cells),
       )[0]?.months
   )

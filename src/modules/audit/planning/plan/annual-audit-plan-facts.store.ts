@@ -3,8 +3,10 @@
 import {sql} from 'kysely'
 import {type Reader, type RecordBatchSelector, readInBatches} from '#core'
 import {pluckIds} from '#lib'
+import {listPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import type {AnnualAuditPlanTable, PlanEditionTable} from '../../tables.ts'
+import {annualPlanApprovalKindName} from './annual-audit-plan.ts'
 import {auditDropReasonSql} from './plan-item.store.ts'
 import {readPlanProgress} from './plan-progress.store.ts'
 import {pickPlanningBasis} from './planning-basis.ts'
@@ -12,7 +14,10 @@ import {pickPlanningBasis} from './planning-basis.ts'
 export type AnnualPlanComplianceFacts = {
   plan: AnnualAuditPlanTable
   unitName: string
-  riskAssessedOn: string | null
+  /** Undefined if the plan was first approved outside Mukda and nobody has said whether the risks were assessed. */
+  riskAssessedOn: string | null | undefined
+  /** Whether the edition was approved with the text that Mukda printed. What that text omits, the plan omits. */
+  isTextApproved: boolean
   longTermPlanExists: boolean
   longTermPlanCited: boolean
   highRiskLeftOut: number
@@ -47,15 +52,20 @@ export async function loadAnnualPlanFacts(
     .where('state', '=', 'approved')
     .execute()
   const left = await countUnexplainedOmissions(db, plans, editions)
+  const onPaper = new Set<string | null>()
+  for (const {id} of plans) for (const editionId of await listEditionsApprovedOnPaper(db, id)) onPaper.add(editionId)
   return plans.map((plan) => {
     const edition = editions.get(plan.id)
     const year = plan.fiscalYear
     const assessment = assessments.find((one) => one.unitId === plan.unitId && one.fiscalYear === year)
     const {things = 0, assessed = 0, completedOn = null} = assessment ?? {}
+    const first = allEditions.find(({planId}) => planId === plan.id)
+    const isFromOutside = plan.approvedOn !== null && first && (first.earlierOn !== null || onPaper.has(first.id))
     return {
       plan,
       unitName: plan.unitName,
-      riskAssessedOn: completedOn,
+      riskAssessedOn: completedOn ?? (isFromOutside && !plan.withoutRiskAssessment ? undefined : null),
+      isTextApproved: edition?.state === 'approved' && !onPaper.has(edition.id),
       subjects: things,
       subjectsNotScored: things - assessed,
       longTermPlanExists: longTerm.some(
@@ -68,6 +78,16 @@ export async function loadAnnualPlanFacts(
     }
   })
 }
+
+/** Whether a plan that was approved outside Mukda has no date for its risk assessment. */
+export const asksForRiskAssessmentDate = ({plan, riskAssessedOn}: AnnualPlanComplianceFacts): boolean =>
+  riskAssessedOn === undefined || (riskAssessedOn === null && plan.withoutRiskAssessment === 1)
+
+/** Lists the IDs of a plan's editions that were approved on paper and typed in afterwards. */
+export const listEditionsApprovedOnPaper = async (db: Reader, id: string) =>
+  (await listPaperEntries(db, {subject: 'AnnualAuditPlan', id}))
+    .filter(({act}) => act === `${annualPlanApprovalKindName}-approved`)
+    .map(({partId}) => partId)
 
 type PlanRow = AnnualAuditPlanTable & {unitName: string}
 

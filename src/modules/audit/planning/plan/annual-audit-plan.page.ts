@@ -10,6 +10,7 @@ import {auditTabs} from '../../audit-tabs.ts'
 import {type ApprovalRequestSummary, buildReturnedDraftNotice} from '../../paper-refs.ts'
 import type {AnnualAuditPlanTable, PlanEditionTable, RiskAssessmentTable} from '../../tables.ts'
 import {formatUnscoredAreasWarning, riskPath} from '../risk/risk-assessment.ts'
+import {scheduleYearPath} from '../schedule/slot.ts'
 import {riskBadge} from '../universe/auditable.page.ts'
 import {auditablePath} from '../universe/auditable.ts'
 import {listAnnualPlanEditions, visiblePlans} from './annual-audit-plan.store.ts'
@@ -136,7 +137,7 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
   const edits = draft && may('draft')
   const isCurrent = [0, 1].includes(plan.fiscalYear - fiscalYearOf(today))
   return {
-    ...pageHead(formatAnnualPlanName(plan.fiscalYear, t), {label: t('audit.plan.many'), href: plansPath}),
+    ...pageHead(formatAnnualPlanName(plan.fiscalYear, t), {label: t('audit.nav'), href: plansPath}),
     badge: inner ? editionBadge(edition, t) : null,
     lead: t('audit.plan.summary', {
       count: items.length,
@@ -167,6 +168,8 @@ export function planPage(read: AnnualPlanPageData, {ability, lang, today, t}: Pa
       latest && (edition.state === 'approved' || edition.state === 'rejected') && may('draft')
         ? `${path}/editions/new`
         : null,
+    schedule:
+      latest && edition.state === 'approved' && isCurrent && may('propose') ? scheduleYearPath(plan.fiscalYear) : null,
     publish: plan.approvedOn !== null && may('propose') ? `${path}/publication` : null,
     compare: inner ? `${path}/comparison` : null,
     print: inner ? `${path}/print` : null,
@@ -377,5 +380,7 @@ export const planList = (deps: Deps) =>
       label: 'audit.planForm.new.title',
       allows: (ability) => canSome(ability, 'draft', 'AnnualAuditPlan'),
     },
+    title: 'audit.nav',
+    exportName: 'audit.plan.many',
     place: ({ability, t}) => auditTabs('plans', ability, t),
   })

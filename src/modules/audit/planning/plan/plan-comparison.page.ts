@@ -27,7 +27,7 @@ export function planComparisonPage(
   return {
     title: t('audit.comparison.title', {year, before: year - 1}),
     crumbs: [
-      {label: t('audit.plan.many'), href: plansPath},
+      {label: t('audit.nav'), href: plansPath},
       {label: t('audit.plan.ofYear', {year}), href: planPath(now.plan.id)},
       {label: t('audit.comparison.short'), href: null},
     ],

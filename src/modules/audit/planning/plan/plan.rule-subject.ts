@@ -1,9 +1,13 @@
 import {type RuleSubject, recurringDutyDateFields, type Subject} from '#core/rules'
-import {calculateDutyReminderDays, dutyPeriodName, dutyPeriodOnDate} from '#modules/compliance'
+import {calculateDutyReminderDays, dutyPeriodName, dutyPeriodOnDate, loadRecordStartDates} from '#modules/compliance'
 import {addDays, type Day, fiscalYearEnd, fiscalYearStart} from '#thai'
 import {approverMessageKeys, approvers} from '../../approver.ts'
 import {planPath} from './annual-audit-plan.ts'
-import {listAllAnnualPlanIds, loadAnnualPlanFacts} from './annual-audit-plan-facts.store.ts'
+import {
+  type AnnualPlanComplianceFacts,
+  listAllAnnualPlanIds,
+  loadAnnualPlanFacts,
+} from './annual-audit-plan-facts.store.ts'
 import {findFormToFixAnnualPlanBreach, planCarriedOutRuleId, riskAssessmentRuleId} from './resolving-forms.ts'
 
 export const annualAuditPlanSubject: Subject = {
@@ -22,7 +26,11 @@ export const annualAuditPlanSubject: Subject = {
       plan: true,
       label: {th: 'วันสิ้นปีงบประมาณของแผน', en: 'last day of the fiscal year of the plan'},
     },
-    itemsNotDone: {type: 'int', label: {th: 'จำนวนเรื่องตามแผนที่ยังตรวจไม่แล้วเสร็จ', en: 'planned audits not carried out'}},
+    itemsNotDone: {
+      type: 'int',
+      ofEntries: true,
+      label: {th: 'จำนวนเรื่องตามแผนที่ยังตรวจไม่แล้วเสร็จ', en: 'planned audits not carried out'},
+    },
     yearReportedOn: {
       type: 'date',
       label: {th: 'วันที่ผู้ว่าราชการจังหวัดรับทราบรายงานประจำปี', en: 'day the governor noted the annual report'},
@@ -60,7 +68,25 @@ export const annualAuditPlanSubject: Subject = {
   },
 }
 
-const singleAct = (doneOn: Day | null) => [{key: '', name: '', facts: {doneOn}}]
+const singleAct = (doneOn: Day | null | undefined) => [{key: '', name: '', facts: {doneOn}}]
+
+/**
+ * Until every area has a score, it is unknown whether the plan covers the high risks. A reason for an omission may still
+ * be entered, unless the plan was approved without it. The counts stay known to the office's own rules.
+ */
+function highRiskCoverage({
+  subjects,
+  subjectsNotScored,
+  highRiskLeftOut,
+  isTextApproved,
+}: Omit<AnnualPlanComplianceFacts, 'plan' | 'unitName'>) {
+  const facts = {
+    ...(subjects === 0 && {subjects: undefined}),
+    ...(subjectsNotScored > 0 && {subjectsNotScored: undefined}),
+    ...(highRiskLeftOut > 0 && !isTextApproved && {highRiskLeftOutWithoutReason: undefined}),
+  }
+  return [{key: '', name: '', facts}]
+}
 
 /** Supplies the facts about annual audit plans to the compliance rules. */
 export const planRuleSubject: RuleSubject = {
@@ -75,8 +101,12 @@ export const planRuleSubject: RuleSubject = {
     const about = dutyPeriodName(dutyPeriodOnDate({}, dueOn))
     return {label: {key: 'calendarDuty.task.audits'}, about, href: planPath(subjectId), isAboutPublic: true}
   },
-  async facts({db, clock}, which, on) {
-    const rows = await loadAnnualPlanFacts(db, which, on ?? clock.today())
+  async facts(deps, which, on = null) {
+    const rows = await loadAnnualPlanFacts(deps.db, which, on ?? deps.clock.today())
+    const {named: beginsOn} = await loadRecordStartDates(deps, annualAuditPlanSubject.name, on)
+    // An assessment made in Mukda does not show that a plan approved before the records had none on paper.
+    const isLaterAssessment = (approvedOn: Day | null, assessedOn?: Day | null) =>
+      beginsOn && approvedOn && assessedOn && approvedOn < beginsOn && beginsOn <= assessedOn
     return rows.map(({plan, unitName, ...found}) => ({
       id: plan.id,
       unitId: plan.unitId,
@@ -91,14 +121,20 @@ export const planRuleSubject: RuleSubject = {
         approvedBy: plan.approvedBy,
         riskAssessedOn: found.riskAssessedOn,
         longTermPlanExists: found.longTermPlanExists,
-        longTermPlanCited: found.longTermPlanCited,
+        longTermPlanCited: found.longTermPlanCited || (found.isTextApproved ? false : undefined),
         highRiskLeftOutWithoutReason: found.highRiskLeftOut,
         subjects: found.subjects,
         subjectsNotScored: found.subjectsNotScored,
       },
       occurrences: {
-        [planCarriedOutRuleId]: singleAct(found.carriedOutOn),
-        [riskAssessmentRuleId]: singleAct(found.riskAssessedOn),
+        [planCarriedOutRuleId]: singleAct(found.carriedOutOn).map((act) => ({
+          ...act,
+          opensOn: fiscalYearStart(plan.fiscalYear),
+        })),
+        [riskAssessmentRuleId]: isLaterAssessment(plan.approvedOn, found.riskAssessedOn)
+          ? [{key: '', name: '', facts: {riskAssessedOn: null, doneOn: null}}]
+          : singleAct(found.riskAssessedOn),
+        'internal-auditors/high-risk-units-planned-or-explained': highRiskCoverage(found),
       },
     }))
   },

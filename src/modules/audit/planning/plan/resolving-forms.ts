@@ -11,6 +11,11 @@ import {riskAssessmentOnPaperKey} from '../risk/risk-freeze.ts'
 import {universePath} from '../universe/auditable.ts'
 import {annualPlanApprovalKindName, planPath, plansPath} from './annual-audit-plan.ts'
 import {
+  asksForRiskAssessmentDate,
+  listEditionsApprovedOnPaper,
+  loadAnnualPlanFacts,
+} from './annual-audit-plan-facts.store.ts'
+import {
   findPlanStateByYear,
   findRiskiestUnexplainedOmission,
   listEditionEngagements,
@@ -46,13 +51,20 @@ export async function findFormToFixAnnualPlanBreach(
     const href = await auditForm(plan, context)
     return href ? forChiefAuditor(href, context) : null
   }
+  if (ruleId === riskAssessmentRuleId) {
+    const [found] = await loadAnnualPlanFacts(deps.db, {ids: [id]}, deps.clock.today())
+    if (found && asksForRiskAssessmentDate(found)) return forChiefAuditor(`${path}/risks-assessed`, context)
+  }
   if (ruleId === riskAssessmentRuleId || fact === 'subjects' || fact === 'subjectsNotScored')
     return assessmentForm(plan, context)
-  if (plan.state !== 'draft') return nextApprovalStep(plan, context)
-  if (fact === 'longTermPlanCited') return `${path}/foundation`
+  const isOnPaper = (await listEditionsApprovedOnPaper(deps.db, id)).includes(plan.editionId)
+  if (plan.state !== 'draft' && !isOnPaper) return nextApprovalStep(plan, context)
+  const partForm = (part: string) =>
+    isOnPaper ? forChiefAuditor(`${path}/correction/${part}`, context) : `${path}/${part}`
+  if (fact === 'longTermPlanCited') return partForm('foundation')
   const omitted =
     fact === 'highRiskLeftOutWithoutReason' && (await findRiskiestUnexplainedOmission(deps.db, plan.editionId))
-  return omitted ? `${path}/omissions/${omitted.id}` : nextApprovalStep(plan, context)
+  return omitted ? partForm(`omissions/${omitted.id}`) : nextApprovalStep(plan, context)
 }
 
 /**

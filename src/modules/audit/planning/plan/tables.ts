@@ -52,6 +52,8 @@ export type AnnualAuditPlanTable = PublicationColumns &
     fiscalYear: number
     approvedOn: string | null
     approvedBy: Approver | null
+    /** 1 if the chief audit executive stated that the plan was approved on paper without a risk assessment. */
+    withoutRiskAssessment: number | null
   }
 
 /**

@@ -3,7 +3,7 @@ import {notFound} from '#lib'
 import {showDocument, showIssuedDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, getPageViewerContext, parseFields, type Routes, translatorFor} from '#web'
-import {agenciesById} from '../../agencies.ts'
+import {agenciesById, loadAgenciesOfYear} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import {loadRecordWarningNotes} from '../../signer-notes.ts'
 import {listPlanningBases, loadPlanningBasis} from '../plan/planning-basis.store.ts'
@@ -68,9 +68,9 @@ function opinionRoutes(router: Routes, deps: Deps): void {
       return {title: t('audit.risk.scoreTitle'), lead: `${lead} · ${track}`, verb: t('audit.risk.scoreSubmit')}
     },
     view: 'audit/risk/opinion',
-    async model({agencyId}, {page}, ctx) {
+    async model({agencyId, fiscalYear}, {page}, ctx) {
       const officeId = (await agenciesById(db)).get(agencyId)?.officeId ?? agencyId
-      return {...(await page()), panels: await loadRiskPanels(ctx, deps, 'AuditedAgency', officeId)}
+      return {...(await page()), panels: await loadRiskPanels(ctx, deps, 'AuditedAgency', officeId, fiscalYear)}
     },
     run: (tx, {id}, input) => scoreAuditableArea(tx, id, input),
     flash: 'audit.said.scored',
@@ -206,13 +206,13 @@ async function loadRiskPage(ctx: Ctx, deps: Deps) {
       years: years.map(({fiscalYear}) => fiscalYear),
       assessment: current,
       heat: await loadRiskHeatMap(deps.db, current),
-      agencies: await agenciesById(deps.db),
+      agencies: await loadAgenciesOfYear(deps.db, year),
       rows: await rankAuditables(deps.db, ability, where, {from, limit: universePageSize + 1}),
       before: from?.before ?? 0,
     },
     getPageViewerContext(ctx, deps),
   )
-  return {...model, panels: await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id)}
+  return {...model, panels: await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id, year)}
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {

@@ -28,8 +28,13 @@ export async function loadRiskFormYear<S extends Subject>(ctx: Ctx, deps: Deps, 
 }
 
 /** Loads the panels in which other modules show risk information about all agencies or one agency. */
-export const loadRiskPanels = (ctx: Ctx, deps: Deps, subject: 'RiskAssessment' | 'AuditedAgency', id: string) =>
-  loadRecordPanels(deps, ctx.state.caller, {subject, id}, ctx.state.lang)
+export const loadRiskPanels = (
+  ctx: Ctx,
+  deps: Deps,
+  subject: 'RiskAssessment' | 'AuditedAgency',
+  id: string,
+  fiscalYear: number,
+) => loadRecordPanels(deps, ctx.state.caller, {subject, id, fiscalYear}, ctx.state.lang)
 
 /**
  * Builds the group of risk assessment forms that require `action` on `subject`. Each form's name is also its message

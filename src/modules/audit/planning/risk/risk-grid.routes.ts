@@ -3,7 +3,7 @@ import {conflict} from '#lib'
 import {buildNormalisedSearchText} from '#thai'
 import {type Ctx, type FormState, field, formGroup, getPageViewerContext, parseQueryParams, type Routes} from '#web'
 import {requiredCheckboxIdsSchema} from '#web/fields'
-import {agenciesById} from '../../agencies.ts'
+import {loadAgenciesOfYear} from '../../agencies.ts'
 import {findAuditYearOrEmpty, listAuditYears} from '../../audit-year.store.ts'
 import type {AuditableTable} from '../../tables.ts'
 import {buildHiddenYearInput, hiddenFiscalYearField} from '../universe/auditable.fields.ts'
@@ -53,7 +53,7 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: RequestedYea
   const years = await listAuditYears(db, unit.id)
   const things = await listYearAuditables(db, unit.id, year)
   const opinions = await loadYearRiskOpinions(db, unit.id, year)
-  const agencies = await agenciesById(db)
+  const agencies = await loadAgenciesOfYear(db, year)
   const views: Record<RiskGridFilter['show'], (thing: AuditableTable) => boolean> = {
     all: () => true,
     mine: ({id}) => !opinions.get(id)?.some(({accountId}) => accountId === actor.accountId),
@@ -82,7 +82,7 @@ async function gridModel(ctx: Ctx, deps: Deps, {unit, year, basis}: RequestedYea
     agencies,
     scorer: can(ability, 'draft', 'Auditable', {unitId: unit.id}) ? actor.accountId : null,
   }
-  const panels = await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id)
+  const panels = await loadRiskPanels(ctx, deps, 'RiskAssessment', unit.id, year)
   return {...riskGridPage(grid, formState, getPageViewerContext(ctx, deps)), panels}
 }
 
@@ -117,7 +117,7 @@ export function riskScoreCarryForwardRoutes(router: Routes, deps: Deps): void {
     },
     async widgets(record, t) {
       const trackOf = await loadAuditHistoryLookup(deps.db, record.unit.id)
-      const agencies = await agenciesById(deps.db)
+      const agencies = await loadAgenciesOfYear(deps.db, record.year)
       const options = (await unscoredOf(record)).offered.map(({thing, last}) => ({
         value: thing.id,
         label: `${thing.name} · ${agencies.get(thing.agencyId)?.name ?? ''}`,

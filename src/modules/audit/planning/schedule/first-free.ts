@@ -1,12 +1,13 @@
 // Handles the button that finds the first days on which a whole audit team is free. The button sends the scheduling
 // form's values in the query string, and the form is shown again with the free dates filled in.
 
-import type {Deps} from '#core'
+import type {Ability, Deps} from '#core'
 import {holidayCalendar} from '#services/settings'
 import {addYears} from '#thai'
 import {type Ctx, callout, getPageViewerContext, parseQueryParams} from '#web'
 import {optionalThaiDate, optionalWholeNumber} from '#web/fields'
 import {listPeriodsAfterDeparture} from '../../fieldwork/team/departure.store.ts'
+import {listImpairments} from '../../fieldwork/team/impairment.store.ts'
 import {findFirstSharedFreePeriod} from './free-days.ts'
 import type {SchedulableOption} from './placeable.ts'
 import {formatDateSpan} from './schedule.page.ts'
@@ -14,13 +15,13 @@ import {listAuditorAbsences} from './schedule.store.ts'
 import {listUnitSlots} from './slot.store.ts'
 import {maxSlotPersonDays} from './slot.ts'
 import {listSchedulableWork} from './work.store.ts'
-import {monthContaining} from './working-time.ts'
+import {type DateSpan, monthContaining} from './working-time.ts'
 
 type Choices = {unitId: string; placeables: readonly SchedulableOption[]; auditors: readonly {id: string}[]}
 
 /**
  * Returns the initial values of the team scheduling form and, if requested, the result of the search for free days.
- * Empty fields default to the plan's values.
+ * Empty fields default to the plan's values, without past days and without auditors who are barred from the audit.
  */
 export async function loadTeamSlotFormValues(ctx: Ctx, deps: Deps, {unitId, placeables, auditors}: Choices) {
   const {db} = deps
@@ -30,8 +31,13 @@ export async function loadTeamSlotFormValues(ctx: Ctx, deps: Deps, {unitId, plac
     [query.what, `engagement.${query.engagement}`, `item.${query.item}`].includes(value),
   )
   const works = work ? await listSchedulableWork(db, ability, unitId, work.year, today) : []
-  const named = [ctx.query.officialId ?? works.find(({what}) => what === work?.value)?.team ?? []].flat()
-  const team = auditors.map(({id}) => id).filter((id) => auditors.length === 1 || named.includes(id))
+  const audit = works.find(({what}) => what === work?.value)
+  const named = [ctx.query.officialId ?? audit?.team ?? []].flat()
+  const offered = auditors.map(({id}) => id).filter((id) => auditors.length === 1 || named.includes(id))
+  const startedOn = audit?.startedOn ?? work?.fromDay ?? null
+  const impairments =
+    audit && !ctx.query.officialId ? await listImpairments(db, {...audit, startedOn}, offered, today) : []
+  const team = offered.filter((id) => !impairments.some(({officialId, bars}) => bars && officialId === id))
   const values = {
     what: work?.value,
     officialId: team,
@@ -48,20 +54,30 @@ export async function loadTeamSlotFormValues(ctx: Ctx, deps: Deps, {unitId, plac
     return {values, found: notice('attention', t('schedule.free.incomplete'))}
   const fromDay = earliest && earliest > today ? earliest : today
   const toDay = monthContaining(addYears(fromDay, 1)).toDay
+  const days = Math.ceil(personDays / team.length)
+  const span = await findTeamFreePeriod(deps, ability, {unitId, team, days}, {fromDay, toDay})
+  if (!span) return {values, found: notice('attention', t('schedule.free.none', {days, from: fromDay}))}
+  return {
+    values: {...values, ...span},
+    found: notice('good', t('schedule.free.found', {days, when: formatDateSpan(span, lang)})),
+  }
+}
+
+/** Finds the first `days` consecutive working days of a period on which the whole team is free. */
+export async function findTeamFreePeriod(
+  {db, clock}: Deps,
+  ability: Ability,
+  {unitId, team, days}: {unitId: string; team: string[]; days: number},
+  {fromDay, toDay}: DateSpan,
+): Promise<DateSpan | null> {
   const months = {fromDay: monthContaining(fromDay).fromDay, toDay}
   const diary = {
-    slots: await listUnitSlots(db, ability, unitId, months, today),
+    slots: await listUnitSlots(db, ability, unitId, months, clock.today()),
     leaves: [
       ...(await listAuditorAbsences(db, team, months)),
       ...(await listPeriodsAfterDeparture(db, unitId, team, months)),
     ],
     calendar: await holidayCalendar(db),
   }
-  const days = Math.ceil(personDays / team.length)
-  const span = findFirstSharedFreePeriod(diary, team, days, {fromDay, toDay})
-  if (!span) return {values, found: notice('attention', t('schedule.free.none', {days, from: fromDay}))}
-  return {
-    values: {...values, ...span},
-    found: notice('good', t('schedule.free.found', {days, when: formatDateSpan(span, lang)})),
-  }
+  return findFirstSharedFreePeriod(diary, team, days, {fromDay, toDay})
 }

@@ -1,13 +1,13 @@
 import {canSome, type Deps} from '#core'
 import {notFound, pluckIds} from '#lib'
-import {isAfterLastServiceDay, loadLastServiceDayLookup} from '#modules/personnel'
+import {isAfterLastServiceDay, loadFormerUnitNames, loadLastServiceDayLookup} from '#modules/personnel'
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import type {Ctx} from '#web'
 import {listEngagementFiscalYears, listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
-import {visibleAuditors} from '../auditor/auditor.store.ts'
+import {listAuditorsInPeriod, visibleAuditors} from '../auditor/auditor.store.ts'
 import type {ScheduleData} from './schedule.page.ts'
 import {listAuditorAbsences, listSchedulableEngagements} from './schedule.store.ts'
 import {listUnitSlots} from './slot.store.ts'
@@ -29,7 +29,8 @@ export async function resolveScheduleRequest(ctx: Ctx, {db, clock}: Deps) {
 export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleData & {unitName: string}> {
   const {db} = deps
   const {ability, unit, year, span} = await resolveScheduleRequest(ctx, deps)
-  const posted = await visibleAuditors(db, ability)
+  const isOver = span.toDay < deps.clock.today()
+  const posted = await (isOver ? listAuditorsInPeriod(db, ability, unit.id, span) : visibleAuditors(db, ability))
   const storedSlots = await listUnitSlots(db, ability, unit.id, span, deps.clock.today())
   const lastDayOf = await loadLastServiceDayLookup(db, [
     ...pluckIds(posted),
@@ -38,7 +39,7 @@ export async function readSchedule(ctx: Ctx, deps: Deps): Promise<ScheduleData &
   const auditors = posted.filter(({id, unitId}) => !isAfterLastServiceDay(lastDayOf(id, unitId), span.fromDay))
   return {
     unitId: unit.id,
-    unitName: unit.name,
+    unitName: (isOver && (await loadFormerUnitNames(db, [unit.id], span.toDay)).get(unit.id)) || unit.name,
     year,
     years: await listEngagementFiscalYears(db, ability, [unit.id]),
     auditors,

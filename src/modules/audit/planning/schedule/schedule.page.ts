@@ -231,7 +231,7 @@ export const formatMonths = (months: readonly number[], t: Translate): string =>
 export function buildMissingHolidaysNotices(months: readonly MonthSpan[], calendar: Calendar, t: Translate) {
   const years = yearsWithoutHolidayTable(months, calendar)
   if (years.length === 0) return []
-  const named = years.map((year) => String(Number(year) + 543)).join(', ')
+  const named = years.map((year) => t('date.calendarYear', {year: Number(year) + 543})).join(', ')
   return [
     {
       tone: 'attention',
@@ -312,6 +312,12 @@ const formatDayRange = ({fromDay, toDay}: DateSpan): string => {
   return from === to ? String(from) : `${from}–${to}`
 }
 
+/** Leaves out the slots that passed unused, because a printed or exported schedule lists their days as unscheduled. */
+export function withoutMissedSlots<Data extends ScheduleData>(read: Data): Data {
+  const missed = new Set(read.toPlace.flatMap(({missedSlotIds}) => missedSlotIds))
+  return {...read, slots: read.slots.filter(({id}) => !missed.has(id))}
+}
+
 /** The schedule of a year as a table for signing, in landscape format. */
 export function buildPrintedSchedule(read: ScheduleData & {unitName: string}, hasGap: boolean) {
   const {year, calendar, unitName} = read
@@ -330,7 +336,7 @@ export function buildPrintedSchedule(read: ScheduleData & {unitName: string}, ha
       label: t(`audit.month.${month.month}`),
       working: countSpanWorkingDays(month, calendar),
     })),
-    items: buildAuditorScheduleRows(read, months).map(({name, months: own}) => ({
+    items: buildAuditorScheduleRows(withoutMissedSlots(read), months).map(({name, months: own}) => ({
       name,
       taken: own.reduce((sum, {taken}) => sum + taken, 0),
       months: own.map(({slots, leaves, taken}) => ({

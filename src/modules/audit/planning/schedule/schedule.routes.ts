@@ -1,6 +1,5 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, idPattern, notFound} from '#lib'
-import {formatOfficePosition, loadOfficeNames} from '#services/approvals'
 import {showDocument} from '#services/documents'
 import {sendSpreadsheetExport} from '#services/lists'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
@@ -14,10 +13,10 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {findChiefAuditorName} from '../../chief-auditor.store.ts'
 import {addDestroyedDataNotice, hasDestroyedEngagements} from '../../disposal/gap.store.ts'
 import {listEngagementFiscalYears} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {listUnfinishedEarlierAudits} from '../../fieldwork/engagement/still-open.ts'
+import {loadChiefAuditorSigning} from '../../letter-signing.ts'
 import {createHasAuditorsCheck} from '../../set-up.ts'
 import {buildNotesForSigner} from '../../signer-notes.ts'
 import {validateDateRangeOrder} from '../auditor/auditor.fields.ts'
@@ -115,19 +114,12 @@ export function scheduleRoutes(router: Routes, deps: Deps): void {
   router.get(`${schedulePath}/print`, async (anyCtx) => {
     const ctx = anyCtx as Ctx
     const read = await readSchedule(ctx, deps)
-    const signer = formatOfficePosition('unit-head', await loadOfficeNames(deps, deps.db, read.unitId))
-    const signerName = await findChiefAuditorName(deps.db, read.unitId, deps.clock.today())
+    const signing = await loadChiefAuditorSigning(deps, deps.db, read.unitId)
     const gap = await hasDestroyedEngagements(deps.db, {unitId: read.unitId, from: fiscalYearStart(read.year)})
     const notes = await buildNotesForSigner(ctx, (t, lang) =>
       listScheduleWarnings(read, {...getPageViewerContext(ctx, deps), lang, t}),
     )
-    await showDocument(
-      ctx,
-      deps,
-      'audit/schedule/print',
-      {...buildPrintedSchedule(read, gap), signer, signerName},
-      notes,
-    )
+    await showDocument(ctx, deps, 'audit/schedule/print', {...buildPrintedSchedule(read, gap), ...signing.model}, notes)
   })
   router.get(`${schedulePath}/export.xlsx`, async (ctx) =>
     sendSpreadsheetExport(ctx, deps, buildScheduleWorkbook(await readSchedule(ctx, deps), translatorFor(ctx))),
@@ -149,6 +141,7 @@ async function showSchedule(ctx: Ctx, deps: Deps): Promise<void> {
     ...buildScheduleProposalLinks(read, reader),
   }
   const more = [
+    {label: t('timeline.byHand'), href: page.place, icon: 'plus'},
     {label: t('schedule.form.leave.title'), href: page.addLeave, icon: 'calendar'},
     {label: t('proposal.anew'), href: page.proposeAnew, icon: 'history'},
     {label: t('schedule.comparison.title'), href: page.comparison, icon: 'chart'},

@@ -4,14 +4,14 @@ import type {Translate} from '#core'
 import type {ExportCellValue} from '#lib/sheets'
 import type {SpreadsheetExport} from '#services/lists'
 import {fullName} from '#thai'
-import {listUnscheduledWork, type ScheduleData} from './schedule.page.ts'
+import {listUnscheduledWork, type ScheduleData, withoutMissedSlots} from './schedule.page.ts'
 import {type DateSpan, listFiscalYearMonths, personDaysByMonth} from './working-time.ts'
 
 export function buildScheduleWorkbook(read: ScheduleData, t: Translate): SpreadsheetExport {
   const {unitId, year, auditors, calendar} = read
   const months = listFiscalYearMonths(year)
   const datesOf = ({fromDay, toDay}: DateSpan) => [{date: fromDay}, {date: toDay}]
-  const scheduled = read.slots.map((slot) => {
+  const scheduled = withoutMissedSlots(read).slots.map((slot) => {
     const byMonth = personDaysByMonth(slot, calendar)
     return [
       ...[t('timeline.kind.placed'), slot.name, slot.title, slot.agencyName, ...datesOf(slot), slot.personDays],
@@ -38,7 +38,7 @@ export function buildScheduleWorkbook(read: ScheduleData, t: Translate): Spreads
   const rows: ExportCellValue[][] = [...scheduled, ...unscheduled, ...absences]
   return {
     name: t('schedule.sheet', {year}),
-    sheet: t('audit.year', {year}),
+    sheet: t('audit.yearSheet', {year}),
     headings: [
       t('schedule.export.status'),
       t('schedule.slot.auditor'),

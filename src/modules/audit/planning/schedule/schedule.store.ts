@@ -1,7 +1,7 @@
 // Queries for the schedule other than its slots: unscheduled work, planned and finished work by quarter, and absences.
 
 import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
-import {pluckIds, readJson} from '#lib'
+import {pluckIds, readJson, sumCounts} from '#lib'
 import {findLeaveById, isMedicalLeaveKind, type LeaveTable, listActiveLeave} from '#modules/personnel'
 import {type Day, fiscalYearOf, fiscalYearStart} from '#thai'
 import {engagementLineageId} from '../../fieldwork/engagement/engagement.ts'
@@ -49,20 +49,23 @@ export async function listSchedulableEngagements(
     // Last year's open engagements belong to the current year's schedule, whether or not they were carried over.
     const isOfYear = year === null || planYear === year || (planYear === year - 1 && year === fiscalYearOf(today))
     if (!isOfYear || !(carried || unfinishedFieldworkStates.some((each) => each === state))) return []
-    const placed = slots
-      .filter(({engagementId, toDay}) => engagementId === row.id && (!carried || toDay >= fiscalYearStart(planYear)))
-      // A slot that passed unused must be scheduled again, so its person-days are missing even before it is superseded.
-      .filter(({toDay, isWorked}) => toDay >= (startedOn ?? today) || Number(isWorked))
-      .reduce((sum, {personDays}) => sum + personDays, 0)
+    const own = slots.filter(
+      ({engagementId, toDay}) => engagementId === row.id && (!carried || toDay >= fiscalYearStart(planYear)),
+    )
+    // A slot that passed unused must be scheduled again, so its person-days are missing even before it is superseded.
+    const missed = own.filter(({toDay, isWorked}) => toDay < (startedOn ?? today) && !Number(isWorked))
+    const placed = sumCounts(own.filter((slot) => !missed.includes(slot)).map(({personDays}) => personDays))
     const months = item && planYear === (year ?? planYear) ? item.months : []
-    return [{...row, planYear, placed, personDays: (carried ?? row).personDays, months}]
+    return [
+      {...row, planYear, placed, missedSlotIds: pluckIds(missed), personDays: (carried ?? row).personDays, months},
+    ]
   })
 }
 
 const listSlotsWithWorkedFlag = (db: Reader, engagementIds: string[], today: Day) =>
   db
     .selectFrom('engagementSlot as slot')
-    .select(['slot.engagementId', 'slot.officialId', 'slot.fromDay', 'slot.toDay', 'slot.personDays'])
+    .select(['slot.id', 'slot.engagementId', 'slot.officialId', 'slot.fromDay', 'slot.toDay', 'slot.personDays'])
     .select(({exists, selectFrom}) =>
       exists(
         selectFrom('workHours')

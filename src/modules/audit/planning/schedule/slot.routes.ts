@@ -369,7 +369,7 @@ async function readChoices(ctx: Ctx, deps: Deps) {
   for (const year of new Set([first, now, now + 1]))
     unopened.push(...(await listUnopenedPlanItems(db, unit.id, year)).map((row) => ({...row, year})))
   const toPlace = await listSchedulableEngagements(db, ability, unit.id, null, clock.today())
-  const placeables = buildSchedulableAuditOptions(toPlace, unopened, translatorFor(ctx))
+  const placeables = buildSchedulableAuditOptions(toPlace, unopened, clock.today(), translatorFor(ctx))
   const offer = {unitId: unit.id, year: first, placeables, auditors: await listUnitAuditors(ctx, deps, unit.id)}
   return {...offer, ...(await loadTeamSlotFormValues(ctx, deps, offer))}
 }

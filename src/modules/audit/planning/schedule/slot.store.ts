@@ -1,6 +1,7 @@
 import {type Ability, lockRow, type Reader, visible, type Writer, withEvents} from '#core'
+import {withNamesOnDate} from '#modules/personnel'
 import {addDays, addMonths, type Day, fullName} from '#thai'
-import {agencyColumns, engagementAgencyColumns, withAgencyName} from '../../agency.store.ts'
+import {agencyColumns, engagementAgencyColumns, loadAgencyNamesAsOf, withAgencyName} from '../../agency.store.ts'
 import type {EngagementMemberTable, EngagementTable} from '../../fieldwork/engagement/tables.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import {slotCounts} from './superseded.store.ts'
@@ -28,7 +29,14 @@ const selectSlotsWithNames = (db: Reader, today: Day) =>
     .selectAll('engagementSlot')
     .select(engagementAgencyColumns)
     .select(['engagement.title as work', 'engagement.state', 'engagement.number', 'engagement.fiscalYear'])
-    .select(['engagement.unitId', 'engagement.notifiedOn', 'official.title', 'official.firstName', 'official.surname'])
+    .select([
+      'engagement.unitId',
+      'engagement.agencyId',
+      'engagement.notifiedOn',
+      'official.title',
+      'official.firstName',
+      'official.surname',
+    ])
     .where('engagement.state', '<>', 'cancelled')
     .where(slotCounts(db, 'engagementSlot', today))
 
@@ -44,7 +52,7 @@ export type SlotRow = Awaited<ReturnType<typeof listUnitSlots>>[number]
 
 /**
  * Lists an audit unit's scheduled slots in a period, ordered by start date. Includes only engagements that the user may
- * read.
+ * read. A period that has ended shows the names of its last day.
  */
 export async function listUnitSlots(
   db: Reader,
@@ -62,7 +70,15 @@ export async function listUnitSlots(
     .orderBy('engagementSlot.fromDay')
     .orderBy('engagementSlot.id')
     .execute()
-  return rows.map(withAgencyName).map(toNamedSlot)
+  if (toDay >= today) return rows.map(withAgencyName).map(toNamedSlot)
+  const agencies = await loadAgencyNamesAsOf(
+    db,
+    rows.map(({agencyId}) => agencyId),
+    toDay,
+  )
+  return (await withNamesOnDate(db, rows, toDay, ({officialId}) => officialId))
+    .map(withAgencyName)
+    .map((row) => toNamedSlot({...row, agencyName: agencies.get(row.agencyId) ?? row.agencyName}))
 }
 
 export async function visibleSlot(db: Reader, ability: Ability, id: string, today: Day): Promise<SlotRow | undefined> {

@@ -3,14 +3,14 @@ import {type Tx, translator} from '#core'
 import {conflict} from '#lib'
 import {lockOpenEngagement} from '../../fieldwork/engagement/engagement.actions.ts'
 import {addWorkingAuditorToTeam} from '../../fieldwork/team/join-team.ts'
+import {engagementSlots, listStoredSlots} from './slot.store.ts'
+import {slotWarningKinds} from './slot.ts'
 import {
   assertAuditorsInService,
   assertAuditorsNotBarred,
   loadSlotAuditorName,
   validateSlotPlacements,
-} from './slot.actions.ts'
-import {engagementSlots, listStoredSlots} from './slot.store.ts'
-import {slotWarningKinds} from './slot.ts'
+} from './slot-validation.ts'
 import {buildSlotUndoData, isSameSlotPlacement, type SlotUndoData} from './undo.ts'
 
 const thai = translator('th')

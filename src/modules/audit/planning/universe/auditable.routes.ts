@@ -15,7 +15,7 @@ import {
   withdrawalButton,
 } from '#web'
 import {optionalCheckboxValuesSchema} from '#web/fields'
-import {agenciesById, agencyOptions, listAuditableAgencies} from '../../agencies.ts'
+import {agencyOptions, listAuditableAgencies, loadAgenciesOfYear} from '../../agencies.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
 import {findDraftPlanId} from '../plan/annual-audit-plan.store.ts'
 import {planPath} from '../plan/annual-audit-plan.ts'
@@ -168,7 +168,7 @@ async function loadPage(ctx: Ctx, deps: Deps) {
       onFirst: from === null,
       years: years.map(({fiscalYear}) => fiscalYear),
       basis,
-      agencies: await agenciesById(deps.db),
+      agencies: await loadAgenciesOfYear(deps.db, filter.year),
       frozen: (year?.frozenAt ?? null) !== null,
       may: {
         draft: drafts,
@@ -194,7 +194,7 @@ async function loadSheet(ctx: Ctx, deps: Deps) {
   const fetch = (from: UniverseCursor | null, limit: number) =>
     listAuditablesForExport(deps.db, caller.ability, asks, {from, limit})
   const known = {
-    agencies: await agenciesById(deps.db),
+    agencies: await loadAgenciesOfYear(deps.db, filter.year),
     trackOf: await loadAuditHistoryLookup(deps.db, unit.id),
   }
   const sheet = buildAuditUniverseSheet(filter.year, fetch, known, translatorFor(ctx))

@@ -1,7 +1,7 @@
 import type {Caller, Deps, Tx} from '#core'
 import {conflict, invalidField, notFound, readJson} from '#lib'
 import type {ParsedTable} from '#lib/tables'
-import {buildUnitColumnAllowedValues, toImportUnits, unitDirectory} from '#modules/personnel'
+import {buildUnitColumnAllowedValues, loadImportUnits} from '#modules/personnel'
 import {deleteUploadedFile, type ImportHandler, type ImportParameters, type UploadReference} from '#services/imports'
 import {agenciesById} from '../../agencies.ts'
 import {recountYearAuditableAreas} from '../../audit-year.store.ts'
@@ -50,7 +50,7 @@ export async function buildUniverseImport(
   {year}: ImportParameters,
 ): Promise<ImportHandler> {
   const {id: unitId} = await requireOwnAuditUnit(db, ability, 'draft', 'Auditable')
-  const units = toImportUnits((await unitDirectory(db)).values(), () => true)
+  const units = await loadImportUnits(db)
   return {
     office: {area: 'audit', unitId},
     from: {label: 'audit.import.title', href: `${universePath}/import?year=${year}`},
@@ -107,8 +107,12 @@ async function lockPendingImport(tx: Tx, id: string): Promise<UniverseImportTabl
   return row
 }
 
-/** Adds all of an import's new areas to the year, or none. Areas that were added since the preview are skipped. */
-export async function applyUniverseImport(tx: Tx, id: string, version: number | null): Promise<{count: number}> {
+/**
+ * Validates an import against the current records, and builds the areas that it adds. Areas that were added since the
+ * file was read are skipped.
+ * @throws Refusal conflict
+ */
+export async function prepareUniverseImport(tx: Tx, id: string, version: number | null) {
   const row = await lockPendingImport(tx, id)
   if (version !== null && version !== row.version) throw conflict('table.problem.readMeanwhile')
   const basis = await requireEditableUniverseYear(tx, row.unitId, row.fiscalYear)
@@ -120,6 +124,12 @@ export async function applyUniverseImport(tx: Tx, id: string, version: number | 
     if (!agency || agency.closedOn !== null) throw conflict('audit.import.agencyGone')
     return [buildNewAuditableRow(row.unitId, row.fiscalYear, buildAuditableColumns(each.input, agency, basis))]
   })
+  return {row, fresh}
+}
+
+/** Adds all of an import's new areas to the year, or none. */
+export async function applyUniverseImport(tx: Tx, id: string, version: number | null): Promise<{count: number}> {
+  const {row, fresh} = await prepareUniverseImport(tx, id, version)
   await auditables.insertAll(tx, fresh)
   await recountYearAuditableAreas(tx.db, row.unitId, row.fiscalYear)
   await updateUniverseImport(tx.db, row, {state: 'applied'})

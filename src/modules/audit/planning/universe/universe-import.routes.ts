@@ -4,6 +4,7 @@ import {writeWorkbook} from '#lib/sheets'
 import {
   buildImportFormOptions,
   buildImportPanel,
+  checkImportConfirmation,
   findUploadedTable,
   formatColumnProblem,
   parsePreviewVersion,
@@ -21,6 +22,7 @@ import {
   countUniverseImportOutcomes,
   discardUniverseImport,
   parseUniverseImportRows,
+  prepareUniverseImport,
 } from './universe-import.actions.ts'
 import {visibleUniverseImport} from './universe-import.store.ts'
 
@@ -94,6 +96,7 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
   const open = row.state === 'read' && can(ctx.state.caller.ability, 'draft', 'Auditable', row)
   const here = `${universePath}/imports/${row.id}`
   const back = universeYearPath(row.fiscalYear)
+  const isConfirmable = open && counts.new > 0
   show(ctx, deps, 'audit/universe/preview', {
     title: t('audit.import.previewTitle', {file: row.fileName}),
     crumbs: [
@@ -105,18 +108,20 @@ async function showPreview(ctx: Ctx, deps: Deps): Promise<void> {
       year: row.fiscalYear,
     }),
     reading: buildImportPanel(ctx, await findUploadedTable(deps, row.id), open),
-    apply:
-      open && counts.new > 0
-        ? confirmButton(
-            {
-              action: `${here}/application`,
-              version: row.version,
-              label: t('audit.import.apply', {count: counts.new}),
-              what: t('audit.import.applyWhat', {count: counts.new, year: row.fiscalYear}),
-            },
-            t,
-          )
-        : null,
+    blocked: isConfirmable
+      ? await checkImportConfirmation(ctx, deps, (tx) => prepareUniverseImport(tx, row.id, null))
+      : null,
+    apply: isConfirmable
+      ? confirmButton(
+          {
+            action: `${here}/application`,
+            version: row.version,
+            label: t('audit.import.apply', {count: counts.new}),
+            what: t('audit.import.applyWhat', {count: counts.new, year: row.fiscalYear}),
+          },
+          t,
+        )
+      : null,
     discard: open
       ? confirmButton(
           {

@@ -39,7 +39,7 @@ export function buildAuditUniverseSheet(
   ]
   const widths = [40, 22, 50, 24, 18, 18, 30, 18, 14, 50, 16, 18, 18, 18, 18, 18]
   const name = `${t('audit.universe.title')} ${year}`
-  return {name, sheet: t('audit.year', {year}), headings, widths, rows: rows(), count: null}
+  return {name, sheet: t('audit.yearSheet', {year}), headings, widths, rows: rows(), count: null}
 }
 
 function buildRowCells(row: ExportedAuditable, {agencies, trackOf}: Lookups, t: Translate): ExportCellValue[] {

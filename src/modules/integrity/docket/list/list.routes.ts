@@ -1,10 +1,19 @@
 import type {Ability, Deps, Translate} from '#core'
 import {notFound} from '#lib'
-import {applyListSortAndGrouping, listRoutes} from '#services/lists'
+import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {type Day, fiscalYearOf} from '#thai'
-import {buildPager, type Ctx, formModel, pageHead, parseQueryParams, type Routes, translatorFor} from '#web'
+import {
+  buildPager,
+  type Ctx,
+  formModel,
+  pageHead,
+  parseQueryParams,
+  type Routes,
+  toFiscalYearOptions,
+  translatorFor,
+} from '#web'
 import {docketStateBadge} from '../docket.page.ts'
-import {complaintsPath, docketPath} from '../docket.ts'
+import {complaintsPath, docketPath, docketSubject} from '../docket.ts'
 import {canEnterComplaint, canListDockets, docketTabs} from '../tabs.ts'
 import {docketListSource, formatAccusedNames, formatDocketCategory} from './list.source.ts'
 import {type DocketListResult, listDocketsOnPage} from './list.store.ts'
@@ -29,7 +38,7 @@ function buildFilters(params: DocketListQuery, today: Day, t: Translate) {
   const {list, state, year} = params
   const years = Array.from({length: yearsOffered}, (_, back) => String(fiscalYearOf(today) - back))
   const states = docketStateFilters.map((value) => ({value, label: t(`dockets.state.${value}`)}))
-  const options = years.map((value) => ({value, label: value}))
+  const options = toFiscalYearOptions(years, t)
   const fields = [
     {name: 'state', kind: 'radios', label: 'docket.field.state', options: states},
     {name: 'year', kind: 'select', label: 'dockets.year', options, blank: 'dockets.anyYear'},
@@ -65,7 +74,7 @@ function docketsPage(
   t: Translate,
 ) {
   const {list, q, state, after} = params
-  const title = t(`docket.${list}`)
+  const title = t(list === 'complaints' ? 'docket.listTitle' : 'docket.cases')
   const last = rows.at(-1)
   const next = more && last ? docketListPath({...params, after: {day: last.receivedOn, id: last.id}}) : null
   return {
@@ -106,17 +115,30 @@ export function docketListRoutes(router: Routes, deps: Deps): void {
       path: docketListPaths[list],
       view: 'integrity/docket/index',
       page: (ctx) => loadList(ctx, deps, list),
+      sheet: (ctx) => loadSheet(ctx, deps, list),
     })
 }
 
-async function loadList(ctx: Ctx, deps: Deps, list: DocketListName) {
+function readListRequest(ctx: Ctx, deps: Deps, list: DocketListName) {
   const {ability} = ctx.state.caller
   if (!canListDockets(ability)) throw notFound()
   const params = parseDocketListQuery(list, parseQueryParams(ctx))
   const t = translatorFor(ctx)
-  const arranged = await applyListSortAndGrouping(ctx, docketListSource(deps.db, ability, params, t), {
-    pageSize: docketPageSize,
+  return {ability, params, t, source: docketListSource(deps.db, ability, params, t)}
+}
+
+/** The export is recorded on each docket, because an event of the province would tell outsiders that dockets exist. */
+const loadSheet = (ctx: Ctx, deps: Deps, list: DocketListName) =>
+  buildListExport(ctx, deps, {
+    title: `docket.${list}`,
+    source: readListRequest(ctx, deps, list).source,
+    event: ({id, unitId}) => ({type: 'integrity.docket.list-exported', subject: docketSubject, subjectId: id, unitId}),
   })
+
+async function loadList(ctx: Ctx, deps: Deps, list: DocketListName) {
+  const {ability, params, t, source} = readListRequest(ctx, deps, list)
+  const arranged = await applyListSortAndGrouping(ctx, source, {pageSize: docketPageSize})
   const found = arranged.rows ? {rows: arranged.rows, more: false} : await listDocketsOnPage(deps.db, ability, params)
-  return arranged.complete(docketsPage(found, params, ability, deps.clock.today(), t))
+  const page = docketsPage(found, params, ability, deps.clock.today(), t)
+  return arranged.complete({...page, export: buildListExportLink(ctx, found.rows)})
 }

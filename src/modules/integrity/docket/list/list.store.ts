@@ -63,6 +63,7 @@ export function buildDocketListQuery(
     .innerJoin('docket', 'docket.id', 'page.id')
     .select([
       'docket.id',
+      'docket.unitId',
       'reference',
       'kind',
       'title',

@@ -1,6 +1,6 @@
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {field, type VersionedInput} from '#web'
 import {hundredPercentWeight, weightDecimalPlaces} from '../../decimal.ts'
 import {optionalScaledDecimalSchema} from '../../decimal-field.ts'
@@ -39,7 +39,7 @@ export async function publishTopRatedOfficials(
   tx: Tx,
   deps: Deps,
   roundId: string,
-  {percents: rows, version, scan, signerChanges, ...published}: HonoursInput,
+  {percents: rows, version, signerId, scan, signerChanges, ...published}: HonoursInput,
 ): Promise<void> {
   const round = await lockEditableAppraisalRound(tx, roundId, 'open', 'told')
   if (round.toldOn === null) throw conflict('calibration.problem.notTold')
@@ -55,11 +55,6 @@ export async function publishTopRatedOfficials(
     .filter(({percent}) => percent !== null)
   const input = {roundId, ...published, percents: JSON.stringify(percents)}
   await topRatingsAnnouncements.put(tx, before, input, 'names-published', {unitId: round.unitId})
-  await archiveIssuedDocument(tx, deps, honoursAnnouncementTemplate, roundId, {on: published.publishedOn})
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: honoursAnnouncementTemplate.name, subjectId: roundId, record: toAppraisalRoundRecordRef(round)},
-    {scan, signerChanges},
-  )
+  const issued = {subjectId: roundId, record: toAppraisalRoundRecordRef(round), on: published.publishedOn}
+  await archiveSignedDocument(tx, deps, honoursAnnouncementTemplate, issued, {signerId, scan, signerChanges})
 }

@@ -1,15 +1,7 @@
 // The official announcement that publishes the names of the officials with top appraisal ratings.
 
 import {loadUnitDirectoryOnDate} from '#modules/personnel'
-import {
-  documentCell,
-  findOfficeHolderName,
-  formatOfficePosition,
-  headingBlock,
-  loadOfficeNames,
-  numericCell,
-  textBlock,
-} from '#services/approvals'
+import {documentCell, headingBlock, loadDocumentSigning, numericCell, textBlock} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentBlock,
@@ -79,6 +71,12 @@ export const honoursAnnouncementTemplate: DocumentTemplate = {
     const untold = count > 0 ? `ทั้งนี้ ไม่รวมผู้ที่ยังไม่ได้รับแจ้งผลการประเมิน ${formatNumber(count)} คน` : null
     const {document, wording} = honoursBody(round, {...sheet, untold})
     const office = round.unitKind === 'province' ? 'governor' : 'unit-head'
+    const signing = await loadDocumentSigning(deps, db, {
+      offices: [office],
+      unitId: round.unitId,
+      matter: 'performance-documents',
+      day: honours?.publishedOn,
+    })
     const model = {
       ...sheet,
       untold,
@@ -88,11 +86,10 @@ export const honoursAnnouncementTemplate: DocumentTemplate = {
       subject: `รายชื่อ${getRoundScheme(round).people.th}ผู้มีผลการประเมินระดับดีเด่นและดีมาก ${formatAppraisalPeriod(round)}`,
       document: toDocumentView(document),
       announcedOn: honours?.publishedOn ?? null,
-      signer: formatOfficePosition(office, await loadOfficeNames(deps, db, round.unitId, on)),
-      signerName: await findOfficeHolderName(deps, db, office, round.unitId, honours?.publishedOn),
+      ...signing.model,
       signedAs: [],
     }
-    return {model, wording, named: []}
+    return {model, wording, signing, named: []}
   },
   async requireAuthor(deps, db, caller, roundId) {
     const {record} = await requireRoundAnnouncementAuthor(deps, db, caller, roundId)

@@ -1,13 +1,13 @@
 import {can, canSome, type Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {unitDirectory} from '#modules/personnel'
-import {buildDraftLinksNotice, showIssuedDocument, signedOriginalFields} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, formGroup, type Routes, wantsJson, withQuery} from '#web'
 import {formatWeight} from '../../decimal.ts'
 import {listAnnouncementNumberConfirmations} from '../../round/announcement-number.ts'
 import {appraisalsCrumb, formatAppraisalRoundName, parseRatingBands, roundSubject} from '../../round/round.ts'
 import {honoursPath} from '../calibration.ts'
+import {loadRoundUnitDirectory, withRoundNames} from '../round-names.ts'
 import {
   buildEmptyCalibrationPage,
   loadCalibrationContext,
@@ -53,6 +53,7 @@ export function honoursRoutes(router: Routes, deps: Deps): void {
       if (round.toldOn === null) throw conflict('calibration.problem.notTold')
     },
     fields: {...honoursFields, ...signedOriginalFields},
+    part: signedDocumentPart(deps, honoursAnnouncementTemplate, {day: 'publishedOn', subjectId: ({round}) => round.id}),
     adapt: ({round}) => ({percents: buildIncreasePercentRows(parseRatingBands(round))}),
     // Hide the fields for each rating's salary increase percentage, because these percentages are normally published
     // with the salary round. Keep the fields for API clients, and when the announcement already has percentages that
@@ -104,9 +105,13 @@ async function loadHonours(ctx: Ctx, deps: Deps) {
     grade,
     counts: honours || canEdit ? await countTopRatedByGrade(db, round.id) : new Map<string, number>(),
     rows: honours
-      ? await listTopRatedOfficials(db, {roundId: round.id, grade, after: after ?? null, limit: honoursPageSize + 1})
+      ? await withRoundNames(
+          db,
+          round,
+          await listTopRatedOfficials(db, {roundId: round.id, grade, after: after ?? null, limit: honoursPageSize + 1}),
+        )
       : [],
-    directory: await unitDirectory(db),
+    directory: await loadRoundUnitDirectory(db, round),
   }
   return honoursPage(data, reading)
 }

@@ -43,7 +43,13 @@ export const listTopRatedOfficials = (db: Reader, {roundId, grade, after, limit}
   db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
-    .select(['appraisal.id', 'appraisal.unitId', 'appraisal.positionTitle', 'appraisal.positionLevel'])
+    .select([
+      'appraisal.id',
+      'appraisal.officialId',
+      'appraisal.unitId',
+      'appraisal.positionTitle',
+      'appraisal.positionLevel',
+    ])
     .select(['official.title', 'official.firstName', 'official.surname', 'official.sortKey'])
     .where('appraisal.roundId', '=', roundId)
     .where('appraisal.state', 'in', ['told', 'acknowledged'])

@@ -1,6 +1,5 @@
 import {can, type Deps} from '#core'
 import {idPattern, notFound} from '#lib'
-import {unitDirectory} from '#modules/personnel'
 import {listRoutes} from '#services/lists'
 import {daysBetween, formatWithCommas} from '#thai'
 import {type Ctx, confirmButton, formGroup, pageHead, type Routes, withQuery} from '#web'
@@ -12,6 +11,7 @@ import {
   pendingAppraisalsPath,
 } from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import {loadRoundUnitDirectory} from '../round-names.ts'
 import {
   buildEmptyCalibrationPage,
   type CalibrationContext,
@@ -202,7 +202,7 @@ async function loadProgress(ctx: Ctx, deps: Deps) {
   const data = {
     round,
     counts: await countAppraisalsByUnitAndStatus(db, ability, round.id),
-    directory: await unitDirectory(db),
+    directory: await loadRoundUnitDirectory(db, round),
     reminded: await loadLastReminderDates(db, round.id),
   }
   return progressPage(data, reading)

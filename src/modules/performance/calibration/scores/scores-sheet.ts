@@ -3,10 +3,11 @@
 import {translator} from '#core'
 import {forbidden} from '#lib'
 import {buildPeriodImportTarget, periodSheetName} from '#lib/tables'
-import {formatPositionName, unitDirectory} from '#modules/personnel'
+import {formatPositionName} from '#modules/personnel'
 import {buildSortedOrGroupedExport, type SpreadsheetExportLoader} from '#services/lists'
 import {fullName} from '#thai'
 import {findOfficeLabel, listOfficeUnitIds} from '../calibration.ts'
+import {loadRoundUnitDirectory, withRoundNames} from '../round-names.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
 import {buildRoundExportMetadata, createBatchedRowStream} from '../round-sheet.ts'
 import {visibleScoresCondition} from '../spread/index.ts'
@@ -24,18 +25,22 @@ export const appraisalScoresSheet: SpreadsheetExportLoader = async (deps, caller
   if (!canSeeRoundScores(ability, read)) throw forbidden()
   const {round, asked: params, screens} = read
   const t = translator(lang)
-  const directory = await unitDirectory(db)
+  const directory = await loadRoundUnitDirectory(db, round)
   const {unit, grade} = params
   const units = unit === null ? null : listOfficeUnitIds(directory, unit)
-  const readRows = (limit: number, last: AppraisalScoreRow | null = null) =>
-    listAppraisalScores(db, visibleScoresCondition(ability, screens), {
-      roundId: round?.id ?? '',
-      units,
-      grade,
-      after: last && {score: last.score ?? 0, id: last.id},
-      officialId: actor.officialId,
-      limit,
-    })
+  const readRows = async (limit: number, last: AppraisalScoreRow | null = null) =>
+    withRoundNames(
+      db,
+      round,
+      await listAppraisalScores(db, visibleScoresCondition(ability, screens), {
+        roundId: round?.id ?? '',
+        units,
+        grade,
+        after: last && {score: last.score ?? 0, id: last.id},
+        officialId: actor.officialId,
+        limit,
+      }),
+    )
   const usualRows = createBatchedRowStream((last: AppraisalScoreRow | null, limit) => readRows(limit, last))
   const cellsOf = (row: AppraisalScoreRow) => [
     fullName(row),

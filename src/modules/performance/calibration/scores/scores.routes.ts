@@ -1,6 +1,6 @@
 import {can, type Deps} from '#core'
 import {pluckIds} from '#lib'
-import {formatPositionName, unitDirectory} from '#modules/personnel'
+import {formatPositionName} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {applyListSortAndGrouping, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
@@ -17,6 +17,7 @@ import {
   screeningSubject,
 } from '../calibration.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
+import {loadRoundUnitDirectory, withRoundNames} from '../round-names.ts'
 import {buildEmptyCalibrationPage, type CalibrationContext, loadScorePageContext} from '../round-selection.ts'
 import {
   findVisibleScreening,
@@ -134,13 +135,17 @@ async function loadScores(ctx: Ctx, deps: Deps) {
   const reading = await loadScorePageContext(ctx, deps)
   const {round, asked: params, screens} = reading
   if (!round) return {view: 'performance/calibration/none', model: buildEmptyCalibrationPage('scores', reading.reader)}
-  const directory = await unitDirectory(db)
+  const directory = await loadRoundUnitDirectory(db, round)
   const after = readCursor(parseQueryParams(ctx).after)
   const {unit, grade} = params
   const units = unit === null ? null : listOfficeUnitIds(directory, unit)
   const query = {roundId: round.id, units, grade, officialId: actor.officialId}
-  const readRows = (limit: number, after: Cursor | null = null) =>
-    listAppraisalScores(db, visibleScoresCondition(ability, screens), {...query, after, limit})
+  const readRows = async (limit: number, after: Cursor | null = null) =>
+    withRoundNames(
+      db,
+      round,
+      await listAppraisalScores(db, visibleScoresCondition(ability, screens), {...query, after, limit}),
+    )
   const list = await applyListSortAndGrouping(
     ctx,
     appraisalScoresListSource({round, directory, readRows}, reading.reader.t),

@@ -1,6 +1,6 @@
 // The columns by which the scores of a round can be sorted and counted.
 import type {Translate} from '#core'
-import {agencyColumn, type UnitDirectory} from '#modules/personnel'
+import {agencyColumn, rankedPositionLevels, type UnitDirectory} from '#modules/personnel'
 import type {ListColumn, ListSource} from '#services/lists'
 import {parseRatingBands} from '../../round/round.ts'
 import type {CalibrationRound} from '../calibration-rounds.store.ts'
@@ -27,7 +27,12 @@ export const appraisalScoresListSource = (
       sortOnly: true,
     },
     agencyColumn<AppraisalScoreRow>(directory, (row) => row.unitId, t),
-    {name: 'level', label: t('personnel.official.positionLevel'), value: (row) => row.positionLevel},
+    {
+      name: 'level',
+      label: t('personnel.official.positionLevel'),
+      value: (row) => row.positionLevel,
+      order: rankedPositionLevels.map(([, level]) => level),
+    },
     ...Object.entries(scoreFields).map(
       ([name, field]): ListColumn<AppraisalScoreRow> => ({
         name,

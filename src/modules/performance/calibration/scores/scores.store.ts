@@ -17,7 +17,13 @@ export const listAppraisalScores = (db: Reader, within: Expression<SqlBool>, que
   return db
     .selectFrom('appraisal')
     .innerJoin('official', 'official.id', 'appraisal.officialId')
-    .select(['appraisal.id', 'appraisal.unitId', 'appraisal.positionTitle', 'appraisal.positionLevel'])
+    .select([
+      'appraisal.id',
+      'appraisal.officialId',
+      'appraisal.unitId',
+      'appraisal.positionTitle',
+      'appraisal.positionLevel',
+    ])
     .select([
       'appraisal.resultsScore',
       'appraisal.behaviourScore',

@@ -3,10 +3,9 @@
 import {translator} from '#core'
 import {forbidden} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {unitDirectory} from '#modules/personnel'
 import type {SpreadsheetExportLoader} from '#services/lists'
-import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
 import {parseRatingBands} from '../../round/round.ts'
+import {loadRoundAssessorNames, loadRoundUnitDirectory} from '../round-names.ts'
 import {canSeeRoundScores, selectCalibrationRound} from '../round-selection.ts'
 import {buildRoundExportMetadata} from '../round-sheet.ts'
 import {buildScoreGroups} from './spread.page.ts'
@@ -21,8 +20,8 @@ export const scoreDistributionSheet: SpreadsheetExportLoader = async (deps, call
   const t = translator(lang)
   const counts = await countAppraisalScores(db, ability, {roundId: round?.id ?? '', by: params.by, all: screens})
   const assessors = params.by === 'assessor' ? counts.map(({who}) => who) : []
-  const directory = await unitDirectory(db)
-  const names = await loadOfficialAndUnitNames(db, assessors, [])
+  const directory = await loadRoundUnitDirectory(db, round)
+  const names = await loadRoundAssessorNames(db, round, assessors)
   const groups = round ? buildScoreGroups({round, counts, directory, names}, params.by, {t}) : []
   return {
     ...buildRoundExportMetadata(round, {

@@ -1,11 +1,10 @@
 import type {Deps} from '#core'
-import {unitDirectory} from '#modules/personnel'
 import {exportRoutes} from '#services/exports'
 import {listRoutes} from '#services/lists'
 import type {Ctx, Routes} from '#web'
-import {loadOfficialAndUnitNames} from '../../appraisal/appraisal.store.ts'
 import {parseRatingBands} from '../../round/round.ts'
 import {exportScoreDistributionJob, scoreDistributionPath} from '../calibration.ts'
+import {loadRoundAssessorNames, loadRoundUnitDirectory} from '../round-names.ts'
 import {buildEmptyCalibrationPage, loadScorePageContext} from '../round-selection.ts'
 import {loadScreeningView} from '../screening/index.ts'
 import {groupScoresByAssessor, maxAssessorsShown, scoreDistributionPage} from './spread.page.ts'
@@ -41,16 +40,16 @@ async function loadSpread(ctx: Ctx, deps: Deps) {
   const counts = await countAppraisalScores(db, ability, {...of, by: params.by})
   const shown =
     params.by === 'assessor' ? groupScoresByAssessor(counts, parseRatingBands(round)).slice(0, maxAssessorsShown) : []
-  const directory = await unitDirectory(db)
+  const directory = await loadRoundUnitDirectory(db, round)
   const read = {
     round,
     counts,
     forms: await countRoundAppraisals(db, ability, of),
     directory,
-    names: await loadOfficialAndUnitNames(
+    names: await loadRoundAssessorNames(
       db,
+      round,
       shown.map(({who}) => who),
-      [],
     ),
     screening: await loadScreeningView(deps, round, directory, reading.reader, ctx.state.caller.actor.officialId),
   }

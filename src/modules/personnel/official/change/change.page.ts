@@ -40,7 +40,7 @@ export function officialUnitOptions({ability, directory}: FormContext, stored: s
 export function newOfficialPage(lang: Lang, {form, state: formState}: FormViewContext) {
   const t = translator(lang)
   return {
-    ...pageHead(t('official.new.title'), {label: t('official.many'), href: officialsPath}),
+    ...pageHead(t('official.new.title'), {label: t('personnel.official.list.title'), href: officialsPath}),
     lead: t('official.new.lead'),
     action: officialsPath,
     back: officialsPath,
@@ -72,7 +72,7 @@ export function officialCorrectionPage(
   const isQuestion = buildConfirmationQuestionsNotice(formState, t) !== null
   const isConflict = formState.refused !== null && formState.values !== null && !isQuestion
   return {
-    ...pageHead(title, {label: t('official.many'), href: officialsPath}, {label: name, href: path}),
+    ...pageHead(title, {label: t('personnel.official.list.title'), href: officialsPath}, {label: name, href: path}),
     lead: [asks?.said, t('official.correction.lead', {name, id: maskedId ?? '-'})].filter(Boolean).join(' '),
     action: withQuery(`${path}/correction`, {request: asks?.requestId, card: cards.join(',') || undefined}),
     back: path,
@@ -118,11 +118,13 @@ export function toOfficialFormValues(row: OfficialRow, lang: Lang): FormValues {
   return Object.fromEntries(loggedOfficialFields.map((field) => [field, formatFormValue(field, row, lang)]))
 }
 
+const isCheckbox = (field: string) => field.startsWith('probationExtended') || field === 'noDisciplinaryCase'
+
 function formatFormValue(field: (typeof loggedOfficialFields)[number], row: OfficialRow, lang: Lang): string {
   const value = readOfficialField(row, field)
   if (value === null) return ''
   if (field === 'salary') return formatBaht(Number(value))
-  if (field.startsWith('probationExtended')) return value === 1 ? 'yes' : ''
+  if (isCheckbox(field)) return value === 1 ? 'yes' : ''
   if (field === 'absenceExcused') return value === 1 ? 'yes' : 'no'
   return typeof value === 'string' && isDay(value) ? formatDay(value, lang, 'numeric') : String(value)
 }
@@ -163,7 +165,7 @@ function buildConflictComparison(
 
 function formatForComparison(field: string, text: string, {directory}: FormContext, t: Translate): string | null {
   if (field === 'unitId') return directory.get(text)?.label ?? (text || null)
-  if (field.startsWith('probationExtended')) return t(text === 'yes' ? 'layout.yes' : 'layout.no')
+  if (isCheckbox(field)) return t(text === 'yes' ? 'layout.yes' : 'layout.no')
   if (field === 'absenceExcused') return t(`official.excused.${text === 'yes' || text === 'no' ? text : 'unknown'}`)
   return text || null
 }

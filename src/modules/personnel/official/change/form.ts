@@ -29,6 +29,7 @@ type Circumstances = Pick<
   | 'absentSince'
   | 'absenceExcused'
   | 'disciplinaryCaseOpenedOn'
+  | 'noDisciplinaryCase'
 >
 
 /**
@@ -59,6 +60,7 @@ const circumstances = z.object({
   absentSince: optionalThaiDate(),
   absenceExcused: yesNoSchema,
   disciplinaryCaseOpenedOn: optionalThaiDate(),
+  noDisciplinaryCase: yesNoSchema,
 })
 
 /**
@@ -136,7 +138,8 @@ function readCircumstances(
 ): {values: Circumstances; problems: Problem[]} {
   const read = circumstances.safeParse({...body})
   if (!read.success) return {values: emptyCircumstances, problems: zodErrorToFieldErrors(read.error)}
-  const {probationEvaluations, probationExtended, probationExtendedAgain, absenceExcused, ...days} = read.data
+  const {probationEvaluations, probationExtended, probationExtendedAgain, absenceExcused, noDisciplinaryCase, ...days} =
+    read.data
   if (known.personnelType !== civilServant) {
     const values = {...emptyCircumstances, retiresOn: days.retiresOn}
     return {values, problems: validateDates(values, known, today)}
@@ -147,6 +150,7 @@ function readCircumstances(
     probationExtended: probationExtended === 'yes' ? 1 : 0,
     probationExtendedAgain: probationExtendedAgain === 'yes' ? 1 : 0,
     absenceExcused: absenceExcused === null ? null : Number(absenceExcused === 'yes'),
+    noDisciplinaryCase: noDisciplinaryCase === 'yes' && days.absentSince && !days.disciplinaryCaseOpenedOn ? 1 : null,
   }
   return {values, problems: validateDates(values, known, today)}
 }
@@ -160,6 +164,7 @@ const emptyCircumstances: Circumstances = {
   absentSince: null,
   absenceExcused: null,
   disciplinaryCaseOpenedOn: null,
+  noDisciplinaryCase: null,
 }
 
 /**

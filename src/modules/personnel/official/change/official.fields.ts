@@ -81,6 +81,7 @@ const absence = {
   absentSince: rawField('date', {optional: true, help: true, shownIf: ifCivilServant}),
   absenceExcused: rawField('radios', {options: excuses, optional: true}),
   disciplinaryCaseOpenedOn: rawField('date', {optional: true, help: true}),
+  noDisciplinaryCase: rawField('checkbox', {optional: true}),
 }
 
 /**

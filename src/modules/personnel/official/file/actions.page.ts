@@ -1,8 +1,8 @@
 // What HR can start from a personnel file: a short form for each card, and the orders that concern one person.
 import {type Ability, can, canSome, type Translate} from '#core'
-import {newOrderForOfficialPath} from '../../order/order.ts'
+import {newOrderForOfficialPath, type OrderAction} from '../../order/order.ts'
 import {fileSectionCorrectionPath, type PersonnelFileSectionName} from '../change/index.ts'
-import {civilServant, officialPath} from '../official.ts'
+import {civilServant, officialPath, type PersonnelType} from '../official.ts'
 import type {OfficialRow} from '../official-row.ts'
 import {isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
 
@@ -38,10 +38,29 @@ export function buildPersonnelFileActions(row: OfficialRow, ability: Ability, t:
   }
 }
 
+/** The types of order that can apply to a serving official of each staff category. */
+const orderKindsByCategory: Record<PersonnelType, readonly OrderAction[]> = {
+  ข้าราชการ: [
+    'promote',
+    'relocate',
+    'transfer',
+    'move-out',
+    'second',
+    'salary',
+    'act-in',
+    'act-for',
+    'delegate',
+    'resign',
+    'retire',
+  ],
+  ลูกจ้างประจำ: ['relocate', 'move-out', 'second', 'salary', 'resign', 'retire'],
+  พนักงานราชการ: ['renew', 'relocate', 'move-out', 'second', 'salary', 'resign', 'end-contract'],
+}
+
 function orderLinks({id, personnelType, onProbationSince}: OfficialRow, t: Translate) {
   const kinds = [
     ...(onProbationSince === null ? [] : (['probation-passed', 'probation-failed'] as const)),
-    ...(personnelType === civilServant ? (['relocate', 'transfer', 'promote'] as const) : (['relocate'] as const)),
+    ...orderKindsByCategory[personnelType],
   ]
   return kinds.map((kind) => ({href: newOrderForOfficialPath(kind, id), label: t(`order.kind.${kind}`), icon: 'file'}))
 }

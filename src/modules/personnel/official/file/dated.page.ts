@@ -11,7 +11,7 @@ import {formatPositionName, officialPath} from '../official.ts'
 import {isDepartureStatusRow, listWithdrawableDatedRows} from '../official-correction.ts'
 import type {OfficialHistoryKind, OfficialHistoryRows, StatusRow} from '../official-file.store.ts'
 import type {OfficialRow} from '../official-row.ts'
-import {resolveOfficialStatus} from '../official-status.ts'
+import {isNotAppointed, resolveOfficialStatus} from '../official-status.ts'
 import {
   adjustStartForServiceBreaks,
   filterServiceBreaksSince,
@@ -123,7 +123,7 @@ const dayFact = (field: string, day: Day | null, note: string | null, {lang, t}:
     note: day === null ? null : note,
   })
 
-/** The birth date with the age, entry with the years of service, and retirement with the years left. */
+/** The birth date with the age, entry with the years of service, and retirement with the years left or the day of leaving. */
 export function describeOfficialServiceDates(
   row: OfficialRow,
   statuses: readonly StatusRow[],
@@ -138,7 +138,8 @@ export function describeOfficialServiceDates(
     facts.push(
       dayFact('birthDate', row.birthDate, t('official.days.age', {years: yearsOf(row.birthDate, today)}), locale),
     )
-  if (may('enteredOn')) facts.push(dayFact('enteredOn', row.enteredOn, since(row.enteredOn), locale))
+  if (may('enteredOn') && !isNotAppointed(row))
+    facts.push(dayFact('enteredOn', row.enteredOn, since(row.enteredOn), locale))
   const {positionSince} = row
   if (may('positionSince'))
     facts.push(
@@ -146,8 +147,11 @@ export function describeOfficialServiceDates(
     )
   if (may('retiresOn') && row.retiresOn !== null) {
     const gone = findOngoingServiceBreak(breaks)
-    const note = gone ? null : formatTimeLeft(row.retiresOn, today, t)
-    facts.push(dayFact('retiresOn', gone ? gone.from : row.retiresOn, note, locale))
+    facts.push(
+      gone
+        ? dayFact('leftOn', gone.from, null, locale)
+        : dayFact('retiresOn', row.retiresOn, formatTimeLeft(row.retiresOn, today, t), locale),
+    )
   }
   return facts
 }

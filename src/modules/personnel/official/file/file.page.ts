@@ -147,11 +147,16 @@ function buildSharedParts(
   const unit = unitLabelOnDate(at.directory, row.unitId, moment.asOf)
   const story = buildCareerTimeline(collectCareerTimelineSources(at, may, {moment: then, today}, t), locale)
   return {
-    ...pageHead(name, {label: t('official.many'), href: officialsPath}),
+    ...pageHead(name, {label: t('personnel.official.list.title'), href: officialsPath}),
     id: row.id,
     href: path,
     moment: buildAsOfControls(params, {action: path, back: path}, t),
-    state: row.status ? statusBadge(resolveOfficialStatus(withStudyLeaveStatus(row, file.studying))) : null,
+    state:
+      row.status === atWorkStatus && file.row.enteredOn > moment.asOf && then === null
+        ? {label: t('personnel.official.list.entersOn', {day: file.row.enteredOn}), tone: 'neutral'}
+        : row.status
+          ? statusBadge(resolveOfficialStatus(withStudyLeaveStatus(row, file.studying)))
+          : null,
     lead: [formatPositionName(row), unit].filter(Boolean).join(' · '),
     printed: t('official.file.printed', {today}),
     post: postFacts(at, unit, may, locale.t),

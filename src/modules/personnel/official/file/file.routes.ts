@@ -1,10 +1,11 @@
-import {can, canSome, type Deps} from '#core'
+import {can, canSome, type Deps, type Translate} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
 import {buildUploadSuccessMessage, filesOfRecord, readFileName, readWholeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
 import {fullName} from '#thai'
 import {
   type Ctx,
+  callout,
   correctionReason,
   field,
   formGroup,
@@ -20,6 +21,7 @@ import {findMergedOrVoidedFileRedirect} from '../../duplicate/file-links.ts'
 import {buildExistingFilesNotice} from '../../duplicate/namesake.ts'
 import {withDerivedEducationLabel} from '../../entry/education.ts'
 import {officialsByIds} from '../../order/order.store.ts'
+import {appointNewcomerPath} from '../../order/order.ts'
 import {acceptRequestAfterCorrection} from '../../owner/owner.actions.ts'
 import {buildCorrectionRequestReply, loadCorrectionRequestPrefill} from '../../owner/request-answer.ts'
 import {unitDirectory} from '../../unit/unit-directory.ts'
@@ -89,7 +91,10 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       const page = newOfficialPage(ctx.state.lang, shown)
       const {values} = readOfficialForm(shown.state.values ?? {}, deps.clock.today(), true)
       const known = await buildExistingFilesNotice(deps, ctx.state.caller.ability, values, translatorFor(ctx))
-      return {...page, refused: page.refused ?? known}
+      const {ability} = ctx.state.caller
+      const hint =
+        canSome(ability, 'draft', 'Order') && !shown.state.values ? buildAppointmentHint(translatorFor(ctx)) : null
+      return {...page, refused: page.refused ?? known ?? hint}
     },
     run: (tx, _, __, {ctx}) => createOfficial(tx, deps.keys, ctx.state.body),
     redirect: officialPath,
@@ -238,6 +243,12 @@ async function officialToCorrect(ctx: Ctx, deps: Deps): Promise<OfficialRow> {
   assertCanCorrectOfficial(ctx.state.caller, row)
   return row
 }
+
+/** Points HR from the form for a new file to the appointment order, which opens a newcomer's file itself. */
+const buildAppointmentHint = (t: Translate) => ({
+  ...callout('info', t('newcomer.hint')),
+  items: [{text: t('newcomer.form.draft.title'), href: appointNewcomerPath}],
+})
 
 const showFile = async (ctx: Ctx, deps: Deps, row: OfficialRow, shown: PersonnelFileExtras = {}) =>
   show(ctx, deps, fileView, await filePage(ctx, deps, row, shown))

@@ -12,7 +12,7 @@ import type {OfficialHistoryRow} from '../../tables.ts'
 import {type UnitDirectory, unitLabelOnDate} from '../../unit/unit-directory.ts'
 import {formatPositionName} from '../official.ts'
 import type {OfficialHistoryRows, PostingRow} from '../official-file.store.ts'
-import {resolveOfficialStatus} from '../official-status.ts'
+import {isNotAppointed, resolveOfficialStatus} from '../official-status.ts'
 import type {OfficialSummary} from './read-file.ts'
 
 /**
@@ -50,10 +50,8 @@ export function buildCareerTimeline(story: TimelineSources, locale: Locale): {ye
 
 const compare = (a: string, b: string): number => (a < b ? -1 : a > b ? 1 : 0)
 
-const yearText = (year: number | null, {t, lang}: Locale): string =>
-  year === null
-    ? t('entry.timeline.noDay')
-    : t('entry.timeline.year', {year: lang === 'th' ? year + buddhistEraYearOffset : year})
+const yearText = (year: number | null, {t}: Locale): string =>
+  year === null ? t('entry.timeline.noDay') : t('entry.timeline.year', {year: year + buddhistEraYearOffset})
 
 function listServiceEvents(
   {enteredOn, rows, may, moment, directory, restsOn}: TimelineSources,
@@ -154,7 +152,7 @@ export function collectCareerTimelineSources(
   const entries = moment
     ? at.entries.filter((entry) => isRowValidAsKnownOn(entry, moment.knownOn) && (entry.validFrom ?? '') <= moment.asOf)
     : at.entries
-  const enteredOn = may('enteredOn') ? at.row.enteredOn : null
+  const enteredOn = may('enteredOn') && !isNotAppointed(at.row) ? at.row.enteredOn : null
   const datedRows = [...rows.posting, ...(may('salary') ? rows.salary : []), ...rows.status]
   const wrote = (id: string) => datedRows.some((row) => row.id === id) || entries.some(({entryId}) => entryId === id)
   return {

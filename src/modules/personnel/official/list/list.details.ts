@@ -49,7 +49,7 @@ export async function prepareStaffListColumnsAndFilters(
   const reader = getPageViewerContext(ctx, deps)
   const {ability, today, t} = reader
   const filter = parseOfficialListFilter(query)
-  const directory = await unitDirectory(deps.db)
+  const directory = await unitDirectory(deps.db, moment?.asOf)
   // Rosters do not support `knownOn`, the register as it was known on an earlier date.
   const hasRoster = canListOfficials(ability) && !moment?.knownOn
   const details = hasRoster ? pickRosterParameters(query) : []

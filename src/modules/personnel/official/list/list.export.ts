@@ -6,7 +6,7 @@ import type {ExportCellValue} from '#lib/sheets'
 import {exportSheetFile, type SpreadsheetExport, type SpreadsheetExportLoader} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
-import {loadImportUnitLookup} from '../../import/import-directory.ts'
+import {createWorkbookUnitNameLookup} from '../../import/import-directory.ts'
 import type {WorkbookUnitNameLookup} from '../../import/import-row.ts'
 import {createUnitExportEventBuilder, type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../../workbook/columns.ts'
@@ -20,7 +20,12 @@ import {
   loadPastOfficialExportBatch,
   type OfficialExportSelection,
 } from './export.store.ts'
-import {buildPastOfficialListQuery, chooseOfficialListStrategy, countExportableOfficials} from './list.read.ts'
+import {
+  buildPastOfficialListQuery,
+  chooseOfficialListStrategy,
+  countExportableOfficials,
+  listMovedOutNotes,
+} from './list.read.ts'
 import {
   applyFilterToOfficialScope,
   listUnitAndSubunitIds,
@@ -61,16 +66,17 @@ async function buildSheet(
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
   const filter = parseOfficialListFilter(query)
-  const directory = await unitDirectory(deps.db)
+  const directory = await unitDirectory(deps.db, asOf)
   const t = translator(lang)
   return {
-    name: `${t('personnel.official.list.title')} ${formatDay(asOf, lang, 'short')}`,
+    name: `${t('personnel.official.list.exportName')} ${formatDay(asOf, lang, 'short')}`,
     sheet: 'บุคลากร',
     headings: personnelWorkbookColumns.map(({field}) => personnelColumnHeading(field)),
+    notes: moment ? await listMovedOutNotes(deps.db, ability, asOf, t) : [],
     rows: moment ? pastRows(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
     count:
       filter.text === '' && moment === null
-        ? await countExportableOfficials(deps.db, ability, {filter, directory})
+        ? await countExportableOfficials(deps.db, ability, {filter, directory}, deps.clock.today())
         : null,
     eventOf: createOfficialExportEventBuilder(ability, filter.unit, directory, {
       day: asOf,
@@ -96,7 +102,7 @@ export function createOfficialExportEventBuilder(
 
 async function* rowsOf(deps: Deps, caller: Caller, filter: OfficialListFilter, directory: UnitDirectory, asOf: Day) {
   const chosen = await buildSelection(deps, caller.ability, filter, directory)
-  const {namesOf} = await loadImportUnitLookup(deps.db, caller.ability)
+  const namesOf = createWorkbookUnitNameLookup(directory)
   for await (const some of officialsOn(deps, caller, chosen, asOf))
     for (const {row, values} of some) yield rowOf(tryDecryptNationalId(deps.keys, row) ?? '', values, namesOf)
 }
@@ -110,8 +116,14 @@ async function* pastRows(
   moment: AsOfAndKnownDates,
 ) {
   const {ability} = caller
-  const chosen = await buildPastOfficialListQuery(deps.db, resolveOfficialScope(ability, 'export'), filter, directory)
-  const {namesOf} = await loadImportUnitLookup(deps.db, ability)
+  const chosen = await buildPastOfficialListQuery(
+    deps.db,
+    resolveOfficialScope(ability, 'export'),
+    filter,
+    directory,
+    moment.asOf,
+  )
+  const namesOf = createWorkbookUnitNameLookup(directory)
   for (let from: OfficialListCursor | null = null; ; ) {
     const {officials, last} = await loadPastOfficialExportBatch(deps.db, ability, chosen, moment, from)
     if (!last) return
@@ -150,7 +162,8 @@ async function* officialsOn({db, clock}: Deps, {ability}: Caller, chosen: Offici
     const {rows, last} = await loadOfficialExportBatch(db, ability, chosen, from)
     if (!last) return
     from = last
-    if (isToday) yield rows.map((row) => ({row, values: row as OfficialValues}))
+    const entered = chosen.only.status ? rows.filter(({enteredOn}) => enteredOn <= day) : rows
+    if (isToday) yield entered.map((row) => ({row, values: row as OfficialValues}))
     else yield await loadOfficialValuesOnDate(db, rows, day)
   }
 }

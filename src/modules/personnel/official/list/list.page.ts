@@ -21,7 +21,7 @@ import {
  * Builds one official's row in the staff list. It contains only fields of the `basic` group, such as name, position and
  * unit.
  */
-const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirectory, then = '') => ({
+const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirectory, then: string, t: Translate) => ({
   id: row.id,
   href: `${officialsPath}/${row.id}${then}`,
   name: row.name,
@@ -32,7 +32,11 @@ const itemOf = (row: OfficialListResult['rows'][number], directory: UnitDirector
   unit: directory.get(row.unitId ?? '')?.label ?? '',
   personnelType: row.personnelType,
   status: row.status,
-  absence: row.status === atWorkStatus ? '' : (row.status ?? ''),
+  absence: row.entersOn
+    ? t('personnel.official.list.entersOn', {day: row.entersOn})
+    : row.status === atWorkStatus
+      ? ''
+      : (row.status ?? ''),
 })
 
 /**
@@ -145,7 +149,7 @@ export function officialsPage(
       },
       t,
     ),
-    items: rows.map((row) => itemOf(row, directory, then)),
+    items: rows.map((row) => itemOf(row, directory, then, t)),
     previous: earlier && first ? buildPageLink(query, 'before', first) : null,
     next: later && last ? buildPageLink(query, 'after', last) : null,
     total: total ?? (earlier || later ? null : rows.length),

@@ -1,16 +1,21 @@
-import {type Ability, can, canSome, type Deps, type Reader} from '#core'
+import {type Ability, can, canSome, type Deps, type Reader, type Translate} from '#core'
 import {pluckIds} from '#lib'
-import {fullName, readNationalId} from '#thai'
+import {type Day, fullName, readNationalId} from '#thai'
 import {loadNameChangeEntries} from '../../entry/entry.store.ts'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {deriveNameAsOf} from '../../entry/name-history.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
+import {loadEnteredOfficialCounts, loadEnteredOfficialsView} from '../entered.store.ts'
+import {loadFormerOfficialNames} from '../moment/moment.names.ts'
+import {loadTransfersSince} from '../moment/moment.transfers.store.ts'
 import {nationalIdIndex} from '../official-row.ts'
 import {
   bucketsFor,
+  currentOfficialsView,
   findOfficialByBlindIndex,
   findOfficialHeadcountGroup,
   listOfficials,
+  listOfficialsWithChosenColumns,
   listPastOfficials,
   loadOfficialCounts,
   matchesOfficialCountFilter,
@@ -36,7 +41,8 @@ import {
 } from './list.ts'
 
 export type OfficialListResult = {
-  rows: (OfficialListRow | PastOfficialListRow)[]
+  /** `entersOn` is set for an official whose entry date is still to come. */
+  rows: ((OfficialListRow | PastOfficialListRow) & {entersOn?: Day})[]
   filter: OfficialListFilter
   directory: UnitDirectory
   /** The total number; null during a search by text. */
@@ -49,7 +55,7 @@ type ListDeps = Pick<Deps, 'db' | 'keys'>
 
 /** Loads one page of the officials whom the user may see. Runs one query, plus the counts when they are not cached. */
 export async function loadOfficialListPage(
-  {db, keys}: ListDeps,
+  {db, keys, clock}: ListDeps & Pick<Deps, 'clock'>,
   ability: Ability,
   query: OfficialListParams,
 ): Promise<OfficialListResult> {
@@ -59,9 +65,14 @@ export async function loadOfficialListPage(
   const narrowed = applyFilterToOfficialScope(scope, filter, directory)
   const one = filter.text === '' ? null : await byNationalId({db, keys}, ability, filter, directory)
   if (one) return {rows: one, filter, directory, total: one.length, earlier: false, later: false}
-  const {shown, ...strategy} = await chooseOfficialListStrategy(db, scope, filter, narrowed)
+  const {shown, ...strategy} = await chooseOfficialListStrategy(db, scope, filter, narrowed, clock.today())
+  const view = filter.only.status ? await loadEnteredOfficialsView(db, clock.today()) : currentOfficialsView
   const {from, back} = parseOfficialListCursor(query)
-  const page = await readPage((place) => listOfficials(db, {...narrowed, ...strategy, ...place}), from, back)
+  const page = await readPage(
+    (place) => listOfficialsWithChosenColumns(db, {...narrowed, ...strategy, ...place}, view),
+    from,
+    back,
+  )
   return {...page, filter, directory, total: narrowed.text === '' ? shown : null}
 }
 
@@ -90,9 +101,10 @@ export async function countExportableOfficials(
   db: Reader,
   ability: Ability,
   {filter, directory}: Pick<OfficialListResult, 'filter' | 'directory'>,
+  today: Day,
 ): Promise<number> {
   const scope = resolveOfficialScope(ability, 'export')
-  return (await countMatches(db, scope, filter, applyFilterToOfficialScope(scope, filter, directory))).shown
+  return (await countMatches(db, scope, filter, applyFilterToOfficialScope(scope, filter, directory), today)).shown
 }
 
 type PlaceQuery = Pick<OfficialListQuery, 'from' | 'back' | 'limit'>
@@ -132,18 +144,21 @@ export async function chooseOfficialListStrategy(
   scope: OfficialScope,
   filter: OfficialListFilter,
   narrowed: FilteredOfficialScope,
+  today?: Day,
 ) {
-  const {shown, wide} = await countMatches(db, scope, filter, narrowed)
+  const {shown, wide} = await countMatches(db, scope, filter, narrowed, today)
   return {shown, wide, shelves: wide && narrowed.text !== '' ? await bucketsFor(db, narrowed.text) : null}
 }
 
+/** With `today`, a filter by status leaves out the officials who have yet to enter. */
 async function countMatches(
   db: Reader,
   scope: OfficialScope,
   filter: OfficialListFilter,
   {units, own, only, text}: FilteredOfficialScope,
+  today?: Day,
 ) {
-  const counts = await loadOfficialCounts(db)
+  const counts = await (today && only.status ? loadEnteredOfficialCounts(db, today) : loadOfficialCounts(db))
   const among = sumOfficialCounts(counts, `${scope.key} ${filter.key}`, units, only)
   const reached = sumOfficialCounts(counts, `${scope.key} ${filter.unit}`, units, {})
   const cell = own ? await findOfficialHeadcountGroup(db, own.id) : null
@@ -164,9 +179,15 @@ export async function loadPastOfficialListPage(
   query: OfficialListParams,
   moment: AsOfAndKnownDates,
 ): Promise<OfficialListResult> {
-  const directory = await unitDirectory(db)
+  const directory = await unitDirectory(db, moment.asOf)
   const filter = parseOfficialListFilter(query)
-  const params = await buildPastOfficialListQuery(db, resolveOfficialScope(ability, 'read'), filter, directory)
+  const params = await buildPastOfficialListQuery(
+    db,
+    resolveOfficialScope(ability, 'read'),
+    filter,
+    directory,
+    moment.asOf,
+  )
   const {from, back} = parseOfficialListCursor(query)
   const page = await readPage((place) => listPastOfficials(db, {...params, ...place}, moment), from, back)
   return {...page, rows: await withPastNames(db, ability, page.rows, moment), filter, directory, total: null}
@@ -191,19 +212,32 @@ async function withPastNames(
   })
 }
 
+/** Builds the note that names the officials whom a past list lacks, because their files have left the user's units. */
+export async function listMovedOutNotes(db: Reader, ability: Ability, asOf: Day, t: Translate): Promise<string[]> {
+  const {movedOut} = await loadTransfersSince(db, resolveOfficialScope(ability, 'read').units, asOf)
+  if (movedOut.length === 0) return []
+  const formerNames = await loadFormerOfficialNames(db, pluckIds(movedOut), asOf)
+  const names = movedOut.map(
+    (row) => (can(ability, 'read', 'Official', row, 'formerNames') && formerNames.get(row.id)) || fullName(row),
+  )
+  return [t('roster.note.movedOut', {names: names.join(', ')})]
+}
+
 /**
  * Builds the list query for a past date. The user's scope applies to officials' current units, while the filter applies
- * to their values on that date.
+ * to their values on that date. Those who were outside the user's units on that date are left out.
  */
 export async function buildPastOfficialListQuery(
   db: Reader,
   scope: OfficialScope,
   filter: OfficialListFilter,
   directory: UnitDirectory,
+  asOf: Day,
 ): Promise<Omit<PastOfficialListQuery, keyof PlaceQuery>> {
   const everywhere = {...filter, unit: '', only: {}, key: ''}
   const reach = applyFilterToOfficialScope(scope, everywhere, directory)
   const {wide, shelves: buckets} = await chooseOfficialListStrategy(db, scope, everywhere, reach)
   const within = filter.unit === '' ? null : listUnitAndSubunitIds(directory, filter.unit)
-  return {...reach, only: filter.only, within, wide: wide || within !== null, shelves: buckets}
+  const {movedInIds: without} = await loadTransfersSince(db, scope.units, asOf)
+  return {...reach, only: filter.only, within, without, wide: wide || within !== null, shelves: buckets}
 }

@@ -15,6 +15,7 @@ import {
 import {exportOfficialsJob} from '../../abilities.ts'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {positionLevels, positionTypes} from '../../position/position-level.ts'
+import {rosterBeforeFilters} from '../../roster/choice.ts'
 import {canReadRosterColumn} from '../../roster/columns.ts'
 import {canListOfficials} from '../../roster/roster.ts'
 import {readSavedLists} from '../../roster/saved-lists.ts'
@@ -23,12 +24,14 @@ import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {asOfDatesToQueryParams, parseAsOfDateParams} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPersonnelFilePath, personnelTypes} from '../official.ts'
 import {allStatusesFilterValue, inServiceStatusFilterValue, officialStatuses} from '../official-status.ts'
+import {listFutureEntrants} from '../staff.store.ts'
 import {loadOfficialsOnStudyLeave, withStudyLeaveStatus} from '../study-leave.store.ts'
 import {prepareStaffListColumnsAndFilters} from './list.details.ts'
 import {officialExportFormats, officialsSheet} from './list.export.ts'
 import {listActiveOfficialFilters, officialsPage} from './list.page.ts'
 import {
   countExportableOfficials,
+  listMovedOutNotes,
   loadOfficialListPage,
   loadPastOfficialListPage,
   type OfficialListResult,
@@ -67,6 +70,9 @@ function officialFilters(
     field(officialFilterParameters.positionLevel, 'positionLevel', toOptions(positionLevels)),
     {...field(officialFilterParameters.status, 'status', statuses), blank: 'roster.inService'},
     ...(canReadRosterColumn(ability, 'degrees') ? [degree] : []),
+    ...rosterBeforeFilters
+      .filter(({column}) => canReadRosterColumn(ability, column))
+      .map(({name}): ListFilterField => ({name, label: `roster.field.${name}`, kind: 'date', options: []})),
   ]
   const parameters = [
     ...listActiveOfficialFilters(filter),
@@ -137,7 +143,12 @@ async function readUsualPage(
   if (read.rows.length === 0 && read.filter.text !== '' && isDefaultStatus)
     return readUsualPage(deps, ability, {...query, status: ''}, moment, false)
   const studying = await loadOfficialsOnStudyLeave(deps.db, moment?.asOf ?? deps.clock.today())
-  return {...read, rows: read.rows.map((row) => withStudyLeaveStatus(row, studying))}
+  const entrants = moment ? [] : await listFutureEntrants(deps.db, deps.clock.today())
+  const rows = read.rows.map((row) => {
+    const entersOn = entrants.find(({id}) => id === row.id)?.enteredOn
+    return entersOn ? {...row, entersOn} : withStudyLeaveStatus(row, studying)
+  })
+  return {...read, rows}
 }
 
 async function pageOf(ctx: Ctx, deps: Deps) {
@@ -160,7 +171,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
     ? {
         rows: list.rows,
         filter: parseOfficialListFilter(query),
-        directory: await unitDirectory(deps.db),
+        directory: await unitDirectory(deps.db, moment?.asOf),
         total: list.total,
         earlier: false,
         later: false,
@@ -170,8 +181,10 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const can = {
     create: moment === null && canSome(ability, 'create', 'Official'),
     count: canListOfficials(ability),
-    exported: mayExport ? await countExportableOfficials(deps.db, ability, read) : 0,
+    exported: mayExport ? await countExportableOfficials(deps.db, ability, read, reader.today) : 0,
   }
+  const movedOutNotes =
+    moment && moment.asOf < reader.today ? await listMovedOutNotes(deps.db, ability, moment.asOf, t) : []
   const page = officialsPage({...read, asked: params}, can, t, details)
   return list.complete({
     ...page,
@@ -180,7 +193,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
     ...(detailed?.workbook && {export: [{label: t('personnel.official.export.shown'), href: detailed.workbook}]}),
     columns: detailed?.columns ?? [],
     showsUsualColumns: detailed?.showsUsualColumns ?? true,
-    notes: detailed?.notes ?? [],
+    notes: [...(detailed?.notes ?? []), ...movedOutNotes],
     pager: null,
     choose: choiceLink,
     quickFilters,

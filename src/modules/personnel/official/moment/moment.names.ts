@@ -14,15 +14,37 @@ export async function loadOfficialNamesOnDate(db: Reader, ids: string[], on: Day
   )
 }
 
+/** Loads a lookup of an official's name on any date. It finds nothing if the name has not changed since. */
+export async function loadFormerNameLookup(db: Reader, ids: string[]) {
+  const entries = await loadNameChangeEntries(db, ids)
+  return (id: string, on: Day): OfficialNameParts | undefined => {
+    const own = entries.get(id)
+    const shown = own && listEntriesAsOf(own, {shape: 'succession'}, {asOf: on, knownOn: null}, true)
+    const next = shown?.findLast(({state}) => state === 'coming')
+    return next && getNameBeforeChange(next.entry)
+  }
+}
+
 /** Loads the names that officials had on a date, only for officials who changed their name afterwards. */
 export async function loadFormerNameParts(db: Reader, ids: string[], on: Day): Promise<Map<string, OfficialNameParts>> {
+  const nameOf = await loadFormerNameLookup(db, ids)
   const names = new Map<string, OfficialNameParts>()
-  for (const [id, entries] of await loadNameChangeEntries(db, ids)) {
-    const shown = listEntriesAsOf(entries, {shape: 'succession'}, {asOf: on, knownOn: null}, true)
-    const next = shown.findLast(({state}) => state === 'coming')
-    if (next) names.set(id, getNameBeforeChange(next.entry))
+  for (const id of ids) {
+    const name = nameOf(id, on)
+    if (name) names.set(id, name)
   }
   return names
+}
+
+/** Gives each row the name that its official had on a date. */
+export async function withNamesOnDate<Row extends OfficialNameParts>(
+  db: Reader,
+  rows: readonly Row[],
+  on: Day,
+  officialIdOf: (row: Row) => string,
+): Promise<Row[]> {
+  const names = await loadFormerNameParts(db, [...new Set(rows.map(officialIdOf))], on)
+  return rows.map((row) => ({...row, ...names.get(officialIdOf(row))}))
 }
 
 export const loadFormerOfficialNames = async (db: Reader, ids: string[], on: Day): Promise<Map<string, string>> =>

@@ -1,7 +1,7 @@
 // Reads the posting, salary and status history of officials to find what applied on a given date.
 
 import {type SqlBool, sql} from 'kysely'
-import {inBatches, type Reader, readInBatches, yieldToEventLoop} from '#core'
+import {type Reader, readInBatches} from '#core'
 import {pluckIds} from '#lib'
 import {type Day, fullName} from '#thai'
 import {thaiEndOfDayTimestamp} from '../../entry/entry.ts'
@@ -39,14 +39,32 @@ export async function applyPostingsOnDate<Row extends OfficialWithPosting>(
     loadDatedRowsInForce(db, 'officialPosting', ids, day),
     loadDatedRowsInForce(db, 'officialStatus', ids, day),
   ])
+  const earliest = await loadEarliestPostings(
+    db,
+    ids.filter((id) => !postings.has(id)),
+  )
   return entered.map((row) => {
-    const posting = postings.get(row.id) ?? {}
+    const posting: Record<string, unknown> = postings.get(row.id) ?? earliest.get(row.id) ?? {}
     const postingValues = postingColumns
       .filter((name) => name in row && name in posting)
       .map((name) => [name, posting[name]])
     const {status, isElsewhere} = {...row, ...statuses.get(row.id)}
     return {...row, ...Object.fromEntries(postingValues), status, ...('isElsewhere' in row && {isElsewhere})}
   })
+}
+
+/** Loads each official's first recorded posting, which also applies to any time before its start date. */
+async function loadEarliestPostings(db: Reader, ids: string[]) {
+  const rows = await readInBatches(ids, (batch) =>
+    db
+      .selectFrom('officialPosting')
+      .selectAll()
+      .where('officialId', 'in', batch)
+      .where('supersededAt', 'is', null)
+      .orderBy('validFrom', 'desc')
+      .orderBy('id'),
+  )
+  return new Map(rows.map((row) => [row.officialId, row]))
 }
 
 /**
@@ -61,32 +79,6 @@ export function hasNotLeftService(day?: Day) {
       and (dated.valid_from is null or dated.valid_from <= ${day})
     order by dated.valid_from desc, dated.id desc limit 1)`
   return sql<SqlBool>`coalesce(${statusOnDay}, official.status) <> ${leftServiceStatus}`
-}
-
-/** The officials in service who belonged to one of these units on a day, in order of id. */
-export async function listUnitStaffOnDate(db: Reader, unitIds: readonly string[], day: Day) {
-  if (unitIds.length === 0) return []
-  const everPosted = db
-    .selectFrom('officialPosting')
-    .select('officialId')
-    .where('unitId', 'in', unitIds)
-    .where('supersededAt', 'is', null)
-    // Use UNION instead of OR, because OR makes MariaDB scan all officials.
-    .union(db.selectFrom('official').select('id as officialId').where('unitId', 'in', unitIds))
-  const rows = await db
-    .selectFrom(everPosted.as('posted'))
-    .innerJoin('official', 'official.id', 'posted.officialId')
-    .select(['id', 'title', 'firstName', 'surname', 'enteredOn', 'unitId', 'status'])
-    .where('enteredOn', '<=', day)
-    .where(hasNotLeftService(day))
-    .orderBy('id')
-    .execute()
-  const officialsOnDate: typeof rows = []
-  await inBatches(rows, async (batch) => {
-    if (batch.length < rows.length) await yieldToEventLoop()
-    officialsOnDate.push(...(await applyPostingsOnDate(db, batch, day)))
-  })
-  return officialsOnDate.filter(({unitId}) => unitIds.includes(unitId))
 }
 
 /**

@@ -87,6 +87,7 @@ export const officialSubjectDefinition: Subject = {
     onProbationSince: {type: 'date', label: {th: 'วันเริ่มทดลองปฏิบัติหน้าที่ราชการ', en: 'first day of probation'}},
     probationEvaluations: {
       type: 'int',
+      ofEntries: true,
       label: {th: 'จำนวนครั้งที่ประเมินผลการทดลองปฏิบัติหน้าที่ราชการ', en: 'probation evaluations made'},
     },
     probationExtended: {
@@ -143,6 +144,7 @@ export const probationAndAbsenceFields = [
   'absentSince',
   'absenceExcused',
   'disciplinaryCaseOpenedOn',
+  'noDisciplinaryCase',
 ] as const satisfies readonly (keyof OfficialTable)[]
 
 export type ProbationAndAbsence = Pick<OfficialTable, (typeof probationAndAbsenceFields)[number]>
@@ -165,6 +167,7 @@ export const pickProbationAndAbsence = (row: ProbationAndAbsence): ProbationAndA
   absentSince: row.absentSince,
   absenceExcused: row.absenceExcused,
   disciplinaryCaseOpenedOn: row.disciplinaryCaseOpenedOn,
+  noDisciplinaryCase: row.noDisciplinaryCase,
 })
 
 /**
@@ -186,6 +189,7 @@ export function reconstructProbationAndAbsence(
     absentSince: absence?.last.absentSince ?? null,
     absenceExcused: absence?.last.absenceExcused ?? null,
     disciplinaryCaseOpenedOn: absence?.last.disciplinaryCaseOpenedOn ?? null,
+    noDisciplinaryCase: absence?.last.noDisciplinaryCase ?? null,
     onProbationSince: probation?.last.onProbationSince ?? null,
     probationEvaluations: inferPastCount(counted?.probationEvaluations ?? 0, asRecorded),
     probationExtended: inferPastCount(counted?.probationExtended ?? 0, asRecorded),

@@ -3,12 +3,7 @@
 
 import {cached, type Reader} from '#core'
 import {createObjectCache} from '#lib'
-import {
-  inServiceStatusFilterValue,
-  isDepartedStatus,
-  resolveOfficialStatus,
-  servingElsewhereStatus,
-} from '../official-status.ts'
+import {inServiceStatusFilterValue, isDepartedStatus, resolveOfficialStatus} from '../official-status.ts'
 import type {OfficialFilterColumn} from './list.store.ts'
 
 export type OfficialHeadcountGroup = {[kind in OfficialFilterColumn]: string | null} & {
@@ -26,20 +21,20 @@ export const loadOfficialCounts = cached(async (db: Reader): Promise<OfficialCou
     .select(columns)
     .select(({fn}) => fn.countAll<number>().as('officials'))
     .groupBy(columns)
-  const part = (isElsewhere: number) => grouped.select((select) => select.lit(isElsewhere).as('movers'))
-  const rows = await part(0)
-    .unionAll(part(1).where('isElsewhere', '=', 1))
-    .execute()
-  // Officials who serve elsewhere are stored with the status 'left service'. Subtract them from that count, and count
-  // them under their own status instead.
-  const cells = rows.flatMap(({movers, ...cell}): OfficialHeadcountGroup[] =>
-    Number(movers) === 1
-      ? [
+  const part = (marker: number) => grouped.select((select) => select.lit(marker).as('marker'))
+  const marked = [0, 1].map((marker) => part(marker).where('isElsewhere', '=', marker))
+  const rows = await part(2).unionAll(marked).execute()
+  // Officials who serve elsewhere or are not appointed yet are stored with the status 'left service'. Subtract them
+  // from that count, and count them under their own status instead.
+  const cells = rows.flatMap(({marker, ...cell}): OfficialHeadcountGroup[] => {
+    const status = resolveOfficialStatus({...cell, isElsewhere: Number(marker)})
+    return status === cell.status
+      ? [cell]
+      : [
           {...cell, officials: -cell.officials},
-          {...cell, status: servingElsewhereStatus},
+          {...cell, status},
         ]
-      : [cell],
-  )
+  })
   const byUnit = new Map<string, OfficialHeadcountGroup[]>()
   let total = 0
   for (const cell of cells) {

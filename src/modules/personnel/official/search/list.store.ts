@@ -13,7 +13,12 @@ import {
 } from '#core'
 import {englishTitles} from '#thai'
 import {type AsOfAndKnownDates, thaiEndOfDayTimestamp} from '../../entry/entry.ts'
-import {inServiceStatusFilterValue, leftServiceStatus, servingElsewhereStatus} from '../official-status.ts'
+import {
+  inServiceStatusFilterValue,
+  leftServiceStatus,
+  notAppointedStatus,
+  servingElsewhereStatus,
+} from '../official-status.ts'
 import {batchSearchBuckets} from './bucket.ts'
 
 export type OfficialListCursor = {sortKey: string; id: string}
@@ -85,7 +90,7 @@ const emptyFragment = {text: '', values: []}
 
 /** The SQL equivalent of `resolveOfficialStatus`. */
 const statusSql = (table: string, isElsewhere: string) =>
-  `(case when ${table}.status = '${leftServiceStatus}' and ${isElsewhere} = 1 then '${servingElsewhereStatus}' else ${table}.status end)`
+  `(case when ${table}.status = '${leftServiceStatus}' then case ${isElsewhere} when 1 then '${servingElsewhereStatus}' when 0 then '${notAppointedStatus}' else ${table}.status end else ${table}.status end)`
 
 /**
  * An SQL expression for the separator between title and first name: a space after an English title, and otherwise
@@ -219,7 +224,7 @@ export const matchesCurrentOfficialText = (text: string) =>
 
 const conditionsOf = (question: OfficialListQuery, only: OfficialFilterColumn[], view: Conditions): string[] => {
   const {text, nowOnly, from, back} = question
-  const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftServiceStatus}', '${servingElsewhereStatus}')`
+  const isNotGone = `coalesce(${view.kinds.status}, '') not in ('${leftServiceStatus}', '${servingElsewhereStatus}', '${notAppointedStatus}')`
   const beyond = back ? '<' : '>'
   return [
     ...(view.where.text === '' ? [] : [view.where.text]),
@@ -254,9 +259,9 @@ export type PastOfficialListRow = Omit<OfficialListRow, 'unitId' | 'status'> & {
 /**
  * The options for listing staff with the posting and status that they had on a past date. `units` and `own` say which
  * officials the user may see today. `within` keeps only those who were in these units on the past date; null means any
- * unit.
+ * unit. `without` holds the ids of officials to leave out.
  */
-export type PastOfficialListQuery = OfficialListQuery & {within: readonly string[] | null}
+export type PastOfficialListQuery = OfficialListQuery & {within: readonly string[] | null; without?: readonly string[]}
 
 const pastColumns = {
   ...officialListColumns,
@@ -270,16 +275,17 @@ const pastColumns = {
 
 export async function listPastOfficials(
   db: Reader,
-  {within, ...question}: PastOfficialListQuery,
+  {within, without, ...question}: PastOfficialListQuery,
   moment: AsOfAndKnownDates,
 ): Promise<PastOfficialListRow[]> {
   if (within?.length === 0) return []
-  return listOfficialsWithChosenColumns(db, question, buildPastOfficialsView(moment, within))
+  return listOfficialsWithChosenColumns(db, question, buildPastOfficialsView(moment, within, without))
 }
 
 export function buildPastOfficialsView(
   {asOf, knownOn}: AsOfAndKnownDates,
   within: readonly string[] | null,
+  without: readonly string[] = [],
 ): View<PastOfficialListRow> {
   const end = knownOn === null ? null : thaiEndOfDayTimestamp(knownOn)
   const known =
@@ -303,8 +309,11 @@ export function buildPastOfficialsView(
     kinds: pastColumns,
     joins: {text: joined('posting') + joined('status'), values: [...values, ...values]},
     where: {
-      text: there + (within ? stood : ''),
-      values: [asOf, ...(end === null ? [] : [end]), ...(within ? [...within, ...within] : [])],
+      text:
+        there +
+        (within ? stood : '') +
+        (without.length > 0 ? ` and official.id not in (${placeholders(without)})` : ''),
+      values: [asOf, ...(end === null ? [] : [end]), ...(within ? [...within, ...within] : []), ...without],
       leads: within !== null,
     },
   }

@@ -10,6 +10,7 @@ export {
   overlapsServiceBreak,
   type ServiceBreak,
 } from './breaks.ts'
+export {findLevelSince, isSameLevel, type LevelPosting} from './level-since.ts'
 export {
   loadOfficialTenures,
   loadServicePeriods,

@@ -1,9 +1,11 @@
 // Validates acting and delegation orders, and creates their mandates when they are issued.
+
 import type {Reader, Tx} from '#core'
 import type {Message} from '#lib'
 import {createMandateByOrder, endMandatesByOrder, listMandatesInPeriod} from '#services/mandates'
 import type {OfficialRow} from '../../official/official-row.ts'
 import {recordOversightAlertForOfficial} from '../../official/overseer.actions.ts'
+import {findOrderRestoredBy} from '../effect/effect.replaced.store.ts'
 import {listOrderLines, officialsByIds} from '../order.store.ts'
 import {formatOrderNumber, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
@@ -26,7 +28,7 @@ export async function validateActingOrderLines(
   const unitIds = acting.flatMap(({toUnitId}) => toUnitId ?? [])
   const others = (await listMandatesInPeriod(db, unitIds, order.effectiveOn, '9999-12-31')).filter(
     // When looking for overlapping mandates, ignore any that this order has already created. Also ignore those of the
-    // order that it corrects, because they end when this order takes effect.
+    // order that it corrects, because they end when this order is issued.
     ({orderId}) => orderId === null || (orderId !== order.id && orderId !== order.correctsOrderId),
   )
   for (const line of acting) found.set(line.id, problemsOfLine(line))
@@ -72,11 +74,20 @@ async function accountsOf(db: Reader, lines: readonly OrderLineTable[]): Promise
  * Creates the mandates (rights to act or sign for someone else) that an issued personnel order grants. Each mandate has
  * its own start and end dates, regardless of when the order is applied. A second user must confirm a mandate if the
  * order was entered from paper, or was approved by the person who receives the mandate. A correcting or cancelling
- * order ends the original order's mandates.
+ * order ends the original order's mandates, a correction at once. Cancelling a correction grants them again.
  */
 export async function createOrderMandates(tx: Tx, order: OrderTable): Promise<void> {
-  if (undoesAnotherOrder(order.kind)) await endMandatesByOrder(tx, order.correctsOrderId ?? '', order.effectiveOn)
+  const endsOn = order.kind === 'correct' && order.effectiveOn > tx.today ? tx.today : order.effectiveOn
+  if (undoesAnotherOrder(order.kind)) await endMandatesByOrder(tx, order.correctsOrderId ?? '', endsOn)
   await createMandatesForOrderLines(tx, order, await listOrderLines(tx.db, order.id))
+  const restored = await findOrderRestoredBy(tx.db, order)
+  if (!restored) return
+  const effectiveOn = restored.effectiveOn > endsOn ? restored.effectiveOn : endsOn
+  const running = (await listOrderLines(tx.db, restored.id)).filter(({untilOn}) => !untilOn || untilOn >= effectiveOn)
+  await endMandatesByOrder(tx, restored.id, effectiveOn)
+  // Whether a second person must confirm the mandates depends on how the cancellation was approved.
+  const {origin, decisionId} = order
+  await createMandatesForOrderLines(tx, {...restored, effectiveOn, origin, decisionId}, running)
 }
 
 /** Builds the order number and date that a mandate stores as its legal basis. */

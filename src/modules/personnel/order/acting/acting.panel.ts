@@ -45,7 +45,8 @@ export async function buildActingAppointmentsPanel(
   const title = t(`order.standIn.${'unitId' in of ? 'ofUnit' : 'ofOfficial'}`)
   const none = now.length === 0 ? t(`order.standIn.${'unitId' in of ? 'nobody' : 'noneNow'}`) : null
   const past = before.length > 0 ? {label: t('order.standIn.before', {count: before.length}), items: before} : null
-  return [{view: 'personnel/order/_acting', model: {title, none, now, coming, before: past}, tab: 'orders'}]
+  const model = {title, none, now, coming, before: past, hasItems: items.length > 0}
+  return [{view: 'personnel/order/_acting', model, tab: 'orders'}]
 }
 
 type VisibleMandate = {row: MandateRow; readable: boolean; state: MandateState}

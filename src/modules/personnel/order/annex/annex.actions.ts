@@ -1,5 +1,6 @@
 // Adds many people to a draft from a workbook. The workbook is read and checked again each time somebody looks at it,
 // because the register may have changed meanwhile.
+
 import {type Caller, can, type Deps, type Reader, type Tx} from '#core'
 import {conflict, forbidden, type Keys, orNotFound} from '#lib'
 import {
@@ -12,7 +13,7 @@ import {
 } from '#lib/tables'
 import {addRowNote, hashQuestionKey, type ImportHandler, type ImportParameters} from '#services/imports'
 import {cleanText} from '#thai'
-import {allUnits} from '../../unit/unit.store.ts'
+import {loadImportUnits} from '../../workbook/import-units.store.ts'
 import {type ListImportColumns, maxListImportRows, type RowProblem} from '../../workbook/list-import.ts'
 import {splitNameAndNationalId} from '../../workbook/name-parts.ts'
 import {findUploaderOffice} from '../../workbook/office.ts'
@@ -23,20 +24,21 @@ import {
   splitLevelFromPositionTitle,
 } from '../../workbook/position-vocabulary.ts'
 import type {ImportUnit} from '../../workbook/unit-lookup.ts'
-import {buildUnitColumnAllowedValues, toImportUnits} from '../../workbook/unit-vocabulary.ts'
+import {buildUnitColumnAllowedValues} from '../../workbook/unit-vocabulary.ts'
 import {validateOrderLines} from '../effect/effect.ts'
 import {
   buildOrderLineRows,
   lastOrderLineNumber,
   type OrderLineContext,
   requireOrderLineAction,
+  rewriteOrderLine,
   validateOrderLineInputs,
 } from '../line/line.actions.ts'
+import {listUnrepeatableLines, mergeOrderLines} from '../line/line.copy.ts'
 import type {OrderLineInput} from '../line/line.ts'
 import {listOrderLineWarnings, type OrderLineWarning} from '../line/line.warnings.ts'
 import {lockDraftOrder} from '../order.actions.ts'
 import {insertOrderLines, listOrderLines, officialsByIds, orders, resolveOrderAction} from '../order.store.ts'
-import {undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {
   type AnnexField,
@@ -220,25 +222,20 @@ export async function validateAnnexRows(
   const inputs = read.map((each) => each.given)
   const ids = [...lines, ...inputs].map(({officialId}) => officialId)
   const officials = await officialsByIds(db, [...new Set(ids)])
-  const problems = await validateOrderLineInputs(sight, lines, inputs, officials)
+  const problems = await validateOrderLineInputs(sight, listUnrepeatableLines(order, lines), inputs, officials)
   const wanted = (await buildOrderLineRows(db, order, lastOrderLineNumber(lines), inputs, officials)).map(
     (line, at) => ({
-      line,
+      line: order.kind === 'correct' ? mergeOrderLines(inDraft.get(line.officialId), line) : line,
       row: read[at]?.row as AnnexRow,
       problems: problems[at]?.map(toAnnexCellProblem) ?? [],
     }),
   )
   const isPresent = ({line}: {line: OrderLineTable}) => hasSameContent(line, inDraft.get(line.officialId))
   const fitting = wanted.filter((each) => each.problems.length === 0).map(({line}) => line)
-  // Skip validation for an order that corrects or cancels another order. Its lines are validated on its effective date
-  // instead.
-  const found = undoesAnotherOrder(order.kind)
-    ? []
-    : await validateOrderLines(db, order, [...lines, ...fitting], officials)
+  const all = [...new Map([...lines, ...fitting].map((line) => [line.id, line])).values()]
+  const found = await validateOrderLines(db, order, all, officials)
   const problemsByLine = new Map(found.map((each) => [each.lineId, each.problems.map(orderMessageToAnnexProblem)]))
-  const warnings = new Map(
-    (await listOrderLineWarnings(db, order, [...lines, ...fitting])).map((each) => [each.id, each]),
-  )
+  const warnings = new Map((await listOrderLineWarnings(db, order, all)).map((each) => [each.id, each]))
   for (const each of wanted) {
     const {row, line} = each
     const wrong = [...each.problems, ...(problemsByLine.get(line.id) ?? [])]
@@ -278,7 +275,7 @@ export async function requireAnnexColumns(db: Reader, order: OrderTable) {
 }
 
 export async function loadAnnexTableForm(db: Reader, order: OrderTable) {
-  const units = toImportUnits(await allUnits(db), () => true)
+  const units = await loadImportUnits(db)
   return buildOrderAnnexImportFormat(await requireAnnexColumns(db, order), units)
 }
 
@@ -329,10 +326,16 @@ export async function importAnnexRows(
   const order = await lockDraftOrder(tx, orderId)
   const {accepted} = await validateAnnexRows(tx, keys, order, table)
   if (accepted.length === 0) throw conflict('annex.problem.nothing')
-  const last = lastOrderLineNumber(await listOrderLines(tx.db, orderId))
+  const lines = await listOrderLines(tx.db, orderId)
+  const inDraft = new Map(lines.map((line) => [line.id, line]))
+  for (const {line} of accepted) {
+    const existing = inDraft.get(line.id)
+    if (existing) await rewriteOrderLine(tx, order, existing, line)
+  }
+  const last = lastOrderLineNumber(lines)
   await insertOrderLines(
     tx.db,
-    accepted.map(({line}, at) => ({...line, place: last + at + 1})),
+    accepted.filter(({line}) => !inDraft.has(line.id)).map(({line}, at) => ({...line, place: last + at + 1})),
   )
   orders.tell(tx, order, 'lines-added', {after: {lines: accepted.length}})
   return accepted.length

@@ -1,8 +1,8 @@
-// Routes that correct a recorded order that is in force. They reuse the draft's forms, with an added reason.
+// Routes that correct an order that is in force. Those of a recorded order reuse the draft's forms, with a reason.
 
 import type {Deps} from '#core'
 import {conflict} from '#lib'
-import type {Ctx, Routes} from '#web'
+import {type Ctx, correctionForm, field, type Routes} from '#web'
 import {
   omitPaperFieldsIfDraftedInMukda,
   orderHeadingEditFields,
@@ -18,9 +18,11 @@ import {
 } from '../line/line.routes.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
 import {loadOrderSignerSuggestions, orderForms} from '../order-forms.ts'
+import {listChangedDateQuestions} from '../retirement-date.ts'
+import {orderSignerCorrection} from '../signer-correction.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import {correctOrderHeading, correctOrderLine} from './correction.actions.ts'
-import {isOrderCorrectable, orderCorrectionPath} from './correction.ts'
+import {isOrderCorrectable, orderCorrectionPath, orderSignerCorrectionPath} from './correction.ts'
 
 const correctionRoutePath = orderCorrectionPath(':id')
 
@@ -39,8 +41,20 @@ export function orderCorrectionRoutes(router: Routes, deps: Deps): void {
     values: toOrderHeadingFormValues,
     version: ({version}) => version,
     check: (input, {origin}) => (origin === 'own' ? [] : validateOrderNumberYear(input)),
+    questions: (order, {effectiveOn}, {state}) =>
+      listChangedDateQuestions(deps.db, state.caller.ability, order, effectiveOn),
     run: (tx, order, input, {version}) =>
       correctOrderHeading(tx, deps, order.id, {...toOrderHeading(order, input), reason: input.reason, version}),
+    flash: 'order.said.headingChanged',
+  })
+  form('signerCorrection', {
+    path: orderSignerCorrectionPath(':id'),
+    ...correctionForm(deps, orderSignerCorrection),
+    fields: {
+      signedByName: field.text(200, {label: 'order.signedByName'}),
+      signedByPost: field.text(200, {label: 'order.signedByPost'}),
+      reason: orderCorrectionReason,
+    },
     flash: 'order.said.headingChanged',
   })
   registerOrderLineForms(router, deps, {

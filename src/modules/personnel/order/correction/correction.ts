@@ -1,11 +1,17 @@
 // Handles typing mistakes made when a paper order was entered into Mukda, which are fixed by editing the stored order.
 // A mistake in the paper order itself needs a new, correcting order instead.
-import {orderPath} from '../order.ts'
+import {isDisciplinaryOrderKind, orderPath} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
 
 export const orderCorrectionPath = (orderId: string): string => `${orderPath(orderId)}/correction`
 
 export const isOrderCorrectable = ({origin, state}: OrderTable): boolean =>
   origin === 'recorded' && (state === 'in-force' || state === 'applied')
+
+export const orderSignerCorrectionPath = (orderId: string): string => `${orderPath(orderId)}/signer/correction`
+
+/** Whether Mukda numbered the order. The signer of a disciplinary order is corrected in its case. */
+export const isOrderSignerCorrectable = ({origin, kind, state}: OrderTable): boolean =>
+  origin === 'own' && !isDisciplinaryOrderKind(kind) && (state === 'in-force' || state === 'applied')
 
 export type OrderCorrectionReason = {version: number; reason: string}

@@ -24,6 +24,16 @@ import type {DisciplinaryOrderInput} from './discipline.ts'
 
 const kind = 'penalty'
 
+const toSignerColumns = ([signer = '', ...post]: readonly string[]) => ({
+  signedByName: signer.replace(/^\(|\)$/g, ''),
+  signedByPost: post.join(' ').slice(0, 200),
+})
+
+/** Follows a signer who was corrected in the docket. The calling code must have checked the permission. */
+export async function correctDisciplinaryOrderSigner(tx: Tx, id: string, signature: readonly string[]): Promise<void> {
+  await orders.change(tx, await orders.locked(tx, id, null), toSignerColumns(signature), 'signer-corrected')
+}
+
 /** A signed disciplinary order. It contains everything that the personnel register may know about the case. */
 type SignedDisciplinaryOrder = DisciplinaryOrderInput & {
   provinceId: string
@@ -56,7 +66,6 @@ export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'
   if (plan.problems[0]) throw new Refusal('conflict', plan.problems[0].message)
   const id = line.orderId
   const {effectiveOn} = plan
-  const [signer = '', ...post] = input.signature
   const holder = {subject: 'Order', subjectId: id, label: subject, on: orderedOn}
   const typed = input.paperNumber && parseDocumentNumber(input.paperNumber)
   const taken = typed
@@ -65,7 +74,7 @@ export async function recordDisciplinaryOrder(tx: Tx, deps: Pick<Deps, 'modules'
   const issuer = (await loadUnitLetterheads(tx.db, [provinceId])).get(provinceId) ?? ''
   const head = {kind: input.kind, origin: 'own', orderedBy: 'governor', state: 'applied', secret: 1, issued: 1} as const
   const paper = {issuer, subject, cites, orderedOn, effectiveOn, number: String(taken.number), numberYear: taken.year}
-  const signed = {signedByName: signer.replace(/^\(|\)$/g, ''), signedByPost: post.join(' ').slice(0, 200)}
+  const signed = toSignerColumns(input.signature)
   const more = {unitId: provinceId, correctsOrderId: cancels, appliedAt: tx.now, recordedBy: tx.actor.accountId}
   const {payload} = await orders.insert(tx, {...head, ...paper, ...signed, ...more}, id)
   const order = await orders.locked(tx, id, null)

@@ -5,9 +5,11 @@ import {conflict, forbidden, invalidField} from '#lib'
 import {withdrawReturnedRequest} from '#services/approvals'
 import {recordExternalDocumentNumber, releaseExternalDocumentNumber} from '#services/registers'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
+import {copyOrderLine} from '../line/line.copy.ts'
 import {toStoredYesNo} from '../line/line.ts'
+import {withdrawNewcomers, withdrawOrderLine} from '../newcomer/newcomer.withdrawal.actions.ts'
 import {isOrderAboutActor, lockDraftOrder} from '../order.actions.ts'
-import {orders} from '../order.store.ts'
+import {insertOrderLines, listOrderLines, orders} from '../order.store.ts'
 import {isDisciplinaryOrderKind, type OrderKind, undoesAnotherOrder} from '../order.ts'
 import {encryptOrderScans} from '../secret-scans.ts'
 import {assertValidOrderSigner} from '../signer.actions.ts'
@@ -47,22 +49,45 @@ export async function draftOrderFromExternalOriginal(
 
 type OrderSource = Pick<OrderTable, 'origin' | 'issuer' | 'orderedBy'>
 
-async function createDraft(tx: Tx, unitId: string, from: OrderSource, input: Head): Promise<string> {
-  await assertCorrectable(tx, input)
-  return orders.add(
+async function createDraft(tx: Tx, unitId: string, from: OrderSource, {copyOriginal, ...input}: Head): Promise<string> {
+  const replaced = await requireReplacedOrder(tx, input)
+  const copied = copyOriginal ? replaced : null
+  const columns = toOrderHeadingColumns(input.kind, input)
+  const id = await orders.add(
     tx,
     'draft',
     {
       ...input,
       ...from,
       unitId,
-      ...toOrderHeadingColumns(input.kind, input),
+      ...columns,
+      ...(copied && inheritHeading(copied, {...input, ...columns})),
       issued: 0,
       state: 'draft',
       recordedBy: tx.actor.accountId,
     },
     'drafted',
   )
+  if (copied) await copyReplacedLines(tx, id, copied)
+  return id
+}
+
+type InheritedHeading = Pick<OrderTable, 'cites' | 'delegationCited' | 'secret'>
+
+/** A correction cites the original's authority unless it gives its own, and is secret if the original is. */
+const inheritHeading = (original: OrderTable, own: InheritedHeading): InheritedHeading => ({
+  cites: own.cites ?? original.cites,
+  delegationCited: own.delegationCited ?? (own.cites === null ? original.delegationCited : null),
+  secret: Math.max(own.secret, original.secret),
+})
+
+/** Gives a draft correction the entries of the order that it replaces, in place of any that it had. */
+async function copyReplacedLines(tx: Tx, id: string, original: OrderTable): Promise<void> {
+  const order = await lockDraftOrder(tx, id)
+  for (const line of (await listOrderLines(tx.db, id)).toReversed()) await withdrawOrderLine(tx, order, line)
+  const copies = (await listOrderLines(tx.db, original.id)).map((line) => copyOrderLine(line, id))
+  await insertOrderLines(tx.db, copies)
+  orders.tell(tx, order, 'lines-added', {after: {lines: copies.length}})
 }
 
 /**
@@ -78,18 +103,25 @@ export const toOrderHeadingColumns = (
   correctsOrderId: undoesAnotherOrder(kind) ? correctsOrderId : null,
 })
 
-async function assertCorrectable(
+/**
+ * Checks that the chosen order can be corrected or cancelled.
+ * @returns that order, if the new order is a correction
+ */
+async function requireReplacedOrder(
   tx: Tx,
   {kind, correctsOrderId}: Pick<OrderTable, 'kind' | 'correctsOrderId'>,
-): Promise<void> {
-  if (!undoesAnotherOrder(kind)) return
+): Promise<OrderTable | null> {
+  if (!undoesAnotherOrder(kind)) return null
   const original = await orders.one(tx.db, tx.ability, correctsOrderId ?? '')
-  if (!original || undoesAnotherOrder(original.kind)) throw invalidField('correctsOrderId', 'form.choiceUnknown')
+  if (!original || original.kind === 'cancel') throw invalidField('correctsOrderId', 'form.choiceUnknown')
+  if (kind === 'correct' && original.kind === 'correct')
+    throw invalidField('correctsOrderId', 'order.problem.ofCorrection')
   if (isDisciplinaryOrderKind(original.kind)) throw invalidField('correctsOrderId', 'order.problem.ofDiscipline')
   if (kind === 'correct' && original.salaryRoundId !== null)
     throw invalidField('correctsOrderId', 'order.problem.ofSalaryRound')
   if (original.state !== 'in-force' && original.state !== 'applied')
     throw invalidField('correctsOrderId', 'order.problem.notIssued')
+  return kind === 'correct' ? original : null
 }
 
 /**
@@ -114,17 +146,20 @@ const numberHolder = ({id, subject, orderedOn}: OrderTable, today: string) => ({
  * @throws Refusal as `lockUnchangedDraft`; `invalid` if the order to correct does not exist or the number is taken
  */
 export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: OrderHeading): Promise<void> {
-  const {version, ...heading} = input
+  const {version, copyOriginal, ...heading} = input
   const {correctsOrderId} = heading
   const order = await lockUnchangedDraft(tx, id, version)
-  await assertCorrectable(tx, {kind: order.kind, correctsOrderId})
+  const replaced = await requireReplacedOrder(tx, {kind: order.kind, correctsOrderId})
   if (heading.effectiveOn !== order.effectiveOn) assertNotSalaryRoundOrder(order)
   const turnsToAnother = undoesAnotherOrder(order.kind) && correctsOrderId !== order.correctsOrderId
   if (turnsToAnother && (await isOrderAboutActor(tx.db, tx.actor, order))) throw forbidden('order.problem.oneself')
   if (heading.orderedOn && heading.orderedOn > tx.today) throw invalidField('orderedOn', 'order.problem.notYet')
+  const copied = turnsToAnother && copyOriginal ? replaced : null
+  const columns = toOrderHeadingColumns(order.kind, heading)
   const changes = {
     ...heading,
-    ...toOrderHeadingColumns(order.kind, heading),
+    ...columns,
+    ...(copied && inheritHeading(copied, {...heading, ...columns})),
     ...(order.salaryRoundId !== null && {correctsOrderId: order.correctsOrderId}),
     // A draft can correct or cancel an earlier order. A user who points it at a different order becomes the draft's
     // author. If that order is about the user personally, a colleague must then take over the draft.
@@ -132,8 +167,9 @@ export async function changeOrderHeading(tx: Tx, deps: Deps, id: string, input: 
   }
   if (order.origin === 'recorded') await updateRecordedOrderNumber(tx, deps, order, {...order, ...changes})
   await orders.change(tx, order, changes, 'heading-changed')
+  if (copied) await copyReplacedLines(tx, id, copied)
   await assertValidOrderSigner(tx, deps, id)
-  if (heading.secret) await encryptOrderScans(tx, deps.keys, order)
+  if (changes.secret) await encryptOrderScans(tx, deps.keys, order)
 }
 
 /**
@@ -153,7 +189,8 @@ export async function updateRecordedOrderNumber(
 }
 
 /**
- * Discards a draft order and releases its number. The draft remains readable, with the reason.
+ * Discards a draft order and releases its number. The draft remains readable, with the reason, but without the
+ * newcomers whose files existed only for it.
  * @throws Refusal as `lockUnchangedDraft`; `forbidden` if the order is about the user
  */
 export async function discardOrder(
@@ -165,6 +202,7 @@ export async function discardOrder(
   if (await isOrderAboutActor(tx.db, tx.actor, order)) throw forbidden('order.problem.ownDiscarded')
   if (order.origin === 'recorded') await releaseExternalDocumentNumber(tx, 'Order', id)
   await withdrawReturnedRequest(tx, 'Order', id)
+  await withdrawNewcomers(tx, order)
   await orders.change(tx, order, {state: 'discarded'}, 'discarded', {reason})
 }
 

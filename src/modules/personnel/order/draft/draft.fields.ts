@@ -1,4 +1,5 @@
 // Form fields for an order's heading, and for the details of an order recorded from another office's paper.
+import {z} from 'zod'
 import {documentYearRange, parseDocumentNumber} from '#services/registers'
 import {field, type Input} from '#web'
 import {buildFieldError, requiredText} from '#web/fields'
@@ -25,6 +26,9 @@ export const orderHeadingFields = {
   secret: field.checkbox({label: 'order.secret', optional: true}),
 }
 
+/** The pages send `yes`, so that a correction starts as a copy of the original. Without it, a correction starts empty. */
+export const copyOriginalField = field.hidden(z.unknown().transform((value) => value === 'yes' || value === true))
+
 export const recordedOrderFields = {
   issuer: field.text(200, {label: 'order.issuer', help: 'order.issuerHelp'}),
   orderedBy: orderFactFields.orderedBy,
@@ -44,10 +48,11 @@ type Head = Input<typeof orderHeadingFields>
 type Paper = Input<typeof recordedOrderFields>
 
 export type NewOrder = Omit<Head, 'delegationCited' | 'preamble'> & {
+  copyOriginal?: boolean
   preamble?: string | null
   kind: OrderKind
   delegationCited?: boolean | null
-}
+} & Partial<Pick<OrderTable, 'resolutionId' | 'resolutionCited'>>
 
 /** An order of another office, as written on its paper. */
 export type RecordedOrder = NewOrder & ReturnType<typeof toRecordedOrderColumns>

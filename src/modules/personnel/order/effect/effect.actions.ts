@@ -4,7 +4,8 @@
 import {insertMany, type Tx, transact} from '#core'
 import {Refusal} from '#lib'
 import type {JobRunner} from '#services/jobs'
-import {endMandatesOfOfficials} from '#services/mandates'
+import {endMandatesByOrder, endMandatesOfOfficials} from '#services/mandates'
+import {applyDueOfficialChanges} from '../../official/forthcoming/index.ts'
 import {buildOfficialEvent} from '../../official/official.actions.ts'
 import {lockOfficials} from '../../official/official-batch.store.ts'
 import {diffOfficialFields} from '../../official/official-correction.ts'
@@ -19,6 +20,7 @@ import {resolveOfficialStatus, servingElsewhereStatus, toStoredOfficialStatus} f
 import {updateOfficialRows} from '../../official/official-write.store.ts'
 import {archiveProbationAndAbsence} from '../../official/rule-subject/rule-subject.past.store.ts'
 import type {OfficialHistoryRow} from '../../tables.ts'
+import {reassignSupersededRowIds} from '../correction/correction.store.ts'
 import {linkOrderLinesToPositions} from '../line/line.posts.store.ts'
 import {
   listOrderLines,
@@ -40,24 +42,70 @@ import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {recordDepartmentTransfers} from '../transfer/transfer.actions.ts'
 import {planDepartmentTransfers} from '../transfer/transfer.store.ts'
 import type {DepartmentTransfer} from '../transfer/transfer.ts'
+import {prepareAppointments} from './appointment.actions.ts'
+import {endContracts} from './contract-end.actions.ts'
+import {findOrderRestoredBy, listCorrectionsWithStandingOriginal} from './effect.replaced.store.ts'
 import {getOfficialValuesAfterOrderLine, validateOrderLines} from './effect.ts'
 import {undoOrder} from './effect.undo.actions.ts'
 import {applyPostingToOfficialRow, findBackdatedPromotions, propagateBackdatedChanges} from './late-rows.ts'
 
 /** Applies each order separately, so that one with problems does not hold up the others. */
 export const applyOrders: JobRunner = async (deps, {caller, signal}) => {
-  let applied = 0
-  for (const {id} of await listOrdersDueToApply(deps.db, deps.clock.today())) {
-    if (signal.aborted) return null
+  async function attempt(id: string, step: (tx: Tx, id: string) => Promise<void>): Promise<boolean> {
     try {
-      await transact(deps, caller, (tx) => applyOrder(tx, id))
-      applied += 1
+      await transact(deps, caller, (tx) => step(tx, id))
+      return true
     } catch (error) {
       if (!(error instanceof OrderBlockedError)) throw error
       await transact(deps, caller, (tx) => recordBlockingProblems(tx, id, error.lines))
+      return false
     }
   }
+  for (const {id} of await listCorrectionsWithStandingOriginal(deps.db)) {
+    if (signal.aborted) return null
+    await attempt(id, stopReplacedOrder)
+  }
+  let applied = 0
+  for (const {id} of await listOrdersDueToApply(deps.db, deps.clock.today())) {
+    if (signal.aborted) return null
+    if (await attempt(id, applyOrder)) applied += 1
+  }
   return {applied}
+}
+
+/**
+ * Undoes the order that an issued correction replaces, without waiting for the correction's effective date.
+ * @throws OrderBlockedError if the original is already in the files and the correction could not take its place
+ */
+async function stopReplacedOrder(tx: Tx, id: string): Promise<void> {
+  const order = await orders.locked(tx, id, null)
+  const original = await orderById(tx.db, order.correctsOrderId ?? '')
+  if (order.state !== 'in-force' || !original) return
+  if (original.state === 'applied') {
+    // A correction that is due swaps the effects in one transaction, so that the files never show neither order.
+    if (order.effectiveOn <= tx.today) return
+    const problems = await validateOrderLines(tx.db, order, await listOrderLines(tx.db, id))
+    if (problems.length > 0) throw new OrderBlockedError(problems)
+  }
+  const blockers = await undoOrder(tx, original, order)
+  if (blockers.length > 0) throw new OrderBlockedError(blockers)
+  await endMandatesByOrder(tx, original.id, tx.today)
+  if (order.heldUp !== null && original.state !== 'cancelled') await orders.update(tx, order, {heldUp: null})
+}
+
+/** Puts an order in force again after its correction was cancelled, and applies it if it is due. */
+async function restoreOrder(tx: Tx, id: string): Promise<void> {
+  const order = await orders.locked(tx, id, null)
+  if (order.state !== 'cancelled') return
+  await reassignSupersededRowIds(tx.db, await listOrderLines(tx.db, id))
+  await setOrderLinesAppliedAt(tx.db, id, null)
+  await orders.change(tx, order, {state: 'in-force', appliedAt: null, heldUp: null}, 'restored')
+  try {
+    await applyOrder(tx, id)
+  } catch (error) {
+    if (!(error instanceof OrderBlockedError)) throw error
+    await recordBlockingProblems(tx, id, error.lines)
+  }
 }
 
 /**
@@ -68,6 +116,7 @@ export async function applyOrder(tx: Tx, id: string): Promise<void> {
   const order = await orders.locked(tx, id, null)
   if (order.state !== 'in-force' || order.effectiveOn > tx.today) return
   const original = undoesAnotherOrder(order.kind) ? await orderById(tx.db, order.correctsOrderId ?? '') : undefined
+  const restored = await findOrderRestoredBy(tx.db, order)
   const blockers = original ? await undoOrder(tx, original, order) : []
   if (blockers.length > 0) throw new OrderBlockedError(blockers)
   const named = await listOrderLines(tx.db, order.id)
@@ -79,9 +128,12 @@ export async function applyOrder(tx: Tx, id: string): Promise<void> {
   if (problems.length > 0) throw new OrderBlockedError(problems)
   for (const {row, next} of await applyOrderLines(tx, order, named, officials))
     tx.record(buildOrderAppliedEvent(order, row, next))
+  // A secondment that is entered late may already be over.
+  for (const line of named) if (secondmentReturnDate(line) !== null) await applyDueOfficialChanges(tx, line.officialId)
   await setOrderLinesAppliedAt(tx.db, order.id, tx.now)
   const after = {effectiveOn: order.effectiveOn, lines: named.length}
   await orders.change(tx, order, {state: 'applied', appliedAt: tx.now, heldUp: null}, 'applied', {after})
+  if (restored) await restoreOrder(tx, restored.id)
 }
 
 /**
@@ -99,6 +151,7 @@ export async function applyOrderLines(
   const leaving = lines.filter(({action}) => isDepartureAction(action)).map(({officialId}) => officialId)
   await endMandatesOfOfficials(tx, leaving, order.effectiveOn)
   if (lines.some(({action}) => action === 'renew')) await renewContracts(tx, order, lines, officials)
+  await endContracts(tx, order, lines, officials)
   return changes
 }
 
@@ -135,11 +188,12 @@ async function writeLineEffects(
     order,
     lines.filter(({id}) => !promotions.has(id)),
   )
+  const appointments = await prepareAppointments(tx, order, lines, locked)
   const onItsDay = lines.flatMap((line) => {
     const row = locked.get(line.officialId)
     if (!row) return []
     const then = applyPostingToOfficialRow(row, promotions.get(line.id)?.eve)
-    return {line, row, next: rowAfter(tx, order, line, then, transfers.get(line.id))}
+    return {line, row, next: {...rowAfter(tx, order, line, then, transfers.get(line.id)), ...appointments.get(line.id)}}
   })
   for (const kind of Object.keys(officialHistoryTables) as OfficialHistoryKind[]) {
     const ofKind = onItsDay.filter(({line}) => listHistoriesChangedByOrderLine(line).includes(kind))

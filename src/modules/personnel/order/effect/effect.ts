@@ -2,11 +2,11 @@
 // submitted, issued and applied.
 
 import type {Reader} from '#core'
-import type {Message} from '#lib'
+import {type Message, pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {civilServant} from '../../official/official.ts'
 import type {OfficialRow, OfficialValues} from '../../official/official-row.ts'
-import {leftServiceStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
+import {isNotAppointed, leftServiceStatus, toStoredOfficialStatus} from '../../official/official-status.ts'
 import {isLevelOfPositionType} from '../../position/position-level.ts'
 import {validateActingOrderLines} from '../acting/acting.actions.ts'
 import {isSalaryAmendment} from '../increase/increase.ts'
@@ -21,16 +21,17 @@ import {
   orderById,
 } from '../order.store.ts'
 import {
+  actionsNeedingPlace,
   appointmentOrderActions,
   grantsMandate,
   listHistoriesChangedByOrderLine,
-  type OrderAction,
   type OrderLineProblems,
   undoesAnotherOrder,
 } from '../order.ts'
 import {validateRenewalLines} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {listMissingTransferDetails} from '../transfer/transfer.store.ts'
+import {listReplacedLines, loadFilesWithoutLines} from './effect.replaced.store.ts'
 import {findOrderLinesWithLaterChanges} from './effect.undo.actions.ts'
 import {findBackdatedPromotions} from './late-rows.ts'
 
@@ -60,23 +61,19 @@ type LineValidator = {
     order: OrderTable,
     lines: readonly OrderLineTable[],
     people: ReadonlyMap<string, OfficialRow>,
+    replaced: readonly OrderLineTable[],
   ): Promise<Map<string, Message[]>>
 }
 
-const actingValidator: LineValidator = {
-  concerns: ({action}) => grantsMandate(action),
-  problems: validateActingOrderLines,
-}
-
 const lineValidators: readonly LineValidator[] = [
-  actingValidator,
+  {concerns: ({action}) => grantsMandate(action), problems: validateActingOrderLines},
   {concerns: ({toPositionNumber}) => toPositionNumber !== null, problems: validateOrderLinePositions},
   {concerns: ({action}) => action === 'renew', problems: validateRenewalLines},
 ]
 
 /**
  * Validates order entries, which need not be stored yet. Returns no problems if they can be applied today. Pass
- * `officials` if they are already loaded.
+ * `officials` if they are already loaded. A correction is validated as if the order that it replaces were undone.
  */
 export async function validateOrderLines(
   db: Reader,
@@ -90,6 +87,8 @@ export async function validateOrderLines(
   if (isOfRound && (order.state !== 'draft' || isSalaryAmendment(order))) return []
   const ids = lines.map(({officialId}) => officialId)
   const on = order.effectiveOn
+  const replaced = await listReplacedLines(db, order)
+  const replacedIds = new Set(pluckIds(replaced))
   const paid = await loadSalariesFromDate(db, lines, on)
   // Two salary changes for one official on the same date conflict, unless one comes from an appointment and the other
   // from a salary round.
@@ -100,6 +99,7 @@ export async function validateOrderLines(
         (row) =>
           row.validFrom === on &&
           !row.lineId &&
+          !replacedIds.has(row.id) &&
           !(isOfRound ? row.isAppointment : row.isOfRound && appointmentOrderActions.includes(action)),
       )
       ? [{key: 'order.problem.later.salary', values: {day: on}}]
@@ -109,14 +109,15 @@ export async function validateOrderLines(
   const people = officials ?? (await officialsByIds(db, ids))
   const latest = await loadLatestHistoryStartDates(db, ids, ['posting', 'status'])
   const promotions = await findBackdatedPromotions(db, lines, on)
+  const undone = await loadFilesWithoutLines(db, replaced, people, on)
   const officialStateFor = ({id, officialId}: OrderLineTable) => ({
-    row: people.get(officialId),
-    latest: {...latest.get(officialId), ...(promotions.has(id) && {posting: null})},
+    row: undone.get(officialId)?.row ?? people.get(officialId),
+    latest: {...(undone.get(officialId)?.latest ?? latest.get(officialId)), ...(promotions.has(id) && {posting: null})},
     on,
   })
   found.unshift(new Map(lines.map((line) => [line.id, validateLine(line, officialStateFor(line))])))
   for (const {concerns, problems} of lineValidators)
-    if (lines.some(concerns)) found.push(await problems(db, order, lines, people))
+    if (lines.some(concerns)) found.push(await problems(db, order, lines, people, replaced))
   return byLine(lines, found)
 }
 
@@ -131,9 +132,7 @@ const byLine = (
 
 /**
  * Lists the problems that prevent a personnel order from being issued. An order that corrects or cancels another is
- * only partly checked, because it would conflict with the original, which stays in force until the effective date. For
- * such an order, this checks whether later changes depend on the original. It also validates any acting or delegated
- * authority that the order grants.
+ * also checked for later changes that depend on the original.
  */
 export async function validateOrderBeforeIssue(
   db: Reader,
@@ -152,12 +151,7 @@ async function obstaclesOf(db: Reader, order: OrderTable, lines: OrderLineTable[
   const original = await orderById(db, order.correctsOrderId ?? '')
   const resting =
     original?.state === 'applied' ? await findOrderLinesWithLaterChanges(db, await listOrderLines(db, original.id)) : []
-  if (!lines.some(actingValidator.concerns)) return resting
-  const people = await officialsByIds(
-    db,
-    lines.map(({officialId}) => officialId),
-  )
-  return [...resting, ...byLine(lines, [await actingValidator.problems(db, order, lines, people)])]
+  return resting.length > 0 || order.kind === 'cancel' ? resting : validateOrderLines(db, order, lines)
 }
 
 type OfficialState = {row: OfficialRow | undefined; latest: LatestOfficialHistoryStartDates; on: Day}
@@ -170,7 +164,10 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
   const problems: Message[] = []
   const add = (key: string, values?: Message['values']) =>
     problems.push(values ? {key: `order.problem.${key}`, values} : {key: `order.problem.${key}`})
-  if (on < row.enteredOn) add('beforeEntry', {day: row.enteredOn})
+  if (isNotAppointed(row) && line.action !== 'instate') return [{key: 'newcomer.problem.notAppointed'}]
+  // The file of a newcomer has no history yet. Its dates are provisional, and the appointment replaces them.
+  const startsService = isNotAppointed(row) && !latest.status
+  if (on < row.enteredOn && !startsService) add('beforeEntry', {day: row.enteredOn})
   // Pay orders are issued weeks after their effective date, and the pay is also owed to officials who have left since.
   const leftLater = isPay(line) && (latest.status ?? '') > on
   const movesIn = line.action === 'move-in'
@@ -192,7 +189,8 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
   if (line.untilOn !== null && line.untilOn < on) add('endsBeforeItBegins', {day: on})
   if (line.action === 'second' && line.untilOn === null) add('untilMissing')
   if (line.action === 'salary' && line.toSalary === null) add('salaryMissing')
-  if (movingActions.has(line.action) && line.toUnitId === null && line.toPositionTitle === null) add('placeMissing')
+  if (actionsNeedingPlace.includes(line.action) && line.toUnitId === null && line.toPositionTitle === null)
+    add('placeMissing')
   if (line.action === 'promote' && line.toPositionLevel === null) add('levelMissing')
   problems.push(...validateOrderLinePositionLevel(line, row))
   for (const kind of listHistoriesChangedByOrderLine(line)) {
@@ -200,7 +198,7 @@ function validateLine(line: OrderLineTable, {row, latest, on}: OfficialState): M
     // An order must normally be dated after the latest change in the personnel file. Allow the same date for an
     // official who transfers in, because HR may have created their file from this very order.
     if (movesIn && !latest.status && last === on) continue
-    if (last !== null && last >= on) add(`later.${kind}`, {day: last})
+    if (last !== null && last >= on && !startsService) add(`later.${kind}`, {day: last})
   }
   return problems
 }
@@ -219,5 +217,3 @@ export function validateOrderLinePositionLevel(line: OrderLineTable, row: Offici
   if (!type || !level || isLevelOfPositionType(level, type)) return []
   return [{key: 'order.problem.levelOfOtherType', values: {level, type}}]
 }
-
-const movingActions = new Set<OrderAction>(['instate', 'relocate', 'transfer', 'move-in', 'second'])

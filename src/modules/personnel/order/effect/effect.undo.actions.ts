@@ -22,6 +22,9 @@ import {formatOrderNumber, listHistoriesChangedByOrderLine, type OrderLineProble
 import {findSupersededRenewals, undoRenewals} from '../renewal/renewal.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {undoDepartmentTransfers} from '../transfer/transfer.actions.ts'
+import {restoreProvisionalRows} from './appointment.actions.ts'
+import {undoContractEnds} from './contract-end.actions.ts'
+import {columnsFromHistory} from './effect.replaced.store.ts'
 
 const kinds = Object.keys(officialHistoryTables) as OfficialHistoryKind[]
 
@@ -31,6 +34,7 @@ const kinds = Object.keys(officialHistoryTables) as OfficialHistoryKind[]
  */
 export async function undoOrder(tx: Tx, {id}: OrderTable, by: OrderTable): Promise<OrderLineProblems[]> {
   const order = await orders.locked(tx, id, null)
+  if (order.state === 'cancelled') return []
   const lines = await listOrderLines(tx.db, id)
   if (order.state === 'applied') {
     const problems = await findOrderLinesWithLaterChanges(tx.db, lines)
@@ -53,6 +57,7 @@ export async function revertOrderLines(tx: Tx, lines: readonly OrderLineTable[],
   const locked = await lockOfficials(tx.db, ids)
   await markOrderLinesForReentry(tx.db, pluckIds(lines))
   await undoRenewals(tx, lines, reason, locked)
+  await undoContractEnds(tx, lines, locked)
   await undoDepartmentTransfers(tx, lines, reason, locked)
   const passed = lines.filter(({action}) => action === 'probation-passed').map(({id}) => id)
   await supersedeProbationAndAbsence(tx.db, passed, tx.now)
@@ -69,22 +74,12 @@ export async function revertOrderLines(tx: Tx, lines: readonly OrderLineTable[],
     return row ? [{row, next: rowBefore(tx, line, row, holding)}] : []
   })
   await updateOfficialRows(tx.db, changes)
+  await restoreProvisionalRows(
+    tx,
+    changes.map(({next}) => next),
+  )
   return changes
 }
-
-const restoredColumns = {
-  posting: [
-    'positionId',
-    'positionNumber',
-    'positionTitle',
-    'positionType',
-    'positionLevel',
-    'positionSince',
-    'unitId',
-  ],
-  salary: ['salary'],
-  status: ['status', 'isElsewhere'],
-} as const satisfies Record<OfficialHistoryKind, readonly (keyof OfficialRow)[]>
 
 function rowBefore(
   tx: Tx,
@@ -94,7 +89,7 @@ function rowBefore(
 ): OfficialRow {
   const values = listHistoriesChangedByOrderLine(line).flatMap((kind) => {
     const holds = holding.get(kind)?.get(row.id)
-    return holds ? restoredColumns[kind].map((field) => [field, holds[field] ?? null]) : []
+    return holds ? columnsFromHistory[kind].map((field) => [field, holds[field] ?? null]) : []
   })
   const before = line.heldBefore === null ? {} : readJson(line.heldBefore)
   const next: OfficialRow = {...row, ...Object.fromEntries(values), ...before}

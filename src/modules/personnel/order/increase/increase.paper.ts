@@ -108,8 +108,11 @@ export function buildIncreaseOrderContent(
   const increases = people.map(rowOf)
   const agencies = new Set(increases.map(({agency}) => agency))
   const sums = [calculated, raised, specialPay, raised + specialPay, salaries + raised].map(money)
-  return {
-    text: `${isSpecial ? special : all(formatIncreaseHeadcount(people, terms?.pay))} ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`,
+  const period = terms?.period
+    ? ` สำหรับรอบการประเมินตั้งแต่วันที่ ${formatDay(terms.period.from, 'th', 'long')} ถึงวันที่ ${formatDay(terms.period.to, 'th', 'long')}`
+    : ''
+  const content = {
+    text: `${isSpecial ? special : all(formatIncreaseHeadcount(people, terms?.pay))}${period} ดังบัญชีรายละเอียดแนบท้ายคำสั่งนี้`,
     increases,
     onlyAgency: agencies.size === 1 ? increases[0]?.agency : null,
     totals: {people: `รวม ${people.length} ราย`, figures: [all(money(salaries)), '', '', '', '', ...sums.map(all)]},
@@ -127,4 +130,12 @@ export function buildIncreaseOrderContent(
         }
       : null,
   }
+  const {totals, footnotes, arrears} = content
+  const facts = [
+    ...[...increases, totals].flatMap(({figures}) => figures.map((figure) => `${figure} บาท`)),
+    ...increases.map(({remark}) => remark),
+    ...footnotes,
+    ...(arrears ? [arrears.until, ...arrears.rows.flatMap(({months, before, total}) => [months, before, total])] : []),
+  ]
+  return {...content, facts}
 }

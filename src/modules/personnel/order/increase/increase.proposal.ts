@@ -9,7 +9,7 @@ import {
   headingBlock,
   numericCell,
 } from '#services/approvals'
-import {buildBodyFromStandardWording} from '#services/documents'
+import {blockToPlainLines, buildBodyFromStandardWording} from '#services/documents'
 import {formatBaht, formatDay} from '#thai'
 import {loadOfficialNames} from '../../official/official-records.store.ts'
 import {listOrderLines} from '../order.store.ts'
@@ -140,6 +140,7 @@ export async function buildSalaryOrdersApprovalMemo(db: Reader, folder: readonly
   )
   // Each draft order has a note on the committee's review (screening) of the salary increases. Use the latest draft's
   // note, which says whether any amounts changed after that review.
+  const annexes = orders.flatMap(annexOf)
   const body = buildBodyFromStandardWording({
     kind: salaryOrdersMemoWordingKey,
     unitId: first.unitId,
@@ -152,6 +153,7 @@ export async function buildSalaryOrdersApprovalMemo(db: Reader, folder: readonly
       ข้อควรตรวจสอบ: buildLabelledDocumentBlocks('ข้อควรตรวจสอบก่อนลงนาม', distinct(orders.map(({warnings}) => warnings))),
     },
     optional: {จังหวัด: first.issuer, เรื่อง: subject},
+    otherFacts: annexes.flatMap(blockToPlainLines),
   })
-  return {title: `ขออนุมัติออกคำสั่ง ${subject}`, ...body, annexes: orders.flatMap(annexOf)}
+  return {title: `ขออนุมัติออกคำสั่ง ${subject}`, ...body, annexes}
 }

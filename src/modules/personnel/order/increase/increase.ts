@@ -46,6 +46,8 @@ export type SalaryIncreaseTerms = {
   poolId: string
   department: string
   roundOn: Day
+  /** The period whose appraisals the round uses. Orders that earlier releases drafted lack it. */
+  period?: {from: Day; to: Day}
   /** The Thai term for the type of pay that is increased, such as เงินเดือน (salary). */
   pay: string
   budget: number

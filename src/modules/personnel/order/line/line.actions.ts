@@ -7,10 +7,12 @@ import type {OfficialRow} from '../../official/official-row.ts'
 import {loadVisibleUnitsById} from '../../unit/unit.store.ts'
 import {type ActingOrderLineInput, buildActingOrderLine} from '../acting/acting.ts'
 import {assertNotSalaryRoundOrder} from '../increase/increase.ts'
+import {withdrawOrderLine} from '../newcomer/newcomer.withdrawal.actions.ts'
 import {lockDraftOrder} from '../order.actions.ts'
-import {closeOrderLineGap, listOrderLines, officialsByIds, orderLines, resolveOrderAction} from '../order.store.ts'
+import {listOrderLines, officialsByIds, orderLines, resolveOrderAction} from '../order.store.ts'
 import {isCrossProvinceMove, type OrderAction, type OrderKind, orderPath, undoesAnotherOrder} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
+import {listUnrepeatableLines, mergeOrderLines} from './line.copy.ts'
 import {fillOrderLinesFromPositions, linkOrderLinesToPositions} from './line.posts.store.ts'
 import {blankOrderLine, type OrderLineInput, toOrderLineColumns} from './line.ts'
 import {assertPlausibleOrderLine} from './line.warnings.ts'
@@ -19,7 +21,7 @@ import {assertPlausibleOrderLine} from './line.warnings.ts'
 export type OrderLineContext = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
 
 /**
- * Adds an official to a draft order.
+ * Adds an official to a draft order. If a correction already lists the official, the entry changes that line.
  * @throws Refusal `invalid` if the official is unknown, outside the user's scope or already in the order, if the unit
  * is closed, or as `assertPlausibleOrderLine`
  */
@@ -27,12 +29,22 @@ export async function addOrderLine(tx: Tx, orderId: string, input: OrderLineInpu
   const order = await lockDraftOrder(tx, orderId)
   const lines = await listOrderLines(tx.db, orderId)
   const officials = await officialsByIds(tx.db, [input.officialId])
-  assertNoLineProblems(await validateOrderLineInputs(tx, lines, [input], officials))
-  for (const row of await buildOrderLineRows(tx.db, order, lastOrderLineNumber(lines), [input], officials)) {
+  assertNoLineProblems(await validateOrderLineInputs(tx, listUnrepeatableLines(order, lines), [input], officials))
+  const existing = lines.find(({officialId}) => officialId === input.officialId)
+  for (const entered of await buildOrderLineRows(tx.db, order, lastOrderLineNumber(lines), [input], officials)) {
+    const row = mergeOrderLines(existing, entered)
     await assertPlausibleOrderLine(tx.db, order, row, input)
-    await orderLines.add(tx, row, 'line-added', {unitId: order.unitId})
+    if (existing) await rewriteOrderLine(tx, order, existing, row)
+    else await orderLines.add(tx, row, 'line-added', {unitId: order.unitId})
   }
 }
+
+export const rewriteOrderLine = (
+  tx: Tx,
+  {unitId}: OrderTable,
+  line: OrderLineTable,
+  {id, backId, ...row}: OrderLineTable,
+) => orderLines.change(tx, line, row, 'line-changed', {unitId, after: {officialId: line.officialId}})
 
 /** The types of personnel order in which an entry only names the official, with no other details to fill in. */
 const kindsWithoutChanges: readonly OrderKind[] = [
@@ -86,16 +98,9 @@ export async function changeOrderLine(tx: Tx, orderId: string, lineId: string, i
   const others = lines.filter((each) => each !== line)
   const officials = await officialsByIds(tx.db, [line.officialId])
   assertNoLineProblems(await validateOrderLineInputs(tx, others, [payload], officials))
-  const more = {unitId: order.unitId, after: {officialId: line.officialId}}
-  for (const {id: _, backId: __, ...row} of await buildOrderLineRows(
-    tx.db,
-    order,
-    line.place - 1,
-    [payload],
-    officials,
-  )) {
-    await assertPlausibleOrderLine(tx.db, order, {...line, ...row}, input)
-    await orderLines.change(tx, line, row, 'line-changed', more)
+  for (const row of await buildOrderLineRows(tx.db, order, line.place - 1, [payload], officials)) {
+    await assertPlausibleOrderLine(tx.db, order, {...line, ...row, id: line.id, backId: line.backId}, input)
+    await rewriteOrderLine(tx, order, line, row)
   }
 }
 
@@ -186,6 +191,5 @@ export async function removeOrderLine(tx: Tx, orderId: string, lineId: string): 
   assertNotSalaryRoundOrder(order)
   const line = orNotFound((await listOrderLines(tx.db, orderId)).find(({id}) => id === lineId))
   if (line.officialId === tx.actor.officialId) throw forbidden('order.problem.oneself')
-  await orderLines.remove(tx, line, 'line-removed', {unitId: order.unitId})
-  await closeOrderLineGap(tx.db, line)
+  await withdrawOrderLine(tx, order, line)
 }

@@ -11,7 +11,7 @@ import {
 } from '#web/fields'
 import {isLevelOfPositionType, positionLevels, positionTypes} from '../../position/position-level.ts'
 import {appointmentFactFields, resignationFactFields} from '../facts/facts.fields.ts'
-import {historiesChangedByOrderAction, isCrossProvinceMove, type OrderAction} from '../order.ts'
+import {actionsNeedingPlace, historiesChangedByOrderAction, isCrossProvinceMove, type OrderAction} from '../order.ts'
 
 const officialId = field.reference({label: 'order.line.official'})
 
@@ -40,10 +40,31 @@ export const orderLineFields = {
 export const validateLineTypeAndLevel = ({
   toPositionType: type,
   toPositionLevel: level,
-}: Partial<Input<typeof orderLineFields>>) =>
+}: Partial<Pick<Input<typeof orderLineFields>, 'toPositionType' | 'toPositionLevel'>>) =>
   type && level && !isLevelOfPositionType(level, type)
     ? [buildFieldError('toPositionLevel', 'order.problem.levelOfOtherType', {level, type})]
     : []
+
+const neededFields: Partial<Record<OrderAction, keyof typeof orderLineFields>> = {
+  instate: 'toSalary',
+  salary: 'toSalary',
+  promote: 'toPositionLevel',
+  second: 'untilOn',
+  'move-out': 'otherOffice',
+}
+
+/** Reports the empty fields without which an entry with this action cannot take effect. */
+export function validateNeededLineFields(action: OrderAction | null | undefined, input: Record<string, unknown>) {
+  if (!action) return []
+  const needed = neededFields[action]
+  const hasPlace = input.toUnitId || input.toPositionTitle || input.toPositionNumber
+  return [
+    ...(needed && input[needed] === null ? [buildFieldError(needed, 'form.required')] : []),
+    ...(actionsNeedingPlace.includes(action) && !hasPlace
+      ? [buildFieldError('toUnitId', 'order.problem.placeMissing')]
+      : []),
+  ]
+}
 
 /**
  * Hides the entry fields that do not apply to the order's action. API clients may still send them, and the order's
@@ -53,10 +74,11 @@ export function orderLineWidgets(action: OrderAction | null, units: readonly Opt
   const kinds = action === null ? [] : historiesChangedByOrderAction[action]
   const only = (isShown: boolean, ...names: (keyof typeof orderLineFields)[]) =>
     Object.fromEntries(isShown ? [] : names.map((name) => [name, null]))
+  const needed = action && neededFields[action]
   return {
     toUnitId: {options: units},
-    toSalary: {optional: action !== 'salary'},
-    otherOffice: isCrossProvinceMove(action) ? {optional: action === 'move-in'} : null,
+    ...only(isCrossProvinceMove(action), 'otherOffice'),
+    ...(needed && {[needed]: {optional: false}}),
     administration: null,
     lowerLevel: null,
     ...only(

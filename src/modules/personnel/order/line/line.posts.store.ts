@@ -84,9 +84,10 @@ export async function fillOrderLinesFromPositions(
  */
 export async function validateOrderLinePositions(
   db: Reader,
-  order: Pick<OrderTable, 'id' | 'effectiveOn'>,
+  order: Pick<OrderTable, 'id' | 'effectiveOn'> & Partial<Pick<OrderTable, 'correctsOrderId'>>,
   named: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
+  replaced: readonly OrderLineTable[] = [],
 ): Promise<Map<string, Message[]>> {
   // Match the lines to positions a second time, ignoring the position title. Otherwise a line could take an occupied or
   // frozen position number just by giving it a different title.
@@ -96,11 +97,16 @@ export async function validateOrderLinePositions(
   }))
   const lines = await linkOrderLinesToPositions(db, untitled, people)
   const repeated = findDuplicatePositions(lines)
-  const unavailable = await findUnavailablePositions(db, lines, order.effectiveOn)
+  const unavailable = await findUnavailablePositions(db, lines, order.effectiveOn, replaced)
   const numbers = [
     ...new Set(lines.flatMap(({toPositionNumber}) => toPositionNumber ?? []).flatMap(listPositionNumberSpellings)),
   ]
-  const input = await findPositionsFilledByOtherOrders(db, order.id, numbers, order.effectiveOn)
+  const input = await findPositionsFilledByOtherOrders(
+    db,
+    [order.id, order.correctsOrderId ?? ''],
+    numbers,
+    order.effectiveOn,
+  )
   return new Map(
     lines.map((line) => {
       const number = line.toPositionNumber
@@ -121,6 +127,7 @@ async function findUnavailablePositions(
   db: Reader,
   lines: readonly OrderLineTable[],
   on: Day,
+  replaced: readonly OrderLineTable[],
 ): Promise<Map<string, Message[]>> {
   const posts = await postsOf(db, lines)
   const found = new Map<string, Message[]>()
@@ -128,6 +135,8 @@ async function findUnavailablePositions(
   const holdings = await loadPositionHoldings(db, [...posts.keys()])
   const holders = [...new Set([...holdings.values()].flat().map(({officialId}) => officialId))]
   const leaving = new Set(lines.filter(vacatesPosition).map(({officialId}) => officialId))
+  // An official loses the position that a replaced order gave.
+  for (const line of replaced) if (fillsPost(line) && line.toPositionNumber !== null) leaving.add(line.officialId)
   for (const id of await listOfficialsVacatingByOrder(db, holders, on)) leaving.add(id)
   for (const [id, {retiresOn, status}] of await officialsByIds(db, holders))
     if (status === leftServiceStatus || (retiresOn !== null && retiresOn <= on)) leaving.add(id)
@@ -203,7 +212,7 @@ export async function listOfficialsVacatingByOrder(db: Reader, officialIds: stri
  * Finds the positions that other issued or pending personnel orders fill on a date. Maps each position's key to that
  * order's number or subject.
  */
-async function findPositionsFilledByOtherOrders(db: Reader, orderId: string, numbers: string[], on: Day) {
+async function findPositionsFilledByOtherOrders(db: Reader, ownIds: string[], numbers: string[], on: Day) {
   const rows = await readInBatches(numbers, (batch) =>
     db
       .selectFrom('personnelOrderLine')
@@ -217,7 +226,7 @@ async function findPositionsFilledByOtherOrders(db: Reader, orderId: string, num
       ])
       .where('personnelOrderLine.toPositionNumber', 'in', batch)
       .where('personnelOrder.effectiveOn', '=', on)
-      .where('personnelOrder.id', '<>', orderId)
+      .where('personnelOrder.id', 'not in', ownIds)
       .where('personnelOrder.state', 'in', ['proposed', 'approved', 'in-force', 'applied']),
   )
   return new Map(rows.map((row) => [postKey(row), row.number ?? row.subject]))

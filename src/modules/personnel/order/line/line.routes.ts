@@ -17,9 +17,10 @@ import type {OrderCorrectionReason} from '../correction/correction.ts'
 import {emptyOrderComplianceAnswers, toYesNoFormValue} from '../facts/facts.fields.ts'
 import {orderCorrectionReason} from '../order.fields.ts'
 import {findLineInOrder, officialsByIds, resolveOrderAction} from '../order.store.ts'
-import {orderLinesPerPage, orderPath} from '../order.ts'
+import {type OrderAction, orderLinesPerPage, orderPath} from '../order.ts'
 import {orderForms, requireDraftOrder, requireEditableOrder} from '../order-forms.ts'
 import {buildRenewalOrderLine, parseRenewalDetails} from '../renewal/renewal.ts'
+import {listRetirementDateQuestions} from '../retirement-date.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {addOrderLine, changeOrderLine, removeOrderLine, validateActingLineInput} from './line.actions.ts'
 import {
@@ -29,7 +30,9 @@ import {
   orderLineFields,
   orderLineWidgets,
   validateLineTypeAndLevel,
+  validateNeededLineFields,
 } from './line.fields.ts'
+import {listSecondDepartureQuestions} from './line.questions.ts'
 import {loadOrderLineOptions} from './line.store.ts'
 import {type OrderLineInput, parseRequestedOfficialId} from './line.ts'
 
@@ -104,7 +107,7 @@ export function registerOrderLineForms(
         ...(!isNew && {officialId: null}),
         ...(!isCorrection && {reason: null}),
       }),
-      widgets: widgetsOf,
+      widgets: buildOrderLineFormWidgets,
       async values({line, found}) {
         if (line) return valuesOf(line)
         const {officials} = await found()
@@ -122,9 +125,23 @@ export function registerOrderLineForms(
         const search = {action: `${base(id)}/lines/new`, q, label, placeholder: label, keep: []}
         return {...page, form: hideUnusedConfirmationCheckbox(page.form, shown.state), search: isNew ? search : null}
       },
-      check: validateLineTypeAndLevel,
+      check(input, {kind, does}, {state}) {
+        // An API client may complete its entry later, and an entry added to a correction may give only what changes.
+        const mustBeComplete = !isCorrection && isBrowserSubmission(state.body) && !(isNew && kind === 'correct')
+        return [...validateLineTypeAndLevel(input), ...(mustBeComplete ? validateNeededLineFields(does, input) : [])]
+      },
+      questions: async ({id, kind, does, effectiveOn}, {officialId}, {state}) => [
+        ...(await listSecondDepartureQuestions(deps.db, state.caller.ability, {id, kind}, officialId)),
+        ...(await listRetirementDateQuestions(
+          deps.db,
+          state.caller.ability,
+          does,
+          effectiveOn,
+          officialId ? [officialId] : [],
+        )),
+      ],
       run: async (tx, order, {reason}, {version, ctx}) =>
-        write(tx, order, await lineInput(tx, deps, order, ctx), {reason: reason ?? '', version}),
+        write(tx, order, await parseOrderLineInput(tx, deps, order, ctx), {reason: reason ?? '', version}),
       redirect: orderPagePathShowingLine,
       flash: isNew ? 'order.said.lineAdded' : 'order.said.lineChanged',
     })
@@ -135,10 +152,7 @@ async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
     ? {...(await requireEditableOrder(ctx, deps)), line: null}
     : await requireOrderWithLine(ctx, deps)
   const {caller, body} = ctx.state
-  const does = await resolveOrderAction(deps.db, order)
-  const matters = toMandateKind(does ?? '') && (await loadApprovalKinds(deps.modules))
-  const acting = matters && buildActingOrderLineFields([...matters.keys()])
-  const fields: object = acting ?? (does === 'renew' ? contractRenewalLineFields : orderLineFields)
+  const form = await loadOrderLineForm(deps, await resolveOrderAction(deps.db, order))
   const typed = ctx.query.q ?? body.q
   const q = typeof typed === 'string' ? typed.trim().slice(0, 100) : ''
   // Search for officials lazily and at most once, because the results are needed only when the form is displayed.
@@ -150,12 +164,25 @@ async function loadLine(ctx: Ctx, deps: Deps, isNew: boolean) {
       q,
       parseRequestedOfficialId(ctx.query.official ?? body.officialId),
     ))
-  return {...order, does, matters, acting, fields, q, found}
+  return {...order, ...form, q, found}
 }
+
+/** Chooses the fields of an entry for the action that its order performs. */
+export async function loadOrderLineForm(deps: Deps, does: OrderAction | null) {
+  const matters = toMandateKind(does ?? '') && (await loadApprovalKinds(deps.modules))
+  const acting = matters && buildActingOrderLineFields([...matters.keys()])
+  const fields: object = acting ?? (does === 'renew' ? contractRenewalLineFields : orderLineFields)
+  return {does, matters, acting, fields}
+}
+
+type OrderLineForm = Awaited<ReturnType<typeof loadOrderLineForm>>
 
 type Loaded = Awaited<ReturnType<typeof loadLine>>
 
-async function widgetsOf({does, matters, found}: Loaded, t: Translate) {
+export async function buildOrderLineFormWidgets(
+  {does, matters, found}: OrderLineForm & Pick<Loaded, 'found'>,
+  t: Translate,
+) {
   const {officials, units} = await found()
   const officialId = {options: officials}
   if (does === 'renew') return {officialId}
@@ -190,7 +217,12 @@ function valuesOf(line: OrderLineTable) {
 }
 
 /** Parses the validated form again with the fields of its order type, to get a correctly typed entry. */
-async function lineInput(tx: Tx, deps: Deps, {line, does, acting}: Loaded, {state}: Ctx): Promise<OrderLineInput> {
+export async function parseOrderLineInput(
+  tx: Tx,
+  deps: Deps,
+  {line, does, acting}: OrderLineForm & {line?: OrderLineTable | null},
+  {state}: Ctx,
+): Promise<OrderLineInput> {
   const body = {...state.body, ...(line && {officialId: line.officialId})}
   if (acting) return validateActingLineInput(tx, deps, parseFields(acting, body))
   if (does === 'renew') return buildRenewalOrderLine(parseFields(contractRenewalLineFields, body))

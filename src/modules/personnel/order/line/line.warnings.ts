@@ -14,6 +14,7 @@ import {validateOrderLinePositionLevel} from '../effect/effect.ts'
 import {pickValuesSetByOrderLine} from '../line-values.ts'
 import {officialsByIds} from '../order.store.ts'
 import {undoesAnotherOrder, vacatesPosition} from '../order.ts'
+import {checkRetirementDate} from '../retirement-date.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadValuesBeforeOrder} from '../values-before.store.ts'
 import {listOfficialsVacatingByOrder} from './line.posts.store.ts'
@@ -98,6 +99,7 @@ export async function listOrderLineWarnings(db: Reader, order: OrderTable, lines
       before.status !== leftServiceStatus
     )
       messages.push({key: 'order.wasElsewhere'})
+    messages.push(...checkRetirementDate(line.action, order.effectiveOn, before.retiresOn))
     const role = atStake(before, after)
     if (role) messages.push({key: 'official.overseer.follows', values: {role}})
     if (sharing.has(line))

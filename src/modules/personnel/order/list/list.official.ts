@@ -3,11 +3,13 @@ import {type Ability, can, type Reader, type Translate} from '#core'
 import type {Panel} from '#web'
 import {type AsOfAndKnownDates, thaiEndOfDayTimestamp} from '../../entry/entry.ts'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {formatOrderNumber, isCrossProvinceMove, orderPath, orderStatusBadge} from '../order.ts'
+import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
+import {formatOrderNumber, isCrossProvinceMove, orderPath, orderStatusBadge, orderStatusLabel} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
+import type {OrderTable} from '../tables.ts'
 import {type IssuedOrder, listIssuedOrdersForOfficial} from './list.store.ts'
 
-type OwnOrder = IssuedOrder & {isReinstatement: boolean}
+type OwnOrder = IssuedOrder & {isReinstatement: boolean; undoneBy: Pick<OrderTable, 'kind'> | undefined}
 
 /** An order that the user may see listed in a personnel file. `readable` means that the user may also open it. */
 export type PersonnelFileOrder = {order: OwnOrder; readable: boolean}
@@ -24,8 +26,12 @@ export async function listPersonnelFileOrders(
   if (!can(ability, 'read', 'Official', row, 'enteredOn')) return []
   const issued = await listIssuedOrdersForOfficial(db, row.id)
   const reinstatements = await findReinstatementIds(db, issued)
+  const undoing = await findUndoingOrders(
+    db,
+    issued.filter(({state}) => state === 'cancelled'),
+  )
   return issued
-    .map((order) => ({...order, isReinstatement: reinstatements.has(order.lineId)}))
+    .map((order) => ({...order, isReinstatement: reinstatements.has(order.lineId), undoneBy: undoing.get(order.id)}))
     .map((order) => ({order, readable: can(ability, 'read', 'Order', order)}))
     .filter(({order, readable}) => readable || order.secret === 0)
 }
@@ -46,7 +52,7 @@ export function ordersPanel(orders: readonly PersonnelFileOrder[], t: Translate)
     label: nameOf(order, t),
     effectiveOn: order.effectiveOn,
     issuer: order.issuer,
-    badge: orderStatusBadge(order.state, t),
+    badge: orderStatusBadge(order.state, t, order.undoneBy),
   }))
   return items.length === 0 ? [] : [{view: 'personnel/order/_of-official', model: modelOf(items, t), tab: 'orders'}]
 }
@@ -95,7 +101,7 @@ export const listStandaloneOrderEvents = (
       note: [...(order.state === 'in-force' ? [t('order.state.in-force')] : []), order.subject, order.issuer].join(
         ' · ',
       ),
-      quiet: order.state === 'cancelled' ? t('order.state.cancelled') : null,
+      quiet: order.state === 'cancelled' ? orderStatusLabel(order.state, t, order.undoneBy) : null,
     }))
 
 const wasApplied = ({state, appliedAt, effectiveOn}: IssuedOrder, {asOf, knownOn}: AsOfAndKnownDates): boolean =>

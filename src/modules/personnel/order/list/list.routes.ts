@@ -13,8 +13,9 @@ import {buildPager, type Ctx, pageHead, parseQueryParams, type Routes, translato
 import {loadVisibleOfficialNames} from '../../position/position.store.ts'
 import {decodeKeysetCursor, encodeKeysetCursor} from '../../position/position-list.ts'
 import {createUnitExportEventBuilder, unitDirectory} from '../../unit/unit-directory.ts'
+import {findUndoingOrders} from '../effect/effect.replaced.store.ts'
 import {countOrderLines} from '../order.store.ts'
-import {formatOrderNumber, orderPath, orderStatusBadge, ordersPath} from '../order.ts'
+import {appointNewcomerPath, formatOrderNumber, orderPath, orderStatusBadge, ordersPath} from '../order.ts'
 import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
 import type {OrderTable} from '../tables.ts'
 import {orderBatchSize, ordersSource, readOrderBatches} from './list.source.ts'
@@ -42,6 +43,10 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
   const official =
     officialId === null ? undefined : (await loadVisibleOfficialNames(db, ability, [officialId])).get(officialId)
   const counts = await countOrderLines(db, pluckIds(rows))
+  const undoing = await findUndoingOrders(
+    db,
+    rows.filter(({state}) => state === 'cancelled'),
+  )
   const reinstatements = await findReinstatementIds(db, rows)
   const total = list.total ?? (await countOrders(db, ability, filter))
 
@@ -59,6 +64,7 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
     ...pageHead(t('order.title')),
     lead: t('order.list.sentence', {count: total}),
     add: drafts ? `${ordersPath}/new` : null,
+    appoint: drafts ? appointNewcomerPath : null,
     record: drafts ? `${ordersPath}/recorded/new` : null,
     search: {
       action: ordersPath,
@@ -84,7 +90,7 @@ async function pageOf(ctx: Ctx, {db}: Deps) {
       issuer: row.issuer,
       effectiveOn: row.effectiveOn,
       people: counts.get(row.id) ?? 0,
-      badge: orderStatusBadge(row.state, t),
+      badge: orderStatusBadge(row.state, t, undoing.get(row.id)),
     })),
     next,
     total,
@@ -133,7 +139,11 @@ async function filtersOf(ctx: Ctx, {db}: Deps) {
     filters: [
       {name: 'kind', label: 'order.kindTitle', options: options('kind')},
       {name: 'state', label: 'order.stateTitle', options: options('state')},
-      {name: 'year', label: 'order.numberYear', options: years.map((year) => ({value: `${year}`, label: `${year}`}))},
+      {
+        name: 'year',
+        label: 'order.list.numberYear',
+        options: years.map((year) => ({value: `${year}`, label: t('date.bothYears', {year})})),
+      },
       {name: 'origin', label: 'order.originTitle', options: options('origin')},
     ],
   }
@@ -173,7 +183,7 @@ async function sheetOf(ctx: Ctx, {db}: Deps): Promise<SpreadsheetExport> {
     ordersSource(db, ability, filter, t),
     {query: parseQueryParams(ctx), lang: ctx.state.lang},
     (arranged) => ({
-      name: t('order.title'),
+      name: t('order.fullName'),
       sheet: t('order.nav'),
       headings: columns.map((column) => t(`order.${column}`)),
       rows: rows(arranged),

@@ -118,6 +118,19 @@ export async function countOrdersAwaitingNumber(db: Reader, ability: Ability): P
   return Number(row?.count ?? 0)
 }
 
+const queryHeldOrders = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('personnelOrder')
+    .select(['id', 'subject'])
+    .where(rows)
+    .where('state', '=', 'in-force')
+    .where('heldUp', 'is not', null),
+)
+
+/** Lists the issued orders that could not be applied to the personnel files. */
+export const listHeldOrders = (db: Reader, ability: Ability) =>
+  queryHeldOrders(db, {rows: visible(ability, 'draft', 'Order', 'personnelOrder')})
+
 /** The years in the numbers of the orders that a reader may read, latest first. */
 export async function listOrderNumberYears(db: Reader, ability: Ability): Promise<number[]> {
   const rows = await db

@@ -14,7 +14,7 @@ import {isZeroIncreaseLine, parseIncreaseFigures} from '../increase/increase.ts'
 import {formatOrderLineWarning, type OrderLineWarning} from '../line/line.warnings.ts'
 import {orderPath, undoesAnotherOrder} from '../order.ts'
 import {formatNewPosition} from '../paper/paper.text.ts'
-import {formatOrderKind} from '../reinstatement.ts'
+import {formatOrderKind, isHiringLine} from '../reinstatement.ts'
 import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {type DepartmentAffiliation, describeAffiliation} from '../transfer/transfer.ts'
@@ -65,11 +65,13 @@ export function buildOrderLineItem(
         : t('order.hiddenSalary')
   const posting = (eve.postings.get(line.officialId) ?? {}) as Partial<PostingColumns>
   const movesIn = line.action === 'move-in'
-  const before = undoesAnotherOrder(order.kind)
-    ? []
-    : movesIn
-      ? [line.otherOffice]
-      : [formatPositionName(posting), unit(posting.unitId ?? null)]
+  const isNewcomer = line.action === 'instate' && !read.reinstatements.has(line.id)
+  const before =
+    undoesAnotherOrder(order.kind) || isNewcomer
+      ? []
+      : movesIn
+        ? [line.otherOffice]
+        : [formatPositionName(posting), unit(posting.unitId ?? null)]
   const salary = eve.salaries.get(line.officialId)?.salary ?? null
   const payBefore = before.length > 0 && !movesIn && line.toSalary !== null && seesPay ? salary : null
   const specialPay = parseIncreaseFigures(line)?.specialPay
@@ -82,11 +84,13 @@ export function buildOrderLineItem(
     action:
       seesPay && isZeroIncreaseLine(line)
         ? t('order.notRaised')
-        : formatOrderKind(
-            line.action === 'annul-penalty' ? order.kind : line.action,
-            read.reinstatements.has(line.id),
-            t,
-          ),
+        : isHiringLine(line, row)
+          ? t('order.hiring')
+          : formatOrderKind(
+              line.action === 'annul-penalty' ? order.kind : line.action,
+              read.reinstatements.has(line.id),
+              t,
+            ),
     before: [
       before.filter(Boolean).join(' '),
       payBefore === null ? null : t('order.changeOf.salary', {salary: payBefore}),

@@ -1,39 +1,19 @@
-import {type Caller, type Deps, type Reader, type Translate, translator} from '#core'
-import {readJson} from '#lib'
-import {decisionPath, differencesNotice, findLastSignerComment, findVisibleDecision} from '#services/approvals'
-import {listFileViewsForUser} from '#services/files'
-import {loadSignerNotes} from '#services/from-paper'
-import {loadTimeline, type RecordTimeline, toHistoryViewModel} from '#services/history'
-import {buildNormalisedSearchText, formatDay, fullName, type Lang} from '#thai'
-import {
-  buildPager,
-  buildStageProgress,
-  callout,
-  confirmButton,
-  fact,
-  loadRecordPanels,
-  type Panel,
-  pageHead,
-  withQuery,
-} from '#web'
+import {type Caller, type Translate, translator} from '#core'
+import {decisionPath} from '#services/approvals'
+import {type RecordTimeline, toHistoryViewModel} from '#services/history'
+import {formatDay, fullName, type Lang} from '#thai'
+import {buildPager, buildStageProgress, callout, confirmButton, fact, type Panel, pageHead, withQuery} from '#web'
 import type {OfficialRow} from '../../official/official-row.ts'
-import {unitDirectory} from '../../unit/unit-directory.ts'
-import {annexesPath, getAnnexColumnsForAction} from '../annex/annex.ts'
-import {isOrderCorrectable, orderCorrectionPath} from '../correction/correction.ts'
-import {validateOrderBeforeIssue} from '../effect/effect.ts'
-import {orderShowsRestrictedPay, redactOrderPreamble} from '../hidden-pay.ts'
-import {listOrderLineWarnings} from '../line/line.warnings.ts'
-import {describeAuthorityLimits} from '../line-terms.ts'
-import {canDraftOrders, isOrderAboutActor} from '../order.actions.ts'
+import {annexesPath} from '../annex/annex.ts'
 import {
-  countOrderLines,
-  listOrderLines,
-  listOrderLinesPage,
-  officialsByIds,
-  orders,
-  resolveOrderAction,
-} from '../order.store.ts'
+  isOrderCorrectable,
+  isOrderSignerCorrectable,
+  orderCorrectionPath,
+  orderSignerCorrectionPath,
+} from '../correction/correction.ts'
+import {canDraftOrders} from '../order.actions.ts'
 import {
+  addNewcomerPath,
   formatOrderNumber,
   isDisciplinaryOrderKind,
   type OrderLineProblems,
@@ -43,16 +23,8 @@ import {
   orderStatusBadge,
   ordersPath,
 } from '../order.ts'
-import {findPendingOrderRequest, listOrderMismatchesWithRecords, mustIssueOrderAsSigned} from '../proposal.actions.ts'
-import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
-import {
-  buildSalaryAmendmentNotice,
-  buildSignerChangesNotice,
-  findRequestBeforeSignerChanges,
-} from '../signer-changes/signer-changes.ts'
+import {formatOrderKind, isHiringLine} from '../reinstatement.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
-import {loadAffiliationsAfterOrder} from '../transfer/transfer.store.ts'
-import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
 import {buildOrderLineItem, canSeeOfficialSalary, type OrderLinesData} from './line.page.ts'
 
 /**
@@ -72,9 +44,9 @@ function orderStages({origin, state, orderedOn, effectiveOn}: OrderTable, lang: 
   })
 }
 
-const maxShownProblems = 20
+export const maxShownProblems = 20
 
-type OrderPageData = OrderLinesData & {
+export type OrderPageData = OrderLinesData & {
   /**
    * The search and paging parameters for the order's list of officials. `q` is the search text, and the page starts
    * after line number `after`.
@@ -86,6 +58,8 @@ type OrderPageData = OrderLinesData & {
   people: ReadonlyMap<string, OfficialRow>
   /** Whether people can be added from a workbook. */
   listed: boolean
+  /** Whether the order appoints people, who may be new to the register. */
+  appoints: boolean
   /** Whether the order changes the user's own personnel file, in which case the user may not discard the draft. */
   aboutReader: boolean
   signerNote: string | null
@@ -98,13 +72,17 @@ type OrderPageData = OrderLinesData & {
   /** The reason why the order was returned or rejected, if the user may read its approval request. */
   remarks: string | null
   original: OrderTable | undefined
+  /** The issued order that corrects or cancels this one. */
+  undoneBy: Pick<OrderTable, 'kind'> | undefined
   files: object[]
+  /** Links to the scans that were given when the signature was recorded from paper. */
+  approvalScans: object[]
   panels: Panel[]
   history: RecordTimeline
 }
 
-function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: Lang) {
-  const {order, lines, people, files, panels, history} = read
+export function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: Lang) {
+  const {order, lines, people, files, approvalScans, panels, history} = read
   const t = translator(lang)
   const path = orderPath(order.id)
   const drafts = canDraftOrders(ability, order.unitId)
@@ -113,14 +91,19 @@ function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: Lang) {
   const number = formatOrderNumber(order)
   const title = number ? `${order.subject} (${number})` : order.subject
   const print = order.origin === 'own' && !isDisciplinaryOrderKind(order.kind) ? `${path}/print` : null
+  const isHiring =
+    order.kind === 'instate' &&
+    read.lines.length > 0 &&
+    read.lines.every((line) => isHiringLine(line, read.people.get(line.officialId)))
   const scan = drafts && !isDisciplinaryOrderKind(order.kind) ? `${path}/scans/new` : null
   const menu = drafts ? menuOf(read, t) : []
   return {
     ...pageHead(title, {label: t('order.title'), href: ordersPath}),
-    badge: orderStatusBadge(order.state, t),
-    lead: `${formatOrderKind(order.kind, read.reinstatements.has(order.id), t)} · ${order.issuer}`,
+    badge: orderStatusBadge(order.state, t, read.undoneBy),
+    lead: `${isHiring ? t('order.hiring') : formatOrderKind(order.kind, read.reinstatements.has(order.id), t)} · ${order.issuer}`,
     stages: orderStages(order, lang, t),
     addLine: isDraft && isTyped && order.kind !== 'cancel' ? `${path}/lines/new` : null,
+    addNewcomer: isDraft && read.appoints ? addNewcomerPath(order.id) : null,
     addMany: isDraft && isTyped && read.listed ? annexesPath(order.id) : null,
     propose: isDraft && order.origin === 'own' ? `${path}/proposal` : null,
     issue: drafts && order.state === 'approved' ? `${path}/issue` : null,
@@ -151,7 +134,9 @@ function orderPage(read: OrderPageData, {ability, actor}: Caller, lang: Lang) {
     }),
     files,
     scan,
-    hasScans: files.length > 0 || scan !== null,
+    approvalScans,
+    scanCount: files.length + approvalScans.length,
+    hasScans: files.length + approvalScans.length > 0 || scan !== null,
     panels,
     ...toHistoryViewModel(history),
   }
@@ -166,6 +151,8 @@ function menuOf({order, aboutReader}: OrderPageData, t: Translate) {
       item('correction.title', correction, 'pencil'),
       ...(order.kind === 'cancel' ? [] : [item('correction.add', `${correction}/lines/new`, 'plus')]),
     ]
+  if (isOrderSignerCorrectable(order))
+    return [item('signerCorrection.title', orderSignerCorrectionPath(order.id), 'pencil')]
   if (order.state !== 'draft') return []
   return [
     item('heading.title', `${path}/heading`, 'pencil'),
@@ -260,104 +247,4 @@ function factsOf({order, original, signerNote, requestId, changedRequestId}: Ord
       : []),
     fact(t('order.by'), order.recordedByName),
   ]
-}
-
-/** The statuses in which warnings are shown: a mistake can still be stopped until the order is applied. */
-const warnedStates: readonly OrderState[] = ['draft', 'proposed', 'approved', 'in-force']
-
-/** The page of an order, with some of its lines. */
-export async function loadOrderPage(
-  deps: Deps,
-  caller: Caller,
-  order: OrderTable,
-  {q = '', after = ''}: Record<string, string | undefined>,
-  lang: Lang,
-) {
-  const {db} = deps
-  const {ability} = caller
-  const params = {q: q.trim().slice(0, 100), after: /^\d{1,9}$/.test(after) ? Number(after) : 0}
-  const lines = await listOrderLinesPage(db, order.id, {
-    ...params,
-    text: buildNormalisedSearchText(params.q),
-    limit: orderLinesPerPage + 1,
-  })
-  const problems = await problemsNow(deps, order)
-  const warnings =
-    warnedStates.includes(order.state) && !order.terms
-      ? await listOrderLineWarnings(db, order, await listOrderLines(db, order.id))
-      : []
-  const named = [...lines, ...problems.slice(0, maxShownProblems), ...warnings].map(({officialId}) => officialId)
-  const read: OrderPageData = {
-    order: {...order, preamble: (await redactOrderPreamble(db, ability, order)) ?? null},
-    asked: params,
-    lines,
-    count: (await countOrderLines(db, [order.id])).get(order.id) ?? 0,
-    people: await officialsByIds(db, [...new Set(named)]),
-    eve: await loadPrintedValuesBeforeOrder(db, lines, order),
-    reinstatements: await findReinstatementIds(db, [order]),
-    belongings: await loadAffiliationsAfterOrder(db, order, lines),
-    limits: new Map(
-      await Array.fromAsync(
-        lines,
-        async (line) => [line.id, await describeAuthorityLimits(deps, db, order, line)] as const,
-      ),
-    ),
-    listed: await acceptsAnnex(db, order),
-    directory: await unitDirectory(db),
-    aboutReader: await isOrderAboutActor(db, caller.actor, order),
-    signerNote: (await loadSignerNotes(db, [order.id], translator(lang)))(order.signedByName, order.orderedOn),
-    problems,
-    warnings,
-    requestId: (await findPendingOrderRequest(db, order))?.id ?? order.decisionId,
-    changedRequestId: await findRequestBeforeSignerChanges(db, order),
-    remarks: await loadRejectionRemarks(db, caller, order),
-    original: order.correctsOrderId === null ? undefined : await orders.one(db, ability, order.correctsOrderId),
-    files: await listFileViewsForUser(deps, ability, {subject: 'Order', id: order.id}, translator(lang)),
-    panels: await loadRecordPanels(deps, caller, {subject: 'Order', id: order.id}, lang),
-    history: await loadTimeline(deps, caller, 'Order', order.id, lang),
-  }
-  return {
-    ...orderPage(read, caller, lang),
-    differences: await buildOrderDifferencesNotice(deps, caller, order, lang),
-    roundAmendment: await buildSalaryAmendmentNotice(deps, ability, order, translator(lang)),
-    signerChanges: await buildSignerChangesNotice(db, order, translator(lang)),
-  }
-}
-
-/**
- * Builds the notice that an order no longer matches the current records. It is shown only to users who draft orders.
- */
-export async function buildOrderDifferencesNotice(deps: Deps, {ability}: Caller, order: OrderTable, lang: Lang) {
-  const found = canDraftOrders(ability, order.unitId) ? await listOrderMismatchesWithRecords(deps, deps.db, order) : []
-  const showsItems = found.length > 0 && !(await orderShowsRestrictedPay(deps, ability, order.id))
-  const state = (await mustIssueOrderAsSigned(deps.db, order)) ? 'signed' : 'unsigned'
-  const action = state === 'signed' ? null : `${orderPath(order.id)}/update`
-  return differencesNotice(found, {state, showsItems, action, version: order.version}, translator(lang))
-}
-
-async function loadRejectionRemarks(
-  db: Reader,
-  {ability}: Caller,
-  {state, decisionId}: OrderTable,
-): Promise<string | null> {
-  if (decisionId === null || state === 'proposed') return null
-  const request = await findVisibleDecision(db, ability, decisionId)
-  return request?.readable && ['returned', 'rejected'].includes(request.state)
-    ? findLastSignerComment(db, decisionId)
-    : null
-}
-
-/** Whether people can be added to this order from a workbook. */
-async function acceptsAnnex(db: Reader, order: OrderTable): Promise<boolean> {
-  const action = await resolveOrderAction(db, order)
-  return action !== null && getAnnexColumnsForAction(action) !== null
-}
-
-/**
- * Lists a draft order's current validation problems or, for an issued order, the problems that prevented it from being
- * applied on its effective date.
- */
-async function problemsNow({db}: Deps, order: OrderTable): Promise<OrderLineProblems[]> {
-  if (order.state === 'draft') return validateOrderBeforeIssue(db, order)
-  return order.heldUp === null ? [] : readJson(order.heldUp)
 }

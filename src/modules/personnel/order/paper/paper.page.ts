@@ -2,7 +2,7 @@
 
 import {type Caller, can, type Deps, type Reader, translator} from '#core'
 import {notFound, readJson} from '#lib'
-import {findOfficeHolderOn, listRecordDecisions} from '#services/approvals'
+import {listRecordDecisions} from '#services/approvals'
 import {
   applyWording,
   type BuiltDocument,
@@ -39,11 +39,12 @@ import {listOrderLines, officialsByIds, orderById, orders} from '../order.store.
 import {isDisciplinaryOrderKind, orderKinds, orderPath} from '../order.ts'
 import {listOrderOfficialIds, listOrderPayAmounts} from '../pay-amounts.ts'
 import {findReinstatementIds} from '../reinstatement.ts'
+import {findExpectedOrderSigner} from '../signer.actions.ts'
 import type {OrderTable} from '../tables.ts'
 import {loadPrintedValuesBeforeOrder} from '../values-before.store.ts'
 import {buildLegacyOrderText} from './paper.legacy.ts'
-import {buildPrintedAnnexRow, type PrintedOrderPerson} from './paper.people.ts'
-import {buildOrderHeadAndSignature} from './paper.text.ts'
+import {buildPrintedAnnexRow, markHiredEmployees, type PrintedOrderPerson} from './paper.people.ts'
+import {buildOrderHeadAndSignature, splitSignerPost} from './paper.text.ts'
 import {buildPrintedOrderBody} from './paper.wording.ts'
 
 /** Official papers are in Thai for every reader. */
@@ -120,10 +121,8 @@ export const orderDocumentTemplate: DocumentTemplate = {
   async draw(deps, db, id, on) {
     const order = await orderById(db, id)
     if (!order) return null
-    const signer =
-      order.signedByName ??
-      (await findOfficeHolderOn(deps, db, 'governor', order.unitId, order.orderedOn ?? deps.clock.today()))?.name
-    return drawOrder(db, {...order, signedByName: signer ?? null}, {deps, on})
+    const signer = order.signedByName === null && (await findExpectedOrderSigner(deps, db, order))
+    return drawOrder(db, {...order, ...signer}, {deps, on})
   },
   requireAuthor: requireOrderAuthor,
   unkept: unarchivedDocumentsQuery('order', 'personnelOrder', 'orderedOn', {origin: 'own', kind: orderKinds}),
@@ -197,7 +196,8 @@ export async function buildOrderSigningCopies(db: Reader, id: string, signature:
  */
 export async function loadSubmittedOrderText(db: Reader, order: OrderTable): Promise<string[]> {
   if (order.state !== 'proposed') return []
-  const {document, wording} = buildPrintedOrderBody(order, await readContent(db, order))
+  const content = await readContent(db, order)
+  const {document, wording} = buildPrintedOrderBody(order, {...content, people: markHiredEmployees(content.people)})
   const reworded = await loadBodyWithCustomWording(db, wording, order.id)
   if (order.salaryRoundId && !reworded && !order.preamble) return []
   return redactModelPassages(
@@ -245,13 +245,14 @@ async function readContent(db: Reader, order: OrderTable, {deps, on}: RenderOpti
     [...names].map(([id, name]) => ({kind, id, name}))
   const cited =
     order.kind === 'special-pay' ? await orderById(db, parseSalaryIncreaseTerms(order)?.waitsFor[0] ?? '') : undefined
-  const {text, ...figures} = order.salaryRoundId
+  const {text, facts, ...figures} = order.salaryRoundId
     ? buildIncreaseOrderContent(order, people, cited)
-    : {text: null, increases: []}
+    : {text: null, facts: [], increases: []}
   return {
     people,
     original,
     roundResult: text,
+    roundFacts: facts,
     privateAmounts: await listOrderPayAmounts(db, order),
     figures,
     named: [...named('Official', names), ...named('Unit', units)],
@@ -268,8 +269,9 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions =
     const model = {...frame, ...common, ...sentences, document: null, secrecy: null, postLines: [frame.post]}
     return {model, named}
   }
-  const {document, wording} = buildPrintedOrderBody(order, content, request?.orderText)
-  const frame = buildOrderHeadAndSignature(order, content.people.map(buildPrintedAnnexRow))
+  const people = markHiredEmployees(content.people, request?.orderText)
+  const {document, wording} = buildPrintedOrderBody(order, {...content, people}, request?.orderText)
+  const frame = buildOrderHeadAndSignature(order, people.map(buildPrintedAnnexRow))
   // API clients read the order's body from `opening`, `also` and `from`.
   const [opening = '', ...rest] = documentBodyToParagraphs(
     (await loadBodyWithCustomWording(db, wording, order.id, {requestId: request?.id})) ?? document,
@@ -282,7 +284,7 @@ async function drawOrder(db: Reader, order: OrderTable, drawing: RenderOptions =
     from: rest.at(-1) ?? '',
     document: toDocumentView(document),
     secrecy: order.secret === 1 ? 'ลับ' : null,
-    postLines: frame.post.split(/(?<=ราชการแทน|รักษาการในตำแหน่ง) /),
+    postLines: splitSignerPost(frame.post),
   }
   return {model, named, wording, requestId: request?.id}
 }

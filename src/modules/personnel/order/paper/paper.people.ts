@@ -12,7 +12,7 @@ import {
   isDepartureAction,
   listHistoriesChangedByOrderLine,
 } from '../order.ts'
-import {parseRenewalDetails} from '../renewal/renewal.ts'
+import {contractStaffCategory, parseRenewalDetails} from '../renewal/renewal.ts'
 import type {OrderLineTable} from '../tables.ts'
 import {dottedLinePlaceholder, joinOrderPhrases} from './paper.text.ts'
 
@@ -30,10 +30,28 @@ export type PrintedOrderPerson = {
   newUnit: string
   terms: OrderLineAuthorityWording
   isReinstated: boolean
+  /** Set by `markHiredEmployees`. */
+  isHired?: boolean
+}
+
+/** A government employee is hired by contract, and is not instated in the civil service. */
+export const hiringSubject = `จ้าง${contractStaffCategory}`
+const hiringPhrase = `เป็น${contractStaffCategory}ตามสัญญาจ้าง`
+
+/**
+ * Marks the people of an order that appoints only government employees. An order that was submitted in a civil
+ * servant's wording (`frozenText`) keeps that wording.
+ */
+export function markHiredEmployees(people: PrintedOrderPerson[], frozenText?: string): PrintedOrderPerson[] {
+  const hires = people.every(
+    ({line, personnelType}) => line.action === 'instate' && personnelType === contractStaffCategory,
+  )
+  return hires && (frozenText?.includes(hiringPhrase) ?? true) ? people.map((it) => ({...it, isHired: true})) : people
 }
 
 const payWords: Record<string, string> = {พนักงานราชการ: 'ค่าตอบแทน', ลูกจ้างประจำ: 'ค่าจ้าง'}
-const payWord = ({personnelType}: PrintedOrderPerson): string => payWords[personnelType] ?? 'เงินเดือน'
+export const salaryWord = 'เงินเดือน'
+export const payWord = ({personnelType}: {personnelType: string}): string => payWords[personnelType] ?? salaryWord
 
 const payText = (person: PrintedOrderPerson, satang: unknown): string =>
   typeof satang === 'number'
@@ -100,6 +118,7 @@ export const getThaiMoveVerb = ({action, toDepartment}: OrderLineTable): string 
 
 function verbOf(person: PrintedOrderPerson): string {
   const {line, salary, isReinstated} = person
+  if (person.isHired) return hiringPhrase
   if (isCrossProvinceMove(line.action)) return getThaiMoveVerb(line)
   if (line.action === 'instate') return isReinstated ? 'กลับเข้ารับราชการ' : 'เข้ารับราชการ'
   return `${(line.toSalary ?? 0) > Number(salary ?? 0) ? 'เลื่อน' : 'ปรับ'}${payWord(person)}`
@@ -144,6 +163,7 @@ function annexVerb(person: PrintedOrderPerson): string {
   const {action} = person.line
   if (action === 'move-out') return `${verbOf(person)}ไปรับราชการ`
   if (action === 'move-in') return `${verbOf(person)}มาดำรงตำแหน่ง`
+  if (person.isHired) return `จ้าง${hiringPhrase} ในตำแหน่ง`
   if (action === 'instate') return `บรรจุ${verbOf(person)}ในตำแหน่ง`
   if (appointmentOrderActions.includes(action)) return 'ตำแหน่ง'
   return annexVerbs[action] ?? (isDepartureAction(action) ? 'พ้นจากราชการ' : '')

@@ -24,12 +24,14 @@ import {orderShowsRestrictedPay, redactPayInOrderMemo} from '../hidden-pay.ts'
 import {buildSalaryOrdersApprovalMemo} from '../increase/increase.proposal.ts'
 import {isZeroIncreaseLine, parseIncreaseFigures} from '../increase/increase.ts'
 import {formatOrderLineWarning, listOrderLineWarnings} from '../line/line.warnings.ts'
-import {listOrderLines, orderById} from '../order.store.ts'
+import {orderNumbering} from '../numbering.ts'
+import {listOrderLines, officialsByIds, orderById} from '../order.store.ts'
 import {formatOrderNumber, isCrossProvinceMove, orderPath} from '../order.ts'
 import {listOutdatedOrderReasons, recordOrderDecision, reopenOrder, resubmitOrder} from '../proposal.actions.ts'
-import {findReinstatementIds, formatOrderKind} from '../reinstatement.ts'
+import {findReinstatementIds, formatOrderKind, isHiringLine} from '../reinstatement.ts'
 import {formatRenewalContractNumber} from '../renewal/renewal.ts'
 import {loadOrderInterestedParties} from '../signer.actions.ts'
+import {correctOrderSigner} from '../signer-correction.actions.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import {loadValuesBeforeOrder} from '../values-before.store.ts'
 import {buildLegacyOrderMemo, buildOrderMemoBody, buildPreMemorandumOrderRequest} from './paper.memo.ts'
@@ -38,9 +40,10 @@ import {
   findSubmittedOrderRequest,
   isOrderChangedBySigner,
   loadSubmittedOrderText,
+  orderDocumentTemplate,
   requireOrderAuthor,
 } from './paper.page.ts'
-import {getThaiMoveVerb} from './paper.people.ts'
+import {getThaiMoveVerb, hiringSubject, payWord, salaryWord} from './paper.people.ts'
 import {formatNewPosition, joinOrderPhrases} from './paper.text.ts'
 
 export const orderApprovalKind: ApprovalKind = {
@@ -76,10 +79,17 @@ export const orderApprovalKind: ApprovalKind = {
   },
   redacted: redactPayInOrderMemo,
   isChangedBySigner: isOrderChangedBySigner,
+  numbering: orderNumbering,
   toSign: buildOrderSigningCopies,
+  async archivedLater(db, id) {
+    const first = await orderById(db, id)
+    const folder = first ? await listOrdersSharingApproval(db, first) : []
+    return folder.map((order) => ({template: orderDocumentTemplate, subjectId: order.id}))
+  },
   doubt: summariseWarnings,
   ended: recordOrderDecision,
   reopen: reopenOrder,
+  correctSigner: correctOrderSigner,
 }
 
 /** Official papers are in Thai for every reader. */
@@ -153,8 +163,16 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   // both. Such a request can still be signed, unless a warning now applies.
   const warnings = linesToBlocks(say('warnings', warningsNow.join('\n')))
   const showsOldPay = frozen === undefined || 'warnings' in frozen
+  // The word for an employee's pay is saved with the request. Requests of earlier releases have none, and say 'salary'.
+  const files = frozen ? null : await officialsByIds(db, ids)
+  function payWordOf(officialId: string): string {
+    const key = `pay:${officialId}`
+    const file = files?.get(officialId)
+    const word = frozen?.[key] ?? (file ? payWord(file) : salaryWord)
+    return word === salaryWord ? word : say(key, word)
+  }
   const oldPay = ({officialId, toSalary}: OrderLineTable) =>
-    showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary) : ''
+    showsOldPay && toSalary !== null ? oldPayText(salaries.get(officialId)?.salary, payWordOf(officialId)) : ''
   // Which order entries reinstate a former official is decided once, at submission, and saved with the approval
   // request. Deciding it again could reword a first appointment as a reinstatement, and a request whose text has
   // changed cannot be signed.
@@ -165,7 +183,10 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
   const isMove = isEditable(frozen) && lines.some(({action}) => isCrossProvinceMove(action))
   const moveText = (some: OrderLineTable[]) =>
     `${[...new Set(some.map(getThaiMoveVerb))].join('และ')}${some[0]?.action === 'move-in' ? 'เข้าจังหวัด' : 'ออกจากจังหวัด'}`
-  const kind = isMove ? moveText(lines) : formatOrderKind(order.kind, reinstatements.includes(id), t)
+  // Requests of earlier releases call the hiring of government employees an instatement, and keep that text.
+  const isHire = (line: OrderLineTable) => isHiringLine(line, files?.get(line.officialId))
+  const hiring = (frozen ? 'hiring' in frozen : lines.length > 0 && lines.every(isHire)) && say('hiring', hiringSubject)
+  const kind = hiring || (isMove ? moveText(lines) : formatOrderKind(order.kind, reinstatements.includes(id), t))
   const notRaised =
     (frozen ? 'notRaised' in frozen : lines.some(isZeroIncreaseLine)) && say('notRaised', t('order.notRaised'))
   function actionOf(line: OrderLineTable): string {
@@ -173,7 +194,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
     // Print no action label for a salary change, because the amount is already labelled 'salary'. Requests submitted by
     // older releases printed the word twice, and keep doing so.
     if (line.action === 'salary' && (frozen === undefined || 'salaryVerb' in frozen)) return say('salaryVerb', '')
-    return formatOrderKind(line.action, reinstatements.includes(line.id), t)
+    return hiring || formatOrderKind(line.action, reinstatements.includes(line.id), t)
   }
   // Print a dash as a new recruit's former position, because their personnel file already shows the new one. Older
   // approval requests printed the new position there, and keep that text.
@@ -192,7 +213,7 @@ async function drawOrder(db: Reader, id: string, frozen?: ApprovalRequest['names
       documentCell(
         joinOrderPhrases(
           isMove ? moveText([line]) : actionOf(line),
-          changeText(line, oldOf(line), unitOf(line.toUnitId)),
+          changeText(line, oldOf(line), unitOf(line.toUnitId), payWordOf(line.officialId)),
           line.action === 'move-out' ? line.otherOffice : null,
         ),
       ),
@@ -241,11 +262,11 @@ const formatPositionNumber = (number: string | null | undefined): string => (num
 const placeText = (old: Partial<PostingColumns>, unit: string): string =>
   joinOrderPhrases(formatPositionName(old), formatPositionNumber(old.positionNumber), unit)
 
-const oldPayText = (salary: unknown): string =>
-  typeof salary === 'number' ? `เงินเดือน ${formatBaht(salary)} บาท` : 'ทะเบียนไม่มีเงินเดือนเดิม'
+const oldPayText = (salary: unknown, word: string): string =>
+  typeof salary === 'number' ? `${word} ${formatBaht(salary)} บาท` : `ทะเบียนไม่มี${word}เดิม`
 
 /** Describes what a line of a personnel order changes for the official, as the text of one table cell. */
-function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: string): string {
+function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: string, word: string): string {
   const {toPositionNumber, toSalary, untilOn} = line
   const specialPay = parseIncreaseFigures(line)?.specialPay
   return joinOrderPhrases(
@@ -253,7 +274,7 @@ function changeText(line: OrderLineTable, old: Partial<PostingColumns>, unit: st
     formatPositionNumber(toPositionNumber),
     describeGrantedAuthority(line, unit, t) ?? unit,
     formatRenewalContractNumber(line, t),
-    toSalary === null ? '' : `เงินเดือน ${formatBaht(toSalary)} บาท`,
+    toSalary === null ? '' : `${word} ${formatBaht(toSalary)} บาท`,
     specialPay ? t('order.changeOf.specialPay', {specialPay}) : '',
     untilOn === null ? '' : `ถึงวันที่ ${formatDay(untilOn, 'th', 'long')}`,
   )

@@ -46,3 +46,6 @@ export function buildOrderHeadAndSignature(order: OrderTable, items: AnnexRow[],
     annex: hasAnnex ? {title: `บัญชีรายละเอียดแนบท้ายคำสั่ง${issuer} ${written}`, items} : null,
   }
 }
+
+/** Splits a signer's position into its printed lines. The line of a delegate or acting signer ends with the capacity. */
+export const splitSignerPost = (post: string): string[] => post.split(/(?<=ราชการแทน|รักษาการในตำแหน่ง) /)

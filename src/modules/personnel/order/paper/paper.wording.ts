@@ -4,8 +4,8 @@ import {addDays, addMonths, type Day, formatDay} from '#thai'
 import {salaryOrderWordingKey} from '../increase/increase.ts'
 import {formatOrderNumber, type orderActions} from '../order.ts'
 import type {OrderTable} from '../tables.ts'
-import {buildOrderSentenceValues, type PrintedOrderPerson} from './paper.people.ts'
-import {joinOrderPhrases} from './paper.text.ts'
+import {buildOrderSentenceValues, buildPrintedAnnexRow, type PrintedOrderPerson} from './paper.people.ts'
+import {dottedLinePlaceholder, joinOrderPhrases} from './paper.text.ts'
 
 /**
  * The operative sentence for each order action. `{การดำเนินการ}` is the placeholder for a verb that depends on the
@@ -13,6 +13,7 @@ import {joinOrderPhrases} from './paper.text.ts'
  */
 const commands: Readonly<Record<string, string>> = {
   instate: 'ให้บรรจุ{บุคคล} {การดำเนินการ} และแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด} {การทดลองปฏิบัติราชการ}',
+  hire: 'ให้จ้าง{บุคคล} {การดำเนินการ} ในตำแหน่ง{รายละเอียด}',
   relocate: 'ให้ย้าย{บุคคล} ไปแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด}',
   transfer: 'ให้โอน{บุคคล} ไปแต่งตั้งให้ดำรงตำแหน่ง{รายละเอียด}',
   'move-out': 'ให้{บุคคล} พ้นจากตำแหน่งและอัตราเงินเดือนเดิม เพื่อ{การดำเนินการ}ไปรับราชการ{รายละเอียด}',
@@ -29,7 +30,7 @@ const commands: Readonly<Record<string, string>> = {
   'act-in': 'ให้{บุคคล} รักษาการในตำแหน่ง{รายละเอียด}',
   'act-for': 'แต่งตั้งให้{บุคคล} รักษาราชการแทน{รายละเอียด}',
   delegate: 'มอบอำนาจให้{บุคคล} ปฏิบัติราชการแทน{รายละเอียด}',
-} satisfies Record<(typeof orderActions)[number], string>
+} satisfies Record<(typeof orderActions)[number] | 'hire', string>
 
 const longDay = (day: Day): string => formatDay(day, 'th', 'long')
 
@@ -67,12 +68,13 @@ const citation = (order: OrderTable): string =>
 
 /**
  * The data printed in an order. `original` is the order that it corrects or cancels, and `roundResult` is the result
- * text of a salary round's order.
+ * text of a salary round's order, and `roundFacts` are the amounts and dates in its annex.
  */
 export type PrintedOrderContent = {
   people: PrintedOrderPerson[]
   original: OrderTable | undefined
   roundResult: string | null
+  roundFacts: string[]
   privateAmounts: string[]
 }
 
@@ -83,19 +85,19 @@ export type PrintedOrderContent = {
  */
 function commandOf(
   order: OrderTable,
-  {original, roundResult}: PrintedOrderContent,
+  {people, original, roundResult}: PrintedOrderContent,
 ): {variant: string; command: string} {
   const {kind} = order
   if (kind === 'cancel') return {variant: kind, command: 'ให้ยกเลิก{คำสั่งเดิม}'}
   if (roundResult === null) {
-    const action = original?.kind ?? kind
+    const action = people[0]?.isHired ? 'hire' : (original?.kind ?? kind)
     const command = commands[action] ?? '{บุคคล}{รายละเอียด}'
     return original
       ? {
           variant: `correct-${action}`,
           command: `แก้ไข{คำสั่งเดิม} โดยให้ยกเลิกความในคำสั่งดังกล่าว และให้ใช้ความต่อไปนี้แทน\n${command}`,
         }
-      : {variant: kind, command}
+      : {variant: action, command}
   }
   return original
     ? {
@@ -107,27 +109,38 @@ function commandOf(
 
 const remedy = 'หากไม่เห็นด้วยกับคำสั่งนี้ ผู้ถูกสั่งมีสิทธิอุทธรณ์หรือร้องทุกข์ แล้วแต่กรณี ตามหลักเกณฑ์และภายในระยะเวลาที่กฎหมายกำหนด'
 
+/** No source confirms which remedy follows a failed probation, so the office fills in the marked places. */
+const remedyDetails = `โดยยื่นต่อ ${dottedLinePlaceholder} (ระบุผู้รับคำอุทธรณ์หรือคำร้องทุกข์) ภายใน ${dottedLinePlaceholder} (ระบุจำนวน) วันนับแต่วันที่ทราบคำสั่งนี้ ตาม ${dottedLinePlaceholder} (ระบุบทบัญญัติ)`
+
+/** No source confirms the authority for hiring a government employee, so the office cites its own. */
+const hiringAuthority = `อาศัยอำนาจตาม ${dottedLinePlaceholder} (ระบุระเบียบและคำสั่งมอบอำนาจ)`
+
 /**
- * Builds the body of a printed personnel order. `frozenText` is the order's text as it was submitted for approval. If
- * that text lacks the paragraph on the right to appeal, the printed order omits the paragraph too.
+ * Builds the body of a printed personnel order. `frozenText` is the order's text as it was submitted for approval. The
+ * printed order says no more about the right to appeal than that text does.
  */
 export function buildPrintedOrderBody(order: OrderTable, content: PrintedOrderContent, frozenText?: string) {
-  const {issuer, cites, resolutionCited, preamble} = order
-  const {people, original, roundResult, privateAmounts} = content
+  const {issuer, resolutionCited, preamble} = order
+  const {people, original, roundResult, roundFacts, privateAmounts} = content
   const {variant, command} = commandOf(order, content)
-  const power = joinOrderPhrases(
-    formatCitedAuthority(order),
-    resolutionCited && `${cites ? 'และ' : 'ตาม'}${resolutionCited}`,
-  )
+  const authority = formatCitedAuthority(order) || (variant.endsWith('hire') ? hiringAuthority : '')
+  const power = joinOrderPhrases(authority, resolutionCited && `${authority ? 'และ' : 'ตาม'}${resolutionCited}`)
   const {probation, ...ofPeople} = buildOrderSentenceValues(people)
   const used = (facts: Record<string, string>) =>
     Object.fromEntries(Object.entries(facts).filter(([name]) => command.includes(`{${name}}`)))
-  const hasRemedy = variant.endsWith('probation-failed') && (frozenText?.includes(remedy) ?? true)
+  const remedies = variant.endsWith('probation-failed') ? [`${remedy} ${remedyDetails}`, remedy] : []
+  const remedyText = remedies.find((text) => frozenText?.includes(text) ?? true) ?? ''
   return buildBodyFromStandardWording({
     kind: `order-${variant}`,
     unitId: order.unitId,
-    shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}${hasRemedy ? `\n${remedy}` : ''}`,
+    shipped: `{เหตุที่ออกคำสั่ง}\n{อำนาจที่อ้าง} {คำเชื่อม}${command}\nทั้งนี้ {วันที่มีผล}\n${remedyText}`,
     privateAmounts,
+    otherFacts: [
+      order.subject,
+      original ? longDay(original.effectiveOn) : '',
+      ...people.map(buildPrintedAnnexRow).flatMap(({was, becomes}) => [was, becomes]),
+      ...roundFacts,
+    ],
     required: {
       เหตุที่ออกคำสั่ง: createRestrictedAmountMarker(privateAmounts)(formatOrderPreamble(order)),
       อำนาจที่อ้าง: power,

@@ -18,7 +18,9 @@ export async function validateRenewalLines(
   order: OrderTable,
   lines: readonly OrderLineTable[],
   people: ReadonlyMap<string, OfficialRow>,
+  replaced: readonly OrderLineTable[],
 ): Promise<Map<string, Message[]>> {
+  const replacedIds = new Set(replaced.map(({id}) => id))
   const renewals = lines.filter(isRenewal)
   const contracts = await loadContractEntries(
     db,
@@ -27,7 +29,8 @@ export async function validateRenewalLines(
   return new Map(
     renewals.flatMap((line): [string, Message[]][] => {
       const row = people.get(line.officialId)
-      return row ? [[line.id, validateContractRenewal(line, row, contracts.get(row.id) ?? [], order.effectiveOn)]] : []
+      const standing = (contracts.get(line.officialId) ?? []).filter(({id}) => !replacedIds.has(id))
+      return row ? [[line.id, validateContractRenewal(line, row, standing, order.effectiveOn)]] : []
     }),
   )
 }

@@ -13,7 +13,7 @@ import {
 import {readFilteredBatch} from '#core/rules'
 import {pluckIds} from '#lib'
 import type {Day} from '#thai'
-import {leftServiceStatus} from '../../official/official-status.ts'
+import {isNotAppointed, leftServiceStatus} from '../../official/official-status.ts'
 import {activeOrderStates, appointmentOrderActions, type OrderAction, resignationOrderActions} from '../order.ts'
 import type {OrderLineTable, OrderTable} from '../tables.ts'
 import type {OrderLineRuleInput} from './rule-subject-line.ts'
@@ -66,7 +66,7 @@ async function withOrders(db: Reader, lines: OrderLineTable[], on: Day | null): 
     const before = {
       positionType: posting?.positionType ?? null,
       positionLevel: posting?.positionLevel ?? null,
-      hadLeft: status?.status === leftServiceStatus,
+      hadLeft: status?.status === leftServiceStatus && !isNotAppointed(status),
     }
     const administration = line.administration ?? latestBefore(post, '', effectiveOn, true)?.administration ?? null
     return [{...line, ...person, unitId, effectiveOn, orderedBy, orderedOn, delegationCited, before, administration}]
@@ -132,7 +132,7 @@ async function statusesOf(db: Reader, lines: readonly OrderLineTable[]) {
   const found = await readInBatches(new Set(ids), (batch) =>
     db
       .selectFrom('officialStatus')
-      .select(['id', 'officialId', 'validFrom', 'status'])
+      .select(['id', 'officialId', 'validFrom', 'status', 'isElsewhere'])
       .where('officialId', 'in', batch)
       .where('supersededAt', 'is', null)
       .orderBy('validFrom')
@@ -233,7 +233,7 @@ async function undoneOn(db: Reader, orders: readonly OrderTable[]): Promise<Map<
       .selectFrom('personnelOrder')
       .select(['correctsOrderId', 'effectiveOn'])
       .where('correctsOrderId', 'in', batch)
-      .where('state', '=', 'applied'),
+      .where('state', 'in', ['in-force', 'applied']),
   )
   return new Map(rows.map(({correctsOrderId, effectiveOn}) => [correctsOrderId ?? '', effectiveOn]))
 }

@@ -183,3 +183,27 @@ once(
     t.regex((await page(location ?? '')).counts, /พบ 2 กลุ่ม 4 แถว/)
   },
 )
+
+test.serial('a person is asked before the same ledger is imported twice, and a program is not', async (t) => {
+  const {deps, upload, tie, ledgers, page} = await desk(t)
+  const bytes = workbookWithLayouts(payments(3))
+  const person = {confirmed: 'none'}
+  const answerTo = ({text}: {text: string}) => ({confirmed: /name="confirmed" value="(\w+)"/.exec(text)?.[1] ?? ''})
+  const first = await upload(bytes, person)
+  t.is(first.status, 303)
+  t.is((await upload(bytes, person)).status, 409, 'also while the first file is still being read')
+  await runJobs(deps)
+  const asked = await upload(bytes, person)
+  t.regex(asked.text, /ไฟล์นี้นำเข้าในงานตรวจสอบนี้แล้ว เป็นชุดข้อมูล “รายการจ่าย”/)
+  t.is((await page(ledgers)).items.length, 1)
+  t.is((await upload(bytes, answerTo(asked))).status, 303)
+  t.is((await upload(bytes)).status, 303)
+
+  const savedAgain = await upload(workbookWithLayouts(payments(3), 'total'), person)
+  await runJobs(deps)
+  const control = {controlTotal: '6', controlSource: 'งบทดลอง'}
+  t.is((await tie(first.location ?? '', {...control, ...person})).status, 303)
+  const sameRows = await tie(savedAgain.location ?? '', {...control, ...person})
+  t.regex(sameRows.text, /มีรายการเหมือนกับชุดนี้ทุกรายการ/)
+  t.is((await tie(savedAgain.location ?? '', {...control, ...answerTo(sameRows)})).status, 303)
+})

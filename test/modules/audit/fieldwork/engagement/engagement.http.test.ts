@@ -20,6 +20,9 @@ test('opening an item of the approved plan creates one engagement with the item�
   const list = await readPageJson(auditor, '/audit/engagements?year=2571')
   t.is(list.unopened.length, 0)
   t.is(list.items.length, 1)
+  for (const address of ['/audit/engagements?year=all', '/audit/engagements?year=all&sort=number'])
+    t.deepEqual((await readPageJson(auditor, address)).items, list.items, address)
+  t.regex((await auditor.client.get('/audit/engagements')).text, /engagements\?year(=|&#x3D;)all/)
   t.is((await chief.client.get(engagement)).status, 200)
 })
 
@@ -80,6 +83,7 @@ test('an unplanned engagement requires a reason, and a cancelled engagement stay
     ...input,
     specialReason: 'ผู้ว่าราชการจังหวัดสั่ง',
   })
+  t.is((await readPageJson(chief, made)).notices[0].title, 'งานตามคำสั่งพิเศษ')
   t.is((await chief.client.post(`${made}/cancellation`, {reason: '', version: '1'})).status, 422)
   await postAndAssertAccepted(t, chief, `${made}/cancellation`, {reason: 'เรื่องไม่มีมูล', version: '1'})
   const page = await readPageJson(chief, made)
@@ -122,14 +126,14 @@ test('only the audit unit and the governor can read an engagement, and other rol
   }
 })
 
-test('the draft report form suggests a response due date from the rule, using the office-defined number of days', async (t) => {
+test('the draft report form states the default response period from the rule, using the office-defined number of days', async (t) => {
   const {chief, engagement} = await setUpAuditInFieldwork(t, {today: '2027-01-15'})
   const form = `/audit/engagements/${(await engagement()).id}/draft-report`
   const proposed = async () => (await readPageJson(chief, form)).form.fields.responseDueOn
-  t.like(await proposed(), {value: '14/2/2570', help: 'ค่าเริ่มต้นคือ 30 วัน สำนักงานปรับได้ในการตั้งค่า'})
+  t.like(await proposed(), {value: '', help: 'หากเว้นว่าง ระบบจะกำหนดให้ 30 วันนับจากวันที่ของหนังสือ สำนักงานปรับได้ในการตั้งค่า'})
   const own = {value: '45', from: '15/1/2570', to: '', reason: 'ตามกฎบัตร', version: '0'}
   await postAndAssertAccepted(t, chief, '/compliance/rules/comptroller-general/finding-responded/parameters/days', own)
-  t.like(await proposed(), {value: '1/3/2570', help: 'ค่าเริ่มต้นคือ 45 วัน สำนักงานปรับได้ในการตั้งค่า'})
+  t.like(await proposed(), {value: '', help: 'หากเว้นว่าง ระบบจะกำหนดให้ 45 วันนับจากวันที่ของหนังสือ สำนักงานปรับได้ในการตั้งค่า'})
 })
 
 test('an audit’s objective can be edited and deleted', async (t) => {

@@ -85,10 +85,11 @@ onceOf(test)(
     const mine = [
       '/audit/engagements',
       '/audit/engagements/filters',
+      '/audit/engagements/export.xlsx',
       '/audit/engagements/:id',
       '/audit/engagements/:id/team',
     ]
-    const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|ledgers)/
+    const reviewed = /^\/audit\/engagements\/:id\/(programme|papers|paper-reviews|ledgers)/
     // The engagement's other pages that a peer reviewer may read.
     const beside =
       /^GET \/audit\/engagements\/:id\/(plan\/print|notice\/print|matrix|matrix\/print|meetings|hours|referrals)$/

@@ -17,7 +17,7 @@ test('a paper is written, signed by its preparer and reviewed by the other audit
   t.is((await sign(chief, path)).status, 403, 'not by who wrote nothing of it')
   t.is((await sign(auditor, path)).status, 303)
   t.is((await review(auditor, path)).status, 403, 'nobody reviews what he prepared')
-  const tile = {label: /^สอบทานกระดาษทำการ$/, href: `${papers}?state=prepared`}
+  const tile = {label: /^สอบทานกระดาษทำการ$/, href: papers.replace(/papers$/, 'paper-reviews')}
   const isTold = async (who: typeof chief) =>
     (await read(who, '/')).awaits.some(
       ({label, href}: {label: string; href: string}) => tile.label.test(label) && href === tile.href,
@@ -135,7 +135,7 @@ test('all errors in a working paper are shown at once at their fields, and a ref
 
 test('an incomplete working paper cannot be signed, and only an unsigned one can be removed', async (t) => {
   const {auditor, papers, paper, sign, read} = await setUpWorkingPaperOffice(t)
-  const path = await paper(auditor, {conclusion: '', result: ''})
+  const path = await paper(auditor, {conclusion: '', source: '', result: ''})
   t.is((await sign(auditor, path)).status, 409)
   t.is((await read(auditor, path)).waits.items.length, 2)
   t.is((await auditor.client.post(`${path}/removal`)).status, 303)

@@ -235,22 +235,12 @@ test('changing a procedure’s assignee or due date needs no new sign-off, and a
   t.like(await readPageJson(head, base), {state: {label: 'อนุมัติแล้ว'}})
 })
 
-test('a programme approved with an unassigned procedure takes effect as soon as the procedure is assigned', async (t) => {
-  const {head, aide, aideId, base, notify, state} = await setUpEngagementWithTeam(t)
+test('a programme with an unassigned procedure takes effect when it is approved', async (t) => {
+  const {head, aide, base, notify, state} = await setUpEngagementWithTeam(t)
   await notify()
   await postAndAssertAccepted(t, aide, `${base}/procedures`, procedureInput())
   await postAndAssertAccepted(t, aide, `${base}/submission`)
   await review(t, head, base)
-  t.is(await state(), 'notified')
-  t.like(await readPageJson(head, base), {notice: {title: 'ลงนามอนุมัติแล้ว แต่ยังไม่มีผลเพราะ'}})
-  t.is((await head.client.post(`${base}/effect`)).status, 409)
-  const [row] = await items(aide, base)
-  await postAndAssertAccepted(
-    t,
-    aide,
-    `${base}/procedures/${row?.id}/edit`,
-    procedureInput({officialId: aideId, version: '1'}),
-  )
   t.is(await state(), 'programme-approved')
 })
 
@@ -260,6 +250,7 @@ test('a work programme approved before the audit notice is sent does not advance
   await postAndAssertAccepted(t, aide, `${base}/submission`)
   await review(t, head, base)
   t.is(await state(), 'planned')
+  t.is((await head.client.post(`${base}/effect`)).status, 409)
   await notify()
   t.truthy((await readPageJson(aide, base)).effect)
   await postAndAssertAccepted(t, aide, `${base}/effect`)

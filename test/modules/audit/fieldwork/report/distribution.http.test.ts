@@ -18,7 +18,10 @@ test('one form records that an audit report was sent to all its default recipien
   const form = await readPageJson(auditor, `${place}/report/new`)
   const usual = form.form.fields.recipients.options
   t.is(usual.length, 5)
-  t.true(usual.every(({selected}: {selected: boolean}) => selected))
+  t.deepEqual(
+    usual.filter(({selected}: {selected: boolean}) => selected),
+    [usual[0]],
+  )
   const names = usual.map(({value}: {value: string}) => value)
   t.true(names.includes('สำนักงานคลังจังหวัดมุกดาหาร'), 'the agency by its own name')
   await postAndAssertAccepted(t, auditor, `${place}/report`, sending({recipients: names}))

@@ -158,7 +158,7 @@ test('the follow-up report lists a withdrawn finding with the reason, but exclud
   t.notRegex(await fetchPageText(office.chief, period('16/1/2570')), /ถอน/)
 })
 
-test('the report shows the name of the chief auditor who submitted it, and the covering letter shows the name of its approver', async (t) => {
+test('the report shows the name of the chief auditor who submitted it, and the covering letter shows the governor’s', async (t) => {
   const {auditor, chief, governor, report, letter} = await decided(t, instructionDecisionInput)
   for (const [path, {caller}] of [
     [`${report}/print`, chief],

@@ -1,6 +1,6 @@
 import test, {type ExecutionContext} from 'ava'
+import {carryOverPath} from '#modules/audit/planning/plan/annual-audit-plan.ts'
 import type {EngagementState} from '#modules/audit/tables.ts'
-import type {FormModel} from '#web'
 import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
 import {
   extractFormErrors,
@@ -15,12 +15,12 @@ import {
   submitLinkedForm,
   today,
 } from '../../../../support/modules/audit/engagement-walk.ts'
+import {setUpApprovedPlan} from '../../../../support/modules/audit/engagements.ts'
 import {auditMeetingInput, procedureInput} from '../../../../support/modules/audit/programmes.ts'
+import {open, type Typed, wrongFields} from '../../../../support/modules/audit/stage-forms.ts'
 import {workingPaperInput} from '../../../../support/modules/audit/working-papers.ts'
 import {sampleFileBytes} from '../../../../support/services/files.ts'
 import {createApiClient} from '../../../../support/services/tokens.ts'
-
-type Typed = Record<string, string | string[]>
 
 /** Sets up an engagement and advances it to `state` through the individual step forms. */
 async function officeAt(t: ExecutionContext, state: EngagementState) {
@@ -35,32 +35,15 @@ async function officeAt(t: ExecutionContext, state: EngagementState) {
   return {...office, ...office.people, ofFinding, responses: `/audits/${idFromPath(office.engagement)}/responses`}
 }
 
-/** Opens a form, and returns its current values with functions that submit those values plus overrides. */
-async function open(who: TestPersonWithClient, path: string) {
-  const {form, action}: {form: FormModel; action: string} = await readPageJson(who, path)
-  const values = form.list.map(({name, kind, value, options}) => [
-    name,
-    kind === 'checkboxes' ? options.filter(({selected}) => selected).map((each) => each.value) : value,
-  ])
-  const shown: Typed = {...Object.fromEntries(values), version: String(form.version)}
-  return {
-    shown,
-    post: (typed: Typed = {}) => who.client.post(action, {...shown, ...typed}),
-    upload: (typed: Typed, field: string) =>
-      who.client.upload(action, {...shown, ...typed}, {field, name: 'ก.pdf', bytes: sampleFileBytes.pdf}),
-  }
-}
-
-const wrongFields = ({text}: {text: string}) =>
-  [...text.matchAll(/<li><a href="#f-([a-zA-Z]+)/g)].map(([, name]) => name)
 const idOf = ({caller}: TestPersonWithClient) => caller.actor.officialId ?? ''
 const prepared = {fromDay: '8/11/2570', toDay: '10/11/2570', scope: 'ปี 2570', letter: 'มห 1'}
+const noDays = {fromDay: '', toDay: ''}
 const interest = {what: 'ญาติเป็นผู้รับจ้าง', declaredOn: today}
 
 test('the preparation form reports all fields missing for the audit notice together, and saves nothing', async (t) => {
   const {chief, auditor, engagement, deps} = await officeAt(t, 'planned')
   const form = await open(chief, `${engagement}/preparation`)
-  const empty = await form.post({team: [], onDay: '16/1/2570'})
+  const empty = await form.post({team: [], scope: '', onDay: '16/1/2570'})
   t.deepEqual(wrongFields(empty), ['leadId', 'scope', 'letter', 'onDay'])
   for (const toDay of ['7/11/2570', '10/11/2572'])
     t.deepEqual(wrongFields(await form.post({...prepared, toDay})), ['toDay'])
@@ -82,10 +65,10 @@ test('the team defaults to the plan item’s auditors, except any auditor with a
   t.deepEqual(wrongFields(await form.post({...prepared, team: auditors})), ['team'])
 })
 
-test('scheduling warnings must be accepted for each auditor, and stay on the form when other fields have errors', async (t) => {
-  const {chief, engagement, auditors, deps} = await officeAt(t, 'planned')
+test('scheduling warnings are accepted once for the whole team, and stay on the form when other fields have errors', async (t) => {
+  const {chief, engagement, deps} = await officeAt(t, 'planned')
   const form = await open(chief, `${engagement}/preparation`)
-  const accept = auditors.map((id) => `${id}.outsideMonths`)
+  const accept = ['outsideMonths']
   const october = {...prepared, fromDay: '4/10/2570', toDay: '6/10/2570', accept, reason: 'หน่วยรับตรวจขอเลื่อน'}
   for (const [name, value] of [
     ['accept', accept.slice(1)],
@@ -94,11 +77,20 @@ test('scheduling warnings must be accepted for each auditor, and stay on the for
   ] as [string, string[]][]) {
     const refused = await form.post({...october, [name]: value})
     t.deepEqual(wrongFields(refused), [name])
-    t.true(accept.every((each) => refused.text.includes(each)))
+    t.is(refused.text.match(/value="[^"]*outsideMonths"/g)?.length, 1)
   }
   t.is((await form.post(october)).status, 303)
   const slot = {personDays: 3, reason: october.reason}
   t.deepEqual(await deps.db.selectFrom('engagementSlot').select(['personDays', 'reason']).execute(), [slot, slot])
+})
+
+test('a program can still accept a scheduling warning for each auditor', async (t) => {
+  const {chief, engagement, auditors} = await officeAt(t, 'planned')
+  const form = await open(chief, `${engagement}/preparation`)
+  const accept = auditors.map((id) => `${id}.outsideMonths`)
+  const october = {...prepared, fromDay: '4/10/2570', toDay: '6/10/2570', reason: 'ขอเลื่อน'}
+  t.deepEqual(wrongFields(await form.post({...october, accept: accept.slice(1)})), ['accept'])
+  t.is((await form.post({...october, accept})).status, 303)
 })
 
 test('an audit’s preparation form can be saved without notifying the agency, and submitted later with the saved dates and a different team lead', async (t) => {
@@ -116,18 +108,18 @@ test('an audit’s preparation form can be saved without notifying the agency, a
 
 test('a notice with no audit dates or with past dates needs one extra confirmation', async (t) => {
   const {chief, engagement, deps} = await officeAt(t, 'planned')
-  await (await open(chief, `${engagement}/preparation`)).post({scope: 'ปี 2570', notify: ''})
+  await (await open(chief, `${engagement}/preparation`)).post({scope: 'ปี 2570', notify: '', ...noDays})
   deps.clock.today = () => '2027-11-09'
   const late = await (await open(chief, `${engagement}/preparation`)).post({...prepared, confirmed: 'none'})
   t.regex(late.text, /เป็นวันก่อนวันที่ของหนังสือ/)
-  t.deepEqual((await readPageJson(chief, engagement)).next.links, [], 'the notice is not offered a second time')
+  t.notRegex(JSON.stringify((await readPageJson(chief, engagement)).next), /notice"/, 'the notice is offered once')
   const alone = await open(chief, `${engagement}/notice`)
   t.regex((await alone.post({letter: 'มห 1', confirmed: 'none'})).text, /งานนี้ยังไม่ได้กำหนดวันเข้าตรวจ/)
   const form = await open(chief, `${engagement}/preparation`)
-  const {text} = await form.post({letter: 'มห 1', confirmed: 'none'})
+  const {text} = await form.post({letter: 'มห 1', confirmed: 'none', ...noDays})
   t.regex(text, /งานนี้ยังไม่ได้กำหนดวันเข้าตรวจ/)
   const [, confirmed = ''] = /name="confirmed" value="(\w+)"/.exec(text) ?? []
-  t.is((await form.post({letter: 'มห 1', confirmed})).status, 303)
+  t.is((await form.post({letter: 'มห 1', confirmed, ...noDays})).status, 303)
 })
 
 test('a team member can affirm independence only once, and not after declaring an impairment', async (t) => {
@@ -147,7 +139,6 @@ test('signing off while saving is rejected for API tokens and for incomplete wor
   t.is((await program.post(`${engagement}/papers`, paper)).status, 403)
   for (const tick of ['sign', 'affirm'])
     t.is((await program.post(procedures, procedureInput({officialId: idOf(auditor), [tick]: 'yes'}))).status, 403)
-  t.deepEqual(wrongFields(await auditor.client.post(procedures, procedureInput({sign: 'yes'}))), ['officialId'])
   t.deepEqual(wrongFields(await auditor.client.post(`${engagement}/papers`, {...paper, source: '', result: ''})), [
     'source',
     'result',
@@ -178,8 +169,7 @@ test('a form field that a later audit stage requires is labelled as required lat
   const {auditor, engagement} = await officeAt(t, 'fieldwork')
   const needed = {
     plan: ['scope'],
-    'programme/procedures/new': ['officialId'],
-    'papers/new': ['procedureId', 'purpose', 'source', 'workDone', 'result', 'conclusion'],
+    'papers/new': ['procedureId', 'purpose', 'source', 'workDone', 'result'],
     'findings/new': ['criteria', 'conditionFound', 'cause', 'effect', 'recommendation', 'owner', 'dueOn'],
   }
   for (const [path, names] of Object.entries(needed)) {
@@ -200,7 +190,7 @@ test('the wrap-up form ends fieldwork and issues the draft report only if the pr
   await postAndAssertAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
   await postAndAssertAccepted(t, chief, `${engagement}/findings`, {title: 'ยังไม่ครบ', severity: 'สูง', agencyId: agency})
   const form = await open(chief, path)
-  t.deepEqual(wrongFields(await form.post({heldOn: '16/1/2570'})), ['heldOn', 'minutes', 'letter'])
+  t.deepEqual(wrongFields(await form.post({heldOn: '16/1/2570'})), ['heldOn', 'letter'])
   t.deepEqual(wrongFields(await form.post({...typed, endedOn: '1/1/2570', responseDueOn: '1/1/2570'})), [
     'endedOn',
     'responseDueOn',
@@ -274,10 +264,10 @@ test('only the chief auditor submits the report, after the auditee has responded
   const early = await open(chief, path)
   const blank = Object.keys(early.shown).filter((name) => /^(conclusion|summary)/.test(name))
   const texts = Object.fromEntries(blank.map((name) => [name, 'ควรปรับปรุง']))
-  t.deepEqual(wrongFields(await early.post(ofFinding({byWhen: '1/1/2570'}))), ['byWhen', 'summary'])
-  t.is((await early.post({...texts, propose: 'yes'})).status, 409)
+  t.deepEqual(wrongFields(await early.post({...ofFinding({byWhen: '1/1/2570'}), propose: ''})), ['byWhen'])
+  t.deepEqual(wrongFields(await early.post({...texts, propose: 'yes'})), ['doneOn', 'scans', 'stance'])
   await (await open(head, responses)).post(ofFinding({stance: 'disagree', reasons: 'มีครบ'}))
-  t.is((await early.post(texts)).status, 409, 'he has not seen the response')
+  t.is((await early.post({...texts, propose: ''})).status, 409, 'he has not seen the response')
   const reply = ofFinding({reply: 'ยืนยันข้อตรวจพบ'})
   const draft = await open(auditor, path)
   t.is((await draft.post({...texts, ...reply, propose: 'yes'})).status, 403)
@@ -304,6 +294,8 @@ test('the closing form requires evidence to close a finding, and also closes the
   const files = `files-${made.finding}`
   const done = {letter: 'มห 4', ...ofFinding({outcome: 'verified', words: 'ครบ', returned: '12,500.50'})}
   const form = await open(chief, path)
+  for (const {shown} of [form, await open(chief, `${engagement}/distribution/report/new`)])
+    t.is(shown.recipients?.length, 1, 'only the agency is ticked')
   t.deepEqual(wrongFields(await form.post(ofFinding({outcome: 'verified'}))), ['letter', 'words', 'files'])
   t.deepEqual(wrongFields(await form.post({...done, ...ofFinding({outcome: 'later'})})), ['outcome'])
   t.deepEqual(wrongFields(await form.upload({...done, sentOn: '1/1/2570', onDay: '1/1/2570'}, files)), [
@@ -355,16 +347,16 @@ test('recording the opening meeting starts the fieldwork', async (t) => {
   t.deepEqual(await deps.db.selectFrom('engagement').select('state').execute(), [{state: 'fieldwork'}])
 })
 
-test('the opening and wrap-up forms start and end fieldwork even without meeting minutes', async (t) => {
+test('the opening and wrap-up forms record both meetings with their attendees, and issue the draft report, without minutes', async (t) => {
   const office = await officeAt(t, 'programme-approved')
   const {deps, chief, engagement} = office
-  t.is((await (await open(chief, `${engagement}/opening`)).post()).status, 303)
+  t.is((await (await open(chief, `${engagement}/opening`)).post({attendees: 'นางคลัง จังหวัด'})).status, 303)
   const [{id}] = (await readPageJson(chief, `${engagement}/programme`)).items
   await submitLinkedForm(t, chief, `${engagement}/programme/procedures/${id}/not-done`, {reason: 'ไม่มีรายการ'})
-  await postAndAssertAccepted(t, chief, `${engagement}/meetings`, auditMeetingInput())
-  t.is((await (await open(chief, `${engagement}/wrap-up`)).post({issue: ''})).status, 303)
-  t.is((await loadEngagementState(office)).state, 'draft-report')
-  t.is((await deps.db.selectFrom('auditMeeting').select('id').execute()).length, 1)
+  t.is((await (await open(chief, `${engagement}/wrap-up`)).post({letter: 'มห 2'})).status, 303)
+  t.is((await loadEngagementState(office)).state, 'response')
+  const meeting = {attendees: 'นางคลัง จังหวัด', minutes: ''}
+  t.deepEqual(await deps.db.selectFrom('auditMeeting').select(['attendees', 'minutes']).execute(), [meeting, meeting])
 })
 
 test('the reporting form saves a draft without conclusions, but requires them to submit the report', async (t) => {
@@ -375,4 +367,142 @@ test('the reporting form saves a draft without conclusions, but requires them to
   t.true(wrongFields(await form.post({...typed, propose: 'yes'})).includes('conclusion'))
   t.is((await form.post({...typed, propose: ''})).status, 303)
   t.like(await readPageJson(chief, `${engagement}/report`), {summary: 'สรุป', conclusion: null})
+})
+
+/** Opens a plan item with the proposed values, and has the second auditor sign a programme of two procedures. */
+async function officeWithProgramme(t: ExecutionContext) {
+  const office = await setUpApprovedPlan(t)
+  const {chief, auditor} = office
+  const {prepare} = (await readPageJson(chief, '/audit/engagements?year=2571')).unopened[0]
+  t.is((await auditor.client.get(prepare)).status, 403)
+  const engagement = (await (await open(chief, prepare)).post({leadId: idOf(chief)})).location ?? ''
+  t.is((await chief.client.get(prepare)).location, engagement)
+  const programme = await open(auditor, (await readPageJson(auditor, engagement)).next.main.href)
+  t.is((await programme.post({what: 'ตรวจสัญญา', 'what-2': 'ตรวจใบสำคัญ', sign: 'yes'})).status, 303)
+  return {...office, engagement}
+}
+
+/** Starts the fieldwork of `officeWithProgramme`. `ofRow` names the fields of a procedure's row on the results form. */
+async function officeInFieldwork(t: ExecutionContext) {
+  const office = await officeWithProgramme(t)
+  const {chief, engagement} = office
+  await (await open(chief, `${engagement}/preparation`)).post({letter: 'มห 1', approve: 'yes'})
+  await (await open(chief, `${engagement}/opening`)).post()
+  const {items} = await readPageJson(chief, `${engagement}/programme`)
+  const ofRow = (at: number, typed: Typed) =>
+    Object.fromEntries(Object.entries(typed).map(([name, value]) => [`${name}-${items[at].id}`, value]))
+  return {...office, ofRow}
+}
+
+test('procedures without an auditor belong to the lead, and their programme takes effect with the notice', async (t) => {
+  const {chief, engagement, deps} = await officeWithProgramme(t)
+  const form = await open(chief, `${engagement}/preparation`)
+  const approval = {letter: 'มห 1', approve: 'yes'}
+  const program = await createApiClient(chief.client)
+  t.is((await program.post(`${engagement}/preparation`, {...form.shown, ...approval})).status, 403)
+  t.is((await form.post(approval)).status, 303)
+  t.deepEqual(await deps.db.selectFrom('engagement').select('state').execute(), [{state: 'programme-approved'}])
+  const {items} = await readPageJson(chief, `${engagement}/programme`)
+  t.like(items, [{what: 'ตรวจสัญญา', dueOn: null}, {what: 'ตรวจใบสำคัญ'}])
+  t.regex(items[1].who, /หนึ่ง/)
+  t.regex((await chief.client.get(`${engagement}/programme/print`)).text, /ตรวจใบสำคัญ.*หนึ่ง.*<\/table>/s)
+})
+
+test('the preparation form approves neither a programme that changed meanwhile nor the chief auditor’s own', async (t) => {
+  const {chief, engagement} = await officeWithProgramme(t)
+  const stale = await open(chief, `${engagement}/preparation`)
+  await postAndAssertAccepted(t, chief, `${engagement}/programme/procedures`, procedureInput({sign: 'yes'}))
+  t.is((await stale.post({letter: 'มห 1', approve: 'yes'})).status, 409)
+  const own = await open(chief, `${engagement}/preparation`)
+  t.false('approve' in own.shown)
+  t.regex((await chief.client.get(`${engagement}/preparation`)).text, /เพราะท่านร่วมจัดทำ/)
+  t.is((await own.post({letter: 'มห 1', approve: 'yes'})).status, 409, 'a self-check must wait')
+})
+
+test('a procedure that is due outside the audit’s days is asked back, and then shown to the reviewer and the signer', async (t) => {
+  const {chief, auditor, engagement} = await officeWithProgramme(t)
+  const late = procedureInput({dueOn: '1/3/2570', sign: 'yes'})
+  const procedures = `${engagement}/programme/procedures`
+  t.regex((await auditor.client.post(procedures, {...late, confirmed: 'none'})).text, /1 มี.*2570 ถูกต้องหรือไม่/)
+  await postAndAssertAccepted(t, auditor, procedures, late)
+  for (const page of ['programme', 'programme/review', 'preparation', 'plan/print', 'programme/print'])
+    t.regex((await chief.client.get(`${engagement}/${page}`)).text, /ข้อ 3 กำหนดแล้วเสร็จ 1 มี/, page)
+})
+
+test('the results form needs a result and its evidence, takes the rest from the procedure, and skips an empty row', async (t) => {
+  const {auditor, engagement, ofRow, deps} = await officeInFieldwork(t)
+  const form = await open(auditor, `${engagement}/results`)
+  t.is((await form.post()).status, 422)
+  const result = {...ofRow(1, {result: 'ขาด 12 ฉบับ\nตามบัญชีแนบ', cause: 'ไม่ทราบระเบียบ'}), sign: 'yes'}
+  t.deepEqual(wrongFields(await form.post(result)), ['source', 'severity'])
+  const [files = ''] = Object.keys(ofRow(1, {files: ''}))
+  t.is((await form.upload({...result, ...ofRow(1, {severity: 'สูง'})}, files)).status, 303)
+  const [paper, ...others] = await deps.db.selectFrom('workingPaper').selectAll().execute()
+  t.deepEqual(others, [])
+  t.like(paper, {reference: 'A-1', title: 'ตรวจใบสำคัญ', workDone: 'ตรวจใบสำคัญ', state: 'prepared', conclusion: null})
+  t.like(await deps.db.selectFrom('finding').selectAll().execute(), [
+    {title: 'ขาด 12 ฉบับ', conditionFound: paper?.result},
+  ])
+  t.like(await deps.db.selectFrom('crossReference').selectAll().execute(), [{toId: paper?.id}])
+  t.is(Object.keys((await open(auditor, `${engagement}/results`)).shown).filter((it) => /^result-/.test(it)).length, 1)
+})
+
+test('one form reviews the ticked papers as they were shown, and the wrap-up form reviews the rest', async (t) => {
+  const {chief, auditor, engagement, ofRow, deps} = await officeInFieldwork(t)
+  const done = {result: 'ครบ', source: 'ทะเบียนคุม'}
+  await (await open(auditor, `${engagement}/results`)).post({...ofRow(0, done), ...ofRow(1, done), sign: 'yes'})
+  const papers = () => deps.db.selectFrom('workingPaper').select(['id', 'state']).orderBy('reference').execute()
+  const [first, second] = (await papers()).map(({id}) => ({[`reviewed-${id}`]: 'yes'}))
+  const path = `${engagement}/paper-reviews`
+  t.is((await auditor.client.get(path)).location, `${engagement}/papers`)
+  const [reviews, stale] = [await open(chief, path), await open(chief, `${engagement}/wrap-up`)]
+  t.is((await auditor.client.post(path, {...reviews.shown, ...first})).status, 422)
+  t.is((await reviews.post(first)).status, 303)
+  t.like(await papers(), [{state: 'reviewed'}, {state: 'prepared'}])
+  t.is((await stale.post({...second, letter: 'มห 2'})).status, 409)
+  const wrapUp = await open(chief, (await readPageJson(chief, engagement)).next.main.href)
+  t.deepEqual(wrongFields(await wrapUp.post({letter: 'มห 2'})), ['reviewed'])
+  t.is((await wrapUp.post({...second, letter: 'มห 2'})).status, 303)
+  t.like(await papers(), [{state: 'reviewed'}, {state: 'reviewed'}])
+})
+
+test('the reporting form records the agency’s letter, needs a reply to its objection, and names its owner in the order', async (t) => {
+  const office = await officeAt(t, 'response')
+  const {chief, engagement, ofFinding, deps} = office
+  const form = await open(chief, `${engagement}/reporting`)
+  const conclusions = Object.keys(form.shown).filter((name) => name.startsWith('conclusion'))
+  const typed = {
+    ...Object.fromEntries(conclusions.map((name) => [name, 'ควรปรับปรุง'])),
+    ...ofFinding({stance: 'in-part', reasons: 'มีบางส่วน', owner: 'นางคลัง'}),
+    doneOn: today,
+  }
+  t.deepEqual(wrongFields(await form.upload(typed, 'scans')), ['action', 'reply'])
+  await form.upload({...typed, ...ofFinding({action: 'เรียกคืน', reply: 'ยืนยัน'})}, 'scans')
+  t.is((await loadEngagementState(office)).state, 'final-report')
+  t.like(await deps.db.selectFrom('findingResponse').selectAll().execute(), [{action: 'เรียกคืน', reply: 'ยืนยัน'}])
+  t.regex((await deps.db.selectFrom('reportOrder').select('what').executeTakeFirstOrThrow()).what, /นางคลัง/)
+})
+
+test('a missed audit offers new dates without past days or barred auditors, and is printed only as unscheduled', async (t) => {
+  const {chief, auditor, engagement, deps} = await officeWithProgramme(t)
+  await postAndAssertAccepted(t, auditor, `${engagement}/team/impairments`, interest)
+  const printed = () => readPageJson(chief, '/audit/schedule/print?year=2571')
+  const scheduledDays = async () =>
+    (await printed()).items.reduce((sum: number, {taken}: {taken: number}) => sum + taken, 0)
+  t.true((await scheduledDays()) > 0)
+  deps.clock.today = () => '2028-03-01'
+  t.is(await scheduledDays(), 0)
+  t.regex((await printed()).notes.join(), /ยังไม่ได้จัดลงปฏิทิน/)
+  const form = await open(chief, (await readPageJson(chief, engagement)).notices[0].items[0].href)
+  t.like(form.shown, {what: `engagement.${idFromPath(engagement)}`, fromDay: '', toDay: ''})
+  t.deepEqual(form.shown.officialId, [idOf(chief)])
+})
+
+test('carrying over an audit without recorded hours proposes only the days that its fieldwork has not used', async (t) => {
+  const {chief, deps} = await officeInFieldwork(t)
+  const {personDays} = await deps.db.selectFrom('engagement').select('personDays').executeTakeFirstOrThrow()
+  await deps.db.updateTable('engagementSlot').set({personDays: 2}).execute()
+  deps.clock.today = () => '2028-10-05'
+  const {shown} = await open(chief, `${carryOverPath}?year=2572`)
+  t.is(Object.entries(shown).find(([name]) => name.startsWith('personDays'))?.[1], String(personDays - 4))
 })

@@ -14,7 +14,13 @@ test('every changed field of a finding appears in its history with the previous 
   const path = await add()
   const {list} = (await auditor.client.getJson(`${path}/edit`)).json().form
   const typed: string[] = list.map(({name}: {name: string}) => name).filter((name: string) => !apart.includes(name))
-  const input: Record<string, string> = {severity: 'ต่ำ', seriousNotedOn: '', dueOn: '30/4/2570', ...amounts}
+  const input: Record<string, string> = {
+    severity: 'ต่ำ',
+    category: 'การเงินและบัญชี',
+    seriousNotedOn: '',
+    dueOn: '30/4/2570',
+    ...amounts,
+  }
   const changed = Object.fromEntries(typed.map((name) => [name, input[name] ?? `${name} ใหม่`]))
   t.is((await auditor.client.post(path, findingInput(agency, {...changed, version: '1'}))).status, 303)
   const {body} = await deps.db

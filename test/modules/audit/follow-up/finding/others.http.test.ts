@@ -182,3 +182,12 @@ test('the findings import accepts the severity column’s former heading, which 
   const sent = await client.upload('/audit/findings/import', {confirmed: ''}, {field: 'file', name: 'ก.xlsx', bytes})
   t.like(await followToImportPreview(client, sent), {questions: {length: 0}, rows: {known: [2]}})
 })
+
+test('an outside finding can name an office that has closed since the letter, but not one that had closed before', async (t) => {
+  const {deps, auditor, agency} = await setUpAuditedAgency(t)
+  await deps.db.updateTable('unit').set({closedOn: '2026-12-01'}).where('id', '=', agency).execute()
+  t.true((await auditor.client.get(`${others}/new`)).text.includes(`value="${agency}"`))
+  const afterClosure = externalFindingInput(agency, {issuedOn: '1/12/2569', receivedOn: '2/12/2569'})
+  t.is((await auditor.client.post(others, afterClosure)).status, 422)
+  await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency))
+})

@@ -116,3 +116,11 @@ test('an audit that exceeds the year’s capacity is marked as not fitting and i
   t.like(chosen.get('small'), {fits: true})
   t.deepEqual(chosen.get('large'), {months: openMonths, fits: false})
 })
+
+test('a carried-over audit gets the first month that has room for all of it, and is not split', (t) => {
+  const openMonths = [10, 11, 12]
+  const capacity = openMonths.map((month) => ({officialId: 'one', month, days: 20}))
+  const planned = [10, 11].map((month) => ({personDays: 10, barred: [], months: [month]}))
+  const chosen = assignAuditsToMonths({openMonths, capacity, planned}, [[audit('audit', 10, {isUrgent: true})]])
+  t.deepEqual(chosen.get('audit')?.months, [12])
+})

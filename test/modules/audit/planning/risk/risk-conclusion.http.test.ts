@@ -91,7 +91,7 @@ test('a score on a different scale cannot be carried forward, and a year without
 
 type Line = {outcome: string; said: string; rule: {title: string}}
 
-test('the rule that a plan must cover high risks is breached if the risk assessment was finalised with only one of thirteen areas scored', async (t) => {
+test('the rule that a plan must cover high risks is not met if the risk assessment was finalised with only one of thirteen areas scored', async (t) => {
   const {deps, unit, chief, id} = await setUpAuditOffice(t)
   const plan = await postAndAssertAccepted(t, chief, '/audit/plans', {year: '2571'})
   const line = async (): Promise<Line> => {
@@ -99,12 +99,11 @@ test('the rule that a plan must cover high risks is breached if the risk assessm
     const [{model}] = (await readPageJson(chief, plan)).panels
     return model.lines.find(({rule}: Line) => /ความเสี่ยงสูง/.test(rule.title))
   }
-  t.is((await line()).outcome, 'breached', 'nor by an empty universe')
+  t.is((await line()).outcome, 'undecided', 'nor by an empty universe')
   await insertManyAuditables(deps, unit, 13, (at) => (at === 0 ? {risk: 100, assessors: 1} : {}))
   // Finalises the assessment with unscored areas, as an earlier release allowed.
   await deps.db.updateTable('riskAssessment').set({completedOn: '2027-01-10', completedByName: 'หัวหน้า'}).execute()
-  t.is((await line()).outcome, 'breached')
-  t.regex((await line()).said, /12 เรื่อง/)
+  t.is((await line()).outcome, 'undecided')
   const auditors = (await readPageJson(chief, '/audit/auditors')).items.map((each: {id: string}) => each.id)
   await postAndAssertAccepted(
     t,

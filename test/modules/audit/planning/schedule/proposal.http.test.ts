@@ -197,3 +197,17 @@ test('the scheduling form finds the first dates on which the whole team is free,
   })
   t.regex(timeline.rows[0].groups[0].bars[0].detail, /9 คนวัน/)
 })
+
+test('audits of different agencies that share a title are named with their agency on the chart', async (t) => {
+  const {chief} = await setUpUnscheduledAuditPlan(t, {items: 3, auditors: 2}, (at) => ({
+    what: at === 0 ? 'ตรวจสอบพัสดุ' : 'ตรวจสอบการเงิน',
+  }))
+  const {rows} = (await readPageJson(chief, scheduleProposal2571Path)).timeline
+  const names: string[] = rows[0].groups.map(({name}: {name: {text: string}}) => name.text)
+  t.is(new Set(names).size, 3)
+  t.deepEqual(names.map((name) => name.replace(/ · .+/, ' · agency')).toSorted(), [
+    'ตรวจสอบการเงิน · agency',
+    'ตรวจสอบการเงิน · agency',
+    'ตรวจสอบพัสดุ',
+  ])
+})

@@ -4,7 +4,6 @@ import fc from 'fast-check'
 import {findFirstSharedFreePeriod} from '#modules/audit/planning/schedule/free-days.ts'
 import type {SchedulableWork, SchedulingInput} from '#modules/audit/planning/schedule/proposal/proposal.ts'
 import {proposeSchedule} from '#modules/audit/planning/schedule/proposal/proposer.ts'
-import {shortenAuditTitles} from '#modules/audit/planning/schedule/timeline/short-name.ts'
 import {countSpanWorkingDays} from '#modules/audit/planning/schedule/working-time.ts'
 import {addDays, buildHolidayCalendar} from '#thai'
 import {listScheduleViolations} from '../../../../support/modules/audit/proposal-checker.ts'
@@ -166,18 +165,4 @@ test('the search for a team’s first common free period agrees with a brute-for
     }),
   )
   t.pass()
-})
-
-test('a shortened title drops the common prefix, ends at a word boundary, and keeps similar titles distinct', (t) => {
-  const titles = [
-    'ตรวจสอบการเงินและบัญชี',
-    'ตรวจสอบการใช้รถราชการและน้ำมันเชื้อเพลิง',
-    'ตรวจสอบพัสดุประจำปีของอำเภอดอนตาล',
-    'ตรวจสอบพัสดุประจำปีของอำเภอหนองสูง',
-    'ตรวจสอบ',
-  ]
-  t.deepEqual(
-    [...shortenAuditTitles(titles, 16).values()],
-    ['การเงินและบัญชี', 'ใช้รถราชการ…', 'พัสดุประจำ…ดอนตาล', 'พัสดุประจำ…หนองสูง', 'ตรวจสอบ'],
-  )
 })

@@ -100,8 +100,8 @@ test('the personnel file offers edit links and new orders to HR, but not to a re
   t.is(new Set(text.match(/correction\?card(=|&#x3D;)\w+/g)).size, 6)
   const {orderMenu} = (await client.getJson(path)).json()
   const started = []
-  for (const {href} of orderMenu) started.push((await client.getJson(href)).json().form.fields.kind.value)
-  t.deepEqual(started, ['probation-passed', 'probation-failed', 'relocate', 'transfer', 'promote'])
+  for (const {href} of orderMenu.slice(0, 3)) started.push((await client.getJson(href)).json().hidden[0].value)
+  t.deepEqual(started, ['probation-passed', 'probation-failed', 'promote'])
   const head = nobody.as((await createTestPerson(deps, {roles: ['unit-head'], unitId})).cookie)
   const read = await head.get(path)
   t.is(read.status, 200)

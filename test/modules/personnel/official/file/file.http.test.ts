@@ -129,7 +129,10 @@ const sees: [role: Role | 'himself', groups: Group[]][] = [
 for (const [role, groups] of sees) {
   test(`the reader ${role} sees only these parts of an official's file: ${groups.join(', ') || 'who holds which post'}`, async (t) => {
     const at = await register(t)
-    await at.deps.db.updateTable('official').set({absentSince: '2026-12-21', absenceExcused: 0}).execute()
+    await at.deps.db
+      .updateTable('official')
+      .set({absentSince: '2026-12-21', absenceExcused: 0, noDisciplinaryCase: 1})
+      .execute()
     const client = role === 'himself' ? await at.as(null, null, at.here.id) : await at.as(role, at.provinceId)
     const html = await client.get(file(at.here.id))
     const json = await client.getJson(file(at.here.id))

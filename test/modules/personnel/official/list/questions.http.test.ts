@@ -2,6 +2,8 @@
 import test from 'ava'
 import {createDegreeMatcher} from '#modules/personnel/entry/degree-search.ts'
 import type {Client} from '../../../../support/app.ts'
+import {onceOf} from '../../../../support/database.ts'
+import {watchSqlStatements} from '../../../../support/databases/watch-statements.ts'
 import {downloadWorkbookAsCsv} from '../../../../support/modules/integrity/traces.ts'
 import {insertTestLeave} from '../../../../support/modules/personnel/leave.ts'
 import {postOfficialCorrection} from '../../../../support/modules/personnel/official-form.ts'
@@ -107,4 +109,65 @@ test('a reader who may see only their own retirement date gets a notice that the
     t.regex((await json(head, address)).sentence, /เฉพาะของตนเอง/)
     t.notRegex((await json(hr, address)).sentence, /เฉพาะของตนเอง/)
   }
+})
+
+async function addTraining(hr: Client, id: string, validFrom: string, validTo = '') {
+  const entry = {course: `หลักสูตร ${validFrom}`, trainingKind: 'course', validFrom, validTo}
+  return (await hr.post(`${staff}/${id}/entries/training`, entry)).status
+}
+
+test('the filter by last training also finds those who were never trained, but only for readers of training', async (t) => {
+  const {hr, add, as} = await setUpStaffListOffice(t)
+  const recent = await add('กมล')
+  const earlier = await add('ขจร')
+  await add('คมสัน')
+  t.is(await addTraining(hr, recent.id, '1/3/2560'), 303)
+  t.is(await addTraining(hr, recent.id, '30/9/2567', '1/10/2567'), 303)
+  t.is(await addTraining(hr, earlier.id, '30/9/2567'), 303)
+  const untrained = `${staff}?notTrainedSince=1/10/2567`
+  t.deepEqual(await namesAt(hr, untrained), ['ขจร', 'คมสัน'])
+  t.deepEqual(await namesAt(hr, `${staff}?sort=lastTrainedOn`), ['ขจร', 'กมล', 'คมสัน'])
+  t.deepEqual(await namesAt(hr, `${staff}?is.lastTrainedOn=(none)`), ['คมสัน'])
+  const {text} = await downloadWorkbookAsCsv(hr, (await json(hr, untrained)).export[0].href)
+  t.regex(text, /อบรมครั้งล่าสุด\n.*ขจร.*\n.*คมสัน.*ไม่มีประวัติการอบรม$/)
+  t.is((await hr.get(`${staff}?notTrainedSince=31/2/2567`)).status, 422)
+  const auditor = await as('auditor')
+  t.deepEqual(await namesAt(auditor, untrained), [])
+  t.deepEqual(await namesAt(auditor, `${staff}?sort=lastTrainedOn`), ['กมล', 'ขจร', 'คมสัน'])
+  const offersFilter = async (client: Client) => (await client.get(`${staff}/filters`)).text.includes('notTrainedSince')
+  t.deepEqual([await offersFilter(hr), await offersFilter(auditor)], [true, false])
+})
+
+test('the date of reaching a level changes with a promotion, but not with a move at the same level', async (t) => {
+  const {hr, add} = await setUpStaffListOffice(t)
+  const professional = {positionType: 'วิชาการ', positionLevel: 'ชำนาญการ', positionSince: '1/10/2560'}
+  const moved = await add('กมล', professional)
+  const promoted = await add('ขจร', professional)
+  await add('คมสัน', {...professional, positionSince: ''})
+  await add('งาม', {personnelType: 'พนักงานราชการ', positionType: '', positionLevel: '', positionSince: ''})
+  const change = {postingManner: 'change', postingSince: '5/1/2570', positionSince: '5/1/2570'}
+  await postOfficialCorrection(hr, moved.id, {...change, positionNumber: '77'})
+  await postOfficialCorrection(hr, promoted.id, {...change, positionLevel: 'ชำนาญการพิเศษ'})
+  const dates = async (query: string) =>
+    (await json(hr, `${staff}?columns=levelSince${query}`)).items.map(
+      ({cells}: {cells: {text: string}[]}) => cells[0]?.text,
+    )
+  t.deepEqual((await dates('')).slice(0, 2), ['1 ต.ค. 2560', '5 ม.ค. 2570'])
+  t.deepEqual((await dates('&asOf=2027-01-01')).slice(0, 2), ['1 ต.ค. 2560', '1 ต.ค. 2560'])
+  t.deepEqual(await namesAt(hr, `${staff}?inLevelBefore=5/1/2570`), ['กมล', 'คมสัน'])
+})
+
+onceOf(test)('the staff list reads trainings and postings only when their columns are asked for', async (t) => {
+  const {hr, add} = await setUpStaffListOffice(t)
+  await add('กมล')
+  let reads = 0
+  t.teardown(
+    watchSqlStatements((text) => {
+      if (/as lastDay|as positionLevel, pending/.test(text)) reads += 1
+    }),
+  )
+  for (const query of ['', '?sort=level', '?columns=age']) await hr.get(staff + query)
+  t.is(reads, 0)
+  await hr.get(`${staff}?columns=levelSince,lastTrainedOn`)
+  t.is(reads, 2)
 })

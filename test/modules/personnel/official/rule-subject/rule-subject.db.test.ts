@@ -46,7 +46,13 @@ test('the data passed to compliance rules has null for an official’s empty fie
   ])
   await deps.db
     .updateTable('official')
-    .set({absentSince: '2027-01-04', absenceExcused: 0, positionType: null, probationExtended: 1})
+    .set({
+      absentSince: '2027-01-04',
+      absenceExcused: 0,
+      noDisciplinaryCase: 1,
+      positionType: null,
+      probationExtended: 1,
+    })
     .execute()
   const [again] = await officialRuleSubject.facts(deps, {ids: [row?.id ?? '']})
   t.like(again?.facts, {absentSince: '2027-01-04', absenceExcused: false, positionType: null, probationExtended: true})

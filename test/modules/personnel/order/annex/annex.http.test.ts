@@ -217,3 +217,25 @@ test('an order line is edited in place, in a form pre-filled with its current va
   t.deepEqual(after[1], second)
   t.is((await hr.post(`${order}/lines/${order.slice(-26)}/change`, changed)).status, 404)
 })
+
+test('an annex for a correction changes the copied entries and adds the other people', async (t) => {
+  const {deps, hr, officials, draft, send, lines} = await house(t, 2)
+  const original = await draft('salary')
+  await hr.post(`${original}/lines`, {officialId: officials[0]?.id ?? '', toSalary: '26000'})
+  await deps.db.updateTable('personnelOrder').set({state: 'in-force', issued: 1}).execute()
+  const heading = {
+    kind: 'correct',
+    copyOriginal: 'yes',
+    correctsOrderId: original.slice(-26),
+    subject: 'แก้ไข',
+    effectiveOn: '1/4/2570',
+  }
+  const order = (await hr.post('/personnel/orders', heading)).location ?? ''
+  const rows = officials.map(({nationalId}) => ({nationalId, toSalary: 27_000}))
+  const {location} = await send(order, await workbook(rows, salaries))
+  t.is((await hr.post(`${location}/application`, {})).status, 303)
+  t.deepEqual(
+    (await lines()).filter(({orderId}) => order.endsWith(orderId)).map(({place, toSalary}) => [place, toSalary]),
+    [1, 2].map((place) => [place, 2_700_000]),
+  )
+})

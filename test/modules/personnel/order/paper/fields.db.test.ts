@@ -109,7 +109,7 @@ test('changing any field of an order or line changes the printed text, for every
     for (const others of [[], [second]]) {
       const text = await printed(head, [first, ...others])
       texts.add(text)
-      t.notRegex(text, /ให้ให้|หรือ(?!ร้องทุกข์)|[{}]|null|undefined|\.{4}/, kind)
+      t.notRegex(text, /ให้ให้|หรือ(?!(คำ)?ร้องทุกข์)|[{}]|null|undefined|\.{4}(?!\.* \(ระบุ)/, kind)
       const compare = (change: object, changed: string) =>
         changed === text && unprinted.push(`${kind} ${JSON.stringify(change)}`)
       for (const change of others.length === 0 ? ofHead : [])

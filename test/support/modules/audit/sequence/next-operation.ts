@@ -62,7 +62,6 @@ export function chooseOperationToAdvanceEngagement(
       }
     },
     noProcedures: () => ({who: auditor, verb: 'procedure'}),
-    proceduresWithoutAuditor: () => ({who: auditor, verb: 'procedure changed'}),
     programmeNotReviewed: () =>
       programmeState(file) === 'submitted'
         ? {who: among(readers), verb: 'programme reviewed'}

@@ -30,6 +30,7 @@ export const lists: Record<string, ApiListDescription> = {
       what: z.enum(boardQuickFilters).describe('What they wait for.'),
       agency: id,
       severity: text.describe('As `severity.label` of an item.'),
+      category: text.describe('As `category` of an item.'),
       state: z.enum(findingsBoardFilterStates),
       origin: z.enum(['own', 'others']).describe('Found by the audit unit, or by other bodies.'),
       order: z.enum(boardSortOrders),
@@ -41,6 +42,7 @@ export const lists: Record<string, ApiListDescription> = {
       title: text.describe('What was found.'),
       agency: text.describe('The name of the audited agency.'),
       severity: badge.describe('How grave it is, in the office’s own words.'),
+      category: nullableText.describe('Its category, in the office’s own words; null if none was chosen.'),
       badge,
       from: text.describe('The engagement, or the body that found it.'),
       letter: nullableText.describe('The letter in which another body reported it; else null.'),
@@ -60,6 +62,7 @@ export const lists: Record<string, ApiListDescription> = {
     },
     page: {
       ...pickListFields('total', 'pager', 'lead', 'filters', 'chips', 'clear', 'export', 'arrangement', 'counts'),
+      scope: z.looseObject({}).nullable().describe('Whether closed findings are included, in words; else null.'),
       tiles: opaqueObjects.describe('Counts by what the findings wait for.'),
       quickFilters: opaqueObjects.describe('The tiles that count at least one finding.'),
       cards: opaqueObjects.describe('Charts, on the first page without filters.'),

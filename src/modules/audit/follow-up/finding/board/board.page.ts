@@ -91,7 +91,7 @@ export function findingsBoardPage(read: FindingsBoardData, {ability, today, t}: 
   const narrowed = fields.some(([key]) => key !== 'order')
   const tiles = buildTiles(read, t)
   return {
-    ...pageHead(t('followUp.board.title')),
+    ...pageHead(t('engagement.tab.findings')),
     lead: t('followUp.board.lead', {count: counts.all, overdue: counts.overdue}),
     tiles,
     quickFilters: tiles.filter(({tone}) => tone !== 'neutral'),
@@ -156,8 +156,14 @@ function buildRow(row: FindingsBoardRow, {agencies, severities, owed}: FindingsB
     tort: tort ? describeTortCaseStatus(tort, today, t) : null,
     agency: agencies.get(row.agencyId)?.name ?? '',
     severity: severityBadge(row, severities),
+    category: row.category,
     issuedOn: row.issuedOn,
-    age: row.issuedOn === null ? null : t('followUp.age', {days: daysBetween(row.issuedOn, row.closedOn ?? today)}),
+    age:
+      row.issuedOn === null
+        ? null
+        : t(row.closedOn ? 'followUp.closedAfter' : 'followUp.age', {
+            days: daysBetween(row.issuedOn, row.closedOn ?? today),
+          }),
     dueOn: row.dueOn,
     left: due.words,
     late: due.late,
@@ -167,17 +173,37 @@ function buildRow(row: FindingsBoardRow, {agencies, severities, owed}: FindingsB
   }
 }
 
+const formatStateFilter = (state: NonNullable<BoardFilter['state']>, t: Translate) =>
+  t(state === 'all' ? 'followUp.board.anyState' : `finding.state.${state}`)
+
+/**
+ * Says whether the board covers the open findings or all, and links to the other choice. Returns null if a status or a
+ * quick filter is chosen, whose chip says what is covered.
+ */
+export function describeBoardScope({state, ...others}: BoardFilter, t: Translate) {
+  if (others.what || (state && state !== 'all')) return null
+  return {
+    text: t(state ? 'followUp.board.coversAll' : 'followUp.board.coversOpen'),
+    label: t(state ? 'followUp.board.showOpen' : 'followUp.board.showAll'),
+    href: findingsBoardPath(boardQueryParams(state ? others : {...others, state: 'all'})),
+  }
+}
+
 /** Returns the filter values that the filter form edits. `what` and `order` are set by links instead. */
 const filterFormValues = ({what, order, ...chosen}: BoardFilter) => chosen
 
 export function boardFilters(
   filter: BoardFilter,
-  {agencies, severities}: {agencies: readonly Agency[]; severities: readonly string[]},
+  {
+    agencies,
+    severities,
+    categories,
+  }: {agencies: readonly Agency[]} & Record<'severities' | 'categories', readonly string[]>,
   t: Translate,
 ) {
   const chosen = filterFormValues(filter)
   const place = {
-    list: t('followUp.board.title'),
+    list: t('engagement.tab.findings'),
     back: findingsBoardPath(boardQueryParams(filter)),
     chosen,
     count: Object.keys(chosen).length,
@@ -188,10 +214,11 @@ export function boardFilters(
   const filters = [
     {name: 'agency', label: 'audit.agency', options: agencyOptions(agencies, filter.agency ?? null)},
     {name: 'severity', label: 'followUp.severityLabel', options: severities.map((value) => ({value, label: value}))},
+    {name: 'category', label: 'finding.field.category', options: categories.map((value) => ({value, label: value}))},
     {
       name: 'state',
       label: 'followUp.stateLabel',
-      options: buildTranslatedOptions(findingsBoardFilterStates, 'finding.state', t),
+      options: findingsBoardFilterStates.map((value) => ({value, label: formatStateFilter(value, t)})),
       blank: 'followUp.board.open',
     },
     {
@@ -209,7 +236,8 @@ function buildFilterChips({filter, agencies}: FindingsBoardData, t: Translate) {
     ['what', what ? t(`followUp.what.${what}`, {days: findingDueSoonDays}) : null],
     ['agency', agency ? (agencies.get(agency)?.name ?? agency) : null],
     ['severity', severity ?? null],
-    ['state', state ? t(`finding.state.${state}`) : null],
+    ['category', filter.category ?? null],
+    ['state', state ? formatStateFilter(state, t) : null],
     ['origin', origin ? t(`followUp.origin.${origin}`) : null],
   ]
   return filterLabels.flatMap(([key, label]) =>

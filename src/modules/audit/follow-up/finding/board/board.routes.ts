@@ -5,13 +5,14 @@ import {type Ctx, getPageViewerContext, parseQueryParams, type Routes, translato
 import {agenciesById, listAuditableAgencies} from '../../../agencies.ts'
 import {loadOwnAuditUnitId} from '../../../load-own-unit.ts'
 import {countOpenTorts} from '../../tort/tort.store.ts'
+import {listCurrentAndUsedCategories} from '../category/category.store.ts'
 import {findingsPath} from '../finding.ts'
 import {countExternalRepliesDue} from '../others/others.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import {buildOverdueAgenciesCards, findingsCard} from './board.cards.ts'
 import {countOpenFindings} from './board.counts.store.ts'
 import {loadFindingReplyAndTortLookup} from './board.obligations.ts'
-import {boardFilters, findingsBoardPage} from './board.page.ts'
+import {boardFilters, describeBoardScope, findingsBoardPage} from './board.page.ts'
 import {findingsSheet} from './board.sheet.ts'
 import {buildFindingsListSource} from './board.source.ts'
 import {boardPageSize, listBoardFindings, listInspectableAuditUnitIds} from './board.store.ts'
@@ -30,7 +31,7 @@ export function findingsBoardRoutes(router: Routes, deps: Deps): void {
   })
   exportRoutes(router, deps, {
     list: findingsPath,
-    title: 'followUp.board.title',
+    title: 'engagement.tab.findings',
     forms: ['xlsx'],
     job: exportFindingsJob,
     sheetOf: findingsSheet,
@@ -82,7 +83,8 @@ async function loadPage(ctx: Ctx, deps: Deps) {
   const cards = isWhole
     ? [await findingsCard(deps, units, reader), ...buildOverdueAgenciesCards(read.counts, read.agencies, reader.t)]
     : []
-  return list.complete({...page, cards})
+  const scope = isWhole ? null : describeBoardScope(filter, reader.t)
+  return list.complete({...page, cards, scope: list.keptIn(scope ? [scope] : [])[0] ?? null})
 }
 
 async function loadFilters(ctx: Ctx, deps: Deps) {
@@ -91,6 +93,7 @@ async function loadFilters(ctx: Ctx, deps: Deps) {
   const read = {
     agencies: await listAuditableAgencies(db),
     severities: await loadSeverityLevels(db, clock.today()),
+    categories: await listCurrentAndUsedCategories(db, clock.today()),
   }
   return boardFilters(readBoardFilter(parseQueryParams(ctx)), read, translatorFor(ctx))
 }

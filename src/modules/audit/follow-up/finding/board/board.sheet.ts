@@ -70,22 +70,29 @@ export const findingsSheet: SpreadsheetExportLoader = async ({db, clock}, {abili
   const isEnglish = lang === 'en'
   const englishCells = ({agencyId, severity}: ExportedFinding) =>
     isEnglish ? [agencies.get(agencyId)?.name ?? '', severity].map(translateGlossaryTermsToEnglish) : []
+  // The category comes last, so that programs find the older columns in their places in both languages.
+  const categoryCells = ({category}: ExportedFinding) =>
+    isEnglish ? [category, category && translateGlossaryTermsToEnglish(category)] : [category]
   async function* cellRows(arranged: ExportedFinding[] | null) {
     for await (const batch of arranged
       ? splitRowsIntoBatches(arranged, findingsBatchSize)
       : readFindingBatches(db, units, filter, today, listBoardFindingsForExport)) {
       const owed = await loadFindingReplyAndTortLookup(db, ability, batch, today)
-      for (const row of batch) yield [...buildCells(row, owed(row.id), agencies, t), ...englishCells(row)]
+      for (const row of batch)
+        yield [...buildCells(row, owed(row.id), agencies, t), ...englishCells(row), ...categoryCells(row)]
     }
   }
   return buildSortedOrGroupedExport(source, {query, lang}, (arranged) => ({
     name: `${t('followUp.board.fileName')} ${today}`,
     sheet: t('followUp.board.sheet'),
+    keepsStoredValues: true,
     headings: [
       ...headings.map((name) => t(`followUp.column.${name}`)),
       ...(isEnglish ? englishHeadings.map((key) => t(key)) : []),
+      t('followUp.column.category'),
+      ...(isEnglish ? [t('followUp.column.categoryInEnglish')] : []),
     ],
-    widths: isEnglish ? [...widths, 50, 20] : widths,
+    widths: isEnglish ? [...widths, 50, 20, 30, 30] : [...widths, 30],
     rows: cellRows(arranged),
     count: null,
     eventOf: (count) => ({

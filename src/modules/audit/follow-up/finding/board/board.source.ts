@@ -4,6 +4,7 @@ import type {ListSource} from '#services/lists'
 import type {PageViewerContext} from '#web'
 import {agenciesById} from '../../../agencies.ts'
 import {calculateFindingBalance} from '../balance.ts'
+import {loadFindingCategories} from '../category/category.store.ts'
 import {loadSeverityLevels} from '../severity.ts'
 import {loadFindingReplyAndTortLookup} from './board.obligations.ts'
 import {findingProgressBadge} from './board.page.ts'
@@ -21,6 +22,16 @@ type Listed<Row> = Row & {outstanding?: number | null}
  * columns than the web page.
  */
 type ReadPage<Row> = (...query: Parameters<typeof listBoardFindings>) => Promise<Row[]>
+
+/** The labels of `findingProgressBadge`, from issue to closure. */
+const progressLabelKeys = [
+  'finding.state.issued',
+  'finding.state.responded',
+  'finding.state.in-progress',
+  'followUp.state.done',
+  'followUp.state.verified',
+  'finding.state.closed',
+]
 
 export const findingsBatchSize = 1000
 
@@ -72,9 +83,20 @@ export async function buildFindingsListSource<Row extends FindingsBoardRow>(
         value: (row) => row.severity,
         order: await loadSeverityLevels(db, today),
       },
+      {
+        name: 'category',
+        label: t('followUp.column.category'),
+        value: (row) => row.category,
+        order: await loadFindingCategories(db, today),
+      },
       {name: 'issuedOn', label: t('followUp.column.issuedOn'), kind: 'day', value: (row) => row.issuedOn},
       {name: 'dueOn', label: t('followUp.column.dueOn'), kind: 'day', value: (row) => row.dueOn},
-      {name: 'state', label: t('followUp.column.state'), value: (row) => findingProgressBadge(row, t).label},
+      {
+        name: 'state',
+        label: t('followUp.column.state'),
+        value: (row) => findingProgressBadge(row, t).label,
+        order: progressLabelKeys.map((key) => t(key)),
+      },
       {
         name: 'from',
         label: t('followUp.column.from'),

@@ -19,8 +19,8 @@ import {
   type BoardFilter,
   type BoardQuickFilter,
   type BoardSortOrder,
+  boardFindingStates,
   findingDueSoonDays,
-  findingsBoardFilterStates,
 } from './board.ts'
 
 export const boardPageSize = 50
@@ -32,6 +32,7 @@ const listColumns = {
   source: 'source',
   title: 'title',
   severity: 'severity',
+  category: 'category',
   state: 'state',
   issuedOn: 'issued_on',
   dueOn: 'due_on',
@@ -152,6 +153,7 @@ function buildIndexScan(
     ...equal('state', state),
     ...equal('agency_id', agency),
     ...equal('severity', severity),
+    ...equal('category', filter.category),
     ...(between?.above === undefined ? [] : [{text: 'severity > ?', values: [between.above]}]),
     ...(between?.below === undefined ? [] : [{text: 'severity < ?', values: [between.below]}]),
     ...(what ? [quickFilterConditions[what](today)] : []),
@@ -199,8 +201,10 @@ async function runMergedScans<R extends FindingsBoardRow>(
 ): Promise<R[]> {
   // By default only open findings are listed. When filtering for findings that need a reply, include closed ones too,
   // because a reply can still be due after closure.
-  const usual = filter.what === 'reply' ? findingsBoardFilterStates : openFindingStates
-  const states = filter.state ? [filter.state] : usual
+  // The other quick filters ask for work that only an open finding can have.
+  const hasClosed = filter.what ? filter.what === 'reply' : filter.state === 'all'
+  const usual = hasClosed ? boardFindingStates : openFindingStates
+  const states = filter.state && filter.state !== 'all' ? [filter.state] : usual
   const grades = listSeverityRanges(filter, severities).filter(
     ({rank}) => params.from === null || rank >= params.from.rank,
   )

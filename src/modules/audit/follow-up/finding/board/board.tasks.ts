@@ -44,19 +44,25 @@ export const findingFigures: TaskLoader = async (deps, {ability}) => {
   const countLate = (kind: string) => overdue.filter((step) => step.kind === kind).length
   const figure = (key: string, count: number, filter: Parameters<typeof findingsListPath>[0]) =>
     buildSummaryTask(key, count, findingsListPath(filter), {tone: 'info'})
-  const late = [
-    ...figure('followUp.tile.overdueAll', countLate('action'), {what: 'overdue'}),
-    ...figure('others.tile.late', countLate('reply'), {what: 'reply'}),
-  ]
+  const replies = figure('others.tile.late', countLate('reply'), {what: 'reply'})
   if (canSome(ability, 'follow-up', 'Finding')) {
     const answered = (await listUnfinishedFindings(deps.db)).filter(
       (row) => row.state === 'responded' && can(ability, 'inspect', 'Finding', row),
     )
-    return [...late, ...figure('followUp.tile.answered', answered.length, {state: 'responded'})]
+    const [dueOn = null] = overdue.flatMap((step) => (step.kind === 'action' ? step.dueOn : [])).sort()
+    return [
+      ...replies,
+      ...figure('followUp.tile.answered', answered.length, {state: 'responded'}),
+      ...buildSummaryTask('followUp.tile.overdue', countLate('action'), findingsListPath({what: 'overdue'}), {
+        dueOn,
+        notice: 'none',
+      }),
+    ]
   }
   const agencies = (await countOverdueActionsByAgency(deps, overdue)).slice(0, maxAgencies)
   return [
-    ...late,
+    ...figure('followUp.tile.overdueAll', countLate('action'), {what: 'overdue'}),
+    ...replies,
     ...agencies.map(({agency, count, href}) => ({
       label: {key: 'followUp.tile.overdueOf', values: {agency}},
       count,

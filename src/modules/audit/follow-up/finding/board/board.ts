@@ -24,8 +24,11 @@ export type BoardQuickFilter = (typeof boardQuickFilters)[number]
 export const boardSortOrders = ['due', 'age', 'severity'] as const
 export type BoardSortOrder = (typeof boardSortOrders)[number]
 
-/** The statuses that the board can be filtered by. Without this filter, it shows only open findings. */
-export const findingsBoardFilterStates = [...openFindingStates, 'closed'] as const
+/** The statuses of the findings that have been issued and not withdrawn. */
+export const boardFindingStates = [...openFindingStates, 'closed'] as const
+
+/** The values of the board's status filter. Without this filter, the board shows only open findings. */
+export const findingsBoardFilterStates = [...boardFindingStates, 'all'] as const
 type BoardState = (typeof findingsBoardFilterStates)[number]
 
 /**
@@ -35,6 +38,7 @@ export type BoardFilter = {
   what?: BoardQuickFilter
   agency?: string
   severity?: string
+  category?: string
   state?: BoardState
   origin?: 'own' | 'others'
   order: BoardSortOrder
@@ -53,11 +57,12 @@ export function readBoardFilter(query: Query): BoardFilter {
   const what = findAllowedValue(boardQuickFilters, query.what)
   const state = findAllowedValue(findingsBoardFilterStates, query.state)
   const origin = findAllowedValue(['own', 'others'], query.origin)
-  const {agency = '', severity = ''} = query
+  const {agency = '', severity = '', category = ''} = query
   return {
     ...(what ? {what} : {}),
     ...(idPattern.test(agency) ? {agency} : {}),
     ...(severity ? {severity: severity.slice(0, 60)} : {}),
+    ...(category ? {category: category.slice(0, 120)} : {}),
     ...(state ? {state} : {}),
     ...(origin ? {origin} : {}),
     order: findAllowedValue(boardSortOrders, query.order) ?? 'due',
@@ -65,10 +70,12 @@ export function readBoardFilter(query: Query): BoardFilter {
 }
 
 export const boardQueryParams = (filter: BoardFilter, without?: keyof BoardFilter): [string, string][] =>
-  (['what', 'agency', 'severity', 'state', 'origin', 'order'] as const).flatMap((key): [string, string][] => {
-    const value = filter[key]
-    return value === undefined || key === without || (key === 'order' && value === 'due') ? [] : [[key, value]]
-  })
+  (['what', 'agency', 'severity', 'category', 'state', 'origin', 'order'] as const).flatMap(
+    (key): [string, string][] => {
+      const value = filter[key]
+      return value === undefined || key === without || (key === 'order' && value === 'due') ? [] : [[key, value]]
+    },
+  )
 
 /** The type of the background job that exports a large findings board. */
 export const exportFindingsJob = 'audit.export-findings'

@@ -9,6 +9,7 @@ import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {requireTeamMember} from '../../../fieldwork/team/team.ts'
 import type {EngagementTable, FindingTable} from '../../../tables.ts'
 import {assertNotBarredFromFinding} from '../barring-impairments.ts'
+import {resolveFindingCategory} from '../category/category.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import type {FindingInput} from '../finding.fields.ts'
 import {
@@ -50,6 +51,7 @@ export async function addFinding(tx: Tx, engagementId: string, input: FindingInp
   await assertValidInput(tx, engagement, input, null)
   const row = {
     ...parts,
+    category: await resolveFindingCategory(tx, input.category, null),
     seriousNotedOn,
     unitId,
     provinceId,
@@ -103,11 +105,12 @@ export async function changeFinding(tx: Tx, id: string, input: FindingInput): Pr
   await assertValidInput(tx, engagement, input, row)
   const {version: _, papers, ...parts} = input
   const seriousNotedOn = await seriousNotedDate(tx, input, row)
+  const category = await resolveFindingCategory(tx, input.category, row)
   const before = await paperNames(tx, row, await listCitedPaperIds(tx.db, engagementId, id))
   const after = await paperNames(tx, row, papers)
   await cite(tx, row, papers)
   const cited = before === after ? {} : {before: {papers: before}, after: {papers: after}}
-  await findings.change(tx, row, {...parts, seriousNotedOn}, 'changed', cited)
+  await findings.change(tx, row, {...parts, category, seriousNotedOn}, 'changed', cited)
   if (row.seriousNotedOn === null && seriousNotedOn !== null) recordSeriousNoted(tx, row, seriousNotedOn)
 }
 

@@ -15,6 +15,7 @@ function listConflictingValues({detail, merge}: FormState, lang: Lang, t: Transl
   const rows = [
     {label: t('finding.field.title'), text: theirs.title},
     {label: t('finding.field.severity'), text: theirs.severity},
+    {label: t('finding.field.category'), text: theirs.category},
     ...displayedFindingParts.map((part) => ({label: t(`finding.field.${part}`), text: theirs[part]})),
     {label: t('finding.field.owner'), text: theirs.owner},
     {label: t('finding.field.dueOn'), text: day(theirs.dueOn)},

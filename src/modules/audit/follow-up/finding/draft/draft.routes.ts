@@ -32,6 +32,7 @@ import {engagements, findVisibleEngagement} from '../../../fieldwork/engagement/
 import {engagementPath, engagementsPath, isConsulting} from '../../../fieldwork/engagement/engagement.ts'
 import {loadInspectableEngagement} from '../../../fieldwork/team/finding-access.ts'
 import type {EngagementTable} from '../../../tables.ts'
+import {loadFindingCategories} from '../category/category.store.ts'
 import {
   buildOfficeDefinedOptions,
   findingFields,
@@ -258,14 +259,17 @@ async function loadFindings(ctx: Ctx, deps: Deps) {
   return engagementFindingsPage({engagement, rows, severities}, getPageViewerContext(ctx, deps))
 }
 
-type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> & {severity?: string; repeatOf?: string | null}
+type Current = Pick<FindingRow, 'engagementId' | 'agencyId'> &
+  Partial<Pick<FindingRow, 'severity' | 'category' | 'repeatOf'>>
 
-async function loadFormWidgets(ctx: Ctx, {db, clock}: Deps, {engagementId, agencyId, severity, repeatOf}: Current) {
+async function loadFormWidgets(ctx: Ctx, {db, clock}: Deps, current: Current) {
+  const {engagementId, agencyId, severity, category, repeatOf} = current
   const papers = await listCitableWorkingPapers(db, engagementId ?? '')
   const options = papers.map(({id, reference, title}) => ({value: id, label: `${reference} ${title}`}))
   const severities = await loadSeverityLevels(db, clock.today())
   return {
     severity: {options: buildOfficeDefinedOptions(severities, severity)},
+    category: {options: buildOfficeDefinedOptions(await loadFindingCategories(db, clock.today()), category)},
     seriousNotedOn: {
       shownIf: {field: 'severity', is: severities.filter((each) => isHighestSeverity(each, severities))},
     },

@@ -6,7 +6,7 @@ import {
   submitForApproval,
   withdrawReturnedRequest,
 } from '#services/approvals'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {addDays, type Day} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {lockEngagementForTeam, lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
@@ -187,17 +187,9 @@ export async function recordEditionLetterNumber(
     unitId: finding.unitId,
     ...(reason && {reason}),
   })
-  await archiveIssuedDocument(tx, deps, buildFindingEditionLetter(signedOn), id, {
-    on: tx.today,
-    reason: reason ?? 'ลงเลขที่หนังสือ',
-    isSamePaper: true,
-  })
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: findingEditionLetter.name, subjectId: id, record: buildFindingEventSubject(finding)},
-    original,
-  )
+  const record = buildFindingEventSubject(finding)
+  const issued = {subjectId: id, record, on: tx.today, reason: reason ?? 'ลงเลขที่หนังสือ', isSamePaper: true}
+  await archiveSignedDocument(tx, deps, buildFindingEditionLetter(signedOn), issued, original)
 }
 
 /** Discards a proposed amendment or withdrawal. The agency never sees it. */

@@ -1,7 +1,7 @@
 // The letter that notifies the agency that a finding is amended or withdrawn.
 import type {Reader} from '#core'
 import {orNotFound} from '#lib'
-import {buildMemorandumModel, formatOfficePosition, loadLetterhead, loadOfficeNames} from '#services/approvals'
+import {buildMemorandumModel, loadLetterhead, loadOfficeNames} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
   type DocumentTemplate,
@@ -9,9 +9,9 @@ import {
   unarchivedDocumentsQuery,
 } from '#services/documents'
 import type {Day} from '#thai'
-import {findChiefAuditorName} from '../../../chief-auditor.store.ts'
 import {formatAuditWorkPhrase} from '../../../fieldwork/engagement/engagement.ts'
 import {loadAuditeeAddressee, loadAuditLetterParties} from '../../../fieldwork/engagement/notice.page.ts'
+import {loadChiefAuditorSigning} from '../../../letter-signing.ts'
 import {formatLongDateOrDash} from '../finding.paper.ts'
 import {findingById} from '../finding.store.ts'
 import {buildFindingEventSubject, requireFindingAuthor} from '../finding-authorship.ts'
@@ -82,16 +82,15 @@ export const buildFindingEditionLetter = (signedOn: Day | null): DocumentTemplat
     const title = `แจ้งการ${act} จากการ${formatAuditWorkPhrase(finding.engagementTitle ?? '')}`
     const to = await loadAuditeeAddressee(deps, db, finding)
     const sheet = buildMemorandumModel({title, to, letter: edition.letter, document, day, from})
-    const signerName = await findChiefAuditorName(db, finding.unitId, day)
+    const signing = await loadChiefAuditorSigning(deps, db, finding.unitId, day)
     const model = {
       ...sheet,
-      signerName,
-      signer: formatOfficePosition('unit-head', names),
+      ...signing.model,
       signedOn: day,
       responsibleUnit: names.unit,
       back: findingEditionPath(id),
     }
-    return {model, wording, named: await loadAuditLetterParties(deps, db, finding)}
+    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, finding)}
   },
   async requireAuthor(deps, db, caller, id) {
     const edition = orNotFound(await findingEditionById(db, id))

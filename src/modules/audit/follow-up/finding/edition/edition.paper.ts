@@ -50,6 +50,7 @@ function orderBlocks(orders: readonly {what: string}[], {kind}: FindingEditionTa
  */
 export const archivedEditionLetter: DocumentTemplate = {
   ...findingEditionLetter,
+  hasOwnNumberCorrection: true,
   // `version: 0` is a placeholder. The row version is checked for edit conflicts only when an existing letter number is
   // corrected.
   recordNumber: (tx, deps, id, numbered) =>

@@ -1,12 +1,7 @@
 import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound, orNotFound, Refusal} from '#lib'
 import {requestDocumentName} from '#services/approvals'
-import {
-  buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
-  showIssuedDocument,
-  signedOriginalFields,
-} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {readSetting} from '#services/settings'
 import {
   type Ctx,
@@ -115,6 +110,7 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
     run: (tx, {edition}, input) => act.submitFindingEdition(tx, deps, edition.id, input),
     flash: 'edition.said.sentUp',
   })
+  const signedLetter = signedDocumentPart<object>(deps, findingEditionLetter, {day: 'signedOn', number: 'letter'})
   form('numbering', {
     path: `${editionRoute}/letter`,
     ...openTo('work', isEditionInForce),
@@ -129,7 +125,10 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
       ...signedOriginalFields,
       reason: field.asRemovableField(correctionReason),
     },
-    adapt: ({edition}, ctx) => hideReasonUnlessCorrecting(edition.letter, ctx),
+    adapt: ({edition}, ctx) => ({
+      ...hideReasonUnlessCorrecting(edition.letter, ctx),
+      ...(edition.letter && {signerId: null}),
+    }),
     values: ({edition}) => ({letter: edition.letter}),
     version: ({edition}) => edition.version,
     page: ({id, edition}, t) => ({
@@ -138,11 +137,12 @@ export function findingEditionRoutes(router: Routes, deps: Deps): void {
         ? null
         : buildDraftLinksNotice(t, findingEditionLetter.name, id, `${findingEditionPath(id)}/print`),
     }),
-    questions: ({id, edition}, {letter, signedOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, signedOn ?? edition.endedOn, {
-        kind: findingEditionLetter.name,
-        subjectId: id,
-      }),
+    part: {
+      ...signedLetter,
+      // A letter without a stated date bears the date on which the change was issued.
+      questions: (read, input) =>
+        signedLetter.questions(read, {...input, signedOn: input.signedOn ?? read.edition.endedOn}),
+    },
     run: (tx, {edition}, input, {version}) => act.recordEditionLetterNumber(tx, deps, edition.id, {...input, version}),
     flash: 'edition.said.numbered',
   })

@@ -32,7 +32,7 @@ export const engagementFollowUpMemo: DocumentTemplate = {
     if (!row || isReportedOnPaper(row)) return null
     const day = deps.clock.today()
     const found = await listFollowUpReportFindings(db, {engagementId: id}, day)
-    const withdrawn = await listWithdrawnFindings(db, {engagementId: id})
+    const withdrawn = await listWithdrawnFindings(db, {engagementId: id}, day)
     const of = {unitId: row.unitId, unitName: await loadUnitName(db, row.unitId), day, engagement: row.title}
     return buildMemoToGovernor(deps, db, buildFollowUpReport(found, withdrawn, of), {day, back: engagementPath(id)})
   },
@@ -81,7 +81,7 @@ export const periodFollowUpMemo = (request?: {period: {from: Day; to: Day}; abil
     const readsTorts =
       request && found.every(({id}) => can(request.ability, 'read', 'TortCase', {unitId, findingId: id}))
     const tort = readsTorts ? await loadTortTotals(db, unitId, day, found) : null
-    const withdrawn = await listWithdrawnFindings(db, {unitId, ...period})
+    const withdrawn = await listWithdrawnFindings(db, {unitId, ...period}, day)
     const gap = await hasDestroyedEngagements(db, {unitId, from: period.from})
     const sent = await findLastClosing(db, unitId, period.from)
     const balances = await readPeriodBalances(db, {unitId, from: period.from, asOf: day}, sent)

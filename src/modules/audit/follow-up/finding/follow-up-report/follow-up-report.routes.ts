@@ -66,7 +66,7 @@ async function showPeriod(ctx: Ctx, deps: Deps): Promise<void> {
   const numeric = (day: string) => formatDay(day, lang, 'numeric')
   const values = isSubmitted ? input : {from: numeric(fiscalYearStart(fiscalYearOf(today))), to: numeric(today)}
   const model = {
-    ...pageHead(t('followUp.report.title'), {label: t('followUp.board.title'), href: findingsPath}),
+    ...pageHead(t('followUp.report.title'), {label: t('engagement.tab.findings'), href: findingsPath}),
     lead: t('followUp.report.lead'),
     action: `${findingsPath}/report`,
     verb: t('followUp.report.submit'),

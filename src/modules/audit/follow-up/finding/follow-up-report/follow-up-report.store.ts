@@ -1,7 +1,7 @@
 import {sql} from 'kysely'
 import type {Reader} from '#core'
 import {addDays, type Day} from '#thai'
-import {agencyColumns, withAgencyName} from '../../../agency.store.ts'
+import {selectAgencyColumnsAsOf, withAgencyName} from '../../../agency.store.ts'
 import {buildFindingDebtColumns, initialRepaidAmountSql, sumTortPaymentsSql} from '../finding.store.ts'
 import {followUpNotWithdrawnCondition} from '../follow-up/follow-up.store.ts'
 import {followUpChangesDueDate, openFindingStates} from '../follow-up/follow-up.ts'
@@ -31,7 +31,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .selectAll('finding')
-    .select(agencyColumns)
+    .select(selectAgencyColumnsAsOf(day))
     .leftJoin('followUp as latest', (join) =>
       join.on('latest.id', '=', (eb) =>
         eb
@@ -73,7 +73,7 @@ export async function listFollowUpReportFindings(db: Reader, of: Scope, day: Day
           sql<boolean>`finding.to_return > 0 or finding.id in (select finding_id from tort_case)`,
         ]),
       )
-  const rows = await query.orderBy('agency.name').orderBy('finding.issuedOn').orderBy('finding.id').execute()
+  const rows = await query.orderBy('unitName').orderBy('finding.issuedOn').orderBy('finding.id').execute()
   const ids = rows.map(({id}) => id)
   const histories = await loadFollowUpStepsByFinding(db, ids)
   const ofOthers = rows.flatMap(({id, engagementId}) => (engagementId === null ? id : []))
@@ -108,14 +108,14 @@ export type WithdrawnFinding = Awaited<ReturnType<typeof listWithdrawnFindings>>
 /**
  * Lists the findings of an engagement or period that were issued and later withdrawn. Withdrawn drafts are excluded.
  */
-export async function listWithdrawnFindings(db: Reader, of: Scope) {
+export async function listWithdrawnFindings(db: Reader, of: Scope, day: Day) {
   const all = db
     .selectFrom('findingEdition')
     .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
     .select(['finding.number', 'finding.title', 'findingEdition.endedOn', 'findingEdition.reason'])
-    .select(agencyColumns)
+    .select(selectAgencyColumnsAsOf(day))
     .where('findingEdition.kind', '=', 'withdrawal')
     .where('findingEdition.state', '=', 'issued')
   const query =

@@ -28,6 +28,9 @@ import {
 
 export const followUpPanelTemplateName = 'audit/follow-up/_panel'
 
+/** How many of the latest follow-up steps are shown above the fold of the earlier ones. */
+const unfoldedSteps = 2
+
 type FollowUpPageData = {
   finding: FollowUpFindingRow
   responses: FindingResponseTable[]
@@ -59,6 +62,19 @@ function followUpPanel(
     response && linkTo('follow-up', 'reply', goesOn && canReplyToResponse(response, finding.reportSubmittedOn))
   const extensionRequest =
     finding.extensionAskedOn === null ? undefined : steps.findLast(({kind}) => kind === 'extension-asked')
+  const stepViews = steps
+    .filter(({kind}) => kind !== 'done-returned')
+    .reverse()
+    .map((row) => ({
+      what: t(`followUp.kind.${row.kind}`),
+      who: isGovernorOrderEntry(row) ? t('report.one') : row.recordedByName,
+      onDay: row.onDay,
+      words: row.words,
+      percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
+      newDueOn: row.newDueOn,
+      files: files.get(row.id) ?? [],
+      mistake: withdrawalLink(row),
+    }))
   return {
     badge: findingProgressBadge(finding, t),
     awaitsVerification: awaitsVerification(finding),
@@ -86,19 +102,11 @@ function followUpPanel(
           words: extensionRequest.words,
         }
       : null,
-    steps: steps
-      .filter(({kind}) => kind !== 'done-returned')
-      .reverse()
-      .map((row) => ({
-        what: t(`followUp.kind.${row.kind}`),
-        who: isGovernorOrderEntry(row) ? t('report.one') : row.recordedByName,
-        onDay: row.onDay,
-        words: row.words,
-        percent: row.percent === null ? null : t('followUp.percentDone', {percent: row.percent}),
-        newDueOn: row.newDueOn,
-        files: files.get(row.id) ?? [],
-        mistake: withdrawalLink(row),
-      })),
+    steps: stepViews,
+    latestSteps: stepViews.slice(0, unfoldedSteps),
+    earlierSteps: stepViews.slice(unfoldedSteps),
+    // The response is folded once the agency or an auditor has reported on the action that it promised.
+    isResponseLatest: steps.every(isGovernorOrderEntry),
     ways: {
       followUp: linkTo('follow-up', 'follow-ups', open || isClosedWithOutstandingDebt(finding)),
       answerLetter: linkTo('follow-up', 'answer-letter', finding.state === 'issued'),

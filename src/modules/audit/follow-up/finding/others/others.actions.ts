@@ -6,6 +6,7 @@ import {buildFieldError} from '#web/fields'
 import {agenciesById} from '../../../agencies.ts'
 import {listOpenAuditUnits} from '../../../planning/auditor/auditor.store.ts'
 import {assertNotBarredFromFinding} from '../barring-impairments.ts'
+import {resolveFindingCategory} from '../category/category.actions.ts'
 import {findings} from '../finding.store.ts'
 import {assertFindingInFollowUp, lockFindingForFollowUp} from '../follow-up/follow-up.actions.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
@@ -38,7 +39,8 @@ export async function registerExternalFinding(
   if (problems.length > 0) throw invalid(problems)
   await assertNotBarredFromFinding(tx, {unitId, agencyId: input.agencyId, engagementId: null})
   const {provinceId} = unit
-  const row = {...input, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
+  const category = await resolveFindingCategory(tx, input.category, null)
+  const row = {...input, category, unitId, provinceId, number: 0, state: 'issued', closureVerified: 0} as const
   const id = await findings.add(tx, 'draft', row, 'registered')
   await attachUploads(tx, scans, {subject: 'Finding', subjectId: id, unitId})
   return id
@@ -59,7 +61,8 @@ async function validateExternalFinding(
   const agency = agencies.get(input.agencyId)
   const sameAgency = input.agencyId === current?.agencyId
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
-  else if (agency.closedOn !== null && !sameAgency) wrong('agencyId', 'audit.problem.agencyClosed')
+  else if (agency.closedOn !== null && agency.closedOn <= input.issuedOn && !sameAgency)
+    wrong('agencyId', 'audit.problem.agencyClosed')
   if (input.issuedOn > tx.today) wrong('issuedOn', 'audit.problem.notYet')
   if (input.receivedOn !== null && input.receivedOn > tx.today) wrong('receivedOn', 'audit.problem.notYet')
   const subject = await findVisibleAuditableArea(tx.db, tx.ability, input.auditableId)
@@ -92,10 +95,11 @@ export async function correctExternalFinding(
     ...(await validateAgainstHistory(tx, row, input)),
   ]
   if (problems.length > 0) throw invalid(problems)
-  if (!hasChangedFields(row, input)) throw conflict('followUp.problem.nothingCorrected')
+  const changes = {...input, category: await resolveFindingCategory(tx, input.category, row)}
+  if (!hasChangedFields(row, changes)) throw conflict('followUp.problem.nothingCorrected')
   const amount = Math.max(...(['toReturn', 'damage'] as const).map((part) => (row[part] ?? 0) - (input[part] ?? 0)))
   const alert = {key: 'followUp.alert.lowered', values: {amount}}
-  await findings.change(tx, row, input, 'corrected', {reason, ...(amount > 0 && {alert})})
+  await findings.change(tx, row, changes, 'corrected', {reason, ...(amount > 0 && {alert})})
 }
 
 /** Returns errors for changes that conflict with responses, follow-ups or replies already recorded for the finding. */

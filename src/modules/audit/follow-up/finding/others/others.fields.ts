@@ -5,6 +5,7 @@ import {recurringDutyRoundField} from '#modules/compliance'
 import type {Day} from '#thai'
 import {field, type Input, type VersionedInput} from '#web'
 import {buildFieldError, optionalCheckboxValuesSchema, requiredText} from '#web/fields'
+import {findingCategoryField} from '../finding.fields.ts'
 import {externalFindingSources} from './others.ts'
 
 type Source = (typeof externalFindingSources)[number] | 'own'
@@ -37,6 +38,7 @@ const partFields = {
   effect: field.prose(8000, {optional: true}),
   recommendation: field.prose(8000),
   severity: field.custom({kind: 'select', label: 'followUp.severityLabel'}, requiredText(60)),
+  category: findingCategoryField,
   owner: field.text(240, {label: 'auditee.finding.owner', optional: true}),
   dueOn: field.plannedDay({label: 'followUp.column.dueOn'}),
   damage: field.money({zero: true}, {label: 'auditee.finding.damage', help: 'others.damageHelp', optional: true}),
@@ -46,7 +48,9 @@ const partFields = {
 const scanField = (label: string) => field.files({label, help: 'others.scanHelp', accept: buildAcceptAttribute()})
 
 export const externalFindingFields = {...letterFields, files: scanField('others.scan'), ...partFields}
-export type ExternalFindingInput = Input<typeof letterFields & typeof partFields>
+export type ExternalFindingInput = Omit<Input<typeof letterFields & typeof partFields>, 'category'> & {
+  category?: string | null | undefined
+}
 
 export const externalFindingCorrectionFields = {
   ...letterFields,

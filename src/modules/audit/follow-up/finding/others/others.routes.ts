@@ -1,10 +1,11 @@
-import {type Action, can, type Deps} from '#core'
+import {type Action, can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, idPattern, notFound} from '#lib'
 import {buildUnfulfilledDutyRoundDropdown, preselectDutyRoundFromQuery} from '#modules/compliance'
-import {fiscalYearOf} from '#thai'
+import {fiscalYearOf, formatFiscalYear} from '#thai'
 import {type Ctx, field, formGroup, parseQueryParams, type Routes, withdrawalForm} from '#web'
-import {agenciesById, agencyOptions} from '../../../agencies.ts'
+import {agenciesById} from '../../../agencies.ts'
 import {requireOwnAuditUnit} from '../../../own-unit.ts'
+import {loadFindingCategories} from '../category/category.store.ts'
 import {buildFindingFormModel} from '../draft/draft.page.ts'
 import {buildOfficeDefinedOptions} from '../finding.fields.ts'
 import {loadRequestedFinding} from '../finding.routes.ts'
@@ -59,7 +60,7 @@ export function externalFindingRoutes(router: Routes, deps: Deps): void {
     postTo: externalFindingsPath,
     load: (ctx) => loadRegistrationContext(ctx, deps),
     fields: externalFindingFields,
-    widgets: ({before}, _, ctx) => loadOtherFindingOptions(ctx, deps, before),
+    widgets: ({before}, t, ctx) => loadOtherFindingOptions(ctx, deps, t, before),
     values({before}) {
       if (!before) return null
       const {source, sourceLetter, issuedOn, receivedOn, replyDueOn, agencyId, auditableId} = before
@@ -96,7 +97,7 @@ export function externalFindingRoutes(router: Routes, deps: Deps): void {
     requireOpen: assertFindingInFollowUp,
     fields: externalFindingCorrectionFields,
     adapt: ({source}) => (source === 'own' ? {source: legacyFindingSourceField} : {}),
-    widgets: (row, _, ctx) => loadOtherFindingOptions(ctx, deps, row, row.severity),
+    widgets: (row, t, ctx) => loadOtherFindingOptions(ctx, deps, t, row, row),
     values: (row) => row,
     version: (row) => row.version,
     page: ({title}, t) => ({
@@ -176,18 +177,32 @@ async function loadRegistrationContext(ctx: Ctx, {db}: Deps) {
  */
 const yearsBack = 3
 
-async function loadOtherFindingOptions(ctx: Ctx, {db, clock}: Deps, row: FindingTable | undefined, severity?: string) {
+async function loadOtherFindingOptions(
+  ctx: Ctx,
+  {db, clock}: Deps,
+  t: Translate,
+  row: FindingTable | undefined,
+  current?: FindingTable,
+) {
   const {ability} = ctx.state.caller
   const agencies = await agenciesById(db)
   const offered = await listAuditableAreasSince(db, ability, fiscalYearOf(clock.today()) - yearsBack)
   const chosen = await findVisibleAuditableArea(db, ability, row?.auditableId ?? null)
   const subjects = [...(chosen ? [chosen] : []), ...offered.filter(({id}) => id !== chosen?.id)].map((subject) => ({
     value: subject.id,
-    label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${subject.fiscalYear})`,
+    label: `${subject.name} · ${agencies.get(subject.agencyId)?.name ?? ''} (${formatFiscalYear(subject.fiscalYear, ctx.state.lang, 'short')})`,
   }))
+  // A letter of an earlier year can concern an office that has closed since. Such offices are listed last.
+  const offices = [...agencies.values()]
+    .sort((one, other) => Number(one.closedOn !== null) - Number(other.closedOn !== null))
+    .map(({id, name, closedOn}) => ({
+      value: id,
+      label: closedOn ? t('audit.longTerm.item.agencyClosed', {name}) : name,
+    }))
   return {
-    agencyId: {options: agencyOptions([...agencies.values()], row?.agencyId)},
+    agencyId: {options: offices},
     auditableId: {options: subjects, ...(subjects.length === 0 && {help: 'auditPaper.help.noSubjects'})},
-    severity: {options: buildOfficeDefinedOptions(await loadSeverityLevels(db, clock.today()), severity)},
+    severity: {options: buildOfficeDefinedOptions(await loadSeverityLevels(db, clock.today()), current?.severity)},
+    category: {options: buildOfficeDefinedOptions(await loadFindingCategories(db, clock.today()), current?.category)},
   }
 }

@@ -13,7 +13,7 @@ import {type FollowUpFindingRow, findPermittedFinding} from '../follow-up/follow
 import {awaitingResponseMessage, isFindingInFollowUp} from '../follow-up/follow-up.ts'
 import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findLastReplyToExternalAuditor} from '../others/others.ts'
-import {findingComplianceRuleIds} from './rule-subject.occurrences.ts'
+import {findingComplianceRuleIds, findingPartsRuleId} from './rule-subject.occurrences.ts'
 import {loadFindingDutyPeriods} from './rule-subject.rounds.ts'
 import {loadFollowUpStepsByFinding} from './rule-subject.store.ts'
 
@@ -40,7 +40,7 @@ async function findForm(finding: FollowUpFindingRow, context: FormToFixBreachCon
   if (!isFindingInFollowUp(finding))
     return state === 'closed' && finding.engagementState !== 'closed' ? `${path}/reopening` : null
   if (ruleId === findingComplianceRuleIds.followUp) return addDutyRoundToPath(`${path}/follow-ups`, occurrence)
-  if (ruleId === 'internal-auditors/finding-five-parts') return findTextCorrectionForm(finding, context)
+  if (ruleId === findingPartsRuleId) return findTextCorrectionForm(finding, context)
   if (ruleId === findingComplianceRuleIds.response)
     return isPast
       ? findPaperEntryFormPath(deps.db, {subject: 'Finding', id}, 'agency-answered', 'withdrawal')

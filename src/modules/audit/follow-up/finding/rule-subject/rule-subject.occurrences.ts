@@ -8,6 +8,8 @@ import {countsAsRequiredFollowUp, type FindingComplianceData, type StoredFollowU
 
 export const findingSubjectName = 'audit-finding'
 
+export const findingPartsRuleId = 'internal-auditors/finding-five-parts'
+
 export const findingComplianceRuleIds = {
   followUp: 'comptroller-general/finding-followed-up',
   response: 'comptroller-general/finding-responded',

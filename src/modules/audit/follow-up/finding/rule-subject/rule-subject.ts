@@ -7,6 +7,7 @@ import {findLastReplyToExternalAuditor, isAuditorGeneralDemand} from '../others/
 import {findFormToFixFindingBreach} from './resolving-forms.ts'
 import {
   findingComplianceRuleIds,
+  findingPartsRuleId,
   findingSubjectName,
   listAgencyResponsePeriods,
   listAuditorGeneralReportPeriods,
@@ -34,6 +35,11 @@ const auditFinding: Subject = {
       valueKeys: {unit: 'finding.foundBy.unit', 'other-body': 'finding.foundBy.otherBody'},
       label: {th: 'ผู้ตรวจพบ', en: 'who found it'},
     },
+    isImported: {
+      type: 'flag',
+      absent: false,
+      label: {th: 'การเป็นข้อตรวจพบค้างจากปีก่อน', en: 'imported from earlier years'},
+    },
     hasCriteria: {type: 'flag', label: {th: 'การระบุเกณฑ์', en: 'criteria are stated'}},
     hasCondition: {type: 'flag', label: {th: 'การระบุสภาพที่พบ', en: 'the condition is stated'}},
     hasCause: {type: 'flag', label: {th: 'การระบุสาเหตุ', en: 'the cause is stated'}},
@@ -45,7 +51,11 @@ const auditFinding: Subject = {
     respondedOn: {type: 'date', label: {th: 'วันที่หน่วยรับตรวจชี้แจง', en: 'day the auditee responded'}},
     lastFollowedUpOn: {type: 'date', label: {th: 'วันที่ติดตามผลครั้งล่าสุด', en: 'day of the last follow-up'}},
     completedOn: {type: 'date', label: {th: 'วันที่แก้ไขแล้วเสร็จ', en: 'day the action was completed'}},
-    completionVerified: {type: 'flag', label: {th: 'การยืนยันผลโดยผู้ตรวจสอบ', en: 'an auditor verified the completion'}},
+    completionVerified: {
+      type: 'flag',
+      ofEntries: true,
+      label: {th: 'การยืนยันผลโดยผู้ตรวจสอบ', en: 'an auditor verified the completion'},
+    },
     closedOn: {type: 'date', label: {th: 'วันที่ยุติการติดตาม', en: 'day the finding was closed'}},
     demandReceivedOn: {
       type: 'date',
@@ -56,6 +66,7 @@ const auditFinding: Subject = {
       label: {th: 'วันที่รายงานผู้ว่าการตรวจเงินแผ่นดินครั้งล่าสุด', en: 'day of the last report to the Auditor General'},
     },
     closureVerified: {
+      ofEntries: true,
       type: 'flag',
       label: {th: 'การยืนยันผลการแก้ไขก่อนยุติการติดตาม', en: 'the closure was verified'},
     },
@@ -98,6 +109,7 @@ export const findingRuleSubject: RuleSubject = {
         label: `${formatFindingName(row)} ${row.title}`,
         facts: {
           foundBy: isFromOtherBody(row) ? 'other-body' : 'unit',
+          isImported: row.engagementId === null && !isFromOtherBody(row),
           ...buildFindingPartFacts(row),
           issuedOn: issuedOn(row, on),
           respondedOn: row.respondedOn,
@@ -107,6 +119,7 @@ export const findingRuleSubject: RuleSubject = {
           ...completionFacts(on === null ? row : findingCompletionOnDate(row, steps, on)),
         },
         occurrences: {
+          [findingPartsRuleId]: [{key: '', name: '', facts: {dueOn: status.dueOn ?? undefined}}],
           [findingComplianceRuleIds.followUp]: listRequiredFollowUpPeriods(row, steps, {
             ...period,
             deadlineAfter: (countsFrom) => dueOn('followUp', {countsFrom}),
@@ -143,13 +156,14 @@ const completionFacts = ({doneReportedOn, verifiedOn}: FindingCompletionDates) =
 const issuedOn = (row: FindingComplianceData, on: string | null) =>
   row.reissuedOn !== null && (on === null || row.reissuedOn <= on) ? row.reissuedOn : row.issuedOn
 
+/** Mukda issues only complete findings. A part is therefore empty because it was not copied from paper, and unknown. */
 const buildFindingPartFacts = (row: FindingComplianceData) => ({
-  hasCriteria: row.criteria === 1,
-  hasCondition: row.conditionFound === 1,
-  hasCause: row.cause === 1,
-  hasEffect: row.effect === 1,
-  hasRecommendation: row.recommendation === 1,
-  ownerNamed: row.owner === 1,
+  hasCriteria: row.criteria === 1 || undefined,
+  hasCondition: row.conditionFound === 1 || undefined,
+  hasCause: row.cause === 1 || undefined,
+  hasEffect: row.effect === 1 || undefined,
+  hasRecommendation: row.recommendation === 1 || undefined,
+  ownerNamed: row.owner === 1 || undefined,
 })
 
 const isFromOtherBody = ({engagementId, source}: FindingComplianceData) => engagementId === null && source !== 'own'

@@ -16,6 +16,23 @@ const selectFindings = (db: Reader) =>
     .select(['finding.doneAwaitsHeadOn', 'finding.doneReportedOn', 'finding.verifiedOn', 'finding.extensionAskedOn'])
     .select(['engagement.state as engagementState', 'waiting.id as waitingId', 'waiting.returnedOn'])
     .select(({fn}) => fn.coalesce('finding.answerDueOn', 'engagement.responseDueOn').as('responseDueOn'))
+    .select(({selectFrom}) =>
+      selectFrom('followUp')
+        .select(({fn}) => fn.max('followUp.onDay').as('day'))
+        .whereRef('followUp.findingId', '=', 'finding.id')
+        .where('followUp.kind', '=', 'followed-up')
+        .where(({not, exists, selectFrom}) =>
+          not(
+            exists(
+              selectFrom('followUp as later')
+                .select('later.id')
+                .whereRef('later.findingId', '=', 'finding.id')
+                .whereRef('later.withdrawsId', '=', 'followUp.id'),
+            ),
+          ),
+        )
+        .as('followedUpOn'),
+    )
 
 /**
  * Lists the findings of the whole office on which something remains to be done: those in follow-up, those with a reply

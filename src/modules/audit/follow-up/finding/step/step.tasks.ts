@@ -20,6 +20,9 @@ const followUpReminderDays = calculateDutyReminderDays(2)
 /** A reply that is due within this many days takes the place of following up and chasing the agency. */
 const replySoonDays = 7
 
+/** An agency that was chased is chased again after this many days. */
+const chaseAgainDays = 14
+
 const taskBase = ({finding, dueOn, duty}: FindingStep) => ({
   about: {key: 'myWork.within', values: {title: finding.title}},
   dueOn,
@@ -53,7 +56,7 @@ const isInternalToAgency = ({kind, finding, duty}: FindingStep): boolean =>
 
 const chaseLabels = {
   response: 'myWork.step.response',
-  action: 'followUp.tile.overdue',
+  action: 'myWork.chaseAction',
   demand: 'myWork.chaseDemand',
 }
 
@@ -105,7 +108,10 @@ async function listAuditorTasks(deps: Deps, caller: Caller, open: readonly Findi
     if (toReply.has(finding)) return false
     const form = `${href}/follow-ups`
     if (kind === 'followUp') return dueOn !== null && dueOn <= followUpSoonOn && task('myWork.followUp', {form})
-    return dueOn !== null && dueOn < today && task(chaseLabels[kind], {form})
+    if (dueOn === null || dueOn >= today) return false
+    const {followedUpOn} = finding
+    const isChased = followedUpOn !== null && followedUpOn > dueOn
+    return task(chaseLabels[kind], {form, ...(isChased && {dueOn: addDays(followedUpOn, chaseAgainDays)})})
   }
   const isConcerned = ({finding}: FindingStep) =>
     can(ability, 'follow-up', 'Finding', finding) &&

@@ -58,3 +58,11 @@ export async function listFindingSteps(deps: Deps): Promise<FindingStep[]> {
   const byFinding = Map.groupBy(deadlines, (it) => (it.ruleId === seriousFindingRuleId ? it.occurrence : it.subjectId))
   return findings.flatMap((finding) => listSteps(finding, byFinding.get(finding.id) ?? []))
 }
+
+/** Finds the date on Today of the first response that the agency still owes in an engagement. */
+export async function findOpenResponseDueDate(deps: Deps, engagementId: string): Promise<Day | undefined> {
+  const steps = (await listFindingSteps(deps)).filter(
+    ({kind, finding}) => kind === 'response' && finding.engagementId === engagementId && finding.state === 'issued',
+  )
+  return steps.flatMap(({dueOn}) => dueOn ?? []).sort()[0]
+}

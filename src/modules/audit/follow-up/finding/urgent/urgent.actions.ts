@@ -2,7 +2,7 @@
 
 import type {Deps, Tx} from '#core'
 import {conflict, invalidField, notFound} from '#lib'
-import {archiveIssuedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
+import {archiveSignedDocument, attachSignedOriginal, type SignedOriginalScanInput} from '#services/documents'
 import {lockEngagementForTeam} from '../../../fieldwork/engagement/engagement.actions.ts'
 import {findInspectableFinding, findings} from '../finding.store.ts'
 import {buildFindingEventSubject} from '../finding-authorship.ts'
@@ -43,18 +43,11 @@ export async function recordUrgentReport(
     'serious-reported',
     reason ? {reason} : {},
   )
+  const document = {subjectId: id, record: buildFindingEventSubject(row)}
   // Correcting the letter's date or number normally archives a regenerated copy. Skip this if the finding has been
   // amended, because the copy would contain the new wording, which the governor never received.
-  if (!reason || row.edition === null)
-    await archiveIssuedDocument(tx, deps, urgentLetterTemplate, id, {
-      on: reportedOn,
-      reason: reason ?? null,
-      isSamePaper: Boolean(reason),
-    })
-  await attachSignedOriginal(
-    tx,
-    deps,
-    {kind: urgentLetterTemplate.name, subjectId: id, record: buildFindingEventSubject(row)},
-    original,
-  )
+  if (reason && row.edition !== null)
+    return attachSignedOriginal(tx, deps, {...document, kind: urgentLetterTemplate.name}, original)
+  const issued = {...document, on: reportedOn, reason: reason ?? null, isSamePaper: Boolean(reason)}
+  await archiveSignedDocument(tx, deps, urgentLetterTemplate, issued, original)
 }

@@ -1,11 +1,6 @@
 import type {Deps} from '#core'
 import {conflict, notFound} from '#lib'
-import {
-  buildDraftLinksNotice,
-  listDuplicateRegistryNumberQuestions,
-  showIssuedDocument,
-  signedOriginalFields,
-} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, getPageViewerContext, type Routes, translatorFor} from '#web'
 import {loadRecordWarningNotes} from '../../../signer-notes.ts'
@@ -46,7 +41,10 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
       ...signedOriginalFields,
       reason: field.asRemovableField(correctionReason),
     },
-    adapt: ({seriousLetter}, ctx) => hideReasonUnlessCorrecting(seriousLetter, ctx),
+    adapt: ({seriousLetter}, ctx) => ({
+      ...hideReasonUnlessCorrecting(seriousLetter, ctx),
+      ...(seriousLetter && {signerId: null}),
+    }),
     values: (row) => ({reportedOn: row.seriousReportedOn ?? deps.clock.today(), letter: row.seriousLetter}),
     ...findingFormOptions,
     page: (row, t) => ({
@@ -55,11 +53,7 @@ export function urgentReportRoutes(router: Routes, deps: Deps): void {
         ? null
         : buildDraftLinksNotice(t, urgentLetterTemplate.name, row.id, urgentLetterPath(row.id)),
     }),
-    questions: ({id}, {letter, reportedOn}) =>
-      listDuplicateRegistryNumberQuestions(deps.db, letter, reportedOn, {
-        kind: urgentLetterTemplate.name,
-        subjectId: id,
-      }),
+    part: signedDocumentPart(deps, urgentLetterTemplate, {day: 'reportedOn', number: 'letter'}),
     run: (tx, {id}, input, {version}) => recordUrgentReport(tx, deps, id, {...input, version}),
     flash: 'finding.said.told',
   })

@@ -9,7 +9,6 @@ import {type AuditorScheduleRow, formatDateSpan, type ScheduleData} from '../sch
 import {scheduleYearPath} from '../slot.ts'
 import {type DateSpan, intersectSpans, personDaysByMonth} from '../working-time.ts'
 import {arrangeBarsInLanes, calculateTimelineBarPosition, roundPercent} from './lanes.ts'
-import {shortenAuditTitles} from './short-name.ts'
 import type {ScheduleTimelineEntry, ScheduleTimelineView} from './timeline.ts'
 
 export type TimelineContext = {
@@ -21,21 +20,14 @@ export type TimelineContext = {
   reader: PageViewerContext
 }
 
-/** Heights in pixels. `least` is the minimum row height, which fits a name on two lines. */
-const heights = {lane: 23, load: 20, least: 45}
+/** Returns the titles that audits of different agencies share. Such a title alone does not identify its audit. */
+function findSharedTitles(entries: readonly ScheduleTimelineEntry[]): Set<string> {
+  const agencyByTitle = new Map(entries.map(({title, agencyName}) => [title, agencyName]))
+  return new Set(entries.flatMap(({title, agencyName}) => (agencyByTitle.get(title) === agencyName ? [] : title)))
+}
 
-/**
- * If the timeline shows more auditors than this, the audit titles on its bars are cut shorter. More bars then fit side
- * by side instead of being stacked.
- */
-const fewAuditors = 6
-
-function createBarBuilder({read, auditors, entries, axis, view, reader: {ability, today, lang, t}}: TimelineContext) {
-  const letters = auditors.length > fewAuditors ? 10 : 13
-  const names = shortenAuditTitles(
-    entries.map(({title}) => title),
-    view.month || view.byAgency ? 30 : letters,
-  )
+function createBarBuilder({read, entries, axis, view, reader: {ability, today, lang, t}}: TimelineContext) {
+  const sharedTitles = findSharedTitles(entries)
   const leads = can(ability, 'lead', 'Engagement', {unitId: read.unitId})
   return ({what, title, href, drag, ...entry}: ScheduleTimelineEntry, note: string) => {
     const timing = entry.toDay < today ? 'past' : entry.fromDay > today ? 'placed' : 'running'
@@ -46,7 +38,7 @@ function createBarBuilder({read, auditors, entries, axis, view, reader: {ability
       what,
       kind,
       title,
-      name: names.get(title) ?? title,
+      name: sharedTitles.has(title) && !view.byAgency ? `${title} · ${entry.agencyName}` : title,
       detail: [formatDateSpan(entry, lang), days, note, t(`timeline.kind.${kind}`)].join(' · '),
       href,
       drag:
@@ -100,7 +92,7 @@ export function buildTimelineAuditorRows(drawing: TimelineContext) {
   return auditors.map((auditor) => {
     const {id, name, former} = auditor
     const bars = entries.filter(({officialId}) => officialId === id).map((entry) => barOf(entry, entry.agencyName))
-    const {groups, height} = arrangeBarsInLanes([...bars, ...leaveBars(drawing, id)], heights.lane)
+    const {groups, height} = arrangeBarsInLanes([...bars, ...leaveBars(drawing, id)])
     const loads = calculateMonthlyAuditorWorkload(drawing, auditor).filter(
       ({placed, proposed}) => placed + proposed > 0,
     )
@@ -115,7 +107,7 @@ export function buildTimelineAuditorRows(drawing: TimelineContext) {
         proposed: sumCounts(loads.map(({proposed}) => proposed)),
       },
       groups,
-      height: Math.max(height, heights.least) + heights.load,
+      height,
       loads: (view.month ? [] : loads).map(({month, placed, proposed, available}) => ({
         ...calculateTimelineBarPosition(month, axis),
         days: placed + proposed,
@@ -148,10 +140,7 @@ export function buildTimelineAgencyRows(drawing: TimelineContext) {
   const namesOf = (team: string[]) =>
     drawing.auditors.flatMap(({id, name}) => (team.includes(id) ? name : [])).join(', ')
   return [...Map.groupBy(mergeTeamSlots(drawing.entries), ({agencyName}) => agencyName)].map(([name, visits]) => {
-    const {groups, height} = arrangeBarsInLanes(
-      visits.map((visit) => barOf(visit, namesOf(visit.team))),
-      heights.lane,
-    )
+    const {groups, height} = arrangeBarsInLanes(visits.map((visit) => barOf(visit, namesOf(visit.team))))
     return {name, href: null, officialId: null, total: null, groups, height, loads: []}
   })
 }

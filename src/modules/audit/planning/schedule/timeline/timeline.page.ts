@@ -24,8 +24,11 @@ import {
 } from './rows.ts'
 import {type ScheduleTimelineEntry, type ScheduleTimelineView, timelineViewPath} from './timeline.ts'
 
-/** The total row height in pixels that fits on one A4 page, for each print size in `timeline.css`. */
-const printableHeights = [370, 620, 1080, 1700, 2100]
+/**
+ * The total row height in pixels that fits on one A4 page in landscape, at full size and scaled down. A taller chart is
+ * printed in portrait, on as many pages as it needs.
+ */
+const printableHeights = [340, 660]
 
 /** The height in pixels of a month's column when everybody is busy. */
 const fullColumnHeight = 44
@@ -51,7 +54,10 @@ export function buildScheduleTimeline(
     month: view.month && formatMonth(view.month.key, lang, 'long'),
     byAgency: view.byAgency,
     days: countSpanDays(axis),
-    columns: view.month ? dayColumns(drawing) : monthColumns(drawing),
+    columns: (view.month ? dayColumns(drawing) : monthColumns(drawing)).map((column) => ({
+      ...column,
+      middle: roundPercent(column.x + column.width / 2),
+    })),
     holidays: listWeekdayHolidays(axis, read.calendar).map(({day, name}) => ({
       ...calculateTimelineBarPosition({fromDay: day, toDay: day}, axis),
       label: `${formatDay(day, lang, 'short')} ${name}`,
@@ -61,6 +67,7 @@ export function buildScheduleTimeline(
       .join(' '),
     today: axis.fromDay <= today && today <= axis.toDay ? roundPercent(now.x + now.width / 2) : null,
     rows,
+    isEmpty: entries.length === 0,
     load: view.month ? null : buildUnitWorkload(drawing),
     legend: ['past', 'running', 'placed', ...changes, ...(view.byAgency ? [] : ['away'])].map((kind) => ({
       kind,
@@ -83,6 +90,7 @@ function buildEditorData({read, axis, view, reader: {ability, today, t}}: Timeli
   const placeables = buildSchedulableAuditOptions(
     toPlace,
     unopened.map((item) => ({...item, year})),
+    today,
     t,
   )
   const works = placeables.map(({value, label, personDays}) => {

@@ -36,7 +36,7 @@ async function happened(
     .execute()
 }
 
-test('compliance rules treat an element of a finding, such as its cause, as missing if it is empty or null', async (t) => {
+test('compliance rules treat an element of a finding, such as its cause, as unknown if it is empty or null', async (t) => {
   const {deps, place} = await auditUnit(t)
   t.like(await factsOf(deps, await insertTestFinding(deps, place)), {
     hasCriteria: true,
@@ -57,8 +57,8 @@ test('compliance rules treat an element of a finding, such as its cause, as miss
     ['recommendation', 'hasRecommendation'],
     ['owner', 'ownerNamed'],
   ] as const) {
-    t.like(await factsOf(deps, await insertTestFinding(deps, place, {[part]: null})), {[fact]: false}, part)
-    t.like(await factsOf(deps, await insertTestFinding(deps, place, {[part]: ''})), {[fact]: false}, part)
+    t.like(await factsOf(deps, await insertTestFinding(deps, place, {[part]: null})), {[fact]: undefined}, part)
+    t.like(await factsOf(deps, await insertTestFinding(deps, place, {[part]: ''})), {[fact]: undefined}, part)
   }
 })
 

@@ -1,0 +1,73 @@
+// How a personnel order cites a resolution, and HR's tasks for the resolutions that need an order.
+import {ordersPath, type ResolutionForOrder, type ResolutionsForOrderFilter} from '#modules/personnel'
+import type {Task, TaskLoader} from '#services/tasks'
+import {formatDay} from '#thai'
+import {withQuery} from '#web'
+import {listAgendaItemParties} from '../agenda/agenda-item.store.ts'
+import {prependSpaceIfAbbreviated} from '../committee/committee.ts'
+import {
+  type CitableResolution,
+  citableResolutions,
+  isAwaitingOrder,
+  listApprovedDraftOrders,
+  listBegunOrders,
+  listResolutionsAwaitingOrder,
+  type Reading,
+} from './citation.store.ts'
+import {orderResolutionCitationPath} from './register.ts'
+
+export const maxCitationChoices = 20
+
+/** Formats the citation of a resolution as official documents write it. */
+export const formatCitation = ({committeeName, number, year, resolvedOn}: CitableResolution): string =>
+  `มติ${prependSpaceIfAbbreviated(committeeName)} ในการประชุมครั้งที่ ${number}/${year} เมื่อวันที่ ${formatDay(resolvedOn, 'th', 'long')}`
+
+/** Says what a resolution is about. The text of a secret resolution is left out. */
+export const describeResolution = ({secrecy, title, text}: CitableResolution): string =>
+  secrecy === 'open' ? `${title}: ${text}` : title
+
+export async function listResolutionsForOrder(
+  reading: Reading,
+  concerning: ResolutionsForOrderFilter,
+): Promise<ResolutionForOrder[]> {
+  const rows = await citableResolutions(reading, {concerning, most: maxCitationChoices})
+  return Array.fromAsync(rows, async (row) => ({
+    id: row.id,
+    words: formatCitation(row),
+    about: describeResolution(row),
+    isSecret: row.secrecy !== 'open',
+    awaitedKind: row.orderKind && (await isAwaitingOrder(reading.db, row.id)) ? row.orderKind : null,
+  }))
+}
+
+function buildTask(key: string, row: CitableResolution, href: string): Task {
+  const secret = row.secrecy !== 'open'
+  const about = {key: 'memberActs.about', values: {title: secret ? row.committeeName : row.title}}
+  return {label: {key}, about, href, cameOn: row.resolvedOn, kind: 'request', secret, unlisted: secret}
+}
+
+const citeTask = (row: CitableResolution, orderId: string): Task =>
+  buildTask('resolutions.order.citeTask', row, withQuery(orderResolutionCitationPath(orderId), {resolutionId: row.id}))
+
+/** Asks HR to draft the order that a resolution needs, or to cite the resolution in a draft that already exists. */
+export const loadResolutionOrderTasks: TaskLoader = async ({db}, {ability, actor}) => {
+  const approved = (await listApprovedDraftOrders(db, ability)).map((row) => citeTask(row, row.orderId))
+  const awaiting = await listResolutionsAwaitingOrder({db, ability, actor})
+  if (awaiting.length === 0) return approved
+  const parties = await listAgendaItemParties(
+    db,
+    awaiting.map(({itemId}) => itemId),
+  )
+  const begun = await listBegunOrders(
+    db,
+    awaiting.map(({id}) => id),
+  )
+  const requested = awaiting.flatMap((row) => {
+    const order = begun.find(({resolutionId}) => resolutionId === row.id)
+    if (order) return order.state === 'draft' && order.origin === 'own' ? citeTask(row, order.id) : []
+    const [officialId = '', other] = parties.flatMap((party) => (party.itemId === row.itemId && party.officialId) || [])
+    const query = {kind: row.orderKind ?? '', officialId: other ? '' : officialId, resolutionId: row.id}
+    return buildTask('resolutions.order.draftTask', row, withQuery(`${ordersPath}/new`, query))
+  })
+  return [...approved, ...requested]
+}

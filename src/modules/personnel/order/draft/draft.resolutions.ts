@@ -1,0 +1,29 @@
+// The committee resolutions that a new order can cite. The committee module supplies them, if it is enabled.
+import type {Caller, Deps, Reader} from '#core'
+
+/** A passed resolution. `words` is the citation as the order prints it, and `about` says what was resolved. */
+export type ResolutionForOrder = {
+  id: string
+  words: string
+  about: string
+  isSecret: boolean
+  /** The type of order that the committee's secretary asked for, until an order cites the resolution. */
+  awaitedKind: string | null
+}
+
+/** Selects the resolution with this `id`, and those that concern this official. */
+export type ResolutionsForOrderFilter = {id: string | null; officialId: string | null}
+
+type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
+
+declare module '#core' {
+  interface Module {
+    /** Lists the resolutions that the user may cite in a personnel order, latest first. */
+    resolutionsForOrder?(reading: Reading, filter: ResolutionsForOrderFilter): Promise<ResolutionForOrder[]>
+  }
+}
+
+export async function listResolutionsForOrder({modules}: Deps, reading: Reading, filter: ResolutionsForOrderFilter) {
+  if (filter.id === null && filter.officialId === null) return []
+  return (await modules.find((module) => module.resolutionsForOrder)?.resolutionsForOrder?.(reading, filter)) ?? []
+}

@@ -1,0 +1,145 @@
+// Decides whom the printout of an approval request names under a step that is not signed yet.
+
+import {anonymousActor, type Deps, type Reader, type Tx} from '#core'
+import {
+  compareWithPrintedSignature,
+  type DocumentSigner,
+  findLastSignerChoice,
+  findPrintedBlockSignerId,
+  findStatedSignerId,
+  notePrintedDraft,
+  notePrintedSignature,
+} from '#services/documents'
+import {hasInterestInDocument} from '#services/from-paper'
+import {isSameName} from '#thai'
+import type {Ctx} from '#web'
+import {decisionById, findLastSignedStep} from './decision.store.ts'
+import {loadApprovalKind} from './decision.ts'
+import {loadOfficeNames} from './office-names.ts'
+import {type EligibleSigner, listEligibleSigners} from './paper-signers.ts'
+import {
+  blankNameLine,
+  buildSignatureBlockLines,
+  formatOfficePosition,
+  type SignatureBlockUnitNames,
+} from './signature.ts'
+import {type SignerDeps, sortSignersByRank} from './signers.ts'
+import type {DecisionStepTable} from './tables.ts'
+
+type Candidate = Pick<DocumentSigner, 'id' | 'name' | 'capacity'>
+type StepKind = Pick<DecisionStepTable, 'office' | 'matter' | 'unitId'>
+
+const isActing = ({capacity}: Candidate): boolean => capacity === 'acting-for' || capacity === 'acting-in'
+
+/** The address under which the documents service remembers whom a step's printout named. */
+const toPrintoutAddress = ({decisionId, place}: DecisionStepTable) => ({
+  kind: `approval-step-${place}`,
+  subjectId: decisionId,
+})
+
+/** The address of the printout of the record `subjectId` before it was submitted. */
+const toDraftAddress = (step: StepKind, subjectId: string) => ({kind: toDraftChoiceKind(step), subjectId})
+
+/** Finds the ID of the signer whom the request's latest printout named under a step. */
+const findStepPrintoutSignerId = (db: Reader, step: DecisionStepTable): Promise<string | null> =>
+  findStatedSignerId(db, toPrintoutAddress(step), true)
+
+/** Finds the ID of the signer whom the latest printout of a request named under a step, or else that of its draft. */
+export const findPrintedSignerId = async (db: Reader, step: DecisionStepTable, subjectId: string) =>
+  (await findStepPrintoutSignerId(db, step)) ??
+  (await findPrintedBlockSignerId(db, toPrintoutAddress(step))) ??
+  (await findPrintedBlockSignerId(db, toDraftAddress(step, subjectId)))
+
+/** Asks the person to confirm if the `lines` of a signature from paper are not those that were printed for its step. */
+export const compareWithPrintedStep = (tx: Tx, step: DecisionStepTable, subjectId: string, lines: readonly string[]) =>
+  compareWithPrintedSignature(tx, [toPrintoutAddress(step), toDraftAddress(step, subjectId)], lines)
+
+/** Remembers that a printout names the first of `signers`. Only a choice among several binds the next printout. */
+export async function notePrintedSigner(
+  ctx: Ctx,
+  deps: Deps,
+  step: DecisionStepTable,
+  [signer, ...others]: readonly EligibleSigner[],
+): Promise<void> {
+  if (!signer) return
+  const {id, name, capacity} = signer
+  const lines = buildExpectedSignature(step, signer, await loadOfficeNames(deps, deps.db, step.unitId))
+  await notePrintedSignature(ctx, deps, toPrintoutAddress(step), step.unitId, {id, name, lines})
+  if (others.length === 0) return
+  await notePrintedDraft(ctx, deps, toPrintoutAddress(step), {
+    signing: {unitId: step.unitId, signers: [{id, name, capacity, office: step.office, lines: []}]},
+  })
+}
+
+/**
+ * Lists who may sign a step today. The first is the expected signer: the person with the ID `chosenId`, or else the
+ * person who was last printed, or else the previous signer of this type of document, or else the usual signer.
+ * Somebody whom the request concerns is expected only if chosen or printed.
+ */
+export async function listExpectedSigners(
+  deps: SignerDeps,
+  db: Reader,
+  step: DecisionStepTable,
+  chosenId?: string,
+): Promise<EligibleSigner[]> {
+  const signers = sortSignersByRank(await listEligibleSigners(deps, db, step, deps.clock.today()))
+  if (signers.length < 2) return signers
+  const withId = (wanted?: string | null) => signers.find(({id}) => id === wanted)
+  const first =
+    withId(chosenId) ??
+    withId(await findStepPrintoutSignerId(db, step)) ??
+    (await findUsualSigner(deps, db, step, signers))
+  return first ? [first, ...signers.filter((each) => each !== first)] : signers
+}
+
+async function findUsualSigner(
+  deps: SignerDeps,
+  db: Reader,
+  step: DecisionStepTable,
+  signers: readonly EligibleSigner[],
+) {
+  const {stake} = await loadApprovalKind(deps.modules, step.matter)
+  const request = await decisionById(db, step.decisionId)
+  const {concerned = [], listed = []} =
+    step.kind === 'decision' && stake && request
+      ? await stake({...deps, db, actor: anonymousActor}, request.subjectId)
+      : {}
+  const impartial = signers.filter((each) => !hasInterestInDocument(each, {concerned, listed}))
+  return (await findPreviousSigner(db, step, impartial, request?.subjectId)) ?? impartial[0]
+}
+
+/** The kind under which the documents service remembers the signer who was chosen for a draft, before its request. */
+export const toDraftChoiceKind = ({office, matter}: StepKind): string => `${matter}.${office}`
+
+/**
+ * Finds whoever was last chosen for a draft of this type, or else signed a later request. A holder for whom somebody
+ * acts is away, and is found only if chosen for the draft of the record `subjectId` itself.
+ */
+export async function findPreviousSigner<Signer extends Candidate>(
+  db: Reader,
+  step: StepKind,
+  signers: readonly Signer[],
+  subjectId?: string,
+): Promise<Signer | undefined> {
+  if (signers.length < 2) return undefined
+  const last = await findLastSignedStep(db, step)
+  const choice = await findLastSignerChoice(db, toDraftChoiceKind(step), step.unitId)
+  const chosen =
+    (choice?.chosenId ?? '') > (last?.id ?? '') ? signers.find(({id}) => id === choice?.signerId) : undefined
+  if (chosen && choice?.subjectId === subjectId) return chosen
+  // A signature from paper may have been stored with a name only.
+  const isLastSigner = ({id, name}: Signer) =>
+    last?.signedBy ? id === last.signedBy : Boolean(name && last && isSameName(name, last.signedByName ?? ''))
+  const signer = chosen ?? signers.find(isLastSigner)
+  return signer?.capacity === 'holder' && signers.some(isActing) ? undefined : signer
+}
+
+/** Builds the lines under a signature that is still to come. Without a `signer`, the name is left blank. */
+export const buildExpectedSignature = (
+  {office}: DecisionStepTable,
+  signer: EligibleSigner | undefined,
+  names: SignatureBlockUnitNames,
+): string[] =>
+  signer
+    ? buildSignatureBlockLines(signer.name, office, signer.mandate, names)
+    : [blankNameLine, formatOfficePosition(office, names)]

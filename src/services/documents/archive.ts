@@ -1,0 +1,134 @@
+// Archives a document as it is issued.
+
+import {hash} from 'node:crypto'
+import type {Deps, Tx} from '#core'
+import {newId, orNotFound} from '#lib'
+import type {Day} from '#thai'
+import {applyWording} from './draft/apply-choices.ts'
+import {pickDocumentSigner} from './draft/chosen-signer.ts'
+import {buildLapsedMandateQuestion, chooseDocumentSigner, requireSigner} from './draft/draft.actions.ts'
+import {clearPrintout, type DocumentAddress} from './draft/draft.store.ts'
+import {compareWithPrintout} from './draft/printed-draft.ts'
+import {compareWithPrintedSignature} from './draft/printed-signature.ts'
+import {findSignatureOnNewDate, replaceSignatureInModel} from './draft/signing.ts'
+import {insertIssuedDocument, listDocumentEditions, loadDocumentEdition} from './issued.store.ts'
+import {listBlankMarkedPlaces} from './layout/marked-places.ts'
+import {hashDocumentText, hasSameContent} from './layout/same-content.ts'
+import {
+  blankStationery,
+  defaultsToThaiDigits,
+  readStationery,
+  renderDocumentForArchive,
+  usesThaiDigits,
+  withDefaultNumeralStyle,
+} from './layout/stationery.ts'
+import {readArchivedSignature} from './original/archived-signature.ts'
+import {copySignedOriginal} from './original/original.store.ts'
+import {readDateFromModel, readPrintedDate} from './original/original.ts'
+import {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
+import type {IssuedDocumentTable} from './tables.ts'
+import type {BuiltDocument, DocumentTemplate} from './template.ts'
+
+export type IssueOptions = {
+  on: Day
+  reason?: string | null
+  afterwards?: boolean
+  /** If true, a new edition is archived even if its text equals the previous edition's. */
+  isAnew?: boolean
+  /**
+   * Set if the new edition corrects only Mukda's copy and no new paper is signed. The edition then inherits the
+   * previous edition's numeral style, scan and note of the signer's handwritten changes.
+   */
+  isSamePaper?: boolean
+  /** The signer whom a person has just stated, from `signedOriginalFields`. */
+  signerId?: string | null | undefined
+  /** Set if a person is recording the signature of a printout. */
+  isSignedOnPaper?: boolean
+  /** Where the signer and the letter heads were chosen, if the draft has another name or ID than the issued document. */
+  draft?: DocumentAddress | undefined
+}
+
+/**
+ * Finds the signature of a new edition. A further edition of the same paper keeps the paper's signer. If its date
+ * changes, the lines follow that signer's capacity on the new date, and the person is asked if the signer had none.
+ */
+async function findEditionSignature(
+  tx: Tx,
+  address: DocumentAddress,
+  {signing, model}: BuiltDocument,
+  {signerId, isSamePaper, on}: IssueOptions,
+  previous: IssuedDocumentTable | undefined,
+) {
+  if (!signing) return undefined
+  const paper = isSamePaper ? previous : undefined
+  if (signerId)
+    return paper ? requireSigner(signing.signers, signerId) : chooseDocumentSigner(tx, address, signing, signerId)
+  const signed = paper && readArchivedSignature(paper)
+  if (!signed) return pickDocumentSigner(tx.db, address, signing, true)
+  const dated = readDateFromModel(model)
+  const day = dated ?? on
+  if (day === readPrintedDate(paper)) return signed
+  const signature = findSignatureOnNewDate(signed, dated ? await signing.listSignersOn(dated) : signing.signers)
+  if (!signature) tx.ask?.(buildLapsedMandateQuestion(signed, day))
+  return signature ?? signed
+}
+
+/** A document from before the archive was printed for the holder of the office, whatever was delegated. */
+function withOfficeHolderAsSigner(drawn: BuiltDocument): BuiltDocument {
+  const [usual, ...others] = drawn.signing?.signers ?? []
+  const holder = usual?.capacity === 'delegated' && others.find(({capacity}) => capacity === 'holder')
+  return holder ? {...drawn, model: replaceSignatureInModel(drawn.model, usual, holder)} : drawn
+}
+
+/**
+ * Archives a document in the transaction that issues it. If it was archived before and its text has changed, it becomes
+ * the next edition.
+ */
+export async function archiveIssuedDocument(
+  tx: Tx,
+  deps: Deps,
+  form: DocumentTemplate,
+  subjectId: string,
+  issued: IssueOptions,
+) {
+  const shipped = orNotFound(await form.draw(deps, tx.db, subjectId, issued.afterwards ? issued.on : undefined))
+  const last = (await listDocumentEditions(tx.db, form.name, subjectId)).at(-1)
+  const previous = last && (await loadDocumentEdition(tx.db, form.name, subjectId, last.edition))
+  const {draft = {kind: form.name, subjectId}} = issued
+  const signature = await findEditionSignature(tx, draft, shipped, issued, previous)
+  const drawn = issued.afterwards
+    ? withOfficeHolderAsSigner(shipped)
+    : await applyWording(tx.db, draft.kind, draft.subjectId, shipped, signature)
+  const stationery = issued.afterwards ? blankStationery : await readStationery(tx.db, tx.today)
+  const main = renderDocumentForArchive(deps, form.view, drawn.model, stationery)
+  if (issued.isSignedOnPaper) await compareWithPrintout(tx, draft, async () => hashDocumentText(main))
+  if (issued.isSignedOnPaper && signature) await compareWithPrintedSignature(tx, [draft], signature.lines)
+  await clearPrintout(tx.db, draft, 'printedHash')
+  const before = !issued.isAnew && previous
+  if (before && hasSameContent(parseDocumentHtml(before.sheet), main)) return
+  const blanks = issued.afterwards || issued.isSamePaper ? [] : listBlankMarkedPlaces(main)
+  if (blanks.length > 0) tx.ask?.({key: 'original.question.blankPlaces', values: {places: blanks.join(', ')}})
+  const thaiDigits =
+    before && issued.isSamePaper
+      ? await defaultsToThaiDigits(tx.db, parseDocumentHtml(before.sheet), before.issuedOn)
+      : await usesThaiDigits(tx.db, issued.on)
+  const sheet = serialiseDocumentHtml(withDefaultNumeralStyle(main, thaiDigits))
+  const id = newId()
+  await insertIssuedDocument(tx.db, {
+    id,
+    kind: form.name,
+    subjectId,
+    edition: (last?.edition ?? 0) + 1,
+    issuedOn: issued.on,
+    reason: issued.reason ?? null,
+    afterwards: issued.afterwards ? 1 : 0,
+    model: JSON.stringify(drawn.model),
+    sheet,
+    hash: hash('sha256', sheet),
+    named: JSON.stringify(drawn.named),
+    recordedAt: tx.now,
+    recordedByName: tx.actor.name,
+  })
+  if (signature && !issued.isSamePaper) await clearPrintout(tx.db, {kind: form.name, subjectId}, 'printedSignerId')
+  if (last && issued.isSamePaper) await copySignedOriginal(tx.db, last.id, id)
+}

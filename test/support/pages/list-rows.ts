@@ -1,0 +1,20 @@
+import type {Client} from '../app.ts'
+
+type Item = {id?: string; href: string | null; name?: string}
+
+/** Returns an identifier for each row on all pages of a list, in order. */
+export async function readAllRows(client: Client, address: string): Promise<string[]> {
+  const rows: string[] = []
+  for (let next: string | null = address; next; ) {
+    const page: {items: Item[]; next?: string | null; pager?: {next: string | null}} = (
+      await client.getJson(next)
+    ).json()
+    rows.push(...page.items.map(({id, href, name}) => id ?? `${href} ${name}`))
+    next = page.next ?? page.pager?.next ?? null
+  }
+  return rows
+}
+
+/** The leave table has a row for each office in which an official served, and counts each official once. */
+export const countRecords = (href: string, rows: string[]) =>
+  href.startsWith('/personnel/leave/officials') ? new Set(rows).size : rows.length
