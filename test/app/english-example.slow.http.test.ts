@@ -10,12 +10,15 @@ import {signedInClient} from '../support/people.ts'
 
 const maxThaiPercent = 5
 const officialDocument = /<article class="(?:paper|minutes-document)".*?<\/article>/gs
+/** The Thai title of a law, which follows its translation because only that title can be looked up. */
+const originalCitation = /(?<=\(unofficial translation\)) · [^·A-Za-z]+/g
 /** The content of a closed `details` element, which follows its summary. */
 const folded = /(<details(?![^>]* open)[^>]*>.*?<\/summary>).*?<\/details>/gs
 const invisible = /<(head|script|template|select|svg)\b.*?<\/\1>|<[^>]*>|&[#\w]+;/gs
 
 function thaiPercent(html: string): number {
-  const letters = html.replace(officialDocument, '').replace(folded, '$1').replace(invisible, '').match(/\p{L}/gu) ?? []
+  const text = html.replace(officialDocument, '').replace(folded, '$1').replace(invisible, '')
+  const letters = text.replace(originalCitation, '').match(/\p{L}/gu) ?? []
   return (100 * letters.filter((letter) => /\p{Script=Thai}/u.test(letter)).length) / letters.length
 }
 
