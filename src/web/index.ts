@@ -13,6 +13,7 @@ export {
   withdrawalButton,
   withdrawalForm,
 } from './forms/correction-form.ts'
+export {resolveEnglishLabel} from './forms/english-labels.ts'
 export * as field from './forms/field.ts'
 export {rowField} from './forms/field.ts'
 export {
@@ -45,6 +46,7 @@ export {
   getCallerWithSubmissionId,
   initialFormState,
 } from './forms/form-route.ts'
+export {alsoReads} from './forms/ignored-fields.ts'
 export {rowSchema} from './forms/row-schema.ts'
 export {
   buildCheckboxListPage,

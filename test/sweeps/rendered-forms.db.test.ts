@@ -133,7 +133,7 @@ onceOf(test)(
     const accepted = new Set<string>()
     for (const found of forms) {
       const {user, form} = found
-      const {status, message, unseen} = await fillAndSend(found)
+      const {status, message, unseen, ignored} = await fillAndSend(found)
       const isAccepted = status < 400 || message === thai(rolledBack)
       if (isAccepted) accepted.add(routeOf(form.action))
       const probe = await sendPost(user, {
@@ -152,6 +152,8 @@ onceOf(test)(
         // Also look for each missing field by its HTML ID. A group of choices with no options has no inputs, but still
         // counts as being on the page.
         ...unseen.filter((name) => !probe.body.includes(`id="f-${name}"`)).map((name) => `lacks ${name}`),
+        // A program that sends back what the page offers must not be told that a field was ignored.
+        ...ignored.map((name) => `ignores ${name.replace(/[0-9A-Z]{26}|\d+/g, '#')}`),
         ...(version && String(sent) !== version ? [`sends version '${sent}' for ${version}`] : []),
         ...(saysWhy ? [] : ['does not say why it is refused']),
         ...(status >= 500 || isStale ? [message] : []),

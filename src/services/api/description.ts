@@ -12,18 +12,21 @@ import {
   type Router,
 } from '#web'
 import type {ApiListDescription} from './module-api.ts'
+import {buildOperationId, findFormTitle, summariseChange, summariseReading} from './operation-names.ts'
 import * as shapes from './shapes.ts'
 import {findRequiredTokenArea, isRouteOpenToTokens, openApiPath} from './token-access.ts'
 
 const apiIntroduction = `Every page answers with its view model for \`Accept: application/json\`, and always to a token.
-A change is a POST of the fields of its form, and is answered with the page it leads to.
+A change is a POST of the fields of its form, and is answered with the page it leads to. A choice may be sent as its
+value or as the label of the English page. The answer names unknown fields in \`ignoredFields\`, and
+\`Prefer: handling=strict\` refuses them. \`${openApiPath}?for=tokens\` describes only what a token can call.
 
 **Described:** every address with its path parameters, who is let in, and the refusals; the fields that a POST takes,
 from the declaration of its form; what all pages have in common. Operations tagged \`lists\` also have their query
 parameters, paging, and the type and meaning of each field of the answer and of its items.
 
 **Not described:** the other fields of a page's JSON; the query parameters of other addresses; which fields of a form are
-required and what their choices are, since that can depend on the record: \`x-form\` names the page that gives these, for
+required and which choices are offered, since that can depend on the record: \`x-form\` names the page that gives these, for
 this reader, as a \`Form\`. The same holds for all fields of a POST with the body \`form\`, such as the steps of a docket.
 Nor is it said which of the refusals an address can give, or which roles may use it.`
 
@@ -49,8 +52,9 @@ const buildRequestBody = (schema: object) => ({
 })
 const toPathTemplate = (path: string) => path.replace(/:(\w+)/g, '{$1}')
 
-function toJsonSchema(shape: z.ZodType) {
-  const {$schema: _, ...schema} = z.toJSONSchema(shape)
+/** As `input`, an object neither allows nor forbids further fields, so a generated client knows only the named ones. */
+function toJsonSchema(shape: z.ZodType, io: 'input' | 'output' = 'output') {
+  const {$schema: _, ...schema} = z.toJSONSchema(shape, {io})
   return schema
 }
 
@@ -78,15 +82,34 @@ export async function allRoutes(deps: Deps): Promise<Route[]> {
   ]
 }
 
-export async function buildOpenApiDocument(deps: Deps) {
-  const routes = await allRoutes(deps)
+const findTokenArea = ({modules}: Deps, {method, path}: Route) =>
+  isRouteOpenToTokens(method, path) ? findRequiredTokenArea(modules, method, path) : null
+
+const tagOf = ({path}: Route) => path.split('/')[1] || 'home'
+
+/** What an operation's description needs to know about the other routes. */
+type Surroundings = {isForTokens: boolean; readablePaths: Set<string>; formsByPage: Map<string, FormRoute>}
+
+/** Describes all routes, or only those that a token can call. */
+export async function buildOpenApiDocument(deps: Deps, {isForTokens = false} = {}) {
+  const routes = (await allRoutes(deps)).filter((route) => !isForTokens || findTokenArea(deps, route) !== null)
+  const surroundings = {
+    isForTokens,
+    readablePaths: new Set(routes.flatMap(({method, path}) => (method === 'GET' ? path : []))),
+    // A record's own page is not a form's page, although it shows the forms that are sent to other paths.
+    formsByPage: new Map(
+      routes.flatMap(({form, path}) =>
+        form?.path && (form.path === path || !/:\w+$/.test(form.path)) ? [[form.path, form]] : [],
+      ),
+    ),
+  }
   const lists: Record<string, ApiListDescription> = {}
   for (const {api: programs} of deps.modules) Object.assign(lists, await programs?.lists?.())
   const paths: Record<string, Record<string, object>> = {}
   for (const route of routes.toSorted((one, other) => one.path.localeCompare(other.path, 'en'))) {
     const list = route.method === 'GET' ? lists[route.path] : undefined
     const template = toPathTemplate(route.path)
-    const operation = describeOperation(deps, route, list)
+    const operation = describeOperation(deps, route, list, surroundings)
     paths[template] = {...paths[template], [route.method.toLowerCase()]: operation}
   }
   const info = {title: 'Mukda', version: '1', description: apiIntroduction}
@@ -94,28 +117,38 @@ export async function buildOpenApiDocument(deps: Deps) {
     openapi: '3.1.0',
     info,
     servers: [{url: deps.config.publicUrl ?? '/'}],
+    tags: [...new Set([...routes.map(tagOf), 'lists'])].sort().map((name) => ({name})),
     paths,
     components: components(),
   }
 }
 
-function describeOperation({modules}: Deps, route: Route, list: ApiListDescription | undefined) {
+function summarise({method, path, form}: Route, {formsByPage}: Surroundings): string {
+  const shown = method === 'POST' ? form : formsByPage.get(path)
+  if (!shown) return summariseReading(path)
+  const change = summariseChange(shown.path ?? path, findFormTitle(shown.wording))
+  return method === 'POST' ? change : `Read the form: ${change}`
+}
+
+function describeOperation(deps: Deps, route: Route, list: ApiListDescription | undefined, around: Surroundings) {
   const {method, path, names, form, isPublic} = route
-  const shownAt = form?.path
+  const shownAt = around.readablePaths.has(String(form?.path)) && form?.path
   const fields = form?.takes?.()
   const changes = method === 'POST'
-  const area = isRouteOpenToTokens(method, path) ? findRequiredTokenArea(modules, method, path) : null
+  const area = findTokenArea(deps, route)
   const byToken = area === null ? [] : [{token: [area, changes ? 'write' : 'read']}]
   const refused = Object.entries(refusalHttpStatus).filter(([kind]) => changes || !postOnlyRefusals.includes(kind))
   return {
-    tags: [path.split('/')[1] || 'home', ...(list ? ['lists'] : [])],
-    ...(list && {summary: list.summary}),
+    operationId: buildOperationId(method, path),
+    summary: list?.summary ?? summarise(route, around),
+    tags: [tagOf(route), ...(list ? ['lists'] : [])],
     ...(shownAt && {description: `Its fields: GET ${toPathTemplate(shownAt)}`, 'x-form': toPathTemplate(shownAt)}),
-    security: isPublic ? [] : [{session: []}, ...byToken],
+    security: isPublic ? [] : [...(around.isForTokens ? [] : [{session: []}]), ...byToken],
     parameters: [
       ...names.map((name) => ({name, in: 'path', required: true, schema: {type: 'string'}})),
       ...(list ? describeQueryParameters(list) : []),
       ref('parameters', 'lang'),
+      ...(changes && !isPublic ? [ref('parameters', 'prefer')] : []),
     ],
     ...(changes && {
       requestBody: fields ? buildRequestBody({allOf: [ref('schemas', 'Sent'), fields]}) : ref('requestBodies', 'form'),
@@ -127,14 +160,15 @@ function describeOperation({modules}: Deps, route: Route, list: ApiListDescripti
   }
 }
 
+/** Names each status, because some generators of clients cannot read a range such as `2XX`. */
 function describeResponses({method, path}: Route, list: ApiListDescription | undefined) {
   if (list)
     return {
       200: {description: 'One page of the list.', content: json(toJsonSchema(shapes.buildListResponseSchema(list)))},
     }
   if (path === openApiPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
-  if (method === 'POST') return {'2XX': ref('responses', 'done')}
-  return {200: ref('responses', 'page'), '3XX': ref('responses', 'elsewhere')}
+  if (method === 'POST') return {200: ref('responses', 'done'), 201: ref('responses', 'done')}
+  return {200: ref('responses', 'page'), 302: ref('responses', 'elsewhere'), 303: ref('responses', 'elsewhere')}
 }
 
 function describeQueryParameters({query, place = 'after'}: ApiListDescription) {
@@ -156,20 +190,31 @@ function components() {
       token: {type: 'http', scheme: 'bearer', description: 'Made on /account/tokens, with the area and access named.'},
       session: {type: 'apiKey', in: 'cookie', name: 'mukda_session', description: 'A POST needs our own `Origin`.'},
     },
-    parameters: {lang: {name: 'lang', in: 'query', description: 'The language of words.', schema: {enum: langs}}},
+    parameters: {
+      lang: {name: 'lang', in: 'query', description: 'The language of words.', schema: {enum: langs}},
+      prefer: {
+        name: 'Prefer',
+        in: 'header',
+        description: '`handling=strict` refuses a field that the form does not have (RFC 7240).',
+        schema: {type: 'string'},
+      },
+    },
     schemas: {
       Page: {...page, properties: {...page.properties, form: {anyOf: [ref('schemas', 'Form'), {type: 'null'}]}}},
       Form: toJsonSchema(shapes.apiFormSchema),
-      Sent: toJsonSchema(shapes.submittedFormSchema),
+      Sent: toJsonSchema(shapes.submittedFormSchema, 'input'),
+      Saved: toJsonSchema(shapes.savedFormSchema),
       Refusal: toJsonSchema(shapes.refusal),
     },
-    requestBodies: {form: buildRequestBody(ref('schemas', 'Sent'))},
+    requestBodies: {
+      form: buildRequestBody({allOf: [ref('schemas', 'Sent'), {type: 'object', additionalProperties: {}}]}),
+    },
     responses: {
       page: {description: 'A page, or a file.', content: {...json(ref('schemas', 'Page')), '*/*': {}}},
       done: {
         description: 'The page it leads to, with 201 for a new record; only `{location}` where that page is closed.',
         headers: {Location: {description: 'The address of that page.', schema: {type: 'string'}}},
-        content: {...json({type: 'object'}), '*/*': {}},
+        content: {...json(ref('schemas', 'Saved')), '*/*': {}},
       },
       elsewhere: {description: 'What was asked for is at `Location`.'},
       ...Object.fromEntries(refused),

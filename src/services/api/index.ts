@@ -3,6 +3,7 @@
 import type {Module} from '#core'
 import {once} from '#lib'
 import {allUsersAudience, buildSummaryTask, type TaskLoader} from '#services/tasks'
+import {englishFiltersMiddleware} from './english-filters.ts'
 import {revokeTokensMissingRequiredMfa, revokeTokensOnAccessChange} from './token.actions.ts'
 import {listUnacknowledgedTokens} from './token.store.ts'
 import {apiTokens, tokensPath} from './token.ts'
@@ -34,12 +35,15 @@ const tokenTasks: TaskLoader = async ({db}, {actor}) =>
 
 export const api: Module = {
   name: 'api',
+  middleware: englishFiltersMiddleware,
   publicRoutes(router, deps) {
-    const description = once(async () =>
-      JSON.stringify(await (await import('./description.ts')).buildOpenApiDocument(deps)),
-    )
+    const describe = (isForTokens: boolean) =>
+      once(async () =>
+        JSON.stringify(await (await import('./description.ts')).buildOpenApiDocument(deps, {isForTokens})),
+      )
+    const [whole, forTokens] = [describe(false), describe(true)]
     router.get(openApiPath, async (ctx) => {
-      ctx.body = await description()
+      ctx.body = await (ctx.query.for === 'tokens' ? forTokens() : whole())
       ctx.type = 'json'
     })
   },

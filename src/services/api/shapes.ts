@@ -23,6 +23,7 @@ const field = z.looseObject({
   help: nullableText,
   optional: z.boolean(),
   value: text.describe('What it holds now.'),
+  checked: z.boolean().describe('For a checkbox: whether it is ticked now.'),
   max: z.int().nullable().describe('The most characters.'),
   options: z.array(z.looseObject({value: text, label: text, selected: z.boolean()})),
 })
@@ -39,13 +40,19 @@ export const page = z
   .describe('The view model of a page. Its other fields are not described.')
 
 export const submittedFormSchema = z
-  .looseObject({
+  .object({
     submission: id.optional().describe('A new ULID. What is sent twice under it takes effect once.'),
     version: z.int().optional().describe('The version of the record that was read; 409 if it has changed since.'),
+    baseline: text.optional().describe('The `baseline` of the form, with which changes of other fields are merged.'),
   })
   .describe('The fields of the form beside these. Days as YYYY-MM-DD or as typed in Thai, amounts in baht.')
 
+const ignoredFields = z.array(text).optional().describe('The sent fields that the form does not have, at most 100.')
+
+export const savedFormSchema = z.looseObject({ignoredFields}).describe('The view model of the page that follows.')
+
 export const refusal = z.object({
+  ignoredFields,
   error: z.object({
     kind: z.enum([...Object.keys(refusalHttpStatus), 'unavailable', 'full', 'fault']),
     message: text,

@@ -97,8 +97,9 @@ export const money = <const E extends Extras>(amount: {zero?: boolean}, extras?:
 
 export const checkbox = (extras?: Extras) => custom({kind: 'checkbox', ...extras}, parse.checkboxFlag())
 
+/** An empty `keyPrefix` is for a field whose labels come from the form's `widgets`. */
 const translatedOptions = (values: readonly string[], keyPrefix: string) => (t: Translate) =>
-  values.map((value) => ({value, label: t(`${keyPrefix}.${value}`)}))
+  values.map((value) => ({value, label: keyPrefix ? t(`${keyPrefix}.${value}`) : value}))
 
 /**
  * A question whose answer is yes, no, or null if nobody has given one. Use it in place of a checkbox wherever a rule

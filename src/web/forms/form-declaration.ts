@@ -95,6 +95,11 @@ type Steps<Loaded, F extends Fields, Result, R> = {
   /** Replaces the fields whose validation or presence depends on the record. */
   adapt?(record: R, ctx: Ctx): Awaitable<FieldOverrides<NoInfer<F>>>
   /**
+   * Lists the names of the fields that the form reads, given the names of its fields for this record. Declare it if the
+   * form reads the request's body itself, because programs are told that all other fields were ignored.
+   */
+  reads?(declared: string[], record: R, ctx: Ctx): Awaitable<readonly string[]>
+  /**
    * Adjusts how fields are displayed, without changing their validation. For example, it can supply a dropdown's
    * options from the database. Setting a field to null hides it.
    */

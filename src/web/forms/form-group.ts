@@ -1,7 +1,7 @@
 // Serves a declared form: load and authorise, show, validate, run in a transaction, redirect.
 
 import {z} from 'zod'
-import {type Ability, type Deps, type Reader, type Translate, type Tx, transact} from '#core'
+import {type Ability, type Deps, type Reader, type Translate, type Tx, transact, translator} from '#core'
 import {invalid, newId, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
@@ -19,10 +19,12 @@ import {
   listTableRowQuestions,
   requireConfirmed,
 } from './confirmation-questions.ts'
+import {replaceEnglishLabels} from './english-labels.ts'
 import {
   buildFormJsonSchema,
   buildFormWidgets,
   type Fields,
+  flattenFormFields,
   formatFormValues,
   type Input,
   listEnteredTexts,
@@ -35,6 +37,7 @@ import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
 import {includeFormPart} from './form-part.ts'
 import {type FormResult, type FormState, formRoute, getCallerWithSubmissionId, initialFormState} from './form-route.ts'
+import {listSentFieldNames, prefersStrictHandling, recordIgnoredFields, requireKnownFields} from './ignored-fields.ts'
 import {
   type FormFieldsWithStoredValues,
   getInitialFormValues,
@@ -241,10 +244,28 @@ export const formGroup =
       }
     }
 
+    async function acceptEnglishLabels(record: R, ctx: Ctx): Promise<void> {
+      const {body} = ctx.state
+      const loadWidgets = async () => form.widgets?.(record, translator('en'), ctx, {...initialFormState, values: body})
+      const replace = async () => replaceEnglishLabels(body, await fieldsFor(record, ctx), loadWidgets)
+      try {
+        // One choice, such as a kind, can add further choices to the form.
+        if (await replace()) await replace()
+      } catch (error) {
+        if (!(error instanceof Refusal)) throw error
+      }
+    }
+
     async function submit(ctx: Ctx): Promise<FormResult | null> {
+      const sent = listSentFieldNames(ctx)
       const record = await load(ctx)
+      if (wantsJson(ctx)) await acceptEnglishLabels(record, ctx)
       await mergeIntoRequest(record, ctx)
       const fields = await fieldsFor(record, ctx)
+      if (wantsJson(ctx) || prefersStrictHandling(ctx)) {
+        const declared = flattenFormFields(fields).map(([name]) => name)
+        recordIgnoredFields(ctx, sent, (await form.reads?.(declared, record, ctx)) ?? declared)
+      }
       const read = parseFormInput<Input<F>>(fields, ctx.state)
       const isUnchecked = form.uncheckedIf && read.partial[form.uncheckedIf]
       const problems = isUnchecked ? [] : read.problemsWith((await form.check?.(read.partial, record, ctx)) ?? [])
@@ -256,6 +277,7 @@ export const formGroup =
         return read.partial as Input<F>
       }
       if (form.previewIf && read.partial[form.previewIf] && problems.length === 0) {
+        requireKnownFields(ctx)
         // The preview redisplays the form with the record's current version number, so a later save would not detect an
         // edit made in the meantime. Warn the user about such an edit now.
         const isStale = version !== ((await form.version?.(record)) ?? 0)
@@ -282,7 +304,9 @@ export const formGroup =
       const locate = () => form.redirect?.(result, record, ctx) ?? backOf(record, t)
       if ('handle' in form) {
         requireConfirmed(ctx, questions)
-        result = await form.handle(record, input(), submission)
+        const valid = input()
+        requireKnownFields(ctx)
+        result = await form.handle(record, valid, submission)
       }
       // Validation errors are thrown by `input()` inside the transaction, after the check for duplicate submissions. A
       // form submitted twice therefore redirects to its first result, even if the input is no longer valid.
@@ -296,6 +320,8 @@ export const formGroup =
               result = await withPastDateHooks(asking, deps, newlyPast, (tx) =>
                 form.run(tx, record, input(), submission),
               )
+              // Some actions validate the input themselves, so unknown fields are refused after their errors are known.
+              requireKnownFields(ctx)
               // The change has been applied but not committed, so derived values such as deadlines can be compared
               // before and after. If the user has not yet confirmed the differences, this call throws and the
               // transaction is rolled back.
@@ -320,6 +346,7 @@ export const formGroup =
     formRoute(router, {
       action: postTo,
       takes,
+      wording: key,
       version,
       typed,
       submit,

@@ -7,6 +7,7 @@ import {validateFileKinds} from '#lib/file-kinds'
 import type {Ctx} from '../http/context.ts'
 import type {Routes} from '../http/router.ts'
 import {redirectAfterChange, wantsJson} from '../rendering/page.ts'
+import {includeUnknownFields, nameIgnoredFieldsInAnswer} from './ignored-fields.ts'
 import type {FormMergeResult} from './merge.ts'
 
 /**
@@ -38,6 +39,8 @@ export type FormRoute = {
   action?: string
   /** Returns the JSON schema of the form's fields, for the API description. */
   takes?(): object
+  /** The prefix of the form's messages, for the API description. Absent if the record can change the title. */
+  wording?: string
   /**
    * Returns the record version that every page containing this form must submit. A test checks the pages against it.
    */
@@ -72,7 +75,9 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
     if (ctx.state.unread) throw ctx.state.unread
     const after = await submit(ctx)
     if (after) await redirectAfterChange(ctx, after.location, after.flash, after.created)
-  } catch (error) {
+    nameIgnoredFieldsInAnswer(ctx)
+  } catch (thrown) {
+    const error = includeUnknownFields(ctx, thrown)
     if (!(error instanceof Refusal)) throw error
     if (typeof error.detail.location === 'string') return redirectAfterChange(ctx, error.detail.location)
     const atFields = error.kind === 'invalid' || error === ctx.state.unread

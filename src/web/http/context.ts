@@ -30,6 +30,8 @@ export type RequestState = {
    * again with them.
    */
   unread?: Refusal
+  /** The sent fields that the form does not read. Set only for a caller that asks for JSON or for strict handling. */
+  ignoredFields?: string[]
   /** The number of the user's pending tasks, keyed by the path of a navigation entry. */
   navCounts?: ReadonlyMap<string, number>
   /** The paths of the menu entries that lead to an inbox that is empty for this user (see `NavEntry.isEmptyInbox`). */

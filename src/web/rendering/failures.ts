@@ -39,7 +39,8 @@ function describeFailure(ctx: Ctx, deps: Deps, error: unknown): Failure {
   const t = translator(ctx.state.lang)
   if (error instanceof Refusal) {
     const texts = error.problems.map(({field, message}) => ({field, text: t(message.key, message.values)}))
-    const fields: Record<string, string> = {}
+    // The caller chooses the name of an unknown field, which may be `constructor`.
+    const fields: Record<string, string> = Object.create(null)
     // Errors without a field are joined under the empty name. Each field keeps only its first error, as on the page.
     for (const {field, text} of texts)
       fields[field] = field === '' && fields[''] ? `${fields['']} ${text}` : (fields[field] ?? text)
@@ -80,7 +81,7 @@ function sendFailure(ctx: Ctx, deps: Deps, failure: Failure): void {
   if (status === 503) ctx.set('Retry-After', '5')
   if (wantsJson(ctx)) {
     ctx.status = status
-    ctx.body = {error: {kind, message, fields, ...failure.askBack}}
+    ctx.body = {error: {kind, message, fields, ...failure.askBack}, ignoredFields: ctx.state.ignoredFields}
     return
   }
   if (kind === 'unauthenticated') {

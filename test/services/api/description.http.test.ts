@@ -51,6 +51,37 @@ once('the API description is valid OpenAPI 3.1 and lists every route with its pa
   t.deepEqual(faults(components.schemas.Refusal, (await nobody.getJson('/meetings')).json()), [])
 })
 
+type Operation = {operationId: string; summary: string; tags: string[]; security: object[]; 'x-form'?: string}
+
+once('the description for tokens has exactly the open operations, each with an ID, a summary and a tag', async (t) => {
+  const deps = await testDeps(t)
+  await createTestPerson(deps)
+  const nobody = await serve(t, deps)
+  const document = (await nobody.get('/api/openapi.json?for=tokens')).json()
+  t.deepEqual(await new Validator().validate(structuredClone(document)), {valid: true})
+  const {paths} = document
+  const described = Object.keys(paths).map((path) => {
+    const methods = Object.keys(paths[path]).map((method) => method.toUpperCase())
+    return [path.replace(/\{(\w+)\}/g, ':$1'), ...methods.sort()].join(' ')
+  })
+  t.deepEqual(described.sort(), readText('src/services/api/open-to-tokens.txt').trimEnd().split('\n'))
+  const listOperations = (paths: object) => Object.values<object>(paths).flatMap<Operation>(Object.values)
+  const tags = document.tags.map(({name}: {name: string}) => name)
+  const isComplete = ({summary, tags: [tag], security, 'x-form': form}: Operation) =>
+    /^[A-Z][^{}]+$/.test(summary) && tags.includes(tag) && security.length === 1 && (!form || paths[form].get)
+  t.deepEqual(
+    listOperations(paths).filter((operation) => !isComplete(operation)),
+    [],
+  )
+  const ids = listOperations((await nobody.get('/api/openapi.json')).json().paths).map(({operationId}) => operationId)
+  t.is(new Set(ids).size, ids.length)
+  t.like(paths['/meetings/{id}/postponement'].post, {
+    operationId: 'postMeetingsByIdPostponement',
+    summary: 'Postpone the meeting (meeting postponement)',
+    tags: ['meetings'],
+  })
+})
+
 const readers = {
   '/personnel/officials': 'hr-head',
   '/personnel/positions': 'hr-head',

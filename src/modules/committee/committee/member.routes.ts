@@ -4,6 +4,7 @@ import {listOfficeHoldersFromRegister, loadUnitDirectoryOnDate, searchPermittedP
 import {buildImportFormOptions, sendExampleWorkbook, tableUploadField} from '#services/imports'
 import {type Day, fullName} from '#thai'
 import {
+  alsoReads,
   type Ctx,
   createChildEntryLoader,
   formGroup,
@@ -180,6 +181,7 @@ export function memberRoutes(router: Routes, deps: Deps): void {
     postTo: members,
     load: (ctx) => loadAppointmentContext(ctx, deps),
     fields: newMemberFields,
+    reads: alsoReads('way', 'capacity', 'q', 'replacesId'),
     adapt: ({seating, kind}) => ({
       ...(seating?.way !== 'official' && {officialId: null}),
       ...(seating?.way !== 'post' && {positionId: null}),

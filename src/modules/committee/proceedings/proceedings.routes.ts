@@ -49,16 +49,9 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
   }
 }
 
-/**
- * Returns the fields that the user edited in the form. A browser does not send an unticked checkbox, so it is stored as
- * an empty value. A field that the user did not touch is left out even if it differs from the database, because the
- * difference may be another user's newer change.
- */
-function collectChangedValues(
-  ctx: Ctx,
-  {keys}: Deps,
-  {editable, seats, adoption, values}: Awaited<ReturnType<typeof load>>,
-): ProceedingsFormValues {
+type LoadedProceedings = Awaited<ReturnType<typeof load>>
+
+function listDraftFieldNames({editable, seats, adoption, values}: LoadedProceedings): string[] {
   const rowFields = (rows: readonly {id: string}[], ...names: string[]) =>
     rows.flatMap(({id}) => names.map((name) => field.rowField(name, id)))
   const unprefilled = [
@@ -66,7 +59,17 @@ function collectChangedValues(
     ...rowFields(seats, 'firstItem', 'lastItem'),
     ...rowFields(adoption?.remarks ?? [], 'answer'),
   ]
-  const names = [...Object.keys(values), ...unprefilled, 'reason']
+  return [...Object.keys(values), ...unprefilled, 'reason']
+}
+
+/**
+ * Returns the fields that the user edited in the form. A browser does not send an unticked checkbox, so it is stored as
+ * an empty value. A field that the user did not touch is left out even if it differs from the database, because the
+ * difference may be another user's newer change.
+ */
+function collectChangedValues(ctx: Ctx, {keys}: Deps, proceedings: LoadedProceedings): ProceedingsFormValues {
+  const {values} = proceedings
+  const names = listDraftFieldNames(proceedings)
   const {body} = ctx.state
   const baseline = readOriginalFormValueHashes(keys, ctx)
   const isChanged = (name: string) => !isSameValue(body[name], values[name]) && !baseline?.matches(name, body[name])
@@ -132,6 +135,7 @@ export function proceedingsRoutes(router: Routes, deps: Deps): void {
   })
   form('draft', {
     postTo: `${path}/draft`,
+    reads: (_, proceedings) => listDraftFieldNames(proceedings),
     async run(tx, proceedings, _, {version, ctx}) {
       await lockProceedings(tx, proceedings.row.id)
       await saveProceedingsDraft(tx.db, deps.keys, proceedings.owner, {

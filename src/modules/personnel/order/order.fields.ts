@@ -10,7 +10,7 @@ export const orderSignatureFields = {
 export const orderNumberingMethods = ['next', 'reserved', 'back-filled', 'external'] as const
 
 export const orderIssueFields = {
-  manner: field.radios(orderNumberingMethods, 'order.issue', {label: 'order.issue.manner'}),
+  manner: field.radios(orderNumberingMethods, '', {label: 'order.issue.manner'}),
   number: field.custom(
     {kind: 'number', label: 'order.issue.number', help: 'order.issue.numberHelp', optional: true},
     optionalIdentifierNumber(6),

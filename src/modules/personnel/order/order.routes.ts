@@ -106,7 +106,7 @@ export function orderRoutes(router: Routes, deps: Deps): void {
     ...compared,
     fields: {
       ...orderIssueFields,
-      signedBy: field.radios(['approver', 'other'], 'order.issue', {label: 'order.signedByName', optional: true}),
+      signedBy: field.radios(['approver', 'other'], '', {label: 'order.signedByName', optional: true}),
       signedByName: field.text(200, {label: 'order.issue.otherName', optional: true, shownIf: ifOtherSigner}),
       signedByPost: field.text(200, {label: 'order.signedByPost', optional: true, shownIf: ifOtherSigner}),
       ...signedOriginalFields,

@@ -172,7 +172,6 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   const form = formGroup<PositionTable>(router, deps, {
     messages: 'position',
     // Only the correction form uses this message key prefix. The other position forms get their labels from `texts`.
-    keyOf: () => 'personnel.mistake',
     flashOf: (name) => `position.said.${name}`,
     async load(ctx) {
       const row = await requirePosition(ctx, deps)
@@ -208,6 +207,7 @@ function positionFormRoutes(router: Routes, deps: Deps): void {
   })
   form('mistake', {
     path: `${positionRoutePath}/mistake`,
+    wording: 'personnel.mistake',
     ...correctionForm(deps, positionChangeCorrection),
     fields: latestChangeCorrectionFields,
     check: validateLatestChangeCorrection,

@@ -4,6 +4,7 @@ import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {buildNormalisedSearchText} from '#thai'
 import {
+  alsoReads,
   type Ctx,
   field,
   formGroup,
@@ -135,6 +136,7 @@ export function poolRoutes(router: Routes, deps: Deps): void {
       load: (ctx: Ctx) => loadPool(ctx, deps),
       fields,
       adapt: adaptFieldsToPool,
+      reads: alsoReads('try'),
       values: (pool) => ({
         ...typedRates(pool, parsePoolRatesAndReserve(pool)),
         reservePercent: formatHundredthsAsDecimal(pool.reservePercent),

@@ -18,6 +18,7 @@ import {riskGridPage} from './risk-grid.page.ts'
 import {
   filteredRiskGridPath,
   listDifferentlyScoredRiskFactors,
+  listRiskGridFieldNames,
   listSubmittedAreaIds,
   parseRiskGridFilter,
   type RiskGridFilter,
@@ -30,6 +31,7 @@ export function riskGridRoutes(router: Routes, deps: Deps): void {
     path: riskGridPath,
     load: (ctx) => loadRiskFormYear(ctx, deps, 'draft', 'Auditable'),
     fields: hiddenFiscalYearField,
+    reads: (declared, _, {state}) => [...declared, 'after', ...listRiskGridFieldNames(state.body)],
     view: 'audit/risk/grid',
     model: (requested, {state}, ctx) => gridModel(ctx, deps, requested, state),
     // The grid's rows are not declared as form fields. `saveRiskGrid` parses them after locking the year's assessment,

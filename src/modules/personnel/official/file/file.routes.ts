@@ -131,6 +131,10 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
       return row
     },
     fields: collectSectionFields(officialCorrectionSections),
+    reads(declared, _, ctx) {
+      const kept = listFieldsOutsideFileSections(listFileSectionsToEdit(parseQueryParams(ctx).card))
+      return declared.filter((name) => !kept.includes(name))
+    },
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: officialUnitOptions(await contextOf(ctx, deps), row.unitId)},
       ...Object.fromEntries(

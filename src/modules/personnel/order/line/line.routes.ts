@@ -4,7 +4,7 @@ import type {Deps, Translate, Tx} from '#core'
 import {orNotFound} from '#lib'
 import {loadApprovalKinds} from '#services/approvals'
 import {fullName} from '#thai'
-import {type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
+import {alsoReads, type Ctx, field, parseFields, type Routes, translatorFor} from '#web'
 import {omitFormFields} from '../../fields.ts'
 import {
   areUnusualValuesConfirmed,
@@ -89,7 +89,7 @@ export function registerOrderLineForms(
     [`${linesPath}/new`, linesPath, true],
     [`${linesPath}/:line/change`, `${linesPath}/:line/change`, false],
   ] as const)
-    orderForms(router, deps)('line', {
+    orderForms(router, deps)(isNew ? 'line' : 'lineChange', {
       path,
       postTo,
       load: (ctx: Ctx) => loadLine(ctx, deps, isNew),
@@ -108,6 +108,7 @@ export function registerOrderLineForms(
         ...(!isCorrection && {reason: null}),
       }),
       widgets: buildOrderLineFormWidgets,
+      reads: alsoReads('q'),
       async values({line, found}) {
         if (line) return valuesOf(line)
         const {officials} = await found()
