@@ -44,7 +44,8 @@ export type ResponsibilityKind = {
   label: string
   /**
    * The database columns that store who has this responsibility, each as `table.column`. A test uses this list to find
-   * columns that name a responsible person but are not covered by any handover.
+   * columns that name a responsible person but are not covered by any handover. Such a column must be listed here, or
+   * be exempted with a reason in `test/modules/personnel/handover/responsible-columns.test.ts`.
    */
   columns: readonly string[]
   /**

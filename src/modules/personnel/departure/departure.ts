@@ -1,5 +1,7 @@
 // Derives when an official leaves or moves, as defined in docs/reference/handover.md. Other records store no copy of
 // the date, so a departure that is entered late, corrected or withdrawn applies to all of them.
+// To find out when an official leaves, use `loadServiceTimelines` and these functions. Use their SQL equivalents in
+// `filters.store.ts` only in queries that must filter by departure.
 import {addDays, type Day} from '#thai'
 import {isDepartedStatus, offDutyStatuses} from '../official/official-status.ts'
 import type {Unit} from '../unit/unit.ts'

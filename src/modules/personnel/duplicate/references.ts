@@ -1,5 +1,7 @@
 // Lists every column that refers to an official, and what happens to it when the official's file is merged or voided.
 // `test/modules/personnel/duplicate/references.db.test.ts` fails if such a column is missing here.
+// Records that the head of HR must not learn about belong in `cleared` or `uncleared`. A module that must react to a
+// merged or voided file listens for events with the subject `FormerFile`.
 import type {Database, TableName} from '#core'
 
 type Column<T extends TableName> = keyof Database[T] & string

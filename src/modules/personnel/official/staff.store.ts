@@ -1,5 +1,7 @@
 // Answers who served in which unit on a date or in a period. Every report about a date or a period starts here,
-// because an official's own row holds only today's unit and status.
+// because an official's own row holds only today's unit and status. Such a report takes its people from
+// `listUnitStaff`, their names from `withNamesOnDate` and its offices from `unitDirectory(db, day)`. Add each new
+// report to `test/sweeps/past/reports.ts`.
 import {type SqlBool, sql} from 'kysely'
 import {cached, inBatches, type Reader, yieldToEventLoop} from '#core'
 import {pluckIds} from '#lib'

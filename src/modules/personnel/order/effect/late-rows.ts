@@ -1,5 +1,6 @@
 // Applies backdated personnel orders. Such an order inserts a row into the middle of an official's history. Later rows
-// that only repeated the old value are updated to the new one.
+// that only repeated the old value are updated to the new one. A row that the order adds on a later date has an ID of
+// its own, and names the order's line in `lineId`.
 import {inBatches, insertMany, type Reader, type Tx} from '#core'
 import {newId} from '#lib'
 import {addDays, type Day, endOfTime} from '#thai'
