@@ -1,4 +1,5 @@
 // The Damrongtham centre: takes the public's complaints and requests, forwards them and tracks their deadlines.
+// What the screens and the manual call a case is a "matter" in the code and in addresses such as /damrongtham/matters.
 
 import {canSome, type Module} from '#core'
 import {defaultDeadlineLabel} from '#services/calendar'
