@@ -1,4 +1,5 @@
 // Assigns each of Mukda's tables with personal data, by name prefix, to one processing activity.
+// A test fails if a table refers to an official or an account and has no activity.
 
 /**
  * The reasons for excluding a table from every copy of personal data. Each copy lists them all, using the messages
