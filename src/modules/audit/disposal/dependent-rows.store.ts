@@ -1,4 +1,5 @@
 // Finds and deletes the rows that belong to an engagement, for when the engagement is destroyed.
+// A test fails if a new table references an engagement's data and is neither listed here nor known to be kept.
 import {asUntypedDatabase, inBatches, type Reader, type TableName, type Writer} from '#core'
 import {documentRequestSubject} from '../fieldwork/request/document-request.ts'
 import {responseFilesSubject} from '../follow-up/finding/answer/answer.ts'

@@ -1,5 +1,5 @@
 // Warns on pages of historical figures when the period includes destroyed engagements, whose data is missing from the
-// figures.
+// figures. Every page or report that calculates figures from past engagements must carry this warning.
 import type {Reader, Translate} from '#core'
 import type {Day} from '#thai'
 

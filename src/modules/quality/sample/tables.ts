@@ -11,7 +11,7 @@ declare module '#core' {
 
 /**
  * The inputs used to draw the random sample of engagements for a quality assessment. Anyone can reproduce the sample
- * from them (docs/developing/internals/sampling.md).
+ * from them (docs/reference/sampling.md).
  */
 export type EngagementSampleTable = RecordedByColumns & {
   id: string

@@ -1,4 +1,6 @@
 // The registry of ledger tests, and which of them apply to a given ledger.
+// A new test also needs an entry in `ledgerTestGroups`, messages in `analysis.json`, and a simple second implementation
+// in `reference-implementation.db.test.ts`.
 import type {LedgerField} from '../ledger/ledger.ts'
 import {
   justUnderProcurementLimitTest,

@@ -1,6 +1,6 @@
 // Compresses the results of a ledger test into a short string. Each flagged item (hit) is a list of ledger line
 // numbers. It is stored as the list's length, then each number's difference from the previous one. The whole sequence
-// is then deflated.
+// is then deflated. A long result stores all its hits this way, so that ranking and explaining never rerun a test.
 import {promisify} from 'node:util'
 import {deflate, inflateSync} from 'node:zlib'
 import type {LedgerHit} from './analysis.ts'

@@ -1,4 +1,4 @@
-// Draws reproducible samples from a ledger (docs/developing/internals/sampling.md). Do not change the algorithm, or
+// Draws reproducible samples from a ledger (docs/reference/sampling.md). Do not change the algorithm, or
 // stored samples could no longer be reproduced. `side` limits a sample to positive or negative amounts; a stored sample
 // without it must still be drawn from all rows.
 import {invalidField} from '#lib'

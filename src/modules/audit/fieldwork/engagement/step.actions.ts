@@ -1,5 +1,7 @@
 // Moves an engagement to its next status. A step cannot skip a status, bypass a precondition, or be dated before the
 // previous step.
+// `advanceEngagement` is the only way forward. It checks the gate inside the transaction, so pages and API clients get
+// the same result.
 
 import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalidField, Refusal} from '#lib'

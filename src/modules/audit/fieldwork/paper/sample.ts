@@ -1,5 +1,5 @@
 // Draws reproducible samples: the same population, size, method and seed give the same items
-// (docs/developing/internals/sampling.md).
+// (docs/reference/sampling.md).
 import {createHash, randomInt} from 'node:crypto'
 import {readJson} from '#lib'
 import type {SamplingPlan} from '../../analytics/sampling/statistics.ts'

@@ -1,4 +1,6 @@
 // Shared code for the combined forms, each of which completes a whole stage of an engagement on one page.
+// A combined form runs the single-step actions in one transaction, with the same gates, permissions and history. A
+// single-step form keeps its address, but is offered only where no combined form covers the step.
 import {hash} from 'node:crypto'
 import {can, type Deps, type Translate} from '#core'
 import {conflict, forbidden, pluckIds} from '#lib'

@@ -1,4 +1,5 @@
 // Decides which slots of the schedule count. Every query that shows or adds up slots has this condition.
+// Being superseded is not stored, because hours and the start of fieldwork can be recorded afterwards.
 import {sql} from 'kysely'
 import {type Reader, sqlBangkokDay} from '#core'
 import type {Day} from '#thai'

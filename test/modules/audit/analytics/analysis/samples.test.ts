@@ -1,4 +1,4 @@
-// Checks ledger sampling against an independent implementation of docs/developing/internals/sampling.md.
+// Checks ledger sampling against an independent implementation of docs/reference/sampling.md.
 import {createHash} from 'node:crypto'
 import test from 'ava'
 import fc from 'fast-check'

@@ -53,7 +53,7 @@ test('a sample as large as the population contains every item', (t) => {
     t.deepEqual(drawSample({count: 5, size: 5, method, seed: '1'}), [1, 2, 3, 4, 5], method)
 })
 
-// The expected values were calculated by an independent program that follows docs/developing/internals/sampling.md.
+// The expected values were calculated by an independent program that follows docs/reference/sampling.md.
 test('a fixed seed gives the same sample in every release', (t) => {
   t.deepEqual(drawSample({count: 1000, size: 5, method: 'random', seed: '2570'}), [183, 206, 613, 817, 843])
   t.deepEqual(drawSample({count: 1000, size: 5, method: 'interval', seed: '2570'}), [123, 323, 523, 723, 923])
