@@ -1,3 +1,13 @@
+// Starts the HTTP server.
+//
+// Whatever a request or job opens must be closed when it ends, and each wait on a connection needs a time limit.
+// Node.js ends the process when it collects a file handle that is still open, so a promise that never settles causes a
+// crash later.
+// - Open a file in the function that closes it in `finally`.
+// - Stream a response as `Readable.from(generator)`. The generator then starts only when the client reads, never for
+//   HEAD, and its `finally` runs when the client leaves.
+// - Write a ZIP file with `streamZip`. yazl alone loses the errors of its source streams and leaves them open.
+// - Run heavy work with `runInWorker`, which ends its thread however the task ends.
 import {once} from 'node:events'
 import {readFileSync} from 'node:fs'
 import type {RequestListener, Server} from 'node:http'

@@ -1,4 +1,6 @@
-// The content of a file, read in chunks so that it does not have to stay in memory.
+// The content of a file, read in chunks so that it does not have to stay in memory. An upload's content can be read
+// until its request ends. Uploaded tables are parsed in a queue of their own, so that a slow workbook does not delay
+// the attachments that wait for `withWholeContent`.
 import {hash} from 'node:crypto'
 import {releaseBuffer} from './release.ts'
 

@@ -1,5 +1,6 @@
 // Keeps the files of one request on disk instead of in memory. They share one temporary file, whose encryption key
-// exists only in memory, because uploads include the secret evidence of complaints.
+// exists only in memory, because uploads include the secret evidence of complaints. The file is in the data folder if
+// possible, because the system's temporary folder may itself be in memory.
 import {AsyncLocalStorage} from 'node:async_hooks'
 import {createHash, randomBytes, randomUUID} from 'node:crypto'
 import {type FileHandle, mkdir, open, readdir, rm, stat} from 'node:fs/promises'

@@ -1,4 +1,13 @@
 // An approval request: what a module provides for it, and the document format that all requests share.
+//
+// To add a type of approval request, declare an `ApprovalKind` in the module's `approvalKinds`, and grant
+// `approvalSubmitterPermissions` by document type and unit. Signers are checked with ordinary ability rules, even if
+// they sign by delegation or have no account. A document that is approved once a year declares a `YearlyDocument`, from
+// which its submission, amendment and approval on paper follow.
+//
+// If the record's files can show more than a reader may see, define `hidesFiles` of the `RecordKind`. If a rule can
+// report that the proposed document is not yet signed, list the rule in `modules/compliance/awaited-signature.ts`, so
+// that the signer is not warned of it.
 
 import type {Ability, Caller, Deps, Office, Reader, Translate, Tx} from '#core'
 import type {Message} from '#lib'

@@ -1,5 +1,8 @@
 // The printed request: the memorandum, what is proposed, and the slip for handwritten signatures with a link back to
 // the record.
+//
+// The slip's steps stand side by side, so that a short slip shares the memorandum's page. A slip is never split, and
+// repeats the request's subject because it may start on a new page.
 
 import {buildQrCodeDataUrl, readSignatureLines} from '#services/documents'
 import {formatDay} from '#thai'

@@ -1,5 +1,15 @@
 // Types for actions that are entered in Mukda after they happened, usually from a paper document: the handler that a
 // module declares, and the stored entry.
+//
+// To add an action that is recorded from paper (see `modules/performance/agreement/from-paper.actions.ts`):
+// - Declare every date on which something was done with `field.actDay()`, so that a past date is listed for the
+//   auditors. An import, or a form with `handle`, must call `logBackdatedActionForAuditors` itself.
+// - Build the form with `commonPaperRecordFields` and `recordActionDoneOnPaper`. A document that has an approval route
+//   uses `paperApprovalFields`, and `submitForApproval` with `earlier`.
+// - Declare a `PaperActionHandler` in the module's `paperActs`. `signer.ts` explains its `power`.
+// - Implement `mayKeep`, `correct` and `withdraw`, for which this service provides the forms. To allow the correction
+//   of transcription errors, declare the draft's forms through `withTextCorrection` and list them in `parts`.
+// - Render `loadRecordPanels` on the record's page.
 import type {Ability, Caller, Deps, Module, Office, Reader, Translate, Tx} from '#core'
 import {type Json, type Message, readJson} from '#lib'
 import type {Day} from '#thai'

@@ -1,4 +1,18 @@
 // Determines whose signature may be recorded from paper. Every form that accepts a signer's name uses these checks.
+//
+// To guard an action that one person must not take alone:
+// - Say who may sign in `power` of the `PaperActionHandler`, with `createApprovalSigningPolicyLoader`,
+//   `buildSigningPolicyForOffices` or its own `holders`. Offer those signers with `createSignerSuggestions`.
+// - To require a second person, set `concerned` or `isOwnMatter` in that power, or in `stake` of the `ApprovalKind`.
+//   Add the action to `test/services/from-paper/smallest-office.http.test.ts`.
+// - To raise an alert instead, set `alert` in the same place. Any other event can also have an `alert`. Oversight
+//   officers who cannot read the record still read the alert's sentence.
+// - A record that stores its signer itself calls `recordSignatureWithoutPageNotice` and `withdrawSignatures`, and shows
+//   `loadSignerNotes` on its page.
+//
+// An entry that needs a second person is rolled back, and its form is submitted again after the confirmation. The entry
+// must therefore come from a form, not a job, and its `facts` must be the same both times. If the form creates the
+// signed record, `about` must name a record that already exists.
 import type {Actor, Alert, AlertValue, Deps, MandateKind, Office, Reader} from '#core'
 import type {Message} from '#lib'
 import {excludeDepartedOfficials} from '#services/accounts'

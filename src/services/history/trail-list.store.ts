@@ -1,4 +1,7 @@
 // Finds the newest audit events that a reader may see, without scanning the whole trail.
+//
+// A module declares who may see other people's access events with `allow('read', 'Reading', …)`, whose condition is on
+// the event's columns.
 
 import {type Expression, type SelectQueryBuilder, type SqlBool, sql} from 'kysely'
 import {

@@ -1,5 +1,5 @@
 // A seal as text, and its signature. `bin/verify-trail.mjs` reads the same format, which is described in
-// docs/developing/internals/seals.md.
+// docs/reference/seals.md.
 import {createPrivateKey, createPublicKey, hash, type KeyObject, sign, verify} from 'node:crypto'
 import {blindIndex, createObjectCache, derivePurposeKey, type Keys} from '#lib'
 import {arabicDigits} from '#thai'

@@ -1,4 +1,7 @@
-// The interface through which a module makes one type of record searchable.
+// The interface through which a module makes one type of record searchable. A module normally calls
+// `createIndexedSource` in its `search.store.ts`. The index entry is written in the record's transaction, so a record
+// can be found at once. The job `search.index` later puts new entries into buckets, which only makes them faster to
+// find.
 import type {Ability, Deps, Reader, RecordedEvent, Tx, Writer} from '#core'
 import type {Day, Lang} from '#thai'
 

@@ -1,5 +1,20 @@
 // The list of open deadlines. Each kind of deadline has one source, which lists its rows once for all users. Who owes a
-// row, and whether the row is late, are worked out when the list is read. See docs/developing/internals/deadlines.md.
+// row, and whether the row is late, are worked out when the list is read. Today, the navigation's counts, the briefing,
+// calendars and mail all read the same tasks.
+//
+// A deadline is stored once. A rule's deadline is stored in `rule_result`, and a deadline that somebody typed is a
+// column of its record.
+//
+// To add a deadline:
+// - A rule with `dueOn` needs no code. Its open results go to the users who may read the record and pass the subject's
+//   `mayMend`, except the province's leaders, who find overdue results in the briefing. The rule's subject can change
+//   the wording with `deadlineTask`, and the owner with `owesDeadline`.
+// - For a typed deadline, list a `defineDeadlineSource` in the module's `tasks`. A queue without a due date, such as
+//   signatures, uses `defineTaskSource` instead.
+// - A source can also present a rule, for example because the owner cannot read the record. That source names the rule
+//   in `rules` and takes its rows from `listRuleDeadlines`. It gives each task the result's `formatResultKey` as its
+//   `duty`, by which `test/sweeps/duties/scenarios.ts` finds the row.
+// - A card that counts overdue work reads the same source with `listOverdueDeadlines`.
 import {type Caller, type Deps, listEnabledModules} from '#core'
 import type {CallerWithAccount, Deadline, DeadlineList, OverdueSummary, TaskAudience, TaskSource} from './source.ts'
 import type {Task} from './task.ts'

@@ -1,4 +1,5 @@
-// Parses an OpenDocument spreadsheet (.ods) while decompressing it.
+// Parses an OpenDocument spreadsheet (.ods) while decompressing it. The library `@e965/xlsx` is not used, because it
+// loses hidden rows, hidden sheets and dates in a Buddhist format.
 import {
   type Cell,
   encryptedSheetRefusal,

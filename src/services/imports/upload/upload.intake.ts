@@ -1,4 +1,16 @@
 // The interface through which a module imports uploaded tables.
+//
+// To add an import (see `modules/personnel/position/position-import.*.ts`):
+// - Declare the columns in an `ImportTableDefinition`. Its `target` says which year, period or agency the table is for,
+//   and `listExportedHeadings` supplies the headings of Mukda's own export. Rows arrive as clean text, so validate them
+//   with the schema of the record's form.
+// - Declare an `ImportHandler` in the module's `imports`.
+// - Ask for the file with `tableUploadField` and `buildImportFormOptions`. A module's own preview shows
+//   `buildImportPanel`, and explains with `checkImportConfirmation` why confirming would be refused.
+// - Report unmatched and known rows with `readAllRowsOrReject`, or with `addRowNote` and `addAlreadyExistsRowNote`.
+// - Grant `read` on `SentTable`, and `read` and `edit` on `TableAnswer`, so that the office can keep its answers.
+// - Add the import to `test/support/services/import-facts.ts`, `test/support/formats/table-forms.ts` and
+//   `test/services/imports/every-import.db.test.ts`.
 
 import type {Caller, Deps, Tx} from '#core'
 import type {Message} from '#lib'
