@@ -1,5 +1,6 @@
 // Counts the current compliance results of all years. A user such as the head of HR may read nearly every record, so
 // it is cheaper to count all results in index order and then subtract the few that the user may not see.
+// The counts still take longer with every year, because each record's permission is checked once.
 import {type Ability, cached, forceIndexHint, type Reader, rawQuery, SqlCondition} from '#core'
 import type {Day} from '#thai'
 import {currentRuleCatalogue, listRulesOfSubject, type RuleCatalogueDeps} from './catalogue.ts'

@@ -1,3 +1,5 @@
+// Selects the results that a user may see. The database applies the same conditions as in the records' own lists, and
+// never a stored copy of the permissions.
 import type {Expression, SqlBool} from 'kysely'
 import {sql} from 'kysely'
 import {

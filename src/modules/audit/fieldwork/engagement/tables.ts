@@ -76,6 +76,7 @@ export type EngagementTable = AuditRecordMetadataColumns & {
   closedOn: string | null
   cancelledOn: string | null
   cancelReason: string | null
+  /** What `buildReportComplianceSnapshot` counted when the report was submitted. */
   atReport: string | null
   /**
    * The date on which the engagement ended, including its findings, follow-up and tort cases. Set with `destroyedOn`
