@@ -6,13 +6,13 @@ import {readText} from '#lib'
 import {onceOf} from '../support/database.ts'
 import {tempFolder} from '../support/system/folder.ts'
 
-const guide = readText('CONTRIBUTING.md')
-/** The files whose full content CONTRIBUTING.md shows, with their paths. */
+const guide = readText('docs/developing/adding.md')
+/** The files whose full content the guide shows, with their paths. */
 const shown = [...guide.matchAll(/^`([^`\n]+)`[^`]*?(?:`[^`\n]+`[^`]*?)?:\n\n```(?:ts|json)\n(.*?)^```$/gms)].map(
   ([, path = '', text = '']) => ({path: path.replace('NNNN', '9000'), text}),
 )
 
-onceOf(test)('the worked example of a new record type in CONTRIBUTING.md works exactly as written', (t) => {
+onceOf(test)('the worked example of a new record type in adding.md works exactly as written', (t) => {
   const files = shown.filter(({path}) => path.includes('lesson'))
   t.is(files.length, 4)
   // Count the lines of code that the example needs. The guide shows only the Thai messages file, so that file is
