@@ -1,4 +1,4 @@
-// `npm test [names]`, `npm run test:all [names]` and `npm run coverage`. See CONTRIBUTING.md and docs/developing/tests.md.
+// `npm test [names]`, `npm run test:all [names]` and `npm run coverage`. docs/developing/tests.md describes them.
 import {existsSync, mkdirSync, rmSync} from 'node:fs'
 import {resolve} from 'node:path'
 import {parseArgs} from 'node:util'
