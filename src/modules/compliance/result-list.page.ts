@@ -140,7 +140,11 @@ function buildFilterChips(reading: ResultViewContext, filter: ResultFilter, unit
 function buildFilterForm({catalogue, lang, t, judged}: ResultViewContext, filter: ResultFilter) {
   const rules = [...catalogue.rules.values()].map(({id, title}) => ({value: id, label: title[lang]}))
   const authorities = [...new Set([...catalogue.rules.values()].map(getRuleIssuingAuthority))]
-  const subjects = [...judged.values()].map(({subject: {name, label}}) => ({value: name, label: label[lang]}))
+  // A yearly duty's deadline borrows the label of another subject, so the title of its rule tells the two apart.
+  const subjects = [...judged.values()].map(({subject: {name, label}, borrows, duty}) => {
+    const title = duty && borrows && catalogue.rules.get(duty.rule)?.title[lang]
+    return {value: name, label: title ? `${label[lang]} · ${title}` : label[lang]}
+  })
   const select = (name: string, label: string, options: {value: string; label: string}[]) =>
     ({name, kind: 'select', label, options, optional: true, blank: 'list.all'}) as const
   const form: FormModel = formModel(
