@@ -20,6 +20,7 @@ export {
   buildFormWidgets,
   type Fields,
   type Input,
+  listEnglishOptions,
   parseFields,
   type VersionedInput,
   type WidgetOverrides,

@@ -77,6 +77,9 @@ const intended = [
   // This form's error refers to `achievements`, a field that is not on the form. The user fills it in on the report's
   // own page.
   '/agreements/{id}/reports/{period}/sending lacks achievements',
+  // A second button of these forms reloads the page with GET, and only that request reads the field.
+  '/audit/schedule/slots ignores year',
+  '/personnel/salary-rounds/{id}/pools/{pool} ignores verdict',
   // The note autosaves, and sends its previous text instead of a version.
   "/meetings/{id}/items/{item}/note sends version '' for 0",
 ]

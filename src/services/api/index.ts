@@ -3,7 +3,6 @@
 import type {Module} from '#core'
 import {once} from '#lib'
 import {allUsersAudience, buildSummaryTask, type TaskLoader} from '#services/tasks'
-import {englishFiltersMiddleware} from './english-filters.ts'
 import {revokeTokensMissingRequiredMfa, revokeTokensOnAccessChange} from './token.actions.ts'
 import {listUnacknowledgedTokens} from './token.store.ts'
 import {apiTokens, tokensPath} from './token.ts'
@@ -35,13 +34,13 @@ const tokenTasks: TaskLoader = async ({db}, {actor}) =>
 
 export const api: Module = {
   name: 'api',
-  middleware: englishFiltersMiddleware,
   publicRoutes(router, deps) {
     const describe = (isForTokens: boolean) =>
       once(async () =>
         JSON.stringify(await (await import('./description.ts')).buildOpenApiDocument(deps, {isForTokens})),
       )
-    const [whole, forTokens] = [describe(false), describe(true)]
+    const whole = describe(false)
+    const forTokens = describe(true)
     router.get(openApiPath, async (ctx) => {
       ctx.body = await (ctx.query.for === 'tokens' ? forTokens() : whole())
       ctx.type = 'json'

@@ -14,6 +14,7 @@ import {
   wantsJson,
 } from '#web'
 import {isSortOrGroupingParameter} from './arrangement.ts'
+import {type FilterChoices, replaceFilterLabels} from './english-filters.ts'
 import {describePrintedRows} from './printed-rows.ts'
 import {
   type ExportFileFormat,
@@ -55,7 +56,15 @@ export function listRoutes(
   deps: Deps,
   {path, view = 'list', page, filters, sheet}: ListDefinition,
 ): void {
+  /** A list without a page of filters may have their form in its own view model. */
+  async function loadFilters(ctx: Ctx): Promise<FilterChoices> {
+    if (filters) return (await filters(ctx)).filters
+    const shown = await page(ctx)
+    const model: Page & {filters?: {fields?: FilterChoices} | null} = 'title' in shown ? shown : shown.model
+    return Array.isArray(model.filters?.fields) ? model.filters.fields : []
+  }
   router.get(path, async (ctx) => {
+    await replaceFilterLabels(ctx, loadFilters)
     const shown = await page(ctx)
     const answer: ListResponse = 'title' in shown ? {model: shown} : shown
     const printedRows = !wantsJson(ctx) && describePrintedRows(answer.model, parseQueryParams(ctx), translatorFor(ctx))
@@ -70,7 +79,11 @@ export function listRoutes(
       const model = filtersPage({...place, keep, action: path, fetched: isHtmxRequest(ctx)}, fields, translatorFor(ctx))
       show(ctx, deps, 'filters', model)
     })
-  if (sheet) router.get(`${path}/export.xlsx`, async (ctx) => sendSpreadsheetExport(ctx, deps, await sheet(ctx)))
+  if (sheet)
+    router.get(`${path}/export.xlsx`, async (ctx) => {
+      await replaceFilterLabels(ctx, loadFilters)
+      await sendSpreadsheetExport(ctx, deps, await sheet(ctx))
+    })
 }
 
 /**

@@ -2,6 +2,7 @@
 import {translateGlossaryTermsToEnglish} from '#core'
 import {idPattern} from '#lib'
 import type {RequestState} from '../http/context.ts'
+import type {Widget} from './field.ts'
 import {
   type Fields,
   flattenFormFields,

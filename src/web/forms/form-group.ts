@@ -244,22 +244,21 @@ export const formGroup =
       }
     }
 
-    async function acceptEnglishLabels(record: R, ctx: Ctx): Promise<void> {
+    /** Loads the record, and replaces the English labels that a program has sent by their values. */
+    async function loadForProgram(ctx: Ctx, attemptsLeft = 2): Promise<R> {
+      const record = await load(ctx)
       const {body} = ctx.state
       const loadWidgets = async () => form.widgets?.(record, translator('en'), ctx, {...initialFormState, values: body})
-      const replace = async () => replaceEnglishLabels(body, await fieldsFor(record, ctx), loadWidgets)
-      try {
-        // One choice, such as a kind, can add further choices to the form.
-        if (await replace()) await replace()
-      } catch (error) {
+      const isReplaced = await replaceEnglishLabels(body, await fieldsFor(record, ctx), loadWidgets).catch((error) => {
         if (!(error instanceof Refusal)) throw error
-      }
+      })
+      // One choice, such as the kind of an order, can change what is loaded and add further choices to the form.
+      return isReplaced && attemptsLeft > 0 ? loadForProgram(ctx, attemptsLeft - 1) : record
     }
 
     async function submit(ctx: Ctx): Promise<FormResult | null> {
       const sent = listSentFieldNames(ctx)
-      const record = await load(ctx)
-      if (wantsJson(ctx)) await acceptEnglishLabels(record, ctx)
+      const record = await (wantsJson(ctx) ? loadForProgram(ctx) : load(ctx))
       await mergeIntoRequest(record, ctx)
       const fields = await fieldsFor(record, ctx)
       if (wantsJson(ctx) || prefersStrictHandling(ctx)) {

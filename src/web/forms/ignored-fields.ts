@@ -1,10 +1,10 @@
 // A form ignores the fields that it does not have, because released programs may send such fields. The JSON answer
 // names them, and a caller that sends `Prefer: handling=strict` (RFC 7240) gets a refusal instead.
-import {invalid, type Problem, Refusal} from '#lib'
+import {idPattern, invalid, type Problem, Refusal} from '#lib'
 import type {Ctx} from '../http/context.ts'
 
 /** The fields that every form takes besides its own. */
-const commonFieldNames = ['submission', 'version', 'baseline', 'confirmed']
+const commonFieldNames = ['version', 'baseline', 'confirmed']
 
 /** A body can hold half a million fields, so the answer names only the first ones. */
 const maxNamedFields = 100
@@ -25,6 +25,9 @@ export const alsoReads =
 /** Records on the request which of the sent fields the form does not read. */
 export function recordIgnoredFields(ctx: Ctx, sent: readonly string[], read: readonly string[]): void {
   const known = new Set([...commonFieldNames, ...read])
+  // A `submission` that is not a ULID does not prevent a repetition, so the caller must learn that it is ignored.
+  const {submission} = ctx.state.body
+  if (!submission || idPattern.test(String(submission))) known.add('submission')
   const ignored = sent.filter((name) => !known.has(name))
   if (ignored.length > 0) ctx.state.ignoredFields = ignored.slice(0, maxNamedFields)
   if (prefersStrictHandling(ctx)) ctx.set('Preference-Applied', 'handling=strict')

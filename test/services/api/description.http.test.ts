@@ -65,7 +65,7 @@ once('the description for tokens has exactly the open operations, each with an I
     return [path.replace(/\{(\w+)\}/g, ':$1'), ...methods.sort()].join(' ')
   })
   t.deepEqual(described.sort(), readText('src/services/api/open-to-tokens.txt').trimEnd().split('\n'))
-  const listOperations = (paths: object) => Object.values<object>(paths).flatMap<Operation>(Object.values)
+  const listOperations = (paths: Record<string, object>) => Object.values(paths).flatMap<Operation>(Object.values)
   const tags = document.tags.map(({name}: {name: string}) => name)
   const isComplete = ({summary, tags: [tag], security, 'x-form': form}: Operation) =>
     /^[A-Z][^{}]+$/.test(summary) && tags.includes(tag) && security.length === 1 && (!form || paths[form].get)

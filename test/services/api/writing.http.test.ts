@@ -1,7 +1,7 @@
 import {execFile} from 'node:child_process'
 import {promisify} from 'node:util'
 import test, {type ExecutionContext} from 'ava'
-import {readText} from '#lib'
+import {newId, pluckIds, readText} from '#lib'
 import {resolveEnglishLabel} from '#web'
 import {serve} from '../../support/app.ts'
 import {onceOf} from '../../support/database.ts'
@@ -84,12 +84,56 @@ once('a choice can be sent as the label of the English page, and another word is
   t.like((await find('9901'))[0], {personnelType, positionType, positionLevel, status, unitId, education: 'At work'})
 })
 
-once('a list’s filter takes the English label of a value', async (t) => {
-  const {get} = await openOffice(t)
-  const total = async (query: string) => (await get(`${officials}?${query}`)).json().total
-  const professionals = await total(`level=${encodeURIComponent('ชำนาญการ')}`)
-  t.true(professionals > 0 && professionals < (await total('')))
-  t.is(await total('level=Professional'), professionals)
+once('a choice that decides which fields a form has can be sent as its English label', async (t) => {
+  const {get, post, input} = await openOffice(t)
+  const {id} = (await post(officials, input)).json()
+  const order = {kind: 'Resignation', officialId: id, subject: 'ให้ลาออกจากราชการ', effectiveOn: '2027-03-01'}
+  const saved = await post('/personnel/orders', {...order, preamble: 'ด้วยมีผู้ขอลาออก', cites: 'มาตรา 109'})
+  t.deepEqual([saved.status, saved.json().ignoredFields], [201, undefined], saved.text)
+  t.is((await get(`/personnel/orders?official=${id}`)).json().total, 1)
+})
+
+once('a `submission` that is not a ULID is named as ignored', async (t) => {
+  const {post, input} = await openOffice(t)
+  t.is((await post(officials, {...input, submission: 'abc'}, 'handling=strict')).status, 422)
+  t.is((await post(officials, {...input, submission: newId()}, 'handling=strict')).status, 201)
+})
+
+/** The described lists that have drop-down filters. */
+const listReaders = {
+  '/personnel/officials': 'hr-head',
+  '/personnel/positions': 'hr-head',
+  '/personnel/orders': 'hr-head',
+  '/compliance/results': 'hr-head',
+  '/audit/findings': 'chief-auditor',
+  '/damrongtham/matters': 'centre-head',
+}
+
+/** Reads the first choices of each filter from the English page. */
+const listShownChoices = (html: string) =>
+  [...html.matchAll(/<select[^>]* name="(\w+)".*?<\/select>/gs)].flatMap(([select, name = '']) =>
+    [...select.matchAll(/<option value="([^"]+)"[^>]*>\s*([A-Z][^<&]*?)\s*</g)]
+      .slice(0, 3)
+      .map(([, value = '', label = '']) => ({name, value, label})),
+  )
+
+once('the filters of each described list give the same rows for a label as for its value', async (t) => {
+  const deps = await createSeededTestDeps(t, exampleProvince)
+  const nobody = await serve(t, deps)
+  const wrong: string[] = []
+  for (const [path, account] of Object.entries(listReaders)) {
+    const person = await signedInClient(deps, nobody, account)
+    const program = await createApiClient(person, {access: 'read'})
+    const filters = await person.get(`${path}/filters?lang=en`)
+    const choices = listShownChoices(filters.status === 200 ? filters.text : (await person.get(`${path}?lang=en`)).text)
+    t.true(choices.length > 0, path)
+    for (const {name, value, label} of choices) {
+      const rows = async (text: string) =>
+        pluckIds((await program.get(`${path}?${new URLSearchParams({[name]: text})}`)).json().items)
+      if (String(await rows(label)) !== String(await rows(value))) wrong.push(`${path}?${name}=${label}`)
+    }
+  }
+  t.deepEqual(wrong, [])
 })
 
 test('a label that two choices share stays unresolved, and a value is never taken for a label', (t) => {
