@@ -22,8 +22,9 @@ const normalise = (label: string) => label.trim().toLowerCase()
  */
 export function resolveEnglishLabel(options: readonly Option[], text: string): string {
   if (options.some(({value}) => value === text)) return text
+  const wanted = normalise(text)
   const matching = options.filter(({value, label}) =>
-    [label, translateGlossaryTermsToEnglish(value)].some((each) => normalise(each) === normalise(text)),
+    [label, translateGlossaryTermsToEnglish(value)].some((each) => normalise(each) === wanted),
   )
   const [only, ...others] = new Set(matching.map(({value}) => value))
   return only !== undefined && others.length === 0 ? only : text
@@ -52,6 +53,8 @@ export async function replaceEnglishLabels(
     const options = listEnglishOptions({...widget, ...widgets?.[name]})
     const mayBeLabel = mayBeLabelIn(widget)
     const sent = [body[name] ?? []].flat()
+    // A longer list cannot be valid, and looking up its thousands of texts would hold up the server.
+    if (sent.length > options.length) continue
     const values = sent.map((text) => (mayBeLabel(text) ? resolveEnglishLabel(options, text) : text))
     isReplaced ||= values.some((value, index) => value !== sent[index])
     body[name] = Array.isArray(body[name]) ? values : String(values[0])

@@ -39,7 +39,7 @@ export type FormRoute = {
   action?: string
   /** Returns the JSON schema of the form's fields, for the API description. */
   takes?(): object
-  /** The prefix of the form's messages, for the API description. Absent if the record can change the title. */
+  /** The prefix of the form's messages, from which the API description takes the form's title. */
   wording?: string
   /**
    * Returns the record version that every page containing this form must submit. A test checks the pages against it.
