@@ -18,7 +18,8 @@ const saves: Record<string, Save> = {
   async 'correcting a name in a personnel file'(server, officialId) {
     const client = server.clientOf('hr-head')
     const path = `/personnel/officials/${officialId}/correction`
-    const fields = {...prefilledValues((await client.getJson(path)).json().form), firstName: 'สมชาย', reason: 'แก้ไข'}
+    const shown = prefilledValues((await client.getJson(path)).json().form)
+    const fields = {...shown, firstName: `${shown.firstName}พร`, reason: 'แก้ไข'}
     await followRedirect(server, 'hr-head', await client.postJson(path, fields))
   },
   async 'recording sick leave'(server, officialId, day) {
