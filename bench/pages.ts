@@ -11,6 +11,7 @@ import {copyFileIntoServer} from '../test/support/databases/servers/copy-into-se
 import {loadPrebuiltExampleDatabase} from '../test/support/example/example-image.ts'
 import {createSeededTestDeps, exampleEncryptionKeys, exampleProvince} from '../test/support/example.ts'
 import {signedInClient} from '../test/support/people.ts'
+import {disablePermissionReplay} from '../test/support/permissions/replay.ts'
 import {copyOfficials, updateStatistics} from './copy-rows.ts'
 import {createCpuTimeReader} from './people/usage.ts'
 import {reportBenchmark} from './ratio.ts'
@@ -59,6 +60,7 @@ async function office(officials: number) {
     .where('id', 'like', 'C%')
     .execute()
   await updateStatistics(deps.db, 'official')
+  disablePermissionReplay(deps)
   const nobody = await serve(t, deps)
   return (account: string) => signedInClient(deps, nobody, account)
 }
