@@ -11,6 +11,7 @@ import {
   loadDocumentEdition,
   signedOriginalPath,
 } from '#services/documents'
+import {onceOf} from '../../support/database.ts'
 import {idFromPath, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {planEngagement, setUpEngagementWithUsers} from '../../support/modules/audit/engagement-walk.ts'
 import {deputyName, deputySignature, insertDeputyWithMandates} from '../../support/services/deputy.ts'
@@ -201,7 +202,7 @@ test('a printed draft tells its authors that the default has changed, and links 
   t.is(await findLink(), undefined)
 })
 
-test('opening a draft leaves no audit event, and works when nothing can be saved', async (t) => {
+onceOf(test)('opening a draft leaves no audit event, and works when nothing can be saved', async (t) => {
   const {deps, client, print} = await draftNotice(t)
   await sql`create trigger disk_full before insert on document_draft begin select raise(fail, 'full'); end`.execute(
     deps.db,
