@@ -15,7 +15,7 @@ import {listRuleSubjects} from './rule-subject.ts'
  */
 const maxListedMetResults = 6
 
-/** A panel with more results that are not met folds those that are over or repeated. */
+/** If a panel has more unmet results than this, it folds the finished and the repeated results. */
 const maxUnfoldedResults = 3
 
 /**

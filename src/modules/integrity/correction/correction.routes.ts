@@ -56,8 +56,8 @@ export function stepCorrectionRoutes(router: Routes, deps: Deps): void {
     adapt: () => stepDateFields,
     async reads(declared, {row, ...now}) {
       const kind = canCorrectDocketStep(row) && findDocketStepKind(row.kind)
-      const asked = kind ? await listStepFieldNames(kind, buildStepCorrectionContext(now, row)) : []
-      return [...declared, ...asked, ...Object.keys(stepCorrectionFields)]
+      const stepFields = kind ? await listStepFieldNames(kind, buildStepCorrectionContext(now, row)) : []
+      return [...declared, ...stepFields, ...Object.keys(stepCorrectionFields)]
     },
     questions: (at, days, {state}) =>
       listOrderNumberConfirmations(at, findDocketStepKind(at.row.kind), {

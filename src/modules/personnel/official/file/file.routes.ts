@@ -132,8 +132,8 @@ export function officialFileRoutes(router: Routes, deps: Deps): void {
     },
     fields: collectSectionFields(officialCorrectionSections),
     reads(declared, _, ctx) {
-      const kept = listFieldsOutsideFileSections(listFileSectionsToEdit(parseQueryParams(ctx).card))
-      return declared.filter((name) => !kept.includes(name))
+      const otherCardFields = listFieldsOutsideFileSections(listFileSectionsToEdit(parseQueryParams(ctx).card))
+      return declared.filter((name) => !otherCardFields.includes(name))
     },
     widgets: async (row, _, ctx, {values, problems}) => ({
       unitId: {options: officialUnitOptions(await contextOf(ctx, deps), row.unitId)},
