@@ -154,21 +154,26 @@ function describeOperation(deps: Deps, route: Route, list: ApiListDescription | 
       requestBody: fields ? buildRequestBody({allOf: [ref('schemas', 'Sent'), fields]}) : ref('requestBodies', 'form'),
     }),
     responses: {
-      ...describeResponses(route, list),
+      ...describeResponses(route, list, around),
       ...Object.fromEntries(refused.map(([kind, status]) => [status, ref('responses', kind)])),
     },
   }
 }
 
-/** Names each status, because some generators of clients cannot read a range such as `2XX`. */
-function describeResponses({method, path}: Route, list: ApiListDescription | undefined) {
+/**
+ * The description for tokens names each status, because some generators of clients cannot read a range such as `2XX`.
+ * The complete description was released with ranges, and keeps them.
+ */
+function describeResponses({method, path}: Route, list: ApiListDescription | undefined, {isForTokens}: Surroundings) {
   if (list)
     return {
       200: {description: 'One page of the list.', content: json(toJsonSchema(shapes.buildListResponseSchema(list)))},
     }
   if (path === openApiPath) return {200: {description: 'This document.', content: json({type: 'object'})}}
-  if (method === 'POST') return {200: ref('responses', 'done'), 201: ref('responses', 'done')}
-  return {200: ref('responses', 'page'), 302: ref('responses', 'elsewhere'), 303: ref('responses', 'elsewhere')}
+  const done = ref('responses', 'done')
+  if (method === 'POST') return isForTokens ? {200: done, 201: done} : {'2XX': done}
+  const elsewhere = ref('responses', 'elsewhere')
+  return {200: ref('responses', 'page'), ...(isForTokens ? {302: elsewhere, 303: elsewhere} : {'3XX': elsewhere})}
 }
 
 function describeQueryParameters({query, place = 'after'}: ApiListDescription) {

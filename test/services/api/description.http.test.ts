@@ -82,6 +82,21 @@ once('the description for tokens has exactly the open operations, each with an I
   })
 })
 
+test('the complete description keeps its released ranges of statuses, and the description for tokens names each status', async (t) => {
+  const deps = await testDeps(t)
+  await createTestPerson(deps)
+  const nobody = await serve(t, deps)
+  const listStatuses = async (address: string) => {
+    const {get, post} = (await nobody.get(address)).json().paths['/meetings/{id}/postponement']
+    return [get, post].map(({responses}) => Object.keys(responses).filter((status) => /^[23]/.test(status)))
+  }
+  t.deepEqual(await listStatuses('/api/openapi.json'), [['200', '3XX'], ['2XX']])
+  t.deepEqual(await listStatuses('/api/openapi.json?for=tokens'), [
+    ['200', '302', '303'],
+    ['200', '201'],
+  ])
+})
+
 const readers = {
   '/personnel/officials': 'hr-head',
   '/personnel/positions': 'hr-head',
