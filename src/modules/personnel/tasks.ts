@@ -83,9 +83,9 @@ export const orderNumberingTasks: TaskLoader = async ({db}, {ability}) => {
 }
 
 export const heldOrderTasks: TaskLoader = async ({db}, {ability}) => {
-  const held = await listHeldOrders(db, ability)
-  const items = held.map(({id, subject}) => ({about: literalMessage(subject), form: orderPath(id)}))
-  return buildSummaryTask('personnel.tile.heldOrders', held.length, `${ordersPath}?state=in-force`, {items})
+  const orders = await listHeldOrders(db, ability)
+  const items = orders.map(({id, subject}) => ({about: literalMessage(subject), form: orderPath(id)}))
+  return buildSummaryTask('personnel.tile.heldOrders', orders.length, `${ordersPath}?state=in-force`, {items})
 }
 
 export const missingContractTasks: TaskLoader = async ({db, clock}, {ability}) => {

@@ -73,10 +73,10 @@ export async function appointStaff(tx: Tx, rows: readonly (TypedName & {role: Ro
       const scopeId: string | null = scopes[role]?.unitId || null
       if (scopeKind === 'unit' && scopeId === null)
         throw invalid([buildFieldError(field, 'invitation.problem.noScope')])
-      const held = (await lockUnrevokedGrants(tx.db, accountId)).filter(
+      const currentGrants = (await lockUnrevokedGrants(tx.db, accountId)).filter(
         (grant) => grantState(grant, tx.today) !== 'ended',
       )
-      if (held.some((grant) => grant.role === role && grant.scopeId === scopeId))
+      if (currentGrants.some((grant) => grant.role === role && grant.scopeId === scopeId))
         throw invalid([buildFieldError(field, 'identity.grant.hasAlready')])
       await grantRole(
         tx,
