@@ -47,7 +47,10 @@ const verbsByLastWord = new Map([
   ['export', 'Export'],
 ])
 
-/** Summarises a change by its form's title and the record that it concerns, or else by its path alone. */
+/**
+ * Builds the summary of a POST operation from the form's title and the words of the path, such as 'Postpone the meeting
+ * (meeting postponement)'. Without a title, the summary is a verb followed by the words of the path.
+ */
 export function summariseChange(path: string, title: string | null): string {
   const words = listPathWords(splitPath(path))
   const verb = verbsByLastWord.get(words.at(-1) ?? '')

@@ -4,7 +4,7 @@ import {type Ctx, listEnglishOptions, type Option, parseQueryParams, resolveEngl
 
 export type FilterChoices = readonly {name: string; options: readonly Option[]}[]
 
-/** A stored code never begins with a capital letter, so most requests need no look at the filters. */
+/** English labels begin with a capital letter and stored codes do not, so most requests need not load the filters. */
 const mayBeLabel = ([name, text]: [string, string]) => name !== 'q' && /^[A-Z]/.test(text) && !idPattern.test(text)
 
 /**

@@ -22,7 +22,7 @@ export const alsoReads =
   (...names: string[]) =>
   (declared: string[]): string[] => [...declared, ...names]
 
-/** Records on the request which of the sent fields the form does not read. */
+/** Stores the names of the sent fields that the form does not read in `ctx.state.ignoredFields`. */
 export function recordIgnoredFields(ctx: Ctx, sent: readonly string[], read: readonly string[]): void {
   const known = new Set([...commonFieldNames, ...read])
   // A `submission` that is not a ULID does not prevent a repetition, so the caller must learn that it is ignored.
