@@ -4,7 +4,7 @@
 // 3. add the format below. Every test that loops over formats then includes it.
 
 /** Maps each released version of the database format to the number of its last migration. */
-export const lastMigrationByFormat = {1: '0041', 2: '0091', 3: '0145', 4: '0168', 5: '0191'} as const
+export const lastMigrationByFormat = {1: '0041', 2: '0091', 3: '0145', 4: '0168', 5: '0191', 6: '0200'} as const
 
 export type ReleasedFormat = keyof typeof lastMigrationByFormat
 
