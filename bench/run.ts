@@ -27,6 +27,7 @@ const measures = [
   'pack',
   'uploads',
   'salary',
+  'letters',
   'report-flood',
   'mail',
   'search',
@@ -41,6 +42,7 @@ const withOwnServer = [
   'staff-lists',
   'import',
   'ledger',
+  'letters',
   'report-flood',
 ]
 

@@ -2,13 +2,8 @@
 // repeats many times, and each step of the round.
 import {deepEqual, equal} from 'node:assert/strict'
 import type {ExecutionContext} from 'ava'
-import {transact} from '#core'
-import {newId} from '#lib'
-import {insertOfficials} from '#modules/personnel/official/official-batch.store.ts'
-import {buildNewOfficialRow} from '#modules/personnel/official/official-row.ts'
-import {consoleCaller} from '../test/support/console.ts'
-import {fakeNationalId} from '../test/support/modules/personnel/personnel-file.ts'
-import {energyOfficeName, ratesWithinBudget, setUpSalaryRoundOffice} from '../test/support/modules/salary/salary.ts'
+import {setUpLargeSalaryOffice} from '../test/support/modules/salary/large-round.ts'
+import {ratesWithinBudget} from '../test/support/modules/salary/salary.ts'
 import {median, reportBenchmark, reportDuration} from './ratio.ts'
 
 const teardowns: (() => unknown)[] = []
@@ -25,30 +20,8 @@ async function timeOf(act: () => Promise<unknown>): Promise<number> {
 }
 
 async function measure(count: number) {
-  const office = await setUpSalaryRoundOffice(t)
-  const {deps, hr} = office
-  const unitId = office.id(energyOfficeName)
-  const people = Array.from({length: count - 7}, (_, at) => ({
-    ...{
-      nationalId: fakeNationalId(at + 1),
-      title: 'นาย',
-      firstName: `คนที่${at}`,
-      surname: 'วัดผล',
-      birthDate: '1988-03-05',
-    },
-    ...{enteredOn: '2012-10-01', personnelType: 'ข้าราชการ', positionNumber: String(at), positionTitle: 'นิติกร'},
-    ...{positionType: 'วิชาการ', positionLevel: 'ชำนาญการ', unitId, salary: 2_500_000 + (at % 900) * 2000},
-    ...{positionSince: null, education: null, phone: null, email: null, status: 'ปฏิบัติราชการ'},
-  }))
-  await transact(deps, await consoleCaller(deps), async (tx) => {
-    await insertOfficials(
-      tx.db,
-      people.map((each) => buildNewOfficialRow(deps.keys, newId(), each as never, tx.now)),
-      tx,
-    )
-    tx.record({type: 'test.official.made', subject: 'Official', subjectId: unitId, unitId})
-  })
-  await office.score(people.map(({firstName, surname}, at) => `${firstName} ${surname},${60 + (at % 40)}`))
+  const office = await setUpLargeSalaryOffice(t, count - 7)
+  const {hr} = office
   const start = performance.now()
   const {round, pool} = await office.answered()
   const begun = performance.now() - start

@@ -43,7 +43,7 @@ export {iterateRowsBetween, packRows, rowsPerPackedBlock, unpackRows} from './pa
 export {readSheets} from './read-sheet.ts'
 export {isoToDateCell, serialToDateCell} from './serial-day.ts'
 export {parseSheetsInWorker, serveSheetParserInWorker} from './sheet-thread.ts'
-export {createBatchedSender, runInWorker, serveWorkerTasks} from './worker.ts'
+export {createBatchedSender, createWorkerQueue, runInWorker, serveWorkerTasks} from './worker.ts'
 export {streamCsv} from './write-csv.ts'
 export {streamWorkbook, writeWorkbook} from './write-workbook.ts'
 export {columnName, type ExportCellValue} from './written-cell.ts'

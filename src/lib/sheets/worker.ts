@@ -1,4 +1,4 @@
-// Runs heavy work on files in a thread with a memory limit, one at a time.
+// Runs heavy work on files in a thread with a memory limit. A queue runs one task at a time.
 import {flushCompileCache} from 'node:module'
 import {parentPort, Worker, workerData} from 'node:worker_threads'
 import {type Message, Refusal, type RefusalKind} from '#lib'
@@ -22,26 +22,34 @@ type WorkerLimits = {
 /** No task is silent for this long unless it hangs, and a task that hangs would hold up all later tasks. */
 const defaultMaxSilentMs = 15 * 60_000
 
-let last: Promise<unknown> = Promise.resolve()
+/** `idle` is the single worker kept for reuse. It is terminated when a task for another module arrives. */
+type Queue = {last: Promise<unknown>; idle: {href: string; worker: Worker; timer: NodeJS.Timeout} | null}
+
+/** Creates a function like `runInWorker` with a queue of its own, for tasks that must not wait for other work. */
+export function createWorkerQueue() {
+  const queue: Queue = {last: Promise.resolve(), idle: null}
+  return <Input, Piece, Result>(
+    module: URL,
+    input: Input,
+    onPiece: (piece: Piece) => void = () => {},
+    bounds: WorkerLimits = {},
+  ): Promise<Result> => {
+    const mine = queue.last.then(() => run<Input, Piece, Result>(queue, module, input, onPiece, bounds))
+    // Drop the result from the queue's promise, or it would stay in memory until the next task.
+    queue.last = Promise.allSettled([mine]).then(() => {})
+    return mine
+  }
+}
 
 /**
  * Runs a task in a worker thread whose module calls `serveWorkerTasks`, and returns the result. `onPiece` receives
  * intermediate messages.
  * @throws Refusal as thrown by the task; too-large if the thread exceeds its memory or time limit
  */
-export function runInWorker<Input, Piece, Result>(
-  module: URL,
-  input: Input,
-  onPiece: (piece: Piece) => void = () => {},
-  bounds: WorkerLimits = {},
-): Promise<Result> {
-  const mine = last.then(() => run<Input, Piece, Result>(module, input, onPiece, bounds))
-  // Drop the result from the queue's promise, or it would stay in memory until the next task.
-  last = Promise.allSettled([mine]).then(() => {})
-  return mine
-}
+export const runInWorker = createWorkerQueue()
 
 function run<Input, Piece, Result>(
+  queue: Queue,
   module: URL,
   input: Input,
   onPiece: (piece: Piece) => void,
@@ -54,7 +62,7 @@ function run<Input, Piece, Result>(
     handed = [],
   }: WorkerLimits,
 ): Promise<Result> {
-  const waiting = takeIdle(module)
+  const waiting = takeIdle(queue, module)
   waiting?.postMessage(input, handed)
   const resourceLimits = {maxOldGenerationSizeMb: maxMb, maxYoungGenerationSizeMb: 12}
   const worker = waiting ?? new Worker(module, {workerData: input, transferList: handed, resourceLimits})
@@ -85,23 +93,20 @@ function run<Input, Piece, Result>(
     clearTimeout(timer)
     clearTimeout(silence)
     clearInterval(watch)
-    return hasAnswered && idleMs ? leaveIdle(module, worker, idleMs) : worker.terminate()
+    return hasAnswered && idleMs ? leaveIdle(queue, module, worker, idleMs) : worker.terminate()
   })
 }
 
-/** The single idle worker kept for reuse. It is terminated when a task for another module arrives. */
-let idle: {href: string; worker: Worker; timer: NodeJS.Timeout} | null = null
-
-function leaveIdle({href}: URL, worker: Worker, ms: number): void {
-  const end = () => idle?.worker === worker && takeIdle(null)
+function leaveIdle(queue: Queue, {href}: URL, worker: Worker, ms: number): void {
+  const end = () => queue.idle?.worker === worker && takeIdle(queue, null)
   worker.removeAllListeners('message').on('error', end).unref()
-  idle = {href, worker, timer: setTimeout(end, ms).unref()}
+  queue.idle = {href, worker, timer: setTimeout(end, ms).unref()}
 }
 
-function takeIdle(module: URL | null): Worker | null {
-  if (!idle) return null
-  const {href, worker, timer} = idle
-  idle = null
+function takeIdle(queue: Queue, module: URL | null): Worker | null {
+  if (!queue.idle) return null
+  const {href, worker, timer} = queue.idle
+  queue.idle = null
   clearTimeout(timer)
   if (href !== module?.href) {
     void worker.terminate()

@@ -2,6 +2,8 @@
 import {Readable} from 'node:stream'
 import {type Options, ZipFile} from 'yazl'
 
+export {unzipParts} from '../pdf/zip-parts.ts'
+
 type ZipEntry = {name: string; content: Buffer | AsyncIterable<Uint8Array>; options?: Partial<Options>}
 
 /**

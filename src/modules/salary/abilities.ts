@@ -1,4 +1,5 @@
 import type {DefineAbilities} from '#core'
+import {exportLettersJobName} from './round/round.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -22,7 +23,10 @@ export const abilities: DefineAbilities = ({actor, allow, forbid, has, units}) =
     if (has('governor')) allow('read', subject, {unitId: {$in: units('governor')}})
   }
   allow('inspect', 'SalaryLine', {unitId: {$in: units('hr-head', 'hr-officer', 'governor')}})
-  if (has('hr-head', 'hr-officer')) allow('read', 'Reading', {subject: 'SalaryRound'})
+  if (has('hr-head', 'hr-officer')) {
+    allow('read', 'Reading', {subject: 'SalaryRound'})
+    allow('read', 'Export', {accountId: actor.accountId, kind: exportLettersJobName})
+  }
   if (has('committee-member'))
     allow('read', 'SalaryRound', {committeeId: {$in: units('committee-member')}, state: 'open'})
   if (actor.officialId === null) return

@@ -13,7 +13,7 @@ import {syncRoundsWithOrders} from './order/settle.actions.ts'
 import {salaryPanels} from './panel.ts'
 import {syncSalaryScreening} from './round/round.actions.ts'
 import {hasReadableRound, salaryRoundEntity} from './round/round.store.ts'
-import {roundsPath, salaryRecheckJobName} from './round/round.ts'
+import {exportLettersJobName, roundsPath, salaryRecheckJobName} from './round/round.ts'
 import {ruleSubjects} from './rule-subject/rule-subject.ts'
 import {salaryTables} from './table/salary-table.store.ts'
 import {salaryTasks} from './tasks.ts'
@@ -36,7 +36,10 @@ export const salary: Module = {
     {hears: ['AppraisalRound'], listen: syncSalaryScreening(deps)},
     {hears: [...subjectsTriggeringSalaryRecheck, 'Order'], listen: scheduleSalaryRecheck},
   ],
-  jobs: {[salaryRecheckJobName]: recheckSalaryResults},
+  jobs: {
+    [salaryRecheckJobName]: recheckSalaryResults,
+    [exportLettersJobName]: async (deps, run) => (await import('./line/letter-run.ts')).exportSalaryLetters(deps, run),
+  },
   salaryRounds: async () => (await import('./order/salary-rounds.ts')).salaryRoundHooks,
   tasks: [defineTaskSource(audienceWithPermission('edit', 'SalaryRound'), salaryTasks)],
   panels: salaryPanels,

@@ -1,5 +1,6 @@
 import type {PageRouteRegistrar} from '#web'
 import {amendmentRoutes} from './amendment/amendment.routes.ts'
+import {letterRunRoutes} from './line/letter-run.routes.ts'
 import {salaryLineRoutes} from './line/line.routes.ts'
 import {salaryOrderRoutes} from './order/order.routes.ts'
 import {poolRoutes} from './pool/pool.routes.ts'
@@ -15,4 +16,5 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   roundRoutes(router, deps)
   poolRoutes(router, deps)
   salaryOrderRoutes(router, deps)
+  letterRunRoutes(router, deps)
 }

@@ -16,9 +16,10 @@ import {
 import {findSignedOriginal} from './original/original.store.ts'
 import {addRegistryNumberAndSignerRemark, canOpenEditionScan, extractRegistryNumbers} from './original/original.ts'
 import {escapeDocumentHtmlText, parseDocumentHtml} from './sheet-html.ts'
-import {buildOfficeWordFile, type DocumentPage} from './show-document.ts'
+import type {DocumentPage} from './show-document.ts'
 import {loadDocumentTemplates} from './template.ts'
 import {fillRestrictedPassages, listWithheldPassages, type RestrictedPassageTexts, redactPassages} from './withheld.ts'
+import {buildOfficeWordFile} from './word/word-thread.ts'
 
 export type Enclosure = {
   title: string

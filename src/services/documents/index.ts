@@ -86,7 +86,7 @@ export {signedDocumentPart} from './original/signed-document-part.ts'
 export {editDocumentWordingPath, signedOriginalPath} from './paths.ts'
 export {parseDocumentHtml, serialiseDocumentHtml} from './sheet-html.ts'
 export {
-  buildOfficeWordFile,
+  buildDocumentWordFile,
   type DocumentNote,
   type DocumentViewAndModel,
   showCombinedDocuments,
@@ -110,6 +110,7 @@ export {
   redactModelPassages,
   redactPassages,
 } from './withheld.ts'
+export {buildOfficeWordFile} from './word/word-thread.ts'
 export {loadBodyWithCustomWording} from './wording/current-wording.ts'
 export type {EditableDocument} from './wording/editable.ts'
 export {createRestrictedAmountMarker} from './wording/typed-facts.ts'

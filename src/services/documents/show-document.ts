@@ -1,6 +1,6 @@
 // Shows a document as a print page or a Word file, in either kind of digits, from one template and one view model.
+import {setImmediate as yieldToOtherRequests} from 'node:timers/promises'
 import type {Deps} from '#core'
-import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {type Ctx, layoutModel, type Page, parseQueryParams, show, translatorFor, wantsJson} from '#web'
 import {childElements, type DocumentElement, type DocumentNode, hasSecrecyMark, pageBreak} from './elements.ts'
@@ -16,6 +16,7 @@ import {
   renderDocumentForArchive,
 } from './layout/stationery.ts'
 import {replaceDocumentInPageHtml} from './sheet-html.ts'
+import {buildOfficeWordFile} from './word/word-thread.ts'
 
 export type {DocumentNote}
 
@@ -152,8 +153,7 @@ export async function sendDocument(
   {isDraft = false, listActions, ...extras}: DraftExtras,
 ): Promise<void> {
   if (isDocumentJsonRequested(ctx)) return show(ctx, deps, view, model)
-  const stationery = await readStationery(deps.db, deps.clock.today())
-  const main = withWarningsForSigner(renderDocumentForArchive(deps, view, model, stationery), extras.notes)
+  const main = await renderWithWarnings(deps, view, model, extras.notes)
   const actions = listActions?.(main) ?? extras.actions ?? []
   if (!isDraft || !hasSignatureLine(main))
     return sendPrintOrWordDocument(ctx, deps, main, model, {...extras, view, actions})
@@ -181,6 +181,7 @@ export async function sendPrintOrWordDocument(
   const thaiByDefault = thaiDigits ?? (await defaultsToThaiDigits(deps.db, main, issuedOn ?? deps.clock.today()))
   const thai = digits === 'thai' || (thaiByDefault && digits !== 'arabic')
   const printable = await prepareDocumentForOutput(deps, main, thai)
+  await yieldToOtherRequests()
   // A confidential document gets a neutral title, because its real title may contain an accusation and would remain in
   // the browser history and downloads folder.
   const title = hasSecrecyMark(main) ? (model.secretTitle ?? secretTitle) : model.title
@@ -194,6 +195,7 @@ export async function sendPrintOrWordDocument(
       isLocal: deps.config.publicUrl === null,
     }
     const page = deps.render(view, {...model, title, layout: layoutModel(ctx, deps), sheet}, ctx.state.lang)
+    await yieldToOtherRequests()
     ctx.type = 'html'
     ctx.body = replaceDocumentInPageHtml(page, addCellLabels(restartPageNumbersPerDocument(printable)))
     return
@@ -204,15 +206,22 @@ export async function sendPrintOrWordDocument(
   ctx.body = file
 }
 
-/** A document as a Word file in the office's typeface. */
-export async function buildOfficeWordFile(
-  {db, clock}: Deps,
-  main: DocumentElement,
-  title: string,
-  imprint: DocumentVerificationMark | null = null,
+/** Builds a document's Word file outside a request, as its print page offers it. */
+export async function buildDocumentWordFile(
+  deps: Deps,
+  {view, model}: DocumentViewAndModel,
+  notes: DocumentNote[],
 ): Promise<Buffer> {
-  const word = await import('./word/word.ts')
-  return word.buildWordFile(main, title, await readSetting(db, 'office.typeface', clock.today()), imprint)
+  const main = await renderWithWarnings(deps, view, model, notes)
+  const thaiDigits = await defaultsToThaiDigits(deps.db, main, deps.clock.today())
+  return buildOfficeWordFile(deps, await prepareDocumentForOutput(deps, main, thaiDigits), model.title)
+}
+
+async function renderWithWarnings(deps: Deps, view: string, model: DocumentPage, notes: DocumentNote[]) {
+  const stationery = await readStationery(deps.db, deps.clock.today())
+  const main = withWarningsForSigner(renderDocumentForArchive(deps, view, model, stationery), notes)
+  await yieldToOtherRequests()
+  return main
 }
 
 /**

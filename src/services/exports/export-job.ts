@@ -1,9 +1,9 @@
 // Exports a long list in the background to a file that only the requester may download. After a crash, the job restarts
 // from the beginning.
-import {can, canSome, type RecordKind, transact, translator} from '#core'
+import {can, canSome, type Deps, type RecordKind, type Tx, transact, translator} from '#core'
 import {addMs, dayMs, type Message, pluckIds} from '#lib'
 import {completeStreamedFile, storeFileStream} from '#services/files'
-import type {JobRunner} from '#services/jobs'
+import type {JobResult, JobRun, JobRunner} from '#services/jobs'
 import {
   type ExportFileFormat,
   mediaTypes,
@@ -24,7 +24,8 @@ const rowsPerProgressUpdate = 500
 /** Creates the background job that exports a list, with the rows that the requester may export when the job runs. */
 export const createExportJob =
   (sheetOf: SpreadsheetExportLoader): JobRunner =>
-  async (deps, {id, payload, caller, progress, conclude, signal}) => {
+  async (deps, run) => {
+    const {payload, caller, progress, signal} = run
     const {form, termsLang = 'th', ...params} = payload as ExportPayload
     const sheet = translateSheet(await sheetOf(deps, caller, params), termsLang, form)
     let count = 0
@@ -37,28 +38,40 @@ export const createExportJob =
         yield row
       }
     }
-    const name = `${sheet.name}.${form}`
-    const made = {name, mediaType: mediaTypes[form], subject: 'Export', subjectId: id}
-    const file = await storeFileStream(deps, caller, made, streamSheetChunks({...sheet, rows: rows()}, form))
-    if (signal.aborted) return null
-    return transact(deps, caller, async (tx) => {
-      const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
-      const until = addMs(tx.now, days * dayMs)
-      await completeStreamedFile(tx, file, until)
+    const file = {name: `${sheet.name}.${form}`, mediaType: mediaTypes[form]}
+    return storeExportFile(deps, run, file, streamSheetChunks({...sheet, rows: rows()}, form), (tx, until) => {
       for (const event of [sheet.eventOf(count)].flat()) tx.record(event)
-      const message = {key: 'export.ready', values: {name: sheet.name, count, until}}
-      const grantIds = pluckIds(caller.actor.grants)
-      const result = {
-        location: `/files/${file.id}`,
-        open: {key: 'export.download'},
-        said: message,
-        rows: count,
-        grantIds,
-      }
-      await conclude(tx, result)
-      return result
+      return {said: {key: 'export.ready', values: {name: sheet.name, count, until}}, rows: count}
     })
   }
+
+/**
+ * Stores a job's file for its requester and concludes the job, unless the job was stopped meanwhile.
+ * @param record records the export in the audit trail, and returns the job's message. The file expires at `until`.
+ */
+export async function storeExportFile(
+  deps: Deps,
+  {id, caller, conclude, signal}: JobRun,
+  {name, mediaType}: {name: string; mediaType: string},
+  content: AsyncIterable<Uint8Array>,
+  record: (tx: Tx, until: string) => JobResult,
+): Promise<JobResult | null> {
+  const file = await storeFileStream(deps, caller, {name, mediaType, subject: 'Export', subjectId: id}, content)
+  if (signal.aborted) return null
+  return transact(deps, caller, async (tx) => {
+    const days = await readSetting(tx.db, 'exports.keptDays', tx.today)
+    const until = addMs(tx.now, days * dayMs)
+    await completeStreamedFile(tx, file, until)
+    const result = {
+      location: `/files/${file.id}`,
+      open: {key: 'export.download'},
+      grantIds: pluckIds(caller.actor.grants),
+      ...record(tx, until),
+    }
+    await conclude(tx, result)
+    return result
+  })
+}
 
 const progressMessage = ({name, count: of}: SpreadsheetExport, count: number): Message =>
   of === null

@@ -14,7 +14,7 @@ declare module '#core' {
 }
 
 export {exportRoutes} from './export.routes.ts'
-export {createExportJob} from './export-job.ts'
+export {createExportJob, storeExportFile} from './export-job.ts'
 
 /** The exports service. Each module must allow `read` on `Export` to the users for whom its jobs write files. */
 export const exports: Module = {

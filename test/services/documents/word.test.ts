@@ -71,3 +71,17 @@ test('a table row in Word is not split across pages unless its text is too long 
   t.true(await whole('ข้อสังเกต '.repeat(20)))
   t.false(await whole('ข้อสังเกต '.repeat(800)))
 })
+
+test('table rows that are written one at a time equal those that the library writes itself', async (t) => {
+  const row = `<tr><th>ก &amp; ข</th><td class="number">1,200</td><td></td><td>&lt;deferred-rows&gt;0&lt;/deferred-rows&gt;</td>
+    <td><p><strong>ข้อ 1</strong></p><table><tbody><tr><td>ใน</td></tr></tbody></table></td></tr>`
+  // The library must write a table that holds a numbered list.
+  const [deferred, direct] = await Promise.all(
+    ['<p>ก</p>', '<p></p><ol><li>ก</li></ol>'].map(async (cell) => {
+      const xml = await written(`<table><tbody>${row.repeat(3)}<tr><td>${cell}</td></tr></tbody></table>`)
+      return xml.slice(xml.indexOf('<w:tr>'), xml.lastIndexOf('<w:tr>'))
+    }),
+  )
+  t.is(deferred?.split('ใน').length, 4)
+  t.is(deferred, direct)
+})

@@ -73,16 +73,14 @@ async function findChangedInRound(
   const currentLines = all.filter(({state}) => state === 'ordered' || (state === 'open' && round.state === 'ordered'))
   if (currentLines.length === 0) return []
   const ruled = new Map(rulings.flatMap((each) => (each.roundId === round.id ? [[each.officialId, each]] : [])))
-  const soleOfficialId = officialIds?.length === 1 ? officialIds[0] : undefined
-  const issued = await loadIssuedSalaryLookup(db, orders.filter(givesSpecialPay), soleOfficialId)
+  const soleOfficial = officialIds?.length === 1 ? officialIds : undefined
+  const issued = await loadIssuedSalaryLookup(db, orders.filter(givesSpecialPay), soleOfficial)
   const waiting = orders.filter(
     (order) =>
       !isOrderAbandoned(order) && (order.kind === 'salary' ? order.state !== 'applied' : !isSalaryOrderIssued(order)),
   )
   const waitsFor = new Map(
-    (await listSalaryOrderEntries(db, waiting, soleOfficialId))
-      .reverse()
-      .map((line) => [line.officialId, line.orderId]),
+    (await listSalaryOrderEntries(db, waiting, soleOfficial)).reverse().map((line) => [line.officialId, line.orderId]),
   )
   const lines = currentLines.map((line) => ({...line, ...ruled.get(line.officialId)}))
   return (await recalculateSalaryLines(deps, db, round, lines, planned))

@@ -1,5 +1,6 @@
 // The letter that notifies an official of their salary result. Each letter has its own page, to be folded and sealed.
 
+import {setImmediate as yieldToOtherRequests} from 'node:timers/promises'
 import {type Deps, type Reader, translator} from '#core'
 import {formatOrderNumber, formatPositionName, unitDirectory, withNamesOnDate} from '#modules/personnel'
 import {type DocumentBlock, documentCell, numericCell, textBlock} from '#services/approvals'
@@ -137,7 +138,11 @@ async function loadAddressees(db: Reader, lines: readonly SalaryLineWithNames[])
 export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, lines: readonly SalaryLineWithNames[]) {
   const {db, clock} = deps
   const orders = await ordersOfRound(db, round.id)
-  const issuedTo = await loadIssuedSalaryLookup(db, orders, lines.length === 1 ? lines[0]?.officialId : undefined)
+  const issuedTo = await loadIssuedSalaryLookup(
+    db,
+    orders,
+    lines.map(({officialId}) => officialId),
+  )
   const amended = lines.flatMap(({edition, officialId}) => (edition > 1 ? officialId : []))
   const {owed} = await loadOrderArrears(db, round, amended)
   const addressees = await loadAddressees(db, lines)
@@ -180,6 +185,7 @@ export async function buildSalaryLetters(deps: Deps, round: SalaryRoundTable, li
   const findSignature = await createSalaryLetterSignatureFinder(deps, round)
   const letters = []
   for (const result of results) {
+    await yieldToOtherRequests()
     const {document, wording} = letterBody(round.unitId, result, days)
     const body = (await loadBodyWithCustomWording(db, wording, round.id, moment)) ?? document
     letters.push({

@@ -198,6 +198,31 @@ export const deleteSalaryLines = (db: Writer, ids: string[]) =>
 export const listSalaryLineVersionsInRound = (db: Reader, roundId: string) =>
   db.selectFrom('salaryLine').selectAll().where('roundId', '=', roundId).orderBy('edition').execute()
 
+/** Lists the IDs of a round's issued results in the order in which their letters are printed: by pool and name. */
+export const listLetterLineIds = (db: Reader, roundId: string, {poolId, isUnsent}: LetterSelection) =>
+  db
+    .selectFrom('salaryLine')
+    .innerJoin('official', 'official.id', 'salaryLine.officialId')
+    .innerJoin('salaryPool', 'salaryPool.id', 'salaryLine.poolId')
+    .select('salaryLine.id')
+    .where('salaryLine.roundId', '=', roundId)
+    .where('salaryLine.state', '=', 'ordered')
+    .$if(poolId !== null, (query) => query.where('salaryLine.poolId', '=', poolId ?? ''))
+    .$if(isUnsent, (query) => query.where('salaryLine.letterSentOn', 'is', null))
+    .orderBy('salaryPool.name')
+    .orderBy('official.sortKey')
+    .orderBy('salaryLine.id')
+    .execute()
+
+export type LetterSelection = {poolId: string | null; isUnsent: boolean}
+
+/** Loads the issued results with these IDs, in the same order. */
+export async function loadLetterLines(db: Reader, ids: string[]): Promise<SalaryLineWithNames[]> {
+  const rows = await readInBatches(ids, (batch) => selectLinesWithNames(db).where('salaryLine.id', 'in', batch))
+  const byId = new Map(rows.filter(({state}) => state === 'ordered').map((row) => [row.id, row]))
+  return ids.flatMap((id) => byId.get(id) ?? [])
+}
+
 export async function countUnsentLetters(db: Reader, roundId: string): Promise<number> {
   const {count} = await db
     .selectFrom('salaryLine')

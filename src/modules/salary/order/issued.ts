@@ -28,13 +28,13 @@ const t = translator('th')
 export const givesSpecialPay = ({kind, correctsOrderId, terms}: OrderTable): boolean =>
   kind === 'special-pay' || (correctsOrderId !== null && !terms)
 
-export async function loadIssuedSalaryLookup(db: Reader, orders: readonly OrderTable[], officialId?: string) {
+export async function loadIssuedSalaryLookup(db: Reader, orders: readonly OrderTable[], officialIds?: string[]) {
   const issued = new Map(
     orders
       .filter((order) => isSalaryOrderIssued(order) || order.state === 'cancelled')
       .map((order) => [order.id, order]),
   )
-  const lines = (await listSalaryOrderEntries(db, [...issued.values()], officialId)).map((line) => ({
+  const lines = (await listSalaryOrderEntries(db, [...issued.values()], officialIds)).map((line) => ({
     ...line,
     order: issued.get(line.orderId) as OrderTable,
   }))

@@ -1,21 +1,13 @@
 // Routes for drafting a round's orders and for the later steps, such as publication, letters and exports.
 
-import {can, type Deps, recordReadAccess} from '#core'
+import {can, type Deps} from '#core'
 import {notFound} from '#lib'
-import {
-  buildDraftLinksNotice,
-  showIssuedDocument,
-  showWithSignedCopies,
-  signedDocumentPart,
-  signedOriginalFields,
-  signerNote,
-} from '#services/documents'
+import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {sendSpreadsheetExport} from '#services/lists'
-import {type Ctx, createRecordByIdLoader, field, formGroup, parseQueryParams, type Routes, translatorFor} from '#web'
+import {type Ctx, createRecordByIdLoader, field, formGroup, parseQueryParams, type Routes} from '#web'
 import {buildFieldError} from '#web/fields'
-import {amendmentWarnings, buildSalaryLetters, editableSalaryLetters} from '../line/letter.paper.ts'
 import {amendmentFields} from '../line/line.fields.ts'
-import {distinctOrderDates, linesOfRound, listIssuedSalaryLetters} from '../line/line.store.ts'
+import {distinctOrderDates, listIssuedSalaryLetters} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
 import {assertSalaryRoundOpen, recordScreening} from '../round/round.actions.ts'
 import {listRoundPools, roundById, salaryRoundEntity} from '../round/round.store.ts'
@@ -124,23 +116,7 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
         await buildSalaryExportSheet(deps, round, list, pool, parseQueryParams(ctx).everybody === 'yes'),
       )
     })
-  router.get(`${roundRoute}/letters/print`, async (ctx) => printLetters(ctx, deps, await editable(ctx)))
   router.get(roundPublicationPrintPath(':id'), (ctx) => printPublication(ctx, deps))
-}
-
-async function printLetters(ctx: Ctx, deps: Deps, round: SalaryRoundTable): Promise<void> {
-  assertRoundHasIssuedOrder(round)
-  const {caller} = ctx.state
-  const {pool, unsent} = parseQueryParams(ctx)
-  const ordered = (await linesOfRound(deps.db, round.id)).filter(
-    ({state, poolId, letterSentOn}) => state === 'ordered' && (!pool || poolId === pool) && !(unsent && letterSentOn),
-  )
-  await recordReadAccess(deps, caller, async (tx) =>
-    salaryRoundEntity.tell(tx, round, 'printed', {after: {count: ordered.length}}),
-  )
-  const model = {...(await buildSalaryLetters(deps, round, ordered)), back: roundPath(round.id)}
-  const notes = amendmentWarnings(ordered).map((warning) => signerNote(translatorFor(ctx), warning))
-  await showWithSignedCopies(ctx, deps, editableSalaryLetters, round.id, {view: 'salary/letters', model, notes})
 }
 
 /**

@@ -60,12 +60,12 @@ export async function loadPayrollStatus(db: Reader, ids: string[]) {
 }
 
 /** Lists the entries of these orders, earliest first. `officialId` limits the list to one official. */
-export async function listSalaryOrderEntries(db: Reader, orders: readonly {id: string}[], officialId?: string) {
+export async function listSalaryOrderEntries(db: Reader, orders: readonly {id: string}[], officialIds?: string[]) {
   const rows = await db
     .selectFrom('personnelOrderLine')
     .select(['id', 'orderId', 'officialId', 'toSalary', 'details'])
     .where('orderId', 'in', ['', ...orders.map(({id}) => id)])
-    .$if(officialId !== undefined, (query) => query.where('officialId', '=', officialId ?? ''))
+    .$if(officialIds !== undefined, (query) => query.where('officialId', 'in', ['', ...(officialIds ?? [])]))
     .orderBy('id')
     .execute()
   return rows.map(({details, ...row}) => ({...row, ...(parseIncreaseFigures({details}) as SalaryIncreaseFigures)}))

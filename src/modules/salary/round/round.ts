@@ -10,6 +10,7 @@ export const poolPath = (roundId: string, id: string): string => `${roundPath(ro
 export const salaryLinePath = (id: string): string => `${roundsPath}/results/${id}`
 export const roundPublicationPrintPath = (id: string): string => `${roundPath(id)}/publication/print`
 export const amendmentsPath = `${roundsPath}/amendments`
+export const exportLettersJobName = 'salary.export-letters'
 export const salaryRecheckJobName = 'salary.recheck'
 /** The job that rechecks every official's increase in every round. */
 export const recheckOfEverybody = {kind: salaryRecheckJobName, slot: salaryRecheckJobName, payload: {officialIds: null}}

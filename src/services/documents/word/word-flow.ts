@@ -11,13 +11,15 @@ import {
   TableRow,
   WidthType,
 } from 'docx'
+import {DeferredRows} from './word-rows.ts'
 
 /**
  * A table row. `splits` allows a very long row to continue on the next page, because Word would otherwise cut it off.
  */
-type Row = {cells: WordBlock[][]; head?: boolean; splits?: boolean}
+type Row = {buildCells(): WordBlock[][]; head?: boolean; splits?: boolean}
 
-type Grid = {widths: number[]; rows: Row[]; lined: boolean}
+/** A table. With `isDeferred`, its rows are built one at a time while the file is written. */
+type Grid = {widths: number[]; rows: Row[]; lined: boolean; isDeferred?: boolean}
 
 /**
  * A paragraph or table. With `clings`, the block (such as a signature) never starts a page alone: the end of the
@@ -60,7 +62,7 @@ const noGap = {spacing: {after: 0, line: 20, lineRule: LineRuleType.EXACT}, run:
  */
 function asFurtherRows(block: WordBlock, {lined, widths}: Grid): Row[] {
   if (!block.clings || lined) return []
-  if ('paragraph' in block) return [{cells: [[block]]}]
+  if ('paragraph' in block) return [{buildCells: () => [[block]]}]
   return block.grid.widths.length === 1 || block.grid.widths.join() === widths.join() ? block.grid.rows : []
 }
 
@@ -116,15 +118,15 @@ export function layOutWordBlocks(blocks: readonly WordBlock[], keepWithNext = 0)
   return made.reverse()
 }
 
-function buildTable({widths, rows, lined}: Grid, keepWithNext: number): Table {
+function buildTable({widths, rows, lined, isDeferred}: Grid, keepWithNext: number): Table {
   const width = {size: widths.reduce((sum, each) => sum + each, 0), type: WidthType.DXA}
   const across = {width, columnSpan: widths.length}
-  const rowOf = ({cells, head = false, splits = false}: Row, at: number) =>
+  const rowOf = ({buildCells, head = false, splits = false}: Row, at: number) =>
     new TableRow({
       tableHeader: head,
       cantSplit: !splits,
-      children: cells.map(
-        (blocks, column) =>
+      children: buildCells().map(
+        (blocks, column, cells) =>
           new TableCell({
             ...(cells.length === 1 && !lined ? across : {width: {size: widths[column] ?? 0, type: WidthType.DXA}}),
             ...(lined && {borders}),
@@ -135,11 +137,13 @@ function buildTable({widths, rows, lined}: Grid, keepWithNext: number): Table {
           }),
       ),
     })
-  return new Table({
+  const table = new Table({
     width,
     columnWidths: widths,
     layout: TableLayoutType.FIXED,
     ...(lined ? {margins: {left: cellPadding, right: cellPadding}} : {borders: TableBorders.NONE}),
-    rows: rows.map(rowOf),
+    rows: isDeferred ? [] : rows.map(rowOf),
   })
+  if (isDeferred) table.addChildElement(new DeferredRows(rows.map((row, at) => () => rowOf(row, at))))
+  return table
 }

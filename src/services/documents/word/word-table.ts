@@ -46,10 +46,14 @@ export function toWordTable(node: DocumentElement, width: number, blocksOf: Bloc
   const laidOut = rows.map(({head, cells, texts}) => ({
     head,
     splits: !head && texts.some((text, at) => linesTaken(text, at) * lineHeightOf(size) > maxUnsplitRowHeight),
-    cells: cells.map((cell, at) => convertCell(cell, {head, size, width: widths[at] ?? 0, blocksOf})),
+    buildCells: () => cells.map((cell, at) => convertCell(cell, {head, size, width: widths[at] ?? 0, blocksOf})),
   }))
-  return [{grid: {widths, rows: laidOut, lined: true}}]
+  return [{grid: {widths, rows: laidOut, lined: true, isDeferred: !hasPictureOrAutomaticList(node)}}]
 }
+
+const hasPictureOrAutomaticList = (node: DocumentElement): boolean =>
+  (['img', 'ol', 'ul'].includes(node.tag) && !hasClass(node, 'paper-list')) ||
+  childElements(node).some(hasPictureOrAutomaticList)
 
 type Cell = {head: boolean; size: number; width: number; blocksOf: BlockConverter}
 
@@ -81,10 +85,11 @@ export function layOutSideBySide(
     (_, at) => first[at] ?? Math.floor((width - taken) / (count - first.length)),
   )
   const rows = Array.from({length: Math.ceil(elements.length / count)}, (_, row) => ({
-    cells: widths.map((each, at) => {
-      const element = elements[row * count + at]
-      return element ? draw(element, each) : [{paragraph: {}}]
-    }),
+    buildCells: () =>
+      widths.map((each, at) => {
+        const element = elements[row * count + at]
+        return element ? draw(element, each) : [{paragraph: {}}]
+      }),
   }))
   return [{grid: {widths, rows, lined: false}}]
 }

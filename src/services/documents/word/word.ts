@@ -1,7 +1,6 @@
-// Writes a document as a Word file. It is imported on first use, because the library is slow to load.
+// Writes a document as a Word file. This runs in a worker thread; see `word-thread.ts`.
 import {
   AlignmentType,
-  Document,
   Footer,
   Header,
   type ISectionOptions,
@@ -31,6 +30,7 @@ import {
 import {toWordBlocks} from './word-blocks.ts'
 import {layOutWordBlocks, spacerParagraphFormat} from './word-flow.ts'
 import {buildWordFontTable, currentTypefaceStorage, currentWordFont, governmentTypeface} from './word-font.ts'
+import {DocumentWithDeferredRows, writeDeferredRows} from './word-rows.ts'
 import {buildQrImageRun, toWordLines} from './word-runs.ts'
 
 /** The side length of the imprint's QR code in pixels: 20 mm at 96 dpi. */
@@ -69,15 +69,17 @@ export async function buildWordFile(
   typeface = governmentTypeface,
   imprint: DocumentVerificationMark | null = null,
 ): Promise<Buffer> {
-  const file = currentTypefaceStorage.run(typeface, () => buildDocument(main, title, imprint))
-  return Packer.toBuffer(file, false, [buildWordFontTable(typeface)])
+  return currentTypefaceStorage.run(typeface, async () => {
+    const file = buildDocument(main, title, imprint)
+    return writeDeferredRows(await Packer.toBuffer(file, false, [buildWordFontTable(typeface)]), file)
+  })
 }
 
-function buildDocument(main: DocumentElement, title: string, imprint: DocumentVerificationMark | null): Document {
+function buildDocument(main: DocumentElement, title: string, imprint: DocumentVerificationMark | null) {
   const thai = hasClass(main, 'thai-digits')
   const mark = childElements(main).find(isSecrecyMark)
   const margins = {thai, secrecy: mark && getNodeText(mark), numbered: !hasClass(main, 'together'), imprint}
-  return new Document({
+  return new DocumentWithDeferredRows({
     title,
     creator: 'Mukda',
     lastModifiedBy: 'Mukda',

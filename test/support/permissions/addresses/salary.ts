@@ -17,6 +17,8 @@ export const buildSalaryRouteAccess = (officials: TestAccountName[]): Record<str
   [`GET ${rounds}/:id/dpis.xlsx`]: keeps,
   [`GET ${rounds}/:id/payer.xlsx`]: keeps,
   [`GET ${rounds}/:id/letters/print`]: keeps,
+  [`GET ${rounds}/:id/letters/parts`]: keeps,
+  [`POST ${rounds}/:id/letters/parts`]: keeps,
   [`GET ${rounds}/:id/publication/print`]: [...reads, ...officials],
   [`GET ${rounds}/results/:id`]: [...reads, ...officials],
   [`GET ${rounds}/results/:id/print`]: [...reads, ...officials],

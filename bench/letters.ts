@@ -1,0 +1,104 @@
+// Prints the salary letters of 5,000 officials on a real server, in every way that HR can. It measures the server's peak
+// memory, and the longest wait of another person's page meanwhile. The order with its annex is downloaded too.
+import {deepEqual, equal} from 'node:assert/strict'
+import {spawn} from 'node:child_process'
+import {once} from 'node:events'
+import {mkdtempDisposableSync, writeFileSync} from 'node:fs'
+import {tmpdir} from 'node:os'
+import {join} from 'node:path'
+import {setTimeout as pause} from 'node:timers/promises'
+import type {ExecutionContext} from 'ava'
+import {sql} from 'kysely'
+import {setUpLargeSalaryOffice} from '../test/support/modules/salary/large-round.ts'
+import {peakMegabytes, pidWithChildren} from './people/usage.ts'
+import {readAllocatorEnv} from './people/version.ts'
+import {reportBenchmark, reportDuration, reportMemory, startFlags} from './ratio.ts'
+
+const root = join(import.meta.dirname, '..')
+const officials = Number(process.argv[2] ?? 5000)
+const warmUpMs = 30_000
+const teardowns: (() => unknown)[] = []
+const t = {
+  teardown: (close: () => unknown) => teardowns.push(close),
+  is: equal,
+  deepEqual,
+} as unknown as ExecutionContext
+
+using folder = mkdtempDisposableSync(join(tmpdir(), 'mukda-bench-'))
+const office = await setUpLargeSalaryOffice(t, officials - 7)
+const {round} = await office.answered()
+const [order = ''] = await office.settle(round)
+await office.issue(order)
+const {db, keys, clock} = office.deps
+await sql`vacuum into ${join(folder.path, 'mukda.db')}`.execute(db)
+const secretFile = join(folder.path, 'keys')
+const secret = Object.entries(keys).map(([name, key]) => `${name}=${key.toString('base64url')}\n`)
+writeFileSync(secretFile, secret.join(''), {mode: 0o600})
+for (const close of teardowns.reverse()) await close()
+
+const settings = {DATA_DIR: folder.path, SECRET_FILE: secretFile, PORT: '0', PROCESSES: '1', LOG_LEVEL: 'warn'}
+const server = spawn(process.execPath, [...startFlags, 'bench/people/server.ts', clock.today()], {
+  cwd: root,
+  env: {...readAllocatorEnv(root), ...process.env, ...settings, BACKUP_DIR: 'off', LIBREOFFICE: 'off'},
+  stdio: ['ignore', 'pipe', 'inherit'],
+})
+try {
+  const [output] = await once(server.stdout, 'data')
+  const origin = /http:\S+/.exec(String(output))?.[0] ?? ''
+
+  async function send(path: string, {method = 'GET', cookie = office.hr.cookie} = {}): Promise<Response> {
+    const response = await fetch(origin + path, {method, headers: {origin, cookie: cookie ?? ''}})
+    if (!response.ok || response.url.includes('sign-in')) throw new Error(`${path}: ${response.status} ${response.url}`)
+    return response
+  }
+  const download = async (path: string) => (await send(path)).arrayBuffer()
+  const openOtherPage = async () => (await send('/account', {cookie: office.governor.cookie})).arrayBuffer()
+
+  /** Runs `act` while another person keeps opening a page, and returns that person's longest wait. */
+  async function measureLongestWait(name: string, act: () => Promise<unknown>): Promise<number> {
+    const began = performance.now()
+    let isBusy = true
+    const done = act().finally(() => {
+      isBusy = false
+    })
+    let longest = 0
+    while (isBusy) {
+      const start = performance.now()
+      await openOtherPage()
+      longest = Math.max(longest, performance.now() - start)
+      await pause(10)
+    }
+    await done
+    reportDuration(`${name} (another page waits up to ${Math.round(longest)} ms)`, performance.now() - began)
+    return longest
+  }
+
+  async function downloadAllParts(): Promise<void> {
+    const job = new URL((await send(`${round}/letters/parts`, {method: 'POST'})).url).pathname
+    for (let second = 0; second < 900; second++) {
+      const file = /href="(\/files\/[^"]+)"/.exec(await (await send(job)).text())?.[1]
+      if (file) return void (await download(file))
+      await pause(1000)
+    }
+    throw new Error('The job did not finish')
+  }
+
+  const readPeak = () => peakMegabytes(pidWithChildren(Number(server.pid)))
+  await pause(warmUpMs)
+  await openOtherPage()
+  reportMemory('the idle server', readPeak())
+  const waits = [
+    await measureLongestWait('the list of parts', () => download(`${round}/letters/print`)),
+    await measureLongestWait('one part as a page', () => download(`${round}/letters/print?part=1`)),
+    await measureLongestWait('one part as Word', () => download(`${round}/letters/print?part=2&as=word`)),
+    await measureLongestWait('all parts as Word', downloadAllParts),
+  ]
+  const limit = {atLeast: false, detail: `${officials} letters`}
+  reportBenchmark({name: 'peak memory, MB', ratio: readPeak(), limit: 500, ...limit})
+  reportBenchmark({name: 'the longest wait of another page, ms', ratio: Math.max(...waits), limit: 100, ...limit})
+  await measureLongestWait('the order and its annex as Word', () => download(`${order}/print?as=word`))
+  reportMemory('the server after the order', readPeak())
+} finally {
+  server.kill()
+  await once(server, 'exit')
+}
