@@ -1,5 +1,5 @@
 // Prints the salary letters of 5,000 officials on a real server, in every way that HR can. It measures the server's peak
-// memory, and the longest wait of another person's page meanwhile. The order with its annex is downloaded too.
+// memory, and the longest wait of another person's page meanwhile. The orders are downloaded too.
 import {deepEqual, equal} from 'node:assert/strict'
 import {spawn} from 'node:child_process'
 import {once} from 'node:events'
@@ -10,13 +10,12 @@ import {setTimeout as pause} from 'node:timers/promises'
 import type {ExecutionContext} from 'ava'
 import {sql} from 'kysely'
 import {setUpLargeSalaryOffice} from '../test/support/modules/salary/large-round.ts'
-import {peakMegabytes, pidWithChildren} from './people/usage.ts'
+import {createCpuTimeReader, peakMegabytes, pidWithChildren} from './people/usage.ts'
 import {readAllocatorEnv} from './people/version.ts'
 import {reportBenchmark, reportDuration, reportMemory, startFlags} from './ratio.ts'
 
 const root = join(import.meta.dirname, '..')
 const officials = Number(process.argv[2] ?? 5000)
-const warmUpMs = 30_000
 const teardowns: (() => unknown)[] = []
 const t = {
   teardown: (close: () => unknown) => teardowns.push(close),
@@ -27,8 +26,8 @@ const t = {
 using folder = mkdtempDisposableSync(join(tmpdir(), 'mukda-bench-'))
 const office = await setUpLargeSalaryOffice(t, officials - 7)
 const {round} = await office.answered()
-const [order = ''] = await office.settle(round)
-await office.issue(order)
+const orders = await office.settle(round)
+await office.issue(orders[0] ?? '')
 const {db, keys, clock} = office.deps
 await sql`vacuum into ${join(folder.path, 'mukda.db')}`.execute(db)
 const secretFile = join(folder.path, 'keys')
@@ -84,7 +83,9 @@ try {
   }
 
   const readPeak = () => peakMegabytes(pidWithChildren(Number(server.pid)))
-  await pause(warmUpMs)
+  // Wait until the warm-up and the jobs of the first start have ended.
+  const readCpuMs = createCpuTimeReader([Number(server.pid)])
+  for (let before = Number.NEGATIVE_INFINITY; readCpuMs() - before > 250; await pause(5000)) before = readCpuMs()
   await openOtherPage()
   reportMemory('the idle server', readPeak())
   const waits = [
@@ -96,8 +97,10 @@ try {
   const limit = {atLeast: false, detail: `${officials} letters`}
   reportBenchmark({name: 'peak memory, MB', ratio: readPeak(), limit: 500, ...limit})
   reportBenchmark({name: 'the longest wait of another page, ms', ratio: Math.max(...waits), limit: 100, ...limit})
-  await measureLongestWait('the order and its annex as Word', () => download(`${order}/print?as=word`))
-  reportMemory('the server after the order', readPeak())
+  await measureLongestWait('the orders and their annexes as Word', async () => {
+    for (const order of orders) await download(`${order}/print?as=word`)
+  })
+  reportMemory('the server after the orders', readPeak())
 } finally {
   server.kill()
   await once(server, 'exit')

@@ -13,7 +13,7 @@ import {
   defaultsToThaiDigits,
   prepareDocumentForOutput,
   readStationery,
-  renderDocumentForArchive,
+  renderDocumentInSteps,
 } from './layout/stationery.ts'
 import {replaceDocumentInPageHtml} from './sheet-html.ts'
 import {buildOfficeWordFile} from './word/word-thread.ts'
@@ -106,13 +106,13 @@ export async function showCombinedDocuments(
   const [{view, model}, ...others] = sheets
   if (others.length === 0 || isDocumentJsonRequested(ctx)) return showDocument(ctx, deps, view, model, notes)
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const read = (sheet: DocumentViewAndModel) => renderDocumentForArchive(deps, sheet.view, sheet.model, stationery)
-  const main = withWarningsForSigner(read(sheets[0]), notes)
+  const read = (sheet: DocumentViewAndModel) => renderDocumentInSteps(deps, sheet.view, sheet.model, stationery)
+  const main = withWarningsForSigner(await read(sheets[0]), notes)
   main.classes.push('together')
   for (const other of others) {
     // A landscape part needs no page break, because it already ends its page.
     if (!childElements(main).at(-1)?.classes.includes('sheet-wide')) main.children.push(pageBreak)
-    main.children.push(...childElements(read(other)).filter(({tag}) => tag !== 'h1'))
+    main.children.push(...childElements(await read(other)).filter(({tag}) => tag !== 'h1'))
   }
   await sendPrintOrWordDocument(ctx, deps, main, model, {notes})
 }
@@ -219,9 +219,7 @@ export async function buildDocumentWordFile(
 
 async function renderWithWarnings(deps: Deps, view: string, model: DocumentPage, notes: DocumentNote[]) {
   const stationery = await readStationery(deps.db, deps.clock.today())
-  const main = withWarningsForSigner(renderDocumentForArchive(deps, view, model, stationery), notes)
-  await yieldToOtherRequests()
-  return main
+  return withWarningsForSigner(await renderDocumentInSteps(deps, view, model, stationery), notes)
 }
 
 /**

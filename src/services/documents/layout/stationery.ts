@@ -1,5 +1,6 @@
 // Applies the office's address, telephone, emblem and digits to its documents.
 
+import {setImmediate as yieldToOtherRequests} from 'node:timers/promises'
 import type {Deps, Reader} from '#core'
 import {readSetting} from '#services/settings'
 import {type Day, replaceUnprintableCharacters} from '#thai'
@@ -57,17 +58,36 @@ export async function defaultsToThaiDigits(db: Reader, main: DocumentElement, da
 
 type EditedModel = {document?: Partial<DocumentBody> | null; letterChanges?: LetterFieldChanges[]}
 
-/** Renders a document in the form in which it is archived. A document is Thai, whatever its reader's language. */
-export function renderDocumentForArchive(
-  {render}: Pick<Deps, 'render'>,
-  view: string,
-  model: object,
-  stationery: Stationery,
-) {
+/** Renders a document's template, and lists the steps that complete its layout. */
+function startRendering({render}: Pick<Deps, 'render'>, view: string, model: object, stationery: Stationery) {
   const page = render(view, {...model, ...emptyLayoutModel, sheet: {...emptyLayoutModel.sheet, ...stationery}}, 'th')
   const {document, letterChanges = []} = model as EditedModel
-  const main = numberReferencesAndEnclosures(applyLetterFieldChanges(parseDocumentHtml(page), letterChanges))
-  return completeDocumentHead(formatLetterFooterAndDates(main), {...stationery, urgency: document?.urgency})
+  const steps: ((main: DocumentElement) => DocumentElement)[] = [
+    (main) => applyLetterFieldChanges(main, letterChanges),
+    numberReferencesAndEnclosures,
+    formatLetterFooterAndDates,
+    (main) => completeDocumentHead(main, {...stationery, urgency: document?.urgency}),
+  ]
+  return {page, steps}
+}
+
+/** Renders a document in the form in which it is archived. A document is Thai, whatever its reader's language. */
+export function renderDocumentForArchive(...input: Parameters<typeof startRendering>): DocumentElement {
+  const {page, steps} = startRendering(...input)
+  return steps.reduce((main, step) => step(main), parseDocumentHtml(page))
+}
+
+/** Like `renderDocumentForArchive`, but lets other requests run between the steps, because a document can be long. */
+export async function renderDocumentInSteps(...input: Parameters<typeof startRendering>): Promise<DocumentElement> {
+  const {page, steps} = startRendering(...input)
+  await yieldToOtherRequests()
+  let main = parseDocumentHtml(page)
+  for (const step of steps) {
+    await yieldToOtherRequests()
+    main = step(main)
+  }
+  await yieldToOtherRequests()
+  return main
 }
 
 const findEmblemId = (node: DocumentElement): string | undefined =>

@@ -3,10 +3,9 @@ import {migrate} from '#core'
 import {newId} from '#lib'
 import {readMeetingSafeguards} from '#modules/committee/meeting/meeting.ts'
 import {openReleasedDatabase} from '../../../support/releases/released.ts'
-import {lastReleasedFormat} from '../../../support/releases/released-formats.ts'
 
 test('the upgrade keeps ticks, makes empty boxes unknown, and sends only pending leave to another approver', async (t) => {
-  const db = await openReleasedDatabase(t, lastReleasedFormat)
+  const db = await openReleasedDatabase(t, 5)
   const model = await db.selectFrom('officialLeave').selectAll().executeTakeFirstOrThrow()
   const rows = (
     [
