@@ -184,6 +184,7 @@
 -- 0198-entry-date-indexes
 -- 0199-second-letter-numbers
 -- 0200-finding-category
+-- 0201-access-follows-records
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -2191,7 +2192,7 @@ CREATE TABLE IF NOT EXISTS recusal (
   kept integer not null check (kept in (0, 1)),
   lifted_at text,
   recorded_at text not null,
-  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), declared_by text check (length(declared_by) = 26),
+  recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '), declared_by text check (length(declared_by) = 26), lapsed integer check (lapsed in (0, 1)),
   foreign key (item_id) references agenda_item (id),
   foreign key (member_id) references committee_member (id)
 ) strict;

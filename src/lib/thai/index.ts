@@ -82,6 +82,7 @@ export {
   isSameFullName,
   isSameName,
   listCurrentAndFormerNames,
+  listNameKeys,
   mentionsName,
   nameWithoutTitle,
   normalisePersonName,

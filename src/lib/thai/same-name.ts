@@ -35,7 +35,7 @@ const maxReadings = 12
  * Lists a name's comparison keys: as written, and with each leading title removed. All are kept, because a first name
  * may begin like a title.
  */
-function nameKeys(name: string): string[] {
+export function listNameKeys(name: string): string[] {
   const rests = new Set([cleanText(name), removeEnglishTitle(name)].map((text) => text.replace(/[\s()]/g, '')))
   for (const rest of rests)
     for (const next of [splitTitle(rest)?.rest, ...otherTitles.map((title) => rest.replace(title, ''))])
@@ -45,8 +45,8 @@ function nameKeys(name: string): string[] {
 
 /** Whether two names are equal, ignoring titles, spaces and punctuation. */
 export function isSameName(one: string, other: string): boolean {
-  const keys = nameKeys(one)
-  return nameKeys(other).some((key) => keys.includes(key))
+  const keys = listNameKeys(one)
+  return listNameKeys(other).some((key) => keys.includes(key))
 }
 
 type NamedPerson = {title: string; firstName: string; surname: string; formerNames: string | null}
@@ -71,7 +71,7 @@ export function createPersonNameMatcher<P extends NamedPerson>(people: readonly 
   )
   const byKey = Map.groupBy(borne, ({key}) => key)
   return (written) => {
-    const [whole = [], ...rests] = nameKeys(written).map((key) => byKey.get(key) ?? [])
+    const [whole = [], ...rests] = listNameKeys(written).map((key) => byKey.get(key) ?? [])
     const title = splitTitle(written)?.title ?? ''
     const titled = rests.flat().filter(({person}) => !isOtherSex(title, person.title))
     const isExact = titled.some(({person, isFormer}) => !isFormer && person.title === title)
@@ -85,7 +85,7 @@ export function mentionsName(text: string, name: string): boolean {
   if (isSameName(text, name)) return true
   if (!nameWithoutTitle(name).includes(' ')) return false
   const words = text.split(/[\s\p{P}]+/u)
-  const sought = nameKeys(name).filter(Boolean)
+  const sought = listNameKeys(name).filter(Boolean)
   return words.some((_, at) => {
     const letters = normalisePersonName(words.slice(0, at + 1).join(''))
     return sought.some((key) => letters.endsWith(key))

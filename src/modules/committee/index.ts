@@ -9,6 +9,7 @@ import {enclosureDownloadName} from './agenda/download-name.ts'
 import {scheduleEnclosureRendering} from './agenda/enclosure.ts'
 import {libreOfficeCheck} from './agenda/enclosure-check.ts'
 import {privateNoteRecord} from './agenda/item-note.store.ts'
+import {recusalListener} from './agenda/recusal.listener.ts'
 import {repairLegacyAgendaAttachments, syncAgendaAttachments} from './agenda/upgrade-papers.ts'
 import {assignmentAbilities, loadAssignmentAccessLists} from './assignment/assignment.abilities.ts'
 import {assignmentRecords} from './assignment/assignment.store.ts'
@@ -18,7 +19,7 @@ import {calendarDuties} from './calendar-duties.store.ts'
 import {committeeRuleSubject} from './committee/committee.rule-subject.ts'
 import {committees} from './committee/committee.store.ts'
 import {committeesPath, memberAccessSyncJobName} from './committee/committee.ts'
-import {scheduleSeatAccessSync, syncAllSeatAccess} from './committee/member-access.actions.ts'
+import {seatAccessListener, syncAllSeatAccess} from './committee/member-access.actions.ts'
 import {firstSteps} from './first-steps.ts'
 import {createFollowUpListener} from './follow-up/follow-up.listener.ts'
 import {buildMembersImport} from './from-paper/member-import.actions.ts'
@@ -32,6 +33,7 @@ import {archiveSentMinutes} from './minutes/archive-sent.ts'
 import {minutesEntity} from './minutes/minutes.store.ts'
 import {minutesSubject} from './minutes/minutes.ts'
 import {refreshSentMinutes} from './minutes/redraw.ts'
+import {createPartyListener, syncAllOfferedParties} from './offer/party-sync.ts'
 import {memberProposalRecord} from './offer/proposal.store.ts'
 import {handleOrderSecrecyEvents} from './offer/secret-order.ts'
 import {oversightRecords, visitRemarkRecord} from './oversight/oversight.store.ts'
@@ -133,7 +135,9 @@ export const committee: Module = {
       listen: createFollowUpListener(deps),
     },
     {hears: [agendaItemSubject, resolutionSubject, meetingSubject, minutesSubject], listen: schedulePackNumbering},
-    {hears: ['Official'], listen: scheduleSeatAccessSync},
+    seatAccessListener,
+    createPartyListener(deps),
+    recusalListener,
     {hears: ['Order'], listen: handleOrderSecrecyEvents},
   ],
   delegableDocuments: {matter: 'committee-letters', label: 'resolutionLetter.many'},
@@ -152,6 +156,7 @@ export const committee: Module = {
     [packPageNumberingJobName]: renumberMeetingPackPages,
     [memberAccessSyncJobName]: syncAllSeatAccess,
     [renderEnclosuresJobName]: renderPendingEnclosures,
+    'committee.follow-parties': syncAllOfferedParties,
     'committee.upgrade-papers': repairLegacyAgendaAttachments,
     'committee.keep-sent-minutes': archiveSentMinutes,
   },

@@ -183,6 +183,8 @@ export type RecusalTable = CommitteeRecordMetadataColumns & {
   keepVotesOf: number | null
   kept: number
   liftedAt: string | null
+  /** 1 if Mukda lifted the recusal because the records no longer showed the conflict of interest. */
+  lapsed?: 1 | null
   /** The member's account, if the member entered the declaration personally. */
   declaredBy: string | null
 }

@@ -1,10 +1,14 @@
 import {type Actor, cachedQuery, hasRole, type Reader} from '#core'
 import {pluckIds} from '#lib'
+import type {Day} from '#thai'
+import {listItemIdsConcerning} from './agenda/concerned-items.store.ts'
+import type {RecusablePerson} from './agenda/recusal.ts'
+import {listSeatsOnDate} from './meeting/seat.store.ts'
 
-type OwnSeat = {id: string; committeeId: string; capacity: string}
+type OwnSeat = {id: string; committeeId: string; capacity: string; name: string}
 
 const seatsOfGrants = cachedQuery((db: Reader, {grantIds}: {grantIds: readonly string[]}) =>
-  db.selectFrom('committeeMember').select(['id', 'committeeId', 'capacity']).where('grantId', 'in', grantIds),
+  db.selectFrom('committeeMember').select(['id', 'committeeId', 'capacity', 'name']).where('grantId', 'in', grantIds),
 )
 
 export const listActorCommitteeSeats = (db: Reader, {grants}: Actor): Promise<OwnSeat[]> =>
@@ -29,32 +33,42 @@ const itemsNamingOfficialQuery = cachedQuery((db: Reader, {officialId}: {officia
 
 /**
  * Lists the IDs of the agenda items from which the user is recused, including recusals from earlier terms on the
- * committee. For an item that was carried over, the same item on earlier agendas is included. A secretary is also
- * excluded from every item that concerns them personally, even from before they became secretary.
+ * committee. For an item that was carried over, the same item on earlier agendas is included. A member or secretary
+ * is also excluded from every item that concerns them now, even from before they were appointed.
  */
-export async function listRecusedAgendaItemIds(db: Reader, actor: Actor, seats: readonly OwnSeat[]): Promise<string[]> {
+export async function listRecusedAgendaItemIds(
+  db: Reader,
+  actor: Actor,
+  seats: readonly OwnSeat[],
+  day: Day,
+): Promise<string[]> {
   const {accountId, officialId} = actor
   const people = [accountId, officialId, ...seats.map(({id}) => id)].filter((id) => id !== null)
   const isSecretary = hasRole(actor, 'committee-secretary')
-  const found = await Promise.all([
+  // An external member's name on a seat may differ from the account's name.
+  const names = [{id: accountId ?? '', name: actor.name}, ...seats].map(({id, name}) => ({
+    id,
+    name,
+    accountId,
+    officialId,
+  }))
+  const [concerning, ...found] = await Promise.all([
+    isSecretary || hasRole(actor, 'committee-member') ? listItemIdsConcerning(db, names, day) : [],
     memberRecusalsQuery(db, {people}),
     isSecretary && accountId !== null ? secretaryRecusalsQuery(db, {accountId}) : [],
-    isSecretary && officialId !== null ? itemsNamingOfficialQuery(db, {officialId}) : [],
   ])
-  return withEarlierItemIds(db, new Set(found.flat().map(({itemId}) => itemId)))
+  return withEarlierItemIds(db, new Set([...concerning, ...found.flat().map(({itemId}) => itemId)]))
 }
 
 /** Lists the IDs of all items that the holder of a seat may not read. The member need not have an account. */
-export async function listItemIdsHiddenFromMember(
-  db: Reader,
-  seat: {id: string; committeeId: string; officialId: string | null; accountId: string | null},
-) {
+export async function listItemIdsHiddenFromMember(db: Reader, seat: RecusablePerson & {committeeId: string}, day: Day) {
   const {id, officialId, accountId} = seat
   const found = await Promise.all([
     memberRecusalsQuery(db, {people: [id, officialId, accountId].filter((each) => each !== null)}),
     accountId === null ? [] : secretaryRecusalsQuery(db, {accountId}),
   ])
-  const recused = await withEarlierItemIds(db, new Set(found.flat().map(({itemId}) => itemId)))
+  const concerning = await listItemIdsConcerning(db, [seat], day)
+  const recused = await withEarlierItemIds(db, new Set([...concerning, ...found.flat().map(({itemId}) => itemId)]))
   const fromPaper = await listSecretItemsFromPaperMinutes(db, {committeeIds: [seat.committeeId]})
   return withFollowUpItemIds(db, [...recused, ...fromPaper.map((item) => item.id)])
 }
@@ -65,13 +79,16 @@ export async function listItemIdsHiddenFromMember(
  */
 export async function findRestrictedItemIds(
   db: Reader,
-  meeting: {id: string; committeeId: string},
+  meeting: {id: string; committeeId: string; heldOn: Day},
 ): Promise<Set<string>> {
   const items = db.selectFrom('agendaItem').select('id').where('committeeId', '=', meeting.committeeId)
   const members = db.selectFrom('recusal').select('itemId').where('kept', '=', 0).where('liftedAt', 'is', null)
   const keepers = db.selectFrom('keeperRecusal').select('itemId').where('liftedAt', 'is', null)
   const recused = await items.where((eb) => eb.or([eb('id', 'in', members), eb('id', 'in', keepers)])).execute()
-  const barred = await withFollowUpItemIds(db, await withEarlierItemIds(db, new Set(pluckIds(recused))))
+  const seats = await listSeatsOnDate(db, meeting.committeeId, meeting.heldOn)
+  const concerning = await listItemIdsConcerning(db, seats, meeting.heldOn)
+  const ids = new Set([...pluckIds(recused), ...concerning])
+  const barred = await withFollowUpItemIds(db, await withEarlierItemIds(db, ids))
   const own = await items.select('secrecy').where('meetingId', '=', meeting.id).execute()
   return new Set(pluckIds(own.filter(({id, secrecy}) => secrecy !== 'open' || barred.includes(id))))
 }
@@ -80,12 +97,12 @@ export async function findRestrictedItemIds(
  * Lists the IDs of the agenda items to hide from a user who has been assigned a committee task. These are the items
  * that name the user, or from which the user is recused. The user need not be a committee member.
  */
-export async function listItemsHiddenFromTaskOwner(db: Reader, actor: Actor): Promise<string[]> {
+export async function listItemsHiddenFromTaskOwner(db: Reader, actor: Actor, day: Day): Promise<string[]> {
   const seats = hasRole(actor, 'committee-member') ? await listActorCommitteeSeats(db, actor) : []
   const naming = actor.officialId === null ? [] : await itemsNamingOfficialQuery(db, {officialId: actor.officialId})
   return withFollowUpItemIds(db, [
     ...naming.map(({itemId}) => itemId),
-    ...(await listRecusedAgendaItemIds(db, actor, seats)),
+    ...(await listRecusedAgendaItemIds(db, actor, seats, day)),
   ])
 }
 

@@ -36,14 +36,14 @@ export const secretItemsFromPaperMinutesKey = 'committee.secret-copies'
  * the user is recused, whatever other roles the user has. Others are managed by the user as chair, because the
  * secretary is recused.
  */
-export const loadCommitteeAccessLists: ActorAccessListLoader = async (db, actor): Promise<ActorLinks> => {
+export const loadCommitteeAccessLists: ActorAccessListLoader = async (db, actor, day): Promise<ActorLinks> => {
   if (!hasRole(actor, 'committee-member', 'committee-secretary')) return {}
   const seats = await listActorCommitteeSeats(db, actor)
   const committeeIds = actor.grants.flatMap(({role, scopeId}) =>
     role === 'committee-member' && scopeId ? [scopeId] : [],
   )
   const [barred, entrusted, secret] = await Promise.all([
-    listRecusedAgendaItemIds(db, actor, seats),
+    listRecusedAgendaItemIds(db, actor, seats, day),
     hasRole(actor, 'committee-member') ? listItemsManagedByChair(db, seats) : [],
     committeeIds.length > 0 ? listSecretItemsFromPaperMinutes(db, {committeeIds}) : [],
   ])

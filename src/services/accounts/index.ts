@@ -72,7 +72,8 @@ export {
   revokeGrantsForEndedDuty,
   secureAccountBeforeRoleRestore,
 } from './role-grant/ended-position.actions.ts'
-export {confirmGrant, endRecordScopedGrants, grantRecordScopedRole, grantRole} from './role-grant/role-grant.actions.ts'
+export {reconcileRecordGrants} from './role-grant/record-grant.actions.ts'
+export {confirmGrant, grantRecordScopedRole, grantRole} from './role-grant/role-grant.actions.ts'
 export {buildGrantRows} from './role-grant/role-grant.page.ts'
 export {
   allGrantsInForce,

@@ -33,7 +33,10 @@ export type AgendaProposalKind = {
     ability: Ability,
     which: {ids: string[]} | {most: number},
   ): Promise<AgendaProposal[]>
+  /** The people whom the record concerns now. The committee reads them again after every event of the record. */
   concerned(db: Reader, id: string): Promise<AffectedPerson[]>
+  /** The subjects whose events can change the people concerned although they are about another record. */
+  concernedDependsOn?: readonly string[]
   /**
    * Configures the note that accompanies a proposal. `help` is the message key of its hint. `problem` validates the
    * note and returns an error's message key, or null.

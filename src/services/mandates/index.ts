@@ -13,6 +13,7 @@ import {
 import {abilities} from './abilities.ts'
 import {mandates as allMandates, visibleMandates} from './mandate.store.ts'
 import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
+import {endOrderMandatesOfRelinkedAccounts} from './mandate-by-order.ts'
 import {loadRoleAppointmentOrderTasks} from './role-order.tasks.ts'
 import {roleOrderOnPaperKey} from './role-order.ts'
 
@@ -55,6 +56,7 @@ export const mandates: Module = {
     },
   },
   abilities,
+  listeners: [{hears: ['Account'], listen: endOrderMandatesOfRelinkedAccounts}],
   responsibilities: async () => (await import('./responsibilities.ts')).responsibilities,
   tasks: [
     {concerns: audienceWithPermission('confirm', 'Mandate'), read: mandateTasks},

@@ -1,6 +1,15 @@
 // Mandates (authority to decide on another person's behalf) that come from a personnel order stored in Mukda. The order
 // creates them, and they cannot be revoked by hand, only by another order.
-import {cachedQuery, hasChangedFields, loadRecordEvents, type Reader, readInBatches, type Tx, type Writer} from '#core'
+import {
+  cachedQuery,
+  hasChangedFields,
+  loadRecordEvents,
+  type Reader,
+  type RecordedEvent,
+  readInBatches,
+  type Tx,
+  type Writer,
+} from '#core'
 import {
   buildAccountAlert,
   invalidateAbility,
@@ -68,6 +77,25 @@ export async function endOrderMandatesForOfficials(
 ): Promise<void> {
   for (const row of await lockMandatesFrom(tx.db, officialIds, tx.today))
     if (row.orderId === orderId) await end(tx, row, tx.today)
+}
+
+/**
+ * Ends the mandates that orders gave to an account when it is unlinked from its official, or linked to another one. An
+ * order names the official, not the account.
+ */
+export async function endOrderMandatesOfRelinkedAccounts(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
+  for (const {subjectId} of events.filter(({type}) => type === 'identity.account.tied')) {
+    const rows = await tx.db
+      .selectFrom('mandate')
+      .selectAll()
+      .where('accountId', '=', subjectId)
+      .where('orderId', 'is not', null)
+      .where((where) => where.or([where('endedOn', 'is', null), where('endedOn', '>', tx.today)]))
+      .where((where) => where.or([where('toDay', 'is', null), where('toDay', '>=', tx.today)]))
+      .execute()
+    for (const row of rows) await end(tx, row, tx.today)
+    await tx.flush()
+  }
 }
 
 /** Updates the order's number and day in its mandates, after the order was corrected. */

@@ -5,7 +5,7 @@
 import {sql} from 'kysely'
 import {type Ability, inBatches, lockRow, type Reader, type Tx, translator} from '#core'
 import {deleteResultsOfRecords} from '#modules/compliance'
-import {endRecordScopedGrants} from '#services/accounts'
+import {reconcileRecordGrants} from '#services/accounts'
 import {
   type DisposableRecordSearchContent,
   type DisposableRecordType,
@@ -19,7 +19,6 @@ import {engagements} from '../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../fieldwork/engagement/engagement.ts'
 import type {EngagementTable} from '../fieldwork/engagement/tables.ts'
 import {coolingOffWindow} from '../fieldwork/team/impairment.ts'
-import {listEngagementPeerReviewers} from '../fieldwork/team/team.store.ts'
 import {openFindingStates} from '../follow-up/finding/follow-up/follow-up.ts'
 import {findingRuleSubject} from '../follow-up/finding/rule-subject/rule-subject.ts'
 import {loadAuditorNames} from '../planning/auditor/auditor.store.ts'
@@ -150,8 +149,7 @@ async function destroy(tx: Tx, id: string): Promise<void> {
     records[subject] = [...new Set([...(records[subject] ?? []), subjectId])]
 
   const peer = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
-  for (const {accountId} of await listEngagementPeerReviewers(db, id))
-    await endRecordScopedGrants(tx, accountId, peer, {unitId: row.unitId, reason: placeholder})
+  await reconcileRecordGrants(tx, peer, [], {unitId: row.unitId, reason: placeholder})
   // The order matters: evidence references the files, so it is deleted first. Sign-offs and follow-ups can be deleted
   // only after the audit trail records the wipe.
   await db.deleteFrom('evidence').where('engagementId', '=', id).execute()

@@ -81,21 +81,24 @@ async function syncMemberRecusals(
   const conflicts = await findInterestConflicts(tx, seats, parties)
   const known = await listItemRecusals(tx.db, [item.id])
   // A member who declared an interest and then retracted the declaration is still recused automatically if the
-  // personnel records show a conflict of interest.
+  // personnel records show a conflict of interest. So is a party, and a member whose conflict had ceased and is back.
   const settles = (row: RecusalTable, ground: string) =>
-    row.liftedAt === null || (row.ground === ground && row.declaredBy === null)
+    row.liftedAt === null || (ground !== 'party' && row.ground === ground && row.declaredBy === null && !row.lapsed)
+  // An ex officio seat keeps its ID when its holder changes.
+  const isAbout = (row: RecusalTable, {memberId, personId}: InterestConflict) =>
+    row.memberId === memberId && row.personId === personId
   const fresh = conflicts.filter(
-    ({memberId, ground}) => !known.some((row) => row.memberId === memberId && settles(row, ground)),
+    (conflict) => !known.some((row) => isAbout(row, conflict) && settles(row, conflict.ground)),
   )
   const obsolete = known.filter(
-    ({way, liftedAt, memberId}) =>
-      way === 'found' && liftedAt === null && !conflicts.some((conflict) => conflict.memberId === memberId),
+    (row) => row.way === 'found' && row.liftedAt === null && !conflicts.some((conflict) => isAbout(row, conflict)),
   )
   const {id: itemId, unitId} = item
   const named = (memberId: string) => ({unitId, after: {name: seats.find(({id}) => id === memberId)?.name ?? ''}})
   for (const conflict of fresh)
     await recusals.add(tx, {...conflict, itemId, way: 'found', kept: 0}, 'recusal-found', named(conflict.memberId))
-  for (const row of obsolete) await recusals.change(tx, row, {liftedAt: tx.now}, 'recusal-lifted', named(row.memberId))
+  for (const row of obsolete)
+    await recusals.change(tx, row, {liftedAt: tx.now, lapsed: 1}, 'recusal-lifted', named(row.memberId))
   return fresh.length + obsolete.length > 0
 }
 

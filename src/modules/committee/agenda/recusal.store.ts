@@ -1,5 +1,5 @@
-import {type Reader, type Writer, withEvents} from '#core'
-import {selectRoleHolders} from '#services/accounts'
+import {type Reader, type Tx, type Writer, withEvents} from '#core'
+import {invalidateAbility, selectRoleHolders} from '#services/accounts'
 import type {Day} from '#thai'
 import type {RecusalTable} from '../tables.ts'
 import {agendaItemSubject} from './agenda-item.ts'
@@ -74,3 +74,23 @@ export const listSecretaryRecusals = (db: Reader, itemIds: readonly string[]): P
   itemIds.length === 0
     ? Promise.resolve([])
     : db.selectFrom('keeperRecusal').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()
+
+/** Invalidates the cached permissions of all members and secretaries, which depend on whom agenda items concern. */
+export async function invalidateCommitteeAbilities({db, today}: Tx): Promise<void> {
+  const holders = selectRoleHolders(db, ['committee-member', 'committee-secretary'], today)
+  for (const {accountId} of await holders.distinct().orderBy('accountId').execute())
+    await invalidateAbility(db, accountId)
+}
+
+/** Lists the undecided agenda items that concern somebody, in meetings that are not over, with the meeting's date. */
+export const listUndecidedItemsWithParties = (db: Reader) =>
+  db
+    .selectFrom('meeting')
+    .innerJoin('agendaItem', 'agendaItem.meetingId', 'meeting.id')
+    .selectAll('agendaItem')
+    .select('meeting.heldOn')
+    .where('meeting.state', 'in', ['draft', 'called', 'open'])
+    .where('agendaItem.state', 'in', ['waiting', 'open'])
+    .where('agendaItem.id', 'in', db.selectFrom('itemParty').select('itemId'))
+    .orderBy('agendaItem.id')
+    .execute()

@@ -29,7 +29,7 @@ const closedItemsKey = 'committee.closed-items'
 export const loadAssignmentAccessLists: ActorAccessListLoader = async (db, actor, day) => {
   const own = actor.officialId === null ? [] : await listOfficialTaskIds(db, {officialId: actor.officialId, day})
   if (own.length === 0 && !hasRole(actor, ...assignmentUnitRoles)) return {}
-  return {[ownTasksKey]: own.map(({id}) => id), [closedItemsKey]: await listItemsHiddenFromTaskOwner(db, actor)}
+  return {[ownTasksKey]: own.map(({id}) => id), [closedItemsKey]: await listItemsHiddenFromTaskOwner(db, actor, day)}
 }
 
 /**

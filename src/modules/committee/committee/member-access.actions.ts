@@ -1,84 +1,79 @@
 // Grants and revokes members' access to their committee. Access goes to each seat's holder, which for an ex officio
 // seat is the current holder of the position.
 
-import {type RecordedEvent, type Tx, transact} from '#core'
-import {endRecordScopedGrants, grantRecordScopedRole} from '#services/accounts'
+import {type Listener, type RecordedEvent, type Tx, transact} from '#core'
+import {pluckIds} from '#lib'
+import {invalidateAbility, reconcileRecordGrants} from '#services/accounts'
 import {type JobRunner, scheduleJob} from '#services/jobs'
 import type {CommitteeTable} from '../tables.ts'
-import {listOpenCommittees} from './committee.store.ts'
+import {committees, listOpenCommittees} from './committee.store.ts'
 import {isCommitteeOpenOn, memberAccessSyncJobName} from './committee.ts'
 import {listCommitteeMembersOn, listCommitteeSeats} from './member.store.ts'
 import {deriveSeatAppointmentType} from './member.ts'
 import {
   committeeMembers,
   filterActiveAccountIds,
-  listOfficialsWithSeatAccess,
+  listSeatGrants,
   setSeatAccountAndGrant,
 } from './member-record.store.ts'
 
-const role = 'committee-member'
-
 /**
- * Gives today's members access to their committee's records, and revokes the access of former members.
+ * Gives today's members access to their committee's records, and revokes the access of everybody else.
  * @returns the names of the members, or of the ex officio positions, whose access changed
  */
 export async function syncCommitteeAccess(tx: Tx, committee: CommitteeTable): Promise<string[]> {
   const {id, unitId, name} = committee
-  const over = {role, scopeKind: 'committee', scopeId: id} as const
-  const wanted = await loadMemberAccounts(tx, committee)
+  const holders = await loadMemberAccounts(tx, [committee])
   const seats = await listCommitteeSeats(tx.db, [id])
-  const grants = new Map(seats.flatMap(({accountId, grantId}) => (accountId && grantId ? [[accountId, grantId]] : [])))
-  const readers = new Set(wanted.values())
+  const linked = await listSeatGrants(tx.db, [id])
+  const readers = new Set(holders.values())
+  // A role that the administrator revoked by hand stays revoked for as long as the seat has the same account.
+  const revoked = linked.filter((grant) => grant.revokedAt !== null && holders.get(grant.seatId) === grant.accountId)
+  for (const {accountId} of revoked) readers.delete(accountId)
+  // Nobody may grant access to themselves, so a secretary who takes a seat gets it from the job.
+  const {accountId: own} = tx.actor
+  if (own !== null && !linked.some(({accountId}) => accountId === own) && readers.delete(own)) await scheduleSync(tx)
+  const grants = await reconcileRecordGrants(
+    tx,
+    {role: 'committee-member', scopeKind: 'committee', scopeId: id},
+    [...readers].map((accountId) => ({accountId, fromDay: tx.today, toDay: null})),
+    {unitId, reason: name},
+  )
   const moved: string[] = []
-  for (const accountId of grants.keys())
-    if (!readers.has(accountId)) {
-      await endRecordScopedGrants(tx, accountId, over, {unitId, reason: name})
-      grants.delete(accountId)
-    }
-  for (const accountId of readers)
-    if (!grants.has(accountId)) {
-      const grant = {...over, fromDay: tx.today, toDay: null, reason: name}
-      grants.set(accountId, await grantRecordScopedRole(tx, accountId, grant, unitId))
-    }
   for (const seat of seats) {
-    const accountId = wanted.get(seat.id) ?? null
+    const accountId = holders.get(seat.id) ?? null
     const grantId = grants.get(accountId ?? '') ?? null
+    if (grantId === seat.grantId || revoked.some(({seatId}) => seatId === seat.id)) continue
     // For a member from outside the personnel register, the account was entered by hand, so it is never overwritten
     // here.
     const isNamed = deriveSeatAppointmentType(seat).way === 'person'
-    if (grantId === seat.grantId) continue
     await setSeatAccountAndGrant(tx.db, seat.id, {accountId: isNamed ? seat.accountId : accountId, grantId})
+    // The role may be unchanged while its seat is another one, for example the chair's.
+    if (accountId !== null) await invalidateAbility(tx.db, accountId)
     moved.push(seat.name)
   }
   return moved
 }
 
-/**
- * Maps each seat to the account that should have access. The current user is excluded, because nobody may grant access
- * to themselves.
- */
-async function loadMemberAccounts(tx: Tx, committee: CommitteeTable): Promise<Map<string, string>> {
-  if (!isCommitteeOpenOn(committee, tx.today)) return new Map()
-  const seated = (await listCommitteeMembersOn(tx.db, [committee.id], tx.today)).filter(({counted}) => counted)
+/** Maps each seat of these committees to the account that should have access today. */
+async function loadMemberAccounts(tx: Tx, rows: readonly CommitteeTable[]): Promise<Map<string, string>> {
+  const ids = pluckIds(rows.filter((committee) => isCommitteeOpenOn(committee, tx.today)))
+  const seated = (await listCommitteeMembersOn(tx.db, ids, tx.today)).filter(({counted}) => counted)
   const open = await filterActiveAccountIds(
     tx.db,
     seated.flatMap(({accountId}) => accountId ?? []),
   )
   return new Map(
-    seated.flatMap(({id, accountId}) =>
-      accountId !== null && open.has(accountId) && accountId !== tx.actor.accountId ? [[id, accountId]] : [],
-    ),
+    seated.flatMap(({id, accountId}) => (accountId !== null && open.has(accountId) ? [[id, accountId]] : [])),
   )
 }
 
 export const syncAllSeatAccess: JobRunner = async (deps, {caller, signal}) => {
-  const committees = await listOpenCommittees(deps.db)
   let changed = 0
-  for (const committee of committees) {
+  for (const {id: committeeId, unitId} of await listOpenCommittees(deps.db)) {
     if (signal.aborted) return null
     changed += await transact(deps, caller, async (tx) => {
-      const moved = await syncCommitteeAccess(tx, committee)
-      const {id: committeeId, unitId} = committee
+      const moved = await syncCommitteeAccess(tx, await committees.locked(tx, committeeId, null))
       if (moved.length > 0)
         committeeMembers.tell(tx, {committeeId, unitId}, 'access-settled', {after: {member: moved.join(', ')}})
       return moved.length
@@ -87,12 +82,27 @@ export const syncAllSeatAccess: JobRunner = async (deps, {caller, signal}) => {
   return {changed}
 }
 
+const scheduleSync = (tx: Tx) => scheduleJob(tx.db, {kind: memberAccessSyncJobName, slot: memberAccessSyncJobName})
+
+/** The records outside a committee that decide who holds its seats, and with which account. */
+export const seatHolderSubjects = ['Official', 'Position', 'Order', 'Mandate', 'RoleGrant', 'Account']
+
+/** Excludes the frequent events of an account, such as a sign-in, that cannot change whose account it is. */
+export const mayChangeSeatHolder = ({subject, type}: RecordedEvent): boolean =>
+  subject !== 'Account' || /^identity\.account\.(created|tied|renamed|closed|reopened)$/.test(type)
+
 /**
- * Schedules an immediate update of access when a member's personnel record changes, so that a departed member does not
- * keep access until the nightly run. A job is needed, because HR users may not change committee access.
+ * Schedules an immediate update of access when a change outside the committee gives a seat another holder or account.
+ * A job is needed, because HR users and administrators may not change a committee.
  */
-export async function scheduleSeatAccessSync(tx: Tx, events: readonly RecordedEvent[]): Promise<void> {
-  const seated = new Set((await listOfficialsWithSeatAccess(tx.db)).map(({officialId}) => officialId))
-  if (events.some(({subjectId}) => seated.has(subjectId)))
-    await scheduleJob(tx.db, {kind: memberAccessSyncJobName, slot: memberAccessSyncJobName})
+export const seatAccessListener: Listener = {
+  hears: seatHolderSubjects,
+  async listen(tx, events) {
+    const open = events.some(mayChangeSeatHolder) ? await listOpenCommittees(tx.db) : []
+    if (open.length === 0) return
+    const holders = await loadMemberAccounts(tx, open)
+    const linked = await listSeatGrants(tx.db, pluckIds(open))
+    if (linked.length !== holders.size || linked.some(({seatId, accountId}) => holders.get(seatId) !== accountId))
+      await scheduleSync(tx)
+  },
 }

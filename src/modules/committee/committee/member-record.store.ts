@@ -5,7 +5,7 @@ import {type Ability, columnMatchesSearch, type Reader, readInBatches, visible, 
 import {leftServiceStatus, matchesCurrentOfficialText} from '#modules/personnel'
 import type {ResponsibilityHolder} from '#services/handover'
 import type {Day} from '#thai'
-import {buildNormalisedSearchText} from '#thai'
+import {buildNormalisedSearchText, isSameName, listNameKeys, normalisePersonName} from '#thai'
 import type {CommitteeMemberTable} from '../tables.ts'
 import {seatRolesEndingOnLeavingOffice} from './member.ts'
 
@@ -145,13 +145,28 @@ export const findFirstAttendedMeeting = (db: Reader, memberId: string) =>
 export const deleteMemberReplies = (db: Writer, memberId: string) =>
   db.deleteFrom('meetingReply').where('memberId', '=', memberId).execute()
 
-export const listOfficialsWithSeatAccess = (db: Reader) =>
+/** Lists the role grants to which the seats of these committees refer. */
+export const listSeatGrants = (db: Reader, committeeIds: readonly string[]) =>
   db
     .selectFrom('committeeMember')
-    .innerJoin('account', 'account.id', 'committeeMember.accountId')
-    .select('account.officialId')
-    .where('committeeMember.grantId', 'is not', null)
+    .innerJoin('roleGrant', 'roleGrant.id', 'committeeMember.grantId')
+    .select(['committeeMember.id as seatId', 'roleGrant.accountId', 'roleGrant.revokedAt'])
+    .where('committeeMember.committeeId', 'in', committeeIds)
     .execute()
+
+/** Points the recusals of an external member's seat at the member's corrected account, or at `personId` without one. */
+export const setSeatRecusalPerson = (db: Writer, memberId: string, personId: string) =>
+  db.updateTable('recusal').set({personId}).where('memberId', '=', memberId).execute()
+
+/** Lists the usernames of the open accounts that bear a person's name, whatever the title. */
+export async function listUsernamesOfName(db: Reader, name: string): Promise<string[]> {
+  const rows = await db.selectFrom('account').select(['name', 'accountName']).where('closedAt', 'is', null).execute()
+  const keys = listNameKeys(name)
+  return rows
+    .filter((row) => keys.some((key) => normalisePersonName(row.name).endsWith(key)) && isSameName(row.name, name))
+    .map(({accountName}) => accountName)
+    .sort()
+}
 
 export const selectSeatsByHolder = (db: Reader, {officialId, accountId}: ResponsibilityHolder) =>
   db

@@ -3,7 +3,7 @@
 import {assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Translate, type Tx} from '#core'
 import {conflict, invalidField, notFound, Refusal} from '#lib'
 import {findPermittedPosition} from '#modules/personnel'
-import {findOpenAccountId} from '#services/accounts'
+import {findOpenAccountId, invalidateAbility} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import type {LabelledDerivedValue} from '#web'
 import type {CommitteeMemberTable, CommitteeTable} from '../tables.ts'
@@ -11,13 +11,14 @@ import {lockEditableCommittee} from './committee.actions.ts'
 import {committeeRequirementsOn} from './committee-kind.ts'
 import type {MemberChange, MembershipEndInput, NewMember, TermRenewal} from './member.fields.ts'
 import {listCommitteeSeats} from './member.store.ts'
-import {findExOfficioOffice, isSeatOccupiedOn, type SeatAppointmentType} from './member.ts'
+import {deriveSeatAppointmentType, findExOfficioOffice, isSeatOccupiedOn, type SeatAppointmentType} from './member.ts'
 import {syncCommitteeAccess} from './member-access.actions.ts'
 import {
   committeeMembers,
   deleteMemberReplies,
   findFirstAttendedMeeting,
   findSeatCandidate,
+  setSeatRecusalPerson,
 } from './member-record.store.ts'
 import {calculateTermEndDate} from './seat-status.ts'
 
@@ -177,6 +178,27 @@ async function movePredecessorsEnd(tx: Tx, seat: CommitteeMemberTable, fromDay: 
     await committeeMembers.update(tx, predecessor, {endedOn: fromDay})
 }
 
+/**
+ * Gives an external member's corrected account to the terms from which this one was renewed, because one of them may
+ * still be running. The member's recusals move to the account too.
+ */
+async function moveTermsToAccount(tx: Tx, seat: CommitteeMemberTable, accountId: string | null): Promise<void> {
+  const seats = await listCommitteeSeats(tx.db, [seat.committeeId])
+  const findEarlierTerm = ({replacesId}: CommitteeMemberTable) =>
+    seats.find(
+      (each) =>
+        each.id === replacesId &&
+        deriveSeatAppointmentType(each).way === 'person' &&
+        each.accountId === seat.accountId &&
+        isSameHolder(each, seat),
+    )
+  await setSeatRecusalPerson(tx.db, seat.id, accountId ?? seat.id)
+  for (let term = findEarlierTerm(seat); term; term = findEarlierTerm(term)) {
+    await committeeMembers.update(tx, await committeeMembers.locked(tx, term.id, null), {accountId})
+    await setSeatRecusalPerson(tx.db, term.id, accountId ?? term.id)
+  }
+}
+
 export async function changeMember(
   tx: Tx,
   id: string,
@@ -188,8 +210,9 @@ export async function changeMember(
   const seat = await lockActiveSeat(tx, id, seatId, input.version)
   const {letter, fromDay, ministry} = input
   const toDay = input.toDay ?? defaultTermEnd(committee, seating, undefined, fromDay)
+  const external = seating.way === 'person' ? await resolveExternalMember(tx, input) : null
   const changes = {
-    ...(seating.way === 'person' ? await resolveExternalMember(tx, input) : {}),
+    ...external,
     ...toDetailColumns(input),
     ...(ministry ? {ministry} : {}),
     letter,
@@ -197,6 +220,9 @@ export async function changeMember(
     toDay,
   }
   await movePredecessorsEnd(tx, seat, fromDay)
+  if (external && external.accountId !== seat.accountId) await moveTermsToAccount(tx, seat, external.accountId)
+  // A corrected name may be the name of somebody whom an agenda item concerns.
+  if (external?.accountId) await invalidateAbility(tx.db, external.accountId)
   const who = {before: {member: seat.name}, after: {member: input.name ?? seat.name}}
   await committeeMembers.change(tx, seat, changes, 'changed', {unitId: committee.unitId, ...who})
   await syncCommitteeAccess(tx, committee)

@@ -154,7 +154,9 @@ function resolveHolder(seat: SeatRow, {posts, governors, offices, acting, people
     const official = people.officials.get(officialId ?? '')
     const name = official?.name ?? seat.name
     const post = seat.post ?? official?.post ?? null
-    return {name, post, officialId, accountId: accountId ?? official?.accountId ?? null, acting: false, standIn: null}
+    // An official's seat goes with the account that is linked to the official now, not with the one last stored.
+    const current = officialId === null ? accountId : (official?.accountId ?? null)
+    return {name, post, officialId, accountId: current, acting: false, standIn: null}
   }
   const post = posts.get(positionId ?? '')
   const registered = offices.get(`${office} ${provinceId}`)

@@ -12,6 +12,7 @@ import type {NewMember} from './member.fields.ts'
 import {listCommitteeMembersOn, listCommitteeSeats} from './member.store.ts'
 import {countsAsMember, exOfficioOffices, type MemberSource} from './member.ts'
 import {syncCommitteeAccess} from './member-access.actions.ts'
+import {listUsernamesOfName} from './member-record.store.ts'
 import {capacityOfRow, type SeatingInput} from './seating.fields.ts'
 
 type Searcher = {db: Reader; ability: Ability}
@@ -59,6 +60,22 @@ function moveErrorToRow(error: unknown, key: string): unknown {
 }
 
 /**
+ * Offers an external member the existing account of the same name. The secretary must confirm it, because it may be a
+ * namesake's.
+ * @returns the username, or null if there is no such account
+ * @throws Refusal invalid at the row's name: there are several such accounts, or nobody can be asked
+ */
+async function offerExistingAccount(tx: Tx, name: string, key: string): Promise<string | null> {
+  const usernames = await listUsernamesOfName(tx.db, name)
+  const [username] = usernames
+  if (!username) return null
+  if (usernames.length > 1 || !tx.ask)
+    throw invalidField(rowField('name', key), 'committee.problem.chooseAccount', {usernames: usernames.join(', ')})
+  tx.ask({key: 'committee.hasAccount', values: {name, username}})
+  return username
+}
+
+/**
  * Appoints everyone who is named in a row. With `invite`, external members among them and every official on the
  * committee get an account, unless they have one. `seatCount` is the number of seats that the form was made for.
  * @returns the slips of the new accounts
@@ -75,10 +92,12 @@ export async function seatMembers(tx: Tx, id: string, input: SeatingInput, seatC
     if (!named) throw invalidField(rowField('name', key), 'committee.problem.ambiguousName')
     const {way, ...who} = named
     const capacity = capacityOfRow(key)
-    const isInvited = invite && way === 'person' && countsAsMember(capacity)
-    const slip = isInvited ? await requestInvitation(tx, {name, officialId: null}, committee) : null
+    const needsAccount = way === 'person' && countsAsMember(capacity)
+    const existing = needsAccount ? await offerExistingAccount(tx, name, key) : null
+    const slip =
+      invite && needsAccount && !existing ? await requestInvitation(tx, {name, officialId: null}, committee) : null
     if (slip) slips.push(slip)
-    const member = {...details, ...who, ...term, accountName: slip?.accountName ?? null, replacesId: null}
+    const member = {...details, ...who, ...term, accountName: slip?.accountName ?? existing, replacesId: null}
     await appointCommitteeMember(tx, id, {way, capacity}, member).catch((error: unknown) => {
       throw moveErrorToRow(error, key)
     })

@@ -1,4 +1,4 @@
-import {type Ability, cachedQuery, type Reader, type SqlCondition, visible, withEvents} from '#core'
+import {type Ability, cachedQuery, type Reader, readInBatches, type SqlCondition, visible, withEvents} from '#core'
 import {provinceOfUnit} from '#modules/personnel'
 import type {ProposedAgendaItemTable} from './tables.ts'
 
@@ -25,6 +25,33 @@ export const listNonSecretOffersOfSecretOrders = (
     .where('personnelOrder.secret', '=', 1)
     .$if(orderIds !== null, (query) => query.where('agendaOffer.subjectId', 'in', orderIds ?? []))
     .execute()
+
+const selectOfferedRecords = (db: Reader) =>
+  db.selectFrom('agendaOffer').select(['subject', 'subjectId']).distinct().where('state', 'in', ['waiting', 'placed'])
+
+/** Lists those of these records that wait for an agenda or have been put on one. Pass null to list all such records. */
+export const listOfferedRecords = (db: Reader, ids: readonly string[] | null) =>
+  ids === null
+    ? selectOfferedRecords(db).execute()
+    : readInBatches(new Set(ids), (batch) => selectOfferedRecords(db).where('subjectId', 'in', batch))
+
+/** Lists the offered records of these types that a committee has yet to decide. */
+export async function listPendingOfferedRecords(db: Reader, subjects: readonly string[]) {
+  if (subjects.length === 0) return []
+  const undecided = db.selectFrom('agendaItem').select('sourceId').where('agendaItem.state', 'in', ['waiting', 'open'])
+  return selectOfferedRecords(db)
+    .where('subject', 'in', subjects)
+    .where((where) => where('state', '=', 'waiting').or('subjectId', 'in', undecided))
+    .execute()
+}
+
+/** Lists the IDs of the records that these agenda items are about. */
+export async function listSourcesOfItems(db: Reader, itemIds: readonly string[]): Promise<string[]> {
+  const rows = await readInBatches(new Set(itemIds), (batch) =>
+    db.selectFrom('agendaItem').select('sourceId').where('id', 'in', batch),
+  )
+  return rows.flatMap(({sourceId}) => sourceId ?? [])
+}
 
 const selectOffersWithCommittee = (db: Reader) =>
   db

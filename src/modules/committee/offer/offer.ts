@@ -2,9 +2,9 @@
 // puts on an agenda.
 import type {Module} from '#core'
 import {readJson} from '#lib'
-import type {AffectedPerson, AgendaProposalKind} from '#services/agenda-offers'
+import type {AgendaProposalKind} from '#services/agenda-offers'
 import {meetingsPath} from '../meeting/meeting.ts'
-import type {OfferState, ProposedAgendaItemTable} from './tables.ts'
+import type {OfferedPerson, OfferState, ProposedAgendaItemTable} from './tables.ts'
 
 export const offersPath = `${meetingsPath}/offers`
 export const offerPath = (id: string): string => `${offersPath}/${id}`
@@ -16,7 +16,7 @@ export const agendaOfferStatusTones = {
   withdrawn: 'neutral',
 } as const satisfies Record<OfferState, string>
 
-export const parseAffectedPeople = ({concerned}: Pick<ProposedAgendaItemTable, 'concerned'>): AffectedPerson[] =>
+export const parseAffectedPeople = ({concerned}: Pick<ProposedAgendaItemTable, 'concerned'>): OfferedPerson[] =>
   readJson(concerned)
 
 /**

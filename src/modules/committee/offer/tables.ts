@@ -8,11 +8,17 @@ declare module '#core' {
   }
 }
 
+/**
+ * A person whom an offered record concerns. `wasListed` is set if the secretary had already listed the person on the
+ * agenda item, where the person then stays whatever happens to the record.
+ */
+export type OfferedPerson = AffectedPerson & {wasListed?: true}
+
 export type OfferState = 'waiting' | 'placed' | 'refused' | 'withdrawn'
 
 /**
  * Another department's record that is proposed for a committee's agenda, summarised for the members. `concerned` is a
- * JSON list of `AffectedPerson`. `refusal` is the secretary's reason for rejecting it.
+ * JSON list of the people whom the record concerns now. `refusal` is the secretary's reason for rejecting it.
  */
 export type ProposedAgendaItemTable = CommitteeRecordMetadataColumns & {
   id: string
@@ -27,7 +33,7 @@ export type ProposedAgendaItemTable = CommitteeRecordMetadataColumns & {
   secrecy: string
   /** 1 if the record's attachments become attachments of the agenda item. */
   withFiles: number | null
-  concerned: Json<AffectedPerson[]>
+  concerned: Json<OfferedPerson[]>
   note: string | null
   state: OfferState
   itemId: string | null

@@ -59,7 +59,7 @@ export async function registerPrintedSecretCopies(tx: Tx, meetingId: string, mem
   const meeting = await lockMeetingAgenda(tx, meetingId)
   const member = (await listSeatsOnDate(tx.db, meeting.committeeId, meeting.heldOn)).find(({id}) => id === memberId)
   if (!member) throw invalidField('memberId', 'agenda.copy.notToHim')
-  const barred = await listItemIdsHiddenFromMember(tx.db, member)
+  const barred = await listItemIdsHiddenFromMember(tx.db, member, tx.today)
   const all = await listVisibleAgendaItems(tx.db, tx.ability, meetingId)
   for (const earlier of all.filter(({id}) => !barred.includes(id)).map(findMeetingIdOfMinutesToConfirm)) {
     if (!earlier || !(await findSentMinutesText(tx.db, earlier))) continue

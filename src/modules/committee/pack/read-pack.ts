@@ -173,13 +173,13 @@ async function loadCarriedOverContent(
 }
 
 async function loadOmissionCheck(
-  {db}: Deps,
+  {db, clock}: Deps,
   {caller, member}: PackRequest,
   meetingId: string,
   files: readonly FileTable[],
 ) {
   const readable = new Set((await listVisibleAgendaItems(db, caller.ability, meetingId)).map(({id}) => id))
-  const barred = member ? await listItemIdsHiddenFromMember(db, member) : []
+  const barred = member ? await listItemIdsHiddenFromMember(db, member, clock.today()) : []
   const copies = member ? (await listMeetingPaperCopies(db, meetingId)).filter(isCopyUnreturned) : []
   return ({id, secrecy}: AgendaItemTable): PackItem['leftOut'] => {
     if (barred.includes(id)) return 'withheld'

@@ -85,13 +85,18 @@ export function citationRoutes(router: Routes, deps: Deps): void {
 }
 
 /** Loads the draft order in the URL and the search text. `search` is lazy, so it runs only when the form is shown. */
-async function requestedDraft(ctx: Ctx, {db}: Deps) {
+async function requestedDraft(ctx: Ctx, {db, clock}: Deps) {
   const {ability, actor} = ctx.state.caller
   const order = orNotFound(await findDraftOrderForResolution(db, ability, idParam(ctx, 'order')))
   const text = (parseQueryParams(ctx).q ?? '').trim().slice(0, 200)
   return {
     order,
     text,
-    search: once(() => citableResolutions({db, ability, actor}, {orderId: order.id, text, most: maxCitationChoices})),
+    search: once(() =>
+      citableResolutions(
+        {db, ability, actor, today: clock.today()},
+        {orderId: order.id, text, most: maxCitationChoices},
+      ),
+    ),
   }
 }

@@ -1,9 +1,10 @@
 import {sql} from 'kysely'
 import {type Ability, type Caller, columnMatchesSearch, type Reader, visible} from '#core'
 import {activeOrderStates} from '#modules/personnel'
+import type {Day} from '#thai'
 import {listItemsHiddenFromTaskOwner} from '../ties.store.ts'
 
-export type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
+export type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader; today: Day}
 
 const selectPassedResolutions = (db: Reader) =>
   db
@@ -44,10 +45,10 @@ type CitationFilter = {
  * for which the secretary asked HR for an order, and those that the user may read in the register.
  */
 export async function citableResolutions(
-  {db, ability, actor}: Reading,
+  {db, ability, actor, today}: Reading,
   {orderId = '', most, text = '', concerning}: CitationFilter,
 ) {
-  const hidden = await listItemsHiddenFromTaskOwner(db, actor)
+  const hidden = await listItemsHiddenFromTaskOwner(db, actor, today)
   let query = selectPassedResolutions(db).where((where) =>
     where.or([
       where.and([where('agendaItem.sourceId', '=', orderId), visible(ability, 'hear', 'AgendaItem', 'agendaItem')]),
@@ -114,12 +115,12 @@ export const isAwaitingOrder = async (db: Reader, id: string): Promise<boolean> 
   (await selectAwaitingOrder(db).where('resolution.id', '=', id).executeTakeFirst()) !== undefined
 
 /** Lists the resolutions for which the user should draft an order, oldest first. */
-export async function listResolutionsAwaitingOrder({db, ability, actor}: Reading) {
+export async function listResolutionsAwaitingOrder({db, ability, actor, today}: Reading) {
   const rows = await selectAwaitingOrder(db)
     .where('resolution.unitId', 'in', selectUnitsOfDrafter(db, ability))
     .orderBy('resolution.id')
     .execute()
-  const hidden = rows.length === 0 ? [] : await listItemsHiddenFromTaskOwner(db, actor)
+  const hidden = rows.length === 0 ? [] : await listItemsHiddenFromTaskOwner(db, actor, today)
   return rows.filter(({itemId}) => !hidden.includes(itemId))
 }
 

@@ -50,9 +50,9 @@ const citeTask = (row: CitableResolution, orderId: string): Task =>
   buildTask('resolutions.order.citeTask', row, withQuery(orderResolutionCitationPath(orderId), {resolutionId: row.id}))
 
 /** Asks HR to draft the order that a resolution needs, or to cite the resolution in a draft that already exists. */
-export const loadResolutionOrderTasks: TaskLoader = async ({db}, {ability, actor}) => {
+export const loadResolutionOrderTasks: TaskLoader = async ({db, clock}, {ability, actor}) => {
   const approved = (await listApprovedDraftOrders(db, ability)).map((row) => citeTask(row, row.orderId))
-  const awaiting = await listResolutionsAwaitingOrder({db, ability, actor})
+  const awaiting = await listResolutionsAwaitingOrder({db, ability, actor, today: clock.today()})
   if (awaiting.length === 0) return approved
   const parties = await listAgendaItemParties(
     db,

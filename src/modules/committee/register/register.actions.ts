@@ -194,7 +194,7 @@ export async function reassignResolutionTask(
   if (row.doneOn !== null) throw conflict('resolutions.problem.changedMeanwhile')
   const actor = to.accountId ? await findAccountActor(tx.db, to.accountId, tx.today) : null
   const isConcerned = actor
-    ? (await listItemsHiddenFromTaskOwner(tx.db, actor)).includes(row.itemId)
+    ? (await listItemsHiddenFromTaskOwner(tx.db, actor, tx.today)).includes(row.itemId)
     : (await listAgendaItemParties(tx.db, [row.itemId])).some(({officialId}) => officialId === to.officialId)
   if (isConcerned) throw conflict('resolutions.problem.concernsOwner')
   await resolutionTasks.change(tx, row, {who: to.name, ownerOfficialId: to.officialId}, 'task-corrected', {reason})

@@ -14,7 +14,6 @@ import {matterSubject} from '../matter/matter.ts'
 import {barMentionedPeople, barPeopleFromMatter} from './concern.actions.ts'
 import {
   listMatterAccessExclusions,
-  listMatterParties,
   listMatterRoleHolders,
   listMattersAwaitingInvolvementCheck,
   listMattersWithAccessBars,
@@ -39,7 +38,7 @@ export async function propagateMatterAccessBars(tx: Tx, events: readonly Recorde
         await listMatterAccessExclusions(tx.db, leadId),
       )
       await returnOutdatedLetters(tx, leadId)
-      await makeMatterAgendaItemsConfidential(tx, leadId, await listMatterParties(tx.db, leadId))
+      await makeMatterAgendaItemsConfidential(tx, leadId)
       isRenewed = true
     }
   }

@@ -27,4 +27,5 @@ export const disputeAgendaProposals: AgendaProposalKind = {
     const dispute = await findDispute(db, id)
     return dispute ? [{officialId: null, name: dispute.firmName}, ...(await listMatterParties(db, id))] : []
   },
+  concernedDependsOn: [matterSubject],
 }

@@ -46,6 +46,8 @@ export const matterAgendaProposalKind: AgendaProposalKind = {
     }))
   },
   concerned: listMatterParties,
+  // The people concerned by a joined matter count too.
+  concernedDependsOn: [matterSubject],
   note: {
     help: 'siteVisit.committee.help',
     async problem({db, keys}, id, note) {

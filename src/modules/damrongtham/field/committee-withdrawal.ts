@@ -1,6 +1,5 @@
 import type {Tx} from '#core'
-import {addMatterParties, listOfferedMatters, makeMatterSecret, withdrawOfferedMatter} from '#modules/committee'
-import type {AffectedPerson} from '#services/agenda-offers'
+import {listOfferedMatters, makeMatterSecret, withdrawOfferedMatter} from '#modules/committee'
 import {disputeSubject} from '../consumer/consumer.ts'
 import {matterSubject} from '../matter/matter.ts'
 
@@ -26,18 +25,8 @@ export async function withdrawMatterFromCommittees(
   }
 }
 
-/**
- * Marks a matter's committee items as confidential, and excludes the people whom the matter concerns from their
- * discussion.
- */
-export async function makeMatterAgendaItemsConfidential(
-  tx: Tx,
-  id: string,
-  concerned: readonly AffectedPerson[] = [],
-): Promise<void> {
+/** Marks a matter's committee items as confidential. */
+export async function makeMatterAgendaItemsConfidential(tx: Tx, id: string): Promise<void> {
   for (const subject of matterAgendaProposalSubjects)
-    for (const offered of await listOfferedMatters(tx.db, subject, [id])) {
-      await makeMatterSecret(tx, offered)
-      await addMatterParties(tx, offered, concerned)
-    }
+    for (const offered of await listOfferedMatters(tx.db, subject, [id])) await makeMatterSecret(tx, offered)
 }

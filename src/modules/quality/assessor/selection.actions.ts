@@ -2,7 +2,7 @@
 
 import type {ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
-import {endRecordScopedGrants, findOpenAccountId, grantRecordScopedRole} from '#services/accounts'
+import {findOpenAccountId, reconcileRecordGrants} from '#services/accounts'
 import {addMonths, addYears} from '#thai'
 import {buildFieldError} from '#web/fields'
 import {assessments} from '../assessment/assessment.store.ts'
@@ -21,10 +21,6 @@ import {
 } from './selection.store.ts'
 import {isAssessmentAuthor, isAssessorOmittedFromReport, listAssessorIneligibilityReasons} from './selection.ts'
 import type {AssessmentAssessorTable, AssessorTable} from './tables.ts'
-
-/** The role that lets an account see one assessment. */
-const assessorGrant = (assessmentId: string) =>
-  ({role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: assessmentId}) as const
 
 /**
  * An external assessment whose assessors the actor may choose. @throws Refusal not-found; forbidden; conflict for a
@@ -61,11 +57,10 @@ export async function selectAssessor(
   ]
   if (problems.length > 0) throw invalid(problems)
   const {accountName: _, fromDay, toDay, role, reason} = input
-  if (account.id !== null)
-    await grantRecordScopedRole(tx, account.id, {...assessorGrant(id), fromDay, toDay, reason}, assessment.unitId)
   const {id: assessorId, unitId, name, office} = assessor
   const part = {assessmentId: id, assessorId, unitId, role, reason, accountId: account.id, fromDay, toDay, declaredOn}
   await assessorSelections.add(tx, part, 'assessor-selected', {after: {assessor: name, office}, reason})
+  await syncAssessorAccess(tx, part, reason)
 }
 
 async function validateSelection(
@@ -137,13 +132,13 @@ export async function endAssessorSelection(
   if (part.endedOn !== null) throw conflict('refusal.changed')
   if (endedOn > tx.today) throw invalidField('endedOn', 'assessor.problem.notYet')
   const staysAuthor = completedOn !== null && endedOn >= completedOn ? 1 : part.staysAuthor
-  await revokeAccess(tx, part, reason)
   const [assessor] = await assessorsById(tx.db, [part.assessorId])
   const after = {assessor: assessor?.name, office: assessor?.office}
   await assessorSelections.change(tx, part, {endedOn, staysAuthor, endReason: reason}, 'assessor-ended', {
     after,
     reason,
   })
+  await syncAssessorAccess(tx, part, reason)
 }
 
 /**
@@ -195,18 +190,12 @@ export const assessorAccessRenewal = assessorSelections.correction({
     if (toDay > addMonths(fromDay, maxAssessorAccessMonths))
       throw invalidField('toDay', 'assessor.problem.tooLong', {months: maxAssessorAccessMonths})
     if ((await accountOfAssessor(tx.db, part.accountId))?.officialId) throw conflict('assessor.problem.accountFromHere')
-    await revokeAccess(tx, part, reason)
-    await grantRecordScopedRole(
-      tx,
-      part.accountId,
-      {...assessorGrant(assessment.id), fromDay, toDay, reason},
-      part.unitId,
-    )
     const [assessor] = await assessorsById(tx.db, [part.assessorId])
     await assessorSelections.change(tx, part, {toDay, endedOn: null, endReason: null}, 'access-renewed', {
       after: {assessor: assessor?.name},
       reason,
     })
+    await syncAssessorAccess(tx, part, reason)
   },
 })
 
@@ -221,26 +210,30 @@ export const assessorSelectionWithdrawal = assessorSelections.withdrawal({
     const isOmitted = assessor && isAssessorOmittedFromReport(assessment, assessor)
     if (!isAssessmentReportUnsubmitted(assessment) && !isOmitted && isAssessmentAuthor(part, assessment.completedOn))
       throw conflict('assessor.problem.inReport')
-    // The account's access is revoked only if this assignment as an assessor is current or in the future. If the
-    // assignment is over, any access that the account has now may come from a later assignment.
-    if (['on', 'to-come'].includes(assessorSelectionState(part, tx.today))) await revokeAccess(tx, part, reason)
     const before = {assessor: assessor?.name, office: assessor?.office}
     await assessorSelections.remove(tx, part, 'assessor-withdrawn', {before, reason})
+    await syncAssessorAccess(tx, part, reason)
   },
 })
 
 /** Removes the assessors and the sample of a discarded assessment. */
 export async function removeAssessorsAndSample(tx: Tx, {id}: QualityAssessmentTable, reason: string): Promise<void> {
-  for (const part of await listAssessmentSelections(tx.db, [id]))
-    if (part.endedOn === null) await revokeAccess(tx, part, reason)
+  const parts = await listAssessmentSelections(tx.db, [id])
   await deleteAssessorSelections(tx.db, id)
+  for (const part of parts) await syncAssessorAccess(tx, part, reason)
   await deleteSample(tx.db, id)
 }
 
-async function revokeAccess(
+/** Gives an account access to an assessment for exactly the periods of its selections that have not been ended. */
+async function syncAssessorAccess(
   tx: Tx,
-  {accountId, assessmentId, unitId}: AssessmentAssessorTable,
+  {accountId, assessmentId, unitId}: Pick<AssessmentAssessorTable, 'accountId' | 'assessmentId' | 'unitId'>,
   reason: string,
 ): Promise<void> {
-  if (accountId !== null) await endRecordScopedGrants(tx, accountId, assessorGrant(assessmentId), {unitId, reason})
+  if (accountId === null) return
+  const periods = (await listAssessmentSelections(tx.db, [assessmentId]))
+    .filter((part) => part.accountId === accountId && part.endedOn === null)
+    .map(({fromDay, toDay}) => ({accountId, fromDay, toDay}))
+  const over = {role: 'external-assessor', scopeKind: 'quality-assessment', scopeId: assessmentId} as const
+  await reconcileRecordGrants(tx, over, periods, {unitId, reason, accountId})
 }

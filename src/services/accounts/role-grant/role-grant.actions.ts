@@ -151,27 +151,10 @@ export async function grantRecordScopedRole(
   return insertGrantWithAuditEvent(tx, accountId, grant, {awaitsSecond: 0, waived: null})
 }
 
-type RoleAndScope = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
+export type RoleAndScope = Pick<NewGrant, 'role' | 'scopeKind' | 'scopeId'>
 
 export const hasSameRoleAndScope = (grant: RoleAndScope, {role, scopeKind, scopeId}: RoleAndScope): boolean =>
   grant.role === role && grant.scopeKind === scopeKind && grant.scopeId === scopeId
-
-/**
- * Revokes, with immediate effect, all of an account's grants of one role for one record. `over` identifies the role and
- * the record.
- */
-export async function endRecordScopedGrants(
-  tx: Tx,
-  accountId: string,
-  over: RoleAndScope,
-  {unitId, reason}: {unitId: string; reason: string},
-): Promise<void> {
-  const grants = (await lockUnrevokedGrants(tx.db, accountId)).filter((grant) => hasSameRoleAndScope(grant, over))
-  for (const grant of grants) {
-    tx.require('revoke', 'RoleGrant', {...grant, unitId})
-    await applyGrantChange(tx, grant, revocationColumns(tx), 'revoked', {reason})
-  }
-}
 
 export const roleMessageValues = ({role}: Pick<NewGrant, 'role'>) => ({role: {key: `role.${role}`}})
 

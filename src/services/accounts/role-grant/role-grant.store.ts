@@ -135,6 +135,10 @@ export const lockUnrevokedGrants = (db: Writer, accountId: string) =>
     db.selectFrom('roleGrant').selectAll().where('accountId', '=', accountId).where('revokedAt', 'is', null),
   ).execute()
 
+/** Lists every grant ever made of one role over one record. */
+export const listGrantsOverRecord = (db: Reader, {role, scopeId}: Pick<RoleGrantTable, 'role' | 'scopeId'>) =>
+  db.selectFrom('roleGrant').selectAll().where('role', '=', role).where('scopeId', '=', scopeId).orderBy('id').execute()
+
 const unconfirmed = cachedQuery((db: Reader, {rows, day}: {rows: SqlCondition; day: string}) =>
   db
     .selectFrom('roleGrant')

@@ -209,4 +209,7 @@ test('a dispute is proposed to its committee with the names of the people whom i
   await postAcceptedForm(t, officer, '/meetings/offers', {subject: 'ConsumerDispute', ids: id, committeeId})
   const {concerned} = await deps.db.selectFrom('agendaOffer').select('concerned').executeTakeFirstOrThrow()
   t.regex(concerned, /ร้านโขงการไฟฟ้า.*หุ้นส่วน ของร้าน/)
+  await take('sheet', {...sheet, firmName: 'นายเจ้าของ ตัวจริง'})
+  const corrected = await deps.db.selectFrom('agendaOffer').select('concerned').executeTakeFirstOrThrow()
+  t.regex(corrected.concerned, /^[^ร]*นายเจ้าของ ตัวจริง.*หุ้นส่วน ของร้าน/, 'the list follows a corrected business')
 })

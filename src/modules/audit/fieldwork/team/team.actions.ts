@@ -4,7 +4,7 @@
 import {type Actor, assertVersionUnchanged, type Reader, type ReasonOnlyInput, type Tx} from '#core'
 import {conflict, invalid, invalidField, orNotFound, type Problem} from '#lib'
 import {assertOfficialRemainsInUnit} from '#modules/personnel'
-import {endRecordScopedGrants, findOpenAccountId, grantRecordScopedRole} from '#services/accounts'
+import {findOpenAccountId, reconcileRecordGrants} from '#services/accounts'
 import {addDays, type Day, fullName} from '#thai'
 import {field} from '#web'
 import {loadAuditorNames, visibleAuditor} from '../../planning/auditor/auditor.store.ts'
@@ -186,7 +186,12 @@ const loadMemberNames = (tx: Tx, some: readonly EngagementMemberTable[]): Promis
     some.map(({officialId}) => officialId),
   )
 
-const role = 'peer-reviewer'
+/** Gives an account access to an engagement for exactly the periods of its appointments that have not been ended. */
+async function syncPeerAccess(tx: Tx, {id, unitId}: EngagementTable, accountId: string, reason: string): Promise<void> {
+  const appointments = (await listEngagementPeerReviewers(tx.db, id)).filter((peer) => peer.reason === null)
+  const over = {role: 'peer-reviewer', scopeKind: 'engagement', scopeId: id} as const
+  await reconcileRecordGrants(tx, over, appointments, {unitId, reason, accountId})
+}
 
 /**
  * Appoints an outside auditor as the engagement's peer reviewer, using an account that the administrator has created.
@@ -205,10 +210,9 @@ export async function appointPeerReviewer(tx: Tx, id: string, input: NewPeerRevi
   if (there.some((peer) => peer.reason === null && membershipsOverlap(peer, input)))
     throw invalidField('accountName', 'team.problem.peerAlready')
   const {office, fromDay, toDay} = input
-  const grant = {role, scopeKind: 'engagement', scopeId: id, fromDay, toDay, reason: office} as const
-  await grantRecordScopedRole(tx, accountId, grant, row.unitId)
   const peer = {engagementId: id, accountId, name: account.name, office, fromDay, toDay}
   await engagementPeerReviewers.add(tx, peer, 'peer-named', {unitId: row.unitId})
+  await syncPeerAccess(tx, row, accountId, office)
 }
 
 /**
@@ -225,14 +229,9 @@ export async function endPeerReview(
   tx.require('lead', 'Engagement', row)
   const peer = await engagementPeerReviewers.locked(tx, peerId, version, {engagementId: id})
   if (peer.reason !== null || !isMembershipActiveOnOrAfter(peer, tx.today)) throw conflict('refusal.changed')
-  await endRecordScopedGrants(
-    tx,
-    peer.accountId,
-    {role, scopeKind: 'engagement', scopeId: id},
-    {unitId: row.unitId, reason},
-  )
   const toDay = peer.fromDay > tx.today ? peer.fromDay : tx.today
   await engagementPeerReviewers.change(tx, peer, {toDay, reason}, 'peer-ended', {unitId: row.unitId, reason})
+  await syncPeerAccess(tx, row, peer.accountId, reason)
 }
 
 /**
@@ -244,9 +243,8 @@ export const peerReviewerWithdrawal = engagementPeerReviewers.withdrawal({
   async apply(tx, peer, {reason}: ReasonOnlyInput, {parent}) {
     const {id, unitId} = parent
     if (await hasSignedOff(tx.db, id, peer.accountId)) throw conflict('team.problem.peerSigned')
-    if (peer.reason === null && isMembershipActiveOnOrAfter(peer, tx.today))
-      await endRecordScopedGrants(tx, peer.accountId, {role, scopeKind: 'engagement', scopeId: id}, {unitId, reason})
     await engagementPeerReviewers.remove(tx, peer, 'peer-withdrawn', {unitId, reason})
+    await syncPeerAccess(tx, parent, peer.accountId, reason)
   },
 })
 

@@ -1,5 +1,6 @@
 // The committee resolutions that a new order can cite. The committee module supplies them, if it is enabled.
 import type {Caller, Deps, Reader} from '#core'
+import type {Day} from '#thai'
 
 /** A passed resolution. `words` is the citation as the order prints it, and `about` says what was resolved. */
 export type ResolutionForOrder = {
@@ -14,7 +15,7 @@ export type ResolutionForOrder = {
 /** Selects the resolution with this `id`, and those that concern this official. */
 export type ResolutionsForOrderFilter = {id: string | null; officialId: string | null}
 
-type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader}
+type Reading = Pick<Caller, 'ability' | 'actor'> & {db: Reader; today: Day}
 
 declare module '#core' {
   interface Module {

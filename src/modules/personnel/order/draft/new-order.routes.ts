@@ -189,7 +189,11 @@ async function loadNewOrderContext(ctx: Ctx, deps: Deps) {
     }
   const resolutionId = typeof sent.resolutionId === 'string' && sent.resolutionId ? sent.resolutionId : null
   const resolutions = once(() =>
-    listResolutionsForOrder(deps, {db, ability, actor}, {id: resolutionId, officialId: official?.id ?? null}),
+    listResolutionsForOrder(
+      deps,
+      {db, ability, actor, today: deps.clock.today()},
+      {id: resolutionId, officialId: official?.id ?? null},
+    ),
   )
   return {province, kind, official, entry, resolutionId, resolutions}
 }
