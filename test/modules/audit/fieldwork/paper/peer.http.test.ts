@@ -179,7 +179,7 @@ test('ending a peer reviewer’s later appointment leaves the access of the runn
   const {chief, peer, name, engagement} = await office(t)
   t.is((await name(peer, {toDay: '31/1/2570'})).status, 303)
   t.is((await name(peer, {fromDay: '1/3/2570', toDay: '31/3/2570'})).status, 303)
-  const [running, later] = (await readPageJson(chief, `${engagement}/team`)).peers
+  const [later, running] = (await readPageJson(chief, `${engagement}/team`)).peers
   await postAndAssertAccepted(t, chief, later.end, {reason: 'ไม่ต้องสอบทานรอบที่สอง', version: '1'})
   t.is((await peer.client.get(engagement)).status, 200)
   await postAndAssertAccepted(t, chief, running.end, {reason: 'สอบทานเสร็จแล้ว', version: '1'})
