@@ -1,6 +1,10 @@
 // Prepares an office file for PDF conversion: fixes what LibreOffice would misread, or detects that the file cannot be
 // converted faithfully.
 import {readXlsNumberFormats, toLibreOfficeFormat} from './convert-formats.ts'
+import {readXml} from './links/xml-tags.ts'
+import {freezeFormulas, hasPlaceholderResults} from './saved-values/formulas.ts'
+import {freezeOpenDocument} from './saved-values/open-document.ts'
+import {freezeWordFields} from './saved-values/word-fields.ts'
 import {unzipParts, zipParts} from './zip-parts.ts'
 
 /**
@@ -21,81 +25,56 @@ function withReadableFormats(xml: string): string {
   })
 }
 
-/**
- * Matches formulas that have a saved result. They are removed, because recalculation would change TODAY() and garble
- * TEXT() with a Thai format.
- */
-const formulaWithResult = /<f(?:\s[^<>]*)?(?:\/>|>[^<]*<\/f>)(?=<v[\s/>])/g
-/**
- * Matches the dummy result 0 written by programs that cannot calculate formulas and instead request a calculation on
- * load.
- */
-const placeholderResult = /(?<=<\/f>)<v>0<\/v>/g
+/** Unicode replacements for the ticks and boxes of Wingdings 2, which LibreOffice renders incorrectly. */
+const ticks: Record<string, string> = {'4F': '✗', 50: '✓', 51: '☒', 52: '☑', 53: '☒', 54: '☒', A3: '☐', '2A': '☐'}
 
-/** Matches the file name and path codes in a header or footer, which would print the temporary file's name. */
-const fileNameCode = /&amp;[FZ](?<!&amp;&amp;.)(?=[^<]{0,2000}<\/\w+(?:Header|Footer)>)/g
+const replaceTicks = (xml: string): string =>
+  xml.replace(/<w:sym [^<>]*"Wingdings 2"[^<>]*\/>/g, (symbol) => {
+    const tick = ticks[/CHAR="..(..)"/.exec(symbol.toUpperCase())?.[1] ?? '']
+    return tick ? `<w:t>&#${tick.charCodeAt(0)};</w:t>` : symbol
+  })
 
-async function prepareWorkbook(file: Buffer): Promise<Buffer> {
+/**
+ * Replaces the fields in slides, charts and shapes by their saved text. A slide number stays a field where the saved
+ * text is only a placeholder, as on a master.
+ */
+const freezeDrawingFields = (xml: string): string =>
+  xml.replace(/<(\w+):fld\s([^<>]*[^<>/])>(.*?)<\/\1:fld>/gs, (field, prefix, attributes: string, content: string) =>
+    attributes.includes('slidenum') && !/:t>\d+</.test(content) ? field : `<${prefix}:r>${content}</${prefix}:r>`,
+  )
+
+/**
+ * Makes LibreOffice print the saved text of every field and formula in a zipped office file. Parts are recognised by
+ * their content, because LibreOffice does not rely on their names either.
+ */
+async function preparePackage(file: Buffer, extension: string): Promise<Buffer | null> {
   const parts = await unzipParts(file)
-  const isUncalculated = /fullCalcOnLoad="(1|true)"/.test(String(parts.get('xl/workbook.xml')))
+  const texts = new Map<string, string>()
   for (const [name, part] of parts) {
-    if (/^xl\/(styles|charts\/\w+)\.xml$/.test(name)) parts.set(name, Buffer.from(withReadableFormats(String(part))))
-    if (/^xl\/worksheets\/\w+\.xml$/.test(name))
-      parts.set(
-        name,
-        Buffer.from(
-          String(part)
-            .replace(isUncalculated ? placeholderResult : formulaWithResult, '')
-            .replace(fileNameCode, ''),
-        ),
-      )
+    const hasFormats = /^xl\/(styles|charts\/\w+)\.xml$/.test(name)
+    const xml = readXml(hasFormats ? Buffer.from(withReadableFormats(String(part))) : part)
+    if (xml !== null && content.test(name) && unprintable.test(xml)) return null
+    if (xml !== null) texts.set(name, xml)
   }
+  const hasPlaceholders = extension === 'xlsx' && texts.values().some(hasPlaceholderResults)
+  function freeze(xml: string): string {
+    if (extension === 'odt' || extension === 'ods') return freezeOpenDocument(xml)
+    if (extension === 'xlsx') return freezeDrawingFields(freezeFormulas(xml, hasPlaceholders))
+    return freezeDrawingFields(extension === 'docx' ? replaceTicks(freezeWordFields(xml)) : xml)
+  }
+  for (const [name, xml] of texts) parts.set(name, Buffer.from(freeze(xml), 'latin1'))
   return zipParts(parts)
 }
 
 /**
- * Word field codes that LibreOffice would refresh when converting to PDF. They would then show the conversion's own
- * date, file name or user instead of the saved text.
- */
-const volatileFields = 'DATE|TIME|CREATEDATE|PRINTDATE|SAVEDATE|FILENAME|AUTHOR|USERNAME|LASTSAVEDBY'
-const wordField = new RegExp(`(?<=<w:instrText[^<>]{0,40}>|\\sw:instr=")\\s*(?:${volatileFields})\\b`, 'gi')
-const oldWordField = new RegExp(`\x13 {0,3}(?:${volatileFields}) `)
-
-/** Unicode replacements for the ticks and boxes of Wingdings 2, which LibreOffice renders incorrectly. */
-const ticks: Record<string, string> = {'4F': '✗', 50: '✓', 51: '☒', 52: '☑', 53: '☒', 54: '☒', A3: '☐', '2A': '☐'}
-
-/**
- * Stops LibreOffice from refreshing an Office file's date, file name and author fields during PDF conversion. Word
- * fields are given an unknown field type, so their saved text stays. Also replaces Wingdings 2 tick marks, which
- * LibreOffice renders incorrectly.
- */
-const freezeVolatileFields = (xml: string): string =>
-  xml
-    .replace(wordField, 'SAVED')
-    .replace(/<a:fld [^<>]*type="datetime[^<>]*>(.{0,2000}?)<\/a:fld>/gs, '<a:r>$1</a:r>')
-    .replace(/<w:sym [^<>]*"Wingdings 2"[^<>]*\/>/g, (symbol) => {
-      const tick = ticks[/CHAR="..(..)"/.exec(symbol.toUpperCase())?.[1] ?? '']
-      return tick ? `<w:t>${tick}</w:t>` : symbol
-    })
-
-async function prepareDocument(file: Buffer): Promise<Buffer | null> {
-  const parts = await unzipParts(file)
-  const texts = [...parts].flatMap(([name, part]) => (content.test(name) ? {name, xml: String(part)} : []))
-  if (texts.some(({xml}) => unprintable.test(xml))) return null
-  const changed = texts.filter(({xml}) => freezeVolatileFields(xml) !== xml)
-  for (const {name, xml} of changed) parts.set(name, Buffer.from(freezeVolatileFields(xml)))
-  return changed.length > 0 ? zipParts(parts) : file
-}
-
-/**
  * Returns the bytes to pass to LibreOffice. Null if the file is damaged, too large or cannot be converted faithfully.
+ * The values of a .doc, .xls or .ppt file are frozen later, when `removeLinks` rebuilds its container.
  */
 export async function prepareForConversion(bytes: Uint8Array, extension: string): Promise<Buffer | null> {
   const file = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.length)
   if (file.length === 0) return null
-  if (extension === 'doc') return oldWordField.test(file.toString('latin1').replaceAll('\0', '')) ? null : file
-  if (['ppt', 'webp'].includes(extension)) return file
+  if (['doc', 'ppt', 'webp'].includes(extension)) return file
   if (extension === 'xls')
     return readXlsNumberFormats(file).every((each) => toLibreOfficeFormat(each) === each) ? file : null
-  return (extension === 'xlsx' ? prepareWorkbook(file) : prepareDocument(file)).catch(() => null)
+  return preparePackage(file, extension).catch(() => null)
 }

@@ -9,7 +9,6 @@ import {runInWorker} from '#lib/sheets'
 import {pdfLimits} from './book.ts'
 import {installSubstituteFonts} from './convert-fonts.ts'
 import {libreOfficeProfileXml} from './convert-profile.ts'
-import {prepareForConversion} from './convert-source.ts'
 import type {ExternalLinkRemovalResult} from './links/remove-links.ts'
 import type {PdfWorkerTask} from './pdf.worker.ts'
 import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
@@ -69,11 +68,8 @@ export function convertToPdf(
 
 async function convert(command: string, bytes: Uint8Array, extension: string): Promise<Buffer | ConversionFailure> {
   const reader = readers[extension]
-  const source = reader && (await prepareForConversion(bytes, extension))
-  if (!reader || !source) return 'unfaithful'
-  // Remove the file's external links as the last step before conversion. Otherwise a later edit could add a link that
-  // is never checked.
-  const task = {officeFile: source, extension}
+  if (!reader) return 'unfaithful'
+  const task = {officeFile: bytes, extension}
   const unlinked = await runInWorker<PdfWorkerTask, never, ExternalLinkRemovalResult>(
     pdfWorkerUrl,
     task,

@@ -1,6 +1,7 @@
 import {serveWorkerTasks} from '#lib/sheets'
 import {countSectionPages, renderCombinedPdf} from './bind.ts'
 import type {CombinedPdfDefinition, PdfInspectionResult, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
+import {prepareForConversion} from './convert-source.ts'
 import {examinePdfOrPicture, type ImportedPdfOrPicture} from './examine.ts'
 import {type ExternalLinkRemovalResult, removeLinks} from './links/remove-links.ts'
 import {buildPdfStampsAndTrailer} from './stamp.ts'
@@ -21,7 +22,11 @@ await serveWorkerTasks<
   UnstampedPdf | Uint8Array | ExternalLinkRemovalResult | number[] | null
 >(
   async (task, send) => {
-    if ('officeFile' in task) return removeLinks(task.officeFile, task.extension)
+    if ('officeFile' in task) {
+      const source = await prepareForConversion(task.officeFile, task.extension)
+      // Links are removed last. Otherwise a later edit could add a link that is never checked.
+      return source ? removeLinks(source, task.extension) : 'unfaithful'
+    }
     if ('book' in task) return renderCombinedPdf(task.book, task.files, send)
     if ('contents' in task) return countSectionPages(task.contents)
     if ('bound' in task) return buildPdfStampsAndTrailer(task.bound, task.stamps)

@@ -107,7 +107,6 @@ testIfLibreOfficeInstalled(test)(
     const fields = [new SimpleField('DATE \\@ "d/M/bbbb"', '3/12/2569'), new SimpleField(' FILENAME ', 'memo.docx')]
     const file = await buildTestWordFile(new Paragraph({children: [...fields, box('F052'), box('F0A3')]}))
     t.deepEqual(await printed(file, 'docx'), ['3/12/2569memo.docx☑☐'])
-    t.is(await prepareForConversion(saveWithLibreOffice(tempFolder(t), file, 'docx', 'doc'), 'doc'), null)
     const equation = new Paragraph({children: [new Equation({children: [new MathRun('1+1')]})]})
     t.is(await prepareForConversion(await buildTestWordFile(equation), 'docx'), null)
   },

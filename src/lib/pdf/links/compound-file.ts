@@ -1,5 +1,7 @@
-// Removes external links from .doc, .xls and .ppt files. Offsets and record types are those of [MS-DOC], [MS-XLS] and [MS-PPT].
+// Removes external links from .doc, .xls and .ppt files, and freezes their values. Offsets and record types are those of
+// [MS-DOC], [MS-XLS] and [MS-PPT].
 import {createRequire} from 'node:module'
+import {freezeWordFieldTable, freezeWorkbookRecords, hasCurrentDate} from '../saved-values/old-office.ts'
 import {hasZlibHeader, removeDrawingLinks} from './drawing-records.ts'
 import {LinkedContentError} from './linked-content.ts'
 
@@ -47,22 +49,10 @@ export function removeCompoundFileLinks(file: Buffer): Buffer {
  * tables for the body, headers, footnotes, comments, endnotes and text boxes.
  */
 const fieldTableOffsets = [0x11a, 0x122, 0x12a, 0x132, 0x21a, 0x262, 0x272]
-/**
- * The type codes of Word fields that load external content: INCLUDE, DDE, DDEAUTO, IMPORT, LINK, INCLUDEPICTURE and
- * INCLUDETEXT.
- */
-const linkFieldTypes = new Set([36, 45, 46, 55, 56, 67, 68])
-/**
- * Word's type code for an AUTOTEXT field. Fields that load external content are changed to this type, so that
- * LibreOffice only prints the text already saved in them.
- */
-const autoTextFieldType = 79
-const fieldBegin = 0x13
+/** The field tables of headers and footers, and of the text boxes in them. */
+const repeatedFieldTables = [0x122, 0x272]
 
-/**
- * Disables the link fields of a .doc file by changing their type in the field tables. LibreOffice takes the type from
- * there, regardless of the field's text.
- */
+/** Disables the link fields of a .doc file, together with all other fields that LibreOffice would evaluate. */
 function removeWordLinks(document: Buffer, streams: Streams): void {
   const flags = document.readUInt16LE(10)
   const table = streams.get(flags & 0x200 ? '1table' : '0table')
@@ -73,9 +63,7 @@ function removeWordLinks(document: Buffer, streams: Streams): void {
     // marker and the field's type. Its size is therefore 6n + 4 bytes.
     const count = Math.floor((document.readUInt32LE(offset + 4) - 4) / 6)
     const start = document.readUInt32LE(offset) + 4 * (count + 1)
-    for (let at = start; at < start + 2 * count; at += 2)
-      if ((table.readUInt8(at) & 0x1f) === fieldBegin && linkFieldTypes.has(table.readUInt8(at + 1)))
-        table.writeUInt8(autoTextFieldType, at + 1)
+    if (count > 0) freezeWordFieldTable(table.subarray(start, start + 2 * count), repeatedFieldTables.includes(offset))
   }
   rejectPictureFileNames(streams.get('data') ?? document)
 }
@@ -113,12 +101,14 @@ function removeWorkbookLinks(workbook: Buffer): void {
   removeDrawingLinks(drawings)
   let copied = 0
   for (const piece of pieces) copied += drawings.copy(piece, 0, copied)
+  freezeWorkbookRecords(workbook)
 }
 
 const slideRecords = {mediaAtom: 0x1004, video: 0x1005, embeddedDocument: 0x1011}
 
 /** Clears the type of the records for linked videos and embedded documents, so that LibreOffice skips these records. */
 function removeSlideObjects(slides: Buffer): void {
+  if (hasCurrentDate(slides)) throw new Error('a date without saved text')
   for (let at = 0; at + 16 <= slides.length; at += 1) {
     const type = slides.readUInt16LE(at + 2)
     const isVideo = type === slideRecords.video && slides.readUInt16LE(at + 10) === slideRecords.mediaAtom
