@@ -185,6 +185,7 @@
 -- 0199-second-letter-numbers
 -- 0200-finding-category
 -- 0201-access-follows-records
+-- 0202-public-copies
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -5180,7 +5181,7 @@ CREATE TABLE IF NOT EXISTS file_rendition (
   pages integer not null check (typeof(pages) in ('integer', 'null')),
   chunks integer not null check (typeof(chunks) in ('integer', 'null')),
   text text check (substr(text, -1) <> ' '),
-  search_text text check (substr(search_text, -1) <> ' '), retry_at text, failures integer check (typeof(failures) in ('integer', 'null')),
+  search_text text check (substr(search_text, -1) <> ' '), retry_at text, failures integer check (typeof(failures) in ('integer', 'null')), size integer check (typeof(size) in ('integer', 'null')),
   foreign key (file_id) references file (id)
 ) strict;
 

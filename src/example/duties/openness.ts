@@ -19,6 +19,7 @@ import {recordItaResult} from '#modules/duties/openness/measure/measure.actions.
 import {integrityMeasureEntity} from '#modules/duties/openness/measure/measure.ts'
 import {closeDutyYear, openDutyYear} from '#modules/duties/year/year.actions.ts'
 import {findUnitByName} from '#modules/personnel'
+import {preparePublicCopies} from '#services/files'
 import {fiscalYearOf} from '#thai'
 import {opennessText as text} from './texts/index.ts'
 import {createDatedAccountActionRunner} from './years.ts'
@@ -144,6 +145,7 @@ export async function seedTransparencyDisclosures(all: Deps): Promise<void> {
     const uploads = [
       {field: 'files', name: text.executives.fileName, content: contentFromBytes(Buffer.from(picture, 'base64'))},
     ]
-    await publishItemFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads})
+    const copies = await preparePublicCopies(uploads)
+    await publishItemFiles(tx, deps, added, {version: null, met: entry.demands, evidenceId: null, uploads, copies})
   })
 }

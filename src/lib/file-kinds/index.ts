@@ -4,6 +4,9 @@ import {type FileContent, type Message, type Problem, withWholeContent} from '#l
 import {cleanText} from '#thai'
 import {detectLegacyOfficeFormat, legacyOfficeFileKinds} from './old-office.ts'
 
+export {assertChunkInBounds, type CleanedFile, filterRiffChunks, type MetadataCleaner} from './cleaned.ts'
+export {stripJpegMetadata, stripPngMetadata, stripWebpMetadata} from './pictures.ts'
+
 type Kind = {mediaType: string; extensions: readonly [string, ...string[]]}
 
 const office = 'application/vnd.openxmlformats-officedocument.'
@@ -47,6 +50,25 @@ export const allFileKinds = Object.keys(kinds) as FileKind[]
  * explicitly, because their author metadata cannot be removed.
  */
 const fileKinds = allFileKinds.filter((kind) => !legacyOfficeFileKinds.some((old) => old === kind))
+
+/** The file types that can be inspected for hidden content, and therefore published. */
+export const publishableKinds = [
+  'pdf',
+  'docx',
+  'xlsx',
+  'pptx',
+  'odt',
+  'ods',
+  'png',
+  'jpg',
+  'webp',
+  'txt',
+  'csv',
+] as const
+export type PublishableKind = (typeof publishableKinds)[number]
+
+export const findPublishableKind = (mediaType: string): PublishableKind | undefined =>
+  publishableKinds.find((kind) => kinds[kind].mediaType === mediaType)
 
 /** Returns a short label for a media type, such as `PDF`, or the media type itself if it is not an accepted type. */
 export const mediaTypeLabel = (mediaType: string): string =>

@@ -1,8 +1,8 @@
 // Tests each uploaded file with the same steps that building a combined PDF (a book) uses, so that a file that passes
 // cannot break the book.
-import {drawObject, PDFContext, PDFDocument} from '@cantoo/pdf-lib'
+import {PDFContext} from '@cantoo/pdf-lib'
 import {type PdfInspectionResult, pdfLimits} from './book.ts'
-import {extractPageDrawings, openPdfWithViewerAppearance} from './foreign-page.ts'
+import {extractPageDrawings, flattenPdf, openPdfWithViewerAppearance} from './foreign-page.ts'
 import {hasLayers} from './layers.ts'
 import {extractPdfText} from './read-text.ts'
 import {addPicture, createPdfKitDocument, finishPdfDocument} from './typeset.ts'
@@ -22,17 +22,8 @@ async function examinePdf(bytes: Uint8Array): Promise<PdfInspectionResult> {
     outcome: 'pages',
     pages,
     text: await extractPdfText(shown, source),
-    ...(isDrawn && {flat: await flattenPdf(source)}),
+    ...(isDrawn && {flat: await (await flattenPdf(source)).save()}),
   }
-}
-
-async function flattenPdf(source: PDFDocument): Promise<Uint8Array> {
-  const flat = await PDFDocument.create({updateMetadata: false})
-  for (const {width, height, formIn} of extractPageDrawings(source)) {
-    const page = flat.addPage([width, height])
-    page.pushOperators(drawObject(page.node.newXObject('Page', flat.context.register(formIn(flat.context)))))
-  }
-  return flat.save()
 }
 
 async function examinePicture(bytes: Uint8Array): Promise<PdfInspectionResult> {

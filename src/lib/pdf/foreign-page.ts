@@ -1,8 +1,9 @@
 // Imports only the visible content of an uploaded PDF's pages, leaving out links, scripts, actions and attachments.
 import {deflateSync} from 'node:zlib'
 import {
+  drawObject,
   type PDFContext,
-  type PDFDocument,
+  PDFDocument,
   type PDFObject,
   PDFObjectCopier,
   type PDFPage,
@@ -122,6 +123,16 @@ export function extractPageDrawings(source: PDFDocument): EmbeddablePdfPage[] {
       },
     }
   })
+}
+
+/** Returns a new PDF with only the visible content of each page. */
+export async function flattenPdf(source: PDFDocument): Promise<PDFDocument> {
+  const flat = await PDFDocument.create({updateMetadata: false})
+  for (const {width, height, formIn} of extractPageDrawings(source)) {
+    const page = flat.addPage([width, height])
+    page.pushOperators(drawObject(page.node.newXObject('Page', flat.context.register(formIn(flat.context)))))
+  }
+  return flat
 }
 
 type Frame = {BBox: PdfBox; Matrix: number[] | undefined}

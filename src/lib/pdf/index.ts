@@ -1,10 +1,13 @@
 // Combines text, PDFs and pictures into one PDF, called a book. Uploaded files are opened only in a worker thread with
 // time and memory limits.
+import {Refusal} from '#lib'
+import type {PublishableKind} from '#lib/file-kinds'
 import {runInWorker} from '#lib/sheets'
 import type {CombinedPdfDefinition, PdfInspectionResult, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
 import type {ImportedPdfOrPicture} from './examine.ts'
 import type {PdfWorkerTask} from './pdf.worker.ts'
 import {pdfWorkerLimits, pdfWorkerUrl} from './pdf-thread.ts'
+import type {PublicCopy} from './public-copy/findings.ts'
 
 export type {
   CombinedPdfDefinition,
@@ -15,7 +18,7 @@ export type {
   UnstampedPdf,
 } from './book.ts'
 export {type ConversionFailure, convertToPdf, listMissingLibreOfficeComponents} from './convert.ts'
-export type {ImportedPdfOrPicture}
+export type {ImportedPdfOrPicture, PublicCopy}
 
 /**
  * Extracts the page count and text of each file in a worker thread. A file that crashes the thread counts as broken,
@@ -41,6 +44,15 @@ export async function examineFilesForCombinedPdf(
   }
   return found.slice(0, files.length)
 }
+
+/** Makes the public copy of a file in a worker thread. A file that exceeds the thread's limits counts as unreadable. */
+export const makePublicCopyInWorker = (publicFile: Uint8Array, kind: PublishableKind): Promise<PublicCopy> =>
+  runInWorker<PdfWorkerTask, never, PublicCopy>(pdfWorkerUrl, {publicFile, kind}, undefined, pdfWorkerLimits).catch(
+    (error: unknown) => {
+      if (!(error instanceof Refusal)) throw error
+      return {obstacles: [{cause: 'unreadable', place: ''}]}
+    },
+  )
 
 /** Counts the pages that each section's content takes in a book. */
 export const countPdfSectionPagesInWorker = (contents: PdfSection['content'][]): Promise<number[]> =>

@@ -94,7 +94,7 @@ export function removeHiddenLayers(pdf: PDFDocument): boolean {
 }
 
 /** Yields the operations of a content stream, each with its operator, its name operands and its source text. */
-function* parseOperations(content: string) {
+export function* parseOperations(content: string) {
   const tokens = /%[^\r\n]*|\(|<[\da-fA-F\s]*>|\/[^\0\t-\r ()<>[\]/%]*|[A-Za-z'"][A-Za-z*]*/g
   let start = 0
   let names: string[] = []

@@ -1,14 +1,18 @@
+import type {PublishableKind} from '#lib/file-kinds'
 import {serveWorkerTasks} from '#lib/sheets'
 import {countSectionPages, renderCombinedPdf} from './bind.ts'
 import type {CombinedPdfDefinition, PdfInspectionResult, PdfSection, PdfStampTexts, UnstampedPdf} from './book.ts'
 import {prepareForConversion} from './convert-source.ts'
 import {examinePdfOrPicture, type ImportedPdfOrPicture} from './examine.ts'
 import {type ExternalLinkRemovalResult, removeLinks} from './links/remove-links.ts'
+import type {PublicCopy} from './public-copy/findings.ts'
+import {makePublicCopy} from './public-copy/public-copy.ts'
 import {buildPdfStampsAndTrailer} from './stamp.ts'
 
 export type PdfWorkerTask =
   | {foreign: readonly ImportedPdfOrPicture[]}
   | {officeFile: Uint8Array; extension: string}
+  | {publicFile: Uint8Array; kind: PublishableKind}
   | {book: CombinedPdfDefinition; files: Uint8Array[]}
   | {contents: PdfSection['content'][]}
   | {bound: Omit<UnstampedPdf, 'body'>; stamps: PdfStampTexts}
@@ -19,7 +23,7 @@ console.warn = () => {}
 await serveWorkerTasks<
   PdfWorkerTask,
   PdfInspectionResult | 'begun' | number,
-  UnstampedPdf | Uint8Array | ExternalLinkRemovalResult | number[] | null
+  UnstampedPdf | Uint8Array | ExternalLinkRemovalResult | PublicCopy | number[] | null
 >(
   async (task, send) => {
     if ('officeFile' in task) {
@@ -27,6 +31,7 @@ await serveWorkerTasks<
       // Links are removed last. Otherwise a later edit could add a link that is never checked.
       return source ? removeLinks(source, task.extension) : 'unfaithful'
     }
+    if ('publicFile' in task) return makePublicCopy(task.publicFile, task.kind)
     if ('book' in task) return renderCombinedPdf(task.book, task.files, send)
     if ('contents' in task) return countSectionPages(task.contents)
     if ('bound' in task) return buildPdfStampsAndTrailer(task.bound, task.stamps)

@@ -8,13 +8,17 @@ import {decodePageContent} from './objects.ts'
 type Item = {str: string; hasEOL: boolean} | {type: string; tag?: string}
 
 /** Extracts a PDF's text, ending each page with a form feed. `source` is the same file, already opened with pdf-lib. */
-export async function extractPdfText(bytes: Uint8Array, source: PDFDocument): Promise<string> {
+export async function extractPdfText(
+  bytes: Uint8Array,
+  source: PDFDocument,
+  maxCharacters = pdfLimits.characters,
+): Promise<string> {
   const pdf = await getDocumentProxy(bytes.slice(), {verbosity: 0})
   let text = ''
   for (const [at, page] of source.getPages().slice(0, pdf.numPages).entries()) {
-    if (text.length >= pdfLimits.characters) break
+    if (text.length >= maxCharacters) break
     const {items} = await (await pdf.getPage(at + 1)).getTextContent({includeMarkedContent: true})
-    text += `${cleanExtractedText(pageText(items, page).slice(0, pdfLimits.characters - text.length - 1))}\f`
+    text += `${cleanExtractedText(pageText(items, page).slice(0, maxCharacters - text.length - 1))}\f`
   }
   await pdf.loadingTask.destroy()
   return text

@@ -21,10 +21,11 @@ export async function unzipParts(file: Buffer): Promise<Map<string, Buffer>> {
   return parts
 }
 
-/** Writes the parts as a zip file. OpenDocument requires its part `mimetype` to be uncompressed. */
+/** Writes the parts as a zip file without dates. OpenDocument requires its part `mimetype` to be uncompressed. */
 export function zipParts(parts: ReadonlyMap<string, Buffer>): Promise<Buffer> {
   const zip = new ZipFile()
-  for (const [name, part] of parts) zip.addBuffer(part, name, {compress: name !== 'mimetype'})
+  for (const [name, part] of parts)
+    zip.addBuffer(part, name, {compress: name !== 'mimetype', mtime: new Date(1980, 0, 1), forceDosTimestamp: true})
   zip.end()
   return buffer(zip.outputStream)
 }

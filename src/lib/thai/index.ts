@@ -60,6 +60,7 @@ export {
 export {formatBaht, readBaht, readLedgerAmount} from './money.ts'
 export {englishMonths, thaiMonths} from './months.ts'
 export {
+  findNationalIds,
   formatNationalId,
   isNationalId,
   maskNationalId,

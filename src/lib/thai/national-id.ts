@@ -30,6 +30,22 @@ export function isNationalId(id: string): boolean {
   return (11 - (sum % 11)) % 10 === id.charCodeAt(12) - 48
 }
 
+/** Matches digits that are separated only by a few spaces, dashes or invisible characters. */
+const digitRun = /\d+(?:[\p{Zs}\p{Pd}\p{Cf}\t−]{1,3}\d+){0,99}/gu
+/** Matches 13 digits that each stand alone, as in the boxes of a form. */
+const boxedDigits = /(?<!\d[\s\p{Pd}]{0,9})\d(?:[\s\p{Pd}]{1,9}\d){12}(?![\s\p{Pd}]{0,9}\d)/gu
+/** Matches 13 digits that are grouped as on the card, or as a spreadsheet groups a number. */
+const groupedDigits =
+  /(?<!\d)\d(?:[^\p{L}\d\n,;]{1,3}\d{4}[^\p{L}\d\n,;]{1,3}\d{5}[^\p{L}\d\n,;]{1,3}\d\d[^\p{L}\d\n,;]{1,3}\d|(?:,\d{3}){4}|\d{12})(?!\d)/gu
+
+/** Finds the valid ids in a text, written plainly, with dashes or spaces, or in Thai digits. */
+export function findNationalIds(text: string): string[] {
+  const arabic = arabicDigits(text)
+  const candidates = [digitRun, boxedDigits, groupedDigits].flatMap((pattern) => arabic.match(pattern) ?? [])
+  const numbers = candidates.flatMap((each) => (each.length < 13 ? [] : each.replace(/\D/g, '')))
+  return [...new Set(numbers.filter(isNationalId))]
+}
+
 /** Formats a national ID as it is printed on the ID card: `1-2345-67890-12-1`. */
 export const formatNationalId = (id: string): string =>
   `${id.slice(0, 1)}-${id.slice(1, 5)}-${id.slice(5, 10)}-${id.slice(10, 12)}-${id.slice(12)}`

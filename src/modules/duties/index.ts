@@ -85,7 +85,11 @@ export const duties: Module = {
       listen: createItemAutoCompletionListener(deps),
     },
   ],
-  jobs: {'duties.follow-records': backfillDutyCompletions},
+  jobs: {
+    'duties.follow-records': backfillDutyCompletions,
+    'duties.copy-published-files': async (deps, run) =>
+      (await import('./openness/published-files.ts')).copyEarlierPublishedFiles(deps, run),
+  },
   ruleSubjects: [...yearlyDutyRuleSubjects, pmqaRuleSubject],
   disposables: {
     duty: async () => (await import('./disposal/years.store.ts')).disposableDutyYears,

@@ -145,7 +145,7 @@ export async function loadRenditions(
   const ids = files.map(({id}) => id)
   const rows = await db
     .selectFrom('fileRendition')
-    .select(['fileId', 'outcome', 'pages', 'chunks', 'retryAt', 'failures'])
+    .select(['fileId', 'outcome', 'pages', 'chunks', 'retryAt', 'failures', 'size'])
     .where('fileId', 'in', ids)
     .execute()
   return new Map(rows.map((row) => [row.fileId, row]))

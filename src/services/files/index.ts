@@ -52,6 +52,7 @@ export {
   setFileCategory,
 } from './file.store.ts'
 export {fileLimitMiddleware} from './file-limit.ts'
+export {listPublishedFiles, type PublicCopies, preparePublicCopies, storePublicCopies} from './public-copy.ts'
 export {
   loadOrCreateFileRenditions,
   loadRenditionBytes,
@@ -62,7 +63,7 @@ export {
 export {listEarlierFileVersions, listLatestFileVersions, replaceFile} from './replace-file.ts'
 export {retitleFile} from './retitle-file.ts'
 export {encryptRecordFiles} from './seal-files.ts'
-export {sendFile} from './send-file.ts'
+export {sendFile, sendPublicCopy} from './send-file.ts'
 export {completeStreamedFile, storeFileStream} from './stream-file.ts'
 export type {FileTable} from './tables.ts'
 

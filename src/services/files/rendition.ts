@@ -220,15 +220,25 @@ async function storeRendition(
  */
 export async function loadConvertedPdf({db, keys}: Pick<Deps, 'db' | 'keys'>, file: FileTable): Promise<Uint8Array> {
   const rendition = (await loadRenditions(db, [file])).get(file.id)
-  if (!rendition?.chunks) throw notFound()
-  const pieces: Buffer[] = []
-  for (let position = file.chunks; position < file.chunks + rendition.chunks; position += 1) {
+  if (!rendition?.chunks || rendition.outcome === 'public') throw notFound()
+  return new Uint8Array(Buffer.concat(await Array.fromAsync(streamRendition({db, keys}, file, rendition))))
+}
+
+/**
+ * Decrypts the chunks of a rendition.
+ * @throws Refusal conflict if its key is lost
+ */
+export async function* streamRendition(
+  {db, keys}: Pick<Deps, 'db' | 'keys'>,
+  file: FileTable,
+  {chunks}: FileConversionMetadata,
+): AsyncGenerator<Buffer> {
+  for (let position = file.chunks; position < file.chunks + chunks; position += 1) {
     const stored = await readFileChunk(db, file.id, position)
     const piece = stored && tryDecryptFileBytes(keys, chunkEncryptionContext(file.id, position), stored)
     if (!piece) throw conflict('file.keyLost')
-    pieces.push(piece)
+    yield piece
   }
-  return new Uint8Array(Buffer.concat(pieces))
 }
 
 /**

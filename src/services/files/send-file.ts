@@ -4,6 +4,8 @@ import {forbidden} from '#lib'
 import {inlineMediaTypes} from '#lib/file-kinds'
 import type {Ctx} from '#web'
 import {readFileName, streamFileContent} from './file.actions.ts'
+import type {PublishedFile} from './public-copy.ts'
+import {streamRendition} from './rendition.ts'
 import type {FileTable} from './tables.ts'
 
 /** Sends a file; the caller must have checked the permission. Downloads of confidential or sealed files are logged. */
@@ -16,15 +18,32 @@ export async function sendFile(
 ): Promise<void> {
   if (file.sealed && ctx.state.caller.actor.token) throw forbidden('token.refused.closed')
   if (confidential || file.sealed) await recordDownload(ctx, deps, file)
+  const content = asPdf ? [asPdf] : streamFileContent(deps, file.id)
+  sendContent(
+    ctx,
+    asPdf ? {name: `${name}.pdf`, mediaType: 'application/pdf', size: asPdf.length} : {...file, name},
+    content,
+  )
+}
+
+/** Sends the public copy of a file. Visitors without an account never get a file as it was uploaded. */
+export const sendPublicCopy = (ctx: Ctx, deps: Deps, {file, copy}: PublishedFile): void =>
+  sendContent(ctx, {...file, size: copy.size ?? 0}, streamRendition(deps, file, copy))
+
+function sendContent(
+  ctx: Ctx,
+  file: Pick<FileTable, 'name' | 'mediaType' | 'size'>,
+  content: Iterable<Uint8Array> | AsyncIterable<Uint8Array>,
+): void {
   const inline = ctx.query.inline !== undefined && inlineMediaTypes.has(file.mediaType)
   ctx.status = 200
-  ctx.attachment(asPdf ? `${name}.pdf` : name, {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
-  ctx.type = asPdf ? 'application/pdf' : file.mediaType
-  ctx.length = asPdf?.length ?? file.size
+  ctx.attachment(file.name, {type: inline ? 'inline' : 'attachment', fallback: 'attachment'})
+  ctx.type = file.mediaType
+  ctx.length = file.size
   // The content may come from anybody, so it must not run as a page of this site.
   ctx.set('Content-Security-Policy', "default-src 'none'; sandbox")
   ctx.set('X-Content-Type-Options', 'nosniff')
-  ctx.body = Readable.from(asPdf ? [asPdf] : streamFileContent(deps, file.id))
+  ctx.body = Readable.from(content)
 }
 
 const recordDownload = (ctx: Ctx, deps: Deps, {id, name, sealed, subject, subjectId, unitId}: FileTable) =>

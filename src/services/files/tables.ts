@@ -39,13 +39,24 @@ export type FileTable = {
  * `pdf` with flattened form fields.
  * - `linked`: not converted, because the file shows external content.
  * - `other`: the file has no pages.
+ * - `public`: the `chunks` are the copy of `size` bytes that visitors without an account get.
  * - `unfaithful`: a conversion would misrepresent the file.
  * - `waiting`: the conversion failed and will be retried.
  * `text` and `searchText` are null for an encrypted file.
  */
 export type RenditionTable = {
   fileId: string
-  outcome: 'pdf' | 'picture' | 'converted' | 'other' | 'encrypted' | 'broken' | 'unfaithful' | 'linked' | 'waiting'
+  outcome:
+    | 'pdf'
+    | 'picture'
+    | 'converted'
+    | 'other'
+    | 'encrypted'
+    | 'broken'
+    | 'unfaithful'
+    | 'linked'
+    | 'waiting'
+    | 'public'
   pages: number
   chunks: number
   text: string | null
@@ -54,4 +65,5 @@ export type RenditionTable = {
   retryAt?: string | null
   /** The number of failed LibreOffice conversions of this file. */
   failures?: number | null
+  size?: number | null
 }

@@ -289,7 +289,7 @@ export const formGroup =
       }
       const submission = {version, param: (name: string) => String(ctx.params[name]), ctx}
       const t = translatorFor(ctx)
-      const isAsked = acceptsConfirmationQuestions(ctx) && problems.length === 0
+      const isAsked = (form.asksPrograms || acceptsConfirmationQuestions(ctx)) && problems.length === 0
       const today = deps.clock.today()
       const past = listBackdatedFields(fields, read.partial, today)
       const stored = isAsked || past.length > 0 ? await storedValues(record, ctx) : null

@@ -3,10 +3,10 @@ import {translator} from '#core'
 import {listDutyItems} from '#modules/duties'
 import {dutyKinds, editorRolesByDutyKind} from '#modules/duties/duty.ts'
 import type {Client, TestResponse} from '../../support/app.ts'
+import {buildTestPdf, downloadPdfPages} from '../../support/formats/pdf.ts'
 import {setUpYearlyDutiesOffice} from '../../support/modules/duties/duties.ts'
 import {postDisclosureLink} from '../../support/modules/duties/openness.ts'
 import {readPmqaPanel, setUpPmqaYear} from '../../support/modules/duties/pmqa.ts'
-import {sampleFileBytes} from '../../support/services/files.ts'
 
 const pageOf = async (who: Client, path: string) => (await who.getJson(path)).json()
 const fieldsOf = (answer: TestResponse) => Object.keys(answer.json().error?.fields ?? {}).sort()
@@ -14,7 +14,7 @@ const send = async (who: Client, path: string, fields: object = {}) =>
   who.postJson(path, {version: (await pageOf(who, path)).form.version, ...fields})
 const download = async ({url, cookie}: Client, path: string) =>
   (await fetch(url + path, {headers: {cookie: cookie ?? ''}})).bytes()
-const pdf = {field: 'files', name: 'ประกาศ.pdf', bytes: sampleFileBytes.pdf}
+const pdf = {field: 'files', name: 'ประกาศ.pdf', bytes: await buildTestPdf(['ประกาศ'])}
 
 async function preview(who: Client, year: string, table: string | Uint8Array) {
   const {location} = await who.upload(`${year}/workbook`, {}, {field: 'file', name: 'list', bytes: Buffer.from(table)})
@@ -190,7 +190,7 @@ test('only the files of a disclosure item’s currently published version are pu
   t.deepEqual(await statuses(), [404, 404, 200])
   const [file] = (await pageOf(nobody, '/open/2570/O3')).files
   t.deepEqual(Object.keys(file), ['name', 'size', 'href'])
-  t.deepEqual(Buffer.from(await download(nobody, file.href)), Buffer.from(sampleFileBytes.pdf))
+  t.regex((await downloadPdfPages(nobody, file.href)).join(), /ประกาศ/)
   t.deepEqual(fieldsOf(await send(hr, path)), ['files'])
   t.deepEqual(fieldsOf(await send(hr, path, {evidenceId: picture.id})), ['evidenceId'])
   t.is((await upload({evidenceId: attached.id})).status, 422)

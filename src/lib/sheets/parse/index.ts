@@ -2,3 +2,4 @@
 
 export {parseCsvSheets} from './csv.ts'
 export {parseSheets} from './parse-sheet.ts'
+export {decodeEntities, isXmlTrue, scanXmlText} from './xml.ts'

@@ -1,7 +1,7 @@
 import {hash} from 'node:crypto'
 import {type Deps, type Reader, type Tx, translator} from '#core'
 import {conflict, invalidField, notFound, orNotFound, pluckIds, readJson} from '#lib'
-import {filesOfRecords} from '#services/files'
+import {filesOfRecord, filesOfRecords, type PublicCopies, storePublicCopies} from '#services/files'
 import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {duties, dutyById, dutyItems, listDutyEvidence} from '../duty.store.ts'
@@ -168,18 +168,24 @@ export async function publishItemLink(
 export const listPublishableEvidence = async (db: Reader, itemId: string) =>
   (await listDutyEvidence(db, 'itemId', itemId)).filter(({form, withdrawnOn}) => form === 'file' && !withdrawnOn)
 
-type FilesInput = SelfCheckInput & {evidenceId: string | null; uploads: readonly Upload[]}
+type FilesInput = SelfCheckInput & {evidenceId: string | null; uploads: readonly Upload[]; copies: PublicCopies}
 
 /**
- * Publishes an item's existing file evidence, or new uploads, which are added as evidence.
+ * Publishes the `copies` of an item's existing file evidence, or of new uploads, which are added as evidence.
  * @throws Refusal
  */
-export async function publishItemFiles(tx: Tx, deps: Deps, id: string, {version, met, uploads, ...chosen}: FilesInput) {
+export async function publishItemFiles(
+  tx: Tx,
+  deps: Deps,
+  id: string,
+  {version, met, uploads, copies, ...chosen}: FilesInput,
+) {
   const item = await lockPublishableItem(tx, id, version)
   const evidenceId =
     chosen.evidenceId ?? (await addDutyEvidence(tx, deps, id, {form: 'file', title: item.title, uploads}))
   if (!(await listPublishableEvidence(tx.db, id)).some((row) => row.id === evidenceId))
     throw invalidField('evidenceId', 'form.choiceUnknown')
+  await storePublicCopies(tx, deps, await filesOfRecord(tx.db, dutyEvidenceSubject, evidenceId), copies)
   await publishEdition(
     tx,
     item,

@@ -1,9 +1,9 @@
 // Routes for publishing a single openness item, withdrawing it, and recording its score.
 import type {Deps, Translate} from '#core'
 import {notFound, orNotFound} from '#lib'
-import {buildAcceptAttribute} from '#lib/file-kinds'
-import {listFileViews} from '#services/files'
-import {type Ctx, field, type Routes, show} from '#web'
+import {buildAcceptAttribute, publishableKinds} from '#lib/file-kinds'
+import {listFileViews, type PublicCopies, preparePublicCopies} from '#services/files'
+import {type Ctx, field, type Routes, show, type Upload} from '#web'
 import {buildFieldError, optionalText} from '#web/fields'
 import {listDutyEvidence} from '../duty.store.ts'
 import {dutyEvidenceSubject} from '../duty.ts'
@@ -37,6 +37,7 @@ import {findDisclosure, listDisclosureScores} from './disclosure.store.ts'
 import {disclosurePath, listItemLivePages, parseDisclosureSnapshot} from './disclosure.ts'
 import {yearMeasuresPath} from './measure/measure.ts'
 import {buildDisclosurePartsModel, describeEmptyDisclosurePage} from './parts.page.ts'
+import {prepareEvidenceCopies} from './published-files.ts'
 
 /** Returns the common options of an item's disclosure forms: path, loader, heading and success message. */
 const disclosureFormOptions = (deps: Deps, name: string, below = '') => ({
@@ -79,6 +80,15 @@ async function buildPreview({deps, item, duty, t}: DutyItemContext) {
 
 const findLatestLinkUrl = async ({deps, item}: DutyItemContext) =>
   (await listDutyEvidence(deps.db, 'itemId', item.id)).findLast((row) => row.url && !row.withdrawnOn)?.url
+
+const preparedCopies = new WeakMap<DutyItemContext, Promise<PublicCopies>>()
+
+/** Prepares the public copies of the chosen files once for each request, when its form is checked. */
+const prepareChosenFiles = (opened: DutyItemContext, chosen: {evidenceId: string | null; files: readonly Upload[]}) =>
+  preparedCopies.getOrInsertComputed(opened, async ({deps, item}) => {
+    const evidence = (await listPublishableEvidence(deps.db, item.id)).find(({id}) => id === chosen.evidenceId)
+    return evidence ? prepareEvidenceCopies(deps, evidence.id) : preparePublicCopies(chosen.files)
+  })
 
 export function disclosureRoutes(router: Routes, deps: Deps): void {
   const form = createDutyFormGroup(router, deps, 'dutyItem')
@@ -126,7 +136,7 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     ...disclosureFormOptions(deps, 'file'),
     fields: {
       evidenceId: field.reference({label: 'openness.attached', optional: true}),
-      files: field.files({label: 'dutyItem.files', accept: buildAcceptAttribute()}),
+      files: field.files({label: 'dutyItem.files', accept: buildAcceptAttribute(publishableKinds)}),
       met: buildRequirementCheckboxes([]),
     },
     adapt: selfCheckFields,
@@ -142,12 +152,18 @@ export function disclosureRoutes(router: Routes, deps: Deps): void {
     values: ({item}) => ({met: listMetRequirementIndexes(item)}),
     version: ({item}) => item.version,
     model: async ({duty, t}, {page}) => withChecklistWarning(await page(), duty, t),
-    check: ({evidenceId, files}) =>
-      Boolean(evidenceId) === Boolean(files?.length)
-        ? [buildFieldError('files', evidenceId ? 'openness.problem.eitherFile' : 'dutyItem.noFile')]
-        : [],
-    run: (tx, {item}, {files, ...input}, {version}) =>
-      publishItemFiles(tx, deps, item.id, {...input, version, uploads: files}),
+    async check({evidenceId = null, files = []}, opened) {
+      if (Boolean(evidenceId) === files.length > 0)
+        return [buildFieldError('files', evidenceId ? 'openness.problem.eitherFile' : 'dutyItem.noFile')]
+      const {problems} = await prepareChosenFiles(opened, {evidenceId, files})
+      return problems.map((message) => ({field: evidenceId ? 'evidenceId' : 'files', message}))
+    },
+    questions: async (opened, input) => (await prepareChosenFiles(opened, input)).questions,
+    asksPrograms: true,
+    async run(tx, opened, {files, ...input}, {version}) {
+      const copies = await prepareChosenFiles(opened, {...input, files})
+      await publishItemFiles(tx, deps, opened.item.id, {...input, version, uploads: files, copies})
+    },
   })
   form('withdrawal', {
     ...disclosureFormOptions(deps, 'withdrawal', '/:edition'),

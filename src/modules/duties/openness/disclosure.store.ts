@@ -95,5 +95,15 @@ export async function loadLatestPublishedPageSnapshot(db: Reader, provinceId: st
   return parts.find(({name, fiscalYear}) => name === page && fiscalYear === year)?.blocks
 }
 
+/** Lists the public editions that consist of files, in every year. */
+export const listPublicFileEditions = (db: Reader) =>
+  db
+    .selectFrom('disclosure')
+    .select(['id', 'itemId', 'evidenceId'])
+    .where('state', '=', 'standing')
+    .where('evidenceId', 'is not', null)
+    .$narrowType<{evidenceId: string}>()
+    .execute()
+
 export const readCurrentDisclosureContents = (db: Reader, by: 'itemId' | 'dutyId', id: string) =>
   db.selectFrom('disclosure').select(['itemId', 'content']).where(by, '=', id).where('state', '=', 'standing').execute()

@@ -4,7 +4,7 @@
 import {type Deps, translator} from '#core'
 import {notFound, orNotFound} from '#lib'
 import {findRootUnitId} from '#modules/compliance'
-import {filesOfRecord, formatFileSize, sendFile} from '#services/files'
+import {filesOfRecord, formatFileSize, listPublishedFiles, sendPublicCopy} from '#services/files'
 import {addIncompleteRecordsNote, collectYearlyReportGenerators, type GeneratedReportBlock} from '#services/live-pages'
 import {readSetting} from '#services/settings'
 import {type Ctx, listPortals, type PageRouteRegistrar, show, translatorFor} from '#web'
@@ -23,8 +23,8 @@ export const publicDisclosureRoutes: PageRouteRegistrar = (router, deps) => {
   router.get(`${publicDisclosurePath()}/:year`, (ctx) => showYear(ctx, deps))
   router.get(`${publicDisclosurePath()}/:year/:code`, (ctx) => showItem(ctx, deps))
   router.get(`${publicDisclosurePath()}/:year/:code/:file`, async (ctx) => {
-    const file = orNotFound((await loadPublishedEdition(ctx, deps)).files.find(({id}) => id === ctx.params.file))
-    await sendFile(ctx, deps, file, false)
+    const {files} = await loadPublishedEdition(ctx, deps)
+    sendPublicCopy(ctx, deps, orNotFound(files.find(({file}) => file.id === ctx.params.file)))
   })
 }
 
@@ -102,12 +102,8 @@ async function loadPublishedEdition(ctx: Ctx, deps: Deps) {
   const item = rows.find(({code}) => code === ctx.params.code)
   const row = item && (await findDisclosure(deps.db, item.itemId, item.id))
   if (!item || !row) throw notFound()
-  return {
-    page,
-    item,
-    row,
-    files: row.evidenceId ? await filesOfRecord(deps.db, dutyEvidenceSubject, row.evidenceId) : [],
-  }
+  const originals = row.evidenceId ? await filesOfRecord(deps.db, dutyEvidenceSubject, row.evidenceId) : []
+  return {page, item, row, files: await listPublishedFiles(deps.db, originals)}
 }
 
 async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
@@ -119,9 +115,9 @@ async function showItem(ctx: Ctx, deps: Deps): Promise<void> {
     edition: row.edition,
     publishedOn: row.publishedOn,
     url: row.url,
-    files: files.map(({id, name, size}) => ({
+    files: files.map(({file: {id, name}, copy}) => ({
       name,
-      size: formatFileSize(size),
+      size: formatFileSize(copy.size ?? 0),
       href: `${publicDisclosurePath(page.year ?? 0, item.code)}/${id}`,
     })),
     parts: buildDisclosurePartsModel(await annotateUnrecordedPeriods(deps, parseDisclosureSnapshot(row.content))),

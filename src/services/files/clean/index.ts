@@ -2,13 +2,12 @@
 import {extname} from 'node:path'
 import type {Tx} from '#core'
 import {invalid, type Problem, releaseBuffer, storeTemporarily, withWholeContent} from '#lib'
-import {detectFileKind, type FileKind} from '#lib/file-kinds'
+import type {CleanedFile, MetadataCleaner} from '#lib/file-kinds'
+import {detectFileKind, type FileKind, stripJpegMetadata, stripPngMetadata, stripWebpMetadata} from '#lib/file-kinds'
 import type {Upload} from '#web'
 import {attachUploads} from '../attachments.ts'
-import type {CleanedFile, MetadataCleaner} from './cleaned.ts'
 import {stripOfficeFileMetadata} from './office.ts'
 import {stripPdfMetadata} from './pdf.ts'
-import {stripJpegMetadata, stripPngMetadata, stripWebpMetadata} from './pictures.ts'
 import {stripMp3Metadata, stripMp4Metadata, stripWavMetadata} from './recordings.ts'
 
 const leaveUnchanged: MetadataCleaner = (bytes) => ({bytes, isClean: true})

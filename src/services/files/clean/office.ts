@@ -2,8 +2,7 @@
 import {buffer} from 'node:stream/consumers'
 import {fromBufferPromise} from 'yauzl'
 import {ZipFile} from 'yazl'
-import {assertChunkInBounds, type CleanedFile} from './cleaned.ts'
-import {stripJpegMetadata, stripPngMetadata} from './pictures.ts'
+import {assertChunkInBounds, type CleanedFile, stripJpegMetadata, stripPngMetadata} from '#lib/file-kinds'
 
 const maxInflatedBytes = 64 * 1024 * 1024
 const maxXmlBytes = 8 * 1024 * 1024

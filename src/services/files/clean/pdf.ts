@@ -1,6 +1,6 @@
 // A PDF refers to its objects by byte offset, so its metadata is overwritten with blanks in place.
 import {inflateSync} from 'node:zlib'
-import {assertChunkInBounds, type CleanedFile} from './cleaned.ts'
+import {assertChunkInBounds, type CleanedFile} from '#lib/file-kinds'
 
 /**
  * Matches PDF features that may identify the author but cannot be blanked: comments, forms, signatures, embedded files,

@@ -1,5 +1,5 @@
 // Strips the tags from audio and video files.
-import {assertChunkInBounds, type CleanedFile, filterRiffChunks} from './cleaned.ts'
+import {assertChunkInBounds, type CleanedFile, filterRiffChunks} from '#lib/file-kinds'
 
 export const stripWavMetadata = (bytes: Buffer): CleanedFile => ({
   bytes: filterRiffChunks(bytes, ['fmt ', 'fact', 'data']),
