@@ -34,6 +34,9 @@ export async function claimMail(db: Db, {id, dueAt}: DueMail, heldBy: string, un
   return (await retryOnLockConflict(() => hold.executeTakeFirst())).numUpdatedRows === 1n
 }
 
+export const renewMailClaim = (db: Db, id: string, heldBy: string, until: string) =>
+  retryOnLockConflict(() => waiting(db).set({dueAt: until}).where('id', '=', id).where('heldBy', '=', heldBy).execute())
+
 export async function releaseMailClaim(db: Db, id: string, heldBy: string, changes: Partial<MailTable>): Promise<void> {
   const release = waiting(db).set({...changes, heldBy: null})
   await retryOnLockConflict(() => release.where('id', '=', id).where('heldBy', '=', heldBy).execute())

@@ -13,50 +13,63 @@ import {
   listDueMail,
   postponeDueMail,
   releaseMailClaim,
+  renewMailClaim,
   resumePostponedMail,
 } from './outbox.store.ts'
 import type {MailFailure} from './smtp.ts'
 import {openSmtpConnection, type SmtpConnection} from './smtp.ts'
 
-/**
- * Options for sending. `closing` signals shutdown, `patienceMs` is the server timeout, and `apartMs` is the minimum
- * interval between emails.
- */
-export type MailSendOptions = {closing?: AbortSignal; patienceMs?: number; apartMs?: number}
+export const mailTimeLimits = {
+  /** The wait for a connection and its greeting. Nothing has been handed over yet, so a retry makes no copy. */
+  connectMs: minuteMs,
+  /**
+   * The wait for a reply. A server may have delivered an email before it answers, so RFC 5321 §4.5.3.2.6 asks for ten
+   * minutes.
+   */
+  replyMs: 10 * minuteMs,
+  /** One whole attempt, which leaves time to upload a large email before the wait for the reply. */
+  attemptMs: 20 * minuteMs,
+  /** The interval at which the claim on an email is renewed during an attempt. */
+  renewMs: minuteMs,
+  /** At shutdown, an email that is being sent gets this long to finish. */
+  graceMs: 5000,
+  /** The interval at which an idle connection looks for new email while another one waits for the server. */
+  idleMs: 1000,
+}
+type TimeLimits = typeof mailTimeLimits
 
-/**
- * The timeout for one attempt to deliver an email. It is well below `leaseMs`, the time after which another process may
- * take over sending the email.
- */
-const attemptMs = 3 * minuteMs
-const leaseMs = 5 * minuteMs
+/** Options for sending. `closing` signals shutdown, and `apartMs` is the minimum interval between emails. */
+export type MailSendOptions = {closing?: AbortSignal; apartMs?: number} & Partial<TimeLimits>
 
-/** At shutdown, a mail that is being sent gets this long to finish. */
-const graceMs = 5000
+/** The time after which another process may take over an email whose claim was not renewed. */
+const claimMs = 5 * minuteMs
 
 const noopConnection: SmtpConnection = {send: async () => null, close() {}}
 
 /** Sends all due emails and returns how many the server accepted. */
 export async function sendDueMail(
   deps: Deps,
-  {closing, patienceMs = minuteMs, apartMs = 0}: MailSendOptions = {},
+  {closing, apartMs = 0, ...ownLimits}: MailSendOptions = {},
 ): Promise<number> {
   const lease = isMailEnabled(deps) && (await acquireMailLease(deps))
   if (!lease) return 0
   const {db, clock, config} = deps
+  const limits = {...mailTimeLimits, ...ownLimits}
   const {perMinute, connections = 1} = config.mail ?? {}
   // Send 5% slower than the rate limit, because emails do not arrive as evenly as they leave.
   let restMs = perMinute ? (1.05 * minuteMs) / perMinute : 0
   const stop = AbortSignal.any([lease.lost, closing ?? lease.lost])
-  const pace = {stop, connections, apartMs: Math.max(apartMs, restMs), turn: -Infinity}
-  const connection = config.mail ? await openSmtpConnection(config.mail, patienceMs) : noopConnection
+  const pace = {stop, connections, apartMs: Math.max(apartMs, restMs), turn: -Infinity, idleMs: limits.idleMs}
+  const connection = config.mail ? await openSmtpConnection(config.mail, limits) : noopConnection
   const cut = new AbortController()
-  const cutSoon = () => setTimeout(() => cut.abort(), graceMs).unref()
+  const cutSoon = () => setTimeout(() => cut.abort(), limits.graceMs).unref()
   closing?.addEventListener('abort', cutSoon)
+  const listDue = () => listDueMail(db, clock.now())
+  const attempt = (mail: DueMail) => attemptDelivery(deps, connection, mail, cut.signal, limits)
   let acceptedCount = 0
   try {
-    for (let due = await listDueMail(db, clock.now()); due.length > 0; due = await listDueMail(db, clock.now())) {
-      const {sent, trouble} = await sendBatch(due, (mail) => attemptDelivery(deps, connection, mail, cut.signal), pace)
+    for (let due = await listDue(); due.length > 0; due = await listDue()) {
+      const {sent, trouble} = await sendBatch(due, listDue, attempt, pace)
       if (sent.length > 0 && config.mail) await deleteMailContents(db, sent)
       if (sent.length > 0 && acceptedCount === 0 && !trouble) await resumePostponedMail(db, clock.now())
       acceptedCount += sent.length
@@ -82,35 +95,60 @@ export async function sendDueMail(
  * The rate limit shared by all mail server connections. Emails start at least `apartMs` apart, and `turn` is the start
  * time given to the latest one.
  */
-type Throttle = {stop: AbortSignal; connections: number; apartMs: number; turn: number}
+type Throttle = {stop: AbortSignal; connections: number; apartMs: number; turn: number; idleMs: number}
 
-/** Sends several mails at a time, and stops when the server itself fails. */
-async function sendBatch(due: DueMail[], one: (mail: DueMail) => Promise<MailFailure | 'sent' | null>, pace: Throttle) {
+/**
+ * Sends several mails at a time, and stops when the server itself fails. While one connection waits for the server, the
+ * others send the mail that becomes due meanwhile.
+ */
+async function sendBatch(
+  due: DueMail[],
+  listDue: () => Promise<DueMail[]>,
+  one: (mail: DueMail) => Promise<MailFailure | 'sent' | null>,
+  pace: Throttle,
+) {
   const made = {sent: [] as string[], trouble: null as MailFailure | null}
   const goesOn = () => !made.trouble && !pace.stop.aborted
-  const worker = async () => {
-    for (let mail = due.shift(); mail && goesOn(); mail = due.shift()) {
-      const now = performance.now()
-      pace.turn = Math.max(pace.turn + pace.apartMs, now)
-      if (pace.turn > now) await pause(pace.turn - now, null, {signal: pace.stop}).catch(() => null)
-      const outcome = goesOn() ? await one(mail) : null
-      if (outcome === 'sent') made.sent.push(mail.id)
-      else if (outcome && isMailServerFailure(outcome.why)) made.trouble = outcome
+  const underWay = new Map<string, Promise<void>>()
+  async function send(mail: DueMail): Promise<void> {
+    const now = performance.now()
+    pace.turn = Math.max(pace.turn + pace.apartMs, now)
+    if (pace.turn > now) await pause(pace.turn - now, null, {signal: pace.stop}).catch(() => null)
+    const outcome = goesOn() ? await one(mail) : null
+    if (outcome === 'sent') made.sent.push(mail.id)
+    else if (outcome && isMailServerFailure(outcome.why)) made.trouble = outcome
+  }
+  async function worker(): Promise<void> {
+    while (goesOn() && due.length + underWay.size > 0) {
+      const mail = due.shift()
+      if (mail) {
+        const sending = send(mail).finally(() => underWay.delete(mail.id))
+        underWay.set(mail.id, sending)
+        await sending
+      } else if (!(await settlesWithin(underWay.values(), pace.idleMs))) {
+        const fresh = await listDue()
+        if (due.length === 0) due.push(...fresh.filter(({id}) => !underWay.has(id)))
+      }
     }
   }
   await awaitPipelinedStatements(Array.from({length: pace.connections}, worker))
   return made
 }
 
+const settlesWithin = (promises: Iterable<Promise<void>>, ms: number): Promise<boolean> =>
+  Promise.race([Promise.allSettled(promises).then(() => true), pause(ms, false, {ref: false})])
+
 async function attemptDelivery(
   deps: Deps,
   connection: SmtpConnection,
   mail: DueMail,
   cut: AbortSignal,
+  {attemptMs, renewMs}: TimeLimits,
 ): Promise<MailFailure | 'sent' | null> {
   const {db, clock, keys} = deps
   const holder = newId()
-  if (!(await claimMail(db, mail, holder, addMs(clock.now(), leaseMs)))) return null
+  const claimEnd = () => addMs(clock.now(), claimMs)
+  if (!(await claimMail(db, mail, holder, claimEnd()))) return null
   const end = async (state: 'failed' | 'dropped', why: MailFailureReason) => {
     await releaseMailClaim(db, mail.id, holder, {state, why, endedAt: clock.now()})
     return null
@@ -125,10 +163,11 @@ async function attemptDelivery(
   if (!to) return end('dropped', 'noAddress')
   if (!isMailAddress(to)) return end('failed', 'refused')
   const signal = AbortSignal.any([cut, AbortSignal.timeout(attemptMs)])
-  const trouble = await connection.send(
-    {...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt},
-    signal,
-  )
+  const renew = () => renewMailClaim(db, mail.id, holder, claimEnd()).catch((err) => deps.log.error({err}, 'mail'))
+  const renewing = setInterval(renew, renewMs)
+  const trouble = await connection
+    .send({...content, to, key: mail.once?.slice(0, 32) ?? mail.id, date: mail.queuedAt}, signal)
+    .finally(() => clearInterval(renewing))
   const now = clock.now()
   const tried = {attempts: mail.attempts + 1, sentTo: encryptMailAddress(keys, to), why: null, answer: null, ...trouble}
   const over = !trouble || trouble.why === 'refused' || trouble.why === 'content'

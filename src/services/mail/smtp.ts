@@ -19,10 +19,13 @@ const contexts = new Map<string, SecureContext>()
 const getSecureContext = (ca: string) =>
   contexts.getOrInsertComputed(ca, () => createSecureContext({ca: [...getCACertificates(), ca]}))
 
-/** Opens a pool of SMTP connections. `timeoutMs` limits the wait for an unresponsive server. */
+/**
+ * Opens a pool of SMTP connections. `connectMs` limits the wait for a connection and its greeting, and `replyMs` the
+ * wait for each later reply.
+ */
 export async function openSmtpConnection(
   {host, port, tls, auth, oauth, ca, from, site, connections}: MailConfig,
-  timeoutMs: number,
+  {connectMs, replyMs}: {connectMs: number; replyMs: number},
 ): Promise<SmtpConnection> {
   const {createTransport} = await import('nodemailer')
   const transport = createTransport({
@@ -45,16 +48,16 @@ export async function openSmtpConnection(
           if (renew) clearCachedMailToken(oauth)
           // The token request must time out before the SMTP connection does, or the failure would be attributed to the
           // mail server.
-          getMailAccessToken(oauth, Math.ceil(timeoutMs / 2)).then(
+          getMailAccessToken(oauth, Math.ceil(connectMs / 2)).then(
             ({value, expires}) => done(null, value, expires),
             done,
           )
         },
       },
     }),
-    connectionTimeout: timeoutMs,
-    greetingTimeout: timeoutMs,
-    socketTimeout: timeoutMs,
+    connectionTimeout: connectMs,
+    greetingTimeout: connectMs,
+    socketTimeout: replyMs,
     disableFileAccess: true,
     disableUrlAccess: true,
   })

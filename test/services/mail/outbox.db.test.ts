@@ -10,6 +10,7 @@ import {makeBackup} from '#services/backup/backup.ts'
 import {runJobs, scheduleJob} from '#services/jobs'
 import {deleteMailForRecords, listMailForRecord, type Mail, queueMail, sendDueMail} from '#services/mail'
 import {claimMail, listDueMail} from '#services/mail/outbox.store.ts'
+import {mailTimeLimits} from '#services/mail/send.ts'
 import {startMailSender} from '#services/mail/send-loop.ts'
 import {depsWithDatabase, serve, testDeps} from '../../support/app.ts'
 import {emptyDatabaseUrl, onceOf} from '../../support/database.ts'
@@ -168,7 +169,7 @@ test('a hanging mail server blocks no page or job, and the email is resent with 
   smtp.mode = 'hang-after-data'
   await queue({})
   const closing = new AbortController()
-  const sending = sendDueMail(deps, {closing: closing.signal})
+  const sending = sendDueMail(deps, {closing: closing.signal, graceMs: 1})
   while (smtp.received.length === 0) await pause(10)
   t.is((await (await serve(t, deps)).as(cookie).get('/account')).status, 200)
   await scheduleJob(deps.db, {kind: 'jobs.forget'})
@@ -182,6 +183,44 @@ test('a hanging mail server blocks no page or job, and the email is resent with 
   const [again] = await smtp.deliver()
   t.regex(again?.messageId ?? '', /^<\w+@example\.go\.th>$/)
   t.is(again?.messageId, smtp.received[0]?.messageId)
+})
+
+/** A mail server that answers the first email only when `answer` is called, and all others at once. */
+async function slowOffice(t: ExecutionContext) {
+  const arrived = Promise.withResolvers<() => void>()
+  let count = 0
+  const slow = await office(t, {
+    onData: (stream, _session, done) =>
+      stream.resume().on('end', () => (++count === 1 ? arrived.resolve(() => done()) : done())),
+  })
+  await slow.queue({})
+  return {...slow, arrived: arrived.promise, countCopies: () => count}
+}
+
+test('an email whose answer is slow keeps its claim, holds up no later email and is sent once', async (t) => {
+  const {deps, queue, fates, arrived, countCopies} = await slowOffice(t)
+  const sending = sendDueMail(deps, {renewMs: 5, idleMs: 5})
+  const answer = await arrived
+  const claimEnd = async () => (await deps.db.selectFrom('mail').select('dueAt').executeTakeFirstOrThrow()).dueAt
+  const first = await claimEnd()
+  advanceClockMinutes(deps, 9)
+  while ((await claimEnd()) < deps.clock.now()) await pause(5)
+  t.true((await claimEnd()) > first)
+  t.deepEqual(await listDueMail(deps.db, deps.clock.now()), [])
+  await queue({})
+  while ((await fates())[1] !== 'sent null') await pause(5)
+  answer()
+  t.deepEqual([await sending, await fates(), countCopies()], [2, ['sent null', 'sent null'], 2])
+})
+
+once('the wait for the answer to an email has its own limit of ten minutes, within a longer attempt', async (t) => {
+  t.is(mailTimeLimits.replyMs, 10 * 60_000)
+  t.true(mailTimeLimits.attemptMs > mailTimeLimits.connectMs + mailTimeLimits.replyMs)
+  const {deps, smtp, queue, fates} = await office(t)
+  smtp.mode = 'hang-after-data'
+  await queue({})
+  await sendDueMail(deps, {replyMs: 300})
+  t.deepEqual(await fates(), ['waiting silent'])
 })
 
 once(
@@ -203,7 +242,7 @@ once(
       const {deps, smtp, queue, fates} = await office(t, options)
       Object.assign(smtp.config, config)
       await queue({})
-      await sendDueMail(deps, options.onConnect ? {patienceMs: 100} : {})
+      await sendDueMail(deps, options.onConnect ? {connectMs: 100} : {})
       t.deepEqual([await fates(), smtp.received.length], [[fate], fate === 'sent null' ? 1 : 0], JSON.stringify(config))
     }
   },

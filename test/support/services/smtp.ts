@@ -86,7 +86,7 @@ export async function startTestMailServer(
     /** Sends the emails that are due, as Mukda does every second, and returns those that the server received. */
     async deliver(): Promise<ReceivedMail[]> {
       const before = smtp.received.length
-      await sendDueMail(deps, smtp.mode.startsWith('hang') ? {patienceMs: 1500} : {})
+      await sendDueMail(deps, smtp.mode.startsWith('hang') ? {connectMs: 1500, replyMs: 1500} : {})
       return smtp.received.slice(before)
     },
   })
