@@ -32,7 +32,6 @@ export type PendingNoticeItem = NoticeItem & {
   count: number
   latest: string
   unlisted: boolean
-  isDeadline?: boolean
 }
 
 /**
@@ -43,29 +42,6 @@ export type NotifiedItems = Record<string, [count: number, latest: string]>
 function isNews({key, count, latest}: PendingNoticeItem, known: NotifiedItems): boolean {
   const was = known[key]
   return !was || count > was[0] || latest > was[1]
-}
-
-/** Marks the notified items that were stored since tasks come from the list of deadlines. */
-const deadlineListMark = 'deadline-list'
-
-/**
- * Earlier releases notified the same deadlines, and some other tasks of the digest, under other keys. Adds the items
- * that such a release must have announced to the notified items, so that an upgrade does not announce them again.
- * @param lastMorning the date of the user's last morning email
- */
-export function adoptEarlierDeadlines(
-  before: NotifiedItems,
-  all: readonly PendingNoticeItem[],
-  lastMorning: Day,
-  today: Day,
-): NotifiedItems {
-  if (deadlineListMark in before) return before
-  const wasAnnounced = ({kind, isDeadline, when, day}: PendingNoticeItem) => {
-    if (kind !== 'deadline' || day === null) return isDeadline || kind === 'other'
-    return when === 'late' ? day < lastMorning : day <= today || lastMorning === today
-  }
-  const adopted = all.filter(wasAnnounced).map(({key, count, latest}) => [key, [count, latest]])
-  return {...before, ...Object.fromEntries(adopted)}
 }
 
 /**
@@ -98,7 +74,7 @@ export function selectItemsToNotify(
     return was ? [[it.key, was]] : []
   })
   const still = isDigest ? wanted.filter((it) => !isNews(it, known)) : []
-  return {news, still, known: Object.fromEntries([...after, [deadlineListMark, [0, '']]]), secret}
+  return {news, still, known: Object.fromEntries(after), secret}
 }
 
 export const noticesPath = '/account/notices'

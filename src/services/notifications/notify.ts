@@ -23,7 +23,6 @@ import {
   saveNotificationState,
 } from './notice.store.ts'
 import {
-  adoptEarlierDeadlines,
   defaultNoticePreferences,
   type NoticeFrequency,
   type NotifiedItems,
@@ -100,8 +99,7 @@ async function notify(
       const waiting = found.get(id)
       const {known: was = null, digestOn = null} = row ?? {}
       const choices = chosen.find(({accountId}) => accountId === id) ?? defaultNoticePreferences
-      const stored = readJson<NotifiedItems>(was)
-      const before = stored && adoptEarlierDeadlines(stored, waiting ?? [], digestOn ?? tx.today, tx.today)
+      const before = readJson<NotifiedItems>(was)
       const notice = waiting && selectItemsToNotify(waiting, before, choices, listDueFrequencies(morning, digestOn))
       const known = notice?.known ? JSON.stringify(notice.known) : was
       if (known !== was || morning)

@@ -58,7 +58,7 @@ function toNoticeItems({keys, clock}: Deps, module: Module, it: Task, near: Day)
   const href = it.href.startsWith('/health') ? '/' : it.href
   const payload = module.discreet || it.secret || it.isDiscreet ? {label: null, href: '/'} : {label: it.label.key, href}
   const unlisted = payload.label === null || it.unlisted === true
-  const shared = {...payload, unlisted, isDeadline: it.isDeadline === true}
+  const shared = {...payload, unlisted}
   const days = new Set([day, ...(it.items ?? []).flatMap(({dueOn}) => dueOn ?? [])])
   const reminders = [...days].flatMap((dueOn): PendingNoticeItem[] => {
     const when = urgencyOf(dueOn)

@@ -25,8 +25,7 @@ export function defineDeadlineSource<Row extends Deadline>(
 ): TaskSource {
   async function read(deps: Deps, caller: CallerWithAccount): Promise<Task[]> {
     const open = await deadlines.list(deps)
-    const tasks = open.length > 0 ? await deadlines.toTasks(deps, caller, open) : []
-    return tasks.map((task) => ({...task, isDeadline: true}))
+    return open.length > 0 ? deadlines.toTasks(deps, caller, open) : []
   }
   return {concerns, read, deadlines}
 }

@@ -78,8 +78,6 @@ export type Task = {
    * notifications and calendars have them all.
    */
   record?: string
-  /** Set by `defineDeadlineSource` on the tasks that come from the list of deadlines. */
-  isDeadline?: true
   /** True for a departure from good practice that has no deadline. The navigation does not count it. */
   isGoodPractice?: true
   /** The task's urgency. Defaults to `due`. */

@@ -119,15 +119,16 @@ test('the reminder for a task with several records names the date that has newly
   t.is((await morning('2027-01-26'))[0]?.subject, 'มุกดา: ตอบหนังสือ · เกินกำหนด 25 ม.ค. 2570')
 })
 
-test('after an upgrade, deadlines that an earlier release has announced are not mailed again, but new ones are', async (t) => {
+test('after an upgrade, every open deadline is announced once more, in one email', async (t) => {
   const {deps, me, work, morning} = await desk(t)
   await morning('2027-01-19')
   const released = {known: JSON.stringify({'1f36c5dbff024f7d': [1, '']})}
   await deps.db.updateTable('noticeTold').set(released).where('accountId', '=', me.accountId).execute()
-  const deadline = (dueOn: string) => task(`/${dueOn}`, {dueOn, isDeadline: true})
+  const deadline = (dueOn: string) => task(`/${dueOn}`, {dueOn})
   work.tasks = ['2026-12-01', '2027-01-19', '2027-01-21', '2027-03-01'].map(deadline)
-  const [mail] = await morning('2027-01-20')
-  t.deepEqual(paths(mail)?.slice(0, 2), ['/2027-01-19', '/2027-01-21'])
+  const [mail, ...others] = await morning('2027-01-20')
+  t.deepEqual(new Set(paths(mail)), new Set(work.tasks.map(({href}) => href)))
+  t.deepEqual(others, [])
   t.deepEqual(await morning('2027-01-21'), [])
   work.tasks = [deadline('2027-04-01')]
   t.deepEqual((await morning('2027-01-22')).map(paths), [['/2027-04-01']])
