@@ -29,9 +29,7 @@ import {
   type SaveCheckResults,
 } from './check-steps.ts'
 import {updateFollowUpOccurrenceKeys} from './follow-up/index.ts'
-import {isForecastStored, refreshForecast, refreshStaleForecast} from './forecast/forecast.actions.ts'
-import {markForecastStale} from './forecast/forecast.store.ts'
-import {maxStaleRecords} from './forecast/forecast.ts'
+import {refreshForecast} from './forecast/forecast.actions.ts'
 import {isNewRelease} from './law.ts'
 import {selectNightlyRecords} from './nightly-records.store.ts'
 import {recordRemovedBreaches} from './removal/removal.actions.ts'
@@ -81,9 +79,7 @@ async function countForReport(check: CheckContext): Promise<CheckReport> {
 /** @returns the names of the record types of which every record was checked */
 async function checkEveryRecordType(check: CheckContext): Promise<string[]> {
   await invalidateChangedRules(check)
-  const walked = await checkRecordTypes(check, check.subjects)
-  await refreshStaleForecast(check, maxStaleRecords)
-  return walked
+  return checkRecordTypes(check, check.subjects)
 }
 
 /** What awaits the check of one record type: the marks of changed records, and whether any recheck date has come. */
@@ -118,7 +114,7 @@ async function invalidateChangedRules({deps, caller, before, law}: CheckContext)
 }
 
 /**
- * Updates the current results of one type of record, and refreshes its forecast of breaches or marks it as stale.
+ * Updates the current results of one type of record, and refreshes its forecast of breaches.
  * @returns whether every record of that type was checked
  */
 async function checkRecordType(check: CheckContext, ruleSubject: RuleSubject, {marks, isDue}: PendingWork) {
@@ -143,15 +139,9 @@ async function checkRecordType(check: CheckContext, ruleSubject: RuleSubject, {m
     const ids = [...new Set([...marked, ...(tonight?.olderIds ?? []), ...due])].sort()
     await checkRecordsByIds(check, ruleSubject, rules, ids, saveCurrentResults(check))
   }
-  // No page should wait for the forecast of all records, or reveal by its slowness that a secret record has changed.
-  const hasAllChanged = changedRules.length + marksOfAll.length > 0
-  const refreshesNow = hasAllChanged || ruleSubject.secret
-  if (refreshesNow) await refreshForecast(check, ruleSubject, hasAllChanged ? null : marked)
+  await refreshForecast(check, ruleSubject, changedRules.length + marksOfAll.length > 0 ? null : marked)
   if (marks.length > 0 && !options.rule && !isCheckAborted(check))
-    await transact(deps, check.caller, async ({db}) => {
-      if (!refreshesNow && isForecastStored(check)) await markForecastStale(db, subject, marked, asOf)
-      await deleteRecheckMarks(db, pluckIds(marks))
-    })
+    await transact(deps, check.caller, ({db}) => deleteRecheckMarks(db, pluckIds(marks)))
   return anew.length > 0
 }
 

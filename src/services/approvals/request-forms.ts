@@ -1,7 +1,7 @@
 // Helpers shared by the forms on an approval request. They load the request and build its page. That page is shown
 // instead of a form that can no longer be used, for example because another user acted first.
 
-import {type Deps, recordKinds, recordReadAccess} from '#core'
+import {type Deps, isDiskFullError, recordKinds, recordReadAccess} from '#core'
 import {forbidden, orNotFound} from '#lib'
 import {hasDeparted} from '#services/accounts'
 import type {DocumentNote} from '#services/documents'
@@ -37,7 +37,7 @@ import {canAddRequestScan} from './on-paper.actions.ts'
 import {listEligibleSigners} from './paper-signers.ts'
 import {loadRedactedApprovalSteps} from './remarks.ts'
 import {loadApprovalRequestWarnings} from './request-warnings.ts'
-import {redactRequestForUser} from './secret-request.ts'
+import {isSecretRequest, redactRequestForUser} from './secret-request.ts'
 import {listWithdrawableSignatures} from './signature-withdrawal.actions.ts'
 import {getSignedRequestId} from './signer-changes.ts'
 import {canCorrectSigner} from './signer-correction.actions.ts'
@@ -164,7 +164,10 @@ export async function approvalRequestPage(ctx: Ctx, deps: Deps, decision: Visibl
     t,
   )
   if (mine && !(await filterReadDecisionIds(deps.db, mine.accountId, [decision.id])).has(decision.id))
-    await recordReadAccess(deps, caller, (tx) => markRequestRead(tx, decision))
+    await recordReadAccess(deps, caller, (tx) => markRequestRead(tx, decision)).catch(async (error) => {
+      // On a full disk the request stays unread. Only a secret one must not be shown without its log.
+      if (!isDiskFullError(error) || (await isSecretRequest(deps, decision))) throw error
+    })
   const amend = decision.isOwn && decision.toAmendSince ? `${decisionPath(decision.id)}/amendment` : null
   const items = toWarningLines(results, t).map((text) => ({text, href: null}))
   const warnings = items.length > 0 ? {tone: 'attention', title: t('decision.warnings.title'), text: null, items} : null

@@ -1,7 +1,7 @@
 // Gives a pack's pages their numbers and stores them, so that they are the same for every reader and on every server.
 import {hash} from 'node:crypto'
 import {isDeepStrictEqual} from 'node:util'
-import {type Deps, transact} from '#core'
+import {type Deps, isDiskFullError, transact} from '#core'
 import {orNotFound} from '#lib'
 import {countPdfSectionPagesInWorker} from '#lib/pdf'
 import {meetingById, meetings} from '../meeting/meeting.store.ts'
@@ -44,6 +44,10 @@ export async function numberPackPages(
     const now = await listPackRevisions(tx.db, id)
     if (!isDeepStrictEqual(now, stored)) return isDeepStrictEqual(now, history)
     await replacePackRevisions(tx.db, id, history)
+    return true
+  }).catch((error) => {
+    // The pack's page opens on a full disk. A download is refused then, so nobody prints numbers that were not stored.
+    if (!isDiskFullError(error)) throw error
     return true
   })
   return isStored ? numbered : numberPackPages(deps, order)

@@ -1,10 +1,9 @@
 import {transact} from '#core'
 import type {RuleSubject} from '#core/rules'
-import {pluckIds} from '#lib'
 import type {Day} from '#thai'
 import {acquireCheckLock} from '../check.store.ts'
-import {type CheckContext, isCheckAborted} from '../check-steps.ts'
-import {deleteStaleForecastMarks, listStaleForecastMarks, replaceForecast} from './forecast.store.ts'
+import type {CheckContext} from '../check-steps.ts'
+import {replaceForecast} from './forecast.store.ts'
 import {type ForecastRecords, predictBreaches} from './predict-breaches.ts'
 
 /** Predicts the breaches that some records of one type will have by the date `until`, and stores them. */
@@ -16,8 +15,6 @@ export async function storeForecast(check: CheckContext, ruleSubject: RuleSubjec
     })
 }
 
-export const isForecastStored = ({before, asOf}: CheckContext): boolean => (before.forecastUntil ?? '') > asOf
-
 /**
  * Recalculates the predicted breaches of some records, or of all records of the type if `ids` is null. Does nothing if
  * no current forecast is stored.
@@ -28,7 +25,7 @@ export async function refreshForecast(
   ids: string[] | null,
 ): Promise<void> {
   const {forecastUntil} = check.before
-  if (forecastUntil === null || !isForecastStored(check)) return
+  if (forecastUntil === null || forecastUntil <= check.asOf) return
   // No progress is reported, because the check has already counted these records.
   const {onProgress: _, ...options} = check.options
   await storeForecast(
@@ -37,16 +34,4 @@ export async function refreshForecast(
     forecastUntil,
     ids ? {ids} : {after: null},
   )
-}
-
-/** Recalculates the forecast of the records that are marked as stale, if there are more than `tolerated`. */
-export async function refreshStaleForecast(check: CheckContext, tolerated = 0): Promise<void> {
-  const marks = await listStaleForecastMarks(check.deps.db, {})
-  if (marks.length <= tolerated) return
-  for (const ruleSubject of check.subjects) {
-    const ids = marks.flatMap(({subject, subjectId}) => (subject === ruleSubject.subject.name ? subjectId : []))
-    await refreshForecast(check, ruleSubject, ids)
-  }
-  if (!isCheckAborted(check))
-    await transact(check.deps, check.caller, ({db}) => deleteStaleForecastMarks(db, pluckIds(marks)))
 }

@@ -11,7 +11,6 @@ import {
 } from '../result-view.ts'
 import {buildVisibleResultsCondition} from '../visible-results.store.ts'
 import {countForecastByRule, listStoredForecast} from './forecast.store.ts'
-import {ensureForecastIsFresh} from './make-forecast.ts'
 
 /**
  * Lists the predicted compliance breaches that the user may see. The user must also have access to the values that the
@@ -19,7 +18,6 @@ import {ensureForecastIsFresh} from './make-forecast.ts'
  * deadline.
  */
 export async function listVisibleForecast(deps: Deps, reading: ResultViewContext, today: Day, until: Day) {
-  await ensureForecastIsFresh(deps)
   const visible = buildVisibleResultsCondition(
     deps.db,
     deps,

@@ -1,34 +1,9 @@
 import {isDeepStrictEqual} from 'node:util'
-import {cached, cachedQuery, inBatches, insertMany, type SqlCondition, type Writer} from '#core'
+import {cached, insertMany, type SqlCondition, type Writer} from '#core'
 import {newId} from '#lib'
 import type {Day} from '#thai'
 import {type RecordIdsOrRange, recordRangeConditions} from '../result.store.ts'
 import type {RuleForecastTable} from '../tables.ts'
-
-/** A row with this rule ID predicts no breach. It marks a record that has changed since its forecast was made. */
-const staleMarkRuleId = ''
-
-/** Marks records' forecasts as stale. Each mark gets a new ID, so that a refresh that is under way does not delete it. */
-export async function markForecastStale(db: Writer, subject: string, ids: string[], today: Day): Promise<void> {
-  const mark = {subject, ruleId: staleMarkRuleId}
-  await inBatches(ids, (some) =>
-    db
-      .deleteFrom('ruleForecast')
-      .where((where) => where.and(mark))
-      .where('subjectId', 'in', some)
-      .execute(),
-  )
-  const unused = {occurrence: '', unitId: null, label: '', missed: null, breachedOn: today}
-  const rows = ids.map((subjectId) => ({id: newId(), subjectId, ...mark, ...unused}))
-  await insertMany(db, 'ruleForecast', rows)
-}
-
-export const listStaleForecastMarks = cachedQuery((db) =>
-  db.selectFrom('ruleForecast').select(['id', 'subject', 'subjectId']).where('ruleId', '=', staleMarkRuleId),
-)
-
-export const deleteStaleForecastMarks = (db: Writer, ids: string[]) =>
-  inBatches(ids, (some) => db.deleteFrom('ruleForecast').where('id', 'in', some).execute())
 
 /**
  * Replaces the stored forecast for a range of records. An unchanged forecast is not rewritten, so that cached queries
@@ -44,14 +19,12 @@ export async function replaceForecast(
     .selectFrom('ruleForecast')
     .selectAll()
     .where('subject', '=', subject)
-    .where('ruleId', '<>', staleMarkRuleId)
     .where((where) => where.and(recordRangeConditions(stretch)))
     .execute()
   if (isDeepStrictEqual(new Set(stored.map(({id: _, ...breach}) => breach)), new Set(breaches))) return
   await db
     .deleteFrom('ruleForecast')
     .where('subject', '=', subject)
-    .where('ruleId', '<>', staleMarkRuleId)
     .where((where) => where.and(recordRangeConditions(stretch)))
     .execute()
   await insertMany(
@@ -96,7 +69,6 @@ export const countForecastByRule = cached(async (db): Promise<ReadonlyMap<string
   const rows = await db
     .selectFrom('ruleForecast')
     .select(({fn}) => ['ruleId', fn.countAll().as('count')])
-    .where('ruleId', '<>', staleMarkRuleId)
     .groupBy('ruleId')
     .execute()
   return new Map(rows.map(({ruleId, count}) => [ruleId, Number(count)]))

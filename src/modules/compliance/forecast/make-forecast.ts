@@ -4,8 +4,7 @@ import {acquireCheckLock, saveCheckState} from '../check.store.ts'
 import {prepareComplianceCheck} from '../check.ts'
 import {type CheckOptions, isCheckAborted} from '../check-steps.ts'
 import {selectNightlyRecords} from '../nightly-records.store.ts'
-import {refreshStaleForecast, storeForecast} from './forecast.actions.ts'
-import {listStaleForecastMarks} from './forecast.store.ts'
+import {storeForecast} from './forecast.actions.ts'
 import {defaultForecastDays} from './forecast.ts'
 import {type PredictedBreach, predictBreaches} from './predict-breaches.ts'
 
@@ -25,7 +24,6 @@ export async function ensureBreachForecastStored(
   options: CheckOptions = {},
 ): Promise<void> {
   const check = await prepareComplianceCheck(deps, options)
-  await refreshStaleForecast(check)
   const {asOf, before} = check
   const usual = addDays(asOf, defaultForecastDays + spareDays)
   const until = wanted !== null && wanted > usual ? wanted : usual
@@ -40,12 +38,6 @@ export async function ensureBreachForecastStored(
     await acquireCheckLock(db)
     await saveCheckState(db, {forecastOn: asOf, forecastUntil: until})
   })
-}
-
-/** Brings the stored forecast up to date with the records that have changed, before a page shows it. */
-export async function ensureForecastIsFresh(deps: Deps): Promise<void> {
-  if ((await listStaleForecastMarks(deps.db, {})).length > 0)
-    await refreshStaleForecast(await prepareComplianceCheck(deps, {}))
 }
 
 /** Calculates a forecast from any date without storing it. Like the report of a check, it omits secret records. */

@@ -257,32 +257,19 @@ test('a forecast breach is shown with its remedy to permitted readers, and disap
   t.is((await model(path)).total, 0)
 })
 
-test('the check after a save leaves the forecast to the next page that shows it, which calculates it once', async (t) => {
+test('the check after a save brings the forecast up to date, so that no page writes it', async (t) => {
   const {deps, model, absent} = await setUpComplianceOffice(t)
   await runComplianceCheck(deps)
   await ensureBreachForecastStored(deps)
-  const listStored = () => deps.db.selectFrom('ruleForecast').select('label').orderBy('label').execute()
-  for (const firstName of ['สมปอง', 'สมหมาย']) {
-    await changeOfficial(deps, absent, {firstName})
-    await runJobs(deps)
-  }
-  t.deepEqual(await listStored(), [{label: ''}, {label: 'นายหายไป ทดสอบ'}])
-  t.like(await model(path), {total: 1, items: [{label: 'นายสมหมาย ทดสอบ'}]})
+  const listStored = () => deps.db.selectFrom('ruleForecast').select('label').execute()
+  await changeOfficial(deps, absent, {firstName: 'สมหมาย'})
+  await runJobs(deps)
   t.deepEqual(await listStored(), [{label: 'นายสมหมาย ทดสอบ'}])
+  t.like(await model(path), {total: 1, items: [{label: 'นายสมหมาย ทดสอบ'}]})
   await changeOfficial(deps, absent, {absenceExcused: 1})
   await runJobs(deps)
-  t.regex((await model('/compliance')).cards[1].note.label, /(^|\D)0(\D|$)/)
   t.deepEqual(await listStored(), [])
-})
-
-test('the forecast job brings a stale forecast up to date, even if it was made today', async (t) => {
-  const {deps, absent} = await setUpComplianceOffice(t)
-  await runComplianceCheck(deps)
-  await ensureBreachForecastStored(deps)
-  await changeOfficial(deps, absent, {absenceExcused: 1})
-  await runJobs(deps)
-  await ensureBreachForecastStored(deps)
-  t.deepEqual(await deps.db.selectFrom('ruleForecast').select('id').execute(), [])
+  t.regex((await model('/compliance')).cards[1].note.label, /(^|\D)0(\D|$)/)
 })
 
 test('the forecast can be extended on request, up to one year ahead', async (t) => {
