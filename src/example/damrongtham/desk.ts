@@ -38,7 +38,7 @@ export const seedFrontDeskPetitions = (deps: Deps, head: Caller, unitId: string)
     const enter = async (more = {}) =>
       (await registerNewMatter(tx, deps, unitId, parseFields(fields, {...letter, ...more}))).matter
     const [first, ...others] = [await enter(), await enter(), await enter({channel: 'ตู้ราชสีห์'})]
-    await joinMatters(tx, first, {ids: others.map(({id}) => id)})
+    await joinMatters(tx, deps.keys, first, {ids: others.map(({id}) => id)})
     await redactMatter(tx, first.id, {phrases: text.mill.neighbour, fileIds: [], reason: text.mill.redactionReason})
     await revealPetitioner(tx, deps.keys, first.id, {reason: text.mill.revealReason})
     await enter({title: '', what: text.mill.reminder, about: matterNumber(first)})

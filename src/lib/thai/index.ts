@@ -37,6 +37,7 @@ export {
   thaiDigits,
   toIdentifierComparisonKey,
 } from './digits.ts'
+export {listSelfIntroducedNames} from './english-names.ts'
 export {fiscalQuarterOf, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from './fiscal-year.ts'
 export {
   buildDefaultHolidayCalendar,

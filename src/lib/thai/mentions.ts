@@ -1,6 +1,7 @@
 // Finds the passages of a text that identify a person, for redaction. Thai has no spaces and many names are everyday
 // words, so a first name or surname counts only where the context marks it as a name.
 import {arabicDigits} from './digits.ts'
+import {englishTitlePattern, findLatinNameMentions, isLatinWord} from './english-names.ts'
 import {toDomesticPhoneDigits} from './phone.ts'
 import {buildPhrasePattern, listCharactersExceptSeparators, redactionMark} from './phrases.ts'
 import {nameWithoutTitle} from './same-name.ts'
@@ -12,9 +13,9 @@ export type PersonIdentifiers = Record<'name' | 'address' | 'phone' | 'email', s
 
 /**
  * A passage that identifies a person. `isCertain` is false for a partial match, such as a first name that may be a
- * namesake's or an everyday word.
+ * namesake's or an everyday word. `isAlone` marks a first name or surname that is not part of another person's full name.
  */
-export type Mention = {start: number; end: number; words: string; isCertain: boolean}
+export type Mention = {start: number; end: number; words: string; isCertain: boolean; isAlone?: boolean}
 
 /**
  * A regular expression that finds where a text mentions a person. Its first group captures the mention. If `isName` is
@@ -45,15 +46,17 @@ const certain = (source: string): MentionPattern => ({source, isCertain: true})
 const wholeValuePatterns = (text: string | null | undefined): MentionPattern[] =>
   listCharactersExceptSeparators(text ?? '').length >= minStandaloneLength ? [certain(`(${literal(text ?? '')})`)] : []
 
-const wordsOfName = (name: string) => nameWithoutTitle(name.replace(/^\s*คุณ\s+/, '')).split(' ')
+const looseTitle = new RegExp(`^\\s*(?:คุณ\\s+|${englishTitlePattern}\\s*(?=\\S))`, 'i')
+const wordsOfName = (name: string) => nameWithoutTitle(name.replace(looseTitle, '').replaceAll(',', ' ')).split(' ')
 
 function namePatterns(name: string): MentionPattern[] {
   const words = wordsOfName(name)
   const parts = [...new Set(words)]
-    .filter((word) => listCharactersExceptSeparators(word).length > 1)
+    .filter((word) => listCharactersExceptSeparators(word).length > 1 && !isLatinWord(word))
     .map((word) => `(${literal(word)})`)
   return [
     ...(words.length > 1 ? wholeValuePatterns(words.join('')) : []),
+    ...words.filter(isLatinWord).map((word) => certain(`${self}${gap}(?:ชื่อ)?${gap}${title}?${gap}(${word})(?![a-z])`)),
     ...parts.flatMap((part): MentionPattern[] => [
       {source: `${self}${gap}(?:ชื่อ)?${gap}${title}?${gap}${part}`, isCertain: true, isName: true},
       {source: `(?:${title}|${beforeName})${gap}${part}`, isCertain: false, isName: true},
@@ -110,18 +113,8 @@ function isSeparateWord(text: string, start: number, found: string, name: string
   return endsWell && breaks.includes(start) && breaks.some((at) => at > start && at < end)
 }
 
-export function findPersonMentions(
-  text: string,
-  {name, address, phone, email, nationalId}: PersonIdentifiers,
-): Mention[] {
-  const signs = [
-    ...namePatterns(name ?? ''),
-    ...phonePatterns(phone ?? ''),
-    ...addressPatterns(address ?? ''),
-    ...wholeValuePatterns(email),
-    ...wholeValuePatterns(nationalId),
-  ]
-  return signs.flatMap(({source, isCertain, isName}) =>
+const findMatches = (text: string, patterns: readonly MentionPattern[]): Mention[] =>
+  patterns.flatMap(({source, isCertain, isName}) =>
     [...text.matchAll(new RegExp(source, 'dgiu'))].flatMap((match) => {
       const [start, end] = match.indices?.[1] ?? [0, 0]
       const wording = text.slice(start, end)
@@ -130,7 +123,33 @@ export function findPersonMentions(
         : [{start, end, words: wording, isCertain}]
     }),
   )
+
+const endsWithTitledFirstName = new RegExp(`${title} ?[ก-์]{2,16} $`)
+
+function findNameMentions(text: string, name: string): Mention[] {
+  const words = wordsOfName(name)
+  const isAlone = ({start, end, words: word}: Mention) =>
+    word === words[0]
+      ? !beginsWithSurname(text.slice(end, end + 40))
+      : !endsWithTitledFirstName.test(text.slice(Math.max(0, start - 30), start))
+  return [
+    ...findMatches(text, namePatterns(name)).map((mention) => ({...mention, isAlone: isAlone(mention)})),
+    ...findLatinNameMentions(text, words),
+  ]
 }
+
+export const findPersonMentions = (
+  text: string,
+  {name, address, phone, email, nationalId}: PersonIdentifiers,
+): Mention[] => [
+  ...findNameMentions(text, name ?? ''),
+  ...findMatches(text, [
+    ...phonePatterns(phone ?? ''),
+    ...addressPatterns(address ?? ''),
+    ...wholeValuePatterns(email),
+    ...wholeValuePatterns(nationalId),
+  ]),
+]
 
 /**
  * Finds a person's first name wherever it is a whole word. It may be an everyday word, so a user must review the
@@ -170,13 +189,32 @@ function beginsWithSurname(rest: string): boolean {
 export function findTitledFirstNames(text: string, name: string): Mention[] {
   const [first = ''] = wordsOfName(name)
   if (listCharactersExceptSeparators(first).length < 2) return []
+  if (isLatinWord(first))
+    return findLatinNameMentions(text, [first]).filter(({start, isAlone}) => isAlone && findTitleBefore(text, start))
   return [...text.matchAll(new RegExp(`(?:${title}|คุณ)${gap}${literal(first)}`, 'giu'))]
     .map(({0: words, index: start}) => ({start, end: start + words.length, words, isCertain: false}))
     .filter(({start, end, words}) => isSeparateWord(text, start, words, first) && !beginsWithSurname(text.slice(end)))
 }
 
-export const findUnambiguousPersonMentions = (text: string, person: PersonIdentifiers): Mention[] =>
-  findPersonMentions(text, person).filter(({isCertain}) => isCertain)
+const anyTitle = new RegExp(`${title}|${englishTitlePattern}`, 'gi')
+const lastTitle = new RegExp(`(${anyTitle.source})${gap}$`, 'i')
+const normaliseTitle = (written: string) => written.toLowerCase().replaceAll('.', '')
+const findTitleBefore = (text: string, start: number) => lastTitle.exec(text.slice(Math.max(0, start - 16), start))?.[1]
+
+/**
+ * Finds the mentions that cannot be of another person. A first name or surname on its own counts, unless somebody in
+ * `namesakes`, a text that names the other people of the matter, has that name and could bear the title before it.
+ */
+export function findUnambiguousPersonMentions(text: string, person: PersonIdentifiers, namesakes = ''): Mention[] {
+  const titles = (namesakes.match(anyTitle) ?? []).map(normaliseTitle)
+  const names = namesakes.toLowerCase().split(/\s/).flatMap(wordsOfName)
+  function isShared({start, words}: Mention): boolean {
+    const written = findTitleBefore(text, start)
+    const fitsTitle = !written || titles.length === 0 || titles.includes(normaliseTitle(written))
+    return fitsTitle && names.includes(words.toLowerCase())
+  }
+  return findPersonMentions(text, person).filter((each) => each.isCertain || (each.isAlone && !isShared(each)))
+}
 
 /** Replaces each mention with `mark`. Overlapping mentions share one mark. */
 export function redactMentions(text: string, mentions: readonly Mention[], mark = redactionMark): string {

@@ -66,6 +66,8 @@ export type DocumentAuthorAccess = {
    * example, it can reject text that names a petitioner. Returns the error messages.
    */
   checkText?: (text: string, asDefault?: boolean) => Message[]
+  /** Returns what the user must confirm before a wording or a letter's head with this text is saved. */
+  listWordingQuestions?: (text: string) => Message[]
   /**
    * The key of a message that explains why this author cannot currently see the scan or the signer's handwritten
    * changes. Null if the author can see them. Omitted if the document is never restricted in this way.

@@ -1,7 +1,7 @@
 import test from 'ava'
 import fc from 'fast-check'
 import type {PersonIdentifiers} from '#lib/thai/mentions.ts'
-import {findPersonMentions, redactMentions, thaiDigits} from '#thai'
+import {findPersonMentions, findUnambiguousPersonMentions, redactMentions, thaiDigits} from '#thai'
 import {getPropertyTestRunCount} from '../../support/property-runs.ts'
 
 const nobody = {name: null, address: null, phone: null, email: null}
@@ -66,4 +66,49 @@ test('searching for mentions never throws, whatever characters the name, address
     findPersonMentions(text + name + address, {name, address, phone, email: name}).every(({start, end}) => start < end),
   )
   t.notThrows(() => fc.assert(any, {seed: 1, numRuns: getPropertyTestRunCount(200)}))
+})
+
+const mask = (text: string, name: string, namesakes = '') =>
+  redactMentions(text, findUnambiguousPersonMentions(text, {...nobody, name}, namesakes), '#')
+
+test('an English first name or surname is redacted on its own, in any letter case and with any title', (t) => {
+  for (const name of ['Mrs Malee Srisuk', 'malee srisuk', 'Dr. MALEE SRISUK', 'Khun Malee Srisuk'])
+    for (const masked of [
+      'My name is #.',
+      'I’m # and I work here',
+      'Mrs # paid him',
+      'He told Ms.# to wait',
+      'It is #’s shop',
+      '# saw it',
+      'Yesterday # saw it',
+      'Regards,\n#',
+      'ดิฉันชื่อ#ค่ะ',
+    ])
+      for (const word of ['Malee', 'Srisuk', 'malee', 'SRISUK'])
+        t.is(mask(masked.replace('#', word), name), masked, `${name}: ${word}`)
+  t.is(mask('Srisuk, Malee and M. Srisuk', 'Malee Srisuk'), '#, # and M. #')
+})
+
+test('an English name that is an everyday word is redacted only where it is used as a name', (t) => {
+  for (const [name, text] of [
+    ['May Long', 'May I report that he may take a long time? It began in May and ended on 3 May 2026.'],
+    ['Will Brown', 'Will you see the brown bag in Brown Street? He will.'],
+    ['Rose Young', 'I am young, and prices rose. I miss young people.'],
+    ['Ann Lee', 'The annual plan made him flee.'],
+    ['Tom Shepherd', 'He is a shepherd.'],
+  ] as const)
+    t.is(mask(text, name), text)
+  t.is(
+    mask('My name is may. Mrs Long paid. May’s shop. He asked May for it.', 'May Long'),
+    'My name is #. Mrs # paid. #’s shop. He asked # for it.',
+  )
+})
+
+test('another person with the same first name or surname stays readable', (t) => {
+  for (const text of ['Mrs Malee Jaidee took it', 'It was Mr Somchai Srisuk', 'Mr Somchai Srisuk took it'])
+    t.is(mask(text, 'Mrs Malee Srisuk'), text)
+  t.is(mask('Mr Srisuk asked Mrs Srisuk', 'Mrs Malee Srisuk', 'Mr Somchai Srisuk'), 'Mr Srisuk asked Mrs #')
+  const thai = 'นางมาลีแจ้งว่านายสมชาย ศรีสุข เรียกเงิน'
+  t.is(mask(thai, 'นางมาลี ศรีสุข'), 'นาง#แจ้งว่านายสมชาย ศรีสุข เรียกเงิน')
+  t.is(mask(thai, 'นางมาลี ศรีสุข', 'นางมาลี ใจร้าย'), thai)
 })

@@ -8,6 +8,7 @@ import {
 } from '../../support/formats/files-with-metadata.ts'
 import {referralLetterInput, setUpReferralOffice} from '../../support/modules/damrongtham/links.ts'
 import {namedPetitionerInput, setUpPetitionPortals} from '../../support/modules/damrongtham/petitions.ts'
+import {postDocketCorrection} from '../../support/modules/integrity/docket-corrections.ts'
 import {listInvalidFields} from '../../support/modules/integrity/dockets.ts'
 
 const kham = {name: 'นางคำมี ทองดี', address: '45/2 หมู่ 3 บ้านนาทดลอง', phone: '081-000-0045', email: null}
@@ -149,4 +150,48 @@ test('a consumer dispute form is rejected if it names a secret buyer, because th
   await one.put({nature: 'consumer'})
   const sheet = {firmName: 'ร้านปุ๋ย', goods: 'ปุ๋ย', damage: 'นางคำมีเสียเงิน', wish: 'คืนเงิน'}
   t.deepEqual(listInvalidFields(await officer.postJson(`${one.address}/consumer/sheet`, sheet)), ['damage'])
+})
+
+test('a secret petitioner’s name is redacted from a sent referral when their matter is merged into its matter', async (t) => {
+  const {secret, sorted, take, contact} = await centre(t)
+  const lead = await sorted()
+  const link = await lead.sent({what: 'นางคำมีแจ้งว่าถนนขาด'})
+  t.regex((await contact.get(link.address)).text, /คำมี/)
+  await take(lead, 'joining', {ids: [(await secret()).id]})
+  const {text} = await contact.get(link.address)
+  t.deepEqual([/คำมี/.test(text), /แจ้งว่าถนนขาด/.test(text)], [false, true])
+})
+
+test('a corrected message to the agency cannot name a secret petitioner', async (t) => {
+  const {secret, sorted, take, officer, deps} = await centre(t)
+  const lead = await sorted()
+  await take(lead, 'joining', {ids: [(await secret()).id]})
+  const link = await lead.sent()
+  await link.send(officer, 'ended', {words: 'ได้น้ำแล้ว'})
+  const {id} = await deps.db.selectFrom('linkEntry').select('id').where('kind', '=', 'ended').executeTakeFirstOrThrow()
+  const correct = (words: string) => postDocketCorrection(officer, `${link.address}/entries/${id}/correction`, {words})
+  t.deepEqual(listInvalidFields(await correct('นางคำมีได้น้ำแล้ว')), ['words'])
+  t.is((await correct('ราษฎรได้น้ำแล้ว')).status, 200)
+})
+
+test('no text of a consumer dispute sheet names a secret buyer, even if secrecy is requested later', async (t) => {
+  const {matter, secret, take, officer, deps} = await centre(t)
+  const [one, later] = [await secret(), await matter({}, kham)]
+  for (const each of [one, later]) await each.put({state: 'ours', nature: 'consumer'})
+  const sheet = {firmName: 'ร้านปุ๋ย', goods: 'ปุ๋ย', damage: 'เสียเงิน', wish: 'คืนเงิน', evidence: 'ใบเสร็จของนางคำมี'}
+  t.deepEqual(listInvalidFields(await officer.postJson(`${one.address}/consumer/sheet`, sheet)), ['evidence'])
+  t.is((await postDocketCorrection(officer, `${later.address}/consumer/sheet`, sheet)).status, 200)
+  await take(later, 'contact', {petitionerKind: 'secret', reason: 'ผู้ร้องขอ'})
+  t.deepEqual(await deps.db.selectFrom('consumerDispute').select('evidence').execute(), [
+    {evidence: 'ใบเสร็จของนาง[ปกปิด]'},
+  ])
+})
+
+test('a referral cannot name a secret petitioner in English, but can use their name as an everyday word', async (t) => {
+  const {matter, write} = await centre(t)
+  const one = await matter({petitionerKind: 'secret'}, {...kham, name: 'mrs Malee Long'})
+  await one.put({state: 'ours'})
+  for (const what of ['My name is malee', 'Mrs Long has no water'])
+    t.deepEqual(listInvalidFields(await write(one, {what})), ['what'], what)
+  t.is((await write(one, {what: 'No water for a long time'})).status, 201)
 })

@@ -1,6 +1,7 @@
 // The first steps of a consumer dispute: the complaint sheet with its four required notices, and the request for
 // evidence.
 
+import type {Deps} from '#core'
 import {notFound, readJson} from '#lib'
 import {archiveIssuedDocument} from '#services/documents'
 import {arabicDigits, isNationalId} from '#thai'
@@ -52,6 +53,13 @@ const taxNumber = optionalText(40)
   .transform((typed) => typed && arabicDigits(typed).replace(/[\s-]/g, ''))
   .refine((number) => number === null || isNationalId(number), 'consumer.problem.taxNumber')
 
+/** The complaint sheet must not name a protected petitioner, because the business and the sub-committee read it. */
+const validateSheetTexts = async (
+  texts: Record<string, string | null | undefined>,
+  {matter}: DisputeCase,
+  {db, keys}: Pick<Deps, 'db' | 'keys'>,
+) => validateNoPetitionerNamed(texts, (await listJoinedPetitioners(db, keys, matter)).filter(isProtectedPetitioner))
+
 export const complaintSheetStep = defineDisputeStep({
   offered({matter, dispute}) {
     if (!isMatterOpen(matter)) return false
@@ -88,12 +96,8 @@ export const complaintSheetStep = defineDisputeStep({
   values: ({dispute}) => dispute && {...dispute, notices: readJson(dispute.notices), mayName: dispute.mayName || null},
   suggest: ({dispute, today}) =>
     !dispute || listUnsentConsumerNotices(dispute).length > 0 ? {noticesToldOn: today} : {},
-  // These texts must not name a protected petitioner, because the business and the sub-committee read them.
-  check: async ({goods, damage, wish}, {matter}, {db, keys}) =>
-    validateNoPetitionerNamed(
-      {goods, damage, wish},
-      (await listJoinedPetitioners(db, keys, matter)).filter(isProtectedPetitioner),
-    ),
+  check: ({goods, paidBy, damage, wish, evidence}, it, deps) =>
+    validateSheetTexts({goods, paidBy, damage, wish, evidence}, it, deps),
   async take(tx, _deps, it, typed) {
     const hasAllNotices = consumerNotices.every((each) => typed.notices.includes(each))
     const tickedNotices = consumerNotices.filter((each) => typed.notices.includes(each))
@@ -135,6 +139,7 @@ export const evidenceReceivedStep = defineDisputeStep({
   offered: (it) => findCentreNextDisputeStep(it) === 'evidence-came' && 'next',
   fields: () => ({evidence: longTextField({help: true})}),
   values: ({dispute}) => ({evidence: [dispute?.evidence, dispute?.evidenceWanted].filter(Boolean).join('\n')}),
+  check: ({evidence}, it, deps) => validateSheetTexts({evidence}, it, deps),
   async take(tx, _deps, it, input) {
     await disputes.change(tx, requireDispute(it), {...input, evidenceComplete: 1}, 'evidence-came')
   },

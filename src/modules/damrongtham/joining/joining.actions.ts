@@ -19,6 +19,7 @@ import {isSamePetitioner} from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {voidMatterResultNotifications} from '../notification/notification.actions.ts'
 import {findResultNotification} from '../notification/notification.store.ts'
+import {redactPetitionersInOutgoingTexts} from '../petitioner/petitioner.actions.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
 import {updateMatterTimelines, validateMatterActionDate} from '../report/timeline.store.ts'
 import {listVisibleJoinedMatters, listVisibleMattersByIds} from './joining.store.ts'
@@ -94,7 +95,12 @@ async function resolveMattersToJoin(
  * Joins the selected matters to a leading matter. If any matter cannot be joined, none is.
  * @throws Refusal forbidden; invalid; conflict
  */
-export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>, chosen: JoinSelection) {
+export async function joinMatters(
+  tx: Tx,
+  keys: Keys,
+  {id, unitId}: Pick<MatterTable, 'id' | 'unitId'>,
+  chosen: JoinSelection,
+) {
   await lockProvince(tx.db, unitId)
   const main = await matters.lockForUpdate(tx, id, 'edit', null)
   if (main.state === 'joined') throw conflict('desk.problem.isJoined')
@@ -114,6 +120,7 @@ export async function joinMatters(tx: Tx, {id, unitId}: Pick<MatterTable, 'id' |
   await updateMatterTimelines(tx, ids, joinedOn)
   const changed = urgent > main.urgent ? await matters.update(tx, main, {urgent}) : {}
   matters.tell(tx, main, 'gathered', {...changed, after: {...changed.after, joinedCount: ids.length}})
+  await redactPetitionersInOutgoingTexts(tx, keys, main)
 }
 
 /**

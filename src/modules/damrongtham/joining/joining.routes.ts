@@ -43,7 +43,7 @@ export function matterJoiningRoutes(router: Routes, deps: Deps): void {
       ids: pluckIds((await listJoinCandidates(ctx, deps, matter)).filter(({isHis, isSimilar}) => isHis && isSimilar)),
     }),
     page: (_, t) => buildTitleAndButtonLabels('desk.joining.title', t),
-    run: joinMatters,
+    run: (tx, matter, input) => joinMatters(tx, deps.keys, matter, input),
     flash: 'desk.said.joined',
   })
   form('desk.parting', {

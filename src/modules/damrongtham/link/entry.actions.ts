@@ -10,6 +10,7 @@ import {savePictures} from '../field/pictures.ts'
 import {saveFormerTextAsNote} from '../matter/matter.actions.ts'
 import {isMatterOpen} from '../matter/matter.ts'
 import {isProtectedPetitioner} from '../matter/petitioner.ts'
+import type {MatterTable} from '../matter/tables.ts'
 import {translateToThai} from '../notification/notification.ts'
 import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
 import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
@@ -59,16 +60,10 @@ export async function recordReferralEntry(
     name === 'not-ours'
       ? resolveReferralRecipient(await listRecipientAgencies(tx.db, link.unitId, tx.today), input)
       : null
-  // Only text written by the centre is rejected for naming a protected petitioner. If an agency's text were checked
-  // too, the agency could discover the petitioner by typing names until one was rejected.
-  const isForAgency = act.by === 'edit' && !act.inner
-  const unknown = isForAgency
-    ? (await listJoinedPetitioners(tx.db, deps.keys, matter)).filter(isProtectedPetitioner)
-    : []
   const problems = [
     ...validateReferralEntry(name, link, input, tx.today),
     ...(right?.problems ?? []),
-    ...validateNoPetitionerNamed({words: input.words}, unknown),
+    ...(await validateTextForAgency(tx, deps, matter, name, input.words)),
   ]
   if (problems.length > 0) throw invalid(problems)
   if (right?.body && isSameRecipient(right.body, link)) throw invalidField('agencyId', 'link.problem.itself')
@@ -103,6 +98,17 @@ export async function recordReferralEntry(
     })
   await refreshMatterState(tx, link.matterId)
   if (name === 'more') await reassignClosedAgencyReferrals(tx)
+}
+
+/**
+ * Validates that an entry which the centre writes for an agency names no protected petitioner. If an agency's text were
+ * checked too, the agency could discover the petitioner by typing names until one was rejected.
+ */
+async function validateTextForAgency({db}: Tx, {keys}: Deps, matter: MatterTable, kind: string, words?: string | null) {
+  const act = isReferralEntryTypeName(kind) ? referralEntryTypes[kind] : null
+  if (act?.by !== 'edit' || act.inner) return []
+  const petitioners = await listJoinedPetitioners(db, keys, matter)
+  return validateNoPetitionerNamed({words}, petitioners.filter(isProtectedPetitioner))
 }
 
 type LockedLink = Awaited<ReturnType<typeof lockReferral>>
@@ -200,6 +206,8 @@ export const referralEntryCorrection = referralEntries.correction({
     await assertCanChangeEntry(tx, 'correct', link, entry)
     const {unitId} = link
     const {words: text, letter, reason} = input
+    const problems = await validateTextForAgency(tx, deps, matter, entry.kind, text)
+    if (problems.length > 0) throw invalid(problems)
     const changes = {words: text, letter, onDay: input.onDay ?? entry.onDay, dueOn: input.dueOn ?? entry.dueOn}
     await referralEntries.change(tx, entry, changes, 'entry-corrected', {unitId, reason})
     if (entry.words && entry.words !== text) await saveFormerTextAsNote(tx, deps, matter, describeEntry(link, entry))

@@ -31,9 +31,7 @@ import {buildCorrectionFormLabels, buildTitleAndButtonLabels, hasFormFieldParseF
 import {buildPictureRemovalOptions, validatePictures} from '../field/pictures.ts'
 import {loadPetitioner, matters} from '../matter/matter.store.ts'
 import {matterNumber, matterPath} from '../matter/matter.ts'
-import {decryptPetitionerIdentity, isProtectedPetitioner} from '../matter/petitioner.ts'
-import {validateNoPetitionerNamed} from '../petitioner/naming.ts'
-import {listJoinedPetitioners} from '../petitioner/petitioner.store.ts'
+import {decryptPetitionerIdentity} from '../matter/petitioner.ts'
 import {loadReferralDeadlines} from './clock.ts'
 import {describeReferralCorrectionEffects} from './consequences.ts'
 import {
@@ -149,15 +147,7 @@ function correctionRoutes(router: Routes, deps: Deps): void {
       files: act?.by === 'answer' ? {} : null,
       ...buildPictureRemovalOptions(await listFileViews(deps, referralEntrySubject, entry.id, t)),
     }),
-    async check(input, link) {
-      if (link.act?.by !== 'edit') return validatePictures(deps, input)
-      const petitioners = await listJoinedPetitioners(
-        deps.db,
-        deps.keys,
-        await loadReferralOriginalMatter(deps.db, link),
-      )
-      return validateNoPetitionerNamed({words: input.words}, petitioners.filter(isProtectedPetitioner))
-    },
+    check: (input, link) => (link.act?.by === 'edit' ? [] : validatePictures(deps, input)),
   })
 }
 

@@ -29,6 +29,7 @@ import {
 } from '../matter/petitioner.ts'
 import type {MatterTable} from '../matter/tables.ts'
 import {listMatterNotesByKind} from '../notification/notification.store.ts'
+import {listMatterTextRows, updateMatterTextRow} from '../redaction/redaction.store.ts'
 import {redactProtectedPetitioners} from './naming.ts'
 import {listJoinedPetitioners, moveToRestrictedPetitionerFiles} from './petitioner.store.ts'
 
@@ -123,7 +124,7 @@ export async function correctPetitioner(
     await removeReferralEnclosures(tx, matter, 'all')
   if (!isProtectedPetitioner(columns)) return
   await restrictPetitionerFiles(tx, keys, matter)
-  await redactPetitionersInReferrals(tx, keys, matter)
+  await redactPetitionersInOutgoingTexts(tx, keys, matter)
 }
 
 /**
@@ -176,6 +177,23 @@ export async function restrictPetitionerFiles(tx: Tx, keys: Keys, matter: Matter
 export async function redactPetitionersInReferrals(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
   const petitioners = await listJoinedPetitioners(tx.db, keys, matter)
   await redactReferrals(tx, matter.joinedToId ?? matter.id, (text) => redactProtectedPetitioners(text, petitioners))
+}
+
+/**
+ * Redacts confidential petitioners' details from the referrals, and from a consumer dispute's texts, which the business
+ * reads. The caller must have locked the matter, and records an event.
+ */
+export async function redactPetitionersInOutgoingTexts(tx: Tx, keys: Keys, matter: MatterTable): Promise<void> {
+  await redactPetitionersInReferrals(tx, keys, matter)
+  const petitioners = await listJoinedPetitioners(tx.db, keys, matter)
+  const hide = (text: string) => redactProtectedPetitioners(text, petitioners)
+  for (const row of await listMatterTextRows(tx.db, matter.joinedToId ?? matter.id))
+    if (row.table === 'consumerDispute' && row.texts.some(([, text]) => hide(text) !== text))
+      await updateMatterTextRow(
+        tx.db,
+        row,
+        row.texts.map(([column, text]) => [column, hide(text)]),
+      )
 }
 
 /**

@@ -10,7 +10,6 @@ import {isFinalDocketState} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {alertCaseEndedWithoutSignature} from '../docket/oversight.ts'
 import {deriveProceedingsState, findLastStep, isAwaitingScreening, isUndecidedCase} from '../docket/state.ts'
-import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {loadDisciplineLaw} from '../law.ts'
 import {validateGovernorAuthority} from '../power/post.ts'
 import {findDisciplinaryAuthority, isOutsideGovernorAuthority} from '../power/power.ts'
@@ -164,6 +163,7 @@ export const manifestOffenceStep = defineStepKind({
   about: 'accused',
   by: 'edit',
   signed: true,
+  handed: ['matter'],
   when(now) {
     const state = deriveProceedingsState(now)
     if (!['minor', 'serious', 'anew'].includes(state) || findAntiCorruptionFinding(now)) return false
@@ -195,8 +195,6 @@ export const manifestOffenceStep = defineStepKind({
       matter: ask.StepQuestion<string | null>
     },
   async details(at, {ground, absentFrom, neverBack, matter}, refuse) {
-    for (const {field, message} of validateWitnessAnonymity(at, {matter}, true))
-      refuse(field, message.key, message.values)
     const stated = {ground, ...(matter && {matter})}
     if (ground !== 'absence') return stated
     if (!neverBack) refuse('neverBack', 'branch.problem.cameBack')

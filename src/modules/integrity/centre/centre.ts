@@ -69,7 +69,8 @@ const dottedLine = '.'.repeat(40)
 export async function createDocketFromHandover(tx: Tx, deps: Deps, handover: CentreHandover) {
   const {unitId, number, centreOn, handedOn, toldOn, category, named, matters} = handover
   const [first] = matters
-  const without = (text: string) => matters.reduce((left, {identity}) => redactComplainant(left, identity), text)
+  const without = (text: string) =>
+    matters.reduce((left, {identity}) => redactComplainant(left, identity, handover.against), text)
   const texts = {
     title: without(first.title).slice(0, 255).trim(),
     against: without(handover.against),

@@ -188,28 +188,29 @@ export async function replaceComplainantReceiptCode(tx: Tx, keys: Keys, docketId
 }
 
 /**
- * Corrects a complainant's identity, leaving null fields unchanged. The audit trail records only that it changed, and
- * why.
+ * Corrects a complainant's identity, leaving null fields unchanged, or records a later request for secrecy. The audit
+ * trail records only that the identity changed, and why.
  */
 export async function correctComplainantIdentity(
   tx: Tx,
   keys: Keys,
   docketId: string,
   id: string,
-  input: ComplainantIdentity & {reason: string},
+  input: ComplainantIdentity & {wantsSecrecy?: boolean; reason: string},
 ) {
   const {unitId} = (await lockDocketForAction(tx, docketId, 'read')).docket
   await assertComplainantRecentlyRevealed(tx, docketId)
   const row = await complainants.locked(tx, id, null, {docketId})
   const old = orNotFound(decryptComplainantIdentity(keys, row))
   const typed = Object.entries(input).filter(([part, text]) => part in old && text !== null)
-  if (typed.length === 0) throw invalidField('name', 'complainant.problem.nothingTyped')
+  if (typed.length === 0 && !input.wantsSecrecy) throw invalidField('name', 'complainant.problem.nothingTyped')
   const identity = {...old, ...Object.fromEntries(typed)}
-  const reason = [old, identity].reduce(redactComplainant, input.reason)
-  await complainants.change(tx, row, {identitySealed: encryptComplainantIdentity(keys, id, identity)}, 'corrected', {
-    unitId,
-    reason,
-  })
+  const reason = redactComplainant(redactComplainant(input.reason, old), identity)
+  const changes = {
+    identitySealed: encryptComplainantIdentity(keys, id, identity),
+    ...(input.wantsSecrecy && {wantsSecrecy: 1}),
+  }
+  await complainants.change(tx, row, changes, 'corrected', {unitId, reason})
 }
 
 /** The docket's text columns in which phrases that identify the complainant can be redacted. */

@@ -55,7 +55,7 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       show(ctx, deps, 'integrity/complainant/unsealed', page)
     },
   })
-  const {signed: _signed, wantsSecrecy: _secrecy, ...identityFields} = buildComplainantFields('intake')
+  const {signed: _signed, ...identityFields} = buildComplainantFields('intake')
   form('correction', {
     path: complainantRoute(':complainant/correction'),
     async load(ctx) {
@@ -66,7 +66,11 @@ export function complainantRoutes(router: Routes, deps: Deps): void {
       )
       return opened
     },
-    fields: {...identityFields, reason: correctionReason},
+    fields: {
+      ...identityFields,
+      wantsSecrecy: field.checkbox({optional: true, label: 'intake.field.wantsSecrecy'}),
+      reason: correctionReason,
+    },
     page: (_, t) => ({verb: t('complainant.correction.title')}),
     run: (tx, {docket}, input, {param}) =>
       act.correctComplainantIdentity(tx, deps.keys, docket.id, param('complainant'), input),

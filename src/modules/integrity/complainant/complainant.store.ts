@@ -25,6 +25,16 @@ export const complainantIdentityReveals = withEvents('unsealing', {...docketEven
 export const listComplainants = (db: Reader, docketId: string) =>
   db.selectFrom('complainant').selectAll().where('docketId', '=', docketId).orderBy('id').execute()
 
+/** Lists the complainants who asked for secrecy, in a docket and in the dockets merged into it. */
+export const listSecretComplainants = (db: Reader, docketId: string) =>
+  db
+    .selectFrom('complainant')
+    .innerJoin('docket', 'docket.id', 'complainant.docketId')
+    .selectAll('complainant')
+    .where('wantsSecrecy', '=', 1)
+    .where((where) => where.or([where('docket.id', '=', docketId), where('docket.joinedToId', '=', docketId)]))
+    .execute()
+
 export const findComplainantByReceiptHash = (db: Reader, receiptHash: string) =>
   db
     .selectFrom('complainant')

@@ -1,6 +1,6 @@
 // A complainant's identity is stored separately from the docket, encrypted with a key that is used for nothing else.
 import {decryptFieldText, derivePurposeKey, encryptFieldText, type Keys, readJson} from '#lib'
-import {findUnambiguousPersonMentions, redactMentions} from '#thai'
+import {findUnambiguousPersonMentions, listSelfIntroducedNames, redactMentions} from '#thai'
 import {docketPath} from '../docket/docket.ts'
 
 declare module '#core' {
@@ -75,8 +75,12 @@ export function decryptComplainantIdentity(
 }
 
 /**
- * Redacts definite mentions of the complainant from a text. Partial name matches remain, because they may refer to the
- * accused.
+ * Redacts the complainant from a text of their own, also under a name that only the text gives, such as the English
+ * spelling of a Thai name. A first name or surname that also occurs in `against` remains where it may mean the accused.
  */
-export const redactComplainant = (text: string, identity: ComplainantIdentity | null): string =>
-  identity === null ? text : redactMentions(text, findUnambiguousPersonMentions(text, identity), '[ผู้ร้อง]')
+export function redactComplainant(text: string, identity: ComplainantIdentity | null, against?: string | null): string {
+  if (identity === null) return text
+  const people = [identity, ...listSelfIntroducedNames(text).map((name) => ({...identity, name}))]
+  const mentions = people.flatMap((person) => findUnambiguousPersonMentions(text, person, against ?? ''))
+  return redactMentions(text, mentions, '[ผู้ร้อง]')
+}

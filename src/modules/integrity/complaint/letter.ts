@@ -75,7 +75,7 @@ export const readComplainantIdentity = ({
 
 /** Builds a docket's text columns from a complaint, with mentions of the complainant redacted. */
 export function buildRedactedDocketTextColumns(letter: ComplaintInput) {
-  const without = (text: string) => redactComplainant(text, readComplainantIdentity(letter))
+  const without = (text: string) => redactComplainant(text, readComplainantIdentity(letter), letter.against)
   const {against, whenWhere, evidence, witnesses} = letter
   return {
     kind: 'complaint' as const,

@@ -5,7 +5,6 @@ import {cleanText} from '#thai'
 import {markPlaceForOffice} from '../acts.ts'
 import {docketStepById} from '../docket/docket.store.ts'
 import type {DocketStep} from '../docket/dossier.ts'
-import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {joinThaiNames} from '../inquiry/wording.ts'
 import {formatDocketDocumentCitation} from '../penalty/filing.ts'
 import {findGovernorSubstitute} from '../power/commander.ts'
@@ -22,7 +21,7 @@ import {
   type StepKind,
   type StepKindFinder,
 } from '../step/step.ts'
-import {buildStepDocumentBody} from '../step/step-wording.ts'
+import {buildStepDocumentBody, collectDocumentTexts} from '../step/step-wording.ts'
 import {listStepsWithDependents} from './dependencies.ts'
 import {markStepsWithdrawnOrRevoked} from './retraction.actions.ts'
 
@@ -42,9 +41,6 @@ const loadStepDocument = async ({db}: DocketStepContext, id: string): Promise<St
     ...(references && {refers: references}),
   }
 }
-
-const collectTexts = (part: unknown): string[] =>
-  typeof part === 'object' ? Object.values(part ?? {}).flatMap(collectTexts) : [cleanText(String(part))]
 
 /**
  * Whether the document of a step of type `kind` can be amended or revoked. `by` names the step type that would do so.
@@ -132,13 +128,9 @@ export function defineAmendmentSteps(kindOf: StepKindFinder): StepKind[] {
     asks: (at) => ({step: whichPaper('amended', at), was: ask.text(1000), reads: ask.text(1000)}),
     async details(at, {step, was, reads}, refuse) {
       const document = await loadStepDocument(at, step)
-      const isThere = collectTexts({...document, forSigner: null, wording: null, urgency: null}).some((each) =>
-        each.includes(cleanText(was)),
-      )
+      const isThere = collectDocumentTexts(document).some((each) => each.includes(cleanText(was)))
       if (document && !isThere) refuse('was', 'docket.problem.notInPaper')
       if (was === reads) refuse('reads', 'docket.problem.sameWords')
-      for (const {field, message} of validateWitnessAnonymity(at, {reads}, true))
-        refuse(field, message.key, message.values)
       return {paperStepId: step, outlives: changesPersonnelFile(getStep(at, step))}
     },
     problems: (at, {details, onDay}) => validateTargetSteps(at, [getStep(at, details.paperStepId)], onDay),

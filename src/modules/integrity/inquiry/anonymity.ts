@@ -1,8 +1,7 @@
-// Checks that a document for the accused does not identify the complainant or a witness. The text is never compared
-// with the complainant's encrypted name, because an officer could then try names until one was rejected. Instead, for
-// any unrecognised name in the text, the officer must confirm that it is not the complainant's or a witness's.
+// Finds the people whom a text for the accused identifies, without opening the complainant's sealed identity. A witness
+// is refused. Any other name or contact detail needs the officer's confirmation.
 import type {Problem} from '#lib'
-import {buildNormalisedSearchText, cleanText, nameWithoutTitle} from '#thai'
+import {arabicDigits, buildNormalisedSearchText, cleanText, nameWithoutTitle} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import {buildInquiryProblem} from './appointees.ts'
 import {filterStepsByKind} from './members.ts'
@@ -10,7 +9,16 @@ import {filterStepsByKind} from './members.ts'
 const titlePattern =
   '(?:นางสาว|น\\.ส\\.|นาง|(?<!ท|เจ้า)นาย(?!อำเภอ|จ้าง|ทะเบียน|ช่าง|หน้า|ตรวจ|ด่าน|กรัฐ|กเทศ|กองค์|ก อบ)|ด\\.[ชญ]\\.|เด็กชาย|เด็กหญิง)'
 const thaiWordPattern = '[\\u0e01-\\u0e4e]+'
-const titledNamePattern = new RegExp(`${titlePattern} ?(${thaiWordPattern})(?: (${thaiWordPattern}))?`, 'g')
+const latinNamePattern = '\\p{Lu}[\\p{Script=Latin}-]+'
+const englishTitles = 'Mrs?|MRS?|mrs?|Ms|MS|ms|Miss|MISS|Dr|DR|Khun|KHUN|khun'
+const titledNamePattern = new RegExp(
+  `(?:${titlePattern} ?(${thaiWordPattern})(?: ${thaiWordPattern})?|(?:${titlePattern} ?|\\b(?:${englishTitles})(?:\\. ?| ))(${latinNamePattern})(?: ${latinNamePattern})?)`,
+  'gu',
+)
+
+/** Matches a Thai telephone number or an email address, in a text with Arabic digits. */
+const contactPattern =
+  /(?<![\w/.,])(?:\+66[ -]?|0)(?:[689](?:[ .-]?\d){8}|[2-57](?:[ -]?\d){7})(?![\w/])|[\w.+-]{1,64}@[\w-]{1,64}\.[\w.-]{2,64}/
 
 /**
  * Extracts likely personal names from a text: any name that follows a title, and any list entry that consists of two
@@ -21,7 +29,11 @@ function extractNames(text: string): string[] {
   const called = entries.flatMap((entry) => [...entry.matchAll(titledNamePattern)].map(([whole]) => whole))
   return [
     ...called,
-    ...entries.filter((entry) => new RegExp(`^${thaiWordPattern} ${thaiWordPattern}$`).test(entry)),
+    ...entries.filter((entry) =>
+      new RegExp(`^(?:${thaiWordPattern} ${thaiWordPattern}|${latinNamePattern} ${latinNamePattern})$`, 'u').test(
+        entry,
+      ),
+    ),
   ].map(nameWithoutTitle)
 }
 
@@ -36,12 +48,31 @@ function removeAccusedDetails({accused}: Dossier, text: string): string {
   return own.reduce((rest, each) => rest.replaceAll(cleanText(each), '|'), cleanText(text))
 }
 
+/** Lists the people whose part in the case the accused knows: the accused and the members of an inquiry committee. */
+export const listKnownNames = (dossier: Dossier): string[] =>
+  [
+    ...dossier.accused,
+    ...filterStepsByKind(dossier, 'inquiry-ordered', 'members-changed').flatMap(({details}) => details.members),
+  ].map(({name}) => name)
+
+export const removeKnownPeople = (dossier: Dossier, text: string): string =>
+  listKnownNames(dossier)
+    .flatMap((name) => [cleanText(name), nameWithoutTitle(name)])
+    .filter(Boolean)
+    .reduce((rest, name) => rest.replaceAll(name, '|'), removeAccusedDetails(dossier, text))
+
+/** Returns the first name with a title, telephone number or email address in a text that is not a known person's. */
+export function findUnknownPerson(dossier: Dossier, text: string): string | undefined {
+  const rest = removeKnownPeople(dossier, text)
+  return (rest.match(titledNamePattern) ?? contactPattern.exec(arabicDigits(rest)))?.[0].slice(0, 60)
+}
+
 /** Returns the name, position or address of a witness in the docket, if the text contains one. */
 function findWitnessMention(dossier: Dossier, text: string): string | undefined {
   const heard = filterStepsByKind(dossier, 'statement').flatMap(({details}) => details.witness ?? [])
   const names = [...heard.map(({name}) => nameWithoutTitle(name)), ...extractNames(dossier.docket.witnesses ?? '')]
   const rest = removeAccusedDetails(dossier, text)
-  const firstNames = [...rest.matchAll(titledNamePattern)].map(([, first]) => first)
+  const firstNames = [...rest.matchAll(titledNamePattern)].map(([, thai, latin]) => thai ?? latin)
   const written = buildNormalisedSearchText(rest)
   const isMentioned = (phrase: string | null) =>
     phrase?.match(/\S \S|\S{12}/) && written.includes(buildNormalisedSearchText(phrase))
@@ -64,8 +95,8 @@ export function validateWitnessAnonymity(
   return Object.entries(texts).flatMap(([field, text]) => {
     const witness = findWitnessMention(dossier, text ?? '')
     if (witness) return buildInquiryProblem(field, 'namesWitness', {name: witness})
-    const [other] = removeAccusedDetails(dossier, text ?? '').match(titledNamePattern) ?? []
-    return other && !checked ? buildInquiryProblem(field, 'namesSomebody', {name: other.slice(0, 60)}) : []
+    const name = checked ? undefined : findUnknownPerson(dossier, text ?? '')
+    return name ? buildInquiryProblem(field, 'namesSomebody', {name}) : []
   })
 }
 

@@ -10,7 +10,6 @@ import * as ask from '../step/ask.ts'
 import {signerNamePlaceholder} from '../step/paper.ts'
 import {type DocketSnapshot, defineStepKind, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {validateWitnessAnonymity} from './anonymity.ts'
 import {buildInquiryProblem, describeMembers, inquiryFieldLabels} from './appointees.ts'
 import {buildCompositionQuestions, parseComposition, selectAttestedAnswers, validateComposition} from './composition.ts'
 import {syncInquiryMembers} from './member-sync.ts'
@@ -84,6 +83,7 @@ export const inquiryOrderedStep = defineStepKind({
   about: 'docket',
   by: 'edit',
   signed: true,
+  handed: true,
   when(now) {
     const candidates = listInquiryCandidates(now)
     if (candidates.length === 0) return false
@@ -114,19 +114,16 @@ export const inquiryOrderedStep = defineStepKind({
     return {
       accused: ask.multipleChoice(choices, {first: (due.length > 0 ? due : accused).map(({id}) => id)}),
       words: ask.multilineTextQuestion(2000, {rows: 3}),
-      namesChecked: ask.checkboxQuestion(inquiryFieldLabels('namesChecked')),
       ...(joint && {together: ask.optionalText(240, inquiryFieldLabels('together'))}),
       ...buildCompositionQuestions(at, joint),
     }
   },
   async details(at, input, refuse) {
-    const {accused: accusedIds, words: text, namesChecked} = input
+    const {accused: accusedIds, words: text} = input
     const joint = isJointAppointment(selectAccusedByIds(at, accusedIds))
     if (accusedIds.length === 0) refuse('accused', 'inquiry.problem.noAccused')
     if (joint && !input.together) refuse('together', 'inquiry.problem.noTogether')
     if (!joint && input.outside) refuse('outside', 'inquiry.problem.notJoint')
-    for (const {field, message} of validateWitnessAnonymity(at, {words: text}, namesChecked))
-      refuse(field, message.key, message.values)
     return {
       accusedIds,
       serious: listInquiryCandidates(at).some(({who, serious}) => serious && accusedIds.includes(who.id)),

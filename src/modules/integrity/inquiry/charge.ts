@@ -15,7 +15,6 @@ import {
 import {appendDeemedServiceDate, buildDocumentDeliveryQuestions, buildDocumentServiceDetails} from '../step/serving.ts'
 import {type DocketSnapshot, defineStepKind, markStepAsOptionalIf, markStepAsRequiredIf} from '../step/step.ts'
 import {buildStepDocumentBody} from '../step/step-wording.ts'
-import {validateWitnessAnonymity} from './anonymity.ts'
 import {
   buildInquiryMemberChoices,
   buildInquiryProblem,
@@ -55,6 +54,7 @@ export const chargeIssuedStep = defineStepKind({
   area: 'inquiry',
   about: 'accused',
   by: 'inquire',
+  handed: true,
   when(now) {
     const committee = findActiveInquiryCommittee(now)
     if (!canHearingProceed(now)) return false
@@ -78,17 +78,14 @@ export const chargeIssuedStep = defineStepKind({
       whenWhere: ask.text(500),
       section: ask.text(240, inquiryFieldLabels('section')),
       words: ask.multilineTextQuestion(20_000, {rows: 6}),
-      namesChecked: ask.checkboxQuestion(inquiryFieldLabels('namesChecked')),
       answerDays: ask.number(1, 90, {help: 'inquiry.help.answerDays'}),
       ...(others && {
         signers: ask.multipleChoice(buildInquiryMemberChoices(others), {first: others.map(({key}) => key)}),
       }),
     }
   },
-  details(at, {act, whenWhere, section, words: text, answerDays, signers, namesChecked}, refuse) {
+  details(_at, {act, section, answerDays, signers}, refuse) {
     if (signers?.length === 0) refuse('signers', 'inquiry.problem.noSigner')
-    for (const {field, message} of validateWitnessAnonymity(at, {act, whenWhere, section, words: text}, namesChecked))
-      refuse(field, message.key, message.values)
     return {section, answerDays, act}
   },
   problems: (at) => validateMembersStillEligible(at, findActiveInquiryCommittee(at)?.members ?? []),

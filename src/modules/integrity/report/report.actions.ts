@@ -83,7 +83,10 @@ export async function appendComplainantTextAndFiles(tx: Tx, deps: Deps, sender: 
     kind: 'added',
     details: {},
     onDay: await currentReceiptDate(tx.db, deps.clock),
-    words: text === undefined ? null : redactComplainant(text, decryptComplainantIdentity(deps.keys, sender)),
+    words:
+      text === undefined
+        ? null
+        : redactComplainant(text, decryptComplainantIdentity(deps.keys, sender), dossier.docket.against),
     said: sealed > 0 ? [{label: 'complainant.added.sealed', value: String(sealed)}] : [],
     uploads,
   }

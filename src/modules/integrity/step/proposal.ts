@@ -21,8 +21,15 @@ import {docketStepSubject, docketSubject} from '../docket/docket.ts'
 import type {DocketStep} from '../docket/dossier.ts'
 import {lockDocket, refreshDocketState} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
+import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {findDocketStepKind} from '../kinds.ts'
 import {isSignerBarred} from '../power/commander.ts'
+import {
+  createSecretComplainantDetector,
+  namesComplainantMessage,
+  selectOutgoingTexts,
+  selectTextsForAccused,
+} from './disclosure.ts'
 import {issuedStepDocumentTemplate} from './issued-paper.ts'
 import {
   type ArchivedDocument,
@@ -34,7 +41,7 @@ import {determinePaperStepSafeguards} from './signer.ts'
 import {applyStepEffects, recordOrSubmitDocketStep} from './step.actions.ts'
 import {type DocketStepContext, readStepDocument, type StepDocument, type StepKind} from './step.ts'
 import {parseStepForm} from './step-form.ts'
-import {buildOrderCoveringMemo, parseStoredStepDocument} from './step-wording.ts'
+import {buildOrderCoveringMemo, collectDocumentTexts, parseStoredStepDocument} from './step-wording.ts'
 import {buildStepContext, getNextStepSequence} from './step-write.ts'
 
 export const docketStepApproval: ApprovalKind = {
@@ -134,7 +141,26 @@ const getStepAsSignedOn = ({proposed}: DocketStepContext, {id}: DocketStepTable,
 async function listSigningObstacles(at: DocketStepContext, row: DocketStepTable, on: Day): Promise<Message[]> {
   const kind = findDocketStepKind(row.kind)
   if ((row.accusedId !== null && !at.who) || !kind?.when(at)) return [{key: 'docket.problem.overtaken'}]
-  return ((await kind.problems?.(at, getStepAsSignedOn(at, row, on))) ?? []).map(({message}) => message)
+  const problems = (await kind.problems?.(at, getStepAsSignedOn(at, row, on))) ?? []
+  return [...problems.map(({message}) => message), ...(await listDisclosures(at, kind, row))]
+}
+
+/**
+ * Checks a proposed step's texts again. Since they were typed, a witness may have been heard, a complaint merged or a
+ * complainant's name corrected. The document may also use a default wording from another case.
+ */
+async function listDisclosures(at: DocketStepContext, kind: StepKind, row: DocketStepTable): Promise<Message[]> {
+  const answers = readJson<Record<string, unknown>>(row.typed ?? '{}')
+  const paper = parseStoredStepDocument(row)
+  const shipped = row.paper ? collectDocumentTexts(restoreDefaultWording(row.paper)) : []
+  const isHanded = kind.handed === true || (row.kind === 'grounds-decided' && paper?.form === 'order')
+  const printed = paper && (isHanded || paper.form === 'letter') ? collectDocumentTexts(paper) : []
+  const wording = printed.filter((text) => !shipped.includes(text)).join('\n')
+  const [witness] = validateWitnessAnonymity(at, {...selectTextsForAccused(kind, answers), wording}, true)
+  if (witness) return [witness.message]
+  const head = Object.values(await loadStepLetterChanges(at.db, row.id))
+  const texts = [...Object.values(selectOutgoingTexts(kind, answers, paper)), wording, ...head]
+  return texts.some(await createSecretComplainantDetector(at)) ? [namesComplainantMessage] : []
 }
 
 /**
@@ -159,8 +185,8 @@ async function changedFacts(now: DocketStepContext, kind: StepKind, row: DocketS
   const at = {...now, proposed, today: row.onDay, who: kind.about === 'docket' ? null : now.who}
   const stored = restoreDefaultWording(row.paper)
   // Clear the order number before validating the saved form input again. The number is now in use by this very step, so
-  // it would be rejected as a duplicate.
-  const body = {...readJson(row.typed), ...(kind.isOrder && {letter: ''})}
+  // it would be rejected as a duplicate. The names in the text are not in question here.
+  const body = {...readJson(row.typed), namesChecked: 'yes', ...(kind.isOrder && {letter: ''})}
   try {
     const {paper} = (await parseStepForm(kind, {...at, proposedText: JSON.stringify(stored)}, body, [])).step
     return paper ? diffDocumentLines(stored, paper) : []

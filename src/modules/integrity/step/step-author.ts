@@ -16,10 +16,11 @@ import type {Dossier} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {lockDocketForAction} from '../docket/lock.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
-import {listMentionedPeople, validateWitnessAnonymity} from '../inquiry/anonymity.ts'
+import {findUnknownPerson, listMentionedPeople, validateWitnessAnonymity} from '../inquiry/anonymity.ts'
 import {listAllAppointedMembers} from '../inquiry/member-sync.ts'
 import {filterStepsByKind} from '../inquiry/members.ts'
 import {findDocketStepKind} from '../kinds.ts'
+import {createSecretComplainantGuard} from './disclosure.ts'
 import {docketStepDocumentTemplate} from './paper.ts'
 import {submitStep} from './step.actions.ts'
 import {buildOrderCoveringMemo, coveringMemoWordingKey, parseStoredStepDocument} from './step-wording.ts'
@@ -116,16 +117,23 @@ export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, i
   if (!allowed[kind?.by ?? 'edit']) throw forbidden()
   const dossier = await loadDossier(db, docket)
   const form = parseStoredStepDocument(row)?.form
-  const leavesDocket =
-    kind?.handed || form === 'order' || form === 'letter' || ['sent-on', 'charged'].includes(row.kind)
+  const leavesDocket = kind?.handed === true || form === 'order' || form === 'letter' || row.kind === 'sent-on'
+  const validateComplainant = await createSecretComplainantGuard({...dossier, deps, db}, caller)
   const isProposed = row.state === 'proposed'
   const seen = {unitId: docket.unitId, after: {step: row.kind}}
   return {
     record: buildDocketRecordReference(docket),
     href: isProposed ? docketPath(docket.id) : `${docketStepPath(docket.id, id)}/paper`,
     stage: await getWordingStage(db, caller.actor, dossier, row),
-    checkText: (wording) =>
-      leavesDocket ? validateWitnessAnonymity(dossier, {wording}, true).map(({message}) => message) : [],
+    checkText(wording) {
+      if (!leavesDocket) return []
+      const witnesses = validateWitnessAnonymity(dossier, {wording}, true)
+      return (witnesses.length > 0 ? witnesses : validateComplainant({wording})).map(({message}) => message)
+    },
+    listWordingQuestions(wording) {
+      const name = leavesDocket && findUnknownPerson(dossier, wording)
+      return name ? [{key: 'inquiry.question.namesSomebody', values: {name}}] : []
+    },
     ...(isProposed && {afterRewording: (tx: Tx) => resubmit(tx, deps, row)}),
     secretCase: {
       privateValues: (text) => privateValues(dossier, text),
@@ -136,9 +144,12 @@ export const requireStepAuthor: DocumentAuthorGuard = async (deps, db, caller, i
 
 export const editableCoveringMemo: EditableDocument = {
   name: coveringMemoWordingKey,
-  // Turn off the check for witness names in the text. The accused never receives the covering memorandum, so it may
-  // name a witness.
-  requireAuthor: async (...args) => ({...(await requireStepAuthor(...args)), checkText: () => []}),
+  // The accused never receives the covering memorandum, so it may name anybody.
+  requireAuthor: async (...args) => ({
+    ...(await requireStepAuthor(...args)),
+    checkText: () => [],
+    listWordingQuestions: () => [],
+  }),
   async draft(_, db, id) {
     const row = await docketStepById(db, id)
     const order = row && parseStoredStepDocument(row)

@@ -13,9 +13,11 @@ import {zodErrorToFieldErrors} from '#web/fields'
 import type {StepSummary} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {validateWitnessAnonymity} from '../inquiry/anonymity.ts'
+import {inquiryFieldLabels} from '../inquiry/appointees.ts'
 import {isSignerBarred} from '../power/commander.ts'
 import * as ask from './ask.ts'
 import {getEarliestStepDate} from './backdating.ts'
+import {selectOutgoingTexts, selectTextsForAccused} from './disclosure.ts'
 import {isDocketOrderStep, validateDocketOrderNumber} from './order-number.ts'
 import {buildStepSignerWidget} from './signer.ts'
 import type {CommonStepFormInput, DocketStepContext, FieldErrorCallback, StepDraft, StepKind} from './step.ts'
@@ -51,6 +53,7 @@ async function buildStepQuestions(kind: StepKind, at: DocketStepContext): Promis
     ...(text && {
       words: (text === 'required' ? ask.multilineTextQuestion : ask.optionalTextareaQuestion)(maxTextLength, {rows: 6}),
     }),
+    ...(kind.handed && {namesChecked: ask.checkboxQuestion(inquiryFieldLabels('namesChecked'))}),
   }
 }
 
@@ -171,7 +174,7 @@ export async function parseStepForm(
   if (at.fromPaper && (await isSignerBarred(at, String(answers.signer))))
     refuse('signer', 'docket.problem.signerBarred')
   if (kind.files === 'required' && uploads.length === 0 && !from) refuse('files', 'docket.problem.noFile')
-  if (kind.handed) problems.push(...validateWitnessAnonymity(at, {words: text}, true))
+  problems.push(...validateWitnessAnonymity(at, selectTextsForAccused(kind, answers), answers.namesChecked === true))
   const isDated = !problems.some(({field}) => field === 'onDay')
   const numberProblems = async () => (letter && isDated ? validateDocketOrderNumber(at, letter) : [])
   if (!isReadable) throw invalid([...problems, ...(kind.isOrder || !kind.letter ? await numberProblems() : [])])
@@ -195,11 +198,13 @@ export async function parseStepForm(
   // redacted.
   const names = Object.keys(asks).filter((name) => isProposed || name !== 'words')
   const signer = at.fromPaper ? String(answers.signer) : null
+  // No document is generated for a step signed on paper, because only the scan shows what was signed.
+  const paper = at.fromPaper ? undefined : await kind.paper?.(at, draft, input)
   const step = {
     ...draft,
     said: kind.says?.(at, draft, summary) ?? summary,
-    // No document is generated for a step signed on paper, because only the scan shows what was signed.
-    paper: at.fromPaper ? undefined : await kind.paper?.(at, draft, input),
+    paper,
+    outgoingTexts: selectOutgoingTexts(kind, answers, paper),
     typed: Object.fromEntries(names.map((name) => [name, body[name]])),
     uploads,
     isProposed,

@@ -2,6 +2,7 @@
 
 import {type DocumentBlock, headingBlock, textBlock} from '#services/approvals'
 import {buildBodyFromStandardWording, type Wording} from '#services/documents'
+import {cleanText} from '#thai'
 import type {Dossier} from '../docket/dossier.ts'
 import type {DocketStepTable} from '../docket/tables.ts'
 import {readStepDocument, type StepDocument} from './step.ts'
@@ -20,6 +21,13 @@ export function buildStepDocumentBody({docket}: Dossier, name: string, parts: Om
 
 export const parseStoredStepDocument = ({paper}: Pick<DocketStepTable, 'paper'>): StepDocument | null =>
   paper === null ? null : readStepDocument(paper)
+
+const collectTexts = (part: unknown): string[] =>
+  typeof part === 'object' ? Object.values(part ?? {}).flatMap(collectTexts) : [cleanText(String(part))]
+
+/** Lists the texts that a step's document prints. */
+export const collectDocumentTexts = (document: StepDocument | null): string[] =>
+  collectTexts({...document, forSigner: null, wording: null, urgency: null})
 
 const extractAuthorityClause = (block: DocumentBlock) =>
   block.kind === 'text' ? /^อาศัยอำนาจ(.*?)( ผู้ว่าราชการจังหวัด| จึง|$)/s.exec(block.text)?.[1] : undefined

@@ -1,6 +1,7 @@
 // Writes a docket step, whether a user enters it through a form or Mukda records it automatically.
 
 import {type Deps, recordKinds, type Tx} from '#core'
+import {invalid} from '#lib'
 import {loadLetterhead, loadOfficeNames} from '#services/approvals'
 import {archiveIssuedDocument} from '#services/documents'
 import {attachUploads} from '#services/files'
@@ -12,6 +13,7 @@ import type {Dossier, StepSummary} from '../docket/dossier.ts'
 import {refreshDocketAccess} from '../docket/guard.ts'
 import {refreshDocketState} from '../docket/lock.ts'
 import {raiseAlertsForNewAccessBars} from '../docket/oversight.ts'
+import {createSecretComplainantGuard} from './disclosure.ts'
 import {type ArchivedDocument, addProvinceToAddressee, docketStepDocumentTemplate} from './paper.ts'
 import type {DocketStepContext, StepDocument, StepDraft} from './step.ts'
 
@@ -37,6 +39,8 @@ export type NewStep<K extends DocketStepName = DocketStepName> = Pick<StepDraft<
     paper?: StepDocument | undefined
     uploads?: readonly Upload[]
     typed?: object
+    /** The answers that the accused or another body will read, by field. */
+    outgoingTexts?: Record<string, string>
     /** True if the step is submitted for signature and does not count until it is signed. */
     isProposed?: boolean
     /** The name of the person who signed the step on paper. */
@@ -60,11 +64,15 @@ async function withOfficeNames(
   }
 }
 
-export async function buildStepColumns<K extends DocketStepName>(
-  tx: Tx,
-  {deps, docket}: DocketStepContext,
-  step: NewStep<K>,
-) {
+/**
+ * Builds the columns of a new or corrected step.
+ * @throws Refusal invalid if a text identifies a complainant who asked for secrecy
+ */
+export async function buildStepColumns<K extends DocketStepName>(tx: Tx, at: DocketStepContext, step: NewStep<K>) {
+  const {deps, docket} = at
+  // This check comes after all others, so that a guess which it does not refuse is stored as a step.
+  const problems = step.outgoingTexts ? (await createSecretComplainantGuard(at, tx.caller))(step.outgoingTexts) : []
+  if (problems.length > 0) throw invalid(problems)
   const {onDay = tx.today, letter = null, words: text = null, said = [], paper, typed, signer} = step
   const archived = paper && (await withOfficeNames(tx, deps, docket.unitId, paper))
   return {

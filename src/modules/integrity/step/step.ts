@@ -99,8 +99,11 @@ export type StepKind<K extends DocketStepName = DocketStepName, A extends StepQu
    * the governor, the next position in rank signs instead.
    */
   signed?: true | 'past-governor'
-  /** Set if the accused receives the step's document, in which case its text (`words`) must not name a witness. */
-  handed?: true
+  /**
+   * Set if the accused receives the step's document, so that every answer must pass the guard of `disclosure.ts`. A list
+   * names the only fields that reach the accused, through a later document.
+   */
+  handed?: true | readonly string[]
   letter?: FieldRequirement
   /**
    * Set if the step's document is a provincial order, in which case an entered number must be unused in the register.

@@ -61,6 +61,8 @@ export async function saveWording(tx: Tx, deps: Deps, name: string, subjectId: s
 
   const {kind, unitId} = document.wording
   const {urgency, signerId, letters = document.letterChanges} = input
+  for (const question of document.listWordingQuestions?.([text, ...letters.flatMap(Object.values)].join('\n')) ?? [])
+    tx.ask?.(question)
   const {signing} = document
   const address = {kind: name, subjectId}
   const signer = signing && signerId ? await chooseDocumentSigner(tx, address, signing, signerId) : undefined

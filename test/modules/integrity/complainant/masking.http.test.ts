@@ -73,3 +73,16 @@ test('a complainant cannot read a result that was notified in another docket bef
   await write(joined.id, {kind: 'joined', details: {docketId: first.id}})
   t.deepEqual((await joined.visitor.getJson('/report/follow')).json().told, [])
 })
+
+test('an English complaint loses the complainant’s first name and surname, also if the form has the name in Thai', async (t) => {
+  const {report, head} = await setUpComplaintPortal(t)
+  for (const name of ['Mrs Malee Srisuk', 'นางมาลี ศรีสุข']) {
+    const what = `My name is Malee${name.startsWith('Mrs') ? '' : ' Srisuk'}. Mr Somchai told Mrs Srisuk to pay.`
+    const {address, visitor, reference} = await report({signed: 'yes', name, phone: '081-234-5678', what})
+    await visitor.post('/report/follow/words', {reference, words: 'My name is Malee, and I have the receipt.'})
+    const {text} = await head.get(address)
+    t.notRegex(text, /Malee|Srisuk/)
+    t.regex(text, /Mr Somchai told Mrs \[ผู้ร้อง\] to pay/)
+    t.regex(text, /I have the receipt/)
+  }
+})
