@@ -12,6 +12,7 @@ import {meetingRoutes} from './fieldwork/meeting/audit-meeting.routes.ts'
 import {workingPaperRoutes} from './fieldwork/paper/working-paper.routes.ts'
 import {procedureLibraryRoutes} from './fieldwork/programme/library.routes.ts'
 import {programmeRoutes} from './fieldwork/programme/programme.routes.ts'
+import {agencyLetterRoutes} from './fieldwork/report/agency-letter.routes.ts'
 import {distributionRoutes} from './fieldwork/report/distribution.routes.ts'
 import {engagementReportRoutes} from './fieldwork/report/report.routes.ts'
 import {documentRequestRoutes} from './fieldwork/request/document-request.routes.ts'
@@ -107,6 +108,7 @@ export const routes: PageRouteRegistrar = (router, deps) => {
   findingRoutes(router, deps)
   engagementReportRoutes(router, deps)
   distributionRoutes(router, deps)
+  agencyLetterRoutes(router, deps)
   annualReportRoutes(router, deps)
   teamRoutes(router, deps)
   auditorRelativeRoutes(router, deps)

@@ -66,7 +66,7 @@ export const engagementDependentTables: readonly DependentTable[] = [
   engagementChild('matrixRow'),
   engagementChild('matrixLink'),
   engagementChild('engagementReport'),
-  childTableFactory('engagementReport', 'reportId')('reportOrder'),
+  childTableFactory('engagementReport', 'reportId')('reportOrder', {subjects: ['ReportOrder']}),
 ]
 
 /** The ids of an engagement's rows, by table, including the id of the engagement itself. */

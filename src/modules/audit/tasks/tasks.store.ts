@@ -251,3 +251,19 @@ export const listProposedFindingChanges = ({db, ability, accountId}: AuditorTask
     issued: visible(ability, 'issue', 'Finding', 'finding'),
     accountId,
   })
+
+const engagementsWithDrafts = cachedQuery((db: Reader, {rows}: {rows: SqlCondition}) =>
+  db
+    .selectFrom('finding')
+    .innerJoin('engagement', 'engagement.id', 'finding.engagementId')
+    .select(['engagement.id', 'engagement.title'])
+    .distinct()
+    .where('finding.state', '=', 'draft')
+    .where('engagement.state', 'in', ['response', 'final-report', 'follow-up'])
+    .where(rows)
+    .orderBy('engagement.id'),
+)
+
+/** Lists the engagements whose draft report has gone out, but which have findings that no letter has sent yet. */
+export const listEngagementsWithUnsentFindings = ({db, ability}: AuditorTaskContext) =>
+  engagementsWithDrafts(db, {rows: visible(ability, 'issue', 'Finding', 'finding')})

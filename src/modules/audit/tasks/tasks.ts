@@ -4,6 +4,7 @@ import {canSome} from '#core'
 import type {Task, TaskLoader} from '#services/tasks'
 import {bangkokDay} from '#thai'
 import {workingPaperAuthorIds, workingPaperPath} from '../fieldwork/paper/working-paper.ts'
+import {distributionPath} from '../fieldwork/report/distribution.ts'
 import {teamPath} from '../fieldwork/team/team.ts'
 import {findingEditionPath} from '../follow-up/finding/edition/edition.ts'
 import {findingPath} from '../follow-up/finding/finding.ts'
@@ -11,6 +12,7 @@ import {loadTeamCheck} from './open-work.ts'
 import {
   type AuditorTaskContext,
   listEngagementsNeedingHandover,
+  listEngagementsWithUnsentFindings,
   listPendingAgencyResponses,
   listProposedFindingChanges,
   listUnclearedReviewNotes,
@@ -25,7 +27,7 @@ export const auditorTasks: TaskLoader = async (deps, caller) => {
   const {accountId, officialId} = actor
   const me = {db: deps.db, ability, accountId, officialId: officialId ?? '', today: deps.clock.today()}
   const onTeam = await loadTeamCheck(deps, caller)
-  const kinds = [agencyResponseTasks, findingEditionTasks, reviewNoteTasks, handoverTasks]
+  const kinds = [agencyResponseTasks, findingEditionTasks, reviewNoteTasks, handoverTasks, draftLetterTasks]
   return (await Promise.all(kinds.map((kind) => kind(me, onTeam)))).flat()
 }
 
@@ -38,6 +40,14 @@ async function handoverTasks(me: AuditorTaskContext): Promise<Task[]> {
     label: {key: 'auditHandover.task'},
     about: message('within', {title}),
     href: teamPath(id),
+  }))
+}
+
+async function draftLetterTasks(me: AuditorTaskContext): Promise<Task[]> {
+  return (isChiefAuditor(me) ? await listEngagementsWithUnsentFindings(me) : []).map(({id, title}) => ({
+    label: {key: 'agencyLetter.task'},
+    about: message('within', {title}),
+    href: `${distributionPath(id)}#draft-report`,
   }))
 }
 

@@ -42,7 +42,11 @@ export const auditCorrections: Record<string, TableCorrectionMethod> = {
   auditor_leave: ['/audit/schedule/leaves/:leave', '/audit/schedule/leaves/:leave/removal'],
   auditor_training: ['/audit/auditors/:id/trainings/:training/edit', '/audit/auditors/:id/trainings/:training/removal'],
   cross_reference: [`${engagement}/references/:fromId/:toId/removal`],
-  distribution: [`${engagement}/distribution/:paper/:entry/mistake`, `${engagement}/correction`],
+  distribution: [
+    `${engagement}/distribution/:paper/:entry/mistake`,
+    `${engagement}/correction`,
+    `${engagement}/report/draft-letter/correction`,
+  ],
   document_request: [
     `${engagement}/requests/:request/files/removal`,
     `${engagement}/requests/:request/withdrawal`,

@@ -14,6 +14,7 @@ import {findings, listEngagementFindings} from '../../follow-up/finding/finding.
 import type {FindingTable} from '../../follow-up/finding/tables.ts'
 import {recordProgrammeSigner} from '../../from-paper/signer.actions.ts'
 import {insertSignOff} from '../paper/sign-off.store.ts'
+import {mayDraftLetterShowOthers} from '../report/agency-letter.ts'
 import {findAutomaticDistributionEntry} from '../report/distribution.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
@@ -116,7 +117,9 @@ export const engagementCorrection = engagements.correction({
     const changedOf = (all: EngagementCorrectionInput) => Object.fromEntries(changed.map((name) => [name, all[name]]))
     const {signer, draftLetter: _, ...changes} = changedOf(input)
     const next: EngagementTable = {...row, ...changes}
-    const issued = (await listEngagementFindings(tx.db, row.id)).filter(({issuedOn}) => issuedOn !== null)
+    const issued = (await listEngagementFindings(tx.db, row.id)).filter(
+      ({issuedOn, letterId}) => issuedOn !== null && letterId === null,
+    )
     const problems = [...validateStepDates(row, next, tx.today), ...validateResponseDates(row, next, issued, tx.today)]
     if (problems.length > 0) throw invalid(problems)
     const {reason} = input
@@ -136,7 +139,10 @@ export const engagementCorrection = engagements.correction({
     // Correcting a letter's number or date archives a new copy of the letter, generated from the current data. Do this
     // only if the rest of that data is unchanged since the letter was sent; otherwise the copy would differ from what
     // the agency received.
-    const isDraftCurrent = row.state === 'response' && (await listIssuedFindingEditions(tx.db, row.id)).length === 0
+    const isDraftCurrent =
+      row.state === 'response' &&
+      (await listIssuedFindingEditions(tx.db, row.id)).length === 0 &&
+      !(await mayDraftLetterShowOthers(tx.db, row))
     const isNoticeCurrent =
       row.startedOn === null && !(await compareScheduledAndNotifiedDates(tx.db, row, tx.today))?.isMoved
     for (const [paper, letter, sentOn, template] of [

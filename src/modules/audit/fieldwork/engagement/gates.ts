@@ -84,6 +84,12 @@ const gates: Partial<Record<EngagementState, Gate>> = {
           block({key: 'engagement.block.resultInDoubt', values: {number}}, file.engagement.id, `/matrix/rows/${id}`),
         ),
       ...blockIfAny(open, file, 'papersUnreviewed', '/papers'),
+      ...blockIfAny(
+        file.findings.filter(({state}) => state === 'draft').length,
+        file,
+        'lettersMissing',
+        '/distribution',
+      ),
       ...blockIfAny(file.findings.filter(waits).length, file, 'responsesMissing', '/findings'),
       ...blockIfAny(unreplied, file, 'repliesMissing', '/findings'),
       ...blockIfAny(file.findings.filter(({proposed}) => proposed).length, file, 'editionsWaiting', '/findings'),

@@ -4,22 +4,24 @@
 // the same result.
 
 import type {Deps, NewEvent, ReasonOnlyInput, Tx} from '#core'
-import {conflict, invalidField, Refusal} from '#lib'
+import {conflict, invalidField, orNotFound, Refusal} from '#lib'
 import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
 import {withdrawPaperEntries} from '#services/from-paper'
 import type {Day} from '#thai'
 import {listAuditableAgencies} from '../../agencies.ts'
 import {issueFindings, revertFindingsToDraft} from '../../follow-up/finding/draft/draft.actions.ts'
 import {dropPendingFindingEditions} from '../../follow-up/finding/edition/edition.actions.ts'
+import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {listDroppedAudits, listEngagementsByLineage} from '../../planning/plan/carry-over.store.ts'
 import type {PlanEditionTable} from '../../planning/plan/tables.ts'
+import {listUnsentResultLetters} from '../report/agency-letter.ts'
 import {draftReportLetter} from '../report/draft-letter.page.ts'
 import {auditDocumentDistributions, listDistributions} from '../report/report.store.ts'
 import {backdateFirstTeam} from '../team/join-team.ts'
 import {buildEngagementEventSubject} from './authorship.ts'
 import {columnsClearedOnWithdrawal, deriveStateFromDates} from './correction.ts'
 import {assertPlanItemHasNoEngagement, lockOpenEngagement, recordEngagementStep} from './engagement.actions.ts'
-import {engagements} from './engagement.store.ts'
+import {engagementById, engagements} from './engagement.store.ts'
 import {
   type EngagementBlocker,
   engagementLineageId,
@@ -169,7 +171,7 @@ export const engagementStageWithdrawal = engagements.withdrawal({
     }
     const changes = {...cleared, state: deriveStateFromDates({...row, ...cleared})}
     if ('draftIssuedOn' in cleared) {
-      await revertFindingsToDraft(tx, id, reason)
+      await revertFindingsToDraft(tx, await listEngagementFindings(tx.db, id), reason)
       for (const entry of await listDistributions(tx.db, id))
         if (entry.paper === 'draft-report')
           await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: row.unitId, reason})
@@ -246,7 +248,7 @@ export async function endFieldwork(tx: Tx, id: string, {onDay, version}: Step): 
 }
 
 /**
- * Sends the draft report to the agency, which can see the findings from now on.
+ * Sends the draft report to the audited agency, which can see its findings from now on.
  * @throws Refusal invalid at `responseDueOn`
  */
 export async function issueDraftReport(
@@ -275,6 +277,9 @@ export async function issueDraftReport(
 export async function closeEngagement(tx: Tx, id: string, {onDay, version}: Step): Promise<void> {
   const row = await lockOpenEngagement(tx, id, 'lead', version)
   await advanceEngagement(tx, row, 'closed', onDay, {closedOn: onDay})
+  const unsent = await listUnsentResultLetters(tx.db, orNotFound(await engagementById(tx.db, id)))
+  const agencies = unsent.map(({agencyName}) => agencyName).join(', ')
+  if (agencies) throw new Refusal('conflict', {key: 'agencyLetter.problem.resultsUnsent', values: {agencies}})
 }
 
 export const recordLetterToAuditee = async (

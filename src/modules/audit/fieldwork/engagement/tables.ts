@@ -262,6 +262,8 @@ export type DistributionTable = AuditRecordMetadataColumns & {
   letter: string
   sentOn: string
   way: string
+  /** The ID of the further letter that was sent (see `agency-letter.ts`). Null for the engagement's own documents. */
+  letterId: string | null
 }
 
 export type * from '../paper/tables.ts'

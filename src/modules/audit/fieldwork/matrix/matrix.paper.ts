@@ -111,15 +111,39 @@ export function formatMatrixSummary(matrix: readonly MatrixRow[]): string {
  */
 export function buildControlGapReportSection({matrix, findings}: MatrixPageData): DocumentBlock[] {
   if (matrix.length === 0) return []
+  return [
+    headingBlock(gapsHeading),
+    textBlock(formatMatrixSummary(matrix)),
+    ...buildControlGapTable({matrix, findings}),
+  ]
+}
+
+/**
+ * Builds that section for a letter to one agency. A row that is linked to a finding outside the letter is left out. A
+ * row without any finding concerns the audited agency, and goes only into that agency's own letter (`isFirst`).
+ */
+export function buildControlGapLetterSection(
+  {matrix, findings}: MatrixPageData,
+  ownIds: readonly string[],
+  isFirst: boolean,
+): DocumentBlock[] {
+  const own = matrix.filter((row) => {
+    const linked = findings.filter(({id}) => row.findingIds.includes(id))
+    return (isFirst || linked.length > 0) && linked.every(({id}) => ownIds.includes(id))
+  })
+  if (isFirst && own.length === matrix.length) return buildControlGapReportSection({matrix, findings})
+  const table = buildControlGapTable({matrix: own, findings})
+  return table.length > 0 ? [headingBlock(gapsHeading), ...table] : []
+}
+
+const gapsHeading = 'ผลการประเมินความเสี่ยงและการควบคุม'
+
+function buildControlGapTable({matrix, findings}: MatrixPageData): DocumentBlock[] {
   const rows = listControlGaps(matrix).map((row) => [
     multilineCell(row.risk, `(ความเสี่ยง${t(`matrix.levelName.${calculateMatrixRiskLevel(row).level}`)})`),
     multilineCell(row.control),
     resultCell(row, controlStatusForReport(row), findings),
   ])
   const table: DocumentBlock = {kind: 'table', head: ['ความเสี่ยง', 'การควบคุม', 'ช่องว่างที่พบ'].map(documentCell), rows}
-  return [
-    headingBlock('ผลการประเมินความเสี่ยงและการควบคุม'),
-    textBlock(formatMatrixSummary(matrix)),
-    ...(rows.length > 0 ? [table] : []),
-  ]
+  return rows.length > 0 ? [table] : []
 }

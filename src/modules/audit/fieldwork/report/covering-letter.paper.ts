@@ -1,22 +1,40 @@
-// The letter that sends the agencies the report, with what the governor has ordered.
+// The letter that sends an agency the report, with what the governor has ordered. If the report concerns several
+// agencies, it is not enclosed, and each agency's letter has that agency's part of it.
+
 import type {Reader} from '#core'
+import {orNotFound, pluckIds} from '#lib'
 import {
   buildLabelledDocumentBlocks,
   buildMemorandumModel,
+  type DocumentBlock,
   formatOfficePosition,
+  headingBlock,
   listRecordDecisions,
   loadDocumentSigning,
   loadOfficeNames,
+  textBlock,
 } from '#services/approvals'
-import {buildBodyFromStandardWording, type DocumentTemplate, loadLastEditionModel} from '#services/documents'
-import {formatLongDateOrDash} from '../../follow-up/finding/finding.paper.ts'
+import {buildBodyFromStandardWording, type DocumentTemplate} from '#services/documents'
+import {agencyResponseBlocks, loadLatestResponsesByFinding} from '../../follow-up/finding/answer/answer.paper.ts'
+import {listConfirmedResponses} from '../../follow-up/finding/answer/answer.store.ts'
+import {listIssuedFindingEditions} from '../../follow-up/finding/edition/edition.store.ts'
+import {findingAmendmentBlocks, withdrawnFindingBlocks} from '../../follow-up/finding/edition/edition.text.ts'
+import {findingBlocks, formatLongDateOrDash} from '../../follow-up/finding/finding.paper.ts'
 import {listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {auditLettersMatter} from '../../letter-signing.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
 import {engagementById} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
-import {formatNoticeReference, loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
-import {listDistributions, listEngagementReports, listReportOrders} from './report.store.ts'
+import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
+import {
+  findLetterEngagement,
+  formatLetterReference,
+  listResultLetters,
+  loadLetterControlGaps,
+  type ResultLetter,
+  resultLetterPrintPath,
+} from './agency-letter.ts'
+import {listEngagementReports} from './report.store.ts'
 import {engagementReportPath, isReportDecided} from './report.ts'
 import {buildReportOrdersSection} from './report-document.ts'
 
@@ -26,20 +44,35 @@ import {buildReportOrdersSection} from './report-document.ts'
  */
 export async function findReportSentToAgency(db: Reader, id: string) {
   const engagement = await engagementById(db, id)
-  const decisionId = (await listEngagementReports(db, id)).find(isReportDecided)?.decisionId
-  if (!engagement || !decisionId) return undefined
-  // Also match the recipient in the archived letter, because the agency may have been renamed since.
-  const archived = await loadLastEditionModel<{sentTo: string}>(db, coveringLetter.name, id)
-  // Find the record of sending this report to the agency. Records older than the governor's decision are for an earlier
-  // version of the report. IDs increase over time, so comparing them excludes those. Emails without a letter number,
-  // stored as '-', are excluded too.
-  return (await listDistributions(db, id)).find(
-    (entry) =>
-      entry.paper === 'report' &&
-      entry.id > decisionId &&
-      entry.letter !== '-' &&
-      (entry.recipient === archived?.sentTo || entry.recipient.includes(engagement.agencyName)),
+  return engagement && (await listResultLetters(db, engagement))[0]?.entry
+}
+
+async function findResultLetter(db: Reader, id: string) {
+  const engagement = await findLetterEngagement(db, id)
+  const letters = engagement ? await listResultLetters(db, engagement) : []
+  const letter = letters.find((each) => each.id === id)
+  return letter && {...letter, isShared: letters.length > 1}
+}
+
+/** Builds an agency's part of the report: its findings with its responses, and its control gaps. */
+async function buildAgencyPart(db: Reader, letter: ResultLetter): Promise<DocumentBlock[]> {
+  const {id, responseDueOn} = letter.engagement
+  const issued = letter.findings.filter(({issuedOn}) => issuedOn !== null)
+  const responses = await loadLatestResponsesByFinding(db, await listConfirmedResponses(db, id))
+  const editions = (await listIssuedFindingEditions(db, id)).filter(({findingId}) =>
+    pluckIds(issued).includes(findingId),
   )
+  return [
+    ...issued
+      .filter(({state}) => state !== 'withdrawn')
+      .flatMap((row) => [
+        ...findingBlocks(row),
+        ...findingAmendmentBlocks(editions, row.id),
+        ...agencyResponseBlocks(row, responses.get(row.id), {responseDueOn, final: true}),
+      ]),
+    ...withdrawnFindingBlocks(editions),
+    ...(await loadLetterControlGaps(db, letter)),
+  ]
 }
 
 export const coveringLetterPath = (id: string): string => `${engagementReportPath(id)}/letter`
@@ -56,27 +89,47 @@ const defaultWordingWithoutOrders = `
   {ผลการพิจารณา}
   จึงเรียนมาเพื่อทราบและดำเนินการในส่วนที่เกี่ยวข้องต่อไป`
 
+const defaultWordingOfPart = `
+  ตามที่{หน่วยตรวจสอบ}ได้{งานที่ปฏิบัติ} นั้น
+  {ผู้พิจารณารายงาน}ได้รับทราบรายงานแล้ว เมื่อวันที่ {วันที่พิจารณา} จึงขอแจ้งผลเฉพาะส่วนที่เกี่ยวข้องกับ{หน่วยรับตรวจ} ดังนี้
+  {ผลการพิจารณา}
+  จึงเรียนมาเพื่อทราบและดำเนินการในส่วนที่เกี่ยวข้อง แล้วรายงานผลพร้อมหลักฐานให้{หน่วยตรวจสอบ}ทราบด้วย`
+
 export const coveringLetter: DocumentTemplate = {
   name: 'report-letter',
   view: 'audit/letter',
   async draw(deps, db, id) {
-    const engagement = await engagementById(db, id)
-    const report = (await listEngagementReports(db, id)).find(isReportDecided)
-    const decision = (await listRecordDecisions(db, 'Engagement', id)).find((each) => each.id === report?.decisionId)
-    if (!engagement || !report || !decision) return null
+    const read = await findResultLetter(db, id)
+    if (!read) return null
+    const {engagement, agencyId, entry: sending, isShared} = read
+    const report = (await listEngagementReports(db, engagement.id)).find(isReportDecided)
+    const decision = (await listRecordDecisions(db, 'Engagement', engagement.id)).find(
+      (each) => each.id === report?.decisionId,
+    )
+    if (!report || !decision) return null
     const names = await loadOfficeNames(deps, db, engagement.unitId)
-    const orders = report.state === 'ordered' ? await listReportOrders(db, report.id) : []
-    const sending = await findReportSentToAgency(db, id)
+    const orders = report.state === 'ordered' ? read.orders : []
     const work = isConsulting(engagement) ? 'ให้คำปรึกษา' : 'ตรวจสอบ'
     const day = sending?.sentOn ?? deps.clock.today()
     const hasOrders = orders.length > 0
     const {document, wording} = buildBodyFromStandardWording({
-      kind: hasOrders ? 'report-letter-orders' : 'report-letter',
+      ...(isShared
+        ? {kind: 'report-letter-part', shipped: defaultWordingOfPart}
+        : hasOrders
+          ? {kind: 'report-letter-orders', shipped: defaultWordingWithOrders}
+          : {kind: 'report-letter', shipped: defaultWordingWithoutOrders}),
       unitId: engagement.unitId,
-      shipped: hasOrders ? defaultWordingWithOrders : defaultWordingWithoutOrders,
       required: {
         ผลการพิจารณา: [
-          ...(await buildReportOrdersSection(db, engagement, orders, await listEngagementFindings(db, id))),
+          ...(isShared ? await buildAgencyPart(db, read) : []),
+          ...(isShared && read.findings.length === 0 ? [textBlock('ไม่มีข้อตรวจพบ')] : []),
+          ...(isShared && hasOrders ? [headingBlock('ข้อสั่งการ')] : []),
+          ...(await buildReportOrdersSection(
+            db,
+            {...engagement, agencyId},
+            orders,
+            await listEngagementFindings(db, engagement.id),
+          )),
           ...buildLabelledDocumentBlocks(hasOrders ? 'ข้อสั่งการเพิ่มเติม' : 'ความเห็น', report.governorWords),
         ],
       },
@@ -85,24 +138,22 @@ export const coveringLetter: DocumentTemplate = {
         ลักษณะงาน: work,
         งานที่ปฏิบัติ: formatAuditWorkPhrase(engagement.title, work),
         เรื่อง: engagement.title,
-        หน่วยรับตรวจ: engagement.agencyName,
+        หน่วยรับตรวจ: read.agencyName,
         ผู้พิจารณารายงาน: formatOfficePosition('governor', names),
         วันที่พิจารณา: formatLongDateOrDash(decision.closedOn),
       },
     })
-    const agencyIds = [...new Set([engagement, ...orders].map(({agencyId}) => agencyId))]
-    const addressees = await Promise.all(agencyIds.map((agencyId) => loadAuditeeAddressee(deps, db, {agencyId})))
     // A delegate who may decide on the report may also sign the letter that sends it.
     const matter = [auditLettersMatter, decision.matter]
     const signing = await loadDocumentSigning(deps, db, {
       unitId: engagement.unitId,
       matter,
       day,
-      concernedUnits: agencyIds,
+      concernedUnits: [agencyId],
     })
     const sheet = buildMemorandumModel({
       title: `แจ้งผลการ${formatAuditWorkPhrase(engagement.title, work)}`,
-      to: addressees.join(', '),
+      to: await loadAuditeeAddressee(deps, db, read),
       from: names.office,
       letter: sending?.letter ?? null,
       day,
@@ -115,20 +166,22 @@ export const coveringLetter: DocumentTemplate = {
       ...sheet,
       date,
       sentTo,
-      enclosed,
-      refers: formatNoticeReference(engagement, names.office),
+      agencyId,
+      enclosed: isShared ? null : enclosed,
+      refers: formatLetterReference(read, names.office),
       ...signing.model,
       responsibleUnit: names.unit,
-      back: engagementReportPath(id),
+      back: engagementReportPath(engagement.id),
     }
-    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, engagement)}
+    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, {...engagement, agencyId})}
   },
   async requireAuthor(deps, db, caller, id) {
-    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'work')
-    const isDraft = !(await findReportSentToAgency(db, id))
+    const engagementId = orNotFound(await findLetterEngagement(db, id)).id
+    const engagement = await requireEngagementAuthor(deps, db, caller, engagementId, 'work')
+    const isDraft = !(await findResultLetter(db, id))?.entry
     return {
       record: buildEngagementEventSubject(engagement),
-      href: coveringLetterPath(id),
+      href: resultLetterPrintPath({id, engagement}),
       stage: isDraft ? 'draft' : 'frozen',
     }
   },

@@ -1,10 +1,12 @@
 import type {Deps, ReasonOnlyInput, Tx} from '#core'
 import {conflict, invalid, invalidField, type Problem} from '#lib'
 import {archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
+import {revertFindingsToDraft} from '../../follow-up/finding/draft/draft.actions.ts'
+import {listAllEngagementFindings} from '../../follow-up/finding/finding.store.ts'
 import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {engagements} from '../engagement/engagement.store.ts'
 import {isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
-import type {EngagementTable} from '../engagement/tables.ts'
+import type {DistributionTable, EngagementTable} from '../engagement/tables.ts'
 import {requireTeamMember} from '../team/team.ts'
 import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
 import {
@@ -68,7 +70,7 @@ export async function recordDistribution(
 }
 
 /**
- * Removes an entry from the distribution list.
+ * Removes an entry from the distribution list. Removing the entry of a further letter withdraws that letter.
  * @throws Refusal not-found, forbidden; conflict: the entry was created by issuing the notice or the draft report
  */
 export const distributionWithdrawal = auditDocumentDistributions.withdrawal({
@@ -81,11 +83,36 @@ export const distributionWithdrawal = auditDocumentDistributions.withdrawal({
   async apply(tx, entry, {reason}: ReasonOnlyInput, {deps, parent}) {
     if (findAutomaticDistributionEntry(await listDistributions(tx.db, parent.id), entry.paper)?.id === entry.id)
       throw conflict('auditCorrection.problem.ofStep')
+    if (await withdrawFurtherLetter(tx, parent, entry, reason)) return
     const before = await findReportSentToAgency(tx.db, parent.id)
     await auditDocumentDistributions.remove(tx, entry, 'distribution-withdrawn', {unitId: parent.unitId, reason})
     await archiveLetter(tx, deps, parent, before?.id)
   },
 })
+
+/**
+ * Withdraws a further letter with the emails that carried it, if `entry` records that letter. The findings of a draft
+ * letter become drafts again.
+ * @returns whether a letter was withdrawn
+ */
+async function withdrawFurtherLetter(tx: Tx, engagement: EngagementTable, entry: DistributionTable, reason: string) {
+  const {id, unitId} = engagement
+  const {letterId, paper} = entry
+  if (letterId === null || entry.way !== 'letter') return false
+  if (paper === 'draft-report') {
+    tx.require('issue', 'Finding', {unitId})
+    if (engagement.state !== 'response' && entry.sentOn <= (engagement.reportSubmittedOn ?? tx.today))
+      throw conflict('agencyLetter.problem.inReport')
+    const sent = (await listAllEngagementFindings(tx.db, id)).filter((row) => row.letterId === letterId)
+    await revertFindingsToDraft(tx, sent, reason)
+  }
+  const entries = (await listDistributions(tx.db, id)).filter((row) => row.letterId === letterId && row.paper === paper)
+  const later = entries.filter((row) => row.id >= entry.id)
+  const next = later.findIndex((row) => row.id !== entry.id && row.way === 'letter')
+  for (const row of next < 0 ? later : later.slice(0, next))
+    await auditDocumentDistributions.remove(tx, row, 'distribution-withdrawn', {unitId, reason})
+  return true
+}
 
 /**
  * Archives the report's covering letter when its number or date may have changed. Both come from the distribution entry

@@ -21,6 +21,7 @@ import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {engagementsPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
 import type {DistributionTable} from '../engagement/tables.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
+import {type AgencyDocuments, loadAgencyDocuments} from './agency-letter.page.ts'
 import {coveringLetter, coveringLetterPath, findReportSentToAgency} from './covering-letter.paper.ts'
 import {distributionWithdrawal, recordDistribution} from './distribution.actions.ts'
 import {
@@ -124,7 +125,11 @@ async function loadList(ctx: Ctx, deps: Deps) {
   for (const documentKind of issuedDocumentKinds)
     usual.set(documentKind, await readSetting(deps.db, usualRecipientsSettingKey(documentKind), today))
   const rows = await listDistributions(deps.db, engagement.id)
-  return distributionPage({engagement, rows, usual}, getPageViewerContext(ctx, deps))
+  const reader = getPageViewerContext(ctx, deps)
+  return distributionPage(
+    {engagement, rows, usual, agencies: await loadAgencyDocuments(deps.db, engagement, reader)},
+    reader,
+  )
 }
 
 async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
@@ -145,6 +150,7 @@ type DistributionPageData = {
   engagement: EngagementRow
   rows: DistributionTable[]
   usual: ReadonlyMap<IssuedDocumentKind, string[]>
+  agencies: AgencyDocuments
 }
 
 /** Returns the usual recipients, with the placeholder for the audited agency replaced by the agency's name. */
@@ -165,7 +171,10 @@ const notYetReceived = (named: readonly string[], received: readonly string[]): 
   named.filter((name) => !received.some((recipient) => recipient.startsWith(name)))
 
 /** Builds the page of an engagement's distribution list (`/audit/engagements/:id/distribution`). */
-function distributionPage({engagement, rows, usual}: DistributionPageData, {ability, lang, t}: PageViewerContext) {
+function distributionPage(
+  {engagement, rows, usual, agencies}: DistributionPageData,
+  {ability, lang, t}: PageViewerContext,
+) {
   const path = distributionPath(engagement.id)
   const works = can(ability, 'work', 'Engagement', engagement) && engagement.state !== 'cancelled'
   const documents = issuedDocumentKinds.map((documentKind) => {
@@ -181,6 +190,7 @@ function distributionPage({engagement, rows, usual}: DistributionPageData, {abil
       paper: documentKind,
       label: t(`distribution.paper.${documentKind}`),
       issued: since !== null,
+      agencies: agencies[documentKind],
       // A follow-up report has no issue date, because it is generated again each time it is sent.
       issuedOn: since === null || documentKind === 'follow-up-report' ? null : formatDay(since, lang, 'long'),
       rows: sent.map((row) => ({

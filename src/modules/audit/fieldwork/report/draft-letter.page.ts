@@ -1,5 +1,7 @@
-// The letter that sends the agency the draft report.
+// The letter that sends an agency its draft findings.
 
+import type {Reader} from '#core'
+import {orNotFound} from '#lib'
 import {buildMemorandumModel, type DocumentBlock, loadLetterhead, loadOfficeNames} from '#services/approvals'
 import {
   buildBodyFromStandardWording,
@@ -9,16 +11,22 @@ import {
 } from '#services/documents'
 import {formatDay} from '#thai'
 import {findingBlocks} from '../../follow-up/finding/finding.paper.ts'
-import {type FindingRow, listEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
 import {missingFindingParts} from '../../follow-up/finding/finding.ts'
 import {loadChiefAuditorSigning} from '../../letter-signing.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from '../engagement/authorship.ts'
-import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {formatAuditWorkPhrase, isConsulting} from '../engagement/engagement.ts'
-import {formatNoticeReference, loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
-import {buildControlGapReportSection} from '../matrix/matrix.paper.ts'
-import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
-import {listDistributions} from './report.store.ts'
+import {loadAuditeeAddressee, loadAuditLetterParties} from '../engagement/notice.page.ts'
+import {
+  type AgencyLetter,
+  draftLetterPrintPath,
+  findLetterEngagement,
+  formatLetterReference,
+  isFirstAgencyLetter,
+  listDraftLetters,
+  loadLetterControlGaps,
+} from './agency-letter.ts'
 import {engagementReportPath} from './report.ts'
 
 export const draftLetterPath = (id: string): string => `${engagementReportPath(id)}/draft-letter`
@@ -30,23 +38,35 @@ export const draftLetterPath = (id: string): string => `${engagementReportPath(i
 export const canPrepareDraftReportLetter = (engagement: EngagementRow): boolean =>
   !isConsulting(engagement) && !engagement.draftIssuedOn && ['fieldwork', 'draft-report'].includes(engagement.state)
 
+export const isDraftLetterUnsent = (letter: AgencyLetter): boolean =>
+  isFirstAgencyLetter(letter) ? canPrepareDraftReportLetter(letter.engagement) : !letter.entry
+
+async function findDraftLetter(db: Reader, id: string): Promise<AgencyLetter | undefined> {
+  const engagement = await findLetterEngagement(db, id)
+  return engagement && (await listDraftLetters(db, engagement)).find((letter) => letter.id === id)
+}
+
 export const draftReportLetter: DocumentTemplate = {
   name: 'draft-report',
   view: 'audit/letter',
   async draw(deps, db, id, on) {
-    const engagement = await engagementById(db, id)
-    if (!engagement || (!engagement.draftIssuedOn && !canPrepareDraftReportLetter(engagement))) return null
-    const {draftIssuedOn} = engagement
+    const read = await findDraftLetter(db, id)
+    if (!read) return null
+    const {engagement, entry} = read
+    const isFirst = isFirstAgencyLetter(read)
+    const draftIssuedOn = isFirst ? engagement.draftIssuedOn : (entry?.sentOn ?? null)
+    if (isFirst && !draftIssuedOn && !canPrepareDraftReportLetter(engagement)) return null
     const day = draftIssuedOn ?? deps.clock.today()
-    const findings = (await listEngagementFindings(db, id)).filter(
-      (row) => row.issuedOn !== null || (!draftIssuedOn && missingFindingParts(row).length === 0),
+    const findings = read.findings.filter(
+      (row) => row.state !== 'withdrawn' && (row.issuedOn !== null || missingFindingParts(row).length === 0),
     )
     const names = await loadOfficeNames(deps, db, engagement.unitId)
     const from = await loadLetterhead(deps, db, engagement.unitId)
-    const letter = (await listDistributions(db, id)).find(({paper}) => paper === 'draft-report')?.letter ?? null
-    const to = await loadAuditeeAddressee(deps, db, engagement)
-    const gaps = buildControlGapReportSection({matrix: await loadEngagementMatrix(db, id), findings})
-    const {document, wording} = letterBody(engagement, findings, names.unit, gaps)
+    const letter = entry?.letter ?? null
+    const to = await loadAuditeeAddressee(deps, db, read)
+    const responseDueOn = isFirst ? engagement.responseDueOn : (findings[0]?.answerDueOn ?? null)
+    const gaps = await loadLetterControlGaps(db, read)
+    const {document, wording} = letterBody({...engagement, draftIssuedOn, responseDueOn}, findings, names.unit, gaps)
     const sheet = buildMemorandumModel({
       title: `ร่างรายงานผลการ${formatAuditWorkPhrase(engagement.title)}`,
       document,
@@ -61,20 +81,26 @@ export const draftReportLetter: DocumentTemplate = {
     const model = {
       ...sheet,
       date: draftIssuedOn && sheet.date,
-      refers: archived || on ? (archived?.refers ?? null) : formatNoticeReference(engagement, names.office),
+      agencyId: read.agencyId,
+      refers: archived || on ? (archived?.refers ?? null) : formatLetterReference(read, names.office),
       ...signing.model,
       responsibleUnit: names.unit,
-      back: engagementReportPath(id),
+      back: engagementReportPath(engagement.id),
     }
-    return {model, wording, signing, named: await loadAuditLetterParties(deps, db, engagement)}
+    return {
+      model,
+      wording,
+      signing,
+      named: await loadAuditLetterParties(deps, db, {...engagement, agencyId: read.agencyId}),
+    }
   },
   async requireAuthor(deps, db, caller, id) {
-    const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
-    const isDraft = canPrepareDraftReportLetter(engagement)
+    const letter = orNotFound(await findDraftLetter(db, id))
+    const engagement = await requireEngagementAuthor(deps, db, caller, letter.engagement.id, 'lead')
     return {
       record: buildEngagementEventSubject(engagement),
-      href: draftLetterPath(id),
-      stage: isDraft ? 'draft' : 'frozen',
+      href: draftLetterPrintPath(letter),
+      stage: isDraftLetterUnsent(letter) ? 'draft' : 'frozen',
     }
   },
   unkept: unarchivedDocumentsQuery('draft-report', 'engagement', 'draftIssuedOn'),
@@ -88,7 +114,7 @@ const defaultWording = `
 
 const requestedResponse = 'เป็นรายข้อ ว่าเห็นด้วย เห็นด้วยบางส่วน หรือไม่เห็นด้วยพร้อมเหตุผล ตลอดจนการดำเนินการ ผู้รับผิดชอบ และกำหนดเวลา'
 
-/** The letter to the agency, with all findings and the date by which to answer. */
+/** The letter to the agency, with its findings and the date by which to answer. */
 function letterBody(
   engagement: EngagementRow,
   findings: readonly FindingRow[],

@@ -246,6 +246,15 @@ const typeAndDateRows = (engagement: EngagementTable) => [
 
 const buildFactRows = (engagement: EngagementTable, report: Report, findings: readonly FindingRow[]) => [
   ...typeAndDateRows(engagement),
+  ...[
+    ...Map.groupBy(
+      findings.filter(({letterId}) => letterId !== null),
+      ({letterId}) => letterId,
+    ).values(),
+  ].map((own) => ({
+    label: `แจ้งข้อตรวจพบที่ ${own.map(({number}) => number).join(', ')} เมื่อ`,
+    value: formatLongDateOrDash(own[0]?.issuedOn ?? null),
+  })),
   ...(report.rating ? [{label: 'ผลการประเมินโดยรวม', value: report.rating}] : []),
   {label: 'ข้อตรวจพบ', value: `${findings.length} ข้อ`},
 ]

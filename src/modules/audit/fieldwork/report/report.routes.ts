@@ -1,6 +1,7 @@
 // Routes for an engagement's report: its page and printouts, and the forms that edit its text and orders and submit it.
+
 import {type Action, can, type Deps, type Translate, translator} from '#core'
-import {conflict, forbidden, notFound} from '#lib'
+import {conflict, forbidden, notFound, orNotFound} from '#lib'
 import {isSuccessfulDecisionState, listRecordDecisions, parseDecisionContent} from '#services/approvals'
 import {
   type DocumentNote,
@@ -40,9 +41,10 @@ import {isConsulting} from '../engagement/engagement.ts'
 import {listEngagementBlockers} from '../engagement/gates.ts'
 import {readEngagementWithRelatedRecords} from '../engagement/read-engagement.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
-import {coveringLetter, findReportSentToAgency} from './covering-letter.paper.ts'
+import {listDraftLetters, listResultLetters} from './agency-letter.ts'
+import {coveringLetter} from './covering-letter.paper.ts'
 import {distributionPath} from './distribution.ts'
-import {canPrepareDraftReportLetter, draftReportLetter} from './draft-letter.page.ts'
+import {draftReportLetter, isDraftLetterUnsent} from './draft-letter.page.ts'
 import {recordGovernorDueDate} from './order.actions.ts'
 import {
   discardReportRevision,
@@ -289,26 +291,34 @@ async function showPrint(ctx: Ctx, deps: Deps): Promise<void> {
 
 async function showLetter(ctx: Ctx, deps: Deps): Promise<void> {
   const engagement = await loadInspectableEngagement(ctx, deps)
-  const {id} = engagement
-  const since: DocumentNote[] = (await listIssuedFindingEditions(deps.db, id)).map((each) =>
-    buildFindingChangedSinceNote(each, translatorFor(ctx)),
-  )
-  const drafting = canPrepareDraftReportLetter(engagement)
-  if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', id)))
-  await showIssuedDocument(ctx, deps, draftReportLetter, id, {since, drafting})
+  const {about = engagement.id} = parseQueryParams(ctx)
+  const letter = orNotFound((await listDraftLetters(deps.db, engagement)).find(({id}) => id === about))
+  const t = translatorFor(ctx)
+  const since: DocumentNote[] = (await listIssuedFindingEditions(deps.db, engagement.id))
+    .filter(({findingId}) => letter.findings.some(({id}) => id === findingId))
+    .map((each) => buildFindingChangedSinceNote(each, t))
+  const drafting = isDraftLetterUnsent(letter)
+  if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', engagement.id)))
+  await showIssuedDocument(ctx, deps, draftReportLetter, about, {since, drafting})
 }
 
 async function showCoveringLetter(ctx: Ctx, deps: Deps): Promise<void> {
-  const {id} = await loadInspectableEngagement(ctx, deps)
+  const engagement = await loadInspectableEngagement(ctx, deps)
+  const {id} = engagement
+  const {about = id} = parseQueryParams(ctx)
+  const letters = await listResultLetters(deps.db, engagement)
+  const letter = letters.find((each) => each.id === about)
+  if (!letter && about !== id) throw notFound()
   const t = translatorFor(ctx)
-  const drafting = !(await findReportSentToAgency(deps.db, id))
-  const printed = drafting ? await listChangesSinceDecision(deps.db, id, translator('th')) : []
+  const drafting = !letter?.entry
+  // The notes for the signer are printed. They cover all agencies, and a letter to one of several has its own changes.
+  const printed = drafting && letters.length < 2 ? await listChangesSinceDecision(deps.db, id, translator('th')) : []
   const since = (await listChangesSinceDecision(deps.db, id, t)).map((note, at): DocumentNote => {
     const forSigner = printed[at]?.text
     return forSigner ? {...note, forSigner} : note
   })
   if (drafting) since.push(...(await loadRecordWarningNotes(ctx, deps, 'Engagement', id)))
-  if (drafting || (await findLastEditionNumber(deps.db, coveringLetter.name, id)) === 0)
+  if (drafting || (await findLastEditionNumber(deps.db, coveringLetter.name, about)) === 0)
     since.push({text: t(drafting ? 'coveringLetter.unsent' : 'coveringLetter.notArchived'), href: distributionPath(id)})
-  await showIssuedDocument(ctx, deps, coveringLetter, id, {drafting, since})
+  await showIssuedDocument(ctx, deps, coveringLetter, about, {drafting, since})
 }

@@ -92,6 +92,7 @@ export const auditDocumentDistributions = withEvents('distribution', {
   event: 'audit.engagement',
   own: ['recordedAt', 'recordedByName'],
   as: {paper: 'issuedPaper', way: 'sendingWay'},
+  unlogged: ['letterId'],
 })
 
 /** Lists an engagement's distribution entries in the order they were recorded. */
@@ -104,3 +105,14 @@ export const listDistributions = (db: Reader, engagementId: string): Promise<Dis
  */
 export const listReportDistributions = async (db: Reader, engagementId: string): Promise<DistributionTable[]> =>
   (await listDistributions(db, engagementId)).filter(({paper}) => paper === 'report' || paper === 'follow-up-report')
+
+/** Finds the engagement of the finding or order under whose ID a letter is archived. */
+export async function findLetterEngagementId(db: Reader, id: string): Promise<string | null | undefined> {
+  const ofOrder = db
+    .selectFrom('reportOrder')
+    .innerJoin('engagementReport', 'engagementReport.id', 'reportOrder.reportId')
+    .select('engagementReport.engagementId')
+    .where('reportOrder.id', '=', id)
+  const ofFinding = db.selectFrom('finding').select('engagementId').where('id', '=', id)
+  return ((await ofFinding.executeTakeFirst()) ?? (await ofOrder.executeTakeFirst()))?.engagementId
+}

@@ -1,5 +1,6 @@
 // The combined form used after the governor's decision: it distributes the report, verifies and closes findings, and
 // closes the engagement.
+
 import type {Deps, Translate, Tx} from '#core'
 import {invalidField} from '#lib'
 import {signedDocumentPart, signedOriginalFields} from '#services/documents'
@@ -18,9 +19,11 @@ import {
   verificationFields,
 } from '../../follow-up/finding/follow-up/follow-up.fields.ts'
 import {hasAgencyEvidence} from '../../follow-up/finding/follow-up/follow-up.store.ts'
+import {isFindingInFollowUp} from '../../follow-up/finding/follow-up/follow-up.ts'
 import {lockEngagementForTeam} from '../engagement/engagement.actions.ts'
-import {isFindingOpenOrDraft, isReportSent} from '../engagement/gates.ts'
+import {isReportSent} from '../engagement/gates.ts'
 import {closeEngagement} from '../engagement/step.actions.ts'
+import {isFirstAgencyLetter, listUnsentResultLetters, resultLetterSendingPath} from '../report/agency-letter.ts'
 import {coveringLetter, coveringLetterPath} from '../report/covering-letter.paper.ts'
 import {recordDistribution} from '../report/distribution.actions.ts'
 import {proposeLetterRecipients, resolveUsualRecipients} from '../report/distribution.routes.ts'
@@ -75,7 +78,7 @@ type Finding = Loaded['findings'][number]
 async function load(read: EngagementForStageForm, deps: Deps) {
   const {engagement, file} = read
   const findings = []
-  const open = (await listEngagementFindings(deps.db, engagement.id)).filter(isFindingOpenOrDraft)
+  const open = (await listEngagementFindings(deps.db, engagement.id)).filter(isFindingInFollowUp)
   for (const finding of withLatestResponses(open, await listConfirmedResponses(deps.db, engagement.id)))
     findings.push({
       ...finding,
@@ -215,6 +218,12 @@ async function buildSections(deps: Deps, {engagement, findings, leads}: Loaded, 
         {label: t('stage.link.report'), href: engagementReportPath(engagement.id)},
         {label: t('coveringLetter.print'), href: coveringLetterPath(engagement.id)},
         ...buildDraftDocumentLinks(t, coveringLetter.name, engagement.id),
+        ...(await listUnsentResultLetters(deps.db, engagement))
+          .filter((letter) => !isFirstAgencyLetter(letter))
+          .map((letter) => ({
+            label: t('agencyLetter.link.recordTo', {agency: letter.agencyName}),
+            href: resultLetterSendingPath(letter),
+          })),
       ],
     },
     ...(await buildFindingFormSections(deps, noted, shown, t)),

@@ -1,5 +1,6 @@
 // The combined forms that start fieldwork (with the opening meeting) and end it (with the review of the working
 // papers, the closing meeting and the draft report).
+
 import type {Deps, Translate} from '#core'
 import {signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {type Ctx, field, type Routes, rowField} from '#web'
@@ -21,6 +22,7 @@ import {recordAuditMeeting} from '../meeting/audit-meeting.actions.ts'
 import {meetingFields} from '../meeting/audit-meeting.fields.ts'
 import {listAuditMeetings} from '../meeting/audit-meeting.store.ts'
 import type {EngagementWithDetails} from '../programme/programme-loaders.ts'
+import {distributionPath} from '../report/distribution.ts'
 import {draftLetterPath, draftReportLetter} from '../report/draft-letter.page.ts'
 import {currentEngagementVersion, runActionsCollectingErrors} from './compose.ts'
 import {
@@ -187,6 +189,7 @@ export function fieldworkRoutes(router: Routes, deps: Deps): void {
 
 function wrapUpSections({engagement, file}: EngagementWithDetails, t: Translate) {
   const drafts = file.findings.filter(({state}) => state === 'draft')
+  const hasOthers = drafts.some(({agencyId}) => agencyId !== engagement.agencyId)
   return [
     {
       title: t('finding.many'),
@@ -202,7 +205,10 @@ function wrapUpSections({engagement, file}: EngagementWithDetails, t: Translate)
     {
       title: t('engagement.form.draftReport.title'),
       fields: ['issue', 'letter', 'onDay', 'responseDueOn', ...Object.keys(signedOriginalFields)],
-      links: buildDraftDocumentLinks(t, draftReportLetter.name, engagement.id, draftLetterPath(engagement.id)),
+      links: [
+        ...buildDraftDocumentLinks(t, draftReportLetter.name, engagement.id, draftLetterPath(engagement.id)),
+        ...(hasOthers ? [{label: t('agencyLetter.link.others'), href: distributionPath(engagement.id)}] : []),
+      ],
     },
   ]
 }

@@ -33,6 +33,7 @@ const blockersResolvedByStep: Record<string, string[]> = {
   results: ['proceduresOpen'],
   paperReview: ['papersUnreviewed'],
   wrapUp: ['papersUnreviewed'],
+  agencyLetter: ['lettersMissing', 'findingsOpen', 'notDistributed', ...reportBlocks],
   responseAndReport: reportBlocks,
   reporting: reportBlocks,
   decision: ['reportNotDecided'],
@@ -94,10 +95,19 @@ function fieldworkSteps(file: EngagementWithRelatedRecords, context: StepContext
   ]
 }
 
+/** A finding that is still a draft after the first letter needs a further letter to its agency. */
+const letterSteps = (findings: EngagementWithRelatedRecords['findings']): Step[] =>
+  stepIf(
+    findings.some(({state}) => state === 'draft'),
+    'agencyLetter',
+    'distribution#draft-report',
+  )
+
 function responseSteps({engagement, findings}: EngagementWithRelatedRecords, {today}: StepContext): Step[] {
   const unanswered = findings.filter(({state, agencyId}) => state === 'issued' && agencyId === engagement.agencyId)
   const waits = unanswered.some((it) => awaitsAgencyResponse(it, it.answerDueOn ?? engagement.responseDueOn, today))
   return [
+    ...letterSteps(findings),
     {name: waits ? 'responseAndReport' : 'reporting', path: 'reporting'},
     ...stepIf(unanswered.length, 'responseLetter', 'response-letter'),
   ]
@@ -126,7 +136,10 @@ const stepsByState: Partial<
   response: responseSteps,
   'final-report': (file) =>
     listEngagementApprovalRequests(file).flatMap(({state, href}) => stepIf(state === 'open', 'decision', href)),
-  'follow-up': (file) => stepIf(!isReportSent(file) || file.findings.some(isFindingOpenOrDraft), 'closing', 'closing'),
+  'follow-up': (file) => [
+    ...letterSteps(file.findings),
+    ...stepIf(!isReportSent(file) || file.findings.some(isFindingOpenOrDraft), 'closing', 'closing'),
+  ],
 }
 
 /**

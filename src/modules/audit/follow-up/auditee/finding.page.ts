@@ -18,7 +18,6 @@ import {
   agencyFindingState,
   agencyFindingTones,
   agencyProgressPercent,
-  auditeeNoticePath,
   responsesPath,
 } from './notice.ts'
 import {canSubmitFindingResponse} from './response.actions.ts'
@@ -72,6 +71,8 @@ export type AgencyFindingPageData = {
   successor: SuccessorUnit | null
   /** Whether the agency has a head who can confirm on its behalf. */
   headed: boolean
+  /** The page of the audit's notice, or null if the notice went to another agency. */
+  notice: string | null
   /** The findings of the same audit that await the agency's response. */
   unanswered: {id: string}[]
 }
@@ -133,15 +134,13 @@ export function agencyFindingPage(read: AgencyFindingPageData, reader: PageViewe
     title: finding.title,
     crumbs: [
       {label: t('auditee.title'), href: agencyAuditsPath},
-      ...(finding.engagementId === null
-        ? []
-        : [{label: finding.engagementTitle ?? '', href: auditeeNoticePath(finding.engagementId)}]),
+      ...(read.notice ? [{label: finding.engagementTitle ?? '', href: read.notice}] : []),
       {label: t('auditee.finding.one'), href: null},
     ],
     badge: {tone: agencyFindingTones[state], label: t(`auditee.finding.state.${state}`)},
     overdue: daysLate > 0 ? {tone: 'danger', label: t('auditee.daysLate', {days: daysLate})} : null,
     merged: formatAgencyMergerNote(finding, successor, reader),
-    facts: buildFactRows(finding, reader),
+    facts: buildFactRows(read, reader),
     changed: changedText(read, t),
     editions: read.editions.toReversed().map((row) => buildFindingEditionView(row, reader)),
     parts: displayedFindingParts.flatMap((part) => {
@@ -201,12 +200,12 @@ const removalButton = ({id, name}: FileView, path: string, t: PageViewerContext[
     t,
   )
 
-function buildFactRows(finding: FollowUpFindingRow, {lang, t}: PageViewerContext) {
+function buildFactRows({finding, notice}: AgencyFindingPageData, {lang, t}: PageViewerContext) {
   const day = (of: string | null) => of && formatDay(of, lang, 'long')
   return [
     fact(t('audit.agency'), finding.agencyName),
     fact(t('auditee.finding.from'), finding.engagementTitle ?? t(`followUp.source.${finding.source}`), {
-      href: finding.engagementId === null ? null : auditeeNoticePath(finding.engagementId),
+      href: notice,
       note: finding.sourceLetter,
     }),
     fact(t('auditee.finding.issuedOn'), day(finding.issuedOn)),

@@ -18,8 +18,8 @@ import {
   progressReportFilesSubject,
 } from '../finding/follow-up/follow-up.ts'
 import {agencyFindingPage} from './finding.page.ts'
-import {hasAgencyHeadAccount, listAgencyEngagementFindings} from './notice.store.ts'
-import {agencyAuditsPath, agencyFindingPath, needsAgencyResponse} from './notice.ts'
+import {findVisibleAuditNotice, hasAgencyHeadAccount, listAgencyEngagementFindings} from './notice.store.ts'
+import {agencyAuditsPath, agencyFindingPath, auditeeNoticePath, needsAgencyResponse} from './notice.ts'
 import {
   confirmCorrectiveActionComplete,
   confirmResponse,
@@ -191,7 +191,9 @@ async function showFinding(ctx: Ctx, deps: Deps): Promise<void> {
   const responses = await listFindingResponses(db, finding.id)
   const filesOf = (subject: string, rows: {id: string}[]) =>
     listFileViewsByRecord(deps, subject, pluckIds(rows), reader.t)
+  const notice = finding.engagementId && (await findVisibleAuditNotice(db, reader.ability, finding.engagementId))
   const data = {
+    notice: notice ? auditeeNoticePath(notice.id) : null,
     finding,
     responses,
     followUps,

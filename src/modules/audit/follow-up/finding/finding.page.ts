@@ -107,7 +107,7 @@ export function findingPage(read: FindingPageData, reader: PageViewerContext) {
     attach: drafts && row.state !== 'closed' && row.state !== 'withdrawn' ? `${path}/files/new` : null,
     edit: edits ? `${path}/edit` : null,
     correct: corrects ? `${path}/correction` : null,
-    withdraw: drafts && row.state === 'draft' ? `${path}/withdrawal` : null,
+    withdraw: drafts && row.state === 'draft' && engagement.reportSubmittedOn === null ? `${path}/withdrawal` : null,
     editions: engagement ? buildFindingEditionList({finding: row, engagement, rows: read.editions}, reader) : null,
     report: canReportUrgently ? `${path}/urgent-report` : null,
     correctReport: drafts && row.seriousReportedOn !== null ? `${path}/urgent-report` : null,

@@ -20,6 +20,7 @@ export const findings = entity('finding', {
     href: findingPath,
     draftEvents: responseDraftEvents,
   },
+  unlogged: ['letterId'],
   as: {
     damage: 'damageAmount',
     wronglyPaid: 'wronglyPaidAmount',
@@ -82,16 +83,19 @@ export async function findingById(db: Reader, id: string): Promise<FindingRow | 
   return row && withAgencyName(row)
 }
 
-/** Lists an engagement's findings that are not withdrawn, without a permission check, for generating documents. */
-export async function listEngagementFindings(db: Reader, engagementId: string): Promise<FindingRow[]> {
+/** Lists all findings of an engagement, without a permission check, for generating documents. */
+export async function listAllEngagementFindings(db: Reader, engagementId: string): Promise<FindingRow[]> {
   const rows = await withNames(db)
     .where('finding.engagementId', '=', engagementId)
-    .where('finding.state', '<>', 'withdrawn')
     .orderBy('finding.number')
     .orderBy('finding.id')
     .execute()
   return rows.map(withAgencyName)
 }
+
+/** Lists an engagement's findings that are not withdrawn, without a permission check. */
+export const listEngagementFindings = async (db: Reader, engagementId: string): Promise<FindingRow[]> =>
+  (await listAllEngagementFindings(db, engagementId)).filter(({state}) => state !== 'withdrawn')
 
 /** Serious findings the governor has not been informed of, the oldest first; at most `limit`. */
 export async function listUnreportedSeriousFindings(

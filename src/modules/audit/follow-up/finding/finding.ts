@@ -55,9 +55,9 @@ export const findingStateBadge = ({state}: Pick<FindingTable, 'state'>, t: Trans
   label: t(`finding.state.${state}`),
 })
 
-/** Findings can be drafted from the start of fieldwork until the draft report is issued. */
+/** Findings can be drafted from the start of fieldwork until the report is submitted. */
 export const acceptsDraftFindings = ({state}: Pick<EngagementTable, 'state'>): boolean =>
-  state === 'fieldwork' || state === 'draft-report'
+  state === 'fieldwork' || state === 'draft-report' || state === 'response'
 
 /** Whether the category is changed on its own form. A draft's category is on the form of the draft. */
 export const canBeCategorised = ({state}: Pick<FindingTable, 'state'>): boolean =>

@@ -28,9 +28,10 @@ export type FindingState = 'draft' | 'issued' | 'responded' | 'in-progress' | 'c
  * - `doneReportedOn`: when the agency reported completion.
  * - `extensionAskedOn`: the date of a pending request for an extension.
  * - `verifiedOn`: when an auditor verified the completion.
+ * - `letterId`: the further draft letter that notified the agency. Null if it was the engagement's first letter.
+ * - `answerDueOn`: the due date of the agency's response, if a further letter or an amendment has set one.
  * Columns that are null until the finding is amended:
  * - `edition`: the number of the current version.
- * - `answerDueOn`: the due date of the agency's response to that version.
  * - `reissuedOn`: the date of the last amendment before the agency's first response.
  */
 export type FindingTable = AuditRecordMetadataColumns & {
@@ -72,6 +73,7 @@ export type FindingTable = AuditRecordMetadataColumns & {
   seriousLetter: string | null
   state: FindingState
   issuedOn: string | null
+  letterId: string | null
   edition: number | null
   answerDueOn: string | null
   reissuedOn: string | null

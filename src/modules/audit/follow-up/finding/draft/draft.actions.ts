@@ -5,20 +5,16 @@ import type {Day} from '#thai'
 import type {Upload} from '#web'
 import {listAuditableAgencies} from '../../../agencies.ts'
 import {lockOpenEngagement} from '../../../fieldwork/engagement/engagement.actions.ts'
+import {engagements} from '../../../fieldwork/engagement/engagement.store.ts'
 import {isConsulting} from '../../../fieldwork/engagement/engagement.ts'
+import {withAddressees} from '../../../fieldwork/report/agency-letter.ts'
 import {requireTeamMember} from '../../../fieldwork/team/team.ts'
 import type {EngagementTable, FindingTable} from '../../../tables.ts'
 import {assertNotBarredFromFinding} from '../barring-impairments.ts'
 import {resolveFindingCategory} from '../category/category.actions.ts'
 import {listFindingEditions} from '../edition/edition.store.ts'
 import type {FindingInput} from '../finding.fields.ts'
-import {
-  findInspectableFinding,
-  findings,
-  listEngagementFindings,
-  lockEngagementFindings,
-  nextFindingNumber,
-} from '../finding.store.ts'
+import {findInspectableFinding, findings, lockEngagementFindings, nextFindingNumber} from '../finding.store.ts'
 import {acceptsDraftFindings, missingFindingParts} from '../finding.ts'
 import {listCitableWorkingPapers, listCitedPaperIds, setCitedWorkingPapers} from '../finding-reference.store.ts'
 import {listFindingFollowUps, listFindingResponses} from '../follow-up/follow-up.store.ts'
@@ -41,7 +37,7 @@ async function lockEngagementForDrafting(tx: Tx, id: string): Promise<Engagement
 
 /**
  * Adds a finding as a draft, which may still be incomplete.
- * @throws Refusal invalid; conflict: fieldwork has not started, or the draft report has been issued
+ * @throws Refusal invalid; conflict: fieldwork has not started, or the report has been submitted
  */
 export async function addFinding(tx: Tx, engagementId: string, input: FindingInput): Promise<string> {
   const engagement = await lockEngagementForDrafting(tx, engagementId)
@@ -118,24 +114,27 @@ export async function changeFinding(tx: Tx, id: string, input: FindingInput): Pr
 export const draftFindingWithdrawal = findings.withdrawal({
   lock: async (tx, id, version) => (await lockDraftFinding(tx, id, version)).row,
   async apply(tx, row, {reason}: ReasonOnlyInput) {
+    // A submitted report names the finding, so only the governor can approve its withdrawal.
+    if ((await engagements.locked(tx, row.engagementId ?? '', null)).reportSubmittedOn !== null)
+      throw conflict('agencyLetter.problem.reported')
     await findings.change(tx, row, {state: 'withdrawn'}, 'withdrawn', {reason})
     await renumberDraftFindings(tx, row.engagementId ?? '')
   },
 })
 
 /**
- * Issues all complete draft findings to the agency, which can see them from that date. Called when the draft report is
- * issued, a step that incomplete findings already block.
+ * Issues the audited agency's complete draft findings, which it can see from that date. Called when the draft report is
+ * issued, a step that incomplete findings already block. The findings of other agencies wait for their own letters.
  * @returns how many findings were issued
  */
 export async function issueFindings(
   tx: Tx,
-  {id, unitId}: Pick<EngagementTable, 'id' | 'unitId'>,
+  {id, unitId, agencyId}: Pick<EngagementTable, 'id' | 'unitId' | 'agencyId'>,
   day: Day,
 ): Promise<number> {
   tx.require('issue', 'Finding', {unitId})
-  const drafts = (await lockEngagementFindings(tx.db, id, 'draft')).filter(
-    (each) => missingFindingParts(each).length === 0,
+  const drafts = (await withAddressees(tx.db, {agencyId}, await lockEngagementFindings(tx.db, id, 'draft'))).filter(
+    (each) => each.addresseeId === agencyId && missingFindingParts(each).length === 0,
   )
   for (const row of drafts) {
     await findings.change(tx, row, {state: 'issued', issuedOn: day}, 'issued')
@@ -159,6 +158,8 @@ async function assertValidInput(
   if (!agency) wrong('agencyId', 'form.choiceUnknown')
   else if (agency.closedOn !== null && input.agencyId !== (current?.agencyId ?? engagement.agencyId))
     wrong('agencyId', 'audit.problem.agencyClosed')
+  else if (current && input.agencyId !== current.agencyId && (await listFindingResponses(tx.db, current.id)).length > 0)
+    wrong('agencyId', 'agencyLetter.problem.responseBegun')
   const severities = await loadSeverityLevels(tx.db, tx.today)
   if (!severities.includes(input.severity) && input.severity !== current?.severity)
     wrong('severity', 'form.choiceUnknown')
@@ -220,18 +221,24 @@ async function paperNames(
 }
 
 /**
- * Turns an engagement's issued findings back into drafts. Drafts can be edited freely, so this is refused once another
- * record refers to a finding's text.
+ * Turns issued findings back into drafts. Drafts can be edited freely, so this is refused once another record refers to
+ * a finding's text.
  * @throws Refusal conflict: a finding has a response, a follow-up or an amendment
  */
-export async function revertFindingsToDraft(tx: Tx, engagementId: string, reason: string): Promise<void> {
-  for (const {id, issuedOn} of await listEngagementFindings(tx.db, engagementId)) {
+export async function revertFindingsToDraft(tx: Tx, rows: readonly FindingTable[], reason: string): Promise<void> {
+  for (const {id, issuedOn} of rows) {
     if (issuedOn === null) continue
     const row = await findings.locked(tx, id, null)
     const editions = (await listFindingEditions(tx.db, id)).filter(({state}) => state !== 'dropped')
     const later = [...editions, ...(await listFindingResponses(tx.db, id)), ...(await listFindingFollowUps(tx.db, id))]
     if (later.length > 0) throw conflict('auditCorrection.problem.draftAnswered')
-    await findings.change(tx, row, {state: 'draft', issuedOn: null}, 'issue-withdrawn', {reason})
+    await findings.change(
+      tx,
+      row,
+      {state: 'draft', issuedOn: null, answerDueOn: null, letterId: null},
+      'issue-withdrawn',
+      {reason},
+    )
   }
 }
 

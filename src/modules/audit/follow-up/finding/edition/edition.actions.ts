@@ -264,6 +264,7 @@ export async function applyFindingEditionOutcome(
 /** Applies an amendment or withdrawal to its finding. The agency sees the new version from now on. */
 async function putInForce(tx: Tx, locked: LockedEdition, how: Partial<FindingEditionTable>): Promise<void> {
   const {finding, edition} = locked
+  if (finding.issuedOn === null) throw conflict('agencyLetter.problem.draftFirst')
   const {changes} = parseFindingEditionContent(edition)
   const content = JSON.stringify({was: pickFindingWording(finding), changes})
   const issued = {...how, content, state: 'issued', endedOn: tx.today} as const

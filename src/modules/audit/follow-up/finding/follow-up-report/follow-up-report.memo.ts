@@ -1,5 +1,6 @@
 // The follow-up reports as memoranda to the governor. They are generated from the current records, and are not
 // archived.
+import type {Deps} from '#core'
 import {type Ability, can, type Reader} from '#core'
 import {notFound} from '#lib'
 import {type DocumentTemplate, listSignedCopies} from '#services/documents'
@@ -10,6 +11,7 @@ import {isReportedOnPaper} from '../../../fieldwork/engagement/at-report.ts'
 import {buildEngagementEventSubject, requireEngagementAuthor} from '../../../fieldwork/engagement/authorship.ts'
 import {engagementById} from '../../../fieldwork/engagement/engagement.store.ts'
 import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
+import {withAddressees} from '../../../fieldwork/report/agency-letter.ts'
 import {buildMemoToGovernor} from '../../../memorandum.ts'
 import {listOwnAuditUnits} from '../../../own-unit.ts'
 import {loadAuditUnitNames} from '../../../planning/auditor/auditor.store.ts'
@@ -23,19 +25,25 @@ import {listFollowUpReportFindings, listWithdrawnFindings} from './follow-up-rep
 
 const loadUnitName = async (db: Reader, id: string) => (await loadAuditUnitNames(db, [id])).get(id) ?? ''
 
+/** Draws an engagement's follow-up report. With `agencyId`, it has only the findings that this agency receives. */
+export async function drawEngagementFollowUp(deps: Deps, db: Reader, id: string, agencyId?: string) {
+  const row = await engagementById(db, id)
+  // An audit reported on paper has no linked findings, so the memorandum would wrongly state that it found nothing.
+  if (!row || isReportedOnPaper(row)) return null
+  const day = deps.clock.today()
+  const pick = async <Row extends {agencyId: string}>(rows: Row[]) =>
+    agencyId ? (await withAddressees(db, row, rows)).filter(({addresseeId}) => addresseeId === agencyId) : rows
+  const found = await pick(await listFollowUpReportFindings(db, {engagementId: id}, day))
+  const withdrawn = await pick(await listWithdrawnFindings(db, {engagementId: id}, day))
+  if (agencyId && found.length + withdrawn.length === 0) return null
+  const of = {unitId: row.unitId, unitName: await loadUnitName(db, row.unitId), day, engagement: row.title}
+  return buildMemoToGovernor(deps, db, buildFollowUpReport(found, withdrawn, of), {day, back: engagementPath(id)})
+}
+
 export const engagementFollowUpMemo: DocumentTemplate = {
   name: 'follow-up-report',
   view: 'audit/print',
-  async draw(deps, db, id) {
-    const row = await engagementById(db, id)
-    // An audit reported on paper has no linked findings, so the memorandum would wrongly state that it found nothing.
-    if (!row || isReportedOnPaper(row)) return null
-    const day = deps.clock.today()
-    const found = await listFollowUpReportFindings(db, {engagementId: id}, day)
-    const withdrawn = await listWithdrawnFindings(db, {engagementId: id}, day)
-    const of = {unitId: row.unitId, unitName: await loadUnitName(db, row.unitId), day, engagement: row.title}
-    return buildMemoToGovernor(deps, db, buildFollowUpReport(found, withdrawn, of), {day, back: engagementPath(id)})
-  },
+  draw: (deps, db, id) => drawEngagementFollowUp(deps, db, id),
   async requireAuthor(deps, db, caller, id) {
     const engagement = await requireEngagementAuthor(deps, db, caller, id, 'lead')
     return {

@@ -1,6 +1,6 @@
 import type {Deps} from '#core'
 import {idPattern, notFound, Refusal} from '#lib'
-import {showIssuedDocument} from '#services/documents'
+import {showDocument, showIssuedDocument} from '#services/documents'
 import {fiscalYearOf, fiscalYearStart, formatDay} from '#thai'
 import {
   type Ctx,
@@ -19,7 +19,7 @@ import {engagementPath} from '../../../fieldwork/engagement/engagement.ts'
 import {requireOwnAuditUnit} from '../../../own-unit.ts'
 import {listInspectableAuditUnitIds} from '../board/board.store.ts'
 import {findingsPath} from '../finding.ts'
-import {engagementFollowUpMemo, periodFollowUpMemo} from './follow-up-report.memo.ts'
+import {drawEngagementFollowUp, engagementFollowUpMemo, periodFollowUpMemo} from './follow-up-report.memo.ts'
 
 const periodFields = {from: field.date(), to: field.date()}
 
@@ -37,7 +37,12 @@ async function showEngagement(ctx: Ctx, deps: Deps): Promise<void> {
   const row = idPattern.test(id) ? await findVisibleEngagement(deps.db, ctx.state.caller.ability, id) : undefined
   const units = await listInspectableAuditUnitIds(deps.db, ctx.state.caller.ability)
   if (!row || !units.includes(row.unitId)) throw notFound()
-  await showIssuedDocument(ctx, deps, engagementFollowUpMemo, id)
+  const {agency} = parseQueryParams(ctx)
+  if (agency === undefined) return showIssuedDocument(ctx, deps, engagementFollowUpMemo, id)
+  // The text that the authors wrote for the whole report may name other agencies, so an agency's part leaves it out.
+  const part = idPattern.test(agency) ? await drawEngagementFollowUp(deps, deps.db, id, agency) : null
+  if (!part) throw notFound()
+  await showDocument(ctx, deps, engagementFollowUpMemo.view, part.model)
 }
 
 function readPeriod(query: Record<string, unknown>) {

@@ -114,7 +114,7 @@ export async function listWithdrawnFindings(db: Reader, of: Scope, day: Day) {
     .innerJoin('finding', 'finding.id', 'findingEdition.findingId')
     .innerJoin('unit as agency', 'agency.id', 'finding.agencyId')
     .leftJoin('unit as above', 'above.id', 'agency.parentId')
-    .select(['finding.number', 'finding.title', 'findingEdition.endedOn', 'findingEdition.reason'])
+    .select(['finding.agencyId', 'finding.number', 'finding.title', 'findingEdition.endedOn', 'findingEdition.reason'])
     .select(selectAgencyColumnsAsOf(day))
     .where('findingEdition.kind', '=', 'withdrawal')
     .where('findingEdition.state', '=', 'issued')

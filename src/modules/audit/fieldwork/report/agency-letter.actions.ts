@@ -1,0 +1,160 @@
+// Records and corrects the further letters of an audit, each of which goes to one agency.
+import type {Deps, Tx} from '#core'
+import {conflict, invalid, orNotFound, type Problem} from '#lib'
+import {archiveIssuedDocument, archiveSignedDocument, type SignedOriginalScanInput} from '#services/documents'
+import type {Day} from '#thai'
+import {buildFieldError} from '#web/fields'
+import {findings} from '../../follow-up/finding/finding.store.ts'
+import {missingFindingParts} from '../../follow-up/finding/finding.ts'
+import {buildEngagementEventSubject} from '../engagement/authorship.ts'
+import {lockEngagementForTeam, lockOpenEngagement} from '../engagement/engagement.actions.ts'
+import {engagementById, engagements} from '../engagement/engagement.store.ts'
+import {defaultResponseDueDate} from '../engagement/response-deadline.ts'
+import {
+  type AgencyLetter,
+  isFirstAgencyLetter,
+  listDraftLetters,
+  listResultLetters,
+  listUnsentDraftLetters,
+} from './agency-letter.ts'
+import {coveringLetter} from './covering-letter.paper.ts'
+import {draftReportLetter} from './draft-letter.page.ts'
+import {auditDocumentDistributions} from './report.store.ts'
+
+type LetterInput = {onDay: Day; letter: string}
+type DraftLetterInput = LetterInput & {responseDueOn: Day | null}
+
+function validateLetterDate(onDay: Day, earliest: Day | null, today: Day): Problem[] {
+  if (onDay > today) return [buildFieldError('onDay', 'audit.problem.notYet')]
+  return earliest && onDay < earliest
+    ? [buildFieldError('onDay', 'engagement.problem.beforeLastStep', {day: earliest})]
+    : []
+}
+
+/**
+ * Returns the date by which the agency must respond to a draft letter.
+ * @throws Refusal invalid, with the errors of both dates and `more`
+ */
+async function requireResponseDueDate(
+  tx: Tx,
+  deps: Deps,
+  {engagement}: AgencyLetter,
+  {onDay, responseDueOn}: DraftLetterInput,
+  more: (dueOn: Day) => Problem[] = () => [],
+): Promise<Day> {
+  const dueOn = responseDueOn ?? (await defaultResponseDueDate(deps, tx.db, onDay))
+  const problems = validateLetterDate(onDay, engagement.fieldworkEndedOn, tx.today)
+  if (!dueOn) problems.push(buildFieldError('responseDueOn', 'form.required'))
+  else if (dueOn < onDay) problems.push(buildFieldError('responseDueOn', 'engagement.problem.dueBeforeIssue'))
+  else problems.push(...more(dueOn))
+  if (!dueOn || problems.length > 0) throw invalid(problems)
+  return dueOn
+}
+
+async function addToDistributionList(tx: Tx, sent: AgencyLetter, paper: string, {letter, onDay: sentOn}: LetterInput) {
+  const {id: letterId, engagement, agencyName: recipient} = sent
+  const entry = {engagementId: engagement.id, paper, recipient, letter, sentOn, way: 'letter', letterId}
+  await auditDocumentDistributions.insert(tx, entry)
+  const after = {issuedPaper: paper, recipients: [recipient], sentOn, sendingWay: entry.way, letter}
+  engagements.tell(tx, engagement, 'distributed', {after})
+  return {subjectId: letterId, record: buildEngagementEventSubject(engagement), on: sentOn}
+}
+
+/** @throws Refusal conflict: the audit's first draft letter has not been sent, or a finding is incomplete */
+export function assertDraftLetterCanBeSent({engagement, findings: drafts}: AgencyLetter): void {
+  if (!engagement.draftIssuedOn) throw conflict('agencyLetter.problem.firstLetter')
+  if (drafts.some((row) => missingFindingParts(row).length > 0)) throw conflict('agencyLetter.problem.incomplete')
+}
+
+/**
+ * Records the letter that sends an agency its draft findings. The agency sees them from now on, and its time to respond
+ * runs from the letter's date.
+ * @throws Refusal conflict; invalid
+ */
+export async function sendFurtherDraftLetter(
+  tx: Tx,
+  deps: Deps,
+  engagementId: string,
+  id: string,
+  input: DraftLetterInput & SignedOriginalScanInput,
+): Promise<void> {
+  const {unitId} = await lockOpenEngagement(tx, engagementId, 'lead', null)
+  tx.require('issue', 'Finding', {unitId})
+  const engagement = orNotFound(await engagementById(tx.db, engagementId))
+  const unsent = (await listUnsentDraftLetters(tx.db, engagement)).find((each) => each.id === id)
+  if (!unsent) throw conflict('agencyLetter.problem.nothingToSend')
+  assertDraftLetterCanBeSent(unsent)
+  const answerDueOn = await requireResponseDueDate(tx, deps, unsent, input)
+  const changes = {state: 'issued', issuedOn: input.onDay, answerDueOn, letterId: id} as const
+  for (const row of unsent.findings)
+    await findings.change(tx, await findings.locked(tx, row.id, null), changes, 'issued')
+  const issued = await addToDistributionList(tx, unsent, 'draft-report', input)
+  await archiveSignedDocument(tx, deps, draftReportLetter, issued, input)
+}
+
+/** Returns the due date that a further draft letter states, unless amendments have replaced it for all its findings. */
+export const findStatedResponseDueDate = ({findings: rows}: AgencyLetter): Day | null =>
+  rows.find(({edition}) => edition === null)?.answerDueOn ?? null
+
+/**
+ * Corrects the number and the dates of a further draft letter, and of its findings.
+ * @throws Refusal conflict: nothing has changed; invalid
+ */
+export async function correctFurtherDraftLetter(
+  tx: Tx,
+  deps: Deps,
+  engagementId: string,
+  id: string,
+  {reason, ...input}: DraftLetterInput & {reason: string},
+): Promise<void> {
+  const {unitId, state} = await lockOpenEngagement(tx, engagementId, 'lead', null)
+  const engagement = orNotFound(await engagementById(tx.db, engagementId))
+  const sent = orNotFound((await listDraftLetters(tx.db, engagement)).find((each) => each.id === id))
+  const entry = orNotFound(isFirstAgencyLetter(sent) ? null : sent.entry)
+  const {letter, onDay} = input
+  const stated = findStatedResponseDueDate(sent)
+  const [day] = sent.findings.flatMap((row) => [row.respondedOn ?? tx.today, row.lastFollowedUpOn ?? tx.today]).sort()
+  const isPending = sent.findings.some((row) => row.state === 'issued')
+  const answerDueOn = await requireResponseDueDate(tx, deps, sent, input, (dueOn) => [
+    ...(day && day < onDay ? [buildFieldError('onDay', 'auditPaper.problem.afterNext', {day})] : []),
+    ...(isPending && dueOn < (stated ?? '') && dueOn < tx.today
+      ? [buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime')]
+      : []),
+  ])
+  const isRedated = onDay !== entry.sentOn || answerDueOn !== (stated ?? answerDueOn)
+  if (!isRedated && letter === entry.letter) throw conflict('followUp.problem.nothingCorrected')
+  await auditDocumentDistributions.change(tx, entry, {letter, sentOn: onDay}, 'corrected', {unitId, reason})
+  for (const {id: findingId, edition} of isRedated ? sent.findings : []) {
+    const changes = {issuedOn: onDay, ...(edition === null && {answerDueOn})}
+    await findings.change(tx, await findings.locked(tx, findingId, null), changes, 'issue-corrected', {reason})
+  }
+  // The copy is drawn from the current records, so it is replaced only while they still say what the agency received.
+  if (state === 'response' && sent.findings.every(({edition}) => edition === null))
+    await archiveIssuedDocument(tx, deps, draftReportLetter, id, {on: tx.today, reason, isSamePaper: true})
+}
+
+/**
+ * Records the letter that sends the report's results to an agency other than the audited one.
+ * @throws Refusal conflict; invalid
+ */
+export async function sendFurtherResultLetter(
+  tx: Tx,
+  deps: Deps,
+  engagementId: string,
+  id: string,
+  input: LetterInput & SignedOriginalScanInput,
+): Promise<void> {
+  await lockEngagementForTeam(tx, engagementId)
+  const engagement = orNotFound(await engagementById(tx.db, engagementId))
+  const unsent = (await listResultLetters(tx.db, engagement)).slice(1).find((each) => each.id === id && !each.entry)
+  if (!unsent) throw conflict('agencyLetter.problem.nothingToSend')
+  assertResultLetterCanBeSent(unsent)
+  const problems = validateLetterDate(input.onDay, engagement.reportDecidedOn, tx.today)
+  if (problems.length > 0) throw invalid(problems)
+  await archiveSignedDocument(tx, deps, coveringLetter, await addToDistributionList(tx, unsent, 'report', input), input)
+}
+
+/** @throws Refusal conflict: the agency has not yet been notified of a finding */
+export function assertResultLetterCanBeSent({findings: rows}: AgencyLetter): void {
+  if (rows.some(({state}) => state === 'draft')) throw conflict('agencyLetter.problem.draftFirst')
+}

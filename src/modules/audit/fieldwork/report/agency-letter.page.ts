@@ -1,0 +1,67 @@
+// Lists each agency's own documents on the page of an engagement's distribution list.
+import {can, type Reader} from '#core'
+import {type PageViewerContext, withQuery} from '#web'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {engagementPath, isEngagementClosedOrCancelled} from '../engagement/engagement.ts'
+import {
+  type AgencyLetter,
+  draftLetterCorrectionPath,
+  draftLetterPrintPath,
+  draftLetterSendingPath,
+  isFirstAgencyLetter,
+  listDraftLetters,
+  listResultLetters,
+  resultLetterPrintPath,
+  resultLetterSendingPath,
+} from './agency-letter.ts'
+import {distributionPath, type IssuedDocumentKind} from './distribution.ts'
+
+type AgencyDocument = {agency: string; note: string | null; links: {label: string; href: string}[]}
+export type AgencyDocuments = Record<IssuedDocumentKind, AgencyDocument[]>
+
+/** Builds the rows by type of document. A type has none if only the audited agency gets it. */
+export async function loadAgencyDocuments(
+  db: Reader,
+  engagement: EngagementRow,
+  {ability, t}: PageViewerContext,
+): Promise<AgencyDocuments> {
+  const isOpen = !isEngagementClosedOrCancelled(engagement)
+  const leads = isOpen && can(ability, 'lead', 'Engagement', engagement) && engagement.draftIssuedOn !== null
+  const works = isOpen && can(ability, 'work', 'Engagement', engagement)
+  const toRow = ({agencyName}: AgencyLetter, note: string | null, links: Record<string, string | false>) => ({
+    agency: agencyName,
+    note,
+    links: Object.entries(links).flatMap(([name, href]) => (href ? {label: t(`agencyLetter.link.${name}`), href} : [])),
+  })
+  const describe = ({entry}: AgencyLetter) =>
+    entry ? t('agencyLetter.sent', {letter: entry.letter, day: entry.sentOn}) : t('agencyLetter.unsent')
+  const ifSeveral = (letters: AgencyLetter[]) => (letters.length > 1 ? letters : [])
+  const results = ifSeveral(await listResultLetters(db, engagement))
+  return {
+    notice: [],
+    'draft-report': ifSeveral(await listDraftLetters(db, engagement)).map((letter) => {
+      const changes = leads && !isFirstAgencyLetter(letter)
+      return toRow(letter, describe(letter), {
+        print: draftLetterPrintPath(letter),
+        record: changes && !letter.entry && draftLetterSendingPath(letter),
+        correct: changes && Boolean(letter.entry) && draftLetterCorrectionPath(letter),
+      })
+    }),
+    report: results.map((letter) => {
+      const form = isFirstAgencyLetter(letter)
+        ? `${distributionPath(engagement.id)}/report/new`
+        : resultLetterSendingPath(letter)
+      return toRow(letter, describe(letter), {
+        print: resultLetterPrintPath(letter),
+        record: works && !letter.entry && form,
+      })
+    }),
+    'follow-up-report': results
+      .filter(({findings}) => findings.length > 0)
+      .map((letter) =>
+        toRow(letter, null, {
+          extract: withQuery(`${engagementPath(engagement.id)}/follow-up/print`, {agency: letter.agencyId}),
+        }),
+      ),
+  }
+}

@@ -1,0 +1,100 @@
+// The forms that record and correct an audit's further letters. The parameter `about` names the letter.
+import {type Action, can, type Deps, type Reader, type Translate} from '#core'
+import {conflict, forbidden} from '#lib'
+import {buildDraftLinksNotice, signedDocumentPart, signedOriginalFields} from '#services/documents'
+import {alsoReads, type Ctx, correctionReason, field, formGroup, parseQueryParams, type Routes} from '#web'
+import type {EngagementRow} from '../engagement/engagement.store.ts'
+import {loadResponseDueWidgets, responseDueField} from '../engagement/response-deadline.ts'
+import {loadInspectableEngagement} from '../team/finding-access.ts'
+import {
+  assertDraftLetterCanBeSent,
+  assertResultLetterCanBeSent,
+  correctFurtherDraftLetter,
+  findStatedResponseDueDate,
+  sendFurtherDraftLetter,
+  sendFurtherResultLetter,
+} from './agency-letter.actions.ts'
+import {
+  type AgencyLetter,
+  draftLetterPrintPath,
+  listDraftLetters,
+  listResultLetters,
+  resultLetterPrintPath,
+} from './agency-letter.ts'
+import {coveringLetter} from './covering-letter.paper.ts'
+import {distributionPath} from './distribution.ts'
+import {draftReportLetter} from './draft-letter.page.ts'
+import {reportParentCrumbs} from './report.page.ts'
+import {engagementReportPath} from './report.ts'
+
+const reportRoute = engagementReportPath(':id')
+const fields = {
+  onDay: field.actDay({label: 'distribution.sentOn'}),
+  letter: field.text(120, {label: 'distribution.letter'}),
+}
+const signedFieldNames = {day: 'onDay', number: 'letter'}
+
+export function agencyLetterRoutes(router: Routes, deps: Deps): void {
+  /** Builds a form's `load`. Without `about`, it takes the first letter that fits. */
+  const createLoader =
+    (list: (db: Reader, of: EngagementRow) => Promise<AgencyLetter[]>, action: Action<'Engagement'>, isSent: boolean) =>
+    async (ctx: Ctx) => {
+      const engagement = await loadInspectableEngagement(ctx, deps)
+      if (!can(ctx.state.caller.ability, action, 'Engagement', engagement)) throw forbidden()
+      const about = ctx.state.body.about ?? parseQueryParams(ctx).about
+      const [, ...further] = await list(deps.db, engagement)
+      const letter = further.find(({id, entry}) => Boolean(entry) === isSent && id === (about ?? id))
+      if (!letter) throw conflict(isSent ? 'agencyLetter.problem.notSent' : 'agencyLetter.problem.nothingToSend')
+      return letter
+    }
+  const form = formGroup<AgencyLetter>(router, deps, {
+    messages: 'agencyLetter',
+    above: ({engagement}, t) => [
+      ...reportParentCrumbs(engagement, t),
+      {label: t('distribution.title'), href: distributionPath(engagement.id)},
+    ],
+  })
+  const common = {
+    reads: alsoReads('about'),
+    lead: ({agencyName}: AgencyLetter) => ({agency: agencyName}),
+    page: ({id}: AgencyLetter) => ({hidden: [{name: 'about', value: id}]}),
+  }
+  const withDraftLinks =
+    (name: string, printPath: (of: AgencyLetter) => string) => (of: AgencyLetter, t: Translate) => ({
+      ...common.page(of),
+      callout: buildDraftLinksNotice(t, name, of.id, printPath(of)),
+    })
+  const suggest = () => ({onDay: deps.clock.today()})
+  form('draft', {
+    path: `${reportRoute}/draft-letter/sending`,
+    load: createLoader(listDraftLetters, 'lead', false),
+    ...common,
+    requireOpen: assertDraftLetterCanBeSent,
+    fields: {...fields, responseDueOn: responseDueField, ...signedOriginalFields},
+    suggest,
+    widgets: () => loadResponseDueWidgets(deps),
+    page: withDraftLinks(draftReportLetter.name, draftLetterPrintPath),
+    part: signedDocumentPart(deps, draftReportLetter, signedFieldNames),
+    run: (tx, {engagement, id}, input) => sendFurtherDraftLetter(tx, deps, engagement.id, id, input),
+  })
+  form('correction', {
+    path: `${reportRoute}/draft-letter/correction`,
+    load: createLoader(listDraftLetters, 'lead', true),
+    ...common,
+    fields: {...fields, responseDueOn: responseDueField, reason: correctionReason},
+    values: (of) => ({onDay: of.entry?.sentOn, letter: of.entry?.letter, responseDueOn: findStatedResponseDueDate(of)}),
+    widgets: () => loadResponseDueWidgets(deps),
+    run: (tx, {engagement, id}, input) => correctFurtherDraftLetter(tx, deps, engagement.id, id, input),
+  })
+  form('result', {
+    path: `${reportRoute}/letter/sending`,
+    load: createLoader(listResultLetters, 'work', false),
+    ...common,
+    requireOpen: assertResultLetterCanBeSent,
+    fields: {...fields, ...signedOriginalFields},
+    suggest,
+    page: withDraftLinks(coveringLetter.name, resultLetterPrintPath),
+    part: signedDocumentPart(deps, coveringLetter, signedFieldNames),
+    run: (tx, {engagement, id}, input) => sendFurtherResultLetter(tx, deps, engagement.id, id, input),
+  })
+}

@@ -1,0 +1,201 @@
+// An audit may have findings for several agencies. Each agency gets its own letters, with only its own findings and
+// orders. The letters of the audited agency are archived under the engagement's ID. Any other letter is archived under
+// the ID of its first finding or, without a finding, of its first order.
+
+import type {Reader} from '#core'
+import {pluckIds} from '#lib'
+import {findSuccessorUnit} from '#modules/personnel'
+import {loadLastEditionModel} from '#services/documents'
+import {withQuery} from '#web'
+import {agenciesById} from '../../agencies.ts'
+import type {FindingRow} from '../../follow-up/finding/finding.store.ts'
+import {listAllEngagementFindings} from '../../follow-up/finding/finding.store.ts'
+import {type EngagementRow, engagementById} from '../engagement/engagement.store.ts'
+import {formatNoticeReference} from '../engagement/notice.page.ts'
+import type {DistributionTable} from '../engagement/tables.ts'
+import {buildControlGapLetterSection} from '../matrix/matrix.paper.ts'
+import {loadEngagementMatrix} from '../matrix/matrix.store.ts'
+import {
+  findLetterEngagementId,
+  listDistributions,
+  listEngagementReports,
+  listReportOrders,
+  type ReportOrderRow,
+} from './report.store.ts'
+import {engagementReportPath, isReportDecided} from './report.ts'
+
+export type AgencyLetter = {
+  id: string
+  engagement: EngagementRow
+  /** The agency to whose head the letter is addressed. */
+  agencyId: string
+  agencyName: string
+  /** The letter's findings, including those that were withdrawn after being issued. */
+  findings: FindingRow[]
+  /** The entry of the distribution list that gives the letter its number and date, once it has been sent. */
+  entry: DistributionTable | undefined
+}
+
+export const isFirstAgencyLetter = ({id, engagement}: Pick<AgencyLetter, 'id' | 'engagement'>) => id === engagement.id
+
+type LetterAddress = Pick<AgencyLetter, 'id' | 'engagement'>
+const letterPath = (end: string) => (letter: LetterAddress) =>
+  withQuery(`${engagementReportPath(letter.engagement.id)}/${end}`, {
+    about: isFirstAgencyLetter(letter) ? null : letter.id,
+  })
+export const draftLetterPrintPath = letterPath('draft-letter')
+export const draftLetterSendingPath = letterPath('draft-letter/sending')
+export const draftLetterCorrectionPath = letterPath('draft-letter/correction')
+export const resultLetterPrintPath = letterPath('letter')
+export const resultLetterSendingPath = letterPath('letter/sending')
+
+/** Formats a letter's reference to the audit notice, which only the audited agency has received. */
+export const formatLetterReference = ({engagement, agencyId}: AgencyLetter, office: string): string | null =>
+  agencyId === engagement.agencyId ? formatNoticeReference(engagement, office) : null
+
+/** Loads the engagement to which a letter belongs. */
+export const findLetterEngagement = async (db: Reader, id: string) =>
+  (await engagementById(db, id)) ?? engagementById(db, (await findLetterEngagementId(db, id)) ?? '')
+
+async function followMergers(db: Reader, agencyId: string, seen: string[] = []): Promise<string> {
+  const isClosed = (await agenciesById(db)).get(agencyId)?.closedOn && !seen.includes(agencyId)
+  const successor = isClosed ? await findSuccessorUnit(db, agencyId) : null
+  return successor ? followMergers(db, successor.id, [...seen, agencyId]) : agencyId
+}
+
+/**
+ * Adds to each row the agency that receives it. A merged agency's rows go to its successor, and the rows of the audited
+ * agency's work groups go to the audited agency.
+ */
+export async function withAddressees<Row extends {agencyId: string}>(
+  db: Reader,
+  engagement: Pick<EngagementRow, 'agencyId'>,
+  rows: readonly Row[],
+) {
+  const agencies = await agenciesById(db)
+  return Array.fromAsync(rows, async (row) => {
+    if (row.agencyId === engagement.agencyId) return {...row, addresseeId: row.agencyId}
+    const audited = await followMergers(db, engagement.agencyId)
+    const id = await followMergers(db, row.agencyId)
+    return {...row, addresseeId: id === audited || agencies.get(id)?.officeId === audited ? engagement.agencyId : id}
+  })
+}
+
+const firstId = (rows: readonly {id: string}[]) => rows.map(({id}) => id).sort()[0] ?? ''
+const wasNeverIssued = ({state, issuedOn}: FindingRow) => state === 'withdrawn' && issuedOn === null
+
+/**
+ * Lists the letters that send draft findings: the first letter, which goes to the audited agency, the further letters
+ * that have been sent, and one unsent letter for each agency with draft findings.
+ */
+export async function listDraftLetters(db: Reader, engagement: EngagementRow): Promise<AgencyLetter[]> {
+  const all = (await listAllEngagementFindings(db, engagement.id)).filter((row) => !wasNeverIssued(row))
+  const rows = await withAddressees(db, engagement, all)
+  const agencies = await agenciesById(db)
+  const entries = (await listDistributions(db, engagement.id)).filter(({paper}) => paper === 'draft-report')
+  const toLetter = (id: string, agencyId: string, findings: FindingRow[]): AgencyLetter => ({
+    id,
+    engagement,
+    agencyId,
+    agencyName: agencies.get(agencyId)?.name ?? '',
+    findings,
+    entry: entries.find(({letterId}) => (letterId ?? engagement.id) === id),
+  })
+  const first = rows.filter(
+    ({addresseeId, letterId, issuedOn}) =>
+      addresseeId === engagement.agencyId && letterId === null && (issuedOn !== null || !engagement.draftIssuedOn),
+  )
+  const sent = Map.groupBy(
+    rows.filter(({letterId}) => letterId !== null && entries.some((entry) => entry.letterId === letterId)),
+    ({letterId}) => letterId ?? '',
+  )
+  const unsent = Map.groupBy(
+    rows.filter((row) => row.state === 'draft' && !first.includes(row)),
+    ({addresseeId}) => addresseeId,
+  )
+  return [
+    toLetter(engagement.id, engagement.agencyId, first),
+    ...[...sent].map(([id, own]) => toLetter(id, own[0]?.addresseeId ?? '', own)),
+    ...[...unsent].map(([agencyId, own]) => toLetter(firstId(own), agencyId, own)),
+  ]
+}
+
+export const listUnsentDraftLetters = async (db: Reader, engagement: EngagementRow) =>
+  (await listDraftLetters(db, engagement)).filter((letter) => !isFirstAgencyLetter(letter) && !letter.entry)
+
+export type ResultLetter = AgencyLetter & {orders: ReportOrderRow[]}
+
+/**
+ * Lists the letters that send the decided report's results, one for each agency with findings or orders. The audited
+ * agency's letter comes first. If there are others, the report itself goes to no agency.
+ */
+export async function listResultLetters(db: Reader, engagement: EngagementRow): Promise<ResultLetter[]> {
+  const report = (await listEngagementReports(db, engagement.id)).find(isReportDecided)
+  if (!report?.decisionId) return []
+  const {decisionId} = report
+  const all = (await listAllEngagementFindings(db, engagement.id)).filter((row) => !wasNeverIssued(row))
+  const findings = await withAddressees(db, engagement, all)
+  const orders = await withAddressees(db, engagement, await listReportOrders(db, report.id))
+  const agencies = await agenciesById(db)
+  // IDs increase over time, so entries older than the decision are for an earlier version of the report. An email
+  // without a letter number is stored with '-'.
+  const entries = (await listDistributions(db, engagement.id)).filter(
+    ({paper, id, letter}) => paper === 'report' && id > decisionId && letter !== '-',
+  )
+  // The audited agency is found by its name, which may have changed since the letter was archived.
+  const archived = await loadLastEditionModel<{sentTo: string}>(db, 'report-letter', engagement.id)
+  const firstEntry = entries.find(
+    ({letterId, recipient}) =>
+      !letterId && (recipient === archived?.sentTo || recipient.includes(engagement.agencyName)),
+  )
+  const agencyIds = new Set([engagement.agencyId, ...[...findings, ...orders].map(({addresseeId}) => addresseeId)])
+  return [...agencyIds].map((agencyId) => {
+    const isOwn = ({addresseeId}: {addresseeId: string}) => addresseeId === agencyId
+    const own = {findings: findings.filter(isOwn), orders: orders.filter(isOwn)}
+    if (agencyId === engagement.agencyId)
+      return {id: engagement.id, engagement, agencyId, agencyName: engagement.agencyName, ...own, entry: firstEntry}
+    const id = firstId(own.findings) || firstId(own.orders)
+    const agencyName = agencies.get(agencyId)?.name ?? ''
+    return {id, engagement, agencyId, agencyName, ...own, entry: entries.find(({letterId}) => letterId === id)}
+  })
+}
+
+/**
+ * Whether an archived letter is known to hold only its addressee's findings and orders. Such a letter has `agencyId` in
+ * its view model. Letters of earlier releases printed those of all agencies.
+ */
+export const isArchivedForOneAgency = async (db: Reader, kind: string, id: string): Promise<boolean> =>
+  Boolean((await loadLastEditionModel<{agencyId?: string}>(db, kind, id))?.agencyId)
+
+/** Whether the archived first draft letter may show findings of other agencies than its addressee. */
+export async function mayDraftLetterShowOthers(db: Reader, engagement: Pick<EngagementRow, 'id' | 'agencyId'>) {
+  const rows = await withAddressees(db, engagement, await listAllEngagementFindings(db, engagement.id))
+  return (
+    rows.some(({addresseeId}) => addresseeId !== engagement.agencyId) &&
+    !(await isArchivedForOneAgency(db, 'draft-report', engagement.id))
+  )
+}
+
+/**
+ * Lists the result letters that an audit of several agencies must still send. None is due if an earlier release has sent
+ * one letter to all of them.
+ */
+export async function listUnsentResultLetters(db: Reader, engagement: EngagementRow): Promise<ResultLetter[]> {
+  const letters = await listResultLetters(db, engagement)
+  const isSentToAll = letters[0]?.entry && !(await isArchivedForOneAgency(db, 'report-letter', engagement.id))
+  return letters.length < 2 || isSentToAll ? [] : letters.filter(({entry}) => !entry)
+}
+
+/** Builds a letter's section on control gaps, without those that concern other agencies. */
+export async function loadLetterControlGaps(db: Reader, letter: AgencyLetter) {
+  const {id} = letter.engagement
+  const all = await withAddressees(db, letter.engagement, await listAllEngagementFindings(db, id))
+  // A draft that was withdrawn does not take its matrix row out of its agency's letter.
+  const dropped = all.filter((row) => wasNeverIssued(row) && row.addresseeId === letter.agencyId)
+  const matrix = await loadEngagementMatrix(db, id)
+  return buildControlGapLetterSection(
+    {matrix, findings: all},
+    pluckIds([...letter.findings, ...dropped]),
+    isFirstAgencyLetter(letter),
+  )
+}

@@ -1,0 +1,221 @@
+// An audit with findings for several agencies tells each agency only its own, and only by a letter to that agency.
+import test, {type ExecutionContext} from 'ava'
+import {newId} from '#lib'
+import {fetchPageText, setUpFindingResponses} from '../../../../support/modules/audit/answers.ts'
+import type {TestPersonWithClient} from '../../../../support/modules/audit/audit-office.ts'
+import {
+  idFromPath,
+  instructionDecisionInput,
+  postAndAssertAccepted,
+  readPageJson,
+} from '../../../../support/modules/audit/audit-plans.ts'
+import {findingInput, writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
+import {findingResponseInput} from '../../../../support/modules/audit/follow-up.ts'
+import {startTestMailServer} from '../../../../support/services/smtp.ts'
+
+const [treasury, land, energy] = ['คลัง', 'ที่ดิน', 'พลังงาน'].map((name) => `สำนักงาน${name}จังหวัดมุกดาหาร`) as [
+  string,
+  string,
+  string,
+]
+const titles = ['เบิกค่าเดินทางซ้ำ', 'นำส่งค่าธรรมเนียมล่าช้า', 'ครุภัณฑ์สูญหาย']
+const titlesIn = (text: string) => titles.filter((title) => text.includes(title))
+
+/** The treasury office is audited. The land office and the energy office have one finding each, too. */
+async function setUp(t: ExecutionContext) {
+  const office = await setUpFindingResponses(t)
+  const {deps, id, add, bring, chief, address, engagementId, engagement} = office
+  const findings: string[] = []
+  for (const [at, name] of [treasury, land, energy].entries())
+    findings.push(idFromPath(await add({title: titles[at] ?? '', agencyId: id(name)})))
+  const meeting = {kind: 'closing', heldOn: '2026-12-30', attendees: 'ผู้แทน', minutes: '-', version: 1} as const
+  const recorded = {recordedAt: deps.clock.now(), recordedByName: 'ผู้ทดสอบ'}
+  await writeFixtureInTransaction(deps, (db) =>
+    db
+      .insertInto('auditMeeting')
+      .values({id: newId(), engagementId, unitId: office.unit, ...meeting, ...recorded})
+      .execute(),
+  )
+  await bring({state: 'draft-report'})
+  const sendFirst = async () =>
+    postAndAssertAccepted(t, chief, `${address}/draft-report`, {
+      onDay: '4/1/2570',
+      letter: 'มห 1',
+      version: String((await engagement()).version),
+    })
+  const send = (about: string, onDay = '12/1/2570') =>
+    postAndAssertAccepted(t, chief, `${address}/report/draft-letter/sending`, {about, onDay, letter: `มห ${about}`})
+  const [own = '', ofLand = '', ofEnergy = ''] = findings
+  const letter = (about?: string) =>
+    fetchPageText(chief, `${address}/report/draft-letter${about ? `?about=${about}` : ''}`)
+  const opens = async ({client}: TestPersonWithClient, finding: string) =>
+    (await client.get(`/audits/findings/${finding}`)).status
+  const mailForm = (name: string) => `/dispatch/Engagement/${engagementId}/${name}`
+  const offered = async (name: string) => {
+    const text = await fetchPageText(chief, mailForm(name))
+    return ['หัวหน้าหน่วยรับตรวจ', 'หัวหน้าหน่วยอื่น'].filter((person) => text.includes(person))
+  }
+  return {...office, own, ofLand, ofEnergy, sendFirst, send, letter, opens, mailForm, offered}
+}
+
+test('the draft letter prints and notifies only the audited agency’s findings', async (t) => {
+  const {own, ofLand, head, stranger, chief, sendFirst, letter, opens, rowOf, blocks, address} = await setUp(t)
+  t.deepEqual(titlesIn(await letter()), [titles[0]])
+  await sendFirst()
+  t.deepEqual(titlesIn(await letter()), [titles[0]])
+  t.like(await rowOf(own), {state: 'issued', issuedOn: '2027-01-04'})
+  t.like(await rowOf(ofLand), {state: 'draft', issuedOn: null})
+  t.deepEqual([await opens(head, own), await opens(head, ofLand), await opens(stranger, ofLand)], [200, 404, 404])
+  t.regex(await blocks(), /ยังไม่ได้ส่งให้หน่วยรับตรวจ 2 ข้อ/)
+  for (const path of ['/', address]) t.regex((await chief.client.get(path)).text, /distribution#draft-report/)
+})
+
+test('each other agency gets its own letter, and its 30 days run from that letter', async (t) => {
+  const office = await setUp(t)
+  const {deps, own, ofLand, ofEnergy, head, stranger, chief, sendFirst, send, letter, opens, rowOf, address} = office
+  const early = {about: ofLand, onDay: '12/1/2570', letter: 'มห 2'}
+  t.is((await chief.client.post(`${address}/report/draft-letter/sending`, early)).status, 409)
+  await sendFirst()
+  t.regex((await chief.client.get(`${address}/distribution`)).text, new RegExp(`sending\\?about(=|&#x3D;)${ofLand}`))
+  t.is((await chief.client.get(`${address}/report/draft-letter/sending?about=${ofLand}`)).status, 200)
+  t.is((await chief.client.get(`/documents/draft-report/${ofLand}/wording`)).status, 200)
+  await send(ofLand)
+  t.is((await chief.client.post(`${address}/report/draft-letter/sending`, early)).status, 409)
+  const text = await letter(ofLand)
+  t.deepEqual(titlesIn(text), [titles[1]])
+  t.regex(text, /เรียน.*ที่ดิน.*ภายในวันที่ 11 กุมภาพันธ์ 2570/)
+  t.like(await rowOf(ofLand), {state: 'issued', issuedOn: '2027-01-12', answerDueOn: '2027-02-11'})
+  t.like(await rowOf(ofEnergy), {state: 'draft', issuedOn: null})
+  t.deepEqual([await opens(stranger, ofLand), await opens(stranger, own), await opens(head, ofLand)], [200, 404, 404])
+  t.like((await readPageJson(stranger, '/audits')).findings, [{title: titles[1], dueOn: '2027-02-11'}])
+  t.deepEqual(titlesIn(await fetchPageText(head, `/audits/${office.engagementId}`)), [titles[0]])
+  await startTestMailServer(t, deps)
+  t.deepEqual(await office.offered('draft-report'), ['หัวหน้าหน่วยรับตรวจ'])
+  t.deepEqual(await office.offered(`draft-report_${ofLand}`), ['หัวหน้าหน่วยอื่น'])
+})
+
+test('correcting one letter moves only its own findings, and withdrawing it ends their notification', async (t) => {
+  const {own, ofLand, ofEnergy, chief, stranger, sendFirst, send, letter, opens, rowOf, address, deps} = await setUp(t)
+  await sendFirst()
+  await send(ofLand)
+  await send(ofEnergy)
+  const {form} = await readPageJson(chief, `${address}/correction`)
+  const typed = Object.fromEntries(form.list.map(({name, value}: {name: string; value: string}) => [name, value ?? '']))
+  const reason = 'ลงวันที่ผิด'
+  const moved = {...typed, draftIssuedOn: '5/1/2570', reason, version: String(form.version)}
+  await postAndAssertAccepted(t, chief, `${address}/correction`, moved)
+  const corrected = {about: ofLand, onDay: '8/1/2570', letter: 'มห 22', reason}
+  await postAndAssertAccepted(t, chief, `${address}/report/draft-letter/correction`, corrected)
+  t.deepEqual(await Array.fromAsync([own, ofLand, ofEnergy], async (id) => (await rowOf(id)).issuedOn), [
+    '2027-01-05',
+    '2027-01-08',
+    '2027-01-12',
+  ])
+  t.regex(await letter(ofLand), /มห 22.*ภายในวันที่ 7 กุมภาพันธ์ 2570/)
+  const entries = deps.db.selectFrom('distribution').select('id').where('letterId', '=', ofLand)
+  const {id} = await entries.executeTakeFirstOrThrow()
+  await postAndAssertAccepted(t, chief, `${address}/distribution/draft-report/${id}/mistake`, {reason})
+  t.like(await rowOf(ofLand), {state: 'draft', issuedOn: null, answerDueOn: null})
+  t.is(await opens(stranger, ofLand), 404)
+  t.is((await rowOf(ofEnergy)).state, 'issued')
+})
+
+test('a finding that is added or moved after an agency’s letter needs a further letter', async (t) => {
+  const {ofLand, ofEnergy, auditor, head, stranger, id, add, sendFirst, send, letter, opens, version} = await setUp(t)
+  await sendFirst()
+  await send(ofLand)
+  const moved = findingInput(id(land), {title: titles[2] ?? '', version: await version(ofEnergy)})
+  await postAndAssertAccepted(t, auditor, `/audit/findings/${ofEnergy}`, moved)
+  const added = idFromPath(await add({title: 'พบภายหลัง'}))
+  t.deepEqual([await opens(stranger, ofEnergy), await opens(head, added)], [404, 404])
+  await send(ofEnergy)
+  await send(added)
+  t.deepEqual([await opens(stranger, ofEnergy), await opens(head, added)], [200, 200])
+  t.deepEqual([titlesIn(await letter(ofLand)), titlesIn(await letter(ofEnergy))], [[titles[1]], [titles[2]]])
+  t.notRegex(await letter(), /พบภายหลัง/)
+})
+
+test('the findings of a merged agency go into the letter to its successor', async (t) => {
+  const {ofLand, ofEnergy, stranger, merge, sendFirst, send, letter, opens} = await setUp(t)
+  await merge(energy, land)
+  await sendFirst()
+  await send(ofLand, '15/1/2570')
+  t.deepEqual(titlesIn(await letter(ofLand)), titles.slice(1))
+  t.is(await opens(stranger, ofEnergy), 200)
+})
+
+test('a stored draft letter of an earlier release is not emailed if the audit has other agencies’ findings', async (t) => {
+  const {deps, chief, sendFirst, mailForm} = await setUp(t)
+  await sendFirst()
+  await startTestMailServer(t, deps)
+  t.is((await chief.client.get(mailForm('draft-report'))).status, 200)
+  const stored = await deps.db.selectFrom('issuedPaper').selectAll().executeTakeFirstOrThrow()
+  const model = JSON.stringify({...JSON.parse(stored.model), agencyId: undefined})
+  await writeFixtureInTransaction(deps, (db) =>
+    db
+      .insertInto('issuedPaper')
+      .values({...stored, id: newId(), edition: 2, model})
+      .execute(),
+  )
+  t.is((await chief.client.post(mailForm('draft-report'), {addresses: 'a@example.go.th'})).status, 409)
+})
+
+test('each agency gets its own part of the report and of the follow-up report, and none gets the whole', async (t) => {
+  const office = await setUp(t)
+  const {deps, id, own, ofLand, ofEnergy, chief, auditor, governor, stranger, report, address, mailForm} = office
+  await office.sendFirst()
+  await office.send(ofLand)
+  await postAndAssertAccepted(t, auditor, `/audit/findings/${ofEnergy}/withdrawal`, {
+    reason: 'พบครุภัณฑ์แล้ว',
+    version: await office.version(ofEnergy),
+  })
+  await office.answers(own)
+  await postAndAssertAccepted(t, stranger, `/audits/findings/${ofLand}/response`, {
+    ...findingResponseInput({action: 'นำส่งทุกวันทำการ'}),
+    confirm: 'yes',
+  })
+  const orders = ['ให้คลังเรียกเงินคืน', 'ให้ที่ดินนำส่งเงิน', 'ให้พลังงานตรวจนับพัสดุ']
+  for (const [at, name] of [treasury, land, energy].entries())
+    await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId: id(name), what: orders[at] ?? ''})
+  await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, instructionDecisionInput)
+  t.regex(await fetchPageText(chief, `${report}/print`), /แจ้งข้อตรวจพบที่ 2 เมื่อ 12 มกราคม 2570/)
+  const {papers} = await readPageJson(chief, `${address}/distribution`)
+  const printed = async (at: number): Promise<string[]> =>
+    Array.fromAsync(papers[at].agencies, ({links}: {links: {href: string}[]}) =>
+      fetchPageText(chief, links[0]?.href ?? ''),
+    )
+  const letters = await printed(2)
+  t.deepEqual(letters.map(titlesIn), [[titles[0]], [titles[1]], []])
+  t.deepEqual(
+    letters.map((text) => orders.filter((order) => text.includes(order))),
+    orders.map((order) => [order]),
+  )
+  t.deepEqual(
+    letters.map((text) => [text.includes('นำส่งทุกวันทำการ'), text.includes('จำนวน 1 ชุด')]),
+    [
+      [false, false],
+      [true, false],
+      [false, false],
+    ],
+  )
+  t.deepEqual((await printed(3)).map(titlesIn), [[titles[0]], [titles[1]]])
+
+  const sent = {recipients: [treasury], letter: 'มห 5', sentOn: '15/1/2570', way: 'letter'}
+  await postAndAssertAccepted(t, chief, `${address}/distribution/report`, sent)
+  await postAndAssertAccepted(t, chief, `${report}/letter/sending`, {about: ofLand, onDay: '15/1/2570', letter: 'มห 6'})
+  await startTestMailServer(t, deps)
+  t.deepEqual(await office.offered('report'), [])
+  t.is((await chief.client.post(mailForm('report'), {accounts: [office.head.accountId]})).status, 422)
+  t.deepEqual(await office.offered(`report_${office.engagementId}`), ['หัวหน้าหน่วยรับตรวจ'])
+  t.deepEqual(await office.offered(`report_${ofLand}`), ['หัวหน้าหน่วยอื่น'])
+
+  await writeFixtureInTransaction(deps, (db) =>
+    db.updateTable('finding').set({state: 'closed', closureVerified: 1}).where('id', 'in', [own, ofLand]).execute(),
+  )
+  const close = async () =>
+    chief.client.post(`${address}/closure`, {onDay: '15/1/2570', version: String((await office.engagement()).version)})
+  const refused = await close()
+  t.deepEqual([refused.status, refused.text.includes(energy)], [409, true])
+  await postAndAssertAccepted(t, chief, `${report}/letter/sending`, {onDay: '15/1/2570', letter: 'มห 7'})
+  t.is((await close()).status, 303)
+})
