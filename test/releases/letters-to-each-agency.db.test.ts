@@ -18,7 +18,7 @@ for (const format of releasedFormats)
         .where('issuedOn', 'is not', null)
         .where('state', 'in', ['issued', 'responded', 'in-progress'])
         .executeTakeFirstOrThrow()
-      const districts = old.selectFrom('unit').select('id').where('kind', '=', 'district')
+      const districts = old.selectFrom('unit').select('id').where('kind', '=', 'district-office')
       const [silent, replying] = await districts.where('id', '<>', issued.agencyId).orderBy('id').execute()
       const copies = [
         {agencyId: silent?.id, respondedOn: null},

@@ -1,6 +1,7 @@
 import {type Outcome, type Rule, ruleAuthorities, ruleOutcomes, ruleSeverities, type Severity} from '#core/rules'
 import type {Catalogue} from '#core/rules/engine'
-import {idPattern, pluckIds} from '#lib'
+import {pluckIds} from '#lib'
+import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {currentRuleCatalogue, type RuleCatalogueDeps} from './catalogue.ts'
 import {noUnitFilterValue} from './result.ts'
 import type {ResultCursor, ResultListQuery} from './result-list.store.ts'
@@ -38,26 +39,20 @@ const firstQueryValue = (value: string | string[] | undefined): string =>
 
 /** Parses the list's filter from the query string, and ignores invalid values. */
 export function parseResultFilter(query: ResultQueryParams, {rules, subjects}: Catalogue): ResultFilter {
-  const outcome = ruleOutcomes.find((name) => name === firstQueryValue(query.outcome))
-  const missed = practiceDepartureFilterValues.find((name) => name === firstQueryValue(query.missed))
-  const progress = followUpProgressFilterValues.find((name) => name === firstQueryValue(query.progress))
-  const rule = firstQueryValue(query.rule)
-  const authority = ruleAuthorities.find((name) => name === firstQueryValue(query.authority))
-  const severity = ruleSeverities.find((name) => name === firstQueryValue(query.severity))
-  const unit = firstQueryValue(query.unit)
-  const subject = firstQueryValue(query.subject)
   const text = firstQueryValue(query.q)
   return {
-    ...(outcome ? {outcome} : {}),
-    ...(missed ? {missed} : {}),
-    ...(progress ? {progress} : {}),
-    ...(rules.has(rule) ? {rule} : {}),
-    ...(authority ? {authority} : {}),
-    ...(severity ? {severity} : {}),
-    ...(idPattern.test(unit) || unit === noUnitFilterValue ? {unit} : {}),
-    ...(subjects.has(subject) ? {subject} : {}),
-    ...(firstQueryValue(query.excepted) === 'yes' ? {excepted: 'yes'} : {}),
-    ...(firstQueryValue(query.rounds) === 'once' ? {rounds: 'once'} : {}),
+    ...readFilters(query, {
+      outcome: choiceFilter(ruleOutcomes),
+      missed: choiceFilter(practiceDepartureFilterValues),
+      progress: choiceFilter(followUpProgressFilterValues),
+      rule: (id) => (rules.has(id) ? id : undefined),
+      authority: choiceFilter(ruleAuthorities),
+      severity: choiceFilter(ruleSeverities),
+      unit: (id) => (id === noUnitFilterValue ? id : idFilter(id)),
+      subject: (name) => (subjects.has(name) ? name : undefined),
+      excepted: choiceFilter(['yes']),
+      rounds: choiceFilter(['once']),
+    }),
     ...(text ? {text} : {}),
   }
 }

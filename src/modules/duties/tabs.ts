@@ -1,7 +1,9 @@
 // The tabs and year links of the pages that cover all duties.
+
 import {type Ability, canSome, type Translate} from '#core'
 import {type Day, fiscalYearOf} from '#thai'
 import {type Ctx, parseQueryParams} from '#web'
+import {readYearFilter} from '#web/fields'
 import {dutiesPath, dutySubject} from './duty.ts'
 
 export const lateDutyItemsPath = `${dutiesPath}/late`
@@ -19,8 +21,7 @@ export const dutyTabs = (ability: Ability, current: string, t: Translate) =>
     : null
 
 export function readFiscalYearParam(ctx: Ctx, today: Day): number {
-  const {year = ''} = parseQueryParams(ctx)
-  return /^2[56]\d\d$/.test(year) ? Number(year) : fiscalYearOf(today)
+  return readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(today)
 }
 
 export const adjacentYearLinks = (path: string, year: number) =>

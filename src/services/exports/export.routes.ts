@@ -70,7 +70,7 @@ const maxQueryLength = 4000
 function jobForm(router: Routes, deps: Deps, {list, title, forms, job, sheetOf}: ExportDefinition): void {
   const fields = {
     form: field.hidden(z.enum(forms).catch(forms[0])),
-    list: field.hidden(z.string().max(maxQueryLength).catch('')),
+    list: field.hidden(z.string().max(maxQueryLength).default('')),
   }
   formGroup(router, deps, {messages: 'export', keyOf: () => 'export'})('plan', {
     path: `${list}/export`,

@@ -6,6 +6,7 @@ import {applyDisclosureRules, describeEventType, loadDisclosedNames, type RowWit
 import {defineSimpleListPage} from '#services/lists'
 import {daysBetween} from '#thai'
 import {type Ctx, type PageViewerContext, parseQueryParams, withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {selectEntriesSignedBy, selectLateEntriesForOversight} from './paper-record.store.ts'
 import {
   entriesSignedByMePath,
@@ -23,7 +24,7 @@ const batchSize = 500
 /** The filter choices: the list can be limited to entries recorded more than this many days late. */
 const delayFilterDays = [0, 7, 30]
 const readDelayFilter = (ctx: Ctx): number =>
-  delayFilterDays.find((days) => String(days) === parseQueryParams(ctx).over) ?? 0
+  readFilters(parseQueryParams(ctx), {over: choiceFilter([0, ...delayFilterDays])}).over ?? 0
 const countDelayDays = ({doneOn, recordedOn}: PaperRecordTable): number => daysBetween(doneOn, recordedOn)
 
 /**

@@ -1,6 +1,6 @@
 import {canSome, type Deps, type EventTable, hasRole, type RecordKind, recordKinds} from '#core'
 import {notFound} from '#lib'
-import {listRoutes} from '#services/lists'
+import {listRoutes, refuseFiltersOnPage} from '#services/lists'
 import {type Ctx, type Routes, show, wantsJson} from '#web'
 import {getVisibleReason, listVisibleChanges, loadRecordNames, loadReferencedNames} from './changes.ts'
 import {removeWithheldFileNames} from './file-names.store.ts'
@@ -42,6 +42,7 @@ const readableSubjects = ({state}: Ctx, deps: Deps) =>
 async function loadEvents(ctx: Ctx, deps: Deps) {
   const {lang, caller} = ctx.state
   const {filter, problems, mistyped} = parseTrailFilter(ctx.query)
+  refuseFiltersOnPage(ctx, problems)
   const before = parseBeforeCursor(ctx.query.before)
   const kinds = recordKinds(deps)
   const page = [toEventFilter(filter), before, pageSize + 1] as const
@@ -51,7 +52,7 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
   const found =
     (readsMuch && (await findPageOfRecentEvents(deps.db, caller, kinds, ...page))) ||
     (await listReadableEvents(deps.db, caller, await loadFilteredRecordSets(deps, ctx, filter), ...page))
-  const events = found.slice(0, pageSize)
+  const events = problems.length > 0 ? [] : found.slice(0, pageSize)
   const names = await loadEventRecordNames(deps, kinds, events, ctx)
   const storyInstants = deps.config.demo ? await readDemoEventTimes(deps.db, events) : null
   const subjects = wantsJson(ctx) || problems.length > 0 ? readableSubjects(ctx, deps) : null
@@ -75,7 +76,6 @@ async function loadEvents(ctx: Ctx, deps: Deps) {
       }),
       seals: canSome(caller.ability, 'read', 'Seal') ? '/seals' : null,
     },
-    status: problems.length > 0 ? 422 : 200,
   }
 }
 

@@ -1,4 +1,5 @@
 // Adds sorting and counting to the page of a list.
+
 import {createObjectCache} from '#lib'
 import {buildPager, type Ctx, markModelReusable, parseQueryParams, translatorFor, withQuery} from '#web'
 import {type ListSource, readSortedFilteredRows} from './arrange-rows.ts'
@@ -8,8 +9,10 @@ import {
   type ListSortGroupAndFilters,
   parseListSortAndGrouping,
   toSortAndGroupParams,
+  validateArrangement,
 } from './arrangement.ts'
 import {buildListPanels, findOpenPanel, panelParameter} from './panels.page.ts'
+import {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 
 type Paging = {
   /** The number of rows on a page. Without it, all rows are on one page. */
@@ -62,7 +65,8 @@ export async function applyListSortAndGrouping<Row>(ctx: Ctx, source: ListSource
   const query = parseQueryParams(ctx)
   const t = translatorFor(ctx)
   const arrangement = parseListSortAndGrouping(query, source.columns)
-  const all = await readSortedFilteredRows(source, arrangement)
+  refuseFiltersOnPage(ctx, validateArrangement(query, source.columns))
+  const all = hasRefusedFilters(ctx) ? [] : await readSortedFilteredRows(source, arrangement)
   const ownParameters = Object.entries(query).filter(
     ([name]) =>
       !isSortOrGroupingParameter(name) && ![skipParameter, panelParameter, ...pagingParameters].includes(name),

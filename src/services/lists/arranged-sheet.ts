@@ -1,5 +1,7 @@
 // Applies a list page's sorting, counting and selection to its export.
+
 import {type Translate, translator} from '#core'
+import {invalid} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {
   countRowsByGroup,
@@ -8,7 +10,7 @@ import {
   type RowGroupTotals,
   readSortedFilteredRows,
 } from './arrange-rows.ts'
-import {parseListSortAndGrouping} from './arrangement.ts'
+import {parseListSortAndGrouping, validateArrangement} from './arrangement.ts'
 import {crossTableExportQuery, crossTabulate, formatCrossTableLabel} from './cross-table.ts'
 import {formatRowGroupLabel, type ListColumn} from './list-column.ts'
 import type {SpreadsheetExport, SpreadsheetExportParams} from './sheet.ts'
@@ -23,6 +25,8 @@ export async function buildSortedOrGroupedExport<Row>(
   {query, lang}: SpreadsheetExportParams,
   build: (rows: Row[] | null) => SpreadsheetExport | Promise<SpreadsheetExport>,
 ): Promise<SpreadsheetExport> {
+  const problems = validateArrangement(query, source.columns)
+  if (problems.length > 0) throw invalid(problems)
   const arrangement = parseListSortAndGrouping(query, source.columns)
   const {countBy} = arrangement
   const rows = await readSortedFilteredRows(source, arrangement)

@@ -1,6 +1,9 @@
 // An arrangement is a user's view settings for a list: the column to sort by, up to two columns to group and count by,
 // and filters that show only the rows of one group or of a range of dates. The settings are in the URL, as in
 // `?sort=-dueOn&countBy=agency,state&is.severity=high`.
+
+import {invalid, type Problem} from '#lib'
+import {buildFilterProblem} from '#web/fields'
 import {type DateBound, dateBoundParameter, isDateRangeParameter, parseDateBounds} from './date-range.ts'
 import type {ListColumn} from './list-column.ts'
 
@@ -17,8 +20,25 @@ export type ListSortGroupAndFilters<Row> = {
 const selectionPrefix = 'is.'
 export const maxGroupByColumns = 2
 
+export const isRowSelectionParameter = (name: string): boolean =>
+  name.startsWith(selectionPrefix) || isDateRangeParameter(name)
+
 export const isSortOrGroupingParameter = (name: string): boolean =>
-  name === 'sort' || name === 'countBy' || name.startsWith(selectionPrefix) || isDateRangeParameter(name)
+  name === 'sort' || name === 'countBy' || isRowSelectionParameter(name)
+
+/**
+ * Checks the values that decide which rows a list gives. A count by an unknown column would give the rows themselves.
+ * @returns the problems of the date ranges, for which the page has fields
+ * @throws Refusal invalid, with all problems, if a column to count by is unknown
+ */
+export function validateArrangement<Row>(query: ListQueryParameters, columns: readonly ListColumn<Row>[]): Problem[] {
+  const {problems} = parseDateBounds(query, columns)
+  const countable = columns.filter(({sortOnly}) => !sortOnly).map(({name}) => name)
+  const counted = (query.countBy ?? '').split(',').filter(Boolean)
+  if (columns.length > 0 && counted.some((name) => !countable.includes(name)))
+    throw invalid([buildFilterProblem('countBy'), ...problems])
+  return problems
+}
 
 /**
  * Parses the sorting, counting and selection from a query string. Column names not available to the reader are ignored.

@@ -2,10 +2,12 @@
 export type {ListSource} from './arrange-rows.ts'
 export {applyListSortAndGrouping} from './arranged-list.ts'
 export {buildSortedOrGroupedExport, splitRowsIntoBatches} from './arranged-sheet.ts'
+export {isRowSelectionParameter} from './arrangement.ts'
 export {exportSheetFile, listRoutes, sendSpreadsheetExport} from './list.routes.ts'
 export {type ColumnValue, hiddenValue, type ListColumn} from './list-column.ts'
 export {buildListExport, buildListExportLink} from './list-export.ts'
 export {defineSimpleListPage} from './plain-list.ts'
+export {hasRefusedFilters, refuseFiltersOnPage} from './refused-filters.ts'
 export {
   type ExportFileFormat,
   getExportTermsLanguage,

@@ -16,6 +16,7 @@ import {
 import {isSortOrGroupingParameter} from './arrangement.ts'
 import {type FilterChoices, replaceFilterLabels} from './english-filters.ts'
 import {describePrintedRows} from './printed-rows.ts'
+import {hasRefusedFilters} from './refused-filters.ts'
 import {
   type ExportFileFormat,
   getExportTermsLanguage,
@@ -69,7 +70,7 @@ export function listRoutes(
     const answer: ListResponse = 'title' in shown ? {model: shown} : shown
     const printedRows = !wantsJson(ctx) && describePrintedRows(answer.model, parseQueryParams(ctx), translatorFor(ctx))
     const model = printedRows ? {...answer.model, printedRows} : answer.model
-    show(ctx, deps, answer.view ?? view, model, answer.status)
+    show(ctx, deps, answer.view ?? view, model, hasRefusedFilters(ctx) ? 422 : answer.status)
   })
   if (filters)
     router.get(`${path}/filters`, async (ctx) => {

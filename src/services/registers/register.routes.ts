@@ -3,6 +3,7 @@ import {forbidden, orNotFound, pluckIds} from '#lib'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, idParam, type Routes, translatorFor} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {correctRegisterEntry, renameRegisterKind, requireManualRegisterEntry} from './correction.actions.ts'
 import {loadNumberedDocumentPaths} from './holders.ts'
 import {
@@ -180,7 +181,7 @@ async function requireEditableProvince({db, ability}: Tx): Promise<string> {
 async function loadRegister(ctx: Ctx, deps: Deps) {
   const row = await requireVisibleRegister(ctx, deps)
   const {caller, lang} = ctx.state
-  const state = registerNumberStates.find((each) => each === ctx.query.state) ?? null
+  const {state = null} = readFilters(ctx.query, {state: choiceFilter(registerNumberStates)})
   const number = Number(ctx.query.below)
   const below = Number.isInteger(number) && number > 0 ? number : null
   const found = await listRegisterNumbers(deps.db, row.id, {state, below, limit: pageSize + 1})

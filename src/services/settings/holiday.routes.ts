@@ -3,6 +3,7 @@ import {forbidden, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {buddhistEraYearOffset, isDay, yearOf} from '#thai'
 import {type Ctx, formGroup, type Routes, translatorFor} from '#web'
+import {readFilters} from '#web/fields'
 import {addHoliday, addHolidayYear, removeHoliday, restoreHoliday} from './holiday.actions.ts'
 import {holidayChangeFields, holidayYearFields, newHolidayFields} from './holiday.fields.ts'
 import {formatHolidayYear, holidayFormPage, holidayPage, holidaysPage} from './holiday.page.ts'
@@ -70,8 +71,8 @@ function requireChange(ctx: Ctx): void {
 
 /** The Buddhist year in the query string; by default this year. */
 function requestedYear(ctx: Ctx, deps: Deps): number {
-  const params = buddhistYearSchema().safeParse(ctx.query.year)
-  return params.success ? params.data : yearOf(deps.clock.today()) + buddhistEraYearOffset
+  const {year} = readFilters(ctx.query, {year: (text) => buddhistYearSchema().safeParse(text).data})
+  return year ?? yearOf(deps.clock.today()) + buddhistEraYearOffset
 }
 
 async function loadHolidays(ctx: Ctx, deps: Deps) {

@@ -21,4 +21,14 @@ export {
   thaiDate,
   wholeNumber,
 } from './fields.ts'
+export {
+  buildFilterProblem,
+  choiceFilter,
+  choiceFilters,
+  flagFilter,
+  idFilter,
+  readFilters,
+  readYearFilter,
+  yearFilter,
+} from './filters.ts'
 export {zodErrorToFieldErrors} from './zod-problems.ts'

@@ -1,10 +1,12 @@
 // Turns errors into HTTP responses. A refusal is explained according to its kind, and an internal error reveals only
 // the request ID.
+
 import type {Middleware} from 'koa'
 import {type Deps, isDatabaseUnavailable, isDiskFullError, isMissingTableError, translator} from '#core'
 import {Refusal, type RefusalFixLink, refusalHttpStatus} from '#lib'
 import type {Ctx, RequestState} from '../http/context.ts'
 import {redactPathForLog} from '../http/request.ts'
+import {describeInvalidLink} from './invalid-link.ts'
 import {currentPageUrl} from './layout.ts'
 import {show, wantsJson} from './page.ts'
 
@@ -54,6 +56,7 @@ function describeFailure(ctx: Ctx, deps: Deps, error: unknown): Failure {
       problems,
       typed: (error.detail.typed as string[] | undefined)?.join('\n\n'),
       remedy: remedy && {...remedy, label: t(remedy.label)},
+      ...(error.kind === 'invalid' && ctx.method === 'GET' && describeInvalidLink(ctx, fields, t)),
       askBack: {questions: error.detail.questions, confirmed: error.detail.digest},
     }
   }

@@ -14,6 +14,7 @@ import {
   type Routes,
   show,
 } from '#web'
+import {choiceFilter, flagFilter, readFilters} from '#web/fields'
 import type {CommitteeTable} from '../tables.ts'
 import {
   changeCommittee,
@@ -96,11 +97,8 @@ async function loadCommittees(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', 'Committee')) throw forbidden()
   const {query} = ctx
-  const filter = {
-    kind: committeeKinds.find((kind) => kind === query.kind) ?? null,
-    closed: query.closed === 'yes',
-    text: trimQueryParam(query.q),
-  }
+  const {kind = null, closed = false} = readFilters(query, {kind: choiceFilter(committeeKinds), closed: flagFilter})
+  const filter = {kind, closed, text: trimQueryParam(query.q)}
   const rows = await visibleCommittees(deps.db, reader.ability, filter)
   const found = await readCommittees(deps, rows, reader.today)
   return committeesPage(found, filter, reader)

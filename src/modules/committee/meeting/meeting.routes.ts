@@ -25,6 +25,7 @@ import {
   redirectAfterChange,
   show,
 } from '#web'
+import {idFilter, readFilters, yearFilter} from '#web/fields'
 import {buildAgendaChangesNotice} from '../agenda/agenda-change.page.ts'
 import {listVisibleAgendaItems} from '../agenda/agenda-item.store.ts'
 import {buildEnclosureProblemsNotice, listUnsentMinutesLinks} from '../agenda/enclosure-check.ts'
@@ -289,9 +290,10 @@ function readListRequest(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', meetingSubject)) throw notFound()
   const before = typeof ctx.query.before === 'string' ? ctx.query.before : ''
+  const {committee = null, year = null} = readFilters(ctx.query, {committee: idFilter, year: yearFilter})
   const params = {
-    committeeId: parseOptionalId(ctx.query.committee),
-    year: /^\d{4}$/.test(String(ctx.query.year)) ? Number(ctx.query.year) : null,
+    committeeId: committee,
+    year,
     before: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(before) ? before : null,
   }
   const filter = {

@@ -19,6 +19,7 @@ import {
   show,
   withdrawalForm,
 } from '#web'
+import {choiceFilter, readFilters, readYearFilter} from '#web/fields'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {committees} from '../committee/committee.store.ts'
 import {committeeCrumbs} from '../committee/committee.ts'
@@ -184,8 +185,7 @@ async function requireOversightCommittee(ctx: Ctx, deps: Deps): Promise<Committe
 }
 
 function requestedYear(ctx: Ctx, deps: Deps): number {
-  const {year} = ctx.query
-  return typeof year === 'string' && /^2[567]\d\d$/.test(year) ? Number(year) : fiscalYearOf(deps.clock.today())
+  return readYearFilter(ctx.query) ?? fiscalYearOf(deps.clock.today())
 }
 
 async function loadPlan(ctx: Ctx, deps: Deps) {
@@ -213,7 +213,7 @@ const redactUnreadableAnswers = (ability: Ability, letters: readonly OversightLe
 async function showHalfYear(ctx: Ctx, deps: Deps): Promise<void> {
   const committee = await requireOversightCommittee(ctx, deps)
   const {ability} = ctx.state.caller
-  const half: FiscalYearHalf = ctx.query.half === '2' ? 2 : 1
+  const half: FiscalYearHalf = readFilters(ctx.query, {half: choiceFilter([1, 2])}).half ?? 1
   const projects = await listOversightProjects(deps.db, ability, {committeeId: committee.id, fiscalYear: null})
   const ids = pluckIds(projects)
   const members = await listCommitteeMembersOn(deps.db, [committee.id], deps.clock.today())

@@ -1,5 +1,5 @@
 import {can, canSome, type Deps, type Translate} from '#core'
-import {forbidden, idPattern, notFound, orNotFound} from '#lib'
+import {forbidden, notFound, orNotFound} from '#lib'
 import {findDepartedOfficialIds} from '#modules/personnel'
 import {listFileViews} from '#services/files'
 import {buildScanOptions} from '#services/from-paper'
@@ -17,6 +17,7 @@ import {
   type Routes,
   withQuery,
 } from '#web'
+import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {agendaItemKinds, agendaItemPath} from '../agenda/agenda-item.ts'
 import {listTaskRowsPerOwner} from '../assignment/assignment.actions.ts'
 import {validateTaskOwners} from '../assignment/assignment.fields.ts'
@@ -255,11 +256,12 @@ function requireResolutionReader(ctx: Ctx, deps: Deps) {
 }
 
 function readFilter(ctx: Ctx) {
-  const {q = '', committee = '', kind = '', after = ''} = parseQueryParams(ctx)
+  const {q = '', after = '', ...query} = parseQueryParams(ctx)
+  const {committee = '', kind = ''} = readFilters(query, {committee: idFilter, kind: choiceFilter(agendaItemKinds)})
   const params = {
     q: q.trim().slice(0, 200),
-    committee: idPattern.test(committee) ? committee : '',
-    kind: agendaItemKinds.find((each) => each === kind) ?? '',
+    committee,
+    kind,
     after: /^\d{4}-\d\d-\d\d [0-9A-Z]{26}$/.test(after) ? after : '',
   }
   const filter = {

@@ -5,6 +5,7 @@ import {listRoutes} from '#services/lists'
 import {findUnrecordedPeriod} from '#services/settings'
 import {buddhistEraYearOffset, dayFromParts} from '#thai'
 import {type Ctx, getPageViewerContext, type Routes, translatorFor} from '#web'
+import {readYearFilter} from '#web/fields'
 import {loadRequestedCommittee} from '../committee/committee.routes.ts'
 import {listCommitteeSeats, resolveSeatHolders} from '../committee/member.store.ts'
 import {meetingSubject, meetingYearOf} from '../meeting/meeting.ts'
@@ -47,8 +48,8 @@ async function readStatistics(ctx: Ctx, deps: Deps, t = translatorFor(ctx)): Pro
   const known = await listCommitteeMeetingYears(deps.db, ability, committee.id)
   const years = known.map(({year}) => year)
   const today = deps.clock.today()
-  const requested = Number(ctx.query.year)
-  const year = years.includes(requested) ? requested : (known.find(({held}) => held)?.year ?? meetingYearOf(today))
+
+  const year = readYearFilter(ctx.query) ?? known.find(({held}) => held)?.year ?? meetingYearOf(today)
   const read = await loadCommitteeYearData(deps.db, ability, {committeeId: committee.id, year})
   const seats = await listCommitteeSeats(deps.db, [committee.id])
   const attendance = countMemberAttendance(seats, read)

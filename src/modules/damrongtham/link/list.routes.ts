@@ -4,6 +4,7 @@ import {canSome, type Deps} from '#core'
 import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {buildPager, type Ctx, formModel, pageHead, parseQueryParams, translatorFor, withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {referralRecipientUnitKinds} from './letter.ts'
 import {
   listFilteredReferrals,
@@ -24,10 +25,13 @@ export async function loadReferralListPage(ctx: Ctx, deps: Deps) {
   if (!canSome(ability, 'open', referralSubject)) throw notFound()
   const isInside = canSome(ability, 'read', referralSubject)
   const offered = isInside ? referralListFilters : agencyFilters
-  const bucket = offered.find((each) => each === query.show) ?? 'sent'
+
   const units = isInside ? [...(await unitDirectory(deps.db)).values()] : []
   const agencies = units.filter(({kind}) => referralRecipientUnitKinds.includes(kind))
-  const agency = agencies.find(({id}) => id === query.agency)
+  const {show: bucket = 'sent', agency} = readFilters(query, {
+    show: choiceFilter(offered),
+    agency: (text) => units.find(({id}) => id === text),
+  })
   const page = /^[1-9]\d{0,4}$/.test(query.page ?? '') ? Number(query.page) : 1
   const params = {shelf: bucket, agencyId: agency?.id ?? null, skip: (page - 1) * perPage, most: perPage + 1}
   const rows = await listFilteredReferrals(deps.db, ability, params, today)

@@ -3,6 +3,7 @@
 import {idPattern} from '#lib'
 import {arabicDigits, cleanText} from '#thai'
 import {withQuery} from '#web'
+import {choiceFilter, readFilters, yearFilter} from '#web/fields'
 import {mattersPath} from '../matter/matter.ts'
 
 export const matterPageSize = 50
@@ -14,11 +15,11 @@ export type MatterListQuery = Partial<Record<(typeof matterFilterNames)[number] 
 export const noDistrictFilter = '-'
 
 export function parseMatterListQuery(query: Record<string, string>): MatterListQuery {
+  const {year} = readFilters(query, {year: yearFilter, concern: choiceFilter(['unasked'])})
   const pairs = [...matterFilterNames, 'q', 'before'].map(
-    (name) => [name, cleanText(query[name] ?? '').slice(0, 100)] as const,
+    (name) => [name, name === 'year' ? String(year ?? '') : cleanText(query[name] ?? '').slice(0, 100)] as const,
   )
-  const fits = {year: /^\d{4}$/, concern: /^unasked$/, before: idPattern} as Record<string, RegExp>
-  return Object.fromEntries(pairs.filter(([name, value]) => (fits[name] ?? /./).test(value)))
+  return Object.fromEntries(pairs.filter(([name, value]) => (name === 'before' ? idPattern : /./).test(value)))
 }
 
 export const matterListPath = (params: Partial<Record<keyof MatterListQuery, string | undefined>>): string =>

@@ -18,7 +18,7 @@ import {
   show,
   translatorFor,
 } from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, readYearFilter} from '#web/fields'
 import {
   buildTitleAndButtonLabels,
   createMatterFormGroup,
@@ -186,9 +186,9 @@ export function outingRoutes(router: Routes, deps: Deps): void {
 async function readYear(ctx: Ctx, {db, clock}: Deps, lang: Lang) {
   const {ability} = ctx.state.caller
   const today = clock.today()
-  const {year: typedYear = ''} = parseQueryParams(ctx)
+
   if (!canSome(ability, 'read', outingSubject)) throw notFound()
-  const year = /^2[56]\d\d$/.test(typedYear) ? Number(typedYear) : fiscalYearOf(today)
+  const year = readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(today)
   const all = await listFiscalYearOutings(db, ability, year)
   return outingYearPage(year, all, await listOutingMatters(db, ability, pluckIds(all)), {today, lang, keeps: false})
 }

@@ -23,7 +23,7 @@ import {
   withdrawalForm,
   withQuery,
 } from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, flagFilter, readFilters} from '#web/fields'
 import {
   buildCaseStepFormOptions,
   buildCompletedStepOptions,
@@ -231,7 +231,7 @@ async function loadList(ctx: Ctx, deps: Deps) {
   const query = parseQueryParams(ctx)
   const today = deps.clock.today()
   if (!canSome(caller.ability, 'read', permitRequestSubject)) throw notFound()
-  const tab = query.ended === 'yes' ? 'ended' : 'open'
+  const tab = readFilters(query, {ended: flagFilter}).ended ? 'ended' : 'open'
   const before = idPattern.test(query.before ?? '') ? String(query.before) : null
   const rows = await listPermitRequests(deps.db, caller.ability, tab === 'ended', before, pageSize + 1)
   const items = rows.slice(0, pageSize).map((row) => ({

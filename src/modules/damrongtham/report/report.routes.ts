@@ -51,6 +51,7 @@ import {
   centreReportsPath,
   type MatterCounts,
   parseReportPeriod,
+  requireReportPeriod,
   yearReportPeriod,
 } from './report.ts'
 import {findFirstUnreportedMonth, findPaperCentreReport, findSentCentreReport} from './reporting.store.ts'
@@ -108,7 +109,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
     async load(ctx) {
       const {ability} = ctx.state.caller
       const unitId = requireReportProvince(ability, 'edit')
-      const period = parseReportPeriod(parseQueryParams(ctx), deps.clock.today())
+      const period = requireReportPeriod(parseQueryParams(ctx), deps.clock.today())
       const earlier = await findSentCentreReport(deps.db, ability, period)
       const counts = await countProvinceMatters(deps.db, unitId, period, deps.clock.today())
       const difference = await findOpeningBalanceMismatch(deps.db, unitId, {period, counts}, earlier)
@@ -162,7 +163,7 @@ function sendingRoutes(router: Routes, deps: Deps): void {
       const {ability} = ctx.state.caller
       const unitId = requireReportProvince(ability, 'edit')
       const {month} = parseQueryParams(ctx)
-      const period = month ? parseReportPeriod({month}, deps.clock.today()) : await owedPeriod(deps, ability)
+      const period = month ? requireReportPeriod({month}, deps.clock.today()) : await owedPeriod(deps, ability)
       return {unitId, period, earlier: await findPaperCentreReport(deps.db, ability, period)}
     },
     fields: {
@@ -281,7 +282,7 @@ async function readReport(ctx: Ctx, deps: Deps, t = translatorFor(ctx)) {
   const period =
     parseQueryParams(ctx).month === 'owed'
       ? await owedPeriod(deps, ability)
-      : parseReportPeriod(parseQueryParams(ctx), today)
+      : requireReportPeriod(parseQueryParams(ctx), today)
   const isEnded = hasReportPeriodEnded(period, today)
   const unrecorded = await findPeriodWithoutCentreRecords(db, period, today, t)
   const sends = canSome(ability, 'edit', sentReportSubject)
@@ -364,7 +365,7 @@ async function loadAgencies(ctx: Ctx, deps: Deps) {
   const today = deps.clock.today()
   const t = translatorFor(ctx)
   if (!canSome(ability, 'count', matterSubject)) throw notFound()
-  const {year} = parseReportPeriod(parseQueryParams(ctx), today)
+  const {year} = requireReportPeriod(parseQueryParams(ctx), today)
   const agencies = await loadAgencyMatterStatistics(deps.db, ability, yearReportPeriod(year, today), t)
   return agencyStatisticsPage(agencies, year, today, t)
 }

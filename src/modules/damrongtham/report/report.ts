@@ -1,6 +1,8 @@
 // The centre's matter statistics for a month or a fiscal year.
+
 import {type SuppressibleCount, sumCounts, suppressSmallCounts} from '#lib'
 import {addDays, addMonths, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, isDay} from '#thai'
+import {readFilters, yearFilter} from '#web/fields'
 import type {CentreLists} from '../lists.ts'
 import {centreHomePath, type MatterNature, matterNatures} from '../matter/matter.ts'
 
@@ -29,6 +31,21 @@ export function parseReportPeriod({year, month}: {year?: string; month?: string}
   const from = isDay(typed) && typed <= today && isYearInRange(fiscalYearOf(typed)) ? typed : `${today.slice(0, 7)}-01`
   const last = addDays(addMonths(from, 1), -1)
   return {year: fiscalYearOf(from), month: from.slice(0, 7), from, until: last < today ? last : today}
+}
+
+/**
+ * Reads the period that a request names.
+ * @throws Refusal invalid: there is no report for that year or month
+ */
+export function requireReportPeriod(query: Record<string, string>, today: Day): CentreReportPeriod {
+  const {year, month} = readFilters(query, {
+    year: (text) => {
+      const typed = yearFilter(text)
+      return typed && parseReportPeriod({year: String(typed)}, today).month === null ? String(typed) : undefined
+    },
+    month: (text) => (parseReportPeriod({month: text}, today).month === text ? text : undefined),
+  })
+  return parseReportPeriod({...(year && {year}), ...(month && {month})}, today)
 }
 
 export const centreReportPath = ({year, month}: Pick<CentreReportPeriod, 'year' | 'month'>, end = ''): string =>

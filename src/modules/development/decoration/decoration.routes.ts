@@ -24,6 +24,7 @@ import {
   validateRowSelection,
   withQuery,
 } from '#web'
+import {choiceFilter, idFilter, readFilters, yearFilter} from '#web/fields'
 import {buildDevelopmentDocumentLink} from '../document/document.store.ts'
 import {decorationListDocumentType} from '../document/document.ts'
 import {buildNominationObjectionPrompts, buildUnapprovedNomineeConfirmations} from '../document/warnings.ts'
@@ -169,13 +170,12 @@ async function readRequest(ctx: Ctx, {db, clock}: Deps) {
   const query = parseQueryParams(ctx)
   const today = clock.today()
   if (!canSome(ability, 'read', 'DecorationProposal')) throw notFound()
-  const year = /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : toBuddhistCalendarYear(today)
+  const filters = readFilters(query, {year: yearFilter, view: choiceFilter(decorationListViewNames), unit: idFilter})
+  const year = filters.year ?? toBuddhistCalendarYear(today)
   const pastDay = findCeremonyDateIfPast(year, today)
   const directory = await (pastDay ? loadUnitDirectoryOnDate(db, pastDay) : unitDirectory(db))
-  const view =
-    decorationListViewNames.find((each) => each === query.view) ??
-    (year < toBuddhistCalendarYear(today) ? 'announced' : 'reach')
-  const unit = directory.get(query.unit ?? '')?.id ?? ''
+  const view = filters.view ?? (year < toBuddhistCalendarYear(today) ? 'announced' : 'reach')
+  const unit = filters.unit ?? ''
   const isWithin = (id: string | null | undefined): boolean =>
     unit === '' || id === unit || (!!id && isWithin(directory.get(id)?.parentId))
   return {

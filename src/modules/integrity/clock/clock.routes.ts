@@ -2,6 +2,7 @@ import type {Deps} from '#core'
 import {notFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {buildPager, type Ctx, pageHead, type Routes, translatorFor, withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {canListDockets, docketTabs} from '../docket/tabs.ts'
 import {deadlinePageSize, groupDeadlinesByDate, loadDeadlineDisplayContext} from './clock.page.ts'
 import {deadlineOwners, docketDeadlinesPath} from './clock.ts'
@@ -19,7 +20,7 @@ async function loadDeadlinesPage(ctx: Ctx, deps: Deps) {
   const {caller, lang} = ctx.state
   if (!canListDockets(caller.ability)) throw notFound()
   const t = translatorFor(ctx)
-  const whose = deadlineOwners.find((each) => each === ctx.query.whose) ?? null
+  const {whose = null} = readFilters(ctx.query, {whose: choiceFilter(deadlineOwners)})
   const page = /^[1-9]\d{0,5}$/.test(String(ctx.query.page)) ? Number(ctx.query.page) : 1
   const [watched, wording] = await Promise.all([
     listDocketsWithDeadlines(deps, caller),

@@ -31,7 +31,7 @@ import {
   translatorFor,
   withdrawalForm,
 } from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, readYearFilter} from '#web/fields'
 import {requireStateAllowsChange, validatePastActionDate} from '../record-changes.ts'
 import * as act from './gift.actions.ts'
 import * as fields from './gift.fields.ts'
@@ -321,7 +321,7 @@ async function readGiftsOfYear(ctx: Ctx, deps: Deps) {
   const now = fiscalYearOf(today)
   const first = Math.min(firstStored, (await findFirstYearWithDeletions(deps.db, giftSubject)) ?? firstStored)
   const years = Array.from({length: now - first + 1}, (_, back) => now - back)
-  const year = years.find((each) => each === Number(parseQueryParams(ctx).year)) ?? now
+  const year = readYearFilter(parseQueryParams(ctx)) ?? now
   return {reader, years, year, rows: await listVisibleGifts(deps.db, reader.ability, year)}
 }
 

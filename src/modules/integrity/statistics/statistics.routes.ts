@@ -6,6 +6,7 @@ import {getExportTermsLanguage, translateTable} from '#services/lists'
 import {readSetting} from '#services/settings'
 import {endOfTime, fiscalYearOf} from '#thai'
 import {type Ctx, parseQueryParams, type Routes, sendWorkbook, show, translatorFor} from '#web'
+import {choiceFilter, readFilters, yearFilter} from '#web/fields'
 import {selectAccessibleDockets, selectDocketsIncludingDestroyed} from '../docket/access.store.ts'
 import type {DocketStepName} from '../docket/details.ts'
 import {dockets} from '../docket/docket.store.ts'
@@ -57,14 +58,18 @@ function readRequest(ctx: Ctx, {clock}: Deps) {
     ...(canSeeInternalComplaintStatistics(ability) ? ['own' as const] : []),
     ...(canSeePublicComplaintStatistics(ability) ? ['public' as const] : []),
   ]
-  const edition = orNotFound(editions.find((each) => each === query.edition) ?? editions[0])
-  const requestedYear = Number(query.year)
-  const isYear = Number.isInteger(requestedYear) && requestedYear <= now && requestedYear > now - maxYearsBack
-  const year = isYear ? requestedYear : edition === 'own' ? now : now - 1
+  const usual = orNotFound(editions[0])
+  const filters = readFilters(query, {
+    edition: choiceFilter(['own', 'public']),
+    year: (text) => [yearFilter(text) ?? 0].find((year) => year <= now && year > now - maxYearsBack),
+    report: choiceFilter(complaintReportTypes),
+  })
+  const edition = editions.find((each) => each === filters.edition) ?? usual
+  const year = filters.year ?? (edition === 'own' ? now : now - 1)
   const params: StatisticsParams = {
     year,
     edition,
-    report: complaintReportTypes.find((each) => each === query.report) ?? 'committee',
+    report: filters.report ?? 'committee',
   }
   const years = new Set([...Array.from({length: yearsOffered}, (_, back) => now - back), year])
   return {asked: params, editions, years: [...years]}

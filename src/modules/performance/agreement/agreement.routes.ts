@@ -19,6 +19,7 @@ import {
   type Routes,
   show,
 } from '#web'
+import {choiceFilter, readFilters, readYearFilter, yearFilter} from '#web/fields'
 import {listApprovalRequestsWithAccess} from '../approval-requests.store.ts'
 import {loadCascadeDeviations} from '../cascade/negotiation.store.ts'
 import {findAgreementClosingUrl} from '../closing/closing.store.ts'
@@ -106,19 +107,22 @@ export function agreementRoutes(router: Routes, deps: Deps): void {
   router.get(`${agreementsPath}/:id`, (ctx) => showAgreement(ctx, deps))
 }
 
-const requestedYear = (ctx: Ctx, deps: Deps): number => {
-  const year = Number(parseQueryParams(ctx).year)
-  return Number.isInteger(year) && year > 2500 && year < 2700 ? year : fiscalYearOf(deps.clock.today())
-}
+const requestedYear = (ctx: Ctx, deps: Deps): number =>
+  readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(deps.clock.today())
 
 function readListRequest(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   if (!canSome(reader.ability, 'read', 'Agreement')) throw notFound()
-  const {framework, state, q = '', after = ''} = parseQueryParams(ctx)
+  const {q = '', after = '', ...query} = parseQueryParams(ctx)
+  const {framework = null, state = null} = readFilters(query, {
+    year: yearFilter,
+    framework: choiceFilter(agreementFrameworks.map((each) => each.framework)),
+    state: choiceFilter(agreementFilterStates),
+  })
   const filter = {
     fiscalYear: requestedYear(ctx, deps),
-    framework: agreementFrameworks.find((each) => each.framework === framework)?.framework ?? null,
-    state: agreementFilterStates.find((each) => each === state) ?? null,
+    framework,
+    state,
     text: q.trim().slice(0, 100),
   }
   return {reader, filter, after, source: createAgreementListSource(deps.db, reader, filter)}

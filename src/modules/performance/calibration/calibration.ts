@@ -4,6 +4,7 @@ import {type Ability, canSome, type Translate} from '#core'
 import {idPattern} from '#lib'
 import type {unitDirectory} from '#modules/personnel'
 import {withQuery} from '#web'
+import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {appraisalsPath} from '../round/round.ts'
 import {type AppraisalStep, appraisalSteps} from './step.ts'
 
@@ -37,14 +38,12 @@ export type CalibrationQuery = {
 
 export function parseCalibrationQuery(query: Readonly<Record<string, string>>): CalibrationQuery {
   const id = (value: string | undefined) => (value !== undefined && idPattern.test(value) ? value : null)
-  return {
-    round: id(query.round),
-    unit: id(query.unit),
-    step: appraisalSteps.find((step) => step === query.step) ?? 'agree',
-    grade: query.grade?.slice(0, 60) || null,
-    by: calibrationGroupings.find((each) => each === query.by) ?? 'unit',
-    after: id(query.after),
-  }
+  const {
+    unit = null,
+    step = 'agree',
+    by = 'unit',
+  } = readFilters(query, {unit: idFilter, step: choiceFilter(appraisalSteps), by: choiceFilter(calibrationGroupings)})
+  return {round: id(query.round), unit, step, grade: query.grade?.slice(0, 60) || null, by, after: id(query.after)}
 }
 
 const links = [

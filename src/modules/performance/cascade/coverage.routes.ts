@@ -3,6 +3,7 @@ import {orNotFound} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
 import {listRoutes, type SpreadsheetExport} from '#services/lists'
 import {type Ctx, pageHead, parseQueryParams, type Routes} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {agreementPath} from '../agreement/agreement.ts'
 import {listRecentAgreementYears} from '../dashboard/year.store.ts'
 import {
@@ -206,11 +207,12 @@ export function cascadeCoverageRoutes(router: Routes, deps: Deps): void {
 async function readCoverage(ctx: Ctx, deps: Deps) {
   const reader = await loadAgreementYearContext(ctx, deps)
   const {ability, year} = reader
+  const agreements = await listVisibleAgreementsOfYear(deps.db, ability, year)
   const read: CoveragePageData = {
-    agreements: await listVisibleAgreementsOfYear(deps.db, ability, year),
+    agreements,
     indicators: await listCascadeIndicators(deps.db, ability, year),
     years: await listRecentAgreementYears(deps.db, ability),
-    of: parseQueryParams(ctx).of ?? '',
+    of: readFilters(parseQueryParams(ctx), {of: choiceFilter(agreements.map(({id}) => id))}).of ?? '',
   }
   return {read, reader}
 }

@@ -4,6 +4,7 @@ import {showDocument} from '#services/documents'
 import {listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, parseQueryParams, type Routes} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {buildPendingReportsList} from '../report/waiting.ts'
 import {type AgreementDashboardData, buildLastYearScoreCards, dashboardPage} from './dashboard.page.ts'
 import {dashboardDocument, dashboardSheet} from './dashboard.paper.ts'
@@ -59,7 +60,7 @@ async function readDashboard(ctx: Ctx, deps: Deps) {
   const scored = scoreAgreements(found, today).sort(
     (a, b) => officeLevels.indexOf(a.agreement.level as never) - officeLevels.indexOf(b.agreement.level as never),
   )
-  const {of} = parseQueryParams(ctx)
+  const {of} = readFilters(parseQueryParams(ctx), {of: choiceFilter(scored.map(({agreement}) => agreement.id))})
   const chosen = scored.find(({agreement}) => agreement.id === of) ?? scored[0] ?? null
   const read: AgreementDashboardData = {scored, chosen, years: await listRecentAgreementYears(deps.db, ability)}
   return {read, reader}

@@ -6,6 +6,7 @@ import {notFound} from '#lib'
 import {unitDirectory} from '#modules/personnel'
 import {fiscalYearEnd, fiscalYearOf} from '#thai'
 import {type Ctx, getPageViewerContext, type PageViewerContextWithActor, parseQueryParams} from '#web'
+import {readYearFilter} from '#web/fields'
 import {agreementsPath, formatResponsiblePartyName} from '../agreement/agreement.ts'
 import {indicatorsPath} from '../indicator/result.ts'
 import type {DashboardAgreementRow} from './year.store.ts'
@@ -23,8 +24,7 @@ export async function loadAgreementYearContext(ctx: Ctx, deps: Deps): Promise<Ag
   const reader = getPageViewerContext(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'Agreement')) throw notFound()
-  const yearParam = parseQueryParams(ctx).year ?? ''
-  const year = /^2[4-7]\d\d$/.test(yearParam) ? Number(yearParam) : fiscalYearOf(today)
+  const year = readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(today)
   const directory = await unitDirectory(deps.db, fiscalYearEnd(year))
   return {
     ...reader,

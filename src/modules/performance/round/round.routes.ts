@@ -31,6 +31,7 @@ import {
   translatorFor,
   withdrawalButton,
 } from '#web'
+import {readYearFilter} from '#web/fields'
 import {releaseAppraisalResults} from '../appraisal/appraisal.actions.ts'
 import {scheduleAppraisalCreation} from '../appraisal/forms.actions.ts'
 import type {AppraisalRoundState} from '../appraisal/tables.ts'
@@ -234,8 +235,7 @@ async function loadRounds(ctx: Ctx, deps: Deps) {
   const {actor} = ctx.state.caller
   if (!canSome(reader.ability, 'read', roundSubject)) throw forbidden()
   const now = fiscalYearOf(reader.today)
-  const requested = parseQueryParams(ctx).year ?? ''
-  const year = /^2[567]\d\d$/.test(requested) ? Number(requested) : now
+  const year = readYearFilter(parseQueryParams(ctx)) ?? now
   const years = [...new Set([now, year, ...(await listAppraisalRoundYears(deps.db, reader.ability))])].sort(
     (a, b) => b - a,
   )

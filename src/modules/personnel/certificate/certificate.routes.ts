@@ -21,6 +21,7 @@ import {
   translatorFor,
   wasRedirectedAfterChange,
 } from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {officialListPageSize} from '../official/list/list.ts'
 import {officialPath} from '../official/official.ts'
 import {findVisibleOfficial} from '../official/official-file.store.ts'
@@ -177,8 +178,8 @@ const states = ['waiting', 'issued', 'refused', 'revoked'] as const
 async function loadCertificates(ctx: Ctx, deps: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'issue', 'Certificate')) throw notFound()
-  const {state: wanted, before = ''} = parseQueryParams(ctx)
-  const state = states.find((each) => each === wanted) ?? 'waiting'
+  const {before = '', ...query} = parseQueryParams(ctx)
+  const {state = 'waiting'} = readFilters(query, {state: choiceFilter(states)})
   const place = idPattern.test(before) ? before : null
   const rows = await listCertificatesByState(deps.db, ability, {state, before: place, most: officialListPageSize + 1})
   const list = {rows: rows.slice(0, officialListPageSize), later: rows.length > officialListPageSize, state}

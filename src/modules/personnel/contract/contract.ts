@@ -1,5 +1,7 @@
 // The contracts of government employees (พนักงานราชการ) by their last day. A renewal is prepared six months ahead.
+
 import {addMonths, type Day} from '#thai'
+import {choiceFilter, readFilters} from '#web/fields'
 import type {OfficialListParams} from '../official/list/list.ts'
 import {officialsPath} from '../official/official.ts'
 
@@ -20,7 +22,7 @@ export type ContractTab = (typeof contractTabs)[number]
 type ContractFilter = {tab: ContractTab; unit: string}
 
 export const readContractFilter = (query: OfficialListParams): ContractFilter => ({
-  tab: contractTabs.find((tab) => tab === query.tab) ?? 'due',
+  tab: readFilters(query, {tab: choiceFilter(contractTabs)}).tab ?? 'due',
   unit: (query.unit ?? '').slice(0, 26),
 })
 

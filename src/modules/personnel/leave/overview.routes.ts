@@ -3,6 +3,7 @@ import {notFound} from '#lib'
 import {applyListSortAndGrouping, buildSortedOrGroupedExport, listRoutes} from '#services/lists'
 import {fiscalYearOf} from '#thai'
 import {type Ctx, getPageViewerContext, pageHead, parseQueryParams, type Routes, show, withQuery} from '#web'
+import {readYearFilter} from '#web/fields'
 import {officialListPageSize} from '../official/list/list.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {getFiscalYearDateRange, leavesPath, leaveYearPath, officialLeavePath} from './leave.ts'
@@ -41,8 +42,7 @@ export async function requireOfficialLeaveProfile(
 }
 
 export function leaveOverviewRoutes(router: Routes, deps: Deps): void {
-  const yearOf = (ctx: Ctx) =>
-    Number(/^2[56]\d\d$/.exec(parseQueryParams(ctx).year ?? '')?.[0] ?? fiscalYearOf(deps.clock.today()))
+  const yearOf = (ctx: Ctx) => readYearFilter(parseQueryParams(ctx)) ?? fiscalYearOf(deps.clock.today())
   function ofOthers(ctx: Ctx) {
     if (!canSeeOthersLeave(ctx.state.caller.ability)) throw notFound()
     return getPageViewerContext(ctx, deps)

@@ -23,7 +23,7 @@ import {
   validateRowSelection,
   withdrawalForm,
 } from '#web'
-import {buildFieldError, requiredChoice} from '#web/fields'
+import {buildFieldError, choiceFilter, readFilters, requiredChoice} from '#web/fields'
 import {hideUnusedConfirmationCheckbox, unusualValueConfirmationFields} from '../official/unusual.ts'
 import {unitDirectory} from '../unit/unit-directory.ts'
 import {comparisonWithdrawal, removeComparison} from './comparison.actions.ts'
@@ -159,11 +159,11 @@ const states = ['open', 'corrected', 'toKey', 'keyed', 'unread'] as const
 const differenceTypes = [...comparedFields, 'onlyHere', 'onlyThere']
 
 function readRequest(ctx: Ctx) {
-  const {view, about} = parseQueryParams(ctx)
-  return {
-    state: states.find((each) => each === view) ?? 'open',
-    about: differenceTypes.find((each) => each === about) ?? null,
-  }
+  const {view = 'open', about = null} = readFilters(parseQueryParams(ctx), {
+    view: choiceFilter(states),
+    about: choiceFilter(differenceTypes),
+  })
+  return {state: view, about}
 }
 
 const viewPath = (id: string, state: string, about: string | null = null) =>

@@ -4,6 +4,7 @@ import type {ExportCellValue} from '#lib/sheets'
 import {showDocument} from '#services/documents'
 import {listRoutes, type SpreadsheetExport} from '#services/lists'
 import {type Ctx, getPageViewerContext, parseQueryParams, type Routes, translatorFor, withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {listUnitAndSubunitIds} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
 import {createUnitExportEventBuilder, resolveExportUnitId, unitDirectory} from '../unit/unit-directory.ts'
@@ -62,7 +63,7 @@ export function establishmentRoutes(router: Routes, deps: Deps): void {
 
 function filterOf(ctx: Ctx): EstablishmentFilter {
   const query = parseQueryParams(ctx)
-  const kind = personnelTypes.find((each) => each === query.kind) ?? ''
+  const {kind = ''} = readFilters(query, {kind: choiceFilter(personnelTypes)})
   return {unit: (query.unit ?? '').slice(0, 26), kind}
 }
 

@@ -1,5 +1,6 @@
 // The filter and sort order of the position list, parsed from the URL's query parameters.
 
+import {choiceFilter, choiceFilters, readFilters} from '#web/fields'
 import type {OfficialListParams} from '../official/list/list.ts'
 import {personnelTypes} from '../official/official.ts'
 import {positionOccupancyStatuses} from './position.ts'
@@ -31,13 +32,12 @@ export type PositionFilter = {
 export type KeysetCursor = {key: string; id: string}
 
 export function readPositionFilter(query: OfficialListParams): PositionFilter {
-  const only: PositionFilter['only'] = {}
-  for (const name of positionFilterNames) {
-    const found = (positionFilterChoices[name] as readonly string[]).find((value) => value === query[name])
-    if (found) only[name] = found
-  }
+  const {order = 'number', ...only} = readFilters(query, {
+    ...choiceFilters(positionFilterChoices),
+    order: choiceFilter(positionSortOrders),
+  })
   const text = (query.q ?? '').trim().slice(0, 255)
-  const order = positionSortOrders.find((each) => each === query.order) ?? 'number'
+
   return {text, unit: (query.unit ?? '').slice(0, 26), ministry: (query.ministry ?? '').slice(0, 255), only, order}
 }
 

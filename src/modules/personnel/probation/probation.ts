@@ -5,6 +5,7 @@ import type {Deps} from '#core'
 import type {RuleParametersAndEvaluator} from '#core/rules'
 import {readSetting} from '#services/settings'
 import {addMonths, type Day} from '#thai'
+import {choiceFilter, readFilters} from '#web/fields'
 import type {OfficialListParams} from '../official/list/list.ts'
 import {officialPath, officialsPath} from '../official/official.ts'
 
@@ -28,7 +29,7 @@ export type ProbationTab = (typeof probationTabs)[number]
 export type ProbationFilter = {tab: ProbationTab; unit: string}
 
 export const readProbationFilter = (query: OfficialListParams): ProbationFilter => ({
-  tab: probationTabs.find((tab) => tab === query.tab) ?? 'all',
+  tab: readFilters(query, {tab: choiceFilter(probationTabs)}).tab ?? 'all',
   unit: (query.unit ?? '').slice(0, 26),
 })
 

@@ -10,7 +10,7 @@ import {entryKinds} from '../entry/entry-kind.ts'
 import {formatEntryDates, formatEntryDetails, formatEntryTitle} from '../entry/entry-summary.ts'
 import {type OfficialFile, readMaskedNationalId, recordPersonnelFileView} from '../official/file/index.ts'
 import {buildOfficialRecordAsOf, filterOfficialHistoryAsOf} from '../official/moment/moment.file.ts'
-import {parseAsOfDateParams} from '../official/moment/moment.page.ts'
+import {requireAsOfDates} from '../official/moment/moment.page.ts'
 import {formatPositionName, officialPath} from '../official/official.ts'
 import {findVisibleOfficial, loadOfficialDatedRows} from '../official/official-file.store.ts'
 import {isNotAppointed, resolveOfficialStatus} from '../official/official-status.ts'
@@ -162,7 +162,7 @@ async function printRecord(ctx: Ctx, deps: Deps): Promise<void> {
   if (isForNewOffice && !canPrintTransferOutRecord(ctx.state.caller, row)) throw notFound()
   await recordPersonnelFileView(deps, ctx.state.caller, row)
   const today = deps.clock.today()
-  const {moment} = parseAsOfDateParams(isForNewOffice ? {} : parseQueryParams(ctx), today)
+  const moment = requireAsOfDates(isForNewOffice ? {} : parseQueryParams(ctx), today)
   const kinds = entryKinds.filter((kind) => !kind.narrow && canReadEntryKind(ability, kind, row)).map(({name}) => name)
   const entries = await listOfficialEntries(db, id, kinds)
   const orders = await listPersonnelFileOrders(db, ability, row)

@@ -1,5 +1,7 @@
 // The filter of the retirement list, parsed from the URL's query parameters.
+
 import {addDays, type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart} from '#thai'
+import {choiceFilter, choiceFilters, readFilters, yearFilter} from '#web/fields'
 import type {OfficialListParams} from '../official/list/list.ts'
 import {officialsPath, personnelTypes} from '../official/official.ts'
 import {positionLevels, positionTypes} from '../position/position-level.ts'
@@ -45,21 +47,14 @@ export type RetirementFilter = {
 
 /** Parses the retirement list's filter from the query. A year outside `years` is ignored. */
 export function readRetirementFilter(query: OfficialListParams, years: readonly number[]): RetirementFilter {
-  const yearIn = (input: string | undefined) => years.find((year) => String(year) === input)
-  const from = yearIn(query.from) ?? years[0] ?? 0
-  const to = Math.max(from, yearIn(query.to) ?? years.at(-1) ?? from)
-  const only: RetirementFilter['only'] = {}
-  for (const name of Object.keys(choices) as RetirementFilterName[]) {
-    const found = (choices[name] as readonly string[]).find((value) => value === query[name])
-    if (found) only[name] = found
-  }
-  return {
-    from,
-    to,
-    unit: (query.unit ?? '').slice(0, 26),
-    only,
-    by: retirementBreakdowns.find((by) => by === query.by) ?? 'kind',
-  }
+  const yearIn = (text: string) => years.find((year) => year === yearFilter(text))
+  const {
+    from = years[0] ?? 0,
+    to = years.at(-1) ?? from,
+    by = 'kind',
+    ...only
+  } = readFilters(query, {...choiceFilters(choices), from: yearIn, to: yearIn, by: choiceFilter(retirementBreakdowns)})
+  return {from, to: Math.max(from, to), unit: (query.unit ?? '').slice(0, 26), only, by}
 }
 
 /** Converts the filter to query parameters, omitting the names in `without`. */

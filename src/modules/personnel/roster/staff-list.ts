@@ -1,7 +1,10 @@
 // A roster is a list of officials with user-chosen columns and filters. This file converts those choices to and from
 // the staff list's URL. The staff list normally reads from an index, and switches to a roster query when extra columns
 // or filters are chosen.
+
 import type {Ability} from '#core'
+import {invalidField} from '#lib'
+import {isRowSelectionParameter} from '#services/lists'
 import {type Day, readNationalId} from '#thai'
 import {withQuery} from '#web'
 import {type OfficialListFilter, officialFilterToParams} from '../official/list/list.ts'
@@ -76,4 +79,16 @@ export function staffListPath(choice: RosterOptionsInput): string {
   const details = detailFields.map((name) => [toStaffListParameter(name), choice[name]?.toString()])
   const own = Object.fromEntries(new URLSearchParams(within ?? ''))
   return withQuery(officialsPath, {...own, ...(kind && {kind}), status, asOf, ...Object.fromEntries(details)})
+}
+
+/**
+ * Returns whether the staff list's query has a filter that only a roster can apply.
+ * @throws Refusal invalid: it has one, but asks for the register as it was known earlier, which no roster can show
+ */
+export function requireRosterFiltersApplicable(query: Record<string, string>, moment: {knownOn: Day | null} | null) {
+  const hasFilter =
+    pickRosterParameters(query).some(([name]) => name !== 'columns') ||
+    Object.keys(query).some((name) => isRowSelectionParameter(name) && query[name])
+  if (hasFilter && moment?.knownOn) throw invalidField('knownOn', 'roster.notAsKnown')
+  return hasFilter
 }

@@ -1,9 +1,10 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound, orNotFound, sumCounts} from '#lib'
 import {loadTimeline} from '#services/history'
-import {listRoutes} from '#services/lists'
+import {listRoutes, refuseFiltersOnPage} from '#services/lists'
 import {buildNormalisedSearchText, type Day, readThaiDate} from '#thai'
 import {type Ctx, idParam, loadRecordPanels, pageHead, type Routes, show, translatorFor, withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {loadEnteredOfficialCounts} from '../official/entered.store.ts'
 import {resolveOfficialScope} from '../official/list/list.ts'
 import {isDepartedStatus} from '../official/official-status.ts'
@@ -175,9 +176,10 @@ async function loadUnits(ctx: Ctx, deps: Deps) {
   const typedDay = single(ctx.query.on)
   const read = typedDay === '' ? null : readThaiDate(typedDay)
   const t = translatorFor(ctx)
+  if (read && !read.ok) refuseFiltersOnPage(ctx, [{field: 'on', message: read.problem}])
   const on = read?.ok && read.day !== today ? read.day : null
   const params: UnitsParams = {
-    tree: unitHierarchies.find((tree) => tree === single(ctx.query.tree)) ?? 'belongs-to',
+    tree: readFilters(ctx.query, {tree: choiceFilter(unitHierarchies)}).tree ?? 'belongs-to',
     on,
     text: single(ctx.query.q).trim().slice(0, 255),
   }

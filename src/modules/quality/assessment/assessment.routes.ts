@@ -17,6 +17,7 @@ import {
   show,
   translatorFor,
 } from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {buildAssessmentTimelinePanel} from '../cycle/cycle.page.ts'
 import {listAssessmentPreparationSteps} from '../cycle/cycle.store.ts'
 import type {AssessmentCycle} from '../cycle/cycle.ts'
@@ -202,8 +203,8 @@ function newAssessmentRoutes(router: Routes, deps: Deps): void {
 async function showComparison(ctx: Ctx, deps: Deps): Promise<void> {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'ImprovementAction')) throw notFound()
-  const requested = parseQueryParams(ctx).which
-  const which: AssessmentComparisonFilter = assessmentComparisonFilters.find((each) => each === requested) ?? 'all'
+  const which: AssessmentComparisonFilter =
+    readFilters(parseQueryParams(ctx), {which: choiceFilter(assessmentComparisonFilters)}).which ?? 'all'
   const rows = pickAssessmentsToCompare(await visibleAssessments(deps.db, ability), which)
   const scores = await scoresOfAssessments(deps.db, pluckIds(rows))
   show(

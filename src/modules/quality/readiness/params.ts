@@ -1,8 +1,10 @@
 // The query parameters of the readiness pages: the date, the number of years of records, and the edition of the
 // standards.
+
 import type {Message} from '#lib'
 import {type Day, isDay, readThaiDate} from '#thai'
 import {withQuery} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {findStandardsEdition, findStandardsInForce, type StandardsEdition} from '../standard/standard.ts'
 
 /**
@@ -30,13 +32,16 @@ export function parseReadinessQuery(
   choices: Parameters<typeof findStandardsInForce>[1],
 ): ReadinessParams {
   const typed = (query.on ?? '').trim().slice(0, 60)
-  const years = readinessLookbackYearOptions.find((each) => String(each) === query.years) ?? 1
+  const {years = 1, edition} = readFilters(query, {
+    years: choiceFilter(readinessLookbackYearOptions),
+    edition: (text) => findStandardsEdition(text) ?? undefined,
+  })
   const read = typed === '' || isDay(typed) ? null : readThaiDate(typed)
   const day = typed === '' ? today : read === null ? typed : read.ok ? read.day : today
   const wrong = read !== null && !read.ok ? read.problem : day > today ? {key: 'audit.problem.notYet'} : null
   const shown = wrong ? today : day
   const inUse = findStandardsInForce(shown, choices)
-  return {day: shown, typed, problem: wrong, years, edition: findStandardsEdition(query.edition ?? '') ?? inUse, inUse}
+  return {day: shown, typed, problem: wrong, years, edition: edition ?? inUse, inUse}
 }
 
 /** Builds a URL with the current readiness parameters, overridden by `other`. Default values are omitted. */

@@ -5,7 +5,7 @@ import {notFound} from '#lib'
 import {buildDraftLinksNotice, showIssuedDocument, signedDocumentPart, signedOriginalFields} from '#services/documents'
 import {sendSpreadsheetExport} from '#services/lists'
 import {type Ctx, createRecordByIdLoader, field, formGroup, parseQueryParams, type Routes} from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, flagFilter, readFilters} from '#web/fields'
 import {amendmentFields} from '../line/line.fields.ts'
 import {distinctOrderDates, listIssuedSalaryLetters} from '../line/line.store.ts'
 import {hasChangedSinceScreening} from '../round/read-round.ts'
@@ -113,7 +113,13 @@ export function salaryOrderRoutes(router: Routes, deps: Deps): void {
       await sendSpreadsheetExport(
         ctx,
         deps,
-        await buildSalaryExportSheet(deps, round, list, pool, parseQueryParams(ctx).everybody === 'yes'),
+        await buildSalaryExportSheet(
+          deps,
+          round,
+          list,
+          pool,
+          readFilters(parseQueryParams(ctx), {everybody: flagFilter}).everybody ?? false,
+        ),
       )
     })
   router.get(roundPublicationPrintPath(':id'), (ctx) => printPublication(ctx, deps))

@@ -1,5 +1,6 @@
 // Routes for setting the salary increase percentages of one budget pool. A GET request previews the percentages given
 // in its query string, and a POST saves them.
+
 import {can, type Deps} from '#core'
 import {forbidden, notFound, orNotFound, Refusal} from '#lib'
 import {buildNormalisedSearchText} from '#thai'
@@ -15,7 +16,7 @@ import {
   type Routes,
   readPageOffset,
 } from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, choiceFilter, readFilters} from '#web/fields'
 import {twoDecimalNumberField} from '../hundredths-field.ts'
 import {formatHundredthsAsDecimal, hundredPercentInBasisPoints} from '../increase.ts'
 import {loadSalaryLaw} from '../law.ts'
@@ -157,9 +158,9 @@ export function poolRoutes(router: Routes, deps: Deps): void {
       questions: (pool, input) => listIncreaseRateWarnings(pool, inputToTrial(pool, input)),
       view: 'salary/pool',
       async model(pool, {page}, ctx) {
-        const {q: text = '', verdict: wanted} = parseQueryParams(ctx)
+        const {q: text = '', ...query} = parseQueryParams(ctx)
         const q = text.trim().slice(0, 100)
-        const verdict = eligibilityVerdicts.find((each) => each === wanted) ?? null
+        const {verdict = null} = readFilters(query, {verdict: choiceFilter(eligibilityVerdicts)})
         const from = readPageOffset(ctx)
         const rows = await listSalaryPoolLines(deps.db, pool.id, {
           text: buildNormalisedSearchText(q),

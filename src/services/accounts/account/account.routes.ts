@@ -1,8 +1,20 @@
-import {type Action, can, type Deps} from '#core'
+import {type Action, can, type Deps, roles} from '#core'
 import {forbidden, newId, orNotFound} from '#lib'
 import {listRoutes} from '#services/lists'
 import {cleanText} from '#thai'
-import {type Ctx, type FormState, formGroup, formModel, idParam, pageHead, type Routes, show, translatorFor} from '#web'
+import {
+  type Ctx,
+  type FormState,
+  formGroup,
+  formModel,
+  idParam,
+  pageHead,
+  parseQueryParams,
+  type Routes,
+  show,
+  translatorFor,
+} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {buildAccountFormView, buildRefusalNotice} from '../form-page.ts'
 import {type CreatedPasswordLink, createPasswordLink} from '../link/account-link.actions.ts'
 import {createdPasswordLinkPage} from '../link/account-link.page.ts'
@@ -17,7 +29,7 @@ import {
 } from './account.fields.ts'
 import {accountCrumbs, accountPage} from './account.page.ts'
 import {type Account, findVisibleAccount} from './account.store.ts'
-import {accountSearchSchema} from './account.ts'
+import {accountSearchSchema, accountStates} from './account.ts'
 import {accountsPage} from './account-list.page.ts'
 
 /** The administrator's pages of accounts. */
@@ -27,7 +39,8 @@ export function accountRoutes(router: Routes, deps: Deps): void {
     view: 'accounts/account/index',
     async page(ctx) {
       assertAccountAdministrator(ctx)
-      const search = accountSearchSchema.parse({...ctx.query})
+      const filters = readFilters(ctx.query, {state: choiceFilter(accountStates), role: choiceFilter(roles)})
+      const search = accountSearchSchema.parse({...parseQueryParams(ctx), ...filters})
       return accountsPage(ctx, deps, search)
     },
   })

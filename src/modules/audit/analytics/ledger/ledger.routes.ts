@@ -15,7 +15,7 @@ import {
   withdrawalButton,
   withdrawalForm,
 } from '#web'
-import {buildFieldError} from '#web/fields'
+import {buildFieldError, flagFilter, readFilters} from '#web/fields'
 import type {EngagementRow} from '../../fieldwork/engagement/engagement.store.ts'
 import {engagementsPath} from '../../fieldwork/engagement/engagement.ts'
 import {loadEngagementForWorkingPapers, loadEngagementHeaderWithAccess} from '../../fieldwork/paper/read-paper.ts'
@@ -158,7 +158,7 @@ async function loadLedger(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   const job = ledger.state === 'reading' ? await loadJobProgress(db, ledger.jobId ?? '') : null
   const after = /^\d{1,7}$/.test(String(ctx.query.after)) ? Number(ctx.query.after) : 0
-  const params = {after, unread: ctx.query.unread === 'yes'}
+  const params = {after, unread: readFilters(ctx.query, {unread: flagFilter}).unread ?? false}
   const isOpen = writes && ledger.confirmedOn === null && !isJobActive(job)
   const data = {
     engagement,

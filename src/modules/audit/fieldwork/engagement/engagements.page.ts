@@ -3,6 +3,7 @@ import {createObjectCache, idPattern, readJson} from '#lib'
 import {type Day, fiscalYearOf, formatDay, fullName} from '#thai'
 import type {PageViewerContext} from '#web'
 import {buildPager, confirmButton, withQuery} from '#web'
+import {choiceFilter, idFilter, readFilters, yearFilter} from '#web/fields'
 import type {Agency} from '../../agencies.ts'
 import {auditKinds} from '../../audit-kind.ts'
 import type {AuditorRow} from '../../planning/auditor/auditor.store.ts'
@@ -27,13 +28,17 @@ export function readEngagementFilter(
   query: Record<string, string>,
   today: Day,
 ): {filter: EngagementFilter; before: string | null} {
-  const year = Number(query.year)
+  const {year, state, auditor} = readFilters(query, {
+    year: (text) => (text === 'all' ? text : yearFilter(text)),
+    state: choiceFilter(engagementStates),
+    auditor: idFilter,
+  })
   const filter: EngagementFilter = {
-    year: Number.isInteger(year) && year > 2400 && year < 2700 ? year : fiscalYearOf(today),
+    year: typeof year === 'number' ? year : fiscalYearOf(today),
+    ...(year === 'all' && {isAllYears: true}),
+    ...(state && {state}),
+    ...(auditor && {officialId: auditor}),
   }
-  if (query.year === 'all') filter.isAllYears = true
-  if (engagementStates.some((each) => each === query.state)) filter.state = query.state as string
-  if (idPattern.test(query.auditor ?? '')) filter.officialId = query.auditor as string
   return {filter, before: idPattern.test(query.before ?? '') ? (query.before as string) : null}
 }
 

@@ -6,6 +6,7 @@ import {showDocument, showDraftDocument} from '#services/documents'
 import {loadTimeline} from '#services/history'
 import {listRoutes} from '#services/lists'
 import {type Ctx, correctionReason, field, formGroup, getPageViewerContext, idParam, type Routes, show} from '#web'
+import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {buildAttachedResultBlocks, buildAttachedResultViews} from '../../analytics/analysis/attached-results.page.ts'
 import {buildTickSheetPrintBlocks, loadTickSheetSummaries} from '../../analytics/sampling/tick-sheet.page.ts'
 import {tickSheetRoutes} from '../../analytics/sampling/tick-sheet.routes.ts'
@@ -124,15 +125,13 @@ async function redirectToPaper(ctx: Ctx, deps: Deps): Promise<void> {
   ctx.redirect(workingPaperPath(row))
 }
 
-function parseFilter({state, notes, mine, procedure}: Ctx['query']): WorkingPaperFilter {
-  const known = workingPaperStates.find((each) => each === state)
-  return {
-    ...(known ? {state: known} : {}),
-    ...(notes ? {notes: 'yes' as const} : {}),
-    ...(mine ? {mine: 'yes' as const} : {}),
-    ...(typeof procedure === 'string' && idPattern.test(procedure) ? {procedure} : {}),
-  }
-}
+const parseFilter = (query: Ctx['query']): WorkingPaperFilter =>
+  readFilters(query, {
+    state: choiceFilter(workingPaperStates),
+    notes: choiceFilter(['yes']),
+    mine: choiceFilter(['yes']),
+    procedure: idFilter,
+  })
 
 const cursor = /^[A-Z]{1,4}-\d{4}\.\d{3}$/
 

@@ -10,13 +10,7 @@ import {buildEngagementEventSubject} from '../engagement/authorship.ts'
 import {lockEngagementForTeam, lockOpenEngagement} from '../engagement/engagement.actions.ts'
 import {engagementById, engagements} from '../engagement/engagement.store.ts'
 import {defaultResponseDueDate} from '../engagement/response-deadline.ts'
-import {
-  type AgencyLetter,
-  isFirstAgencyLetter,
-  listDraftLetters,
-  listResultLetters,
-  listUnsentDraftLetters,
-} from './agency-letter.ts'
+import {type AgencyLetter, listDraftLetters, listResultLetters, listUnsentDraftLetters} from './agency-letter.ts'
 import {coveringLetter} from './covering-letter.paper.ts'
 import {draftReportLetter} from './draft-letter.page.ts'
 import {auditDocumentDistributions} from './report.store.ts'
@@ -100,38 +94,35 @@ export const findStatedResponseDueDate = ({findings: rows}: AgencyLetter): Day |
  * Corrects the number and the dates of a further draft letter, and of its findings.
  * @throws Refusal conflict: nothing has changed; invalid
  */
-export async function correctFurtherDraftLetter(
-  tx: Tx,
-  deps: Deps,
-  engagementId: string,
-  id: string,
-  {reason, ...input}: DraftLetterInput & {reason: string},
-): Promise<void> {
-  const {unitId, state} = await lockOpenEngagement(tx, engagementId, 'lead', null)
-  const engagement = orNotFound(await engagementById(tx.db, engagementId))
-  const sent = orNotFound((await listDraftLetters(tx.db, engagement)).find((each) => each.id === id))
-  const entry = orNotFound(isFirstAgencyLetter(sent) ? null : sent.entry)
-  const {letter, onDay} = input
-  const stated = findStatedResponseDueDate(sent)
-  const [day] = sent.findings.flatMap((row) => [row.respondedOn ?? tx.today, row.lastFollowedUpOn ?? tx.today]).sort()
-  const isPending = sent.findings.some((row) => row.state === 'issued')
-  const answerDueOn = await requireResponseDueDate(tx, deps, sent, input, (dueOn) => [
-    ...(day && day < onDay ? [buildFieldError('onDay', 'auditPaper.problem.afterNext', {day})] : []),
-    ...(isPending && dueOn < (stated ?? '') && dueOn < tx.today
-      ? [buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime')]
-      : []),
-  ])
-  const isRedated = onDay !== entry.sentOn || answerDueOn !== (stated ?? answerDueOn)
-  if (!isRedated && letter === entry.letter) throw conflict('followUp.problem.nothingCorrected')
-  await auditDocumentDistributions.change(tx, entry, {letter, sentOn: onDay}, 'corrected', {unitId, reason})
-  for (const {id: findingId, edition} of isRedated ? sent.findings : []) {
-    const changes = {issuedOn: onDay, ...(edition === null && {answerDueOn})}
-    await findings.change(tx, await findings.locked(tx, findingId, null), changes, 'issue-corrected', {reason})
-  }
-  // The copy is drawn from the current records, so it is replaced only while they still say what the agency received.
-  if (state === 'response' && sent.findings.every(({edition}) => edition === null))
-    await archiveIssuedDocument(tx, deps, draftReportLetter, id, {on: tx.today, reason, isSamePaper: true})
-}
+export const furtherDraftLetterCorrection = auditDocumentDistributions.correction({
+  parent: (tx, id) => lockOpenEngagement(tx, id, 'lead', null),
+  version: 'none',
+  async apply(tx, entry, {reason, ...input}: DraftLetterInput & {reason: string}, {deps, parent}) {
+    const {unitId, state} = parent
+    const engagement = orNotFound(await engagementById(tx.db, parent.id))
+    const sent = orNotFound((await listDraftLetters(tx.db, engagement)).find(({id}) => id === entry.letterId))
+    const {letter, onDay} = input
+    const stated = findStatedResponseDueDate(sent)
+    const [day] = sent.findings.flatMap((row) => [row.respondedOn ?? tx.today, row.lastFollowedUpOn ?? tx.today]).sort()
+    const isPending = sent.findings.some((row) => row.state === 'issued')
+    const answerDueOn = await requireResponseDueDate(tx, deps, sent, input, (dueOn) => [
+      ...(day && day < onDay ? [buildFieldError('onDay', 'auditPaper.problem.afterNext', {day})] : []),
+      ...(isPending && dueOn < (stated ?? '') && dueOn < tx.today
+        ? [buildFieldError('responseDueOn', 'auditCorrection.problem.answerTime')]
+        : []),
+    ])
+    const isRedated = onDay !== entry.sentOn || answerDueOn !== (stated ?? answerDueOn)
+    if (!isRedated && letter === entry.letter) throw conflict('followUp.problem.nothingCorrected')
+    await auditDocumentDistributions.change(tx, entry, {letter, sentOn: onDay}, 'corrected', {unitId, reason})
+    for (const {id: findingId, edition} of isRedated ? sent.findings : []) {
+      const changes = {issuedOn: onDay, ...(edition === null && {answerDueOn})}
+      await findings.change(tx, await findings.locked(tx, findingId, null), changes, 'issue-corrected', {reason})
+    }
+    // The copy is drawn from the current records, so it is replaced only while they still say what the agency received.
+    if (state === 'response' && sent.findings.every(({edition}) => edition === null))
+      await archiveIssuedDocument(tx, deps, draftReportLetter, sent.id, {on: tx.today, reason, isSamePaper: true})
+  },
+})
 
 /**
  * Records the letter that sends the report's results to an agency other than the audited one.

@@ -1,16 +1,27 @@
 // The forms that record and correct an audit's further letters. The parameter `about` names the letter.
+
 import {type Action, can, type Deps, type Reader, type Translate} from '#core'
-import {conflict, forbidden} from '#lib'
+import {conflict, forbidden, orNotFound} from '#lib'
 import {buildDraftLinksNotice, signedDocumentPart, signedOriginalFields} from '#services/documents'
-import {alsoReads, type Ctx, correctionReason, field, formGroup, parseQueryParams, type Routes} from '#web'
+import {
+  alsoReads,
+  type Ctx,
+  correctionForm,
+  correctionReason,
+  field,
+  formGroup,
+  parseQueryParams,
+  type Routes,
+} from '#web'
 import type {EngagementRow} from '../engagement/engagement.store.ts'
 import {loadResponseDueWidgets, responseDueField} from '../engagement/response-deadline.ts'
+import type {DistributionTable} from '../engagement/tables.ts'
 import {loadInspectableEngagement} from '../team/finding-access.ts'
 import {
   assertDraftLetterCanBeSent,
   assertResultLetterCanBeSent,
-  correctFurtherDraftLetter,
   findStatedResponseDueDate,
+  furtherDraftLetterCorrection,
   sendFurtherDraftLetter,
   sendFurtherResultLetter,
 } from './agency-letter.actions.ts'
@@ -47,13 +58,11 @@ export function agencyLetterRoutes(router: Routes, deps: Deps): void {
       if (!letter) throw conflict(isSent ? 'agencyLetter.problem.notSent' : 'agencyLetter.problem.nothingToSend')
       return letter
     }
-  const form = formGroup<AgencyLetter>(router, deps, {
-    messages: 'agencyLetter',
-    above: ({engagement}, t) => [
-      ...reportParentCrumbs(engagement, t),
-      {label: t('distribution.title'), href: distributionPath(engagement.id)},
-    ],
-  })
+  const above = ({engagement}: AgencyLetter, t: Translate) => [
+    ...reportParentCrumbs(engagement, t),
+    {label: t('distribution.title'), href: distributionPath(engagement.id)},
+  ]
+  const form = formGroup<AgencyLetter>(router, deps, {messages: 'agencyLetter', above})
   const common = {
     reads: alsoReads('about'),
     lead: ({agencyName}: AgencyLetter) => ({agency: agencyName}),
@@ -77,14 +86,25 @@ export function agencyLetterRoutes(router: Routes, deps: Deps): void {
     part: signedDocumentPart(deps, draftReportLetter, signedFieldNames),
     run: (tx, {engagement, id}, input) => sendFurtherDraftLetter(tx, deps, engagement.id, id, input),
   })
-  form('correction', {
+  const loadSent = createLoader(listDraftLetters, 'lead', true)
+  type Sent = {id: string; entry: DistributionTable; letter: AgencyLetter}
+  formGroup<Sent>(router, deps, {messages: 'agencyLetter', above: ({letter}, t) => above(letter, t)})('correction', {
     path: `${reportRoute}/draft-letter/correction`,
-    load: createLoader(listDraftLetters, 'lead', true),
-    ...common,
+    async load(ctx) {
+      const letter = await loadSent(ctx)
+      return {id: letter.engagement.id, entry: orNotFound(letter.entry), letter}
+    },
+    ...correctionForm(deps, furtherDraftLetterCorrection),
+    reads: common.reads,
+    lead: ({letter}) => common.lead(letter),
+    page: ({letter}) => common.page(letter),
     fields: {...fields, responseDueOn: responseDueField, reason: correctionReason},
-    values: (of) => ({onDay: of.entry?.sentOn, letter: of.entry?.letter, responseDueOn: findStatedResponseDueDate(of)}),
+    values: ({entry, letter}) => ({
+      onDay: entry.sentOn,
+      letter: entry.letter,
+      responseDueOn: findStatedResponseDueDate(letter),
+    }),
     widgets: () => loadResponseDueWidgets(deps),
-    run: (tx, {engagement, id}, input) => correctFurtherDraftLetter(tx, deps, engagement.id, id, input),
   })
   form('result', {
     path: `${reportRoute}/letter/sending`,

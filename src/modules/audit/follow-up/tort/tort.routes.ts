@@ -6,6 +6,7 @@ import {loadTimeline} from '#services/history'
 import {applyListSortAndGrouping, buildListExport, buildListExportLink, listRoutes} from '#services/lists'
 import {fullName} from '#thai'
 import {type Ctx, field, formGroup, getPageViewerContext, parseQueryParams, type Routes, show} from '#web'
+import {choiceFilter, readFilters} from '#web/fields'
 import {agenciesById} from '../../agencies.ts'
 import {addDestroyedDataNotice} from '../../disposal/gap.store.ts'
 import {listOwnAuditUnits} from '../../own-unit.ts'
@@ -246,7 +247,7 @@ async function readTorts(ctx: Ctx, deps: Deps) {
   const reader = getPageViewerContext(ctx, deps)
   const {ability, today} = reader
   if (!canSome(ability, 'read', 'TortCase')) throw forbidden()
-  const {state} = parseQueryParams(ctx)
+  const {state} = readFilters(parseQueryParams(ctx), {state: choiceFilter(['open', 'closed', 'all'])})
   const closed = state === 'closed'
   const withClosed = state === 'all'
   const listTorts = async (which: 'open' | 'closed') =>

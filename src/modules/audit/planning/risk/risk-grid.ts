@@ -8,7 +8,7 @@ import {idPattern, invalidField, type Problem} from '#lib'
 import {arabicDigits} from '#thai'
 import type {RequestState} from '#web'
 import {withQuery} from '#web'
-import {optionalText, zodErrorToFieldErrors} from '#web/fields'
+import {choiceFilter, idFilter, optionalText, readFilters, zodErrorToFieldErrors} from '#web/fields'
 import type {RiskOpinionTable} from '../../tables.ts'
 import {type RiskFactorKey, riskFactorKeys} from '../plan/planning-basis.ts'
 import {parseRiskScores, riskGridPath} from './risk-assessment.ts'
@@ -28,17 +28,10 @@ export const riskGridViews = ['all', 'mine', 'none', 'differs'] as const
  */
 export type RiskGridFilter = {show: (typeof riskGridViews)[number]; q: string; thing: string; after: string}
 
-export const parseRiskGridFilter = ({
-  show,
-  q = '',
-  thing = '',
-  after = '',
-}: Record<string, string>): RiskGridFilter => ({
-  show: riskGridViews.find((each) => each === show) ?? 'all',
-  q: q.trim().slice(0, 255),
-  thing: idPattern.test(thing) ? thing : '',
-  after: idPattern.test(after) ? after : '',
-})
+export function parseRiskGridFilter({q = '', after = '', ...query}: Record<string, string>): RiskGridFilter {
+  const {show = 'all', thing = ''} = readFilters(query, {show: choiceFilter(riskGridViews), thing: idFilter})
+  return {show, q: q.trim().slice(0, 255), thing, after: idPattern.test(after) ? after : ''}
+}
 
 export const filteredRiskGridPath = (year: number, filter: Partial<RiskGridFilter> = {}): string =>
   withQuery(riskGridPath, [

@@ -4,6 +4,7 @@ import {isAfterLastServiceDay, loadFormerUnitNames, loadLastServiceDayLookup} fr
 import {holidayCalendar} from '#services/settings'
 import {fiscalYearOf} from '#thai'
 import type {Ctx} from '#web'
+import {readYearFilter} from '#web/fields'
 import {listEngagementFiscalYears, listUnopenedPlanItems} from '../../fieldwork/engagement/engagement-list.store.ts'
 import {trimSlotsAtDeparture} from '../../fieldwork/team/departure.store.ts'
 import {requireOwnAuditUnit} from '../../own-unit.ts'
@@ -21,8 +22,7 @@ export async function resolveScheduleRequest(ctx: Ctx, {db, clock}: Deps) {
   const {ability} = ctx.state.caller
   if (!canSome(ability, 'read', 'AuditUnit')) throw notFound()
   const unit = await requireOwnAuditUnit(db, ability, 'read', 'AuditUnit')
-  const input = Number(ctx.query.year)
-  const year = Number.isInteger(input) && input > 2400 && input < 2700 ? input : fiscalYearOf(clock.today())
+  const year = readYearFilter(ctx.query) ?? fiscalYearOf(clock.today())
   return {ability, unit, year, span: fiscalYearSpan(year)}
 }
 

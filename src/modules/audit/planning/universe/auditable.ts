@@ -1,6 +1,6 @@
 // The audit universe: all auditable areas of a fiscal year, with their budget sources.
-import {idPattern} from '#lib'
-import {wholeNumber} from '#web/fields'
+
+import {choiceFilter, idFilter, readFilters, wholeNumber} from '#web/fields'
 import {budgetSources} from '../plan/planning-basis.ts'
 
 export const auditableKinds = [
@@ -49,28 +49,23 @@ type Query = Record<string, string | string[] | undefined>
 const requestedYear = plannableYearSchema()
 const plainYear = /^25[5-9]\d$/
 
-const parseYear = (text: string, thisYear: number): number =>
-  plainYear.test(text) ? Number(text) : (requestedYear.safeParse(text).data ?? thisYear)
+const parseYear = (text: string): number | undefined =>
+  plainYear.test(text) ? Number(text) : requestedYear.safeParse(text).data
 
 const firstQueryValue = (value: string | string[] | undefined): string =>
   ((Array.isArray(value) ? value[0] : value) ?? '').trim().slice(0, 255)
 
 /** Parses the list filter from the query string, ignoring invalid values. */
 export function readUniverseFilter(query: Query, thisYear: number): UniverseFilter {
-  const year = parseYear(firstQueryValue(query.year), thisYear)
-  const agency = firstQueryValue(query.agency)
-  const kind = auditableKinds.find((each) => each === firstQueryValue(query.kind))
-  const source = budgetSources.find((each) => each === firstQueryValue(query.source))
-  const level = riskLevels.find((each) => each === firstQueryValue(query.level))
+  const {year = thisYear, ...filters} = readFilters(query, {
+    year: parseYear,
+    agency: idFilter,
+    kind: choiceFilter(auditableKinds),
+    source: choiceFilter(budgetSources),
+    level: choiceFilter(riskLevels),
+  })
   const text = firstQueryValue(query.q)
-  return {
-    year,
-    ...(text ? {text} : {}),
-    ...(idPattern.test(agency) ? {agency} : {}),
-    ...(kind ? {kind} : {}),
-    ...(source ? {source} : {}),
-    ...(level ? {level} : {}),
-  }
+  return {year, ...(text ? {text} : {}), ...filters}
 }
 
 export const universeFilterParams = (filter: UniverseFilter, without?: keyof UniverseFilter): [string, string][] =>

@@ -13,7 +13,7 @@ export type UniverseYear = {unitId: string; fiscalYear: number}
 
 /** Returns the fiscal year from the form body or query string, or else the current fiscal year. */
 export const getRequestedFiscalYear = (ctx: Ctx, {clock}: Deps): number =>
-  readUniverseFilter({...ctx.query, ...ctx.state.body}, fiscalYearOf(clock.today())).year
+  readUniverseFilter({year: ctx.state.body.year ?? ctx.query.year}, fiscalYearOf(clock.today())).year
 
 export const universeCrumbs = ({fiscalYear}: {fiscalYear: number}, t: Translate) => [
   {label: t('audit.universe.title'), href: universeYearPath(fiscalYear)},

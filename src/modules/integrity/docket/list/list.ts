@@ -2,6 +2,7 @@
 
 import {cleanText, type Day, isDay} from '#thai'
 import {withQuery} from '#web'
+import {choiceFilter, readFilters, yearFilter} from '#web/fields'
 import {complaintsPath, disciplinaryCasesPath} from '../docket.ts'
 
 export const docketListPaths = {complaints: complaintsPath, cases: disciplinaryCasesPath} as const
@@ -27,12 +28,10 @@ export const defaultDocketStateFilter = ({q, year}: Pick<DocketListQuery, 'q' | 
 /** Parses the query parameters of a docket list, ignoring invalid values. */
 export function parseDocketListQuery(list: DocketListName, query: Record<string, string>): DocketListQuery {
   const words = cleanText((query.q ?? '').slice(0, 200)).split(' ')
-  const sought = {
-    q: words.slice(0, maxSearchWords).join(' '),
-    year: /^2[56]\d\d$/.test(query.year ?? '') ? Number(query.year) : null,
-  }
+  const filters = readFilters(query, {year: yearFilter, state: choiceFilter(docketStateFilters)})
+  const sought = {q: words.slice(0, maxSearchWords).join(' '), year: filters.year ?? null}
   const [, day = '', id = ''] = /^(.{10})_([0-9A-Z]{26})$/.exec(query.after ?? '') ?? []
-  const state = docketStateFilters.find((each) => each === query.state) ?? defaultDocketStateFilter(sought)
+  const state = filters.state ?? defaultDocketStateFilter(sought)
   return {list, ...sought, state, after: isDay(day) ? {day, id} : null}
 }
 

@@ -1,7 +1,7 @@
 // Adds the features of a roster to the staff list: extra columns and filters, sorting, counts and saved lists.
 import {canSome, type Deps, type Translate} from '#core'
 import {once, pluckIds} from '#lib'
-import {applyListSortAndGrouping} from '#services/lists'
+import {applyListSortAndGrouping, hasRefusedFilters} from '#services/lists'
 import {type Day, fiscalYearEnd, fiscalYearOf, fiscalYearStart, readNationalId} from '#thai'
 import {type Ctx, getPageViewerContext, withQuery} from '#web'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
@@ -15,6 +15,7 @@ import {canListOfficials, rosterOptionsFormPath, rosterPath} from '../../roster/
 import {
   buildPlainRosterOptions,
   pickRosterParameters,
+  requireRosterFiltersApplicable,
   staffListToRosterOptions,
   toStaffListParameter,
 } from '../../roster/staff-list.ts'
@@ -52,6 +53,7 @@ export async function prepareStaffListColumnsAndFilters(
   const directory = await unitDirectory(deps.db, moment?.asOf)
   // Rosters do not support `knownOn`, the register as it was known on an earlier date.
   const hasRoster = canListOfficials(ability) && !moment?.knownOn
+  requireRosterFiltersApplicable(query, moment)
   const details = hasRoster ? pickRosterParameters(query) : []
   const choose = once(() => staffListToRosterOptions(query, filter, moment?.asOf ?? null, ability))
   const open = once(() => createRosterLoader(deps, ability, 'read', choose()))
@@ -124,7 +126,7 @@ export async function prepareStaffListColumnsAndFilters(
   return {
     list,
     details,
-    detailed: list.rows && (await readDetailedParts(list.rows)),
+    detailed: list.rows && !hasRefusedFilters(ctx) ? await readDetailedParts(list.rows) : null,
     choiceLink: hasRoster && isKnownStatus(filter.only.status) ? choiceLink() : null,
     quickFilters: quickFilters(
       columns.map(({name}) => name),

@@ -1,16 +1,25 @@
 // Exports the register as a personnel workbook. Importing it again without changes changes nothing.
 
 import {type Ability, type Caller, canSome, type Deps, translator} from '#core'
-import {forbidden} from '#lib'
+import {forbidden, pluckIds} from '#lib'
 import type {ExportCellValue} from '#lib/sheets'
-import {exportSheetFile, type SpreadsheetExport, type SpreadsheetExportLoader} from '#services/lists'
+import {
+  buildSortedOrGroupedExport,
+  exportSheetFile,
+  type SpreadsheetExport,
+  type SpreadsheetExportLoader,
+} from '#services/lists'
 import {type Day, formatDay, type Lang, readNationalId} from '#thai'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 import {createWorkbookUnitNameLookup} from '../../import/import-directory.ts'
 import type {WorkbookUnitNameLookup} from '../../import/import-row.ts'
+import type {RosterColumnName} from '../../roster/columns.ts'
+import {createRosterLoader} from '../../roster/roster.read.ts'
+import {rosterListColumns} from '../../roster/roster.source.ts'
+import {requireRosterFiltersApplicable, staffListToRosterOptions} from '../../roster/staff-list.ts'
 import {createUnitExportEventBuilder, type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
 import {type PersonnelColumnField, personnelColumnHeading, personnelWorkbookColumns} from '../../workbook/columns.ts'
-import {parseAsOfDateParams} from '../moment/moment.page.ts'
+import {requireAsOfDates} from '../moment/moment.page.ts'
 import {nationalIdIndex, type OfficialValues, tryDecryptNationalId} from '../official-row.ts'
 import {resolveOfficialStatus} from '../official-status.ts'
 import {findOfficialByBlindIndex, type OfficialListCursor} from '../search/index.ts'
@@ -54,14 +63,28 @@ export async function exportOfficials(deps: Deps, caller: Caller, params: ListQu
 
 /** Builds the export sheet of the staff list, as of today or of the past date that the list shows. */
 export const officialsSheet: SpreadsheetExportLoader = async (deps, caller, params) => {
-  const {moment} = parseAsOfDateParams(params.query, deps.clock.today())
-  return buildSheet(deps, caller, {...params, asOf: moment?.asOf ?? deps.clock.today(), moment})
+  const {ability} = caller
+  if (!canSome(ability, 'export', 'Official')) throw forbidden()
+  const {query, lang} = params
+  const moment = requireAsOfDates(query, deps.clock.today())
+  const asOf = moment?.asOf ?? deps.clock.today()
+  const build = (ids?: Set<string>) => buildSheet(deps, caller, {...params, asOf, moment}, ids)
+  if (!requireRosterFiltersApplicable(query, moment) && (!query.columns || moment?.knownOn)) return build()
+  // The standard workbook keeps its columns and order, and has only the officials whom the page's further filters select.
+  const choice = staffListToRosterOptions(query, parseOfficialListFilter(query), moment?.asOf ?? null, ability)
+  const roster = await createRosterLoader(deps, ability, 'export', choice)
+  const readAll = (names: string[]) => roster.rowsWith(names as RosterColumnName[])
+  const source = {columns: rosterListColumns(ability, roster.directory, lang), readAll, filtersInMemory: true}
+  return buildSortedOrGroupedExport(source, {query: {...query, sort: '', countBy: ''}, lang}, (rows) =>
+    build(new Set(pluckIds(rows ?? []))),
+  )
 }
 
 async function buildSheet(
   deps: Deps,
   caller: Caller,
   {asOf, query = {}, lang = 'th', moment = null}: ListQuery,
+  ids?: ReadonlySet<string>,
 ): Promise<SpreadsheetExport> {
   const {ability} = caller
   if (!canSome(ability, 'export', 'Official')) throw forbidden()
@@ -73,7 +96,12 @@ async function buildSheet(
     sheet: 'บุคลากร',
     headings: personnelWorkbookColumns.map(({field}) => personnelColumnHeading(field)),
     notes: moment ? await listMovedOutNotes(deps.db, ability, asOf, t) : [],
-    rows: moment ? pastRows(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
+    rows: toWorkbookRows(
+      deps,
+      directory,
+      moment ? pastRows(deps, caller, filter, directory, moment) : rowsOf(deps, caller, filter, directory, asOf),
+      ids,
+    ),
     count:
       filter.text === '' && moment === null
         ? await countExportableOfficials(deps.db, ability, {filter, directory}, deps.clock.today())
@@ -100,11 +128,20 @@ export function createOfficialExportEventBuilder(
   return createUnitExportEventBuilder('personnel.official.exported', unitId, params)
 }
 
+async function* toWorkbookRows(
+  {keys}: Deps,
+  directory: UnitDirectory,
+  officials: ReturnType<typeof rowsOf> | ReturnType<typeof pastRows>,
+  ids?: ReadonlySet<string>,
+) {
+  const namesOf = createWorkbookUnitNameLookup(directory)
+  for await (const {row, values} of officials)
+    if (ids?.has(row.id) ?? true) yield rowOf(tryDecryptNationalId(keys, row) ?? '', values, namesOf)
+}
+
 async function* rowsOf(deps: Deps, caller: Caller, filter: OfficialListFilter, directory: UnitDirectory, asOf: Day) {
   const chosen = await buildSelection(deps, caller.ability, filter, directory)
-  const namesOf = createWorkbookUnitNameLookup(directory)
-  for await (const some of officialsOn(deps, caller, chosen, asOf))
-    for (const {row, values} of some) yield rowOf(tryDecryptNationalId(deps.keys, row) ?? '', values, namesOf)
+  for await (const some of officialsOn(deps, caller, chosen, asOf)) yield* some
 }
 
 /** Loads the officials to export when the staff list is viewed as of a past date. */
@@ -123,12 +160,11 @@ async function* pastRows(
     directory,
     moment.asOf,
   )
-  const namesOf = createWorkbookUnitNameLookup(directory)
   for (let from: OfficialListCursor | null = null; ; ) {
     const {officials, last} = await loadPastOfficialExportBatch(deps.db, ability, chosen, moment, from)
     if (!last) return
     from = last
-    for (const {row, values} of officials) yield rowOf(tryDecryptNationalId(deps.keys, row) ?? '', values, namesOf)
+    yield* officials
   }
 }
 

@@ -144,6 +144,7 @@ export function officialsPage(
       params,
       {
         action: officialsPath,
+        unreadKey: 'entry.moment.unreadInList',
         back: withQuery(officialsPath, officialFilterToParams(filter)),
         keep: [...officialFilterToParams(filter), ...details].map(([name, value]) => ({name, value})),
       },

@@ -1,7 +1,7 @@
 import {type Ability, canSome, type Deps, type Translate} from '#core'
 import {notFound} from '#lib'
 import {exportRoutes} from '#services/exports'
-import {listRoutes} from '#services/lists'
+import {listRoutes, refuseFiltersOnPage} from '#services/lists'
 import {
   type Ctx,
   getPageViewerContext,
@@ -21,7 +21,7 @@ import {canListOfficials} from '../../roster/roster.ts'
 import {readSavedLists} from '../../roster/saved-lists.ts'
 import {pickRosterParameters} from '../../roster/staff-list.ts'
 import {type UnitDirectory, unitDirectory} from '../../unit/unit-directory.ts'
-import {asOfDatesToQueryParams, parseAsOfDateParams} from '../moment/moment.page.ts'
+import {asOfDatesToQueryParams, listAsOfDateProblems, parseAsOfDateParams} from '../moment/moment.page.ts'
 import {officialPath, officialsPath, ownPersonnelFilePath, personnelTypes} from '../official.ts'
 import {allStatusesFilterValue, inServiceStatusFilterValue, officialStatuses} from '../official-status.ts'
 import {listFutureEntrants} from '../staff.store.ts'
@@ -161,6 +161,7 @@ async function pageOf(ctx: Ctx, deps: Deps) {
   const query = isDefaultStatus ? {...sentQuery, status: inServiceStatusFilterValue} : sentQuery
   const params = parseAsOfDateParams(query, reader.today)
   const {moment} = params
+  refuseFiltersOnPage(ctx, listAsOfDateProblems(params))
   const {list, details, detailed, choiceLink, quickFilters} = await prepareStaffListColumnsAndFilters(
     ctx,
     deps,

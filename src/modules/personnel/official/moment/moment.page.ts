@@ -1,6 +1,8 @@
 // Lets users view personnel pages as of a past date. It parses that date from the URL, and builds the form for choosing
 // it and the banner above the page.
+
 import type {Translate} from '#core'
+import {invalid, type Problem} from '#lib'
 import {type Day, isDay, readThaiDate} from '#thai'
 import type {AsOfAndKnownDates} from '../../entry/entry.ts'
 
@@ -19,6 +21,20 @@ export function parseAsOfDateParams(query: Record<string, string | undefined>, t
   const known = knownOn.day !== null && knownOn.day < today ? knownOn.day : null
   const isToday = (asOf.day ?? today) === today && known === null
   return {asOf, knownOn, moment: isToday ? null : {asOf: asOf.day ?? today, knownOn: known}}
+}
+
+export const listAsOfDateProblems = ({asOf, knownOn}: PointInTimeQueryParams): Problem[] =>
+  Object.entries({asOf, knownOn}).flatMap(([field, {problem}]) => (problem ? {field, message: problem} : []))
+
+/**
+ * Reads the dates of a download or a printout, which has no form to show an error in.
+ * @throws Refusal invalid
+ */
+export function requireAsOfDates(query: Record<string, string | undefined>, today: Day): AsOfAndKnownDates | null {
+  const params = parseAsOfDateParams(query, today)
+  const problems = listAsOfDateProblems(params)
+  if (problems.length > 0) throw invalid(problems)
+  return params.moment
 }
 
 function readField(text: string | undefined): Field {
@@ -40,7 +56,12 @@ export const asOfDatesToQueryParams = (moment: AsOfAndKnownDates | null): [strin
  */
 export function buildAsOfControls(
   {asOf, knownOn, moment}: PointInTimeQueryParams,
-  {action, back, keep = []}: {action: string; back: string; keep?: {name: string; value: string}[]},
+  {
+    action,
+    back,
+    keep = [],
+    unreadKey = 'entry.moment.unread',
+  }: {action: string; back: string; unreadKey?: string; keep?: {name: string; value: string}[]},
   t: Translate,
 ) {
   const field = ({typed, problem}: Field) => ({
@@ -60,7 +81,7 @@ export function buildAsOfControls(
     banner: moment === null ? null : {text: bannerOf(moment, t), back},
     // Repeat the errors for invalid dates outside the date form. That form is at the bottom of a long page, where they
     // would be missed.
-    unread: [asOf, knownOn].filter(({problem}) => problem !== null).map(({typed}) => t('entry.moment.unread', {typed})),
+    unread: [asOf, knownOn].filter(({problem}) => problem !== null).map(({typed}) => t(unreadKey, {typed})),
   }
 }
 

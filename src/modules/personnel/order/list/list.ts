@@ -1,5 +1,6 @@
 // The filter of the order list, parsed from the URL's query parameters.
-import {idPattern} from '#lib'
+
+import {choiceFilter, choiceFilters, idFilter, readFilters, yearFilter} from '#web/fields'
 import type {OfficialListParams} from '../../official/list/list.ts'
 import {disciplineKinds, orderKinds, orderOrigins, orderStates} from '../order.ts'
 
@@ -27,19 +28,18 @@ export type OrderFilter = {
 }
 
 export function readOrderFilter(query: OfficialListParams): OrderFilter {
-  const only: OrderFilter['only'] = {}
-  for (const name of orderFilterNames) {
-    const found = (orderFilterChoices[name] as readonly string[]).find((value) => value === query[name])
-    if (found) only[name] = found
-  }
-  const {q = '', year = '', official = '', order} = query
-  return {
-    text: q.trim().slice(0, 100),
-    year: /^\d{4}$/.test(year) ? Number(year) : null,
-    officialId: idPattern.test(official) ? official : null,
-    only,
-    ordering: orderListSortOrders.find((each) => each === order) ?? 'recorded',
-  }
+  const {
+    year = null,
+    official = null,
+    order = 'recorded',
+    ...only
+  } = readFilters(query, {
+    ...choiceFilters(orderFilterChoices),
+    year: yearFilter,
+    official: idFilter,
+    order: choiceFilter(orderListSortOrders),
+  })
+  return {text: (query.q ?? '').trim().slice(0, 100), year, officialId: official, only, ordering: order}
 }
 
 /** Converts the filter to query parameters, omitting the parameter named `without`. */

@@ -83,7 +83,7 @@ test('each other agency gets its own letter, and its 30 days run from that lette
   t.is((await chief.client.post(`${address}/report/draft-letter/sending`, early)).status, 409)
   const text = await letter(ofLand)
   t.deepEqual(titlesIn(text), [titles[1]])
-  t.regex(text, /เรียน.*ที่ดิน.*ภายในวันที่ 11 กุมภาพันธ์ 2570/)
+  t.regex(text, /เรียน.*ที่ดิน.*ภายในวันที่ 11 กุมภาพันธ์ (พ.ศ. )?2570/)
   t.like(await rowOf(ofLand), {state: 'issued', issuedOn: '2027-01-12', answerDueOn: '2027-02-11'})
   t.like(await rowOf(ofEnergy), {state: 'draft', issuedOn: null})
   t.deepEqual([await opens(stranger, ofLand), await opens(stranger, own), await opens(head, ofLand)], [200, 404, 404])
@@ -111,7 +111,7 @@ test('correcting one letter moves only its own findings, and withdrawing it ends
     '2027-01-08',
     '2027-01-12',
   ])
-  t.regex(await letter(ofLand), /มห 22.*ภายในวันที่ 7 กุมภาพันธ์ 2570/)
+  t.regex(await letter(ofLand), /มห 22.*ภายในวันที่ 7 กุมภาพันธ์ (พ.ศ. )?2570/)
   const entries = deps.db.selectFrom('distribution').select('id').where('letterId', '=', ofLand)
   const {id} = await entries.executeTakeFirstOrThrow()
   await postAndAssertAccepted(t, chief, `${address}/distribution/draft-report/${id}/mistake`, {reason})
@@ -178,7 +178,7 @@ test('each agency gets its own part of the report and of the follow-up report, a
   for (const [at, name] of [treasury, land, energy].entries())
     await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId: id(name), what: orders[at] ?? ''})
   await postAndAssertAccepted(t, governor, `${await office.sendsUp()}/signature`, instructionDecisionInput)
-  t.regex(await fetchPageText(chief, `${report}/print`), /แจ้งข้อตรวจพบที่ 2 เมื่อ 12 มกราคม 2570/)
+  t.regex(await fetchPageText(chief, `${report}/print`), /แจ้งข้อตรวจพบที่ 2 เมื่อ 12 มกราคม (พ.ศ. )?2570/)
   const {papers} = await readPageJson(chief, `${address}/distribution`)
   const printed = async (at: number): Promise<string[]> =>
     Array.fromAsync(papers[at].agencies, ({links}: {links: {href: string}[]}) =>

@@ -3,6 +3,7 @@
 import {idPattern} from '#lib'
 import {isDay} from '#thai'
 import {withQuery} from '#web'
+import {choiceFilter, idFilter, readFilters} from '#web/fields'
 import {findingsPath} from '../finding.ts'
 import {openFindingStates} from '../follow-up/follow-up.ts'
 
@@ -49,24 +50,18 @@ export const findingDueSoonDays = 30
 
 type Query = Record<string, string | undefined>
 
-const findAllowedValue = <const V extends string>(values: readonly V[], value: string | undefined): V | undefined =>
-  values.find((each) => each === value)
-
 /** Parses the board's filter from the query string, ignoring invalid values. */
 export function readBoardFilter(query: Query): BoardFilter {
-  const what = findAllowedValue(boardQuickFilters, query.what)
-  const state = findAllowedValue(findingsBoardFilterStates, query.state)
-  const origin = findAllowedValue(['own', 'others'], query.origin)
-  const {agency = '', severity = '', category = ''} = query
-  return {
-    ...(what ? {what} : {}),
-    ...(idPattern.test(agency) ? {agency} : {}),
-    ...(severity ? {severity: severity.slice(0, 60)} : {}),
-    ...(category ? {category: category.slice(0, 120)} : {}),
-    ...(state ? {state} : {}),
-    ...(origin ? {origin} : {}),
-    order: findAllowedValue(boardSortOrders, query.order) ?? 'due',
-  }
+  const {order = 'due', ...filters} = readFilters(query, {
+    what: choiceFilter(boardQuickFilters),
+    agency: idFilter,
+    severity: (text) => text.slice(0, 60),
+    category: (text) => text.slice(0, 120),
+    state: choiceFilter(findingsBoardFilterStates),
+    origin: choiceFilter(['own', 'others']),
+    order: choiceFilter(boardSortOrders),
+  })
+  return {...filters, order}
 }
 
 export const boardQueryParams = (filter: BoardFilter, without?: keyof BoardFilter): [string, string][] =>
