@@ -244,7 +244,8 @@ test('the authority and severity filters apply to the list, its count, its pagin
     ],
   )
   t.regex(model.sentence, /ตามเกณฑ์ที่มาจากสำนักงาน ก\.พ\. ความสำคัญสูง/)
-  t.is((await everyItem(client, '/compliance/results?authority=nobody&severity=worst')).length, whole.length)
+  const {error} = (await client.getJson('/compliance/results?authority=nobody&severity=worst')).json()
+  t.deepEqual(Object.keys(error.fields), ['authority', 'severity'])
 })
 
 test('the overview counts results by severity and by authority, and each count links to exactly those results', async (t) => {

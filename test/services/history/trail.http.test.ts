@@ -101,13 +101,14 @@ test('the trail can be filtered by record, type, person and dates, and each filt
   )
 })
 
-test('an invalid date in the query string shows an error, and the trail is still listed', async (t) => {
+test('an invalid date in the query string shows an error instead of the events', async (t) => {
   const {deps, reader, client} = await open(t)
   await recordFakeEvents(deps, reader, await insertFakeRecords(deps, reader))
   const page = await client.get('/trail?from=1/2/69')
   t.is(page.status, 422)
   t.regex(page.text, /มีไม่ครบสี่หลัก/)
-  t.regex(page.text, /เปลี่ยนการตั้งค่า/)
+  t.notRegex(page.text, /href="\/trail\/0/)
+  t.regex((await client.get('/trail')).text, /href="\/trail\/0/)
 })
 
 test('the administrator sees trail events for settings, but none for the departments’ records', async (t) => {

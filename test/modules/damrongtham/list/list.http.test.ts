@@ -24,7 +24,7 @@ test('matters are found by partial text, number and filters, but a handed-over m
     'state=open': [2, 1],
     'state=handed-over&year=2570': [3],
     'year=2569': [],
-    'year=x&before=x': [3, 2, 1],
+    'before=x': [3, 2, 1],
   }
   for (const [query, found] of Object.entries(wanted))
     t.deepEqual(numbers((await officer.getJson(`${list}?${query}`)).json().items), found, query)

@@ -222,7 +222,7 @@ test('the deadlines page lists only readable dockets, reflects new steps and par
   const number = (await head.getJson('/integrity/clocks')).json().days[0].clocks[0].source.href
   t.true((await head.postJson(number, {value: '3', reason: 'คำสั่งสำนักงาน', version: '0'})).status < 300)
   t.is((await lines(head))[0], `${fresh.reference} screen 2027-01-18`)
-  t.deepEqual(await lines(head, '?page=x&whose=%00'), await lines(head))
+  t.deepEqual(await lines(head, '?page=x'), await lines(head))
 
   const queries = countQueries(deps)
   async function askedWith(count: number) {

@@ -26,7 +26,7 @@ test('complaints and cases have separate lists, which show open dockets by defau
     'complaints?q=%25': [old],
     'complaints?q=รถหลวง&state=open': [],
     [`cases?q=${taken.reference.toLowerCase()}`]: [taken],
-    'complaints?state=x&year=1&after=2026-02-30_x': [open],
+    'complaints?after=2026-02-30_x': [open],
   }
   for (const [address, dockets] of Object.entries(expected)) {
     t.deepEqual(

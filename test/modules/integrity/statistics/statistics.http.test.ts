@@ -85,8 +85,9 @@ test('a year’s statistics match an independent count', async (t) => {
   t.regex((await head.get(`${at}/print?year=2569`)).text, /class="secrecy"/)
   t.is((await head.get(`${at}/print?year=2569&as=word`)).headers.get('content-type'), wordMediaType)
   t.regex(JSON.stringify(await sheetFor(head, `${at}/export.xlsx?year=2569&report=ita`)), /"รวม",4,3,1/)
-  for (const query of ['year=x&report=y&edition=z', 'year=99999', 'year=2569.5', 'lang=en'])
-    t.is((await head.get(`${at}?${query}`)).status, 200, query)
+  for (const query of ['year=x&report=y&edition=z', 'year=99999', 'year=2569.5'])
+    for (const end of ['', '/print', '/export.xlsx']) t.is((await head.get(`${at}${end}?${query}`)).status, 422, query)
+  t.is((await head.get(`${at}?lang=en`)).status, 200)
 })
 
 test('the complaint statistics that a user sees do not change when a case that is hidden from that user is added', async (t) => {

@@ -105,7 +105,8 @@ test('the retirement chart shows ten years by staff category, level or unit, and
   t.is(one.chart.total, 2, 'the chart keeps all ten years')
   for (const by of ['kind', 'rank', 'unit'])
     t.deepEqual((await head.getJson(`/personnel/officials/retirements?by=${by}`)).json().chart.rows.length, 1, by)
-  t.is((await head.getJson('/personnel/officials/retirements?from=2580&to=2500&unit=x')).json().total, 0)
+  t.is((await head.getJson('/personnel/officials/retirements?unit=x')).json().total, 0)
+  t.is((await head.get('/personnel/officials/retirements?from=2580&to=2500')).status, 422)
 })
 
 test('filters apply equally to the list, chart, printout and export, and only registrars can export', async (t) => {

@@ -79,7 +79,7 @@ test('the unit tree can be shown as of a past date, and an invalid date shows an
   t.is((await shownOn('1/1/2570'))?.name, 'คลังจังหวัด')
   t.is((await shownOn('31/12/2569'))?.people, null)
   const wrong = await head.get('/personnel/units?on=31/2/2569')
-  t.is(wrong.status, 200)
+  t.is(wrong.status, 422)
   t.true(wrong.text.includes('on-error'))
 })
 

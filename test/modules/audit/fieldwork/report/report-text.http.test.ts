@@ -78,7 +78,7 @@ async function decided(t: ExecutionContext, outcome: Record<string, string>) {
   const {auditor, report, address} = office
   const letter = `${report}/letter`
   await office.answers(await office.issued())
-  const agencyId = office.id('สำนักงานที่ดินจังหวัดมุกดาหาร')
+  const agencyId = office.agency
   await postAndAssertAccepted(t, auditor, `${report}/orders`, {agencyId, what: 'ให้เรียกเงินคืน', byWhen: '31/3/2570'})
   const decision = await office.sendsUp()
   t.is((await auditor.client.get(letter)).status, 404)
@@ -100,7 +100,7 @@ test('the covering letter contains the governor’s orders, and no longer change
   })
   t.is((await readPageJson(auditor, report)).coveringLetter, letter)
   t.is((await stranger.client.get(letter)).status, 404)
-  t.regex(await fetchPageText(auditor, letter), /เรียน \S*คลัง\S+, \S*ที่ดิน.*สิ่งที่ส่งมาด้วย.*ให้เรียกเงินคืน.*31 มีนาคม.*ให้เร่งรัด/)
+  t.regex(await fetchPageText(auditor, letter), /เรียน \S*คลัง.*สิ่งที่ส่งมาด้วย.*ให้เรียกเงินคืน.*31 มีนาคม.*ให้เร่งรัด/)
   await sends('มห 1', 'กรมบัญชีกลาง')
   t.like(await readPageJson(auditor, letter), {letter: null, date: null})
   await sends('มห 2')

@@ -86,7 +86,7 @@ test('the risk ranking continues across pages, highest first, and lists each aud
     [...risks].sort((a, b) => b - a),
   )
   t.is((await chief.client.get(`${risk}/print?year=${year}`)).status, 200)
-  for (const odd of ['after=x', 'after=1.2.3', 'year=abc', 'year=', 'after=999.01M83W4XCF8Y2NRPPTQH7TJ9BE.5'])
+  for (const odd of ['after=x', 'after=1.2.3', 'year=', 'after=999.01M83W4XCF8Y2NRPPTQH7TJ9BE.5'])
     t.is((await chief.client.get(`${risk}?${odd}`)).status, 200, odd)
 })
 

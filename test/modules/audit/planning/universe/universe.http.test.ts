@@ -146,7 +146,8 @@ test('the list can be searched and filtered, and each filter has a chip that rem
   t.deepEqual(await names('level=high'), ['กองทุนยา'])
   t.deepEqual(await names('level=low'), [])
   t.is((await names('level=none')).length, 2)
-  t.is((await names('kind=castle&source=x&level=y&agency=z&after=%00')).length, 3, 'what cannot be is left out')
+  t.is((await names('after=%00')).length, 3)
+  t.is((await auditor.client.get('/audit/universe?kind=castle')).status, 422)
   const both = await readPageJson(auditor, `${list}?year=2571&kind=fund&source=off-budget`)
   t.deepEqual(
     both.chips.map(({label}: {label: string}) => label),

@@ -281,7 +281,7 @@ test('the findings list pages through all rows in every sort order, with as many
     ),
   )
   t.is((await auditor.client.get('/audit/findings/export.xlsx')).status, 200)
-  t.is((await auditor.client.get('/audit/findings?order=age&agency=x&after=nonsense')).status, 200)
+  t.is((await auditor.client.get('/audit/findings?order=age&after=nonsense')).status, 200)
   for (const way of ['export.xlsx', 'export']) t.is((await contact.client.get(`/audit/findings/${way}`)).status, 403)
   const form = {form: 'xlsx', list: 'order=age'}
   t.is((await contact.client.post('/audit/findings/export', form)).status, 403)
