@@ -182,7 +182,7 @@ test('the officials list as of a date filters by that date, keeps the date in it
   const page = await hr.get('/personnel/officials?asOf=1/11/2566')
   t.deepEqual(await listHtmlValidationErrors(page.text), [])
   t.true(page.text.includes('กลับไปดูข้อมูลปัจจุบัน'))
-  t.is((await list('asOf=31/4/2566')).moment.form.open, true)
+  t.truthy((await list('asOf=31/4/2566')).error.fields.asOf)
   t.true((await list('asOf=1/11/2566')).items.every(({href}: {href: string}) => href.endsWith('?asOf=2023-11-01')))
   t.true((await hr.get('/personnel/officials/export.csv?asOf=1/5/2565')).text.includes(official.firstName))
 })

@@ -96,7 +96,7 @@ test('a reader who may not see salary or age cannot sort or count by them, and H
   await add('ขจร', {salary: '30000'})
   const head = await as('unit-head', own)
   t.deepEqual(await namesAt(head, `${staff}?sort=-salary`), ['กมล', 'ขจร'])
-  t.is((await json(head, `${staff}?countBy=age`)).counts, null)
+  t.is((await head.getJson(`${staff}?countBy=age`)).status, 422)
   t.deepEqual(await namesAt(hr, `${staff}?sort=-salary`), ['ขจร', 'กมล'])
   const looks = deps.db.selectFrom('event').select('id').where('type', '=', 'personnel.roster.viewed')
   t.is((await looks.execute()).length, 1)
