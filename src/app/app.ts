@@ -3,7 +3,7 @@ import {type Deps, isClusterUnresponsive, runReadOnlyRequest} from '#core'
 import {trafficLogMiddleware} from '#modules/privacy'
 import {authenticate, requireSignIn} from '#services/accounts'
 import {bearerTokenMiddleware} from '#services/api'
-import {refuseWhileRestoring} from '#services/backup'
+import {isSetupUpload, refuseWhileRestoring} from '#services/backup'
 import {fileLimitMiddleware} from '#services/files'
 import {lazyMetricsMiddleware} from '#services/health'
 import {
@@ -67,7 +67,12 @@ export function createApp(
   // Let GET requests use the read cache. This must come after the session is loaded, so that cached data is never older
   // than the user's permissions.
   app.use((ctx, next) => (ctx.method === 'GET' ? runReadOnlyRequest(next) : next()))
-  app.use(bodyMiddleware({fileMegabytes: maxUploadFileMegabytes}))
+  app.use(
+    bodyMiddleware({
+      fileMegabytes: maxUploadFileMegabytes,
+      acceptsAnonymousUpload: (path) => isSetupUpload(deps, path),
+    }),
+  )
   if (countsTasks) app.use(navCountsMiddleware(deps)).use(hideEmptyInboxes(deps))
   for (const {middleware: passes} of deps.modules) if (passes) app.use(passes(deps))
   app.use(buildPublicRouter(deps).routes() as Koa.Middleware<RequestState>)

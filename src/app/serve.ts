@@ -12,6 +12,7 @@ import {
 import {enableEarlyGarbageCollection, once} from '#lib'
 import {loadBuiltInRuleCatalogue} from '#modules/compliance'
 import {getInitialSetupCode} from '#services/accounts'
+import {adoptKeysIfUnused} from '#services/backup'
 import {assertGregorianClock, startTrustedTimePolling} from '#services/health'
 import {startJobs} from '#services/jobs'
 import {createApp} from './app.ts'
@@ -50,6 +51,7 @@ export async function serve(config: Config, {listening, beforeJobs}: Options = {
       `Another Mukda server is already working with ${config.databaseUrl}. Nothing is lost, but one is enough: please stop the other.\n`,
     )
   if (config.demo) await startExampleClock(deps.db, deps.clock.today())
+  else await adoptKeysIfUnused(deps)
   await prepareDatabase(deps)
   // The demo skips the clock check, because it has a time of its own.
   const stopWatching = config.demo ? null : await startTrustedTimePolling(deps)

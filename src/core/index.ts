@@ -13,7 +13,10 @@ export {ExampleKeysError, exampleKeys, hasExampleKey} from './config/example-key
 export {
   assertExampleKeysStayWithExample,
   assertKeysMatchDatabase,
+  doKeysMatchDatabase,
+  isAwaitingRestore,
   registerOrVerifyKeys,
+  reloadReplacedKeys,
   replaceEncryptionKeyFingerprint,
 } from './config/installation.store.ts'
 export type {MailConfig} from './config/mail-config.ts'
@@ -153,6 +156,7 @@ export type {RecordKind} from './record-kind.ts'
 export {formatTrailActor} from './trail/actor-name.ts'
 export type {Alert, AlertValue, NewEvent} from './trail/event.ts'
 export {eventMac, serialiseEvent} from './trail/event-mac.ts'
+export {buildRestoreEventRows, findLastRestoreId, type RestoreRecord} from './trail/restore-event.ts'
 export type {EventTable} from './trail/tables.ts'
 export {
   findNewestEventId,

@@ -15,6 +15,12 @@ const maxAheadMs = 35 * 86_400_000
  */
 export const maxBackwardClockJumpMs = 10 * 60_000
 
+/**
+ * How far the clock may be ahead of restored data. A backup may be months old, but the limit is under a year so that a
+ * wrong year is still detected.
+ */
+export const maxClockAheadOfRestoredDataMs = 360 * 86_400_000
+
 /** The last trusted time, in milliseconds. Null if the clock is not monitored, as in the demo. */
 let trusted: number | null = null
 

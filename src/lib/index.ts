@@ -21,6 +21,7 @@ export {
   hasClockJumpedSince,
   isClockInBuddhistEra,
   maxBackwardClockJumpMs,
+  maxClockAheadOfRestoredDataMs,
   requireTrustedClock,
   setTrustedTime,
   trustedNow,
@@ -63,7 +64,7 @@ export {
   refusalHttpStatus,
 } from './refusal.ts'
 export {allocateReleasableBuffer, releaseBuffer} from './release.ts'
-export {derivePurposeKey, formatKeys, type Keys, readKeys} from './secrets.ts'
+export {derivePurposeKey, findKeys, formatKeys, type Keys, parseKeys, readKeys, saveKeys} from './secrets.ts'
 export {type SuppressibleCount, sumCounts, suppressSmallCounts} from './small-numbers.ts'
 export {type AssertSchemaAccepts, createImmutableJsonReader, type Json, readJson} from './stored-json.ts'
 export {moveSystemTime, systemNow, toComputerTime} from './system-time.ts'

@@ -1,9 +1,18 @@
 import {existsSync} from 'node:fs'
-import {type Deps, isRestoring, openDatabase, readConfig, redactDatabaseUrl} from '#core'
+import {readFile} from 'node:fs/promises'
+import {userInfo} from 'node:os'
+import {consoleActor, type Deps, isRestoring, openDatabase, readConfig, redactDatabaseUrl} from '#core'
+import {readKeys} from '#lib'
 import {hasAnyAccount} from '#services/accounts'
-import {backUpToFile, classifyRestoreError, isEarlierBackup, recordBackup, restoreBackup} from '#services/backup'
-import {createDeps} from '../deps.ts'
-import {modules} from '../modules.ts'
+import {
+  backUpToFile,
+  classifyRestoreError,
+  isEarlierBackup,
+  parseKeyFileForRestore,
+  recordBackup,
+  restoreBackup,
+  saveRestoredKeys,
+} from '#services/backup'
 import {createBackupProgressPrinter, createMigrationProgressPrinter} from '../prepare.ts'
 import {loadEnvironment} from '../start.ts'
 import {type Command, lang, printError, printResult, readArgs, t, UsageError, withDeps} from './command.ts'
@@ -42,33 +51,39 @@ export const backupCommand: Command = {
 }
 
 export const restoreCommand: Command = {
-  usage: {'restore FILE': 'restore', 'restore FILE --no-upgrade': 'restoreNoUpgrade'},
+  usage: {'restore FILE [--key KEY_FILE]': 'restore', 'restore FILE --no-upgrade': 'restoreNoUpgrade'},
   async run(args) {
-    const {positionals, values} = readArgs(args, {'no-upgrade': {type: 'boolean'}})
+    const {positionals, values} = readArgs(args, {key: {type: 'string'}, 'no-upgrade': {type: 'boolean'}})
     const file = readFileArgument('restore', positionals)
     if (!existsSync(file)) throw new UsageError('noFile', {file})
-    const config = readConfig(loadEnvironment())
-    const deps = createDeps({...config, logLevel: 'error'}, modules, {
-      db: openDatabase(config.migrationDatabaseUrl ?? config.databaseUrl),
-    })
+    const keyFile = values.key === undefined ? undefined : await readFile(values.key).catch(() => null)
+    if (keyFile === null) throw new UsageError('noFile', {file: values.key ?? ''})
+    const {databaseUrl, migrationDatabaseUrl, secretFile} = readConfig(loadEnvironment())
+    const db = openDatabase(migrationDatabaseUrl ?? databaseUrl)
     try {
-      if (await isRestoring(deps.db)) printError(t('backup.again'))
-      const restored = await restoreBackup(deps.db, deps.keys, file, {
+      const keys = keyFile ? parseKeyFileForRestore(keyFile) : readKeys(secretFile)
+      if (await isRestoring(db)) printError(t('backup.again'))
+      const restored = await restoreBackup(db, keys, file, {
         ...createMigrationProgressPrinter(lang),
+        by: {actor: consoleActor(userInfo().username).name, address: null},
         onProgress: createBackupProgressPrinter(lang),
         upgrades: !values['no-upgrade'],
+        beforeFinish: () => saveRestoredKeys(secretFile, keys),
       })
-      printResult(values.json, restored, () => [t('backup.restored', restored), t('backup.restoredAsOf', restored)])
+      printResult(values.json, restored, () => [
+        t('backup.restored', restored),
+        t('backup.restoredAsOf', restored),
+        t('backup.credentialsEnded'),
+      ])
       return 0
     } catch (error) {
       const why = classifyRestoreError(error)
       if (!why) throw error
-      printError(
-        t(`backup.problem.${why}`, {file, secret: config.secretFile, database: redactDatabaseUrl(config.databaseUrl)}),
-      )
+      printError(t(`backup.problem.${why}`, {file, secret: secretFile, database: redactDatabaseUrl(databaseUrl)}))
+      if (why === 'otherKey') printError(t('backup.keyOption', {option: '--key'}))
       return 1
     } finally {
-      await deps.db.destroy()
+      await db.destroy()
     }
   },
 }

@@ -2,9 +2,10 @@
 // national ID find nobody.
 
 import type {Kysely} from 'kysely'
-import {blindIndex, type Keys} from '#lib'
+import {blindIndex, findKeys, type Keys} from '#lib'
 import type {Database, Writer} from '../db/database.ts'
 import {isDuplicateKeyError, isMissingTableError} from '../db/dialect.ts'
+import {isRestoring} from '../db/migration-lease.ts'
 import {ExampleKeysError, exampleKeys, hasExampleKey} from './example-keys.ts'
 
 declare module '../db/database.ts' {
@@ -27,13 +28,36 @@ export async function registerOrVerifyKeys(db: Kysely<Database>, keys: Keys, sec
  * `registerOrVerifyKeys`, this function writes nothing and works with any schema version.
  */
 export async function assertKeysMatchDatabase(db: Kysely<Database>, keys: Keys, secretFile: string): Promise<void> {
-  const known = await findKeyFingerprint(db)
-  if (!known || known === blindIndex(keys, 'installation', 'keys')) return
+  if (await doKeysMatchDatabase(db, keys)) return
   throw new Error(
     `SECRET_FILE ${secretFile} holds other keys than those this database was written with. ` +
       'Put back the file of the first start. If it is lost for good, see “keys renew” in docs/operating/backup.md',
   )
 }
+
+/** Whether the database was written with these keys, or has not registered any. */
+export async function doKeysMatchDatabase(db: Kysely<Database>, keys: Keys): Promise<boolean> {
+  const known = await findKeyFingerprint(db)
+  return !known || known === blindIndex(keys, 'installation', 'keys')
+}
+
+type RunningProcess = {db: Kysely<Database>; keys: Keys; config: {secretFile: string}}
+
+/**
+ * Reads the key file again if another process has restored a backup with other keys.
+ * @returns whether this process now has the database's keys
+ */
+export async function reloadReplacedKeys({db, keys, config}: RunningProcess): Promise<boolean> {
+  if (await doKeysMatchDatabase(db, keys)) return true
+  const stored = findKeys(config.secretFile)
+  if (!stored || hasExampleKey(stored) || !(await doKeysMatchDatabase(db, stored))) return false
+  Object.assign(keys, stored)
+  return true
+}
+
+/** Whether a process must leave the database alone, because a restore is unfinished or its keys have not arrived here. */
+export const isAwaitingRestore = async (running: RunningProcess): Promise<boolean> =>
+  (await isRestoring(running.db)) || !(await reloadReplacedKeys(running))
 
 /**
  * Checks that the example's public keys are used only with a database that the demo wrote with them.

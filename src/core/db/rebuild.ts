@@ -33,6 +33,8 @@ export type RebuildOptions = MigrationProgress & {
    * the data report to `onStep` instead.
    */
   onCreateStep?: MigrationProgress['onStep']
+  /** Runs when the data is complete, but before any other process may use it. */
+  beforeFinish?(): Promise<void>
 }
 
 /**
@@ -45,7 +47,7 @@ export async function rebuildDatabase(
   db: Kysely<Database>,
   content: RestoreContent | null,
   isUnused: () => Promise<boolean>,
-  {upgrades = true, onCreateStep = () => {}, ...progress}: RebuildOptions = {},
+  {upgrades = true, onCreateStep = () => {}, beforeFinish, ...progress}: RebuildOptions = {},
 ): Promise<void> {
   if (!(await isRestoring(db)) && !(await isUnused())) throw new DatabaseNotEmptyError()
   await withMigrationLease(
@@ -71,6 +73,7 @@ export async function rebuildDatabase(
       }
       if (upgrades) await runMigrations(db, renew, undefined, progress)
       await renew()
+      await beforeFinish?.()
       await clearRestoreInProgressFlag(db)
     },
     progress,

@@ -14,10 +14,10 @@ export const serialiseEvent = (event: EventTable): string =>
   `${event.subject}\0${event.subjectId}\0${event.unitId ?? nullMarker}\0${event.address ?? nullMarker}\0` +
   `${event.requestId ?? nullMarker}\0${event.payloadHash ?? nullMarker}`
 
-const cachedKey = createObjectCache<Keys, KeyObject>(1)
+const cachedKey = createObjectCache<Buffer, KeyObject>(1)
 
 /** HMAC-SHA-256, cut to 132 bits. */
 export function eventMac(keys: Keys, id: string, content: string): string {
-  const key = cachedKey(keys, '', () => createSecretKey(derivePurposeKey(keys, 'event mac')))
+  const key = cachedKey(keys.field, '', () => createSecretKey(derivePurposeKey(keys, 'event mac')))
   return createHmac('sha256', key).update(`${id}\0${content}`).digest('base64url').slice(0, 22)
 }

@@ -36,10 +36,9 @@ export async function appendEvents(
   return made.map((each) => each.event)
 }
 
-function buildEventRows(keys: Keys, origin: EventOrigin, newEvent: NewEvent) {
+export function buildEventRows(keys: Keys, origin: EventOrigin, newEvent: NewEvent, id = newId()) {
   const {type, subject, subjectId, unitId = null, actingFor = null, before, after, reason} = newEvent
   const {at, accountId, actor, address, requestId, storyAt} = origin
-  const id = newId()
   const hasPayload = before !== undefined || after !== undefined || reason !== undefined || storyAt !== undefined
   const body = hasPayload ? JSON.stringify({before, after, reason, storyAt}) : null
   const salt = body === null ? '' : pooledRandomBytes(16).toString('base64url')

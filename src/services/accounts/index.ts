@@ -108,7 +108,7 @@ export {authenticate, createAbilityBuilder, requireSignIn, sessionCookie} from '
 export {purgeExpiredSessionData} from './session/cleanup.ts'
 export {endAccountSessions, recentlySeenAccounts, wasSessionUsedRecently} from './session/session.store.ts'
 export {createFirstHrHead} from './setup/first-hr-head.actions.ts'
-export {confirmSetupCode, getInitialSetupCode} from './setup/setup.actions.ts'
+export {confirmSetupCode, getInitialSetupCode, setupActor} from './setup/setup.actions.ts'
 export {recordSignIn} from './sign-in/sign-in.actions.ts'
 export {signOn} from './sign-on/index.ts'
 

@@ -26,7 +26,7 @@ export {
 } from './shapes.ts'
 export {createApiToken} from './token.actions.ts'
 export {tokenFields} from './token.fields.ts'
-export {defaultTokenExpiryDate} from './token.ts'
+export {allTokensPath, defaultTokenExpiryDate} from './token.ts'
 export {listTokenAreas} from './token-access.ts'
 
 const tokenTasks: TaskLoader = async ({db}, {actor}) =>

@@ -4,7 +4,7 @@ import {newId, Refusal} from '#lib'
 import type {JobRunner} from '#services/jobs'
 import {backupMadeEvent, backupSubject} from './backup.store.ts'
 import {addBackupToFolder, type BackupResult} from './backup.ts'
-import {deleteExpiredAfterBackup, deleteExpiredBeforeBackup} from './expired-backups.ts'
+import {deleteExpiredAfterBackup, deleteExpiredBeforeBackup, deleteSupersededBackups} from './expired-backups.ts'
 import {NoRoomForBackupError} from './free-space.ts'
 import {type BackupProgressListener, backupStepMessage} from './progress.ts'
 import {dailyBackupName} from './retention.ts'
@@ -32,16 +32,26 @@ export const runBackupJob: JobRunner = async (deps, {caller, progress}) => {
     progress((current.step === 'writing' ? 0 : 0.5) + current.fraction / 2, backupStepMessage(current))
   // This does not wait for the space check to fail, because that check cannot see a quota.
   const lastIntact = await deleteExpiredBeforeBackup(deps, backupDir)
+  await deleteSupersededBackups(deps, backupDir)
   const nameFor = (number: number) => dailyBackupName(today, number)
-  const made = await addBackupToFolder(deps, backupDir, nameFor, onProgress).catch((error) => {
-    if (!(error instanceof NoRoomForBackupError)) throw error
-    deps.log.error({folder: backupDir}, 'there is not enough free space for the backup')
-    // Messages under `job.error` are shown to every administrator, and not only to the person who started the job.
-    const key = lastIntact ? 'job.error.noRoomAndDamagedBackup' : 'job.error.noRoomForBackup'
-    throw new Refusal('conflict', {key, values: {folder: backupDir, file: lastIntact ?? ''}})
-  })
+  const write = () => addBackupToFolder(deps, backupDir, nameFor, onProgress)
+  // Under a quota, only a failed write shows that the room is needed.
+  const retryWithMoreRoom = async (error: unknown) =>
+    error instanceof NoRoomForBackupError && (await deleteSupersededBackups(deps, backupDir, async () => true))
+      ? write()
+      : Promise.reject(error)
+  const made = await write()
+    .catch(retryWithMoreRoom)
+    .catch((error) => {
+      if (!(error instanceof NoRoomForBackupError)) throw error
+      deps.log.error({folder: backupDir}, 'there is not enough free space for the backup')
+      // Messages under `job.error` are shown to every administrator, and not only to the person who started the job.
+      const key = lastIntact ? 'job.error.noRoomAndDamagedBackup' : 'job.error.noRoomForBackup'
+      throw new Refusal('conflict', {key, values: {folder: backupDir, file: lastIntact ?? ''}})
+    })
   await recordBackup(deps, caller, made)
   await deleteExpiredAfterBackup(deps, backupDir)
+  await deleteSupersededBackups(deps, backupDir)
   const {file, bytes} = made
   return {said: {key: 'backup.made', values: {file}}, file, bytes}
 }

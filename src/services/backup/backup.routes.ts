@@ -1,10 +1,20 @@
 import {canSome, type Deps} from '#core'
 import {conflict, forbidden, newId} from '#lib'
+import {allTokensPath} from '#services/api'
 import {scheduleJob} from '#services/jobs'
 import {formGroup, type Routes} from '#web'
 import {backupJobName, backupSubject, keyFileCopiedEventType} from './backup.store.ts'
+import {
+  findUnreviewedRestore,
+  markRestoreReviewed,
+  requireUnreviewedRestore,
+  restoreReviewPath,
+} from './restore-review.ts'
 
-/** Registers the actions of the system status page that start a backup and confirm that the key file was copied. */
+/**
+ * Registers the actions of the system status page that start a backup and confirm that the key file was copied, and
+ * the review after a restore.
+ */
 export function backupRoutes(router: Routes, deps: Deps): void {
   const form = formGroup(router, deps, {
     messages: 'backup',
@@ -28,5 +38,25 @@ export function backupRoutes(router: Routes, deps: Deps): void {
     run: async (tx) =>
       tx.record({type: keyFileCopiedEventType, subject: backupSubject, subjectId: newId(), unitId: null}),
     flash: 'health.key.said',
+  })
+  form('review', {
+    path: restoreReviewPath,
+    requireOpen: () => requireUnreviewedRestore(deps.db),
+    async page(_, t) {
+      const restore = await findUnreviewedRestore(deps.db)
+      const items = [
+        {text: t('backup.review.accounts'), href: '/accounts'},
+        {text: t('backup.review.passwords'), href: null},
+        {text: t('backup.review.tokens'), href: allTokensPath},
+        {text: t('backup.review.ended'), href: null},
+      ]
+      const title = restore && t('backup.restoredAsOf', {madeAt: restore.backedUpAt})
+      return {
+        above: [{label: t('health.title'), href: '/health'}],
+        callout: title ? {tone: 'attention', title, text: null, items} : null,
+      }
+    },
+    run: markRestoreReviewed,
+    redirect: () => '/',
   })
 }

@@ -21,13 +21,20 @@ export async function estimateBackupBytes(db: Reader): Promise<number> {
   return (last ?? (await databaseSize(db))).bytes
 }
 
-/** The bytes that this process may still write, or infinity on a network share that does not report its size. */
-async function readWritableBytes(folder: string): Promise<number> {
+/** The free space that a backup disk should have: room for two more backups, and a gigabyte for everything else. */
+export const recommendedFreeBytes = (backupBytes: number): number => 1024 ** 3 + 2 * backupBytes
+
+export const isDiskNearlyFull = async (db: Reader, folder: string): Promise<boolean> =>
+  (await readFreeBytes(folder, 'bavail')) < recommendedFreeBytes(await estimateBackupBytes(db))
+
+/** The free bytes of a disk, or infinity on a network share that does not report its size. */
+async function readFreeBytes(folder: string, blocks: 'bfree' | 'bavail'): Promise<number> {
   const disk = await statfs(folder).catch(() => null)
-  if (!disk?.blocks) return Number.POSITIVE_INFINITY
-  // The superuser may also use the reserved blocks.
-  return (process.geteuid?.() === 0 ? disk.bfree : disk.bavail) * disk.bsize
+  return disk?.blocks ? disk[blocks] * disk.bsize : Number.POSITIVE_INFINITY
 }
+
+/** The bytes that this process may still write. The superuser may also use the reserved blocks. */
+const readWritableBytes = (folder: string) => readFreeBytes(folder, process.geteuid?.() === 0 ? 'bfree' : 'bavail')
 
 /** Whether the compressed chunks take at most `limit` bytes. Stops reading at the limit. */
 export async function fitsWhenCompressed(chunks: AsyncIterable<string>, limit: number): Promise<boolean> {

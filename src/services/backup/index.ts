@@ -1,8 +1,10 @@
 // Encrypted one-file backups of the whole database, made nightly or on demand, and their restore.
 import {canSome, hasRole, type Module} from '#core'
+import {audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {runBackupJob} from './backup.job.ts'
 import {backupJobName, backupSubject, selectBackupIds} from './backup.store.ts'
 import {restoreRoutes} from './restore.routes.ts'
+import {restoreReviewTasks} from './restore-review.ts'
 
 declare module '#core' {
   interface Permissions {
@@ -22,9 +24,12 @@ export {makeBackup} from './backup.ts'
 export {backUpToFile} from './backup-to-file.ts'
 export {isEarlierBackup, listBackupsOfThisInstallation} from './existing-files.ts'
 export {readBackupRetention} from './expired-backups.ts'
-export {estimateBackupBytes, isNoSpaceCode} from './free-space.ts'
+export {estimateBackupBytes, isNoSpaceCode, recommendedFreeBytes} from './free-space.ts'
 export {type BackupProgressListener, formatBackupProgress} from './progress.ts'
+export {isSetupUpload} from './restore.routes.ts'
 export {classifyRestoreError, restoreBackup} from './restore.ts'
+export {parseKeyFileForRestore, saveRestoredKeys} from './restore-keys.ts'
+export {adoptKeysIfUnused} from './unused-installation.ts'
 export {backUpBeforeUpgrade} from './upgrade-copy.ts'
 export {refuseWhileRestoring} from './while-restoring.ts'
 
@@ -41,5 +46,6 @@ export const backup: Module = {
       readable: (db, ability) => (canSome(ability, 'read', backupSubject) ? selectBackupIds(db) : null),
     },
   },
+  tasks: [defineTaskSource(audienceWithPermission('make', backupSubject), restoreReviewTasks)],
   jobs: {[backupJobName]: runBackupJob},
 }

@@ -5,6 +5,10 @@ import {field, formGroup, type Routes, translatorFor} from '#web'
 
 const path = '/setup/restore'
 
+/** Whether a request is the restore form of an installation without accounts, which takes a key file from a visitor. */
+export const isSetupUpload = async ({db}: Deps, requestPath: string): Promise<boolean> =>
+  requestPath === path && !(await hasAnyAccount(db))
+
 /** Registers the page for restoring a backup during initial setup. It answers 404 once an account exists. */
 export function restoreRoutes(router: Routes, deps: Deps): void {
   formGroup(router, deps, {messages: 'backup'})('restore', {
@@ -15,6 +19,7 @@ export function restoreRoutes(router: Routes, deps: Deps): void {
     fields: {
       code: field.text(40, {label: 'identity.setup.code', help: 'identity.setup.codeHelp', width: 'medium'}),
       file: field.text(1000, {label: 'backup.restore.file', help: 'backup.restore.fileHelp'}),
+      keyFile: field.file({label: 'backup.restore.keyFile', help: 'backup.restore.keyFileHelp', optional: true}),
     },
     view: 'accounts/setup/restore',
     model(_, shown, ctx) {

@@ -1,39 +1,47 @@
 // Restores a backup into an empty database of either supported engine.
+import {resolve} from 'node:path'
 import type {Kysely} from 'kysely'
 import {
+  buildRestoreEventRows,
   type Database,
   DatabaseNotEmptyError,
   NewerDataVersionError,
   pendingMigrations,
   type RebuildOptions,
-  readSchemaLines,
+  type RestoreRecord,
   rebuildDatabase,
+  systemActor,
 } from '#core'
 import type {Keys} from '#lib'
 import {dropRestoredUnsentMail} from '#services/mail'
 import {type BackupChunk, type BackupHeader, checkBackup, decodeBackupValue} from './backup.ts'
 import type {BackupProgressListener} from './progress.ts'
+import {RestoreKeyError} from './restore-keys.ts'
+import {endRestoredCredentials} from './restored-credentials.ts'
 import {DamagedBackupError, readEncryptedBackup, WrongBackupKeyError} from './sealed-file.ts'
+import {isDatabaseUnused} from './unused-installation.ts'
 
 export type RestoreResult = {records: number; attachments: number; madeAt: string}
 
 /** Returns the message key suffix that explains why a backup cannot be restored, or null for an unrelated error. */
 export function classifyRestoreError(error: unknown): string | null {
   if (error instanceof DatabaseNotEmptyError) return 'notEmpty'
+  if (error instanceof RestoreKeyError) return error.problem
   if (error instanceof WrongBackupKeyError) return 'otherKey'
   if (error instanceof NewerDataVersionError) return 'laterVersion'
   return error instanceof DamagedBackupError ? 'damaged' : null
 }
 
 type RestoreOptions = RebuildOptions & {
-  isUnused?(): Promise<boolean>
+  by?: Pick<RestoreRecord, 'actor' | 'address'>
   onProgress?: BackupProgressListener
   /** The result of `verifyRestorable`, if the caller has already verified the file. */
   verifiedHead?: BackupHeader
 }
 
 /**
- * Restores a backup file into an unused database and upgrades it to the current schema.
+ * Restores a backup file into an unused database and upgrades it to the current schema. The backup's credentials are
+ * ended, and the restore is added to the audit trail.
  * @throws `DatabaseNotEmptyError`, `DamagedBackupError`, `WrongBackupKeyError` or `NewerDataVersionError`, before anything is
  * written
  */
@@ -41,12 +49,7 @@ export async function restoreBackup(
   db: Kysely<Database>,
   keys: Keys,
   file: string,
-  {
-    isUnused = async () => (await readSchemaLines(db)).length === 0,
-    onProgress,
-    verifiedHead,
-    ...options
-  }: RestoreOptions = {},
+  {by = {actor: systemActor.name, address: null}, onProgress, verifiedHead, ...options}: RestoreOptions = {},
 ): Promise<RestoreResult> {
   const {madeAt, migrations} = verifiedHead ?? (await verifyRestorable(db, keys, file, onProgress))
   const counted = {records: 0, attachments: 0}
@@ -59,12 +62,14 @@ export async function restoreBackup(
       const {table, columns, rows} = JSON.parse(text) as Partial<BackupChunk>
       if (!table || !columns || !rows) continue
       const named = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, decodeBackupValue(row[at])])))
-      yield {table, rows: table === 'mail' ? named.map((row) => dropRestoredUnsentMail(row, madeAt)) : named}
+      const restored = table === 'mail' ? named.map((row) => dropRestoredUnsentMail(row, madeAt)) : named
+      yield {table, rows: endRestoredCredentials(table, restored, madeAt)}
       counted.records += rows.length
       if (table === 'file') counted.attachments += rows.length
     }
+    yield* await buildRestoreEventRows(db, keys, {...by, file: resolve(file), backedUpAt: madeAt})
   }
-  await rebuildDatabase(db, {migrations, pieces: pieces()}, isUnused, {
+  await rebuildDatabase(db, {migrations, pieces: pieces()}, () => isDatabaseUnused(db), {
     ...options,
     onCreateStep: (_name, at, of) => onProgress?.({step: 'creatingTables', fraction: at / of}),
   })

@@ -1,4 +1,4 @@
-import {type Deps, isMissingTableError, isRestoring, translator} from '#core'
+import {type Deps, isMissingTableError, isRestoring, reloadReplacedKeys, translator} from '#core'
 import {Refusal} from '#lib'
 import {hasAnyAccount} from '#services/accounts'
 import type {Middleware} from '#web'
@@ -18,8 +18,9 @@ export function withRestoreProgress<T>(
 const recheckMs = 1000
 
 /**
- * Creates middleware that rejects every request while a backup is being restored. A new installation is checked on
- * every request. Once an account exists, the check runs only every `recheckMs`, because a restore then requires someone
+ * Creates middleware that rejects every request while a backup is being restored, or while this server lacks the keys
+ * that came with it. A new installation is checked on every request.
+ * Once an account exists, the check runs only every `recheckMs`, because a restore then requires someone
  * to drop the database while the server runs.
  */
 export function refuseWhileRestoring(deps: Deps): Middleware {
@@ -31,6 +32,7 @@ export function refuseWhileRestoring(deps: Deps): Middleware {
       isMissingTableError(error) ? false : Promise.reject(error),
     )
     if (await isRestoring(deps.db)) throw new Refusal('busy', {key: 'backup.underWay'})
+    if (!(await reloadReplacedKeys(deps))) throw new Refusal('busy', {key: 'backup.awaitsKeyFile'})
     if (isInUse) trustedUntil = performance.now() + recheckMs
   }
   return (ctx, next) => {

@@ -12,12 +12,12 @@ import {
   translator,
 } from '#core'
 import {
-  dayMs,
   hasClockJumped,
   hasClockJumpedSince,
   isClockInBuddhistEra,
   type Message,
   maxBackwardClockJumpMs,
+  maxClockAheadOfRestoredDataMs,
   minuteMs,
   setTrustedTime,
   systemNow,
@@ -26,12 +26,6 @@ import {
 import {advanceTrustedTime, readTrustedTime} from './clock.store.ts'
 
 export const clockPath = '/health/clock'
-
-/**
- * How far the clock may be ahead of restored data. A backup may be months old, but the limit is under a year so that a
- * wrong year is still detected.
- */
-const restoredAheadMs = 360 * dayMs
 
 const pollMs = 2000
 
@@ -50,7 +44,7 @@ export const findLastEventTime = (db: Reader): Promise<number | null> =>
 export async function evaluateSystemClock(db: Reader): Promise<string | null> {
   const stored = await readTrustedTime(db)
   const last = stored === null ? await findLastEventTime(db) : Date.parse(stored)
-  if (last === null || !hasClockJumpedSince(last, stored === null ? restoredAheadMs : undefined))
+  if (last === null || !hasClockJumpedSince(last, stored === null ? maxClockAheadOfRestoredDataMs : undefined))
     setTrustedTime(systemNow())
   else {
     // The trusted time is saved only once a minute, so the newest audit event may be slightly later. Continue from that

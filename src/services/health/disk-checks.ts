@@ -2,7 +2,13 @@
 import {stat, statfs} from 'node:fs/promises'
 import {dirname} from 'node:path'
 import {type Deps, embeddedDatabaseFile, findLocalDatabaseDataFolder, translator} from '#core'
-import {estimateBackupBytes, isNoSpaceCode, listBackupsOfThisInstallation, readBackupRetention} from '#services/backup'
+import {
+  estimateBackupBytes,
+  isNoSpaceCode,
+  listBackupsOfThisInstallation,
+  readBackupRetention,
+  recommendedFreeBytes,
+} from '#services/backup'
 import {buildHealthResult, type HealthCheck} from './check.ts'
 import {findWriteErrorCode} from './folders.ts'
 
@@ -36,7 +42,7 @@ export const checkBackupDisk: HealthCheck = async (deps, lang) => {
   const disk = await findDisk(folder)
   const free = isFull ? 0 : await freeBytes(disk.path)
   const backupBytes = await estimateBackupBytes(deps.db)
-  const needed = minFreeBytes + 2 * backupBytes
+  const needed = recommendedFreeBytes(backupBytes)
   const values = {folder, gigabytes: inGigabytes(free), needed: inGigabytes(needed), setting: 'BACKUP_DIR'}
   if (free < needed) return buildHealthResult(false, 'health.backupDisk.low', values)
   const t = translator(lang)

@@ -1,5 +1,5 @@
 // Runs jobs: in a loop within the server's process, or all at once for a test or the command line.
-import {type Deps, isMissingTableError, isRestoring} from '#core'
+import {type Deps, isAwaitingRestore, isMissingTableError} from '#core'
 import {addMs, hasClockJumped, newId} from '#lib'
 import {requeueJobsAfterClockSkew, scheduleJob} from './job.store.ts'
 import {nextNightlyRunTime, nightlyJobKinds} from './job.ts'
@@ -40,7 +40,7 @@ async function loop(deps: Deps, worker: JobWorker, wait: (times?: number) => Pro
   await wait(4)
   while (!worker.closing.aborted) {
     try {
-      if (hasClockJumped() || (await isRestoring(deps.db))) {
+      if (hasClockJumped() || (await isAwaitingRestore(deps))) {
         planned = false
         await wait()
         continue

@@ -1,6 +1,6 @@
 // Polls the outbox every second while the server runs.
 import {setTimeout as pause} from 'node:timers/promises'
-import {type Deps, isMissingTableError, isRestoring} from '#core'
+import {type Deps, isAwaitingRestore, isMissingTableError} from '#core'
 import {hasClockJumped} from '#lib'
 import {listDueMail} from './outbox.store.ts'
 import {sendDueMail} from './send.ts'
@@ -17,7 +17,7 @@ export function startMailSender(deps: Deps, pollMs = 1000): () => Promise<void> 
     while (await wait(pollMs)) {
       if (hasClockJumped()) continue
       try {
-        if ((await listDueMail(deps.db, deps.clock.now())).length > 0 && !(await isRestoring(deps.db)))
+        if ((await listDueMail(deps.db, deps.clock.now())).length > 0 && !(await isAwaitingRestore(deps)))
           await sendDueMail(deps, {closing, apartMs: deps.config.mail ? mailIntervalMs : 0})
       } catch (error) {
         // Tables may be missing while the setup page restores a backup.

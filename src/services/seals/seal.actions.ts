@@ -1,7 +1,7 @@
 // Creates seals of the audit trail, outside the transactions that write events, so that no writer waits for a seal.
 import {setImmediate as nextTurn} from 'node:timers/promises'
 import {encodeTime} from 'ulid'
-import {type Deps, isRestoring, retryOnLockConflict, type Tx} from '#core'
+import {type Deps, isAwaitingRestore, isRestoring, retryOnLockConflict, type Tx} from '#core'
 import {hasClockJumped, pluckIds, requireTrustedClock, systemNow} from '#lib'
 import {
   buildSealLeaf,
@@ -148,7 +148,9 @@ export function startPeriodicSealing(deps: Deps): () => Promise<void> {
   function tick() {
     timer = setTimeout(tick, sealIntervalMs - (systemNow() % sealIntervalMs)).unref()
     running = running
-      .then(() => sealEventsUntil(deps, systemNow() - settledMs, closing.signal))
+      .then(async () => {
+        if (!(await isAwaitingRestore(deps))) await sealEventsUntil(deps, systemNow() - settledMs, closing.signal)
+      })
       .catch((err) => deps.log.error({err}, 'sealing the trail'))
   }
   return () => {

@@ -70,10 +70,10 @@ export function parseSealReference(input: string): SealReference | null {
 
 /** The fixed PKCS #8 header that precedes the 32 raw bytes of an Ed25519 private key. */
 const pkcs8Head = Buffer.from('302e020100300506032b657004220420', 'hex')
-const cachedKey = createObjectCache<Keys, KeyObject>(1)
+const cachedKey = createObjectCache<Buffer, KeyObject>(1)
 
 const deriveSealPrivateKey = (keys: Keys): KeyObject =>
-  cachedKey(keys, '', () =>
+  cachedKey(keys.field, '', () =>
     createPrivateKey({
       key: Buffer.concat([pkcs8Head, derivePurposeKey(keys, 'trail seal')]),
       format: 'der',

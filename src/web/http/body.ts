@@ -5,22 +5,24 @@ import {Refusal} from '#lib'
 import {appendFieldValue, buildTooLargeRefusal, maxTextBodyBytes} from './body-limits.ts'
 import type {RequestState} from './context.ts'
 
-type Limits = {fileMegabytes: number}
+/** `acceptsAnonymousUpload` names the paths at which a visitor who is not signed in may send a small file. */
+type Limits = {fileMegabytes: number; acceptsAnonymousUpload?(path: string): Promise<boolean>}
 
 /**
  * Reads the body of a POST into `state.body` and `state.uploads`.
  * @throws Refusal too-large, bad-request, unauthenticated
  */
-export const bodyMiddleware = ({fileMegabytes}: Limits): Middleware<RequestState> =>
+export const bodyMiddleware = (limits: Limits): Middleware<RequestState> =>
   function readBody(ctx, next) {
-    return ctx.method === 'POST' ? read(ctx, fileMegabytes).then(next) : next()
+    return ctx.method === 'POST' ? read(ctx, limits).then(next) : next()
   }
 
-async function read(ctx: ParameterizedContext<RequestState>, fileMegabytes: number): Promise<void> {
+async function read(ctx: ParameterizedContext<RequestState>, limits: Limits): Promise<void> {
   if (!ctx.is('multipart')) return readBodyFields(ctx)
-  // Uploads take disk space, so anonymous uploads are accepted only by a public portal, which limits their total size.
+  if (!ctx.state.account && (await limits.acceptsAnonymousUpload?.(ctx.path))) return readUploadedFiles(ctx, 1)
+  // Uploads take disk space, so other anonymous uploads are accepted only by a public portal, which limits their total.
   if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
-  await readUploadedFiles(ctx, fileMegabytes)
+  await readUploadedFiles(ctx, limits.fileMegabytes)
 }
 
 export async function readUploadedFiles(ctx: ParameterizedContext<RequestState>, megabytes: number): Promise<void> {

@@ -1,7 +1,7 @@
 // Tells monitoring programs whether the application and its database answer. Comes before sessions and everything else.
 
 import type {Context, Middleware} from 'koa'
-import {createWriteProbe, type Deps, isRestoring} from '#core'
+import {createWriteProbe, type Deps, isAwaitingRestore} from '#core'
 import type {RequestState} from './context.ts'
 
 const failedSignInMs = 30_000
@@ -10,7 +10,8 @@ const failedSignInMs = 30_000
  * Middleware that answers `/health` for monitors without a session: 200 or 503 with a one-word status. With a session,
  * the same path is the administrator's status page.
  */
-export function healthMiddleware({db, clock}: Pick<Deps, 'db' | 'clock'>): Middleware<RequestState> {
+export function healthMiddleware(deps: Deps): Middleware<RequestState> {
+  const {db, clock} = deps
   const canWrite = createWriteProbe(db)
   // Remember when a sign-in last failed because the disk was full. The health check's test write can miss a full disk:
   // on a database server, its table may still have free space when the tables used for signing in do not.
@@ -22,7 +23,7 @@ export function healthMiddleware({db, clock}: Pick<Deps, 'db' | 'clock'>): Middl
   }
 
   async function currentStatus(): Promise<string> {
-    if (await isRestoring(db)) return 'restoring'
+    if (await isAwaitingRestore(deps)) return 'restoring'
     const isWritable = await canWrite(clock.now())
     // A recent sign-in that could not be saved (`failedAt`) normally keeps the status at 'cannot-write'. Once the test
     // write fails too, forget that sign-in. The test write alone will then show when the disk has space again.

@@ -34,7 +34,7 @@ async function emptyMariadb(t: ExecutionContext): Promise<Open> {
   return opened(t, `${server.address}/office`)
 }
 
-/** All rows of all tables, in an order that does not depend on the database. */
+/** All rows of all tables except the events of restores, in an order that does not depend on the database. */
 const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
   const tables = (await readSchemaLines(db)).map((line) => line.split(' ')[0] ?? '')
   return withConsistentSnapshot(db, async (rowsOf) => {
@@ -49,7 +49,7 @@ const contentOf = async (db: Open): Promise<Record<string, string[]>> => {
               : value,
         ),
       )
-      content[table] = rows.sort()
+      content[table] = rows.filter((row) => !/backup\.file\.restored|backedUpAt/.test(row)).sort()
     }
     return content
   })

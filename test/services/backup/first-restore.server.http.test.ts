@@ -12,7 +12,7 @@ import {onServer} from '../../support/database.ts'
 import {createSeededTestDeps} from '../../support/example.ts'
 import {insertTestOfficial} from '../../support/modules/personnel/officials.ts'
 import {seedTestUnits} from '../../support/modules/personnel/units.ts'
-import {createTestPerson} from '../../support/people.ts'
+import {clientForAccountId, createTestPerson} from '../../support/people.ts'
 import {tempFolder} from '../../support/system/folder.ts'
 
 const path = '/setup/restore'
@@ -23,17 +23,17 @@ const officialsIn = async ({db}: Deps): Promise<number> =>
 /** Sets up an empty installation and a backup of a seeded office. The installation has that office's keys. */
 async function newBeside(t: ExecutionContext) {
   const office = await createSeededTestDeps(t, seedProvince)
-  const {cookie} = await createTestPerson(office, {roles: ['administrator'], name: 'สมศรี ใจดี'})
+  const {cookie, accountId} = await createTestPerson(office, {roles: ['administrator'], name: 'สมศรี ใจดี'})
   const folder = tempFolder(t)
   const {file} = await makeBackup(office, join(folder, 'office.backup'))
   const officials = await officialsIn(office)
   const deps: Deps = {...(await testDeps(t)), keys: office.keys}
-  return {deps, client: await serve(t, deps, {watchesRestore: true}), folder, file, officials, cookie}
+  return {deps, client: await serve(t, deps, {watchesRestore: true}), folder, file, officials, cookie, accountId}
 }
 
-test('restoring a backup during initial setup replaces the empty installation, and the restored accounts work as before', async (t) => {
+test('restoring a backup during initial setup replaces the empty installation, and keeps the accounts but not their sessions', async (t) => {
   t.timeout(120_000)
-  const {deps, client, file, officials, cookie} = await newBeside(t)
+  const {deps, client, file, officials, cookie, accountId} = await newBeside(t)
   t.regex((await client.get('/setup')).text, /href="\/setup\/restore"/)
   t.is((await client.get(path)).status, 200)
   const code = (await getInitialSetupCode(deps)) ?? ''
@@ -59,7 +59,8 @@ test('restoring a backup during initial setup replaces the empty installation, a
   t.deepEqual([answer.status, answer.location], [303, '/sign-in'])
   t.true(officials > 100)
   t.is(await officialsIn(deps), officials)
-  t.is((await client.as(cookie).get('/health')).status, 200)
+  t.is((await client.as(cookie).getJson('/account')).status, 401)
+  t.is((await (await clientForAccountId(deps, client, accountId)).get('/health/restore')).status, 200)
   t.is((await client.get(path)).status, 404)
   t.is((await client.post(path, {code, file})).status, 404)
 })

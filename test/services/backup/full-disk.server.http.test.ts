@@ -93,6 +93,47 @@ onceOf(test)('on a full disk, following the health page’s advice makes the bac
   t.true((await check('backup')).ok)
 })
 
+const laterBackupOf = (day: number, number: number) => backupOf(day).replace('.', `_0${number}.`)
+
+onceOf(test)('a disk that is full of today’s backups recovers with the next backup, also under a quota', async (t) => {
+  for (const hasQuota of [false, true]) {
+    const {disk, runNight, check, files} = await officeWithBackups(t, 14, 15, 15, 15, 15)
+    Object.assign(disk, {hasQuota}).leaveFree(1000)
+    await runNight(15)
+    t.true((await check('backup')).ok)
+    t.is(files()[0], backupOf(14))
+    t.is(files().length, hasQuota ? 3 : 2)
+  }
+})
+
+onceOf(test)('only as many of a day’s backups are deleted as the disk needs, and its first goes last', async (t) => {
+  const {disk, folder, runNight, check, files} = await officeWithBackups(t, 1, 15, 15, 15, 15)
+  const first = readFileSync(join(folder, backupOf(15)))
+  disk.leaveFree(gigabyte + 1.5 * first.length)
+  t.false((await check('backupDisk')).ok)
+  await runNight(15)
+  t.true((await check('backupDisk')).ok)
+  t.deepEqual(files(), [backupOf(1), backupOf(15), laterBackupOf(15, 2), laterBackupOf(15, 4)])
+  t.deepEqual(readFileSync(join(folder, backupOf(15))), first)
+})
+
+onceOf(test)('a day keeps its newest intact backup however full the disk is', async (t) => {
+  const {disk, folder, runNight, keep, files} = await officeWithBackups(t, 15, 15, 15)
+  await keep(1)
+  const newest = join(folder, laterBackupOf(15, 3))
+  writeFileSync(newest, readFileSync(newest).fill(0, 5000, 5010))
+  disk.leaveFree(-500_000)
+  await runNight(15)
+  t.deepEqual(files(), [laterBackupOf(15, 2), laterBackupOf(15, 3)])
+})
+
+onceOf(test)('the backup command takes the room of today’s earlier backups, but not of the monthly one', async (t) => {
+  const {deps, disk, folder, files} = await officeWithBackups(t, 15, 15, 15, 15)
+  disk.leaveFree(0)
+  await backUpToFile(deps, join(folder, 'own.backup'))
+  t.deepEqual(files(), [backupOf(15), laterBackupOf(15, 4), 'own.backup'])
+})
+
 onceOf(test)('nights that keep failing delete the expired backups and no others', async (t) => {
   const {disk, runNight, keep, files, check} = await officeWithBackups(t, 1, 2, 3, 4)
   await keep(3)

@@ -964,6 +964,8 @@ export const accessByRoute: Record<string, RouteAccess> = {
   'GET /health/clock': administers,
   'POST /health/clock': administers,
   'POST /health/key': administers,
+  'GET /health/restore': administers,
+  'POST /health/restore': administers,
   'GET /personnel/officials': 'everybody',
   'GET /registers': readsRegisters,
   'POST /registers': keepsRegisters,

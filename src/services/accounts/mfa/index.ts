@@ -1,8 +1,10 @@
 // Multi-factor authentication: one check on every session, however it was opened.
 
 import type {Module} from '#core'
+import {allUsersAudience, defineTaskSource} from '#services/tasks'
 import {formRoute} from '#web'
 import {mfaPaths} from './mfa.ts'
+import {recoveryCodeTasks} from './recovery-codes.tasks.ts'
 
 export {resetSecondFactors} from './reset.actions.ts'
 
@@ -20,4 +22,5 @@ export const mfa: Module = {
       })
   },
   pages: {under: ['account', 'accounts'], read: async () => (await import('./mfa.routes.ts')).mfaRoutes},
+  tasks: [defineTaskSource(allUsersAudience, recoveryCodeTasks)],
 }

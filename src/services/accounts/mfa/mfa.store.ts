@@ -1,5 +1,5 @@
 // All queries on `account_factor`, and on the second-factor columns of `session`.
-import {lockRow, type Reader, type Writer} from '#core'
+import {cachedQuery, lockRow, type Reader, type Writer} from '#core'
 import {readSetting} from '#services/settings'
 import type {Day} from '#thai'
 import {grantsInForce} from '../role-grant/role-grant.store.ts'
@@ -36,6 +36,17 @@ export const needsSecondFactorStep = async (db: Reader, accountId: string, {now,
   (await listAccountFactors(db, accountId)).length > 0 ||
   (await isSecondFactorRequired(db, accountId, today)) ||
   (await listRecentFactorResets(db, accountId, now)).some(({seenAt}) => seenAt === null)
+
+const accountsWithoutRecoveryCodes = cachedQuery((db: Reader, _: object) =>
+  db
+    .selectFrom('accountFactor')
+    .select('accountId')
+    .where('accountId', 'not in', db.selectFrom('accountFactor').select('accountId').where('kind', '=', 'recovery')),
+)
+
+/** Whether the account has a second factor but no recovery code. */
+export const lacksRecoveryCodes = async (db: Reader, accountId: string): Promise<boolean> =>
+  (await accountsWithoutRecoveryCodes(db, {})).some((row) => row.accountId === accountId)
 
 export const insertFactors = (db: Writer, rows: AccountFactor[]) =>
   db.insertInto('accountFactor').values(rows).execute()

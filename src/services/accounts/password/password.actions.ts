@@ -1,4 +1,4 @@
-import {type Caller, type Deps, transact} from '#core'
+import {type Caller, type Deps, findLastRestoreId, transact} from '#core'
 import {invalidField, Refusal} from '#lib'
 import {accountById, findPasswordHash, updateOwnAccount} from '../account/account.store.ts'
 import {findPasswordLinkByToken, markPasswordLinkUsed, revokePasswordLinks} from '../link/account-link.store.ts'
@@ -84,5 +84,6 @@ export async function changePassword(deps: Deps, caller: Caller, change: Passwor
     tx.record({type: 'identity.account.password-changed', subject: 'Account', subjectId: accountId})
     return '/account'
   })
-  return addAccountToKnownDeviceCookie(deps.keys, marks, {id: accountId, passwordHash})
+  const restoreId = await findLastRestoreId(deps.db)
+  return addAccountToKnownDeviceCookie(deps.keys, marks, {id: accountId, passwordHash, restoreId})
 }

@@ -12,11 +12,7 @@ import {
   startSession,
   tooManyAttemptsRefusal,
 } from '../sign-in/sign-in.actions.ts'
-import {
-  clearFailedAttempts,
-  type RateLimitKey,
-  recordAttemptAndGetWaitSeconds,
-} from '../sign-in/sign-in-failure.store.ts'
+import {clearFailedAttempts, recordAttemptAndGetWaitSeconds} from '../sign-in/sign-in-failure.store.ts'
 
 /** The characters used in the setup code. I, L, O and U are omitted, because they are easily misread from a screen. */
 const setupCodeAlphabet = '0123456789ABCDEFGHJKMNPQRSTVWXYZ'
@@ -46,7 +42,7 @@ export const firstAccountId = '0'.repeat(26)
 type FirstAccountInput = {code: string; accountName: string; name: string; password: string; lang: Lang}
 
 /** The actor recorded in the audit trail during initial setup, when no account exists yet. */
-const setupActor: Actor = {
+export const setupActor: Actor = {
   kind: 'nobody',
   accountId: null,
   name: 'การติดตั้งครั้งแรก (first run)',
@@ -66,10 +62,9 @@ export async function setUpFirstAccount(
   first: FirstAccountInput,
   browser: BrowserInfo,
 ): Promise<SignInResult> {
-  const key = await confirmSetupCode(deps, caller, first.code)
+  await confirmSetupCode(deps, caller, first.code)
   const passwordHash = await hashPassword(first.password)
   return transact(deps, {...caller, actor: setupActor}, async (tx) => {
-    await clearFailedAttempts(tx.db, [key], [], tx.now)
     await createFirstAdministrator(tx, first, passwordHash)
     const {accountName: _, password: __, code: ___, ...owner} = first
     return startSession(deps, tx, {id: firstAccountId, officialId: null, passwordHash, ...owner}, browser)
@@ -77,18 +72,17 @@ export async function setUpFirstAccount(
 }
 
 /**
- * Checks the code shown on the server's console. Attempts are rate-limited.
- * @returns the key under which the attempts are counted
+ * Checks the code shown on the server's console. Wrong attempts are rate-limited.
  * @throws Refusal invalid, too-many
  */
-export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<RateLimitKey> {
+export async function confirmSetupCode(deps: Deps, caller: Caller, code: string): Promise<void> {
   const key = buildRateLimitKey(deps, 'code', `setup ${toClientNetwork(caller.address ?? '')}`)
   await transact(deps, {...caller, submission: null}, async (tx) => {
     const seconds = await recordAttemptAndGetWaitSeconds(tx.db, [key], tx.now)
     if (seconds > 0) throw tooManyAttemptsRefusal(seconds)
   })
   if (!isSetupCode(deps.keys, code)) throw invalidField('code', 'identity.setup.wrongCode')
-  return key
+  await transact(deps, {...caller, submission: null}, (tx) => clearFailedAttempts(tx.db, [key], [], tx.now))
 }
 
 async function createFirstAdministrator(

@@ -1,6 +1,6 @@
 // Recognises a browser from which an account has signed in before. The browser's cookie holds a device ID, signed
 // together with the account's ID and password hash. Nothing is stored on the server, and changing the password
-// invalidates these signatures.
+// or restoring a backup invalidates these signatures.
 import {randomBytes} from 'node:crypto'
 import {blindIndex, type Keys} from '#lib'
 
@@ -10,10 +10,10 @@ export const knownDeviceDays = 180
 /** The maximum number of accounts that one known-device cookie remembers. Several people may share a browser. */
 const maxDeviceMarks = 5
 
-type Owner = {id: string; passwordHash: string | null}
+type Owner = {id: string; passwordHash: string | null; restoreId?: string | undefined}
 
-const signature = (keys: Pick<Keys, 'index'>, device: string, {id, passwordHash}: Owner) =>
-  blindIndex(keys, 'identity.known-device', `${device} ${id} ${passwordHash}`).slice(0, 32)
+const signature = (keys: Pick<Keys, 'index'>, device: string, {id, passwordHash, restoreId = ''}: Owner) =>
+  blindIndex(keys, 'identity.known-device', `${device} ${id} ${passwordHash}${restoreId}`).slice(0, 32)
 
 /**
  * Returns the device id if the known-device cookie has a valid signature for this account, or null for an unknown

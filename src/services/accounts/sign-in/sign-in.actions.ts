@@ -1,4 +1,4 @@
-import {buildAbility, type Caller, type Deps, type Tx, transact} from '#core'
+import {buildAbility, type Caller, type Deps, findLastRestoreId, type Tx, transact} from '#core'
 import {blindIndex, notFound, Refusal, toClientNetwork} from '#lib'
 import {findAccountWithPasswordHash, updateOwnAccount} from '../account/account.store.ts'
 import {needsSecondFactorStep} from '../mfa/mfa.store.ts'
@@ -63,7 +63,8 @@ export async function signIn(
   admit: (tx: Tx, owner: Owner) => Promise<void>,
 ): Promise<SignInResult> {
   const account = await findAccountWithPasswordHash(deps.db, accountName)
-  const device = account ? findKnownDeviceId(deps.keys, browser.marks, account) : null
+  const restoreId = await findLastRestoreId(deps.db)
+  const device = account ? findKnownDeviceId(deps.keys, browser.marks, {...account, restoreId}) : null
   const keys = await transact(deps, caller, (tx) => countSignIn(deps, tx, accountName, device))
   const right = await verifyPassword(account && !account.closedAt ? account.passwordHash : null, password)
   if (!account || !right) throw wrongCredentials()
@@ -116,7 +117,8 @@ export async function startSession(
   const atGate = gated && (await needsSecondFactorStep(tx.db, owner.id, tx))
   const token = await openSession(tx.db, {accountId: owner.id, now, address: caller.address ?? '', agent, atGate})
   await recordSignIn(tx, owner.id)
-  return {token, marks: addAccountToKnownDeviceCookie(deps.keys, marks, owner), accountId: owner.id}
+  const restoreId = await findLastRestoreId(tx.db)
+  return {token, marks: addAccountToKnownDeviceCookie(deps.keys, marks, {...owner, restoreId}), accountId: owner.id}
 }
 
 /**

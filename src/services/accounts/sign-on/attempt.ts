@@ -1,7 +1,7 @@
 // The state of a sign-on in progress. It is stored in an encrypted cookie, so that anonymous visitors cause no database
 // writes.
 
-import type {Deps, IdentityProvider} from '#core'
+import {type Deps, findLastRestoreId, type IdentityProvider} from '#core'
 import {decryptFieldText, encryptFieldText, newId, newToken, readJson} from '#lib'
 import {type Ctx, readCookie} from '#web'
 import {setAuthCookie} from '../session/session-cookie.ts'
@@ -19,6 +19,8 @@ export type SignOnAttempt = OidcChecks & {
   trialOf?: string
   linkTo?: string
   match?: SignOnMatch
+  /** The latest restore when the attempt began. A later restore ends the attempt. */
+  restoreId?: string | undefined
 }
 
 const cookie = 'mukda_sign_on'
@@ -36,12 +38,13 @@ export function setSignOnCookie(ctx: Ctx, {config, keys, clock}: Deps, attempt: 
   setAuthCookie(ctx, config, cookie, sealed, attempt ? lifetimeMs : undefined)
 }
 
-export function readSignOnAttempt(ctx: Ctx, {keys, clock}: Deps): SignOnAttempt | null {
+export async function readSignOnAttempt(ctx: Ctx, {db, keys, clock}: Deps): Promise<SignOnAttempt | null> {
+  const restoreId = await findLastRestoreId(db)
   try {
     const {until, ...attempt} = readJson<SignOnAttempt & {until: number}>(
       decryptFieldText(keys, purpose, readCookie(ctx, cookie) ?? ''),
     )
-    return until > Date.parse(clock.now()) ? attempt : null
+    return until > Date.parse(clock.now()) && attempt.restoreId === restoreId ? attempt : null
   } catch {
     return null
   }
@@ -68,7 +71,14 @@ export async function redirectToProvider(
 ) {
   const checks = {state: newToken(), nonce: newToken(), verifier: newToken()}
   const url = await buildOidcAuthorizationUrl(provider, signOnRedirectUri(ctx, deps), checks)
-  setSignOnCookie(ctx, deps, {...checks, ...more, id: newId(), to: to.length > maxReturnPathLength ? '/' : to})
+  const restoreId = await findLastRestoreId(deps.db)
+  setSignOnCookie(ctx, deps, {
+    ...checks,
+    ...more,
+    id: newId(),
+    restoreId,
+    to: to.length > maxReturnPathLength ? '/' : to,
+  })
   ctx.status = 303
   ctx.redirect(url)
 }

@@ -44,7 +44,7 @@ export async function startSignOn(ctx: Ctx, deps: Deps): Promise<void> {
 }
 
 export async function handleSignOnCallback(ctx: Ctx, deps: Deps): Promise<void> {
-  const stored = readSignOnAttempt(ctx, deps)
+  const stored = await readSignOnAttempt(ctx, deps)
   // A callback with another `state` must not clear the sign-on that this browser has in progress.
   const attempt = stored && !stored.match && stored.state === ctx.query.state ? stored : null
   if (attempt) setSignOnCookie(ctx, deps, null)
@@ -146,7 +146,7 @@ async function withFaultPage(ctx: Ctx, deps: Deps, to: string, act: () => Promis
 
 export async function showSignOnPasswordForm(ctx: Ctx, deps: Deps, formState: FormState): Promise<void> {
   const provider = getActiveIdentityProvider(deps.config)
-  if (!provider || !readSignOnAttempt(ctx, deps)?.match) {
+  if (!provider || !(await readSignOnAttempt(ctx, deps))?.match) {
     if (!provider || formState.values === null) return ctx.redirect('/sign-in')
     return withFaultPage(ctx, deps, '/', () => Promise.reject(staleSignOnRefusal()))
   }
@@ -164,7 +164,7 @@ export async function showSignOnPasswordForm(ctx: Ctx, deps: Deps, formState: Fo
 
 export async function submitSignOnPassword(ctx: Ctx, deps: Deps): Promise<FormResult> {
   const provider = requireProvider(deps)
-  const {match, to} = readSignOnAttempt(ctx, deps) ?? {}
+  const {match, to} = (await readSignOnAttempt(ctx, deps)) ?? {}
   if (!match || !to) throw staleSignOnRefusal()
   const typed = parseFields(signInFields, ctx.state.body)
   const signed = await withRetryAfter(ctx, () =>

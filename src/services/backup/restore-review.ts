@@ -1,0 +1,39 @@
+// After a restore, an administrator reviews the accounts and tokens, because later changes to them are lost.
+import {findLastRestoreId, loadRecordEvents, type Reader, type Tx} from '#core'
+import {conflict} from '#lib'
+import type {TaskLoader} from '#services/tasks'
+import {backupSubject} from './backup.store.ts'
+
+export const restoreReviewPath = '/health/restore'
+
+const reviewedEventType = 'backup.restore.reviewed'
+
+/** Finds the latest restore, unless it has been reviewed. */
+export async function findUnreviewedRestore(db: Reader): Promise<{id: string; backedUpAt: string} | null> {
+  const id = await findLastRestoreId(db)
+  if (!id) return null
+  const events = await loadRecordEvents(db, backupSubject, id)
+  const restore = events.find((event) => event.id === id)
+  if (!restore || events.some(({type}) => type === reviewedEventType)) return null
+  return {id, backedUpAt: String(restore.payload?.after?.backedUpAt ?? restore.at)}
+}
+
+/** @throws Refusal conflict if no restore awaits its review */
+export async function requireUnreviewedRestore(db: Reader) {
+  const restore = await findUnreviewedRestore(db)
+  if (!restore) throw conflict('backup.problem.nothingToReview')
+  return restore
+}
+
+export async function markRestoreReviewed(tx: Tx): Promise<void> {
+  tx.require('make', backupSubject, {})
+  const {id} = await requireUnreviewedRestore(tx.db)
+  tx.record({type: reviewedEventType, subject: backupSubject, subjectId: id, unitId: null})
+}
+
+export const restoreReviewTasks: TaskLoader = async ({db}) => {
+  const restore = await findUnreviewedRestore(db)
+  if (!restore) return []
+  const about = {key: 'backup.restoredAsOf', values: {madeAt: restore.backedUpAt}}
+  return [{label: {key: 'backup.form.review.title'}, about, href: restoreReviewPath, kind: 'request'}]
+}
