@@ -82,7 +82,8 @@ const withoutHopHeaders = ({connection: _, 'keep-alive': __, ...headers}: Incomi
 function forward(ctx: Parameters<Middleware>[0], port: number): Promise<void> {
   const {req, res} = ctx
   ctx.respond = false
-  const headers = {...withoutHopHeaders(req.headers), 'x-forwarded-for': ctx.state.address}
+  const forwarding = {'x-forwarded-for': ctx.state.address, 'x-forwarded-proto': ctx.cookies.secure ? 'https' : 'http'}
+  const headers = {...withoutHopHeaders(req.headers), ...forwarding}
   const sent = request({host: '127.0.0.1', port, agent, method: req.method, path: req.url, headers}, (answer) => {
     // Drop `Transfer-Encoding`, because an HTTP/1.0 proxy cannot accept a chunked response.
     const {'transfer-encoding': _, ...own} = withoutHopHeaders(answer.headers)

@@ -72,6 +72,7 @@ export {
   type Upload,
 } from './http/context.ts'
 export {readCookie} from './http/cookie.ts'
+export {findUntrustedProxy} from './http/forwarding.ts'
 export {healthMiddleware} from './http/health.ts'
 export {createServerIdleWaiter, inFlightRequestCounterMiddleware} from './http/pages-first.ts'
 export {parseQueryParams} from './http/query.ts'

@@ -4,7 +4,7 @@ import {sql} from 'kysely'
 import {openDatabase, pendingMigrations, registerOrVerifyKeys} from '#core'
 import {systemClock} from '#lib'
 import {emptyDatabaseUrl, onceOf} from '../support/database.ts'
-import {summariseDatabase} from '../support/databases/contents.ts'
+import {keepRestorableLines, summariseDatabase} from '../support/databases/contents.ts'
 import {withInterruptedMigration} from '../support/databases/interruption.ts'
 import {isMysqlTestRun} from '../support/databases/servers/mariadb.ts'
 import {exampleEncryptionKeys} from '../support/example.ts'
@@ -48,7 +48,7 @@ test.serial(
     t.like(await run(['restore', copy, '--no-upgrade'], back), {code: 0})
     const restored = openDatabase(back.DATABASE_URL)
     t.teardown(() => restored.destroy())
-    t.deepEqual(await summariseDatabase(restored), before)
+    t.deepEqual(keepRestorableLines(await summariseDatabase(restored), 1), keepRestorableLines(before))
   },
 )
 
@@ -88,6 +88,9 @@ onceOf(test)(
     await run(['restore', copies().find((file) => file !== first) ?? '', '--no-upgrade'], {DATABASE_URL: url})
     const restored = openDatabase(url)
     t.teardown(() => restored.destroy())
-    t.deepEqual(await summariseDatabase(restored), await summariseDatabase(db))
+    t.deepEqual(
+      keepRestorableLines(await summariseDatabase(restored), 1),
+      keepRestorableLines(await summariseDatabase(db)),
+    )
   },
 )

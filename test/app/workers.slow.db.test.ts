@@ -53,6 +53,9 @@ onServer(test)(
     t.is((await client.get('/account')).status, 200)
     await client.get('/Tell')
     await client.as(null).get('/sign-in')
+    const isSecure = async (headers = {}) =>
+      /; secure/.test((await client.get('/account?lang=en', headers)).headers.get('set-cookie') ?? '')
+    t.deepEqual([await isSecure(), await isSecure({'x-forwarded-for': '192.0.2.7'})], [false, true])
     t.deepEqual(inMain.splice(0), ['/Tell', '/sign-in'])
 
     process.kill(first, 'SIGKILL')

@@ -1,7 +1,7 @@
 // The accounts service: user accounts, sign-in, sessions and role grants.
 
 import {canSome, hasRole, type Module} from '#core'
-import {audienceWithPermission, defineTaskSource} from '#services/tasks'
+import {allUsersAudience, audienceWithPermission, defineTaskSource} from '#services/tasks'
 import {abilities} from './abilities.ts'
 import {demoRoutes} from './demo/demo.routes.ts'
 import {invitationsPath} from './invitation/invitation.ts'
@@ -13,6 +13,7 @@ import {usualGrantConfirmerRoles} from './role-grant/role-grant.ts'
 import {duplicateHolderTasks} from './role-grant/two-holders.ts'
 import {vacantRolePanels, vacantRoleTasks} from './role-grant/vacant-roles.ts'
 import {confirmationTasks} from './second-person/confirmation.tasks.ts'
+import {checkSecondPerson, listStalledAccountRequests, stalledRequestTasks} from './second-person/stalled-requests.ts'
 import {purgeExpiredSessionData} from './session/cleanup.ts'
 import {setupRedirectMiddleware, setupRoutes} from './setup/setup.routes.ts'
 import {signInRoutes} from './sign-in/sign-in.routes.ts'
@@ -104,6 +105,13 @@ export {
   selectUnexpiredMandates,
 } from './second-person/second-person.store.ts'
 export {buildAccountAlert} from './second-person/second-person.ts'
+export {
+  appointConfirmerRemedy,
+  buildStalledRequestsCallout,
+  hasConfirmerAmong,
+  type StalledRequest,
+  type StalledRequestLoader,
+} from './second-person/stalled-requests.ts'
 export {authenticate, createAbilityBuilder, requireSignIn, sessionCookie} from './session/authenticate.ts'
 export {purgeExpiredSessionData} from './session/cleanup.ts'
 export {endAccountSessions, recentlySeenAccounts, wasSessionUsedRecently} from './session/session.store.ts'
@@ -156,7 +164,10 @@ export const accounts: Module = {
     {concerns: audienceWithPermission('replace', 'RoleGrant'), read: vacantRoleTasks},
     {concerns: ({actor}) => hasRole(actor, 'administrator', 'hr-head'), read: duplicateHolderTasks},
     defineTaskSource(({actor}) => hasRole(actor, 'administrator', 'chief-auditor'), unlinkedHrAccountTasks),
+    defineTaskSource(allUsersAudience, stalledRequestTasks),
   ],
+  stalledRequests: listStalledAccountRequests,
+  healthChecks: {secondPerson: checkSecondPerson},
   responsibilities: async () => (await import('./role-grant/responsibilities.ts')).responsibilities,
   panels: vacantRolePanels,
   listeners: [{hears: ['Official'], listen: syncAccountNames}],

@@ -1,12 +1,20 @@
-import {type Caller, can, canSome, type Deps, hasRole, type Reader, recordKinds} from '#core'
+import {type Caller, cachedQuery, can, canSome, type Deps, hasRole, type Reader, recordKinds} from '#core'
 import {readJson} from '#lib'
-import {findAccountActor, selectRoleHolders} from '#services/accounts'
+import {
+  appointConfirmerRemedy,
+  findAccountActor,
+  hasConfirmerAmong,
+  type StalledRequest,
+  type StalledRequestLoader,
+  selectRoleHolders,
+} from '#services/accounts'
 import {isTrustedVerifier} from '#services/alerts'
 import {nullIfUnreadable, readWholeFile} from '#services/files'
 import {findReadableRecordIds} from '#services/history'
 import {mentionsName} from '#thai'
 import {
   type ComparisonTable,
+  comparisonPath,
   type FormAwaitingVerification,
   fallbackScanVerifierRole,
   scanVerifierRoles,
@@ -44,7 +52,11 @@ async function canReadRecord(deps: Deps, caller: Caller, row: ComparisonTable): 
  * with the scan. Returns undefined if there is none. The verifier must be outside the unit that made the entry, and
  * must not be personally affected.
  */
-async function comparingRole({db}: Deps, {actor, ability}: Caller, {excluded, unitId}: ComparisonTable) {
+async function comparingRole(
+  {db}: Deps,
+  {actor, ability}: Pick<Caller, 'actor' | 'ability'>,
+  {excluded, unitId}: ComparisonTable,
+) {
   const {people, roles} = readJson(excluded)
   if (!canSome(ability, 'compare', 'PaperRecord') || people.some((each) => isSamePerson(each, actor))) return undefined
   const isInTeam = hasRole(actor, ...roles.filter((each) => each !== fallbackScanVerifierRole))
@@ -146,6 +158,30 @@ export async function filterVisibleComparisons(deps: Deps, caller: Caller, rows:
     if (part) found.push({...row, ...part})
   }
   return found
+}
+
+const waitingOpenComparisons = cachedQuery((db: Reader, _: object) =>
+  selectPaperComparisons(db).where('state', '=', 'waiting').where('secret', '=', 0),
+)
+
+/**
+ * Lists the entries that nobody can compare with their scans. Secret ones are left out, because the administrator must
+ * not learn that they exist. Their own pages say so to the recorder.
+ */
+export const listStalledComparisons: StalledRequestLoader = async (deps, accountId) => {
+  const stalled: StalledRequest[] = []
+  for (const row of await waitingOpenComparisons(deps.db, {})) {
+    if (accountId !== null && accountId !== row.recordedBy) continue
+    const mayCompare = async (other: Pick<Caller, 'actor' | 'ability'>) =>
+      (await comparingRole(deps, other, row)) !== undefined
+    if (await hasConfirmerAmong(deps, scanVerifierRoles, mayCompare)) continue
+    stalled.push({
+      problem: {key: 'paperComparison.stalled'},
+      remedy: appointConfirmerRemedy,
+      href: comparisonPath(row.id),
+    })
+  }
+  return stalled
 }
 
 /** Lists the names of the users who are currently asked to compare an entry with its scan. */

@@ -4,6 +4,7 @@
 import {canSome, hasRole, type Module} from '#core'
 import {scanVerificationGuardListener, secondPersonComparisonMiddleware} from './comparison.actions.ts'
 import {comparisonPanels, listScanComparisonTasks} from './comparison.page.ts'
+import {listStalledComparisons} from './comparison.store.ts'
 import {scanComparisonsPath, scanVerifierRoles, usualScanVerifierRoles} from './comparison.ts'
 import {recordBackdatedEntries} from './paper-record.actions.ts'
 import {loadPaperEntryPanels} from './paper-record.panel.ts'
@@ -70,6 +71,7 @@ export const fromPaper: Module = {
   listeners: [scanVerificationGuardListener],
   middleware: secondPersonComparisonMiddleware,
   tasks: [{concerns: ({actor}) => actor.grants.length > 0, read: listScanComparisonTasks}],
+  stalledRequests: listStalledComparisons,
   async panels(deps, caller, record, lang) {
     if ((await findAnyPaperEntry(deps.db, {id: record.id})).length === 0) return []
     return [

@@ -25,7 +25,9 @@ export function statusOfCheck({ok, pending, caveat}: HealthCheckReport): HealthC
 }
 
 export type HealthResult = {ok: boolean; pending?: boolean; caveat?: Caveat; message: Message | string}
-export type HealthCheck = (deps: Deps, lang: Lang) => Promise<HealthResult>
+
+/** A check returns null if it has nothing to report, and is then not listed. */
+export type HealthCheck = (deps: Deps, lang: Lang) => Promise<HealthResult | null>
 
 export const buildHealthResult = (ok: boolean, key: string, values?: Message['values']): HealthResult => ({
   ok,

@@ -16,6 +16,7 @@ import {addMs, dayMs, hourMs} from '#lib'
 import {countProblemJobs} from '#services/jobs'
 import {checkMailDelivery, isMailEnabled} from '#services/mail'
 import type {Lang} from '#thai'
+import {findUntrustedProxy} from '#web'
 import {checkLastBackup} from './backup-check.ts'
 import {buildHealthResult, type HealthCheck, type HealthCheckReport, type HealthResult} from './check.ts'
 import {readTrustedTime} from './clock.store.ts'
@@ -128,6 +129,15 @@ const node: HealthCheck = async () => {
   })
 }
 
+/** Reports a proxy that is not configured. One on another computer only warns, because any visitor can imitate it. */
+const proxy: HealthCheck = async ({config}) => {
+  const seen = findUntrustedProxy(config)
+  if (!seen) return null
+  const values = {setting: `TRUSTED_PROXIES${seen.localAddress ? `=${seen.localAddress}` : ''}`, url: 'PUBLIC_URL'}
+  if (seen.localAddress) return buildHealthResult(false, 'health.proxy.local', values)
+  return {...buildHealthResult(true, 'health.proxy.remote', values), caveat: 'warning'}
+}
+
 const checks = {
   database,
   migrations,
@@ -141,6 +151,7 @@ const checks = {
   clock,
   node,
   folders,
+  proxy,
 }
 
 /** Runs all health checks and translates their messages. A check that throws counts as failed. */
@@ -150,20 +161,17 @@ export async function runHealthChecks(deps: Deps, lang: Lang = 'th'): Promise<He
     Object.entries(some),
   )
   const applicable = all.filter(([name]) => name !== 'mail' || isMailEnabled(deps))
-  return Promise.all(
+  const reports = await Promise.all(
     applicable.map(async ([name, ask]) => {
-      const {
-        ok,
-        pending = false,
-        caveat = null,
-        message,
-      } = await ask(deps, lang).catch(async (error: unknown): Promise<HealthResult> => {
+      const result = await ask(deps, lang).catch(async (error: unknown): Promise<HealthResult> => {
         const isOld =
           (isMissingTableError(error) || isMissingColumnError(error)) && (await pendingMigrations(deps.db)).length > 0
         if (isOld) return {...buildHealthResult(false, 'health.afterUpgrade'), pending: true}
         const {code, message: why} = error as {code?: string; message?: string}
         return buildHealthResult(false, 'health.impossible', {why: code ?? why ?? ''})
       })
+      if (!result) return []
+      const {ok, pending = false, caveat = null, message} = result
       return {
         name,
         ok,
@@ -173,4 +181,5 @@ export async function runHealthChecks(deps: Deps, lang: Lang = 'th'): Promise<He
       }
     }),
   )
+  return reports.flat()
 }

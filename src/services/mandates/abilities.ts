@@ -7,7 +7,7 @@ declare module '#core' {
 }
 
 /** The roles that may confirm a mandate (an order that lets someone decide on another person's behalf). */
-const mandateConfirmerRoles = ['governor', 'deputy-governor', 'head-of-office'] as const
+export const mandateConfirmerRoles = ['governor', 'deputy-governor', 'head-of-office'] as const
 const mandateRecorderRoles = ['governor', 'front-office', 'head-of-office'] as const
 
 /**

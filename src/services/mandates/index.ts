@@ -16,6 +16,7 @@ import {mandatePath, mandateState, mandatesPath} from './mandate.ts'
 import {endOrderMandatesOfRelinkedAccounts} from './mandate-by-order.ts'
 import {loadRoleAppointmentOrderTasks} from './role-order.tasks.ts'
 import {roleOrderOnPaperKey} from './role-order.ts'
+import {listStalledMandates} from './stalled-mandates.ts'
 
 export {confirmMandate, loadUnitAndSubordinateIds, recordMandate} from './mandate.actions.ts'
 export {listMandates, type MandateRow} from './mandate.store.ts'
@@ -67,6 +68,7 @@ export const mandates: Module = {
       loadRoleAppointmentOrderTasks,
     ),
   ],
+  stalledRequests: listStalledMandates,
   paperActs: {
     [roleOrderOnPaperKey]: async () => (await import('./role-order.act.ts')).roleOrderOnPaperHandler,
   },

@@ -1,6 +1,6 @@
 import {can, canSome, type Deps} from '#core'
 import {forbidden, notFound, orNotFound} from '#lib'
-import {checkSignaturesAfterEndDate} from '#services/accounts'
+import {buildStalledRequestsCallout, checkSignaturesAfterEndDate} from '#services/accounts'
 import {loadOfficeNames} from '#services/approvals'
 import {listFileViews, storeFile} from '#services/files'
 import {loadTimeline} from '#services/history'
@@ -22,6 +22,7 @@ import {
   visibleMandates,
 } from './mandate.store.ts'
 import {mandatePath, mandatesPath} from './mandate.ts'
+import {listStalledMandates} from './stalled-mandates.ts'
 
 export function mandateRoutes(router: Routes, deps: Deps): void {
   listRoutes(router, deps, {
@@ -140,7 +141,11 @@ async function showMandate(ctx: Ctx, deps: Deps): Promise<void> {
     {row, names, files, history, orderHref: await findOrderPath(deps, caller, row)},
     await loadPageContext(ctx, deps),
   )
-  show(ctx, deps, 'approvals/mandate/show', page)
+  const stalled = (await listStalledMandates(deps, row.accountId)).filter(({href}) => href === mandatePath(row.id))
+  show(ctx, deps, 'approvals/mandate/show', {
+    ...page,
+    stalled: buildStalledRequestsCallout(stalled, translatorFor(ctx)),
+  })
 }
 
 /**

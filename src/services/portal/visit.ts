@@ -14,13 +14,12 @@ const idleMs = 30 * 60_000
 export type PortalSession = {code: string; isNew: boolean}
 
 /** Returns functions that set, clear and read the visit cookie of the portal under `path`. */
-export function createPortalSessionCookie(
-  {keys, clock, config}: Pick<Deps, 'keys' | 'clock' | 'config'>,
-  path: string,
-) {
-  const secure = config.tls || config.publicUrl?.startsWith('https:') ? '; Secure' : ''
+export function createPortalSessionCookie({keys, clock}: Pick<Deps, 'keys' | 'clock'>, path: string) {
   const set = (ctx: Ctx, value: string) =>
-    ctx.append('Set-Cookie', `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${secure}`)
+    ctx.append(
+      'Set-Cookie',
+      `${name}=${value}; Path=${path}; HttpOnly; SameSite=Strict${ctx.cookies.secure ? '; Secure' : ''}`,
+    )
   return {
     keep(ctx: Ctx, {code, isNew}: PortalSession): void {
       set(

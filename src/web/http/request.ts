@@ -6,6 +6,7 @@ import {anonymousActor, buildAbility, type Config, type Deps, langs} from '#core
 import type {Lang} from '#thai'
 import type {Ctx, RequestState} from './context.ts'
 import {readCookie} from './cookie.ts'
+import {isForwarded, needsSecureCookies, noteUntrustedProxy} from './forwarding.ts'
 
 const anonymousAbility = buildAbility([], anonymousActor, new Map())
 
@@ -32,6 +33,11 @@ export const requestStateMiddleware = (config: Config): Middleware<RequestState>
   function beginRequest(ctx, next) {
     const requestId = randomUUID()
     const address = resolveClientAddress(config, ctx.ip, ctx.get('X-Forwarded-For'))
+    const peer = normaliseIpAddress(ctx.ip)
+    const isFromTrustedProxy = config.trustedProxies.some((proxy) => normaliseIpAddress(proxy) === peer)
+    if (!isFromTrustedProxy && isForwarded(config, ctx)) noteUntrustedProxy(config, peer)
+    // Every cookie takes its Secure attribute from here.
+    ctx.cookies.secure = needsSecureCookies(config, ctx, isFromTrustedProxy)
     ctx.state = {
       requestId,
       address,

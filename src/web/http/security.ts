@@ -43,6 +43,9 @@ export function securityHeaders(config: Config): Middleware<RequestState> {
   }
 }
 
+/** Plain HTTP to another computer. Browsers treat their own computer as secure. */
+const insecureOrigin = /^http:\/\/(?!(localhost|127\.[\d.]+|\[::1\])(:\d+)?$)/
+
 /**
  * CSRF protection: a POST must come from Mukda's own pages, according to `Sec-Fetch-Site` or else `Origin`, and is
  * rejected if it has neither. Requests with an API token are exempt, because browsers never add a token automatically
@@ -58,6 +61,8 @@ export const requireSameOrigin = (config: Config): Middleware<RequestState> =>
     const own = config.publicUrl ?? `${config.tls ? 'https' : 'http'}://${ctx.host}`
     const ours = site ? site === 'same-origin' : origin !== '' && origin === own
     if (!ours) throw new Refusal('forbidden', {key: 'refusal.crossSite'})
+    // This browser would drop the Secure cookies, and with them a sign-in or a receipt code, without a word.
+    if (ctx.cookies.secure && insecureOrigin.test(origin)) throw new Refusal('forbidden', {key: 'refusal.needsHttps'})
     return next()
   }
 

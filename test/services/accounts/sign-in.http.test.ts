@@ -60,8 +60,7 @@ test('cookies are marked Secure when the public URL uses HTTPS', async (t) => {
     {origin: 'https://mukda.example'},
   )
   t.is(answer.status, 303)
-  for (const cookie of answer.headers.getSetCookie().filter((each) => !each.startsWith('mukda_said')))
-    t.regex(cookie, /; secure/i)
+  for (const cookie of answer.headers.getSetCookie()) t.regex(cookie, /; secure/i)
 })
 
 test('signing in ends the browser’s previous session', async (t) => {

@@ -6,6 +6,7 @@ import {readActionsSignedOnPaper, sampleScanUpload, submitWithScan} from '../../
 import {planItemInput, postAndAssertAccepted, readPageJson} from '../../support/modules/audit/audit-plans.ts'
 import {confirmAsSecondPerson, isAwaitingVerification} from '../../support/modules/personnel/comparison.ts'
 import {listHtmlValidationErrors} from '../../support/pages/html.ts'
+import {replaceAccountRoles} from '../../support/people.ts'
 import {readOpenAlertTexts} from '../../support/services/alerts.ts'
 import {setUpFourAccountOffice} from '../../support/services/four-accounts.ts'
 
@@ -69,6 +70,15 @@ test('the entry of a paper-signed document cannot be verified by the unit head o
   t.is((await (await account('head-of-office', clerk)).client.post(sent.location ?? '', confirm)).status, 404)
   await confirmAsSecondPerson(auditor.client, sent)
   t.true(await isExcepted())
+})
+
+test('an entry that nobody remains to verify says so on Today and on the status page', async (t) => {
+  const {deps, hr, auditor, secretary, admin} = await withException(t)
+  const pages = async () => [await hr.client.get('/'), await admin.client.get('/'), await admin.client.get('/health')]
+  const stalled = /ไม่มีผู้ใดตรวจเทียบรายการกับไฟล์สแกนได้/
+  for (const {text} of await pages()) t.notRegex(text, stalled)
+  for (const {accountId} of [auditor, secretary]) await replaceAccountRoles(deps, accountId)
+  for (const {text} of await pages()) t.regex(text, stalled)
 })
 
 test('a rejected or withdrawn entry of a paper-signed document never takes effect, and is listed in the governor’s monthly report', async (t) => {

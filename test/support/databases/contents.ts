@@ -2,6 +2,7 @@ import {hash} from 'node:crypto'
 import {sql} from 'kysely'
 import {type Deps, listAppliedMigrations, readSchemaLines, withConsistentSnapshot} from '#core'
 import {isDatabaseServer} from '#core/db/dialect.ts'
+import {credentialTables} from '#services/backup/restored-credentials.ts'
 
 /**
  * Summarises a database for comparison: its migrations, its triggers, and each table with a hash of its rows. All
@@ -28,3 +29,14 @@ export async function summariseDatabase(db: Deps['db'], since = '9'): Promise<st
   })
   return lines
 }
+
+/**
+ * Reduces a summary to what a restore must preserve. A restore ends credentials and adds one event, so the trail is
+ * only counted, without the events of `restores` restores.
+ */
+export const keepRestorableLines = (lines: string[], restores = 0): string[] =>
+  lines.flatMap((line) => {
+    const [table = '', ...rest] = line.split(' ')
+    if (table in credentialTables) return []
+    return ['event', 'event_payload'].includes(table) ? `${table} ${Number(rest.at(-2)) - restores}` : line
+  })

@@ -212,13 +212,13 @@ export async function countUnitStaff(db: Reader, unitId: string, left: string): 
   return rows.length
 }
 
-/** The open unit with this name or abbreviation; null if there is none or more than one. */
+/** The open unit with this name, abbreviation or id; null if there is none or more than one. */
 export async function findUnitByName(db: Reader, typed: string): Promise<Unit | null> {
   const found = await db
     .selectFrom('unit')
     .selectAll()
     .where('closedOn', 'is', null)
-    .where((where) => where.or([where('name', '=', typed.trim()), where('abbreviation', '=', typed.trim())]))
+    .where((where) => where.or({name: typed.trim(), abbreviation: typed.trim(), id: typed.trim()}))
     .limit(2)
     .execute()
   return found.length === 1 ? (found[0] ?? null) : null

@@ -8,6 +8,7 @@ import {mfaCard} from '../mfa/reset.page.ts'
 import {personById} from '../official/person.store.ts'
 import {buildGrantRows, buildUnusualRoleScopeWarning, formatActorName} from '../role-grant/role-grant.page.ts'
 import {listVisibleAccountGrants} from '../role-grant/role-grant.store.ts'
+import {buildStalledRequestsCallout, listStalledAccountRequests} from '../second-person/stalled-requests.ts'
 import {listActiveSessions} from '../session/session.store.ts'
 import {type Account, accountNames} from './account.store.ts'
 
@@ -50,6 +51,7 @@ export async function accountPage(ctx: Ctx, deps: Deps, account: Account) {
     ],
     createdAt: account.createdAt,
     lastSignInAt: account.lastSignInAt,
+    stalled: buildStalledRequestsCallout(await listStalledAccountRequests(deps, id), t),
     unusualScopes: await buildUnusualRoleScopeWarning(deps, grants, t),
     current: rows.filter(({over}) => !over),
     past: rows.filter(({over}) => over),

@@ -77,7 +77,7 @@ export function ownAccountRoutes(router: Routes, deps: Deps): void {
       const marks = await withRetryAfter(ctx, () =>
         changePassword(deps, getCallerWithSubmissionId(ctx), change, readBrowserInfo(ctx).marks),
       )
-      setKnownDeviceCookie(ctx, deps.config, marks)
+      setKnownDeviceCookie(ctx, marks)
     },
     flash: 'identity.password.changed',
   })

@@ -39,7 +39,7 @@ async function signInAs(ctx: Ctx, deps: Deps, accountName: string): Promise<void
   const signed = await transact(deps, buildNewlyAuthenticatedCaller(ctx.state.caller, account), (tx) =>
     startSession(deps, tx, account, readBrowserInfo(ctx), {gated: false}),
   )
-  setSignInCookies(ctx, deps.config, signed)
+  setSignInCookies(ctx, signed)
 }
 
 /**

@@ -27,7 +27,7 @@ export function passwordSetupLinkRoutes(router: Routes, deps: Deps): void {
     check: (_, {accountName}, ctx) => validateSubmittedPassword(ctx, accountName),
     async handle(_, {password}, {ctx, param}) {
       const signed = await setPasswordByLink(deps, ctx.state.caller, param('token'), password, readBrowserInfo(ctx))
-      setSignInCookies(ctx, deps.config, signed)
+      setSignInCookies(ctx, signed)
     },
     flash: 'identity.password.set',
   })

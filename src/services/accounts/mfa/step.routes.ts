@@ -129,7 +129,7 @@ async function submitProof(ctx: Ctx, deps: Deps): Promise<FormResult> {
   // The session has already been verified in another browser tab.
   if (!visit.atGate && visit.isFresh) return {location: visit.to}
   const {token, flash} = await withRetryAfter(ctx, () => authenticateFromForm(ctx, deps, visit))
-  if (token) setSessionCookie(ctx, deps.config, token)
+  if (token) setSessionCookie(ctx, token)
   return {location: visit.to, ...(flash && {flash})}
 }
 
@@ -194,7 +194,7 @@ async function addFactorAndRespond(
     Object.assign(added, await act(tx))
     return mfaPaths.own
   })
-  if (added.token) setSessionCookie(ctx, deps.config, added.token)
+  if (added.token) setSessionCookie(ctx, added.token)
   return added.codes ? showRecoveryCodes(ctx, deps, visit, added.codes) : {location, flash: {key: 'factor.said.added'}}
 }
 

@@ -59,17 +59,20 @@ export async function grantRole(tx: Tx, accountId: string, grant: NewGrant, how:
     isPrivilegedRole(grant.role) && !how.alwaysWaits
       ? await decideConfirmationRequirement(tx, await hasConfirmer(tx, accountId, grant), how)
       : {awaitsSecond: how.alwaysWaits ? 1 : 0, waived: null}
+  const mayReplace = tx.actor.kind === 'console' && second.awaitsSecond === 0
+  let {reason} = grant
   for (const other of await lockUnrevokedGrants(tx.db, accountId)) {
     if (!hasSameRoleAndScope(other, grant) || !grantPeriodsOverlap(other, grant)) continue
     // An overlapping grant is an error, except that the server console may replace a grant that is still unconfirmed.
-    if (second.waived !== 'console' || grantState(other, tx.today) !== 'waiting')
+    if (!mayReplace || grantState(other, tx.today) !== 'waiting')
       throw invalidField('role', 'identity.grant.hasAlready')
     await applyGrantChange(tx, other, revocationColumns(tx), 'revoked')
+    reason ??= other.reason
   }
   const key = second.waived ? 'identity.alert.waived' : 'identity.alert.granted'
   const isQuiet = second.awaitsSecond === 1 || (how.inBatch && !second.waived)
   const alert = isQuiet ? undefined : await buildAccessGainAlert(tx, accountId, key, roleMessageValues(grant))
-  const id = await insertGrantWithAuditEvent(tx, accountId, grant, second, alert)
+  const id = await insertGrantWithAuditEvent(tx, accountId, {...grant, reason}, second, alert)
   if ((isPrivilegedRole(grant.role) && account.hasPassword) || (await hasLinkFromHr(tx, accountId)))
     await revokePasswordLinks(tx.db, accountId, tx.now)
   return id

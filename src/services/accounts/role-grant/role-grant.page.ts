@@ -6,6 +6,7 @@ import {accountById, accountNames} from '../account/account.store.ts'
 import {loadAccountTimeline} from '../history.ts'
 import {personById, unitNames} from '../official/person.store.ts'
 import {canRejectRoleGrant} from '../second-person/second-person.ts'
+import {buildStalledRequestsCallout, listStalledAccountRequests} from '../second-person/stalled-requests.ts'
 import type {RoleGrantTable} from '../tables.ts'
 import {loadRolesByAccount} from './role-grant.store.ts'
 import {type GrantState, getGrantEndDate, grantState} from './role-grant.ts'
@@ -120,6 +121,10 @@ export async function grantPage(ctx: Ctx, deps: Deps, grant: RoleGrantTable) {
     title: t('identity.grant.sentence', {role: row.role, name: account.name}),
     crumbs: [buildParentCrumb(ctx, account, mayOpen), {label: t('identity.grant.one'), href: null}],
     ...row,
+    stalled: buildStalledRequestsCallout(
+      (await listStalledAccountRequests(deps, account.id)).filter(({href}) => href === row.href),
+      t,
+    ),
     twoHolders: twoHolders ? callout('attention', t('identity.twoHolders.title'), twoHolders) : null,
     unusualScope: unusual
       ? callout('attention', t('identity.grant.scope.title'), t(unusual.key, unusual.values))

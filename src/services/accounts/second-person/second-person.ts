@@ -20,12 +20,14 @@ export type ConfirmationRequirement = {awaitsSecond: number; waived: Confirmatio
  */
 export type ConfirmationOverride = {alone?: boolean | undefined}
 
+type Approver = Pick<Tx, 'actor' | 'today'> & {db: Reader}
+
 /**
  * Whether a holder of one of the roles, other than the actor and the account's owner, could confirm. Users who have
  * never signed in do not count, because they may never do so.
  */
 export const hasAvailableSecondApprover = (
-  tx: Tx,
+  tx: Approver,
   roles: readonly Role[],
   accountId: string | null,
 ): Promise<boolean> => hasOtherRoleHolder(tx.db, roles, [accountId, tx.actor.accountId], tx.today, {used: true})
@@ -91,10 +93,19 @@ export const canRejectRoleGrant = async (db: Reader, ability: Ability, grant: Ro
   (can(ability, 'refuse', 'RoleGrant', grant) && (await hasUnverifiedRoleGrant(db, grant.accountId)))
 
 /**
- * Checks that the current user may act as the second approver of an account change. If no one ever verified this user's
+ * Whether the user may act as the second approver of an account change. If no one ever verified this user's
  * role, the administrator might control the account and be approving their own change. Such a user may therefore
  * approve only as a last resort: as the only head of HR or chief auditor, or before anyone in those roles has signed
  * in.
+ */
+export async function isEligibleSecondPerson(approver: Approver): Promise<boolean> {
+  if (!(await hasUnverifiedRoleGrant(approver.db, approver.actor.accountId))) return true
+  const own = initialOverseerRoles.filter((role) => hasRole(approver.actor, role))
+  return !(await hasAvailableSecondApprover(approver, own.length > 0 ? own : initialOverseerRoles, null))
+}
+
+/**
+ * Checks that the current user may act as the second approver of an account change.
  * @returns the alert to raise when an unverified user approves
  * @throws Refusal conflict
  */
@@ -104,8 +115,6 @@ export async function checkSecondApproverEligibility(
   what: string,
 ): Promise<Alert | undefined> {
   if (!(await hasUnverifiedRoleGrant(tx.db, tx.actor.accountId))) return undefined
-  const own = initialOverseerRoles.filter((role) => hasRole(tx.actor, role))
-  if (await hasAvailableSecondApprover(tx, own.length > 0 ? own : initialOverseerRoles, null))
-    throw conflict('identity.grant.unchecked')
+  if (!(await isEligibleSecondPerson(tx))) throw conflict('identity.grant.unchecked')
   return buildAccountAlert(tx, accountId, 'identity.alert.confirmed', {what: {key: what}})
 }

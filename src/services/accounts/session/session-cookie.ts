@@ -1,21 +1,13 @@
 // Reads and writes the session cookie, which expires when the browser closes, and the known-device cookie.
-import type {Config} from '#core'
 import type {Ctx} from '#web'
 import {knownDeviceCookie, knownDeviceDays} from '../sign-in/known-device.ts'
 import type {BrowserInfo, SignInResult} from '../sign-in/sign-in.actions.ts'
 import {sessionCookie} from './authenticate.ts'
 
-const isSecure = (config: Pick<Config, 'publicUrl' | 'tls'>) =>
-  config.publicUrl?.startsWith('https:') === true || config.tls !== null
-
-/**
- * Sets an HttpOnly cookie, or clears it if `value` is null. The Secure flag comes from the configuration, because
- * behind a proxy the socket does not show whether HTTPS is used.
- */
-export function setAuthCookie(ctx: Ctx, config: Config, name: string, value: string | null, maxAge?: number): void {
-  ctx.cookies.secure = isSecure(config)
+/** Sets an HttpOnly cookie, or clears it if `value` is null. */
+export function setAuthCookie(ctx: Ctx, name: string, value: string | null, maxAge?: number): void {
   const lifetime = maxAge === undefined ? {} : {maxAge}
-  ctx.cookies.set(name, value, {httpOnly: true, sameSite: 'lax', secure: isSecure(config), path: '/', ...lifetime})
+  ctx.cookies.set(name, value, {httpOnly: true, sameSite: 'lax', path: '/', ...lifetime})
 }
 
 /** Reads the user agent, session token and known-device cookie from the request. */
@@ -25,15 +17,14 @@ export const readBrowserInfo = (ctx: Ctx): BrowserInfo => ({
   marks: ctx.cookies.get(knownDeviceCookie),
 })
 
-export const setSessionCookie = (ctx: Ctx, config: Config, token: string) =>
-  setAuthCookie(ctx, config, sessionCookie, token)
+export const setSessionCookie = (ctx: Ctx, token: string) => setAuthCookie(ctx, sessionCookie, token)
 
-export function setSignInCookies(ctx: Ctx, config: Config, {token, marks}: SignInResult): void {
-  setSessionCookie(ctx, config, token)
-  setKnownDeviceCookie(ctx, config, marks)
+export function setSignInCookies(ctx: Ctx, {token, marks}: SignInResult): void {
+  setSessionCookie(ctx, token)
+  setKnownDeviceCookie(ctx, marks)
 }
 
-export const setKnownDeviceCookie = (ctx: Ctx, config: Config, marks: string) =>
-  setAuthCookie(ctx, config, knownDeviceCookie, marks, knownDeviceDays * 86_400_000)
+export const setKnownDeviceCookie = (ctx: Ctx, marks: string) =>
+  setAuthCookie(ctx, knownDeviceCookie, marks, knownDeviceDays * 86_400_000)
 
-export const clearSessionCookie = (ctx: Ctx, config: Config) => setAuthCookie(ctx, config, sessionCookie, null)
+export const clearSessionCookie = (ctx: Ctx) => setAuthCookie(ctx, sessionCookie, null)

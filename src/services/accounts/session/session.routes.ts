@@ -33,7 +33,7 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
   form('endAll', {
     postTo: '/account/sessions/removal',
     run: (tx, {id}) => signOutEverywhere(tx, id),
-    respond: (_result, _owner, ctx) => redirectAfterSignOut(ctx, deps, {key: 'identity.session.endedAll'}),
+    respond: (_result, _owner, ctx) => redirectAfterSignOut(ctx, {key: 'identity.session.endedAll'}),
   })
   form('end', {
     postTo: '/account/sessions/:id/removal',
@@ -44,14 +44,14 @@ export function sessionRoutes(router: Routes, deps: Deps): void {
     redirect: ({isCurrent}) => (isCurrent ? '/sign-in' : '/account/sessions'),
     respond: ({isCurrent}, _, ctx) =>
       isCurrent
-        ? redirectAfterSignOut(ctx, deps, {key: 'identity.signIn.signedOut'})
+        ? redirectAfterSignOut(ctx, {key: 'identity.signIn.signedOut'})
         : redirectAfterChange(ctx, '/account/sessions', {key: 'identity.session.ended'}),
   })
 }
 
 /** Clears the session cookie and redirects to the sign-in page, after the current session has ended. */
-async function redirectAfterSignOut(ctx: Ctx, deps: Deps, flash: Message): Promise<void> {
-  clearSessionCookie(ctx, deps.config)
+async function redirectAfterSignOut(ctx: Ctx, flash: Message): Promise<void> {
+  clearSessionCookie(ctx)
   if (wantsJson(ctx)) ctx.body = {location: '/sign-in'}
   else await redirectAfterChange(ctx, '/sign-in', flash)
 }

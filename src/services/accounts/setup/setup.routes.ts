@@ -56,7 +56,7 @@ export function setupRoutes(router: Routes, deps: Deps): void {
       const signed = await withRetryAfter(ctx, () =>
         setUpFirstAccount(deps, caller, {...input, lang}, readBrowserInfo(ctx)),
       )
-      setSignInCookies(ctx, deps.config, signed)
+      setSignInCookies(ctx, signed)
     },
     flash: 'identity.setup.done',
     created: true,

@@ -43,7 +43,7 @@ export function signInRoutes(router: Routes, deps: Deps): void {
     async handle(_record, _input, {ctx}) {
       const {sessionToken} = readBrowserInfo(ctx)
       if (sessionToken) await transact(deps, ctx.state.caller, (tx) => signOut(tx, sessionToken))
-      clearSessionCookie(ctx, deps.config)
+      clearSessionCookie(ctx)
     },
     flash: 'identity.signIn.signedOut',
   })
@@ -54,7 +54,7 @@ async function submitSignIn(ctx: Ctx, deps: Deps): Promise<FormResult> {
   const signed = await signIn(deps, ctx.state.caller, form, readBrowserInfo(ctx), ({db}, owner) =>
     assertPasswordSignInAllowed(deps, db, owner),
   )
-  setSignInCookies(ctx, deps.config, signed)
+  setSignInCookies(ctx, signed)
   return {location: toSafeRedirectPath(ctx.state.body.to)}
 }
 

@@ -31,11 +31,11 @@ const lifetimeMs = 15 * 60_000
  * Stores the sign-on attempt in an encrypted cookie, or clears the cookie. `SameSite=Lax` lets the browser send it with
  * the provider's redirect, which is a GET.
  */
-export function setSignOnCookie(ctx: Ctx, {config, keys, clock}: Deps, attempt: SignOnAttempt | null): void {
+export function setSignOnCookie(ctx: Ctx, {keys, clock}: Deps, attempt: SignOnAttempt | null): void {
   const sealed =
     attempt &&
     encryptFieldText(keys, purpose, JSON.stringify({...attempt, until: Date.parse(clock.now()) + lifetimeMs}))
-  setAuthCookie(ctx, config, cookie, sealed, attempt ? lifetimeMs : undefined)
+  setAuthCookie(ctx, cookie, sealed, attempt ? lifetimeMs : undefined)
 }
 
 export async function readSignOnAttempt(ctx: Ctx, {db, keys, clock}: Deps): Promise<SignOnAttempt | null> {

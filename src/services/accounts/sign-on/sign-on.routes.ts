@@ -75,7 +75,7 @@ async function completeSignOn(ctx: Ctx, deps: Deps, attempt: SignOnAttempt): Pro
     setSignOnCookie(ctx, deps, {...attempt, match})
     return redirectAfterChange(ctx, '/sign-on/proof')
   }
-  setSignInCookies(ctx, deps.config, await signInWithProvider(deps, caller, provider, match, readBrowserInfo(ctx)))
+  setSignInCookies(ctx, await signInWithProvider(deps, caller, provider, match, readBrowserInfo(ctx)))
   await redirectAfterChange(ctx, attempt.to, match.next === 'link' ? linkedMessage(provider) : undefined)
 }
 
@@ -171,6 +171,6 @@ export async function submitSignOnPassword(ctx: Ctx, deps: Deps): Promise<FormRe
     linkIdentityWithPassword(deps, ctx.state.caller, provider, match, typed, readBrowserInfo(ctx)),
   )
   setSignOnCookie(ctx, deps, null)
-  setSignInCookies(ctx, deps.config, signed)
+  setSignInCookies(ctx, signed)
   return {location: to, flash: linkedMessage(provider)}
 }
