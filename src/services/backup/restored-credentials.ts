@@ -23,5 +23,5 @@ export const credentialTables: Record<string, EndCredential> = {
 
 export function endRestoredCredentials(table: string, rows: RawRow[], endedAt: string): RawRow[] {
   const end = credentialTables[table]
-  return end ? rows.flatMap((row) => end(row, endedAt) ?? []) : rows
+  return end ? rows.map((row) => end(row, endedAt)).filter((row) => row !== null) : rows
 }

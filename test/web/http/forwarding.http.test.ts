@@ -2,6 +2,7 @@
 import test, {type ExecutionContext} from 'ava'
 import type {Config} from '#core'
 import {serve, type TestResponse, testDeps} from '../../support/app.ts'
+import {complaintInput, setUpComplaintPortal} from '../../support/modules/integrity/complaints.ts'
 import {createUserWithPassword, mfaTestPassword} from '../../support/services/mfa.ts'
 
 async function office(t: ExecutionContext, settings: Partial<Config> = {}) {
@@ -38,11 +39,17 @@ test('every cookie of a forwarded request is Secure without any setting, whichev
     {'x-real-ip': '192.0.2.7'},
     {forwarded: 'for=192.0.2.7;proto=https'},
     {origin: 'https://mukda.example', 'sec-fetch-site': 'same-origin'},
-  ]) {
+  ] as Record<string, string>[]) {
     const cookies = await cookiesWith(headers)
     t.like(cookies, all(true), JSON.stringify(headers))
     t.false(Object.values(cookies).includes(false))
   }
+})
+
+test('the cookie that holds a complainant’s receipt code is Secure behind a proxy', async (t) => {
+  const {nobody} = await setUpComplaintPortal(t)
+  t.like(isSecureByName(await nobody.post('/report', complaintInput)), {mukda_visit: false})
+  t.like(isSecureByName(await nobody.post('/report', complaintInput, forwarded)), {mukda_visit: true})
 })
 
 test('only a trusted proxy can declare plain HTTP, and a browser that would drop the cookies is told why', async (t) => {

@@ -27,6 +27,19 @@ test('the first sign-on finds the account by national ID and later ones by OIDC 
   t.false(JSON.stringify([await links(), told]).includes(pid))
 })
 
+test('a sign-on that began before a restore cannot be finished after it', async (t) => {
+  const {deps, admin, pid, browser} = await setUpSignOnOffice(t)
+  const early = browser()
+  const {at} = await early.signOn(pid, '/sign-on', '/sign-on/return')
+  await transact(deps, admin.caller, async (tx) =>
+    tx.record({type: 'backup.file.restored', subject: 'Backup', subjectId: '1'}),
+  )
+  await early.go(at.href)
+  const late = browser()
+  await late.signOn(pid)
+  t.deepEqual([early.isIn(), late.isIn()], [false, true])
+})
+
 test('an email address matches an account only if both Mukda and the provider have verified it, and a name never matches', async (t) => {
   const {deps, provider, unitId, browser, pid, links} = await setUpSignOnOffice(t)
   await setConfirmedEmail(
