@@ -58,6 +58,7 @@ export function createDemoProgressApp(config: Config, progress: () => DemoProgre
         flash: null,
         saved: false,
         formPage: null,
+        maxTextMegabytes: 1,
       }
       const bar = {id: 'preparing', label: t(`preparing.step.${step}`), percent, note: t('preparing.note')}
       ctx.body = render('preparing', {title, layout, bar}, lang)

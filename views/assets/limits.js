@@ -70,3 +70,22 @@ document.addEventListener('input', ({target: input}) => {
   if (length > max) sayAt(input, filled(pageData.tooLong, {length, max}))
   else if (input.validity.customError) sayAt(input, '')
 })
+
+// A form with more text than the server takes is not sent, so that the text stays on the page. This listener is on the
+// window, so that it runs before those that mark the form as sent.
+addEventListener(
+  'submit',
+  (event) => {
+    const form = event.target
+    const texts = [...new FormData(form)].flat().filter((each) => typeof each === 'string')
+    form.querySelector('[data-text-too-large]')?.remove()
+    if (new Blob([texts.join('').replace(/\n/g, '\r\n')]).size <= pageData.maxTextMegabytes * megabyte) return
+    event.preventDefault()
+    event.stopPropagation()
+    const notice = noticeOf('tone-attention', pageData.textTooLarge)
+    notice.dataset.textTooLarge = ''
+    form.prepend(notice)
+    notice.scrollIntoView({block: 'center'})
+  },
+  {capture: true},
+)

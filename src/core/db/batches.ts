@@ -15,6 +15,10 @@ export async function readInBatches<Key, Row>(
   return batches.flat()
 }
 
+/** Adds up the characters of the texts and the bytes of the binary values among a statement's values. */
+export const sumValueLengths = (values: readonly unknown[]): number =>
+  values.reduce<number>((sum, it) => sum + (typeof it === 'string' || it instanceof Uint8Array ? it.length : 0), 0)
+
 /**
  * Lets other requests run. The embedded database works on the thread that answers pages, and a long import must not
  * hold them up.

@@ -1,6 +1,6 @@
 // Inserts and updates whose SQL is built only once, because building a statement again costs more than running it.
 import type {CompiledQuery, Insertable} from 'kysely'
-import {yieldToEventLoop} from './batches.ts'
+import {sumValueLengths, yieldToEventLoop} from './batches.ts'
 import {markStatementReusable} from './cached-texts.ts'
 import type {Database, Writer} from './database.ts'
 import {buildBulkUpdateSql, buildUpsertClause, isDatabaseServer} from './dialect.ts'
@@ -82,6 +82,27 @@ export async function updateManyRows<T extends keyof Database & string>(
   }
 }
 
+/** The total length of the texts in one statement, which keeps it well below the 16 MB that MariaDB takes by default. */
+const maxBatchLength = 2_000_000
+
+/** Yields the rows' values in batches. A row that exceeds `maxBatchLength` is a batch of its own. */
+function* splitIntoBatches(rows: readonly object[]): Generator<unknown[][]> {
+  let batch: unknown[][] = []
+  let batchLength = 0
+  for (const row of rows) {
+    const values = Object.values(row)
+    const length = sumValueLengths(values)
+    if (batch.length === maxBatchRows || (batch.length > 0 && batchLength + length > maxBatchLength)) {
+      yield batch
+      batch = []
+      batchLength = 0
+    }
+    batch.push(values)
+    batchLength += length
+  }
+  yield batch
+}
+
 async function writeMany<T extends keyof Database & string>(
   db: Writer,
   table: T,
@@ -97,14 +118,12 @@ async function writeMany<T extends keyof Database & string>(
   const [, head = '', columns = '', tuple] = /^(.*\((.*)\) values )(\(.*\))$/s.exec(one.sql) ?? []
   if (tuple === undefined) throw new Error(`no insert: ${one.sql}`)
   const end = ending(columns.split(', '))
-  for (let from = 0; from < rows.length; from += maxBatchRows) {
-    const batch = rows.slice(from, from + maxBatchRows)
+  for (const batch of splitIntoBatches(rows)) {
     const sql = `${head}${tuple}${`, ${tuple}`.repeat(batch.length - 1)}${end}`
     // All full batches have the same SQL, so reuse its prepared statement. A database server takes about as long to
     // parse a statement of this size as to store its rows.
     if (batch.length === maxBatchRows) markStatementReusable(sql)
-    const parameters = batch.flatMap((row) => Object.values(row))
-    await db.executeQuery({...one, sql, parameters})
+    await db.executeQuery({...one, sql, parameters: batch.flat()})
     if (batch.length >= yieldAfterRows) await yieldToEventLoop()
   }
 }

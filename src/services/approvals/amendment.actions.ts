@@ -5,7 +5,7 @@ import type {Deps, Tx} from '#core'
 import {conflict, forbidden} from '#lib'
 import {lockVisibleDecision, selectRequestsNeedingAmendment, updateDecision} from './decision.store.ts'
 import {loadApprovalKind, parseSignedDocumentDifferences} from './decision.ts'
-import {findRequestSourceChanges, findRequestTextDifferences, maxDifferences} from './differences.ts'
+import {findRequestSourceChanges, findRequestTextDifferences} from './differences.ts'
 import {maskRequestReason} from './remarks.ts'
 import {isSecretRequest} from './secret-request.ts'
 import {buildDecisionEvent} from './steps.ts'
@@ -35,7 +35,7 @@ export async function recordDifferencesFromSignedDocument(
   const found = await findRequestTextDifferences(deps, tx.db, decision)
   if (!found) throw conflict('decision.problem.changedSince')
   found.unshift(...(await findRequestSourceChanges(deps, tx.db, decision, on)))
-  const differences = JSON.stringify(found.slice(0, maxDifferences))
+  const differences = JSON.stringify(found)
   if (found.length === 0 || withoutHeadings(differences) === withoutHeadings(decision.differences)) return
   await updateDecision(tx.db, decision, {differences, toAmendSince: tx.today})
   tx.record(buildDecisionEvent('signed-with-differences', decision))

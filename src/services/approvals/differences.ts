@@ -158,7 +158,7 @@ export const canSeeApprovalRequestDifferences = async (
   decision: VisibleDecision,
 ): Promise<boolean> => decision.readable && !(await loadRedactedContent(deps, ability, decision))
 
-export const maxDifferences = 40
+const maxDifferences = 40
 
 /**
  * The options of a differences notice. `action` is the URL of the button that updates the request, or null if the user

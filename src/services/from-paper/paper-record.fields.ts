@@ -15,7 +15,7 @@ export const commonPaperRecordFields = {
     label: 'paperRecord.field.doneOn',
     help: 'paperRecord.help.doneOn',
   }),
-  paperNumber: field.text(100, {
+  paperNumber: field.text(120, {
     ...signedPaperFieldOptions.number,
     label: 'paperRecord.field.paperNumber',
     width: 'medium',

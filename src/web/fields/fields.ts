@@ -20,13 +20,31 @@ const refuse = (context: z.RefinementCtx, {key, values}: Message) => {
   return z.NEVER
 }
 
+/** The length limit that replaces a text's own while `parseWithLengthLimit` runs. Zod passes no context to a check. */
+let raisedLimit: number | undefined
+
+/** Parses a value. If there is a `limit`, `requiredText` and `optionalText` apply it in place of their own. */
+export function parseWithLengthLimit<T>(schema: z.ZodType<T>, value: unknown, limit: number | undefined) {
+  raisedLimit = limit
+  try {
+    return schema.safeParse(value)
+  } finally {
+    raisedLimit = undefined
+  }
+}
+
+const limitedText = (ownLimit: number) =>
+  z.string().superRefine((text, context) => {
+    const max = raisedLimit ?? ownLimit
+    if (text.length > max) refuse(context, {key: 'form.tooLong', values: {max}})
+  })
+
 /** Required text of at most `max` characters. */
-export const requiredText = (max: number, input = cleanedText) =>
-  input.pipe(z.string().min(1, 'form.required').max(max, 'form.tooLong'))
+export const requiredText = (max: number, input = cleanedText) => input.pipe(limitedText(max).min(1, 'form.required'))
 
 /** Text or null, at most `max` characters. */
 export const optionalText = (max: number, input = cleanedText) =>
-  input.pipe(z.string().max(max, 'form.tooLong')).transform((text) => text || null)
+  input.pipe(limitedText(max)).transform((text) => text || null)
 
 /** A required identifying number that is stored as text, such as a position number. */
 export const requiredIdentifierNumber = (max: number) => requiredText(max).transform(normaliseIdentifierNumber)
@@ -105,32 +123,30 @@ export const requiredChoice = <const V extends string>(values: readonly V[]) =>
 export const optionalChoice = <const V extends string>(values: readonly V[]) =>
   cleanedText.transform((text, context) => (text ? parseChoice(values, text, context) : null))
 
+/** The maximum number of ticked checkboxes. The embedded database takes 32,766 values in one query. */
+const maxTicked = 30_000
+
+const tickedValues = z
+  .union([z.string(), z.array(z.string())])
+  .nullish()
+  .transform((sent) => [sent ?? []].flat())
+  .pipe(z.array(z.string()).max(maxTicked, 'form.tooMany'))
+
 /** Any number of the values, from checkboxes. */
 export const multipleChoiceSchema = <const V extends string>(values: readonly V[]) =>
-  z
-    .union([z.string(), z.array(z.string())])
-    .nullish()
-    .transform((sent, context) => [sent ?? []].flat().map((text) => parseChoice(values, text, context)))
+  tickedValues.transform((ticked, context) => {
+    const known = new Set<string>(values)
+    const unknown = ticked.find((text) => !known.has(text))
+    return unknown === undefined ? (ticked as V[]) : parseChoice([], unknown, context)
+  })
 
 /** The distinct values of the ticked checkboxes, unvalidated, for an action that validates them itself. */
 export const optionalCheckboxValuesSchema = () =>
-  z
-    .union([z.string(), z.array(z.string())])
-    .nullish()
-    .transform((sent) => [...new Set([sent ?? []].flat().filter(Boolean))])
-
-/**
- * The maximum number of ticked checkboxes. No page offers more, and databases limit the number of values in one query.
- */
-const maxTicked = 1000
+  tickedValues.transform((ticked) => [...new Set(ticked.filter(Boolean))])
 
 /** The distinct IDs of the ticked checkboxes. At least one is required. */
 export const requiredCheckboxIdsSchema = () =>
-  z
-    .union([z.string(), z.array(z.string())])
-    .nullish()
-    .transform((sent) => [...new Set([sent ?? []].flat())])
-    .pipe(z.array(z.string()).min(1, 'form.choiceRequired').max(maxTicked, 'form.tooMany'))
+  tickedValues.transform((ticked) => [...new Set(ticked)]).pipe(z.array(z.string()).min(1, 'form.choiceRequired'))
 
 /** A checkbox: ticked or not. */
 export const checkboxFlag = () =>

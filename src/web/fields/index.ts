@@ -11,6 +11,7 @@ export {
   optionalThaiDate,
   optionalWholeNumber,
   optionalYesNo,
+  parseWithLengthLimit,
   requiredBaht,
   requiredCheckboxIdsSchema,
   requiredChoice,

@@ -23,9 +23,8 @@ const conditionKey = ({field, is}: VisibilityCondition): string => JSON.stringif
 export function assignVisibilityConditionNumbers(
   fields: readonly {name: string; shownIf?: VisibilityCondition | undefined}[],
 ) {
-  const declared = fields.flatMap(({shownIf}) =>
-    shownIf && fields.some(({name}) => name === shownIf.field) ? shownIf : [],
-  )
+  const names = new Set(fields.map(({name}) => name))
+  const declared = fields.flatMap(({shownIf}) => (shownIf && names.has(shownIf.field) ? shownIf : []))
   const conditions = [...new Map(declared.map((each) => [conditionKey(each), each])).values()].slice(0, maxConditions)
   return {
     /**

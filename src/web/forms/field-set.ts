@@ -3,7 +3,7 @@ import type {z} from 'zod'
 import {type Translate, translateGlossaryTermsToEnglish, translator} from '#core'
 import {invalid, type Problem} from '#lib'
 import {formatBaht, formatDay, isDay, type Lang} from '#thai'
-import {zodErrorToFieldErrors} from '#web/fields'
+import {parseWithLengthLimit, zodErrorToFieldErrors} from '#web/fields'
 import type {RequestState} from '../http/context.ts'
 import type {Field, Widget} from './field.ts'
 import type {FieldDefinition, FormValues, Option} from './form.ts'
@@ -96,17 +96,48 @@ function formatFieldValue(kind: FieldDefinition['kind'], value: unknown, lang: L
   return String(value)
 }
 
+/** A text area with a lower limit may be stored in a column of fixed length. */
+const minRaisableLimit = 1000
+
+/**
+ * Finds the text areas whose text is longer than they allow, and returns a higher limit for each by its name. A text
+ * that Mukda composes from several records has no upper bound, and its form must accept it with room for additions.
+ */
+export function findRaisedLengthLimits(fields: ResolvedFields, texts: object): Map<string, number> {
+  const limits = new Map<string, number>()
+  for (const [name, {widget}] of flattenFormFields(fields)) {
+    const {kind, max = 0} = widget
+    const text: unknown = Reflect.get(texts, name)
+    if (kind === 'textarea' && max >= minRaisableLimit && typeof text === 'string' && text.length > max)
+      limits.set(name, text.length + max)
+  }
+  return limits
+}
+
+/** A longer value is refused before it is normalised, which would hold up other requests. */
+const maxParsedLength = 1_000_000
+
 type SubmittedData = {body: Readonly<Record<string, unknown>>; uploads?: RequestState['uploads']}
 
 /**
  * Parses a submitted form. `partial` holds the valid fields. `problemsWith(more)` returns the field errors, plus those
  * errors in `more` whose fields have none yet.
+ * @param raisedLimits the result of `findRaisedLengthLimits`
  */
-export function parseFormInput<T extends object>(fields: ResolvedFields, {body, uploads = []}: SubmittedData) {
+export function parseFormInput<T extends object>(
+  fields: ResolvedFields,
+  {body, uploads = []}: SubmittedData,
+  raisedLimits?: ReadonlyMap<string, number>,
+) {
   const problems: Problem[] = []
   function readField(name: string, {widget, schema}: Field): unknown {
     const sent = Object.hasOwn(body, name) ? body[name] : undefined
-    const parsed = schema.safeParse(widget.kind === 'file' ? uploads.filter(({field}) => field === name) : sent)
+    const raised = raisedLimits?.get(name)
+    const max = raised ?? widget.max ?? maxParsedLength
+    if (typeof sent === 'string' && sent.length > Math.max(2 * max, maxParsedLength))
+      return void problems.push({field: name, message: {key: 'form.tooLong', values: {max}}})
+    const value = widget.kind === 'file' ? uploads.filter(({field}) => field === name) : sent
+    const parsed = parseWithLengthLimit(schema, value, raised)
     const [first] = parsed.success ? [] : zodErrorToFieldErrors(parsed.error)
     if (first) problems.push({field: name, message: first.message})
     return parsed.data
@@ -120,9 +151,10 @@ export function parseFormInput<T extends object>(fields: ResolvedFields, {body, 
     name,
     field && (field.rows ? readRows(field.rows) : readField(name, field)),
   ])
+  const invalidNames = new Set(problems.map(({field}) => field))
   const problemsWith = (more: readonly Problem[]): Problem[] => [
     ...problems,
-    ...more.filter(({field}) => !problems.some((own) => own.field === field)),
+    ...more.filter(({field}) => !invalidNames.has(field)),
   ]
   return {partial: Object.fromEntries(values) as Partial<T>, problemsWith}
 }
@@ -155,8 +187,8 @@ const typedKinds = new Set<unknown>(['text', 'textarea', 'email', 'tel', 'number
 
 /** Lists the text that the user typed, in submission order. Choices, hidden values and passwords are excluded. */
 export function listEnteredTexts(fields: Fields, body: RequestState['body']): string[] {
-  const patterns = rowPatterns(fields)
-  const fieldOf = (name: string) => fields[name] ?? patterns.find(([pattern]) => name.match(pattern))?.[1]
+  const patterns = rowPatterns(fields).map(([pattern, field]) => [new RegExp(pattern), field] as const)
+  const fieldOf = (name: string) => fields[name] ?? patterns.find(([pattern]) => pattern.test(name))?.[1]
   return Object.entries(body).flatMap(([name, text]) =>
     text && typedKinds.has(fieldOf(name)?.widget?.kind) ? text : [],
   )

@@ -24,6 +24,7 @@ import {
   buildFormJsonSchema,
   buildFormWidgets,
   type Fields,
+  findRaisedLengthLimits,
   flattenFormFields,
   formatFormValues,
   type Input,
@@ -32,7 +33,7 @@ import {
   type ResolvedFields,
   type WidgetOverrides,
 } from './field-set.ts'
-import {formModel} from './form.ts'
+import {type FormValues, formModel} from './form.ts'
 import type {FormDeclaration, FormGroupOptions} from './form-declaration.ts'
 import {type FormPageOptions, formPage} from './form-page.ts'
 import {includeFormPart} from './form-part.ts'
@@ -182,6 +183,13 @@ export const formGroup =
       }
     }
 
+    /** Finds the raised length limits of the form. Its initial texts are loaded only if one of `texts` is too long. */
+    async function loadRaisedLimits(record: R, ctx: Ctx, fields: ResolvedFields, texts: FormValues) {
+      if (findRaisedLengthLimits(fields, texts).size === 0) return new Map<string, number>()
+      const initial = getInitialFormValues(await currentForm(record, ctx, initialFormState))
+      return findRaisedLengthLimits(fields, {...initial, ...(await form.suggest?.(record, ctx))})
+    }
+
     async function showForm(ctx: Ctx, state: FormState): Promise<void> {
       const record = await load(ctx)
       const elsewhere = state.values === null && (await form.elsewhere?.(record, ctx))
@@ -203,6 +211,8 @@ export const formGroup =
       const suggested = state.values === null ? await form.suggest?.(record, ctx) : null
       const values = {...stored, ...formatFormValues([...visible, ...hidden], {...suggested}, ctx.state.lang)}
       const shownValues = state.values ?? values
+      const limits = await loadRaisedLimits(record, ctx, fields, shownValues)
+      for (const each of visible) if (limits.has(each.name)) each.max = Number(limits.get(each.name))
       const versioned = version === undefined ? {} : {version}
       const mayAsk = form.follows || form.questions || hasDateField(fields) || hasTablePreservingTextarea(fields)
       const askBack = mayAsk ? buildConfirmationHashField(state) : {}
@@ -265,7 +275,8 @@ export const formGroup =
         const declared = flattenFormFields(fields).map(([name]) => name)
         recordIgnoredFields(ctx, sent, (await form.reads?.(declared, record, ctx)) ?? declared)
       }
-      const read = parseFormInput<Input<F>>(fields, ctx.state)
+      const limits = await loadRaisedLimits(record, ctx, fields, ctx.state.body)
+      const read = parseFormInput<Input<F>>(fields, ctx.state, limits)
       const isUnchecked = form.uncheckedIf && read.partial[form.uncheckedIf]
       const problems = isUnchecked ? [] : read.problemsWith((await form.check?.(read.partial, record, ctx)) ?? [])
       const {data: version = 0, success} = versionSchema.safeParse(ctx.state.body.version)
@@ -340,7 +351,7 @@ export const formGroup =
     }
 
     const takes = () => buildFormJsonSchema(form.fields ?? {})
-    const typed = ({state}: Ctx) => listEnteredTexts(form.fields ?? {}, state.body)
+    const typed = (body: Ctx['state']['body']) => listEnteredTexts(form.fields ?? {}, body)
     const version = async (ctx: Ctx) => form.version?.(await load(ctx))
     formRoute(router, {
       action: postTo,

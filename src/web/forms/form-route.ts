@@ -45,8 +45,8 @@ export type FormRoute = {
    * Returns the record version that every page containing this form must submit. A test checks the pages against it.
    */
   version?(ctx: Ctx): Promise<number | undefined>
-  /** Returns the text that the user entered, for the error page when a conflict prevents showing the form again. */
-  typed?(ctx: Ctx): string[]
+  /** Returns the text that the user entered, for the error page when the form cannot be shown again. */
+  typed?(body: Ctx['state']['body']): string[]
   show?(ctx: Ctx, formState: FormState): Promise<void>
   /** Handles the POST. Returns null if it has already sent the response, such as content that is shown only once. */
   submit(ctx: Ctx): Promise<FormResult | null>
@@ -68,7 +68,7 @@ export function formRoute(router: Routes, route: FormRoute): void {
 }
 
 /** Refusal kinds that concern no single field but are shown above the form, because the user can resolve them there. */
-const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'busy'])
+const shownOverForm = new Set<RefusalKind>(['conflict', 'too-many', 'too-large', 'busy'])
 
 async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
   try {
@@ -82,11 +82,18 @@ async function sendForm(ctx: Ctx, {show, submit, typed}: FormRoute) {
     if (typeof error.detail.location === 'string') return redirectAfterChange(ctx, error.detail.location)
     const atFields = error.kind === 'invalid' || error === ctx.state.unread
     if (!(atFields || shownOverForm.has(error.kind)) || wantsJson(ctx)) throw error
+    // A form is not shown again with only its beginning, because saving it would erase the rest.
+    const received = error.detail.received as Ctx['state']['body'] | undefined
+    if (received) {
+      const texts = typed?.(received) ?? []
+      const problems = texts.length > 0 ? [{field: '', message: {key: 'refusal.textReceivedInPart'}}] : []
+      throw new Refusal(error.kind, error.reason, problems, {typed: texts})
+    }
     // If the form cannot be shown, the error page displays the reason for the conflict and the text that was entered.
     const refuse = (last: unknown): never => {
       if (error.kind !== 'conflict' || !(last instanceof Refusal)) throw last
       const {reason, problems} = last.kind === 'conflict' ? last : error
-      throw new Refusal(last.kind, reason, problems, {typed: typed?.(ctx)})
+      throw new Refusal(last.kind, reason, problems, {typed: typed?.(ctx.state.body)})
     }
     if (!show) return refuse(error)
     await show(ctx, {

@@ -126,12 +126,13 @@ function buildHelpText(field: FieldDefinition, t: Translate): string | null {
 
 function shownOptions(field: FieldDefinition, chosen: readonly string[], conditions: NumberedVisibilityConditions) {
   const id = fieldElementId(field.name)
+  const selected = new Set(chosen)
   return (field.options ?? []).map(({value, label, help, fixed}, index) => ({
     id: `${id}-${index}`,
     value,
     label,
     help: help ?? null,
-    selected: fixed === true || chosen.includes(value),
+    selected: fixed === true || selected.has(value),
     fixed: fixed ?? false,
     meets: conditions.metBy(field.name, value),
   }))
@@ -202,8 +203,7 @@ function fieldModel(
   }
 }
 
-function buildErrorLink(problem: Problem, fields: readonly FieldDefinition[], t: Translate) {
-  const field = fields.find(({name}) => name === problem.field)
+function buildErrorLink(problem: Problem, field: FieldDefinition | undefined, t: Translate) {
   const text = t(problem.message.key, problem.message.values)
   if (!field) return {href: null, text}
   return {href: `#${errorTargetId(field)}`, text: `${t(field.label, field.values)}${t('layout.colon')}${text}`}
@@ -212,8 +212,8 @@ function buildErrorLink(problem: Problem, fields: readonly FieldDefinition[], t:
 /**
  * Rewords the 'required' error of a select or radio group, so that it asks the user to choose rather than to fill in.
  */
-function rewordChoiceError(problem: Problem, fields: readonly FieldDefinition[]): Problem {
-  const isChoice = fields.some(({name, kind}) => name === problem.field && (kind === 'select' || kind === 'radios'))
+function rewordChoiceError(problem: Problem, field: FieldDefinition | undefined): Problem {
+  const isChoice = field?.kind === 'select' || field?.kind === 'radios'
   return isChoice && problem.message.key === 'form.required'
     ? {...problem, message: {key: 'form.choiceRequired'}}
     : problem
@@ -221,8 +221,8 @@ function rewordChoiceError(problem: Problem, fields: readonly FieldDefinition[])
 
 /** Sorts errors in the order of their fields, with errors of the whole form last. */
 function sortByFieldOrder(problems: readonly Problem[], fields: readonly FieldDefinition[]): Problem[] {
-  const names = fields.map(({name}) => name)
-  const place = ({field}: Problem) => (names.includes(field) ? names.indexOf(field) : names.length)
+  const places = new Map(fields.map(({name}, at) => [name, at]))
+  const place = ({field}: Problem) => places.get(field) ?? fields.length
   return [...problems].sort((a, b) => place(a) - place(b))
 }
 
@@ -244,18 +244,16 @@ export function formModel(
   found: readonly Problem[],
   t: Translate,
 ) {
-  const problems = found.map((problem) => rewordChoiceError(problem, fields))
+  const fieldsByName = new Map(fields.map((field) => [field.name, field]))
+  const problems = found.map((problem) => rewordChoiceError(problem, fieldsByName.get(problem.field)))
+  const problemsByName = Map.groupBy(problems, ({field}) => field)
   const conditions = assignVisibilityConditionNumbers(fields)
   const list = fields.map((field) =>
-    fieldModel(
-      field,
-      values[field.name],
-      problems.find((one) => one.field === field.name),
-      conditions,
-      t,
-    ),
+    fieldModel(field, values[field.name], problemsByName.get(field.name)?.[0], conditions, t),
   )
-  const errors = sortByFieldOrder(problems, fields).map((problem) => buildErrorLink(problem, fields, t))
+  const errors = sortByFieldOrder(problems, fields).map((problem) =>
+    buildErrorLink(problem, fieldsByName.get(problem.field), t),
+  )
   return {
     list,
     fields: Object.fromEntries(list.map((field) => [field.name, field])),

@@ -6,7 +6,7 @@ import type {Ctx} from '../http/context.ts'
 /** The fields that every form takes besides its own. */
 const commonFieldNames = ['version', 'baseline', 'confirmed']
 
-/** A body can hold half a million fields, so the answer names only the first ones. */
+/** A body can hold very many fields, so the answer names only the first ones. */
 const maxNamedFields = 100
 
 const strictPreference = /(?:^|,)\s*handling\s*=\s*("?)strict\1\s*(?:[,;]|$)/i

@@ -1,12 +1,16 @@
 // Parses request bodies (forms, JSON and uploads), enforcing the size limits while reading.
 import {parse} from 'node:querystring'
+import {StringDecoder} from 'node:string_decoder'
 import type {Context, Middleware, ParameterizedContext} from 'koa'
+import {yieldToEventLoop} from '#core'
 import {Refusal} from '#lib'
-import {appendFieldValue, buildTooLargeRefusal, maxTextBodyBytes} from './body-limits.ts'
+import {createFieldCollector, type TextLimits, textLimitsOf} from './body-limits.ts'
 import type {RequestState} from './context.ts'
 
 /** `acceptsAnonymousUpload` names the paths at which a visitor who is not signed in may send a small file. */
 type Limits = {fileMegabytes: number; acceptsAnonymousUpload?(path: string): Promise<boolean>}
+type RequestContext = ParameterizedContext<RequestState>
+type Fields = RequestState['body']
 
 /**
  * Reads the body of a POST into `state.body` and `state.uploads`.
@@ -17,34 +21,44 @@ export const bodyMiddleware = (limits: Limits): Middleware<RequestState> =>
     return ctx.method === 'POST' ? read(ctx, limits).then(next) : next()
   }
 
-async function read(ctx: ParameterizedContext<RequestState>, limits: Limits): Promise<void> {
-  if (!ctx.is('multipart')) return readBodyFields(ctx)
-  if (!ctx.state.account && (await limits.acceptsAnonymousUpload?.(ctx.path))) return readUploadedFiles(ctx, 1)
+const anonymousFileMegabytes = 1
+
+async function read(ctx: RequestContext, limits: Limits): Promise<void> {
+  const isMultipart = ctx.is('multipart')
+  const {account} = ctx.state
   // Uploads take disk space, so other anonymous uploads are accepted only by a public portal, which limits their total.
-  if (!ctx.state.account) throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
-  await readUploadedFiles(ctx, limits.fileMegabytes)
+  if (isMultipart && !account && !(await limits.acceptsAnonymousUpload?.(ctx.path)))
+    throw new Refusal('unauthenticated', {key: 'refusal.unauthenticated'})
+  const fileMegabytes = account ? limits.fileMegabytes : anonymousFileMegabytes
+  try {
+    await (isMultipart ? readUploadedFiles(ctx, fileMegabytes) : readBodyFields(ctx))
+  } catch (error) {
+    if (!(error instanceof Refusal && error.detail.received)) throw error
+    // The form refuses too much text itself. A user whose session expired during a long form is thus asked to sign in.
+    ctx.state.unread = error
+  }
 }
 
-export async function readUploadedFiles(ctx: ParameterizedContext<RequestState>, megabytes: number): Promise<void> {
+export async function readUploadedFiles(ctx: RequestContext, megabytes: number): Promise<void> {
   const {readMultipart} = await import('./multipart.ts')
-  Object.assign(ctx.state, await readMultipart(ctx, megabytes))
+  Object.assign(ctx.state, await readMultipart(ctx, megabytes, textLimitsOf(ctx.state)))
 }
 
-export async function readBodyFields(ctx: ParameterizedContext<RequestState>): Promise<void> {
+export async function readBodyFields(ctx: RequestContext): Promise<void> {
   const kind = ctx.is('urlencoded', 'json')
-  if (kind === 'json') ctx.state.body = fromJson(await readText(ctx))
-  else if (kind === 'urlencoded') ctx.state.body = fromForm(await readText(ctx))
+  if (kind === 'json') ctx.state.body = await readJsonFields(ctx, textLimitsOf(ctx.state))
+  else if (kind === 'urlencoded') ctx.state.body = await readFormFields(ctx, textLimitsOf(ctx.state))
   else if (ctx.request.length) throw new Refusal('bad-request', {key: 'refusal.bodyKind'})
 }
 
-async function readText(ctx: Context): Promise<string> {
-  const chunks: Buffer[] = []
+/** Passes each chunk of the body to `take`, with the number of bytes so far. Other requests run between the chunks. */
+async function readChunks(ctx: Context, take: (chunk: Buffer, size: number) => void): Promise<void> {
   let size = 0
   try {
     for await (const chunk of ctx.req.iterator({destroyOnReturn: false}) as AsyncIterable<Buffer>) {
+      if (size > 0) await yieldToEventLoop()
       size += chunk.length
-      if (size > maxTextBodyBytes) throw buildTooLargeRefusal(1)
-      chunks.push(chunk)
+      take(chunk, size)
     }
   } catch (error) {
     // Drain the body. Unread data would block the connection's next request, which behind a proxy belongs to another
@@ -53,22 +67,62 @@ async function readText(ctx: Context): Promise<string> {
     // A dropped connection is not a server error.
     throw error instanceof Refusal ? error : new Refusal('bad-request', {key: 'refusal.badRequest'})
   }
-  return Buffer.concat(chunks).toString('utf8')
 }
 
-/**
- * Parses a URL-encoded body. `URLSearchParams` would take seconds for the half a million fields that fit into a body.
- */
-const fromForm = (text: string): RequestState['body'] => parse(text, '&', '=', {maxKeys: 0}) as RequestState['body']
+/** Parses a URL-encoded body as it arrives, each time up to the last complete field. */
+async function readFormFields(ctx: Context, limits: TextLimits): Promise<Fields> {
+  const {fields, add, buildRefusal} = createFieldCollector(limits)
+  let pending: Buffer[] = []
+  function parsePending(): void {
+    for (const [name, values = []] of Object.entries(parse(Buffer.concat(pending).toString(), '&', '=', {maxKeys: 0})))
+      for (const value of [values].flat()) add(name, value)
+  }
+  await readChunks(ctx, (chunk, size) => {
+    if (size > limits.encodedBytes) throw buildRefusal()
+    const end = chunk.lastIndexOf('&')
+    pending.push(end < 0 ? chunk : chunk.subarray(0, end))
+    if (end < 0) return
+    parsePending()
+    pending = [chunk.subarray(end + 1)]
+  })
+  parsePending()
+  return fields
+}
 
 /** Parses a JSON body into form fields. Numbers and booleans are converted to strings. */
-function fromJson(text: string): RequestState['body'] {
-  const fields: RequestState['body'] = Object.create(null)
-  for (const [name, value] of Object.entries(parseObject(text)))
+async function readJsonFields(ctx: Context, limits: TextLimits): Promise<Fields> {
+  const {fields, add, buildRefusal} = createFieldCollector(limits)
+  const countValues = createJsonValueCounter()
+  const decoder = new StringDecoder()
+  let text = ''
+  await readChunks(ctx, (chunk, size) => {
+    if (size > limits.bytes || countValues(chunk) > limits.values) throw buildRefusal()
+    text += decoder.write(chunk)
+  })
+  for (const [name, value] of Object.entries(parseObject(text + decoder.end())))
     for (const each of Array.isArray(value) ? value : [value])
-      if (each !== null && each !== undefined)
-        appendFieldValue(fields, name, typeof each === 'string' ? each : JSON.stringify(each))
+      if (each !== null && each !== undefined) add(name, typeof each === 'string' ? each : JSON.stringify(each))
   return fields
+}
+
+const [quote, backslash, comma, bracket, brace] = Buffer.from('"\\,[{')
+
+/**
+ * Creates a function that takes the chunks of a JSON text and returns the number of values so far. They are counted
+ * first, because `JSON.parse` cannot be stopped, and would need seconds and gigabytes for millions of empty objects.
+ */
+function createJsonValueCounter() {
+  let count = 0
+  let isInString = false
+  let isEscaped = false
+  return (chunk: Buffer): number => {
+    for (const byte of chunk)
+      if (isEscaped) isEscaped = false
+      else if (byte === quote) isInString = !isInString
+      else if (isInString) isEscaped = byte === backslash
+      else if (byte === comma || byte === bracket || byte === brace) count++
+    return count
+  }
 }
 
 function parseObject(text: string): object {

@@ -26,8 +26,8 @@ export type RequestState = {
   body: Record<string, string | string[]>
   uploads: Upload[]
   /**
-   * The reason why the uploaded files were rejected. The other fields were still read, so that the form can be shown
-   * again with them.
+   * The reason why the uploaded files or the whole body were rejected. After rejected files, the other fields were still
+   * read, so that the form can be shown again with them.
    */
   unread?: Refusal
   /** The sent fields that the form does not read. Set only for a caller that asks for JSON or for strict handling. */

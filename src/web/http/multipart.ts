@@ -4,28 +4,21 @@ import type {Readable} from 'node:stream'
 import {Busboy} from '@fastify/busboy'
 import type {Context} from 'koa'
 import {type Problem, Refusal, storeTemporarily, TemporaryDiskFullError} from '#lib'
-import {appendFieldValue, buildTooLargeRefusal, maxFilesPerForm, maxTextBodyBytes} from './body-limits.ts'
+import {buildTooLargeRefusal, createFieldCollector, maxFilesPerForm, type TextLimits} from './body-limits.ts'
 import type {RequestState, Upload} from './context.ts'
 import {buildDiskFullRefusal} from './temporary-uploads.ts'
 
-/**
- * The maximum number of files parsed in one request. Files beyond `maxFilesPerForm` are parsed only so that the error
- * message can name them.
- */
-const maxParsedFiles = 100
-const maxFields = 500
-
 type UploadName = Omit<Upload, 'content'>
+
+const maxNamedFiles = 5
 
 const formatFileNames = (files: readonly UploadName[]) =>
   files
-    .slice(0, 5)
+    .slice(0, maxNamedFiles)
     .map(({name}) => name)
     .join(', ')
 
 const unreadableRefusal = () => new Refusal('bad-request', {key: 'refusal.bodyMultipart'})
-
-const tooManyFieldsRefusal = () => new Refusal('too-large', {key: 'refusal.tooManyFields', values: {most: maxFields}})
 
 function tooManyFilesRefusal(beyond: readonly UploadName[]): Refusal {
   const message = {key: 'refusal.tooManyFiles', values: {most: maxFilesPerForm, names: formatFileNames(beyond)}}
@@ -51,9 +44,10 @@ function oversizedFilesRefusal(large: readonly UploadName[], megabytes: number):
 export function readMultipart(
   ctx: Context,
   megabytes: number,
+  limits: TextLimits,
 ): Promise<Pick<RequestState, 'body' | 'uploads' | 'unread'>> {
   return new Promise((resolve, reject) => {
-    const fields: RequestState['body'] = Object.create(null)
+    const {fields, add, buildRefusal} = createFieldCollector(limits)
     // The parser's events come from the socket, outside the asynchronous context of the request.
     const store = AsyncLocalStorage.bind(storeTemporarily)
     const receiving: Promise<Upload | null>[] = []
@@ -69,17 +63,22 @@ export function readMultipart(
       for (const stream of streams) stream.destroy()
     }
     const broken = () => stop(unreadableRefusal())
-    const parser = createParser(ctx, megabytes)
+    const parser = createParser(ctx, megabytes, limits)
     if (ctx.req.destroyed) return broken()
     ctx.req.once('close', () => ctx.req.readableEnded || broken())
     // The wait ends with the connection, even if the parser has received the whole body and never finishes.
     ctx.res.once('close', broken)
     // A form may have several files, so reject by Content-Length only if it exceeds their combined limit.
-    if (ctx.request.length > (maxFilesPerForm + 1) * megabytes * 1024 * 1024)
+    if (ctx.request.length > (maxFilesPerForm + 1) * megabytes * 1024 * 1024 + limits.encodedBytes)
       return stop(buildTooLargeRefusal(megabytes))
-    parser.on('field', (name, value, _nameCut, valueCut) =>
-      valueCut ? stop(buildTooLargeRefusal(1)) : appendFieldValue(fields, name, value),
-    )
+    parser.on('field', (name, value, _nameCut, valueCut) => {
+      try {
+        if (valueCut) throw buildRefusal()
+        add(String(name), value)
+      } catch (error) {
+        stop(error)
+      }
+    })
     async function receive(field: string, name: string, stream: Readable): Promise<Upload | null> {
       streams.push(stream)
       try {
@@ -94,7 +93,7 @@ export function readMultipart(
     parser.on('file', (field, stream, name) => {
       stream.on('error', broken)
       if (name && ++files > maxFilesPerForm) {
-        beyond.push({field, name})
+        if (beyond.length < maxNamedFiles) beyond.push({field, name})
         stream.resume()
         return
       }
@@ -102,9 +101,8 @@ export function readMultipart(
       if (name && large.length === 0 && !diskFull) receiving.push(receive(field, name, stream))
       else stream.resume()
     })
-    parser.on('filesLimit', () => stop(tooManyFilesRefusal(beyond)))
-    // The parser skips everything beyond these limits, so the form would be saved without its end.
-    for (const limit of ['fieldsLimit', 'partsLimit']) parser.on(limit, () => stop(tooManyFieldsRefusal()))
+    // The parser skips everything beyond this limit, so the form would be saved without its end.
+    parser.on('partsLimit', () => stop(buildRefusal()))
     parser.on('finish', async () => {
       const uploads = (await Promise.all(receiving)).filter((upload) => upload !== null)
       const unread =
@@ -121,15 +119,10 @@ export function readMultipart(
 }
 
 /** @throws Refusal bad-request if the content type is not that of a form, or names no boundary */
-function createParser(ctx: Context, megabytes: number) {
+function createParser(ctx: Context, megabytes: number, {bytes, values}: TextLimits) {
   try {
-    const limits = {
-      fileSize: megabytes * 1024 * 1024,
-      files: maxParsedFiles,
-      fields: maxFields,
-      fieldSize: maxTextBodyBytes,
-      parts: maxFields + maxParsedFiles,
-    }
+    // The number of files has no limit here, because a browser sends each empty file input as a file without a name.
+    const limits = {fileSize: megabytes * 1024 * 1024, fieldSize: bytes, parts: values}
     return new Busboy({
       headers: ctx.req.headers as {'content-type': string},
       limits,

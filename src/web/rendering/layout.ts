@@ -2,6 +2,7 @@
 
 import {canSome, type Deps, hasOfficeRole, translator} from '#core'
 import {hasClockJumped} from '#lib'
+import {textLimitsOf} from '../http/body-limits.ts'
 import type {Ctx} from '../http/context.ts'
 import {consumeFormSavedCookie, takeFlash} from './flash.ts'
 import {buildNavigation, listNavEntries} from './navigation.ts'
@@ -41,6 +42,7 @@ export function layoutModel(ctx: Ctx, deps: Deps) {
     help: `/help?page=${navPath.replace(/\b[0-9A-Z]{26}\b/g, ':id')}`,
     saved: consumeFormSavedCookie(ctx),
     formPage: ctx.method === 'POST' && ctx.status >= 400 && ctx.status < 500 ? currentPageUrl(ctx) : null,
+    maxTextMegabytes: textLimitsOf(ctx.state).bytes / 2 ** 20,
     flash: takeFlash(ctx),
     nextTask: nextTask
       ? {

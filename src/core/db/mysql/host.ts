@@ -2,6 +2,8 @@
 import type {Duplex, Readable} from 'node:stream'
 import {setTimeout as pause} from 'node:timers/promises'
 import type {Pool, PoolConnection} from 'mysql2'
+import {Refusal} from '#lib'
+import {sumValueLengths} from '../batches.ts'
 import {isReusableStatement} from '../cached-texts.ts'
 import {databaseTimeoutError, isHostUnavailableError, PoolTimeoutError, withConnectionAdvice} from './errors.ts'
 
@@ -135,6 +137,21 @@ function closeConnection(connection: PoolConnection): void {
 
 const usedAt = new WeakMap<PoolConnection, number>()
 
+/** The server's `max_allowed_packet`, which is fixed when a connection is opened. */
+const maxStatementBytes = new WeakMap<PoolConnection, number>()
+
+/**
+ * Refuses a statement that the server would answer by closing the connection.
+ * @throws Refusal too-large
+ */
+function assertStatementFits(connection: PoolConnection, text: string, values: unknown): void {
+  const max = maxStatementBytes.get(connection)
+  // A character takes at most three bytes, so only a long statement needs to be measured.
+  if (!max || !Array.isArray(values) || 4 * (text.length + sumValueLengths(values)) < max) return
+  if (Buffer.byteLength(connection.format(text, values)) + 1 >= max)
+    throw new Refusal('too-large', {key: 'refusal.textTooLargeToStore'})
+}
+
 /** Sends a statement. Frequent ones are prepared, so that the server parses and plans them once and not every time. */
 export async function sendStatement(
   {host, connection}: HostConnection,
@@ -142,6 +159,7 @@ export async function sendStatement(
   values?: unknown,
   limit = queryTimeoutMs,
 ) {
+  assertStatementFits(connection, text, values)
   const answer = new Promise<unknown>((resolve, reject) => {
     const done = (error: unknown, result: unknown) => (error ? reject(error) : resolve(result))
     if (isReusableStatement(text)) connection.execute(text, values as [], done)
@@ -204,6 +222,8 @@ async function setUp(line: HostConnection): Promise<void> {
     `set session sql_mode='${modes}', time_zone='+00:00', innodb_lock_wait_timeout=10 ${onlyMysql}`,
   )
   await sendStatement(line, 'set session transaction isolation level read committed')
+  const [packet] = (await sendStatement(line, 'select @@max_allowed_packet as Value')) as StatusRows
+  maxStatementBytes.set(line.connection, Number(packet?.Value))
   const [replication] = (await sendStatement(line, "show global variables like 'wsrep_on'")) as StatusRows
   if (replication?.Value !== 'ON') return
   line.host.servers.isCluster = true

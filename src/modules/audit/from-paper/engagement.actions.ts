@@ -71,7 +71,7 @@ export async function recordFieldworkFromPaper(
   await backdateFirstTeam(tx, id, notifiedOn)
   await addWorkingAuditorToTeam(tx, row, leadId, {fromDay: notifiedOn, toDay: tx.today})
   for (const [at, what] of lines.entries()) {
-    const texts = {subject: row.title, purpose: scope.slice(0, 2000), what, officialId: leadId}
+    const texts = {subject: row.title, purpose: scope, what, officialId: leadId}
     const position = (before.at(-1)?.position ?? 0) + at + 1
     await auditProcedures.add(tx, {...texts, engagementId: id, position}, 'procedure-added', {unitId})
   }

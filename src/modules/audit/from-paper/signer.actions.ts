@@ -28,7 +28,7 @@ export const programmeApprovalOnPaperHandler: PaperActionHandler = {
     return {
       allowsTypist: isChief,
       async holders(day) {
-        const auditors = (await loadAuditorBatchAsOf(db, {after: null, limit: 50}, day))
+        const auditors = (await loadAuditorBatchAsOf(db, {after: null, limit: Number.POSITIVE_INFINITY}, day))
           .filter((each) => each.unitId === unitId)
           .map((each) => ({id: each.id, officialId: each.id, name: fullName(each)}))
         return [...(isChief ? [{...actor, id: actor.accountId}] : []), ...auditors, ...(await governor.holders(day))]
@@ -72,7 +72,7 @@ type Order = Pick<PlanItemTable, 'orderedBy' | 'orderedOn' | 'orderLetter'>
 export async function recordAuditOrderSigner(tx: Tx, deps: Deps, {id, unitId}: Owner, order: Order, before?: Order) {
   const {orderedBy: signer, orderedOn, orderLetter} = order
   if (signer === null || (signer === before?.orderedBy && orderedOn === before.orderedOn)) return
-  const paper = {signer, doneOn: orderedOn ?? tx.today, paperNumber: orderLetter?.slice(0, 100) ?? null}
+  const paper = {signer, doneOn: orderedOn ?? tx.today, paperNumber: orderLetter ?? null}
   await recordSignatureWithoutPageNotice(tx, deps, 'audit-ordered', {subjectId: id, unitId}, paper, {
     field: 'orderedBy',
   })

@@ -38,14 +38,10 @@ const opening = 'เรื่องเดิม: '
 const closing = 'สรุปผลการติดตาม: '
 const generatedLines = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
 
-/**
- * The maximum length of the background text generated for a follow-up agenda item. The item's form accepts 20,000
- * characters, and the secretary needs room to add text.
- */
-const maxBackgroundLength = 15_000
+const toOneLine = (text: string): string => truncateToOneLine(text, Number.POSITIVE_INFINITY)
 
 const buildBackground = (lines: readonly string[], summary: string): string =>
-  `${opening}${lines.join('\n').slice(0, maxBackgroundLength).toWellFormed()}\n${closing}${summary}`
+  `${opening}${lines.join('\n')}\n${closing}${summary}`
 
 /**
  * Updates the automatically generated lines in the background text of a follow-up agenda item. Anything that the
@@ -61,20 +57,17 @@ export const replaceGeneratedBackground = (background: string | null, generated:
 const dueText = (dueOn: Day | null, meetsOn: Day): string =>
   dueOn === null ? '' : ` ${thai(dueOn < meetsOn ? 'dueBefore' : 'due', {day: dueOn})}`
 
-function resultText({doneOn, outcome, answeredOn}: ResolutionTaskTable, maxLength: number): string {
-  const answer = truncateToOneLine(outcome ?? '', maxLength)
+function resultText({doneOn, outcome, answeredOn}: ResolutionTaskTable): string {
+  const answer = toOneLine(outcome ?? '')
   if (doneOn) return thai('done', {day: doneOn, answer})
   return outcome && answeredOn ? thai('underway', {day: answeredOn, answer}) : thai('noReport')
 }
 
 /** Formats each task with its results. Owners with the same answer, or with no answer, share one line. */
 function taskLines(tasks: readonly ResolutionTaskTable[], meetsOn: Day, text: string): string[] {
-  // Give each task owner's answer an equal share of 6,000 characters, up to 1,500 each. Otherwise long answers could
-  // use up the space and cut off the last one.
-  const maxLength = Math.min(1500, Math.ceil(6000 / tasks.filter(({outcome}) => outcome !== null).length))
   return groupResolutionTasks(tasks).flatMap(({who, what, dueOn, rows}) => {
     const due = rows.every(({doneOn}) => doneOn) ? '' : dueText(dueOn, meetsOn)
-    const results = [...Map.groupBy(rows, (row) => resultText(row, maxLength))].map(([result, some]) =>
+    const results = [...Map.groupBy(rows, resultText)].map(([result, some]) =>
       some.length === rows.length ? result : `${some.map((row) => row.who).join(', ')} – ${result}`,
     )
     return [`${thai('task', {who, what: what === text ? thai('asResolved') : what})}${due}`, ...results]
@@ -102,7 +95,7 @@ export function buildResolutionFollowUpText(
   const summary = thai('summary', {done, all: tasks.length})
   if (hasConfidentialSource(item))
     return {title: thai('discreetTitle', where), background: buildBackground([thai('discreet', where)], summary)}
-  const text = truncateToOneLine(formatResolutionText(resolution, translator('th')), 3000)
+  const text = toOneLine(formatResolutionText(resolution, translator('th')))
   const lines = taskLines(tasks, meetsOn, resolution.text)
   return {
     title: formatFollowUpItemTitle(item),
@@ -117,9 +110,9 @@ export function buildLetterFollowUpText(row: LetterToFollowUp, meetsOn: Day) {
   const to = addresseeName(row, row, translator('th'))
   const caveat = formatHandwrittenChangesNote(row, translator('th'))
   const lines = [
-    thai('sent', {letter, to, day: row.sentOn, text: truncateToOneLine(row.text, 3000)}),
-    ...(caveat ? [truncateToOneLine(caveat, 3000)] : []),
-    ...(answeredOn ? [thai('answer', {answer: truncateToOneLine(row.answer ?? '', 3000)})] : []),
+    thai('sent', {letter, to, day: row.sentOn, text: toOneLine(row.text)}),
+    ...(caveat ? [toOneLine(caveat)] : []),
+    ...(answeredOn ? [thai('answer', {answer: toOneLine(row.answer ?? '')})] : []),
   ]
   const summary = answeredOn ? thai('answered', {day: answeredOn}) : thai('noAnswer') + dueText(row.dueOn, meetsOn)
   return {

@@ -2,7 +2,7 @@
 // encrypted, because it can hold the discussion of a secret item.
 import {z} from 'zod'
 import type {Reader, Writer} from '#core'
-import {decryptFieldText, encryptFieldText, type Keys, newId, readJson} from '#lib'
+import {decryptFieldText, encryptFieldText, type Keys, newId, Refusal, readJson} from '#lib'
 
 declare module '#core' {
   interface Database {
@@ -43,7 +43,13 @@ export async function loadProceedingsDraft(db: Reader, keys: FieldKey, owner: Ow
   }
 }
 
-/** Encrypts and stores a user's draft, replacing the previous one. The caller must have locked the meeting. */
+/** The size of the column on a database server, less room for the rest of the statement. */
+const maxSealedLength = 16_000_000
+
+/**
+ * Encrypts and stores a user's draft, replacing the previous one. The caller must have locked the meeting.
+ * @throws Refusal too-large
+ */
 export async function saveProceedingsDraft(
   db: Writer,
   keys: FieldKey,
@@ -52,6 +58,7 @@ export async function saveProceedingsDraft(
 ): Promise<void> {
   await deleteProceedingsDrafts(db, owner)
   const valuesSealed = encryptFieldText(keys, encryptionPurpose, JSON.stringify(draft))
+  if (valuesSealed.length > maxSealedLength) throw new Refusal('too-large', {key: 'proceedings.problem.draftTooLarge'})
   await db
     .insertInto('proceedingsDraft')
     .values({id: newId(), ...owner, valuesSealed})

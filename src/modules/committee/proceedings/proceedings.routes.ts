@@ -31,7 +31,7 @@ async function load(ctx: Ctx, {db, keys}: Deps) {
   const values = initialProceedingsValues(proceedings, actor.name)
   const owner = {meetingId: proceedings.row.id, accountId: actor.accountId ?? ''}
   if (ctx.method === 'POST') {
-    // A long text that is not sent keeps its value. That keeps the request for a long meeting within the size limit.
+    // A long text that is not sent keeps its value. That keeps the requests for a long meeting small.
     for (const name of proceedings.editable.flatMap(({id}) =>
       longTextFieldNames.map((text) => field.rowField(text, id)),
     ))

@@ -144,12 +144,13 @@ export async function mergeAssessmentsIntoReport(
   version: number,
 ) {
   const report = await lockOpenReport(tx, id, version)
-  const {rows: chosen, verdict: text, ...texts} = input
+  const {rows: ticked, verdict: text, ...texts} = input
+  const chosen = new Set(ticked)
   const verdict = text ?? getManagementControlConclusion(parseMergedReport(report)) ?? 'adequate'
   const {sent, lines, missing} = await loadAssessmentsToMerge(tx.db, id)
-  const rows = lines.filter((row) => chosen.includes(row.id))
-  if (rows.length < chosen.length) throw invalidField('rows', 'form.choiceUnknown')
-  const leftOut = lines.filter((row) => !chosen.includes(row.id))
+  const rows = lines.filter((row) => chosen.has(row.id))
+  if (rows.length < chosen.size) throw invalidField('rows', 'form.choiceUnknown')
+  const leftOut = lines.filter((row) => !chosen.has(row.id))
   const province = (await loadUnitDirectoryOnDate(tx.db)).get(report.unitId)?.name ?? ''
   const merged: MergedReport = {province, rows, leftOut: leftOut.map((row) => row.id), sent: sent.length, missing}
   const called = new Set((await listReportAssessments(tx.db, id)).map(({unitId}) => unitId))

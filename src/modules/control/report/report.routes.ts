@@ -41,7 +41,6 @@ import {
   controlReportFormNumbers,
   getManagementControlConclusion,
   listSentFormNumbers,
-  maxMergedTextLength,
   parseMergedReport,
   reviewFields,
   validateControlReview,
@@ -85,26 +84,24 @@ async function agencyBoxes(db: Reader, provinceId: string, called: Awaited<Retur
 
 /**
  * Returns the initial values of the form that merges the agencies' assessments into one report. Each text field starts
- * with the secretary's existing text. The answers of agencies not yet merged are appended, unless the field would
- * become too long.
+ * with the secretary's existing text. The answers of agencies not yet merged are appended.
  */
 function mergeValues({sent, lines, ...report}: ReportTable & Awaited<ReturnType<typeof act.loadAssessmentsToMerge>>) {
   const merged = parseMergedReport(report)
-  const leftOut = merged?.leftOut ?? []
+  const leftOut = new Set(merged?.leftOut)
   const known = new Set([...leftOut, ...(merged?.rows ?? []).map(({id}) => id)])
   const fresh = sent.filter((it) => !lines.some(({id, assessmentId}) => assessmentId === it.id && known.has(id)))
   const texts = mapControlComponents((name) => {
     // Skip agencies that have no text for this control component. An agency that sent its assessment by letter may have
     // no texts or risk rows in Mukda.
     const answers = fresh.flatMap((it) => (it[name] === null ? [] : `${it.agency}: ${it[name]}`))
-    const all = joinNonEmptyLines(report[name], ...answers.filter((text) => !report[name]?.includes(text)))
-    return all.length > maxMergedTextLength ? report[name] : all
+    return joinNonEmptyLines(report[name], ...answers.filter((text) => !report[name]?.includes(text)))
   })
   return {
     ...texts,
     verdict: getManagementControlConclusion(merged),
     addressee: report.addressee ?? 'ปลัดกระทรวงมหาดไทย',
-    rows: pluckIds(lines).filter((id) => !leftOut.includes(id)),
+    rows: pluckIds(lines).filter((id) => !leftOut.has(id)),
   }
 }
 
@@ -194,7 +191,9 @@ export const reportRoutes: PageRouteRegistrar = (router, deps) => {
     fields: consolidatedReportFields,
     adapt({lines}) {
       const options = lines.map((row) => ({value: row.id, label: row.risk, help: `${row.agency} · ${row.process}`}))
-      return {rows: field.custom({kind: 'checkboxes', options}, requiredCheckboxIdsSchema())}
+      // Agencies that sent their assessments by letter may have no rows in Mukda.
+      const schema = lines.length > 0 ? requiredCheckboxIdsSchema() : optionalTickedIds
+      return {rows: field.custom<string[]>({kind: 'checkboxes', options}, schema)}
     },
     values: mergeValues,
     questions: (report, {verdict}) => (verdict || parseMergedReport(report) ? [] : [{key: 'control.noVerdict'}]),

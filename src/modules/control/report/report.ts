@@ -80,11 +80,9 @@ export function listSentFormNumbers(report: ReportTable): string[] | undefined {
   return parseMergedReport(report)?.onPaper ? undefined : controlReportFormNumbers
 }
 
-export const maxMergedTextLength = 16_000
-
 export const consolidatedReportFields = {
   addressee: field.text(240, {help: true}),
-  ...mapControlComponents(() => field.textarea(maxMergedTextLength, {rows: 6})),
+  ...mapControlComponents(() => field.textarea(16_000, {rows: 6})),
   verdict: field.withSchema(field.radios(verdicts, 'control.verdict', {help: true}), optionalChoice(verdicts)),
   rows: field.custom({kind: 'checkboxes'}, requiredCheckboxIdsSchema()),
 }

@@ -56,7 +56,7 @@ export function visitRoutes(router: Routes, deps: Deps): void {
     widgets: () => buildPictureRemovalOptions([]),
     values: (matter, {state}) => ({
       visitedOn: deps.clock.today(),
-      place: formatMatterLocation(matter).slice(0, maxVisitPlaceLength),
+      place: [formatMatterLocation(matter), matter.spot].find((place) => place && place.length <= maxVisitPlaceLength),
       visitors: state.caller.actor.name,
     }),
     page: ({title}, t) => ({title: t('siteVisit.add'), lead: title, verb: t('siteVisit.save')}),

@@ -87,7 +87,7 @@ export async function fileGrievance(tx: Tx, deps: Deps, body: RequestState['body
     what,
     receivedOn,
   } as const
-  const against = posting ? formatNamePositionAndAgency(posting).slice(0, 240) : input.superior
+  const against = posting ? formatNamePositionAndAgency(posting) : input.superior
   const {docket} = await createDocket(
     tx,
     {...entry, unitId: where.provinceId, against},

@@ -21,7 +21,7 @@ import {withUnbrokenCapacity} from './signature-lines.ts'
 
 /** Empty layout values, for rendering a sheet outside a request, as when it is archived. */
 export const emptyLayoutModel = {
-  layout: {lang: 'th', product: '', saved: false, formPage: null, clockLeap: null, nextTask: null},
+  layout: {lang: 'th', product: '', saved: false, formPage: null, maxTextMegabytes: 1, clockLeap: null, nextTask: null},
   sheet: {word: '', digits: {label: '', href: ''}, notes: [], actions: [], imprint: null, address: '', phone: ''},
 }
 

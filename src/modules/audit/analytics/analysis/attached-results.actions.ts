@@ -134,7 +134,6 @@ async function newPaper(tx: Tx, ledger: LedgerTable, chosen: readonly LedgerResu
         isSampleKind(result.kind) ? describe(result) : `${formatAnalysisName(result.kind, t)}: ${describe(result)}`,
       )
       .join('\n')
-      .slice(0, 40_000)
   const {title, fileName: file, rowCount} = ledger
   const purpose = chosen.every(({kind}) => isSampleKind(kind)) ? 'samplePurpose' : 'purpose'
   const texts = {

@@ -48,7 +48,7 @@ export async function draftFindingFromRow(tx: Tx, ledger: LedgerTable, line: num
   const opening = t('hit.ranking.opening', {title: ledger.title, row: cells[0]!, tests: kinds.length})
   const texts = {
     title: `${kinds.map((kind) => formatAnalysisName(kind, t)).join(', ')} (${cells[0]})`.slice(0, 240),
-    conditionFound: [opening, toTabSeparatedText([columns.head, cells]), ...items].join('\n').slice(0, 7800),
+    conditionFound: [opening, toTabSeparatedText([columns.head, cells]), ...items].join('\n'),
   }
   return draftFindingFromResults(
     tx,

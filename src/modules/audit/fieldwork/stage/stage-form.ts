@@ -137,8 +137,8 @@ export const sectionedFormView = <R>(
   view: 'audit/engagement/stage',
   async model(record: R, shown: FormViewContext, ctx: Ctx) {
     const page = await shown.page()
-    const fieldsOf = (key: string) =>
-      page.form.list.filter(({name}) => name === key || name.endsWith(rowField('', key)))
+    const byRowKey = Map.groupBy(page.form.list, ({name}) => name.slice(name.lastIndexOf('-') + 1))
+    const fieldsOf = (key: string) => byRowKey.get(key) ?? [page.form.fields[key] ?? []].flat()
     const sections = (await sectionsOf(record, translatorFor(ctx))).map(
       ({fields, texts = [], folds = [], ...section}) => ({
         note: null,

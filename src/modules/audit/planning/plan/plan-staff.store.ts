@@ -135,7 +135,7 @@ const withLists = (item: PlanItemTable) => ({...item, ...parsePlanItemMonthsAndA
 export async function countAuditorsForYear(db: Reader, {unitId, fiscalYear}: Plan): Promise<number> {
   const start = fiscalYearStart(fiscalYear)
   const now = await listPostedAuditorIds(db, unitId)
-  const posted = await loadAuditorBatchAsOf(db, {after: null, limit: 50}, start)
+  const posted = await loadAuditorBatchAsOf(db, {after: null, limit: Number.POSITIVE_INFINITY}, start)
   const atStart = pluckIds(posted.filter((each) => each.unitId === unitId))
   const lastDayOf = await loadLastServiceDayLookup(db, [...now, ...atStart])
   const count = (ids: string[]) => ids.filter((id) => !isAfterLastServiceDay(lastDayOf(id, unitId), start)).length

@@ -19,7 +19,7 @@ import {awaitsCorrectiveAction, awaitsVerification, isFindingInFollowUp} from '.
 import {describeFindingPeriodBalances, type PeriodBalances} from '../opening-balance.ts'
 import {formatFindingSource} from '../others/others.paper.ts'
 import {buildExternalReplyBadge} from '../others/others.ts'
-import {maxReportedFindings, type ReportedFinding, type WithdrawnFinding} from './follow-up-report.store.ts'
+import type {ReportedFinding, WithdrawnFinding} from './follow-up-report.store.ts'
 
 const t = translator('th')
 const long = (day: Day) => formatDay(day, 'th', 'long')
@@ -91,12 +91,10 @@ export function buildFollowUpReport(
         ...(of.tort === null ? [textBlock('ฉบับนี้ไม่แสดงยอดคงค้างทางละเมิด')] : buildTortTotalsSection(of.tort)),
       ],
       ผลการติดตามรายข้อ: [
-        ...[...Map.groupBy(rows.slice(0, maxReportedFindings), ({agencyName}) => agencyName)].flatMap(
-          ([agency, own]) => [headingBlock(agency), ...progressBlocks(own, of)],
-        ),
-        ...(rows.length > maxReportedFindings
-          ? [textBlock(`รายงานนี้แสดง ${maxReportedFindings} ข้อแรก ส่วนที่เหลืออยู่ในแฟ้มส่งออกของระบบ`)]
-          : []),
+        ...[...Map.groupBy(rows, ({agencyName}) => agencyName)].flatMap(([agency, own]) => [
+          headingBlock(agency),
+          ...progressBlocks(own, of),
+        ]),
         ...withdrawnBlocks(withdrawn),
       ],
     },

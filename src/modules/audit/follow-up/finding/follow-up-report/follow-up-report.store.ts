@@ -9,12 +9,6 @@ import {listRepliesToExternalAuditor} from '../others/others.store.ts'
 import {findingSnapshotOnDate, loadFollowUpStepsByFinding} from '../rule-subject/rule-subject.store.ts'
 import type {FindingState} from '../tables.ts'
 
-/**
- * The maximum number of findings that a follow-up report lists. Its counts include all findings, and it states when the
- * list is cut short.
- */
-export const maxReportedFindings = 500
-
 type Scope = {engagementId: string} | {unitId: string; from: Day; to: Day}
 
 export type ReportedFinding = Awaited<ReturnType<typeof listFollowUpReportFindings>>[number]
