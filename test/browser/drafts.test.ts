@@ -173,3 +173,20 @@ test.serial('a form that comes back with an error still warns before it is left,
   await page.getByRole('heading', {name: /เรื่องที่แก้แล้ว/}).waitFor()
   t.false(await warnsBeforeLeaving(page))
 })
+
+test.serial(
+  'a form with more text than the server takes is not sent, and can be sent once it is shorter',
+  async (t) => {
+    const {page, url} = await secretaryAt(t, ({item}) => `${item}/edit`)
+    // The browser takes minutes to lay out 32 MB of Thai text, so the test lowers the limit.
+    await page.evaluate(`document.querySelector('meta[name="page"]').dataset.maxTextMegabytes = 0.01`)
+    await proposal(page).fill('ก'.repeat(3600))
+    await save(page)
+    await page.getByText('ข้อความมีขนาดเกินที่แบบฟอร์มรับได้ (32 MB)').waitFor()
+    t.deepEqual([page.url(), (await proposal(page).inputValue()).length], [url, 3600])
+    await proposal(page).fill('ข้อเสนอที่ย่อแล้ว')
+    await save(page)
+    await page.waitForURL((next) => next.href !== url)
+    t.true(await page.getByText('ข้อเสนอที่ย่อแล้ว').first().isVisible())
+  },
+)

@@ -10,9 +10,10 @@ import {onceOf} from '../support/database.ts'
 import {createSeededTestDeps, exampleProvince} from '../support/example.ts'
 import {watchNumbersInTemplateConditions} from '../support/pages/figures.ts'
 import {fillAndSend} from '../support/pages/fill-form.ts'
+import {fillTextareas} from '../support/pages/long-form.ts'
 import {signedInClient} from '../support/people.ts'
 import {sendPost} from '../tools/compare/client.ts'
-import {Crawler} from '../tools/compare/crawler.ts'
+import {type CrawledForm, Crawler} from '../tools/compare/crawler.ts'
 import {createRouteMatcher} from '../tools/compare/routes.ts'
 
 const thai = translator('th')
@@ -70,6 +71,12 @@ async function crawlExample(t: ExecutionContext) {
   )
   return {deps, figures, declared, forms}
 }
+
+const maxTextBytes = 32 * 1024 * 1024
+
+/** The bytes of a form whose every text has its full length in Thai. */
+const fullSizeOf = ({form}: CrawledForm): number =>
+  form.fields.reduce((sum, {name, value, max}) => sum + name.length + (max ? 3 * max : Buffer.byteLength(value)), 0)
 
 const intended = [
   // A button without fields, which nothing can make invalid.
@@ -162,6 +169,19 @@ onceOf(test)(
         ...(status >= 500 || isStale ? [message] : []),
       ]
       for (const fault of faults) wrong.add(`${routeOf(form.action)} ${fault}`)
+    }
+    const withTexts = forms.filter(({form}) => form.fields.some(({max}) => max))
+    for (const [route, variants] of Map.groupBy(withTexts, ({form}) => routeOf(form.action))) {
+      const fields = variants.flatMap(({form}) => form.fields)
+      if (fields.some(({value, max}) => max && value.length > max)) wrong.add(`${route} shows too long a text`)
+      const largest = variants.reduce((one, other) => (fullSizeOf(other) > fullSizeOf(one) ? other : one))
+      if (10 * fullSizeOf(largest) > maxTextBytes) wrong.add(`${route} is too large at ten times its size`)
+      if (!largest.form.fields.some(({isTextarea}) => isTextarea)) continue
+      const {status} = await fillAndSend({
+        ...largest,
+        form: {...largest.form, fields: fillTextareas(largest.form.fields)},
+      })
+      if (status === 413 || status >= 500) wrong.add(`${route} answers ${status} to texts at full length`)
     }
     const reached = new Set(forms.map(({form}) => routeOf(form.action)))
     t.log(

@@ -69,6 +69,11 @@ async function readChunks(ctx: Context, take: (chunk: Buffer, size: number) => v
   }
 }
 
+/** One field is decoded in one go, while other requests wait. This size holds 1.8 million Thai characters. */
+const maxEncodedFieldBytes = 16 * 1024 * 1024
+
+const [plus, space] = [0x2b, 0x20]
+
 /** Parses a URL-encoded body as it arrives, each time up to the last complete field. */
 async function readFormFields(ctx: Context, limits: TextLimits): Promise<Fields> {
   const {fields, add, buildRefusal} = createFieldCollector(limits)
@@ -77,13 +82,17 @@ async function readFormFields(ctx: Context, limits: TextLimits): Promise<Fields>
     for (const [name, values = []] of Object.entries(parse(Buffer.concat(pending).toString(), '&', '=', {maxKeys: 0})))
       for (const value of [values].flat()) add(name, value)
   }
+  let parsedSize = 0
   await readChunks(ctx, (chunk, size) => {
-    if (size > limits.encodedBytes) throw buildRefusal()
+    if (size > limits.encodedBytes || size - parsedSize > maxEncodedFieldBytes) throw buildRefusal()
+    // `parse` would build a new string for each plus sign, which takes gigabytes for millions of them.
+    for (let at = chunk.indexOf(plus); at >= 0; at = chunk.indexOf(plus, at + 1)) chunk[at] = space
     const end = chunk.lastIndexOf('&')
     pending.push(end < 0 ? chunk : chunk.subarray(0, end))
     if (end < 0) return
     parsePending()
     pending = [chunk.subarray(end + 1)]
+    parsedSize = size
   })
   parsePending()
   return fields

@@ -90,3 +90,13 @@ test('many events are appended with their payloads', async (t) => {
     happenings.map(({subjectId, ...said}) => [subjectId, 'after' in said ? {after: said.after} : null]),
   )
 })
+
+test('a transaction records events that together exceed what a database server takes in one statement', async (t) => {
+  const deps = await testDeps(t, {modules: []})
+  const {caller} = await createTestPerson(deps)
+  const subjectId = newId()
+  const event = {type: 'test.rows.made', subject: 'Unit', subjectId, after: {text: 'ก'.repeat(60_000)}} as const
+  await transact(deps, caller, async (tx) => tx.record(...Array.from({length: 100}, () => event)))
+  const recorded = deps.db.selectFrom('event').innerJoin('eventPayload', 'eventPayload.eventId', 'event.id')
+  t.is((await recorded.select('event.id').where('subjectId', '=', subjectId).execute()).length, 100)
+})

@@ -1,8 +1,11 @@
 // Parses links and forms from HTML. Regular expressions are sufficient, because the templates quote and escape every
 // attribute.
 
-/** A value that a form submits. `fixed` is true for a hidden field or a button, which the user cannot clear. */
-export type ParsedField = {name: string; value: string; fixed: boolean}
+/**
+ * A value that a form submits. `fixed` is true for a hidden field or a button, which the user cannot clear. `max` is the
+ * length limit of a text.
+ */
+export type ParsedField = {name: string; value: string; fixed: boolean; max?: number; isTextarea?: boolean}
 /** An input, select or button that the user can operate, with the values that it offers. */
 export type ParsedControl = {name: string; choices: string[]}
 export type ParsedForm = {
@@ -64,7 +67,9 @@ function fieldsIn(form: string): Pick<ParsedForm, 'fields' | 'controls'> {
     if (type === 'submit' && pressed) continue
     pressed ||= type === 'submit'
     if (!name) continue
-    const add = (text: string) => fields.push({name, value: text, fixed: type === 'hidden' || type === 'submit'})
+    const limit = attributes['data-max'] && {max: Number(attributes['data-max']), isTextarea: element === 'textarea'}
+    const add = (text: string) =>
+      fields.push({name, value: text, fixed: type === 'hidden' || type === 'submit', ...limit})
     if (element === 'textarea') add(decodeHtmlEntities(content.replace(/^\n/, '')))
     else if (element === 'select') selected(content, 'multiple' in attributes).forEach(add)
     else if (type !== 'checkbox' && type !== 'radio') add(value ?? '')

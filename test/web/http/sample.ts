@@ -46,6 +46,7 @@ export const buildSampleLayoutModel = (lang: Lang) => ({
   path: '/sample',
   saved: false,
   formPage: null,
+  maxTextMegabytes: 1,
   help: '/help',
   flash: 'บันทึกแล้ว',
   nextTask: {label: 'พิจารณาใบลา', note: 'นายสมชาย ใจดี', href: '/personnel/leave'},

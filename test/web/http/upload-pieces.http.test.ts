@@ -151,17 +151,14 @@ once('a form is saved when its last one or two bytes arrive separately', async (
   }
 })
 
-once('a form with too many fields or parts is refused, and not saved without its end', async (t) => {
+once('a form with too much text is refused, and not saved without its end', async (t) => {
   const {send, readStoredTexts, listLeftovers} = await serveUploadForm(t)
   const withParts = (paper: string, parts: string) =>
     fieldPart('paper', paper) + filePart('0.txt', 'text') + parts + closingLine
-  const unnamedPart = `--${boundary}\r\nContent-Type: text/plain\r\n\r\ntext\r\n`
-  for (const parts of [fieldPart('more', 'text').repeat(500), unnamedPart.repeat(599)]) {
-    const response = await send(withParts('over', parts))
-    t.deepEqual([statusOf(response), await readStoredTexts('over'), listLeftovers()], [413, [], []])
-    t.true(response.includes(translator('th')('refusal.tooManyFields', {most: 500})))
-  }
-  t.is(statusOf(await send(withParts('within', fieldPart('more', 'text').repeat(499)))), 303)
+  const response = await send(withParts('over', fieldPart('more', 'x'.repeat(34_000_000))))
+  t.deepEqual([statusOf(response), await readStoredTexts('over'), listLeftovers()], [413, [], []])
+  t.true(response.includes(translator('th')('refusal.textTooLarge', {megabytes: 32})))
+  t.is(statusOf(await send(withParts('within', fieldPart('more', 'text').repeat(1000)))), 303)
 })
 
 once('a form whose content type names no boundary is refused as a bad request', async (t) => {

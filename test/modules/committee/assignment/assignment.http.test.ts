@@ -192,8 +192,9 @@ test('a project oversight letter becomes a task for its addressee and an item on
   t.regex(await state(), /ให้ติดป้าย\nสรุปผลการติดตาม: ยังไม่ได้รับคำตอบ/)
 
   t.is((await contact.upload(`${path}/answer`, {answer: 'ติดแล้ว', version: '1'}, pdf)).status, 303)
-  await postAcceptedForm(t, head, `${path}/answer`, {answer: 'ติดสองป้าย', version: '2'})
-  t.regex(await state(), /คำตอบ: ติดสองป้าย/)
+  const longAnswer = `ติดสองป้าย${'ตามแบบ'.repeat(600)}`
+  await postAcceptedForm(t, head, `${path}/answer`, {answer: longAnswer, version: '2'})
+  t.true((await state()).includes(`คำตอบ: ${longAnswer}`))
   t.is((await office.deps.db.selectFrom('answerCopy').selectAll().execute()).length, 1)
   const [file] = (await secretary.getJson(path)).json().files
   t.deepEqual([(await head.get(file.href)).status, (await governor.get(file.href)).status], [200, 404])
