@@ -16,11 +16,6 @@ export async function openRenderedForm(client: Client, path: string) {
   const {text: html} = await client.get(path)
   const form = parseHtmlForms(html, path).find(({action, method}) => action === path && method === 'POST')
   if (!form) throw new Error(`${path} shows no form`)
-  const emptyFiles = [...html.matchAll(/<input\b[^>]*type="file"[^>]*>/g)].map(([tag]) => ({
-    field: /name="([^"]+)"/.exec(tag)?.[1] ?? '',
-    name: '',
-    bytes: new Uint8Array(),
-  }))
 
   const post = async (fields: readonly ParsedField[], typed: Typed) => {
     const body: Record<string, string[]> = {}
@@ -29,7 +24,7 @@ export async function openRenderedForm(client: Client, path: string) {
       const value = typed[name] ?? typed[name.replace(/-.*/, '')]
       if (value !== undefined) body[name] = [value]
     }
-    return form.multipart ? client.upload(path, body, emptyFiles) : client.post(path, body)
+    return form.multipart ? client.upload(path, body, []) : client.post(path, body)
   }
 
   /**

@@ -67,12 +67,6 @@ once('every kind of body takes 5,000 fields, and refuses more values than any fo
   t.deepEqual(saved, [])
 })
 
-once('file inputs that were left empty do not count as files', async (t) => {
-  const {client} = await serveForm(t, 1)
-  const empty = Array.from({length: 300}, (_, at) => ({field: `files-${at}`, name: '', bytes: new Uint8Array()}))
-  t.is((await client.upload(path, {}, empty)).status, 303)
-})
-
 once('a request without a session keeps the small limits, and a long form leads to signing in', async (t) => {
   const {nobody} = await serveForm(t, 1)
   t.is((await nobody.post('/sign-in', {accountName: thaiText(100_000)})).status, 422)

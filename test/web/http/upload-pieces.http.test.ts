@@ -161,6 +161,13 @@ once('a form with too much text is refused, and not saved without its end', asyn
   t.is(statusOf(await send(withParts('within', fieldPart('more', 'text').repeat(1000)))), 303)
 })
 
+once('file inputs that were left empty do not count as files', async (t) => {
+  const {send, readStoredTexts} = await serveUploadForm(t)
+  const paper = newId()
+  const response = await send(filePart('', '').repeat(300) + buildForm(paper, ['text']))
+  t.deepEqual([statusOf(response), await readStoredTexts(paper)], [303, ['text']])
+})
+
 once('a form whose content type names no boundary is refused as a bad request', async (t) => {
   const {send} = await serveUploadForm(t)
   t.is(statusOf(await send(buildForm('p1', ['text']), {contentType: 'multipart/form-data'})), 400)

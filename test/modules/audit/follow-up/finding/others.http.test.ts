@@ -1,5 +1,6 @@
 import {read as readWorkbook, write} from '@e965/xlsx'
 import test from 'ava'
+import {newId} from '#lib'
 import {fetchPageText} from '../../../../support/modules/audit/answers.ts'
 import {
   extractFormErrors,
@@ -8,6 +9,7 @@ import {
   readPageJson,
 } from '../../../../support/modules/audit/audit-plans.ts'
 import {externalFindingInput, submitWithTextFile} from '../../../../support/modules/audit/external-findings.ts'
+import {writeFixtureInTransaction} from '../../../../support/modules/audit/findings.ts'
 import {setUpAuditedAgency} from '../../../../support/modules/audit/follow-up.ts'
 import {followToImportPreview} from '../../../../support/services/sent-tables.ts'
 
@@ -152,6 +154,20 @@ test('a printed external finding shows its letter and replies, and the follow-up
     await fetchPageText(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570'),
     /ตรวจรับงานไม่ครบตามสัญญา \(ข้อตรวจพบของสำนักงานการตรวจเงินแผ่นดิน ตามหนังสือที่ ตผ 0056\/12\).*เกินกำหนดตอบ 5 วัน/,
   )
+})
+
+test('the follow-up report lists every one of 520 findings', async (t) => {
+  const {deps, auditor, governor, agency, rowOf} = await setUpAuditedAgency(t)
+  const first = await rowOf(await postAndAssertAccepted(t, auditor, others, externalFindingInput(agency)))
+  await writeFixtureInTransaction(deps, async (db) => {
+    for (let at = 0; at < 520; at++)
+      await db
+        .insertInto('finding')
+        .values({...first, id: newId(), title: `เรื่องทดลอง ${at}`})
+        .execute()
+  })
+  const text = await fetchPageText(governor, '/audit/findings/report?from=1/10/2569&to=15/1/2570')
+  t.is(new Set(text.match(/เรื่องทดลอง \d+/g)).size, 520)
 })
 
 test('importing the findings export recognises both external and internal findings as already existing', async (t) => {
