@@ -72,7 +72,8 @@ async function readChunks(ctx: Context, take: (chunk: Buffer, size: number) => v
 /** One field is decoded in one go, while other requests wait. This size holds 1.8 million Thai characters. */
 const maxEncodedFieldBytes = 16 * 1024 * 1024
 
-const [plus, space] = [0x2b, 0x20]
+const plus = 0x2b
+const space = 0x20
 
 /** Parses a URL-encoded body as it arrives, each time up to the last complete field. */
 async function readFormFields(ctx: Context, limits: TextLimits): Promise<Fields> {
