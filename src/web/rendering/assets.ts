@@ -60,6 +60,7 @@ function asset(name: string, body: Buffer): Asset {
 }
 
 const commentLines = /^ *(\/\/.*|\/\*\*[\s\S]*?\*\/)\n/gm
+const indentation = /^ +/gm
 const shared = ['notice.js', 'sought.js']
 
 const isStandaloneScript = (name: string) => name === 'theme.js' || /\.(worker|page)\.js$/.test(name)
@@ -71,7 +72,7 @@ const isStandaloneScript = (name: string) => name === 'theme.js' || /\.(worker|p
  */
 function bundleScripts(names: readonly string[]): string {
   const scripts = names.filter((name) => name.endsWith('.js') && !isStandaloneScript(name) && !shared.includes(name))
-  const read = (name: string) => readText(new URL(name, ownDir)).replace(commentLines, '')
+  const read = (name: string) => readText(new URL(name, ownDir)).replace(commentLines, '').replace(indentation, '')
   return shared.map(read).join('') + scripts.map((name) => `{\n${read(name)}}\n`).join('')
 }
 
