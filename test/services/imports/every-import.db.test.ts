@@ -304,20 +304,6 @@ for (const kind of ['leave-totals', 'appraisal-scores', 'salary-scores'])
     t.like(await readSheets(await file.bytes()), [{name: 'ต.ค. 2569 - มี.ค. 2570'}])
   })
 
-once(
-  'when an uploaded table’s title names another period, an API client gets a warning and is not asked to confirm',
-  async (t) => {
-    const {client, path, lines} = await samples['leave-totals']!(t)
-    const bytes = Buffer.from(['วันลา เมษายน - กันยายน 2570', ...lines.slice(0, 2)].join('\n'))
-    t.is((await client.upload(path, {}, {field: 'file', name: 'ก.csv', bytes})).location, leaveTotalsPath('2026-10-01'))
-    const body = new FormData()
-    body.append('file', new Blob([bytes]), 'ก.csv')
-    const headers = {cookie: client.cookie ?? '', origin: client.url, accept: 'application/json'}
-    const answer = await fetch(client.url + path, {method: 'POST', body, headers})
-    t.regex(await answer.text(), /"remarks":\["ระบบรวม “วันลา เมษายน - กันยายน 2570” ไว้ด้วย/)
-  },
-)
-
 /** Opens the handler of the file that was uploaded last. */
 async function loadLastImportHandler(deps: Deps, kind: string) {
   const {id} = await deps.db.selectFrom('sentTable').select('id').orderBy('id', 'desc').executeTakeFirstOrThrow()

@@ -299,8 +299,8 @@ export async function createLeaveTotalsImportHandler(
         if (seen.has(officialId)) throw invalidField('name', 'personnel.row.twice')
         seen.add(officialId)
         const filled = Object.entries(figures).filter(([, figure]) => figure !== null)
-        // An API client clears a figure with an empty cell. In a person's upload, an empty cell means no change.
-        const input = trial ? Object.fromEntries(filled) : figures
+        // An empty cell means no change.
+        const input = Object.fromEntries(filled)
         const {isNews, notes} = await saveLeaveTotal(tx, {officialId, halfYearFrom}, input, null)
         if (hasGap && isNews) notes.push({key: 'leaveTotal.note.gap'})
         if (filled.length === 0 && !isNews) notes.push({key: 'leaveTotal.note.empty'})

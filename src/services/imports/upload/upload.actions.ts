@@ -97,6 +97,7 @@ export async function receiveUploadedTable(
         )
       : null
   const asks = table !== null && !wantsJson(ctx) && needsUserReview(table, 'atOnce' in intake)
+  if (table && !isPerson) assertTableMatchesTarget(table)
   if (table && !asks) assertTableHasRows(table)
   const id = newId()
   const takeIn = (tx: Tx) => take(tx, intake, {id, name, location: null}, table)
@@ -145,9 +146,18 @@ function needsUserReview({reading, rows}: ParsedTable, atOnce: boolean): boolean
   const isAsked = open.some(({id}) => !id.startsWith('whole:') || open.length >= reading.problems.length)
   if (rows.length === 0)
     return isAsked || reading.remarks.some(({problem}) => /unreadColumn|answered/.test(problem.key))
-  return (
-    atOnce && (isAsked || !reading.remarks.every((each) => isExtraColumnRemark(each) || isTargetMismatchRemark(each)))
-  )
+  return atOnce && (isAsked || !reading.remarks.every(isExtraColumnRemark))
+}
+
+/**
+ * Asserts that a table names no other year, period or agency. A program cannot be asked whether that is intended.
+ * @throws Refusal invalid at `file`
+ */
+function assertTableMatchesTarget({reading}: ParsedTable): void {
+  const problems = reading.remarks
+    .filter(isTargetMismatchRemark)
+    .map(({problem}) => ({field: 'file', message: {...problem, key: 'table.problem.otherTarget'}}))
+  if (problems.length > 0) throw invalid(problems)
 }
 
 /**
