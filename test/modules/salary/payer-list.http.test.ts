@@ -1,6 +1,7 @@
 // Tests the payment lists sent to the office that pays salaries. The amounts on all the lists must add up to exactly
 // what each official is owed. The arrears cover eight months, April to November.
 import test, {type ExecutionContext} from 'ava'
+import {insertTestLeave} from '../../support/modules/personnel/leave.ts'
 import {setUpSalaryAmendmentOffice} from '../../support/modules/salary/late-papers.ts'
 
 async function april(t: ExecutionContext, name = 'เอก') {
@@ -93,4 +94,28 @@ test('after an amendment, the paying office’s list contains only the officials
   await sendList()
   t.deepEqual(await names(), ['นายเอก ทดสอบ'])
   t.deepEqual(await names('?everybody=yes'), all)
+})
+
+test('an order that was entered after the list was downloaded is on the next list, although it bears an earlier date', async (t) => {
+  const {round, amend, save, lateSalary, listed} = await april(t)
+  t.like(await listed(), {ตกเบิกตามคำสั่งเลื่อน: 3920, ตกเบิกหรือเรียกคืนจากการแก้ไข: 0})
+  await lateSalary()
+  await amend()
+  await save(`${round}/payer`)
+  t.like(await listed(), {ตกเบิกตามคำสั่งเลื่อน: 0, ตกเบิกหรือเรียกคืนจากการแก้ไข: 4000})
+  await save(`${round}/payer`)
+  t.regex((await listed()).หมายเหตุ, /อย่าเบิกซ้ำ/)
+})
+
+test('the unpaid days of approved leave earn no arrears', async (t) => {
+  const {deps, people, listed} = await april(t)
+  const {id} = people.เอก
+  await insertTestLeave(deps, id, ['child-care', '2027-08-01', '2027-08-31'], {
+    state: 'waiting',
+    unpaidFrom: '2027-08-01',
+  })
+  await insertTestLeave(deps, id, ['sick', '2027-09-01', '2027-09-03'])
+  t.like(await listed(), {ตกเบิกตามคำสั่งเลื่อน: 8 * 490})
+  await insertTestLeave(deps, id, ['ordination', '2027-05-01', '2027-07-31'], {unpaidFrom: '2027-06-16'})
+  t.like(await listed(), {ตกเบิกตามคำสั่งเลื่อน: 6.5 * 490})
 })

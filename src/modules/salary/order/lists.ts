@@ -17,7 +17,7 @@ import type {SalaryPoolTable, SalaryRoundTable} from '../tables.ts'
 import {buildArrearsParagraphs, loadIssuedSalaryLookup, loadOrderArrears} from './issued.ts'
 import {belongsInProvincialSalaryOrder, formatLineRemark} from './order.ts'
 import {findNextSalary} from './pay-plan.ts'
-import {listOrderUpdatesForPayroll, parseSentOrderIds} from './payer-updates.ts'
+import {listOrderUpdatesForPayroll, parseSentOrderIds, payrollListExportedEvent} from './payer-updates.ts'
 
 /** The workbooks are in Thai for every user, because other offices and programs read them. */
 const t = translator('th')
@@ -197,7 +197,7 @@ export async function buildSalaryExportSheet(
     rows: pool && list === 'payer' ? [...cells, totalsRow(names, cells)] : cells,
     count: rows.length,
     eventOf: (count) => ({
-      type: 'salary.round.exported',
+      type: list === 'payer' ? payrollListExportedEvent : 'salary.round.exported',
       subject: 'SalaryRound',
       subjectId: round.id,
       unitId: round.unitId,

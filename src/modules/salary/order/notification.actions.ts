@@ -10,7 +10,7 @@ import {assertDateUpToToday} from '../round/round.actions.ts'
 import {ordersOfRound, salaryRoundEntity} from '../round/round.store.ts'
 import {salaryRoundDates} from '../round/round.ts'
 import type {SalaryRoundTable} from '../tables.ts'
-import {listOrderUpdatesForPayroll, parseSentOrderIds} from './payer-updates.ts'
+import {listOrdersOnPayrollList, listOrderUpdatesForPayroll, parseSentOrderIds} from './payer-updates.ts'
 import {increaseRatesAnnouncementTemplate} from './publication.paper.ts'
 
 /**
@@ -89,14 +89,14 @@ export const assertHasOrdersForPayingOffice = (round: SalaryRoundTable): Day =>
   parseSentOrderIds(round).length > 0 ? salaryRoundDates(round).to : assertRoundHasIssuedOrder(round)
 
 /**
- * Records the date on which the list was sent to the paying office. The list covers only orders up to that date, so the
- * step stays open if there are later orders.
+ * Records the date on which the list was sent to the paying office. The step stays open if there are orders that the
+ * list did not cover.
  */
 export async function recordListSentToPayingOffice(tx: Tx, id: string, sentToPayerOn: Day): Promise<void> {
   const round = await salaryRoundEntity.lockForUpdate(tx, id, 'edit', null)
   assertDateUpToToday(tx, 'sentToPayerOn', sentToPayerOn, assertHasOrdersForPayingOffice(round))
   const news = await listOrderUpdatesForPayroll(tx.db, await ordersOfRound(tx.db, id))
-  const sent = news.flatMap(({paper}) => ((paper.orderedOn ?? '') <= sentToPayerOn ? paper.id : []))
+  const sent = await listOrdersOnPayrollList(tx.db, round, news, sentToPayerOn)
   await salaryRoundEntity.change(tx, round, {sentToPayerOn})
   if (sent.length === news.length) return
   const sentOrders = JSON.stringify([...new Set([...parseSentOrderIds(round), ...sent])])

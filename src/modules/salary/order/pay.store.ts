@@ -47,7 +47,17 @@ export async function loadPayrollStatus(db: Reader, ids: string[]) {
       .orderBy('dated.id'),
   )
   const statuses = byOfficial(rows)
+  const leave = await readInBatches(ids, (batch) =>
+    db
+      .selectFrom('officialLeave')
+      .select(['officialId', 'state', 'unpaidFrom', 'toDay'])
+      .where('officialId', 'in', batch)
+      .where('unpaidFrom', 'is not', null),
+  )
+  const unpaidLeave = byOfficial(leave.filter(({state}) => state === 'approved'))
   function isPaid(officialId: string, day: Day): boolean {
+    if (unpaidLeave.get(officialId)?.some(({unpaidFrom, toDay}) => unpaidFrom && unpaidFrom <= day && day <= toDay))
+      return false
     const {status, retiresOn = null} = findRowValidOn(statuses.get(officialId), day) ?? {}
     return status !== leftServiceStatus && status !== suspendedStatus && (retiresOn === null || day < retiresOn)
   }

@@ -149,6 +149,22 @@ export async function countEventsSinceRoundBegan(db: Reader, {id}: SalaryRoundTa
   return Number(count)
 }
 
+/** Lists those of the orders that were issued after the round's latest event of this type, if there is one. */
+export async function listOrdersIssuedSince(db: Reader, orderIds: string[], {id}: SalaryRoundTable, type: string) {
+  const latest = db
+    .selectFrom('event')
+    .select(({fn}) => fn.max('id').as('id'))
+    .where((where) => where.and({subject: 'SalaryRound', subjectId: id, type}))
+  const rows = await db
+    .selectFrom('event')
+    .select('subjectId')
+    .where((where) => where.and({subject: 'Order', type: 'personnel.order.issued'}))
+    .where('subjectId', 'in', ['', ...orderIds])
+    .where('id', '>', latest)
+    .execute()
+  return rows.map(({subjectId}) => subjectId)
+}
+
 export const hasRoundForStaffKind = async (
   db: Reader,
   {unitId, staffKind}: Pick<SalaryRoundTable, 'unitId' | 'staffKind'>,
