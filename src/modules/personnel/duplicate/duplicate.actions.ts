@@ -5,7 +5,7 @@ import {conflict, forbidden, type Message, newId, notFound, Refusal} from '#lib'
 import {buildOfficialLinkAlert, invalidateAllAbilities} from '#services/accounts'
 import {removeFile} from '#services/files'
 import {type Day, fullName} from '#thai'
-import {loadNameChangeEntries} from '../entry/entry.store.ts'
+import {loadNameChangeEntries, supersedeEntry} from '../entry/entry.store.ts'
 import {buildFormerNamesSearchText} from '../entry/name-history.ts'
 import {firstHalfDayIndex, isConflictingLeave, lastHalfDayIndex} from '../leave/days.ts'
 import {leaves, leaveTotals} from '../leave/leave.store.ts'
@@ -43,6 +43,7 @@ import {
   findRowIdsWrittenByOrders,
   findVoidingObstacles,
   listOfficialDocumentIds,
+  listRepeatedEntryRowIds,
   moveOfficialReferences,
 } from './duplicate.store.ts'
 import {canMergeOrVoidFile, mergedOrVoidedFiles} from './former-file.ts'
@@ -309,6 +310,8 @@ export async function mergePersonnelFiles(
   const plan = await planFileMerger(tx.db, kept, other, tx)
   await checkPlanAndDropRows(tx, plan, reason)
   await mergeLeave(tx, plan.leave, reason)
+  for (const id of await listRepeatedEntryRowIds(tx.db, keptId, otherId))
+    await supersedeEntry(tx.db, id, {at: tx.now, name: tx.actor.name, removed: {reason}})
   const accountId = await findOfficialAccountId(tx.db, otherId)
   await moveOfficialReferences(tx.db, otherId, keptId)
   for (const kind of officialHistoryKinds) {
@@ -356,7 +359,7 @@ export async function deletePersonnelFile(tx: Tx, row: OfficialRow, reason: stri
   const roles = (await loadOverseers(tx.db, tx.today)).ever(id)
   if (roles.length > 0) await recordOversightAlertForOfficial(tx, id, 'official.alert.voided', roles)
   for (const fileId of await listOfficialDocumentIds(tx.db, id)) await removeFile(tx, fileId, reason)
-  await deleteOfficialWithFile(tx.db, id)
+  await deleteOfficialWithFile(tx.db, row)
   await recordFileClosure(tx, row, null, plan.dropped, reason)
 }
 

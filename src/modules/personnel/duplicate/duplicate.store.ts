@@ -103,6 +103,31 @@ export const listFilesMergedInto = (db: Reader, officialIds: string[]) =>
     .orderBy('id')
     .execute()
 
+/**
+ * Lists the rows of the entries that repeat an entry of the other file. Of two identical entries, the one that has an
+ * attachment or was written by an order stays.
+ */
+export async function listRepeatedEntryRowIds(db: Reader, keptId: string, otherId: string): Promise<string[]> {
+  const rows = await db
+    .selectFrom('officialEntry as entry')
+    .select(['id', 'officialId', 'kind', 'validFrom', 'validTo', 'details'])
+    .select(({exists, or, selectFrom}) =>
+      or([
+        exists(selectFrom('file').select('file.id').whereRef('file.subjectId', '=', 'entry.entryId')),
+        exists(selectFrom('personnelOrderLine as line').select('line.id').whereRef('line.id', '=', 'entry.entryId')),
+      ]).as('isNeeded'),
+    )
+    .where('officialId', 'in', [keptId, otherId])
+    .where('supersededAt', 'is', null)
+    .orderBy('id')
+    .execute()
+  const groups = Map.groupBy(rows, ({kind, validFrom, validTo, details}) => [kind, validFrom, validTo, details].join())
+  return [...groups.values()].flatMap((same) => {
+    const pair = [otherId, keptId].flatMap((id) => same.find(({officialId}) => officialId === id) ?? [])
+    return (pair.length === 2 && pair.find(({isNeeded}) => !Number(isNeeded))?.id) || []
+  })
+}
+
 export const findMergedOrVoidedFile = (db: Reader, id: string) => rowById(db, 'formerFile', id)
 
 type Row = Record<string, unknown>
@@ -211,10 +236,18 @@ export async function moveOfficialReferences(db: Writer, from: string, to: strin
   await deleteReferencingRows(db, 'official', 'id', from)
 }
 
-/** Deletes an official with the rows of their personnel file. The file's documents must be removed first. */
-export async function deleteOfficialWithFile(db: Writer, id: string): Promise<void> {
+/**
+ * Deletes an official with the rows of their personnel file. The file's documents must be removed first. If exactly one
+ * other file has the same name and birth date, the silent references pass to it, as they would in a merger.
+ */
+export async function deleteOfficialWithFile(db: Writer, row: OfficialRow): Promise<void> {
+  const {id} = row
+  const namesakes = (await findFilesByNameAndBirthDate(db, [row])).get(buildNameAndBirthDateKey(row)) ?? []
+  const [other, third] = namesakes.filter((each) => each.id !== id)
+  const otherId = other && !third ? other.id : null
   for (const reference of columnsReferencingOfficials) {
-    if (reference.group === 'cleared') await replaceReference(db, reference, id, null)
+    if (reference.group === 'cleared' || (reference.group === 'uncleared' && otherId))
+      await replaceReference(db, reference, id, otherId)
     if (reference.group === 'file') await deleteReferencingRows(db, reference.table, reference.column, id)
   }
   await deleteReferencingRows(db, 'official', 'id', id)

@@ -96,7 +96,7 @@ const reportedReferences = {
 /**
  * The references to an official that are updated silently when their personnel file is merged or voided. They never
  * block that action, because the user either may not see these records or has no need to. Voiding sets the official's
- * ID to null and keeps the stored name.
+ * ID to null and keeps the stored name, unless the person has another file.
  */
 const cleared: SilentReference[] = [
   {table: 'accused'},
@@ -118,7 +118,7 @@ const cleared: SilentReference[] = [
 
 /**
  * Columns that hold an official's ID, have no foreign key, and cannot be set to null. When two personnel files are
- * merged, they are silently updated to the remaining file's ID. When a file is voided, they keep its ID.
+ * merged, they are silently updated to the remaining file's ID. When a person's only file is voided, they keep its ID.
  */
 const uncleared: SilentReference[] = [
   {table: 'docketStep', column: 'details', inText: true},

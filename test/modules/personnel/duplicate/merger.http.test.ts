@@ -260,6 +260,44 @@ test('voiding a file deletes it with its documents, frees its national ID, and r
   t.is((await hr.post(officials, newOfficialInput(1, treasury))).status, 303)
 })
 
+test('a complaint case follows the accused to their other file when the duplicate is voided', async (t) => {
+  const {deps, treasury, head, docket} = await setUpComplaintCaseOffice(t)
+  const person = {firstName: 'อุทัย', surname: 'มีสองแฟ้ม', birthDate: '1980-02-03'}
+  const kept = await insertTestOfficial(deps, treasury, person)
+  const duplicate = await insertTestOfficial(deps, treasury, person)
+  const invented = await insertTestOfficial(deps, treasury, {...person, birthDate: '1990-02-03'})
+  for (const [officialId, expected] of [
+    [duplicate, kept],
+    [invented, null],
+  ] as const) {
+    const {id} = await docket({}, [{officialId}])
+    t.is((await confirm(head, voiding(officialId))).status, 303)
+    const accused = await deps.db.selectFrom('accused').select('officialId').where('docketId', '=', id).execute()
+    t.deepEqual(accused, [{officialId: expected}])
+  }
+})
+
+test('an entry that both files hold counts once after a merger, and keeps its attachment', async (t) => {
+  const {deps, hr, treasury, official} = await setUpPersonnelOrderOffice(t)
+  const other = await insertOfficialFromForm(deps, 2, treasury)
+  const licences = (id: string) => `${officials}/${id}/entries/licence`
+  await hr.post(licences(official.id), {licence: 'ใบขับขี่'})
+  await hr.upload(licences(other.id), {licence: 'ใบขับขี่'}, scan)
+  await hr.post(licences(other.id), {licence: 'ใบอนุญาตว่าความ'})
+  t.is((await confirm(hr, merger(official.id, other.id))).status, 303)
+  const entries = await deps.db
+    .selectFrom('officialEntry')
+    .selectAll()
+    .where('supersededAt', 'is', null)
+    .orderBy('id')
+    .execute()
+  t.deepEqual(
+    entries.map(({details}) => JSON.parse(details).licence),
+    ['ใบขับขี่', 'ใบอนุญาตว่าความ'],
+  )
+  t.deepEqual(await deps.db.selectFrom('file').select('subjectId').execute(), [{subjectId: entries[0]?.entryId}])
+})
+
 test('a file that an order or an account references cannot be voided', async (t) => {
   const {deps, hr, official, draft, file} = await setUpPersonnelOrderOffice(t)
   await draft({}, {toSalary: '26,000'})
