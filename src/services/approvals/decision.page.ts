@@ -230,7 +230,7 @@ export function decisionPage(read: DecisionPageData, today: Day, t: Translate) {
     attached: toBlockViews(content?.attached ?? []),
     isAttachedLong: isLongDocument(content?.attached ?? []),
     subjectHref: read.subjectHref,
-    hash: decision.contentHash.slice(0, 16),
+    hash: (decision.readable && decision.contentHash.slice(0, 16)) || null,
     steps: items,
     sign,
     next: read.next,

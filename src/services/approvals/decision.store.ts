@@ -242,13 +242,13 @@ export async function loadDecisionTitles(db: Reader, ids: string[]): Promise<Map
 
 /**
  * Lists the IDs of the other approval requests that were signed in the same batch and scanned into one file with this
- * request. Each has its own copy of the scan, recognised by an identical hash and storage time.
+ * request. Each has its own copy of the scan, recognised by an identical size and storage time.
  */
 export async function listRequestsSharingScan(db: Reader, id: string, fileId?: string): Promise<string[]> {
   const rows = await db
     .selectFrom('file')
     .innerJoin('file as copy', (on) =>
-      on.onRef('copy.sha256', '=', 'file.sha256').onRef('copy.storedAt', '=', 'file.storedAt'),
+      on.onRef('copy.size', '=', 'file.size').onRef('copy.storedAt', '=', 'file.storedAt'),
     )
     .select('copy.subjectId')
     .where((where) => where.and({'file.subject': 'Decision', 'file.subjectId': id, 'copy.subject': 'Decision'}))

@@ -95,7 +95,7 @@ const nothingChosen = {location: inboxListPath('proposed'), flash: {key: 'decisi
 
 /**
  * Loads the open approval requests that the user selected for signing together in one paper folder. Confidential
- * requests are excluded, because the scan of the signed folder is stored unencrypted.
+ * requests are excluded, because the folder passes through other hands as one set of papers.
  */
 async function loadSelectedRequests(ctx: Ctx, deps: Deps) {
   const ticked = [(ctx.method === 'POST' ? ctx.state.body.papers : ctx.query.papers) ?? []].flat()

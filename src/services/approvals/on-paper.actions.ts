@@ -266,10 +266,8 @@ export async function storeScan(
   inFolder = false,
 ) {
   const owner = {subject: 'Decision', subjectId: decision.id, unitId: decision.unitId}
-  // Scans that may show a protected name are normally encrypted. The exception is one scan attached to a whole batch of
-  // requests (`inFolder`). Its copies are recognised by having the same hash, and encryption would give each a
-  // different hash.
-  const mayShowSealedName = !inFolder && (await loadApprovalKind(modules, decision.matter)).scanReaders !== undefined
+  // The scan of a whole folder shows the other requests too, and any of them may bear a protected name.
+  const mayShowSealedName = inFolder || (await loadApprovalKind(modules, decision.matter)).scanReaders !== undefined
   const isSecret = mayShowSealedName || (await isSecretRequest({db: tx.db, modules}, decision))
   await storeFile(tx, {
     ...owner,

@@ -4,7 +4,7 @@
 import {canSome, type RecordKind, recordKinds} from '#core'
 import {decisionById, loadDecisionTitles, selectReadableDecisionIds} from './decision.store.ts'
 import {decisionPath} from './decision.ts'
-import {areRequestScansHidden, isSecretRequest} from './secret-request.ts'
+import {areRequestScansHidden, isSecretRequest, mustEncryptRequestScans} from './secret-request.ts'
 
 export const approvalRecordKinds: Record<string, RecordKind> = {
   Decision: {
@@ -19,6 +19,7 @@ export const approvalRecordKinds: Record<string, RecordKind> = {
       const decision = await decisionById(deps.db, id)
       return decision !== undefined && isSecretRequest(deps, decision)
     },
+    mustEncryptFiles: mustEncryptRequestScans,
     async isBarred(deps, ability, id) {
       const about = await decisionById(deps.db, id)
       return Boolean(about && (await recordKinds(deps).get(about.subject)?.isBarred?.(deps, ability, about.subjectId)))

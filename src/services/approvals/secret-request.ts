@@ -33,7 +33,7 @@ export async function loadRedactedContent({db, modules}: Source, ability: Abilit
 
 /**
  * Returns the request with its content redacted for this user. The deciding approver sees the full content while the
- * request awaits their decision.
+ * request awaits their decision. A redacted request has no hash, because a withheld amount could be found by trying.
  */
 export async function redactRequestForUser(
   deps: Source,
@@ -44,7 +44,7 @@ export async function redactRequestForUser(
   if (!document) return decision
   const step = currentStep(await listDecisionSteps(deps.db, decision.id))
   const decides = step && step.kind !== 'opinion' && can(ability, 'decide', 'DecisionStep', step)
-  return decides ? decision : {...decision, content: JSON.stringify(document)}
+  return decides ? decision : {...decision, content: JSON.stringify(document), contentHash: ''}
 }
 
 /**
@@ -82,4 +82,11 @@ export async function areRequestScansHidden(
     if ((readsThis || (await isSecretRequest(deps, shown))) && !(await reads(shownId))) return true
   }
   return false
+}
+
+/** Whether a request's scans may show a secret: it is confidential, or it was scanned with other requests. */
+export async function mustEncryptRequestScans(deps: Source, id: string): Promise<boolean> {
+  const decision = await decisionById(deps.db, id)
+  if (!decision) return false
+  return (await isSecretRequest(deps, decision)) || (await listRequestsSharingScan(deps.db, id)).length > 0
 }

@@ -51,6 +51,8 @@ declare module '#core' {
      * unencrypted.
      */
     isSecret?(deps: {db: Reader; modules: Module[]}, id: string): Promise<boolean>
+    /** Replaces `isSecret` for that job, if the files of a record that is not secret can need encryption too. */
+    mustEncryptFiles?: RecordKind['isSecret']
   }
 }
 
@@ -98,11 +100,11 @@ async function sealFile({db}: Tx, keys: Pick<Keys, 'file'>, file: FileTable): Pr
  * its own transaction.
  */
 export const encryptLegacyFilesJob: JobRunner = async (deps, {caller, signal}) => {
-  for (const [subject, {isSecret}] of recordKinds(deps)) {
-    if (!isSecret) continue
+  for (const [subject, {isSecret, mustEncryptFiles = isSecret}] of recordKinds(deps)) {
+    if (!mustEncryptFiles) continue
     for (const record of await recordsWithFiles(deps.db, subject)) {
       if (signal.aborted) return null
-      if (await isSecret(deps, record.subjectId))
+      if (await mustEncryptFiles(deps, record.subjectId))
         await transact(deps, caller, (tx) => encryptRecordFiles(tx, deps.keys, {subject, ...record}))
     }
   }

@@ -32,6 +32,8 @@ export function listVisibleChanges(
   // List the fields in the order of `after`. It starts with unchanged fields that identify what was changed, and those
   // should be shown first.
   return [...new Set([...Object.keys(after), ...Object.keys(before)])].flatMap((field): AuditFieldChange[] => {
+    // A reader could find a withheld passage of a document by trying values against its hash.
+    if (field === 'contentHash') return []
     const label = may(field) ? findTrailFieldLabel(event.subject, field, t, kind) : null
     const was = formatAuditFieldValue(field, before[field], lang, names, kind)
     const is = formatAuditFieldValue(field, after[field], lang, names, kind)

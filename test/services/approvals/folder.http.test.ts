@@ -1,7 +1,11 @@
 import test, {type ExecutionContext} from 'ava'
+import {transact} from '#core'
 import {loadApprovalKinds} from '#services/approvals'
 import {parseDocumentHtml} from '#services/documents'
 import {buildWordFile} from '#services/documents/word/word.ts'
+import {storeFile} from '#services/files'
+import {runJobs, scheduleJob} from '#services/jobs'
+import {consoleCaller} from '../../support/console.ts'
 import {readWordXml} from '../../support/formats/word.ts'
 import {readApprovalPage} from '../../support/services/paper-office.ts'
 import {
@@ -72,4 +76,33 @@ test('a signing folder excludes secret requests and other users’ requests, and
   t.regex(text, /มี 1 เรื่องที่ไม่ได้รวมไว้/)
   t.is((await send()).status, 422)
   t.deepEqual(await states(), ['open', 'open'])
+})
+
+test('the scan of a signed folder is encrypted, and opens only for somebody who may read every request in it', async (t) => {
+  const {deps, clerk, papers, send} = await folder(t)
+  await send()
+  t.deepEqual(await deps.db.selectFrom('file').select('sealed').execute(), [{sealed: 1}, {sealed: 1}])
+  const [{href}] = (await readApprovalPage(clerk, papers[1] ?? '')).files
+  t.is((await clerk.client.get(href)).status, 200)
+  Object.assign((await loadApprovalKinds(deps.modules)).get('purchase') ?? {}, {scanReaders: async () => []})
+  t.is((await clerk.client.get(href)).status, 404)
+})
+
+test('the upgrade encrypts the scans of folders that earlier releases stored, and no other scan', async (t) => {
+  const {deps, papers} = await folder(t)
+  const [first = '', second = ''] = papers.map(requestIdFromPath)
+  const {name, bytes} = sampleScanUpload
+  await transact(deps, await consoleCaller(deps), async (tx) => {
+    for (const subjectId of [first, second]) await storeFile(tx, {subject: 'Decision', subjectId, name, bytes})
+  })
+  const alone = await folder(t)
+  await transact(alone.deps, await consoleCaller(alone.deps), (tx) =>
+    storeFile(tx, {subject: 'Decision', subjectId: requestIdFromPath(alone.papers[0] ?? ''), name, bytes}),
+  )
+  async function sealedAfterJob(office: typeof deps) {
+    await scheduleJob(office.db, {kind: 'files.seal'})
+    await runJobs(office)
+    return (await office.db.selectFrom('file').select('sealed').execute()).map(({sealed}) => sealed)
+  }
+  t.deepEqual([await sealedAfterJob(deps), await sealedAfterJob(alone.deps)], [[1, 1], [0]])
 })

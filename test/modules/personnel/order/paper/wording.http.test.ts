@@ -115,6 +115,19 @@ test('a salary typed into an order’s memorandum is hidden from unauthorised re
   t.regex(await fetchPrintedDocumentText(hr, `${request}/print`), /พบภายหลัง.*ต่ำกว่าเงินเดือนปัจจุบัน/s)
 })
 
+test('a reader from whom pay is withheld gets no hash against which amounts could be tried', async (t) => {
+  const {deps, hr, as, drafted, propose} = await office(t)
+  const head = await as({roles: ['head-of-office']})
+  const request = await propose((await drafted('salary', {toSalary: '26000'})).at, 'head-of-office')
+  const {id, contentHash} = await deps.db.selectFrom('decision').selectAll().executeTakeFirstOrThrow()
+  const events = await deps.db.selectFrom('event').select('id').where('subjectId', '=', id).execute()
+  const code = contentHash.slice(0, 16)
+  for (const path of [request, `${request}/print`]) t.true((await hr.get(path)).text.includes(code), path)
+  for (const path of [request, `${request}/print`, ...events.map((event) => `/trail/${event.id}`)])
+    for (const {status, text} of [await head.get(path), await head.getJson(path)])
+      t.deepEqual([status, text.includes(code)], [200, false], path)
+})
+
 test('an order number from the external correspondence system may leave a reusable gap; a duplicate is rejected and a large gap needs confirmation', async (t) => {
   const {hr, drafted, propose, approve, send} = await office(t)
   async function issued(number: string, manner = 'external') {
