@@ -187,6 +187,7 @@
 -- 0201-access-follows-records
 -- 0202-public-copies
 -- 0204-letters-to-each-agency
+-- 0207-generated-lines
 
 CREATE TABLE IF NOT EXISTS event (
   id text not null primary key check (length(id) = 26),
@@ -2130,7 +2131,7 @@ CREATE TABLE IF NOT EXISTS agenda_item (
   carried_from text check (length(carried_from) = 26),
   recorded_at text not null,
   recorded_by_name text not null check (length(recorded_by_name) <= 255 and substr(recorded_by_name, -1) <> ' '),
-  version integer not null, presider_id text check (length(presider_id) = 26), enclosure_gaps text check (substr(enclosure_gaps, -1) <> ' '), order_taken integer check (typeof(order_taken) in ('integer', 'null')), absentees text check (substr(absentees, -1) <> ' '),
+  version integer not null, presider_id text check (length(presider_id) = 26), enclosure_gaps text check (substr(enclosure_gaps, -1) <> ' '), order_taken integer check (typeof(order_taken) in ('integer', 'null')), absentees text check (substr(absentees, -1) <> ' '), generated_lines text check (substr(generated_lines, -1) <> ' '),
   foreign key (meeting_id) references meeting (id)
 ) strict;
 

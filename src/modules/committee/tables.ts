@@ -160,6 +160,8 @@ export type AgendaItemTable = CommitteeRecordMetadataColumns & {
   carriedFrom: string | null
   /** JSON: the numbers of the enclosures that were withdrawn after the invitation, ascending. */
   enclosureGaps?: Json<number[]> | null
+  /** JSON: the hashes of the lines that Mukda last wrote into a follow-up item's background. */
+  generatedLines?: Json<string[]> | null
   version: number
 }
 

@@ -64,8 +64,11 @@ export type IndexedSourceDefinition<R> = {
   key?: string
   /** Returns the texts from which excerpts are taken. Defaults to `texts`. */
   passages?(row: R): (string | null)[]
-  /** Set if the records' texts can be redacted or destroyed. */
-  erasable?: true
+  /**
+   * Set if the records' texts can be redacted or destroyed. With `whole`, a text only ever disappears with its row, so the
+   * index is rebuilt only after that.
+   */
+  erasable?: true | 'whole'
   day(row: R): Day | null
   may(ability: Ability): boolean
   readable(ability: Ability): Expression<SqlBool>
@@ -221,7 +224,9 @@ function createSourceIndex<R extends {id: string}>(
           const found = (await (some.length === 1 ? ofOne(db, {one, now}) : of(db, some, now).execute())) as R[]
           await enter(db, found)
           const gone = column === id ? some.filter((each) => !found.some((row) => row.id === each)) : []
-          if (gone.length > 0) await db.deleteFrom('searchEntry').where('id', 'in', gone).execute()
+          // `forget` recognises by the remaining entry that the index must be rebuilt.
+          if (gone.length > 0 && about.erasable !== 'whole')
+            await db.deleteFrom('searchEntry').where('id', 'in', gone).execute()
         })
       }
     },
@@ -230,7 +235,12 @@ function createSourceIndex<R extends {id: string}>(
       // Delete index entries whose record no longer exists. A concurrent transaction may have re-indexed a record while
       // it was being destroyed.
       const there = rows(db).clearSelect().select(id)
-      await db.deleteFrom('searchEntry').where('part', '=', part).where('id', 'not in', there).execute()
+      const {numDeletedRows} = await db
+        .deleteFrom('searchEntry')
+        .where('part', '=', part)
+        .where('id', 'not in', there)
+        .executeTakeFirstOrThrow()
+      if (about.erasable === 'whole' && Number(numDeletedRows) === 0) return
       await db.updateTable('searchEntry').set({shelf: unindexedBucket}).where('part', '=', part).execute()
       await buckets.clear(db)
     },

@@ -43,6 +43,7 @@ export const agendaItems = entity('agendaItem', {
     'committeeId',
     'place',
     'enclosureGaps',
+    'generatedLines',
     'sourceSubject',
     'sourceId',
     'carriedFrom',

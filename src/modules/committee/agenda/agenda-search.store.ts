@@ -82,6 +82,7 @@ const enclosures = createIndexedSource({
       .where('file.replacedBy', 'is', null),
   follows: {File: 'file.id'},
   key: 'fileRendition.searchText',
+  erasable: 'whole',
   texts: () => [],
   passages: ({text}) => [text],
   day: ({storedAt}) => bangkokDay(storedAt),

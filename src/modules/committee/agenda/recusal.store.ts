@@ -21,6 +21,25 @@ export const listItemRecusals = (db: Reader, itemIds: readonly string[]): Promis
     ? Promise.resolve([])
     : db.selectFrom('recusal').selectAll().where('itemId', 'in', itemIds).orderBy('id').execute()
 
+/** Lists the items to which a member or secretary was readmitted. `ids` are the person's seat, official and account. */
+export async function listItemIdsWithLiftedRecusal(db: Reader, ids: readonly (string | null | undefined)[]) {
+  const people = ['', ...ids.flatMap((id) => id ?? [])]
+  const rows = await db
+    .selectFrom('recusal')
+    .select('itemId')
+    .where('personId', 'in', people)
+    .where('liftedAt', 'is not', null)
+    .union(
+      db
+        .selectFrom('keeperRecusal')
+        .select('itemId')
+        .where('accountId', 'in', people)
+        .where('liftedAt', 'is not', null),
+    )
+    .execute()
+  return rows.map(({itemId}) => itemId)
+}
+
 export const insertRecusals = (db: Writer, rows: RecusalTable[]) => db.insertInto('recusal').values(rows).execute()
 
 const managementPositionTypes = ['บริหาร', 'อำนวยการ']

@@ -35,6 +35,7 @@ import {
   buildLetterFollowUpText,
   buildResolutionFollowUpText,
   formatFollowUpItemTitle,
+  hashGeneratedLines,
   hasLowerSecrecyLevel,
   replaceGeneratedBackground,
 } from './follow-up.ts'
@@ -130,7 +131,9 @@ const isDropped = ({state, background}: AgendaItemTable): boolean => state === '
 
 async function addFollowUpItem(tx: Tx, meeting: MeetingTable, {id, origin, wording}: Source): Promise<void> {
   const source = {sourceSubject: origin ? agendaItemSubject : oversightLetterSubject, sourceId: id}
-  const matter = {...wording(meeting.heldOn), ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
+  const text = wording(meeting.heldOn)
+  const generatedLines = hashGeneratedLines(text.background)
+  const matter = {...text, generatedLines, ...source, part: 3, secrecy: origin?.secrecy ?? 'open'}
   const previous = (await listCarriedOverAndFollowUpItems(tx.db, id)).at(-1)
   const item = await appendAgendaItem(tx, meeting, matter, [], 'added')
   // Members who were recused from the previous follow-up item are recused from the new item too, so that they cannot
@@ -145,10 +148,12 @@ async function refreshFollowUpItem(
   item: AgendaItemTable,
   {origin, wording}: Source,
 ): Promise<void> {
-  const background = replaceGeneratedBackground(item.background, wording(meeting.heldOn).background)
+  const generated = wording(meeting.heldOn).background
+  const background = replaceGeneratedBackground(item, generated)
   const secrecy = origin && hasLowerSecrecyLevel(item.secrecy, origin.secrecy) ? origin.secrecy : item.secrecy
   if (background !== item.background || secrecy !== item.secrecy) {
-    await agendaItems.change(tx, await agendaItems.locked(tx, item.id, null), {background, secrecy})
+    const changes = {background, secrecy, generatedLines: hashGeneratedLines(generated)}
+    await agendaItems.change(tx, await agendaItems.locked(tx, item.id, null), changes)
     const {title} = item
     if (item.toldOn !== null)
       await recordAgendaChange(tx, item, {kind: 'reworded', titleBefore: title, titleAfter: title})

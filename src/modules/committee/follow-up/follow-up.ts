@@ -1,7 +1,9 @@
 // A follow-up item, in part 3 of the agenda (เรื่องสืบเนื่อง, matters arising), reports the progress of a resolution's
 // tasks or the answer to an oversight letter.
+import {hash} from 'node:crypto'
 import {translator} from '#core'
-import type {Day} from '#thai'
+import {readJson} from '#lib'
+import {buildNormalisedSearchText, type Day} from '#thai'
 import {agendaItemSubject, agendaSecrecyLevels} from '../agenda/agenda-item.ts'
 import {groupResolutionTasks, oversightLetterSubject, truncateToOneLine} from '../assignment/assignment.ts'
 import {meetingSubject} from '../meeting/meeting.ts'
@@ -36,19 +38,35 @@ const thai = (key: string, values: Record<string, string | number> = {}) =>
 
 const opening = 'เรื่องเดิม: '
 const closing = 'สรุปผลการติดตาม: '
-const generatedLines = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
+const generatedBlock = new RegExp(`^${opening}[^]*^${closing}[^\\r\\n]*`, 'm')
 
 const toOneLine = (text: string): string => truncateToOneLine(text, Number.POSITIVE_INFINITY)
 
 const buildBackground = (lines: readonly string[], summary: string): string =>
   `${opening}${lines.join('\n')}\n${closing}${summary}`
 
+/** Ignores the spacing, which the item's form may change. */
+const hashLine = (line: string): string => hash('sha256', buildNormalisedSearchText(line)).slice(0, 12)
+
+/** Returns the value of `generatedLines`, by which these lines are later told from the secretary's own. */
+export const hashGeneratedLines = (generated: string): string => JSON.stringify(generated.split('\n').map(hashLine))
+
 /**
- * Updates the automatically generated lines in the background text of a follow-up agenda item. Anything that the
- * secretary added around them is kept. If the secretary has replaced those lines, nothing changes.
+ * Updates the generated lines in the background text of a follow-up agenda item. The secretary's text around them stays
+ * in place, and lines that the secretary inserted or reworded move below them. If the secretary has replaced all of
+ * them, or the records say nothing new, nothing changes.
  */
-export const replaceGeneratedBackground = (background: string | null, generated: string): string | null =>
-  background?.replace(generatedLines, () => generated) ?? null
+export function replaceGeneratedBackground(
+  {background, generatedLines = null}: Pick<AgendaItemTable, 'background' | 'generatedLines'>,
+  generated: string,
+): string | null {
+  if (background === null || generatedLines === hashGeneratedLines(generated)) return background
+  const known = generatedLines === null ? null : new Set(readJson<string[]>(generatedLines))
+  return background.replace(generatedBlock, (block) => {
+    const typed = block.split(/\r?\n/).filter((line) => known && line.trim() !== '' && !known.has(hashLine(line)))
+    return [generated, ...typed].join('\n')
+  })
+}
 
 /**
  * Formats a due date. It counts as overdue if it falls before the meeting date, so that the text is still true at the

@@ -66,7 +66,12 @@ function changesSince(
 ): NumberedSection[] {
   const then = getSectionRevisionsForEdition(history, since)
   const now = getSectionRevisionsForEdition(history)
-  const changed = sections.filter(({id}) => id === 'cover' || (now.get(id)?.edition ?? 0) > since)
+  // Mukda does not record which pages a reader has, so an item to which the reader was readmitted is always included.
+  const isNewToReader = ({id, isReadmitted}: NumberedSection) =>
+    id === 'contents' ? sections.some((each) => each.isReadmitted) : isReadmitted
+  const changed = sections.filter(
+    (each) => each.id === 'cover' || (now.get(each.id)?.edition ?? 0) > since || isNewToReader(each),
+  )
   const pagesThen = (id: string) => then.get(id)?.labels.length ?? 0
   const replaced = changed.map(({id, labels}) => labels.slice(0, pagesThen(id)))
   const inserted = changed.map(({id, labels}) => labels.slice(pagesThen(id)))

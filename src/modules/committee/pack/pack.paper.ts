@@ -40,12 +40,14 @@ export type PackItem = PackItemVisibility & {
   enclosures: PackEnclosure[]
   minutes: PackMinutes | null
   carried: CarriedOverContent | null
+  /** Set if the reader was once recused from this item, or from an item in its minutes, and may lack its pages. */
+  isReadmitted: boolean
 }
 
 /**
  * A section of a meeting pack. If `isAbsent` is set, the section is omitted, and at most one placeholder page says why.
  */
-export type PackSection = PdfSection & {isAbsent?: boolean; rendition?: FileConversionMetadata}
+export type PackSection = PdfSection & {isAbsent?: boolean; isReadmitted?: boolean; rendition?: FileConversionMetadata}
 
 export type MeetingPack = {row: MeetingRow; edition: number; items: PackItem[]}
 
@@ -101,13 +103,15 @@ export function buildPackSections(pack: MeetingPack, lost: ReadonlySet<string>):
     {id: 'contents', ...contents, bookmark: {title: t('contents'), nested: false}, footer},
     ...pack.items
       .filter(isOnAgenda)
-      .flatMap((each) => [
-        itemSection(each, footer),
-        ...minutesSections(each),
-        ...each.enclosures
-          .filter(({way}) => way === 'joined')
-          .map((enclosure) => enclosureSection(each, enclosure, included.indexOf(enclosure), lost)),
-      ]),
+      .flatMap((each) =>
+        [
+          itemSection(each, footer),
+          ...minutesSections(each),
+          ...each.enclosures
+            .filter(({way}) => way === 'joined')
+            .map((enclosure) => enclosureSection(each, enclosure, included.indexOf(enclosure), lost)),
+        ].map((section) => (each.isReadmitted && !section.isAbsent ? {...section, isReadmitted: true} : section)),
+      ),
   ]
 }
 

@@ -18,7 +18,7 @@ import {listCarriedOverQuestions, listItemDeferrals} from '../agenda/deferral.ts
 import {renderEnclosures} from '../agenda/enclosure.ts'
 import {listMeetingPaperCopies} from '../agenda/item-copy.store.ts'
 import {isCopyUnreturned} from '../agenda/item-copy.ts'
-import {listItemRecusals} from '../agenda/recusal.store.ts'
+import {listItemIdsWithLiftedRecusal, listItemRecusals} from '../agenda/recusal.store.ts'
 import {invitationTemplate} from '../meeting/invitation.paper.ts'
 import {type MeetingRow, meetingById} from '../meeting/meeting.store.ts'
 import {isMeetingFromPaper, meetingSubject} from '../meeting/meeting.ts'
@@ -101,6 +101,8 @@ export async function loadPackContent(
     items.map((item) => loadPackMinutes(deps, order, findMeetingIdOfMinutesToConfirm(item))),
   )
   const carried = await Promise.all(items.map((item) => loadCarriedOverContent(deps, order, item)))
+  const {officialId, accountId} = order.member ?? caller.actor
+  const readmitted = await listItemIdsWithLiftedRecusal(deps.db, [order.member?.id, officialId, accountId])
   return {
     row,
     edition: await announcedEdition(deps, row),
@@ -113,6 +115,7 @@ export async function loadPackContent(
         enclosures: enclosuresOf(item, number),
         minutes: minutes[at] ?? null,
         carried: carried[at] ?? null,
+        isReadmitted: [{item}, ...(minutes[at]?.items ?? [])].some((each) => readmitted.includes(each.item.id)),
       }
     }),
   }

@@ -32,6 +32,22 @@ test('an open task gets a follow-up item on the next agenda, and answering the t
   t.deepEqual(await followUps(await plan('1/2/2570')), [], 'what is done comes on no further agenda')
 })
 
+test('what the secretary types between or into the generated lines of a follow-up item survives every update', async (t) => {
+  const {secretary, head, give, plan, followUps} = await setUpMeetingWithResolution(t)
+  const path = await give()
+  const next = await plan()
+  const [item] = await followUps(next)
+  if (!item) return t.fail()
+  const background = `${item.background?.replace('\nผล:', '\r\nฝ่ายเลขานุการทวงถามแล้ว\r\nผล:')} เห็นควรเร่งรัด`
+  const edit = {part: '3', title: item.title, background, secrecy: 'open', version: '1'}
+  await postAcceptedForm(t, secretary, `${item.path}/edit`, edit)
+  await postAcceptedForm(t, head, `${path}/answer`, {state: 'done', outcome: 'สำรวจครบแล้ว', version: '1'})
+  await give({what: 'รายงานผล'})
+  const text = (await followUps(next))[0]?.background ?? ''
+  t.regex(text, /^เรื่องเดิม.*สำรวจครบแล้ว.*รายงานผล.*แล้วเสร็จ 1 จาก 2 งาน\nฝ่ายเลขานุการทวงถามแล้ว\n[^\n]*เห็นควรเร่งรัด$/s)
+  t.deepEqual([text.match(/เรื่องเดิม/g)?.length, text.match(/ยังไม่ได้รับรายงาน/g)?.length], [1, 1])
+})
+
 test('a follow-up agenda item is added and removed automatically with its tasks, but is not added again after the secretary withdraws it', async (t) => {
   const {secretary, give, plan, followUps} = await setUpMeetingWithResolution(t)
   const next = await plan()

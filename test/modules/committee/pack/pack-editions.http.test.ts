@@ -193,3 +193,22 @@ test('the on-screen viewer shows a PDF form with its field values rendered, as t
   t.is(plain.pdf, plain.href)
   t.regex((await read(member.client, form.pdf)).text, /๑๒,๕๐๐ บาท/)
 })
+
+test('the changed pages include an item for a member whose recusal was lifted, and for nobody else', async (t) => {
+  const {deps, secretary, member, recused, first, last, pack} = await setUpMeetingWithEnclosures(t)
+  await runJobs(deps)
+  await postAcceptedForm(t, secretary, `${first}/recusals`, {memberId: recused.id, way: 'declared', ground: 'kin'})
+  t.notRegex((await read(recused.client, pack)).text, /ตารางน้ำหนักคะแนน/)
+  const {id} = await deps.db
+    .selectFrom('recusal')
+    .select('id')
+    .where('itemId', '=', idOf(first))
+    .executeTakeFirstOrThrow()
+  await postAcceptedForm(t, secretary, `${first}/recusals/${id}/lifting`, {})
+  await replace(t, secretary, last, 'รายชื่อใหม่')
+  await runJobs(deps)
+  const item = /รอบการประเมินสิ้นสุดเดือนมีนาคม.*ตารางน้ำหนักคะแนน/s
+  t.regex((await read(recused.client, `${pack}?since=1`)).text, item)
+  t.regex((await read(secretary, `${pack}?member=${recused.id}&since=1`)).text, item)
+  t.notRegex((await read(member.client, `${pack}?since=1`)).text, /ตารางน้ำหนักคะแนน/)
+})

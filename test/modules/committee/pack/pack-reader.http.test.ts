@@ -1,5 +1,7 @@
 import test, {type ExecutionContext} from 'ava'
 import fc from 'fast-check'
+import {createBucketIndex} from '#core'
+import {runJobs} from '#services/jobs'
 import {thaiDigits} from '#thai'
 import {parseEnteredPageNumber} from '../../../../src/modules/committee/agenda/pack-page.ts'
 import type {Client} from '../../../support/app.ts'
@@ -188,4 +190,17 @@ test('the pack viewer starts at the first agenda item with content, and says so 
   t.regex((await client.get(heading)).text, /ไม่มีข้อเสนอให้พิจารณา.*ไม่มีเอกสารให้อ่าน/s)
   t.like((await model(client, report)).withoutProposal, {isHeadingOnly: false, next: {href: proposal}})
   t.is((await model(client, proposal)).withoutProposal, null)
+})
+
+test('the search index keeps no fragment of an enclosure whose item became secret', async (t) => {
+  const {deps, secretary, first, last} = await setUpMeetingWithEnclosures(t)
+  await runJobs(deps)
+  await runSearchIndexJob(deps)
+  const index = () => createBucketIndex('searchTrigram', 18)
+  t.is((await index().find(deps.db, 'สมร')).length, 1)
+  const {version} = (await model(secretary, `${first}/edit`)).form
+  await postAcceptedForm(t, secretary, `${first}/edit`, agendaItemInput({secrecy: 'secret', version: String(version)}))
+  await runSearchIndexJob(deps)
+  t.is((await index().find(deps.db, 'สมร')).length, 0)
+  t.regex((await searchResultUrls(secretary, 'การเสนอ', {kind: 'enclosures'})).join(), new RegExp(last))
 })
